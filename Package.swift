@@ -91,6 +91,7 @@ let package = Package(
       dependencies: [
         "Checkers", "Cluster", .product(name: "LabKit", package: "LabKit"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
+        .product(name: "NIOPosix", package: "swift-nio"),
       ], swiftSettings: unoptimised),
     .testTarget(name: "HistoriesTests", dependencies: ["Checkers", "Histories"], swiftSettings: unoptimised),
     .testTarget(

@@ -14,14 +14,17 @@ struct ObjectHistory<Model: SequentialModel> {
   func violation() -> Violation {
     let end = judge.deadEnd()
     var evidence = name.map { "Key \"\($0)\": " } ?? ""
+    let last = end.returned.last.map { describe(operations[$0]) } ?? ""
     switch end.returned.count {
     case 0: evidence += "no operation had returned before"
-    case 1: evidence += "the one operation that had returned before can be put in order"
-    default: evidence += "the \(end.returned.count) operations that had returned before can be put in order"
+    case 1: evidence += "one operation had returned before, \(last)"
+    case let count:
+      evidence += "the \(count) operations that had returned before can be put in order"
+      evidence += ", the last of them \(last)"
     }
-    if let last = end.returned.last { evidence += ", the last of them \(describe(operations[last]))" }
     evidence += end.orders.isEmpty ? "" : "; the value is then \(possibleStates(after: end.orders))"
-    evidence += ". No such order can be followed by \(describe(operations[end.culprit]))."
+    evidence += end.returned.count > 1 ? ". No such order can" : ". That cannot"
+    evidence += " be followed by \(describe(operations[end.culprit]))."
     if !end.open.isEmpty {
       let shown = end.open.prefix(Self.openToShow).map { describe(operations[$0]) }
       let others = end.open.count - shown.count

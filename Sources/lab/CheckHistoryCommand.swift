@@ -7,10 +7,20 @@ import Reports
 struct CheckHistoryCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check-history",
-    abstract: "Say of recorded histories whether they are linearizable.",
+    abstract: "Say which promises a store kept in recorded histories.",
     discussion: """
-      A line a file: its name, a tab, and Ok, Illegal or Undecided. What contradicts goes to standard error. Leaves \
-      with 0 if all are Ok, 1 if one is Illegal, 5 if one is undecided and none Illegal, 64 if one is no history.
+      A line a file: its name, a tab, and Ok, Illegal or Undecided. What contradicts goes to standard error, and which \
+      weaker promises were kept. Leaves with 0 if all are Ok, 1 if one is Illegal, 5 if one is undecided and none \
+      Illegal, 64 if one is no history.
+
+      The promises, the strongest first:
+
+      linearizable      Each operation takes effect between its call and return.
+      sequential        One order explains all, and keeps each client's own.
+      convergent        Causal, and all clients agree on one order of writes.
+      causal            Who sees a write sees what its client had seen and done.
+      read-your-writes  Clients see what they wrote, or something newer.
+      monotonic-reads   No client reads something older than before.
 
       Formats: etcd, Jepsen's log of a register; kv, a map a line in EDN; json, Sources/Histories/HISTORY.md. The \
       first two tell no time, so that a microsecond stands for a line.
@@ -18,6 +28,7 @@ struct CheckHistoryCommand: ParsableCommand {
 
   @Argument(help: ArgumentHelp("Files, each with a history.", valueName: "file")) var files: [String]
   @Option(help: "What the object does.") var model: HistoryModel
+  @Option(help: "What the store should have promised.") var consistency = Consistency.linearizable
   @Option(
     help: """
       How the files are written; if left out, json for a name that ends so, otherwise etcd for a register and kv for \
@@ -38,12 +49,17 @@ struct CheckHistoryCommand: ParsableCommand {
         continue
       }
       var verdict = Verdict.holds
-      let duration = ContinuousClock().measure { verdict = history.check() }
+      let duration = ContinuousClock().measure { verdict = history.check(consistency) }
       verdicts.append(verdict)
       let nanoseconds =
         duration.components.seconds * 1_000_000_000 + duration.components.attoseconds / 1_000_000_000
       let line = "\(file)\t\(word(for: verdict, of: file))" + (time ? "\t\(nanoseconds)" : "")
       try Screen.write(line + "\n", to: .output)
+      guard case .violated = verdict else { continue }
+      let kept = history.kept(after: consistency).map(\.rawValue)
+      if !kept.isEmpty {
+        Screen.note(Screen.harmless("\(file): weaker promises that were kept: \(list(kept))"))
+      }
     }
     if isAnyUnreadable { throw ExitCodes.usage }
     if verdicts.contains(where: { if case .violated = $0 { true } else { false } }) { throw ExitCodes.failed }
@@ -88,3 +104,5 @@ struct CheckHistoryCommand: ParsableCommand {
 extension HistoryModel: ExpressibleByArgument {}
 
 extension HistoryFormat: ExpressibleByArgument {}
+
+extension Consistency: ExpressibleByArgument {}

@@ -39,9 +39,9 @@ struct LinearizabilityTests {
       call(3, 2, 20, 1_030, .get("x"), .ok(.value(nil))),
     ])
     let evidence = """
-      Key "x": the one operation that had returned before can be put in order, the last of them \
+      Key "x": one operation had returned before, \
       put("x", "1") → done by client 1 (0.000 ms to 0.010 ms); the value is then "1". \
-      No such order can be followed by get("x") → nothing by client 2 (0.020 ms to 1.030 ms).
+      That cannot be followed by get("x") → nothing by client 2 (0.020 ms to 1.030 ms).
       """
     #expect(
       verdict

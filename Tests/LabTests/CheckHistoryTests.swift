@@ -50,6 +50,25 @@ struct CheckHistoryTests {
     #expect(queue.output == "b.json\tOk\n")
   }
 
+  @Test("names the weaker promises that were kept, and judges by one of them if asked")
+  func weakerPromises() throws {
+    let folder = try folder([
+      "a.jsonl": """
+      {"history": 1, "model": "kv"}
+      {"id": 0, "client": 1, "call": 0, "return": 9, "operation": "put", "key": "x", "value": "1", "outcome": "ok"}
+      {"id": 1, "client": 1, "call": 10, "return": 19, "operation": "get", "key": "x", "outcome": "ok", "answer": null}
+      """
+    ])
+    let command = ["check-history", "a.jsonl", "--model", "kv"]
+    let strict = try LabProcess(command, in: folder).wait()
+    #expect(strict.status == 1 && strict.output == "a.jsonl\tIllegal\n")
+    #expect(strict.errors.hasSuffix("a.jsonl: weaker promises that were kept: monotonic-reads\n"))
+    let kept = try LabProcess(command + ["--consistency", "monotonic-reads"], in: folder).wait()
+    #expect(kept.status == 0 && kept.output == "a.jsonl\tOk\n")
+    let broken = try LabProcess(command + ["--consistency", "read-your-writes"], in: folder).wait()
+    #expect(broken.status == 1 && broken.errors.hasPrefix("a.jsonl: Read your writes: T1 came after T0"))
+  }
+
   @Test("says what is wrong with a file that holds no history, judges the others, and leaves with 64")
   func badFile() throws {
     let folder = try folder(["good.log": Self.write, "bad.log": Self.end + Self.write])

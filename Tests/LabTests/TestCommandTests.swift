@@ -107,7 +107,7 @@ struct TestCommandTests {
     #expect(judged.output.hasSuffix("\tIllegal\n"))
     // The very evidence, not only the same word.
     let story = said.output.split { $0.isWhitespace }.joined(separator: " ")
-    let judgement = try #require(judged.errors.firstMatch(of: /Linearizability: (.+)\. No such order/))
+    let judgement = try #require(judged.errors.firstMatch(of: /Linearizability: (.+) be followed by/))
     #expect(story.contains(judgement.output.1.prefix(60)))
   }
 

@@ -82,7 +82,7 @@ struct RegisterVersions {
     if let value {
       guard let write = history.writes[Int32(key), value] else {
         report(.unwrittenRead, [place]) {
-          "\($0.reader(number)) read \($0.shown(number)), but nobody wrote \(value)"
+          "\($0.reader(number)) read \($0.shown(number)), but nobody wrote \($0.history.name(ofValue: value))"
         }
         return nil
       }
@@ -239,8 +239,8 @@ extension RegisterVersions {
   /// What a step read or wrote: x = 1.
   func shown(_ step: Int32) -> String {
     switch history.step(Int(step)) {
-    case .read(let key, let value): "\(key) = \(value.map(String.init) ?? "nothing")"
-    case .write(let key, let value): "\(key) = \(value)"
+    case .read(let key, let value): "\(key) = \(value.map(history.name(ofValue:)) ?? "nothing")"
+    case .write(let key, let value): "\(key) = \(history.name(ofValue: value))"
     }
   }
 

@@ -52,8 +52,12 @@ public struct TransactionHistory<Step: TransactionStep>: Sendable {
   let stepOwner: [Int32]
   /// The steps that wrote, by key and value.
   let writes: WriteTable
+  /// What evidence calls the values 0, 1, 2 and so on; a value without a name is shown as the number that it is.
+  private let valueNames: [String]
 
-  private init(numbering given: [Transaction<Step>]) throws(TransactionHistoryError) {
+  private init(
+    numbering given: [Transaction<Step>], valueNames: [String] = []
+  ) throws(TransactionHistoryError) {
     let transactions = try Self.ordered(given)
     var numbers: [String: Int32] = [:]
     var keys: [String] = []
@@ -94,6 +98,7 @@ public struct TransactionHistory<Step: TransactionStep>: Sendable {
     self.stepKey = stepKey
     self.stepOwner = stepOwner
     self.writes = writes
+    self.valueNames = valueNames
   }
 
   /// The transactions in the order of their calls, if their times and clients make sense.
@@ -139,6 +144,11 @@ public struct TransactionHistory<Step: TransactionStep>: Sendable {
 
   /// The transaction that made a step, as it is shown: T3.
   func name(_ place: Int) -> String { "T\(transactions[place].id)" }
+
+  /// A value as it is shown.
+  func name(ofValue value: Int) -> String {
+    valueNames.indices.contains(value) ? valueNames[value] : "\(value)"
+  }
 }
 
 // Not one generic initializer, so that each is compiled for its kind of step.
@@ -152,7 +162,11 @@ extension TransactionHistory where Step == ListStep {
 
 extension TransactionHistory where Step == RegisterStep {
   /// A history of `transactions`, which may come in any order.
-  public init(_ transactions: [Transaction<RegisterStep>]) throws(TransactionHistoryError) {
-    try self.init(numbering: transactions)
+  ///
+  /// - Parameter valueNames: what evidence calls the values 0, 1, 2 and so on, if they stand for something else.
+  public init(
+    _ transactions: [Transaction<RegisterStep>], valueNames: [String] = []
+  ) throws(TransactionHistoryError) {
+    try self.init(numbering: transactions, valueNames: valueNames)
   }
 }
