@@ -110,7 +110,7 @@ public final class ClusterServer: Sendable {
     case "/_lab/state":
       guard request.method == .GET else { return .notAllowed("GET") }
       return .json(
-        cluster.state(
+        await cluster.state(
           afterEvent: Int(request.query["events"] ?? "") ?? 0,
           afterMessage: Int(request.query["messages"] ?? "") ?? 0,
           run: run, port: port))

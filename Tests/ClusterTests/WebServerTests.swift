@@ -1,8 +1,10 @@
+import Checkers
 import Cluster
 import Foundation
 import Glibc
 import LabKit
 import NIOHTTP1
+import NIOPosix
 import Testing
 
 @Suite("The cluster's HTTP", .serialized, .timeLimit(.minutes(30)))
@@ -138,6 +140,22 @@ struct WebServerTests {
     let head = HTTPRequestHead(
       version: .http1_1, method: .PUT, uri: "/kv/x", headers: HTTPHeaders(headers.map { ($0.key, $0.value) }))
     #expect((Visitor(port: 8_080).objection(to: WebRequest(head, body: [])) == nil) == isWelcome)
+  }
+
+  @Test("a history is judged beside the event loops, which serve others meanwhile")
+  func judgement() throws {
+    let ledger = ClientLedger<KeyValueInput, KeyValueOutput> { _ in
+      .undecided(reason: MultiThreadedEventLoopGroup.currentEventLoop == nil ? "beside" : "on a loop")
+    } describe: { input, _ in
+      ("\(input)", "")
+    }
+    _ = ledger.begin(.get("x"), at: 1)
+    let listener = try server.listen(on: .port(host: "127.0.0.1", 0)) { _ in
+      .text(await ledger.summary(since: 0, holds: "").text)
+    }
+    defer { listener.close() }
+    let answer = send(Array("GET / HTTP/1.0\r\n\r\n".utf8), to: try #require(listener.port))
+    #expect(answer.hasSuffix("\r\n\r\nbeside"), "\(answer)")
   }
 
   @Test("who is sent on to another node takes the whole question along")

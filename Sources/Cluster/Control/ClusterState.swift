@@ -41,8 +41,9 @@ extension LiveCluster {
   ///
   /// - Parameter port: The port of each node.
   func state(afterEvent event: Int, afterMessage message: Int, run: String, port: (LiveNode) -> Int?)
-    -> ClusterState
+    async -> ClusterState
   {
+    let history = await plan.service.history(since: chronicle.startMicroseconds)
     let news = chronicle.news(afterEvent: event, afterMessage: message)
     let network = network.withLock { $0 }
     return ClusterState(
@@ -65,6 +66,6 @@ extension LiveCluster {
       },
       lastEvent: news.lastEvent, events: news.events, lastMessage: news.lastMessage,
       messagesASecond: news.messagesASecond, messages: news.messages,
-      history: plan.service.history(since: chronicle.startMicroseconds))
+      history: history)
   }
 }

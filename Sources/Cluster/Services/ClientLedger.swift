@@ -1,4 +1,5 @@
 import Checkers
+import NIOPosix
 import Synchronization
 
 /// What the clients of a live cluster asked for and were told, and what a checker says of it.
@@ -97,8 +98,8 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
   /// Judges what is new, unless that was done a moment ago and takes long.
   ///
   /// - Parameter startMicroseconds: From when on times are counted, by `Clock`.
-  package func summary(since startMicroseconds: Int, holds: String) -> HistorySummary {
-    judgeIfDue()
+  package func summary(since startMicroseconds: Int, holds: String) async -> HistorySummary {
+    await judgeIfDue()
     return state.withLock { state in
       let recent = state.operations.indices.suffix(30).map {
         entry(at: $0, in: state, since: startMicroseconds)
@@ -141,7 +142,7 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
       node: state.nodes[place], request: words.request, answer: answer)
   }
 
-  private func judgeIfDue() {
+  private func judgeIfDue() async {
     guard let judge else { return }
     let now = Clock.uptimeMicroseconds
     let news = state.withLock { state -> (operations: [Operation<Input, Output>], changes: Int)? in
@@ -154,7 +155,12 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
     }
     guard let (operations, changes) = news else { return }
     let verdict: Verdict
-    do { verdict = judge(try History(operations)) } catch { verdict = .undecided(reason: "\(error)") }
+    // Not on the event loop that serves who asks, and others with them.
+    do {
+      verdict = try await NIOThreadPool.singleton.runIfActive { judge(try History(operations)) }
+    } catch {
+      verdict = .undecided(reason: "\(error)")
+    }
     let end = Clock.uptimeMicroseconds
     state.withLock {
       $0.isJudging = false

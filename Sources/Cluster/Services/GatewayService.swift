@@ -29,8 +29,8 @@ public final class GatewayService: LiveService {
       : "leaves \(now[resting]) \(now[resting] == 1 ? "instance" : "instances") alone"
   }
 
-  public func history(since startMicroseconds: Int) -> HistorySummary {
-    ledger.summary(since: startMicroseconds, holds: "lab chaos judges the answers")
+  public func history(since startMicroseconds: Int) async -> HistorySummary {
+    await ledger.summary(since: startMicroseconds, holds: "lab chaos judges the answers")
   }
 
   /// A part of a page, as JSON has it: `fresh`, `kept` or `missing`.

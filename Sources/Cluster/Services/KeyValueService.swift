@@ -144,8 +144,8 @@ public final class KeyValueService: LiveService {
     }
   }
 
-  public func history(since startMicroseconds: Int) -> HistorySummary {
-    ledger.summary(since: startMicroseconds, holds: "linearizable so far")
+  public func history(since startMicroseconds: Int) async -> HistorySummary {
+    await ledger.summary(since: startMicroseconds, holds: "linearizable so far")
   }
 }
 

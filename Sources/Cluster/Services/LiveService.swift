@@ -19,7 +19,7 @@ public protocol LiveService: Sendable {
   /// What its clients have seen so far, and whether that keeps the week's promise.
   ///
   /// - Parameter startMicroseconds: From when on times are counted, by `Clock`.
-  func history(since startMicroseconds: Int) -> HistorySummary
+  func history(since startMicroseconds: Int) async -> HistorySummary
 }
 
 /// What the clients of a live cluster have seen, as the page shows it.

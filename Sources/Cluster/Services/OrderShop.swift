@@ -27,8 +27,8 @@ public final class OrderShop: LiveService {
   public func role(of fields: [Int]) -> String? { nil }
   public func change(from before: [Int], to now: [Int]) -> String? { nil }
 
-  public func history(since startMicroseconds: Int) -> HistorySummary {
-    ledger.summary(since: startMicroseconds, holds: "lab chaos judges what becomes of orders")
+  public func history(since startMicroseconds: Int) async -> HistorySummary {
+    await ledger.summary(since: startMicroseconds, holds: "lab chaos judges what becomes of orders")
   }
 
   // MARK: Requests

@@ -171,8 +171,8 @@ public final class StoreService: LiveService {
 
   // MARK: What clients saw
 
-  public func history(since startMicroseconds: Int) -> HistorySummary {
-    ledger.summary(since: startMicroseconds, holds: "no acknowledged write was lost so far")
+  public func history(since startMicroseconds: Int) async -> HistorySummary {
+    await ledger.summary(since: startMicroseconds, holds: "no acknowledged write was lost so far")
   }
 
   /// The promise of stage 2D; that of 2C, as long as the store has never returned siblings.
