@@ -66,7 +66,7 @@ struct BuildTests {
       try errors(student) == ["Sources/Raft/Link.swift:2: error: undefined reference to 'no_such_symbol'"])
   }
 
-  @Test("below an error stands what the compiler notes about it, where it helps")
+  @Test("below an error stands what the compiler notes about it, where it helps, and nothing about a warning")
   func notes() throws {
     let student = try StudentCourse()
     let file = student.sources.appendingPathComponent("Notes.swift")
@@ -75,6 +75,7 @@ struct BuildTests {
       """
       enum Weather { case sun, rain }
       func umbrellas(_ weather: Weather) -> Int { switch weather { case .rain: 1 } }
+      func tell(_ weather: Weather?) { print("error: ", weather) }
       """, to: "Notes.swift")
     let missing = try errors(student)
     #expect(missing.count == 1 && missing[0].hasSuffix("\n  note: add missing case: '.sun'"), "\(missing)")

@@ -31,10 +31,10 @@ public struct FailureSignature: Codable, Sendable, Equatable {
       runner.workers = 1
       runner.kept = KeptPools()
       let base = runner.baseSeed
-      let end = ContinuousClock.now + .milliseconds(300)
+      let end = SuspendingClock.now + .milliseconds(300)
       var ways: Set<String> = []
       var (failed, run) = (0, 0)
-      while run < Self.mostRuns, failed < Self.mostFailures, run == 0 || ContinuousClock.now < end {
+      while run < Self.mostRuns, failed < Self.mostFailures, run == 0 || SuspendingClock.now < end {
         runner.baseSeed = SuiteRunner.seed(run, base: base)
         let result = runner.run(scenario, seeds: 1)
         run += 1

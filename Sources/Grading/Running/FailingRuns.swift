@@ -50,8 +50,8 @@ public struct FailingRuns {
     runner.workers = 1
     runner.isSandboxed = bench.isSandboxed
     runner.kept = KeptPools()
-    let end = ContinuousClock.now + Self.patience
-    for number in 0..<Self.mostTries where ContinuousClock.now < end {
+    let end = SuspendingClock.now + Self.patience
+    for number in 0..<Self.mostTries where SuspendingClock.now < end {
       runner.baseSeed = SuiteRunner.seed(number, base: seed)
       let result = runner.run(scenario, seeds: 1)
       guard result.outcome.rawValue == score.outcome,
@@ -65,7 +65,7 @@ public struct FailingRuns {
     }
     var graded = SubmissionGrader.runner(
       for: program, in: bench.suite, secret, isSandboxed: bench.isSandboxed)
-    graded.deadline = ContinuousClock.now + Self.patience * 3
+    graded.deadline = SuspendingClock.now + Self.patience * 3
     let result = graded.runSeed(scenario, seed, graded.makePool(), recording: .trace)
     guard result.outcome.rawValue == score.outcome else { return nil }
     return try release(result, scenario, seed, isRepeatable: false)

@@ -44,19 +44,19 @@ public struct SubmissionGrader {
   /// - Throws: `LabError` where scenarios ended in an error in lab. What came of the others is written down all
   ///   the same.
   public func grade(_ attempt: OpenAttempt, at digest: String) throws {
-    let started = ContinuousClock.now
+    let started = SuspendingClock.now
     func end(_ outcome: Outcome, _ message: String?, _ remarks: [String] = [], built: Duration) throws {
       try gradebook.finish(
         attempt,
         AttemptEnd(
           outcome: outcome.rawValue, message: message, remarks: remarks,
           buildMilliseconds: Int(built / .milliseconds(1)),
-          wallMilliseconds: Int((ContinuousClock.now - started) / .milliseconds(1))))
+          wallMilliseconds: Int((SuspendingClock.now - started) / .milliseconds(1))))
     }
     let sources = try gradebook.files(of: digest)
     do {
       try bench.withProgram(of: sources) { program in
-        let built = ContinuousClock.now - started
+        let built = SuspendingClock.now - started
         let (outcomes, remarks, errors) = try run(program.path, attempt)
         try end(
           Outcome.combined(outcomes), nil, program.forbiddenUses.map(\.description) + remarks, built: built)
@@ -65,7 +65,7 @@ public struct SubmissionGrader {
     } catch let failure as BuildFailure {
       let errors = failure.errors.isEmpty ? ["the compiler said nothing"] : failure.errors
       try end(
-        .didNotBuild, errors.prefix(20).joined(separator: "\n"), built: ContinuousClock.now - started)
+        .didNotBuild, errors.prefix(20).joined(separator: "\n"), built: SuspendingClock.now - started)
     }
   }
 
@@ -77,7 +77,7 @@ public struct SubmissionGrader {
   ) throws -> (outcomes: [Outcome], remarks: [String], errors: [String]) {
     var runner = Self.runner(
       for: program, in: suite, try SecretKey(terms.key), isSandboxed: bench.isSandboxed)
-    let deadline = ContinuousClock.now + .seconds(limits.runningSeconds)
+    let deadline = SuspendingClock.now + .seconds(limits.runningSeconds)
     let done = Dictionary(attempt.takenOver.map { ($0.scenario, $0) }) { $1 }
     var outcomes: [Outcome] = []
     var remarks: [String] = []
@@ -103,7 +103,7 @@ public struct SubmissionGrader {
           let end = min(deadline, .now + .seconds(limits.scenarioSeconds))
           runner.deadline = end
           result = runner.run(scenario, seeds: scenario.seeds(whereOthersRun: terms.seeds))
-          if result.outcome == .passed || result.outcome == .notExercised, ContinuousClock.now > end {
+          if result.outcome == .passed || result.outcome == .notExercised, SuspendingClock.now > end {
             result.outcome = .exhausted
             result.message =
               end < deadline

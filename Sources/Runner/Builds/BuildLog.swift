@@ -30,11 +30,15 @@ struct BuildLog {
     var errors: [(text: String, notes: [String])] = []
     var current: Int?
     for line in text.components(separatedBy: "\n") {
-      if line.contains("error: "), !line.hasPrefix(" ") {
+      // Lines of code are shown with their numbers.
+      let isHeading = line.first.map { !$0.isWhitespace && !$0.isWholeNumber } ?? false
+      if isHeading, line.contains("error: ") {
         current = places[line] ?? errors.count
         guard places[line] == nil else { continue }
         places[line] = errors.count
         errors.append((line.replacingOccurrences(of: prefix, with: ""), []))
+      } else if isHeading, line.contains("warning: ") {
+        current = nil
       } else if let current, let start = line.firstRange(of: "note: ")?.upperBound {
         let note = String(line[start...])
         let isIdle = Self.idleNotes.contains { note.hasPrefix($0) } || errors[current].notes.contains(note)

@@ -1,6 +1,5 @@
 import Foundation
 import Glibc
-import LinuxCalls
 
 /// A tool of the system's that works on what nobody trusts: in one folder, within limits, and in a sandbox where there is one.
 public struct BoundedTool {
@@ -52,16 +51,13 @@ public struct BoundedTool {
   ///
   /// - Parameter input: What it reads; nothing if there is none.
   public func start(_ words: [String], environment: [String: String], input: Int32?) throws -> Running {
-    var pipe: [Int32] = [0, 0]
-    guard lab_pipe(&pipe) == 0 else {
-      throw LabError("cannot make a pipe: \(String(cString: strerror(errno)))")
-    }
-    defer { close(pipe[1]) }
+    let pipe = try ProcessStart.makePipe()
+    defer { close(pipe.write) }
     do {
-      let pid = try start(words, environment, input, printingTo: pipe[1])
-      return Running(pid: pid, output: pipe[0])
+      let pid = try start(words, environment, input, printingTo: pipe.write)
+      return Running(pid: pid, output: pipe.read)
     } catch {
-      close(pipe[0])
+      close(pipe.read)
       throw error
     }
   }

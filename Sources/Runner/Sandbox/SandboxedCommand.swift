@@ -1,6 +1,5 @@
 import Foundation
 import Glibc
-import LinuxCalls
 
 /// A command that runs in a sandbox to its end, such as a build.
 public struct SandboxedCommand: Sendable {
@@ -28,20 +27,18 @@ public struct SandboxedCommand: Sendable {
 
   /// Runs the command. Whatever it started is gone when this returns.
   public func run() throws -> Result {
-    var prints: [Int32] = [0, 0]
-    guard lab_pipe(&prints) == 0 else {
-      throw LabError("cannot make a pipe: \(String(cString: strerror(errno)))")
-    }
-    defer { close(prints[0]) }
+    let prints = try ProcessStart.makePipe()
+    defer { close(prints.read) }
     let pid: pid_t
     do {
-      defer { close(prints[1]) }
+      defer { close(prints.write) }
       let filter = try sandbox.makeFilter()
       defer { close(filter) }
       pid = try ProcessStart.start(
-        sandbox.launcher(filter: 3) + words, environment: [:], printingTo: prints[1], descriptors: [filter])
+        sandbox.launcher(filter: 3) + words, environment: [:], printingTo: prints.write,
+        descriptors: [filter])
     }
-    let (text, excess) = watch(pid, prints[0])
+    let (text, excess) = watch(pid, prints.read)
     // Bubblewrap takes all that is inside with it.
     if excess != nil { kill(pid, SIGKILL) }
     var status: Int32 = 0
@@ -56,7 +53,7 @@ public struct SandboxedCommand: Sendable {
 
   /// Collects what the command prints until it has ended, or has taken more than it may.
   private func watch(_ pid: pid_t, _ output: Int32) -> ([UInt8], Result.End?) {
-    let started = ContinuousClock.now
+    let started = SuspendingClock.now
     // For one that waits for something that never comes.
     let patience = Duration.seconds(30 * processorSeconds)
     var text: [UInt8] = []

@@ -10,7 +10,7 @@ final class SeedQueue: @unchecked Sendable {
   private var isStopped = false
   private var inconclusive = 0
   private var results: [(number: Int, seed: UInt64, nodes: Int, result: SuiteRunner.SeedResult)] = []
-  private var haste: (begin: ContinuousClock.Instant, fewest: Int)?
+  private var haste: (begin: SuspendingClock.Instant, fewest: Int)?
 
   init(count: Int, keepsGoing: Bool) {
     self.count = count
@@ -18,7 +18,7 @@ final class SeedQueue: @unchecked Sendable {
   }
 
   /// Hands out no more seeds after an instant, once so many have passed.
-  func hurry(after instant: ContinuousClock.Instant, onceHavePassed fewest: Int) {
+  func hurry(after instant: SuspendingClock.Instant, onceHavePassed fewest: Int) {
     lock.withLock { haste = (instant, fewest) }
   }
 
@@ -31,7 +31,7 @@ final class SeedQueue: @unchecked Sendable {
   }
 
   private var isLate: Bool {
-    haste.map { results.count - inconclusive >= $0.fewest && ContinuousClock.now > $0.begin } ?? false
+    haste.map { results.count - inconclusive >= $0.fewest && SuspendingClock.now > $0.begin } ?? false
   }
 
   /// Seeds that came to something are rarer than those that did not.

@@ -33,7 +33,7 @@ public struct Soak {
 
   /// Runs until the time is up, or until no scenario is left that can be run, and returns the sums.
   public func run() throws -> [StageResult] {
-    let deadline = ContinuousClock.now + duration
+    let deadline = SuspendingClock.now + duration
     var sums: [String: ScenarioResult] = [:]
     var seen: Set<String> = []
     var round = 0
@@ -42,7 +42,7 @@ public struct Soak {
       isGoingOn = false
       for selected in selection {
         for scenario in selected.scenarios where sums[scenario.id]?.outcome != .notImplemented {
-          guard ContinuousClock.now < deadline else { break }
+          guard SuspendingClock.now < deadline else { break }
           try tell(.scenarioBegan(scenario, round: round))
           var runner = runner
           runner.baseSeed = SuiteRunner.seed(round, base: runner.baseSeed)

@@ -22,8 +22,8 @@ public struct SuiteRunner: Sendable {
   /// How long a scenario may go on beginning seeds once `fewestSeeds` have passed. Nodes that take long for each call would
   /// make their author wait for the better part of an hour.
   public var patience: Duration?
-  /// No seed is begun after this instant.
-  public var deadline: ContinuousClock.Instant?
+  /// No seed is begun after this instant. The time that a machine sleeps does not count, here and in all limits of work.
+  public var deadline: SuspendingClock.Instant?
 
   public init(program: String, baseSeed: UInt64) {
     self.program = program
@@ -92,18 +92,18 @@ public struct SuiteRunner: Sendable {
     let workers = min(workers, count)
     let shared = SeedQueue(count: count, keepsGoing: keepsGoing)
     let fewest = max(Self.fewestSeeds, scenario.pool?.leastSeeds ?? 0)
-    let started = ContinuousClock.now
+    let started = SuspendingClock.now
     if let patience { shared.hurry(after: started + patience, onceHavePassed: fewest) }
     DispatchQueue.concurrentPerform(iterations: workers) { worker in
       let pool = kept?.pool(of: worker, makePool) ?? makePool(worker: worker)
-      while deadline.map({ ContinuousClock.now < $0 }) ?? true, let number = shared.next() {
+      while deadline.map({ SuspendingClock.now < $0 }) ?? true, let number = shared.next() {
         let seed = Self.seed(number, base: baseSeed)
         let result = runSeed(scenario, seed, pool)
         let ended = shared.add(result, number, seed, Self.configuration(scenario, seed: seed).nodes)
         seedEnded?(ended)
       }
     }
-    return shared.result(of: scenario, wall: ContinuousClock.now - started, workers: workers)
+    return shared.result(of: scenario, wall: SuspendingClock.now - started, workers: workers)
   }
 
   /// So many seeds say something of a scenario.

@@ -39,12 +39,11 @@ public final class Trial {
   /// Values persisted by all nodes.
   public private(set) var persistCount = 0
   public private(set) var replies: [Int: (timeMicroseconds: Int, body: [UInt8])] = [:]
-  /// Sees every record, in order, before anything else happens.
+  /// Sees every record, or only news, in order, before anything else happens.
   public var observe: ((_ timeMicroseconds: Int, _ record: TraceRecord) throws -> Void)?
-  /// Whether `observe` sees also which messages and timers nodes ask for, and what they persist: half of all records.
-  public var observesEffects = true
-  /// Whether `observe` sees also the messages, timers and requests that nodes handle.
-  public var observesCalls = true
+  /// Whether `observe` is spared three quarters of all records: the messages, timers and values to persist that nodes ask for,
+  /// and the messages, timers and requests that they handle, but for the first of these after an output.
+  public var observesOnlyNews = false
   /// What the scenario measured against its bounds.
   public internal(set) var measurements: [BoundedQuantity] = []
   /// What the run adds to the sum over all seeds.
@@ -78,6 +77,8 @@ public final class Trial {
   private let alterations: Alterations
   private var hasSeenFault = false
   private var isKeepingEverything = false
+  /// Whether something was put out, and no message, timer or request was handled since.
+  private var hasFreshOutput = false
   private var wholeness: Wholeness
   private var storm = MessageStorm()
 
@@ -226,17 +227,17 @@ public final class Trial {
     recording?.append(contentsOf: batch)
     // Held for the whole batch, not taken up anew for every record.
     let observe = observe
-    let passesEffects = observe == nil || !observesEffects
+    let seesOnlyNews = observe == nil || observesOnlyNews
     var wire = WireReader(batch)
     while let tag = try reader.nextTag(&wire) {
-      if passesEffects, let effect = try reader.passEffect(tag, &wire) {
+      if seesOnlyNews, let effect = try reader.passEffect(tag, &wire) {
         recordsSeen += 1
         hasSeenFault = hasSeenFault || effect.fate != SendFate.ordinary.rawValue
         if tag == .sent { countSent(effect.name) }
         if tag == .persisted { persistCount += 1 }
         continue
       }
-      if observe == nil || !observesCalls, try reader.passCall(tag, &wire) {
+      if seesOnlyNews, !hasFreshOutput, try reader.passCall(tag, &wire) {
         recordsSeen += 1
         noteEvent(at: reader.timeMicroseconds)
         continue
@@ -261,6 +262,8 @@ public final class Trial {
       case .diskWeighed(let node, let bytes) where bytesOnDisk.indices.contains(node):
         bytesOnDisk[node] = bytes
       case .persisted: persistCount += 1
+      case .output: hasFreshOutput = true
+      case .delivered, .timerFired, .requested: hasFreshOutput = false
       case .replied(_, _, let operation, true, let body): replies[operation] = (time, body)
       default: break
       }

@@ -11,7 +11,7 @@ public struct NearestPass: Sendable {
   /// Those of the failing run.
   public let alterations: Alterations
   /// No try is begun later.
-  public let deadline: ContinuousClock.Instant
+  public let deadline: SuspendingClock.Instant
 
   public init(
     _ runner: SuiteRunner, _ scenario: Scenario, seed: UInt64, _ alterations: Alterations,
@@ -50,7 +50,7 @@ public struct NearestPass: Sendable {
   /// The runs that keep the promise, each carried out when it is asked for.
   private func passes(_ failing: SuiteRunner.SeedResult) -> some Sequence<Found> {
     let pool = ProcessPool(program: runner.program)
-    return candidates(failing).lazy.prefix { _ in ContinuousClock.now < deadline }
+    return candidates(failing).lazy.prefix { _ in SuspendingClock.now < deadline }
       .compactMap { candidate, message in
         let result = runner.runSeed(
           scenario, seed, pool, recording: .traceWithSources, alterations: candidate)

@@ -16,7 +16,7 @@ public struct Shrinker: Sendable {
   public let scenario: Scenario
   public let seed: UInt64
   /// No try is begun later.
-  public let deadline: ContinuousClock.Instant
+  public let deadline: SuspendingClock.Instant
 
   public init(_ runner: SuiteRunner, _ scenario: Scenario, seed: UInt64, for duration: Duration) {
     self.runner = runner
@@ -63,7 +63,7 @@ private final class Search {
   }
 
   private var scenario: Scenario { shrinker.scenario }
-  private var isOver: Bool { ContinuousClock.now >= shrinker.deadline }
+  private var isOver: Bool { SuspendingClock.now >= shrinker.deadline }
 
   private func run(_ alterations: Alterations, recording: Recording = .nothing) -> SuiteRunner.SeedResult {
     workshop.run(alterations, on: 0, recording: recording)

@@ -82,9 +82,9 @@ public final class ChildProcess {
     forkServer = control
     let filter = try sandbox?.makeFilter()
     defer { if let filter { close(filter) } }
-    let toChild = try Self.makePipe()
-    let fromChild = try Self.makePipe()
-    let prints = try Self.makePipe()
+    let toChild = try ProcessStart.makePipe()
+    let fromChild = try ProcessStart.makePipe()
+    let prints = try ProcessStart.makePipe()
     let shared = lab_shared_memory("lab-note")
     guard shared >= 0, ftruncate(shared, 4096) == 0,
       let page = mmap(nil, 4096, PROT_READ | PROT_WRITE, MAP_SHARED, shared, 0), page != MAP_FAILED
@@ -119,14 +119,6 @@ public final class ChildProcess {
     terminate()
     for descriptor in [input, output, printed] { close(descriptor) }
     munmap(note, 4096)
-  }
-
-  private static func makePipe() throws -> (read: Int32, write: Int32) {
-    var ends: [Int32] = [0, 0]
-    guard lab_pipe(&ends) == 0 else {
-      throw LabError("cannot make a pipe: \(String(cString: strerror(errno)))")
-    }
-    return (ends[0], ends[1])
   }
 
   /// The node whose handler ran last, and the how many-th handler it was; nil where every boot has a process of its own,
@@ -199,17 +191,15 @@ public final class ChildProcess {
     traffic.frames += 1
     traffic.bytes += outbox.count
     var written = 0
-    var waitedMilliseconds = 0
+    var wait = Wait()
     while written < outbox.count {
       let count = outbox.withUnsafeBytes { write(input, $0.baseAddress! + written, $0.count - written) }
       if count > 0 {
         written += count
       } else if errno == EAGAIN {
-        var polled = pollfd(fd: input, events: Int16(POLLOUT), revents: 0)
-        guard poll(&polled, 1, 50) == 0 else { continue }
-        waitedMilliseconds += 50
-        drainPrinted()
-        try watchOver(waitedMilliseconds)
+        var awaited = [pollfd(fd: input, events: Int16(POLLOUT), revents: 0), polled[1]]
+        let ready = poll(&awaited, 2, 50)
+        try attend(&wait, hasPrinted: ready > 0 && awaited[1].revents != 0)
       } else if errno != EINTR {
         throw troubleAtEnd()
       }
@@ -246,13 +236,11 @@ public final class ChildProcess {
   }
 
   private func readBytes(upTo count: Int) throws(Trouble) {
-    var waitedMilliseconds = 0
-    /// When the process was last watched over, or when `lab` found that it has to wait.
-    var watched: ContinuousClock.Instant?
+    var wait = Wait()
     while true {
       // Mostly a frame comes at once, and is waited for alone: to look at what is printed as well, and at the clock, takes
       // as long as to read the frame.
-      let ready = watched == nil ? poll(&polled, 1, 1) : poll(&polled, 2, 50)
+      let ready = wait.watched == nil ? poll(&polled, 1, 1) : poll(&polled, 2, 50)
       if ready < 0 && errno != EINTR { throw .badFrame("poll: \(String(cString: strerror(errno)))") }
       if ready > 0, polled[0].revents != 0 {
         let got = inbox.withUnsafeMutableBytes {
@@ -263,21 +251,33 @@ public final class ChildProcess {
         filled += max(0, got)
         if filled >= count { return }
       }
-      guard let last = watched else {
-        watched = .now
-        continue
-      }
-      if ready > 0, polled[1].revents != 0 { drainPrinted() }
-      if printedBytes > limits.outputBytes {
-        terminate()
-        throw .outputFlood(bytes: printedBytes)
-      }
-      // A program that prints all the while, or answers byte by byte, is watched as well as a silent one.
-      guard last.duration(to: .now) >= .milliseconds(50) else { continue }
-      waitedMilliseconds += 50
-      watched = .now
-      try watchOver(waitedMilliseconds)
+      try attend(&wait, hasPrinted: ready > 0 && polled[1].revents != 0)
     }
+  }
+
+  /// A wait for the process to take a frame, or to answer.
+  private struct Wait {
+    var milliseconds = 0
+    /// When the process was last watched over, or when `lab` found that it has to wait.
+    var watched: SuspendingClock.Instant?
+  }
+
+  /// Takes in what the process prints while `lab` waits for it, and watches over it now and then.
+  private func attend(_ wait: inout Wait, hasPrinted: Bool) throws(Trouble) {
+    guard let last = wait.watched else {
+      wait.watched = .now
+      return
+    }
+    if hasPrinted { drainPrinted() }
+    if printedBytes > limits.outputBytes {
+      terminate()
+      throw .outputFlood(bytes: printedBytes)
+    }
+    // A program that prints all the while, or takes and answers byte by byte, is watched as well as a silent one.
+    guard last.duration(to: .now) >= .milliseconds(50) else { return }
+    wait.milliseconds += 50
+    wait.watched = .now
+    try watchOver(wait.milliseconds)
   }
 
   private func watchOver(_ waitedMilliseconds: Int) throws(Trouble) {
@@ -358,6 +358,8 @@ public final class ChildProcess {
     var buffer = [UInt8](repeating: 0, count: 1 << 16)
     while true {
       let got = read(printed, &buffer, buffer.count)
+      // Who has closed it prints no more: to wait for that as well would end every wait at once.
+      if got == 0 { polled[1].fd = -1 }
       guard got > 0 else { return }
       printedBytes += got
       let room = max(0, (64 << 10) - head.count)
@@ -369,10 +371,4 @@ public final class ChildProcess {
       if printedBytes > limits.outputBytes { return }
     }
   }
-}
-
-/// An error in lab itself or in what surrounds it, in words for the person at the terminal.
-public struct LabError: Error, Sendable, CustomStringConvertible {
-  public let description: String
-  public init(_ description: String) { self.description = description }
 }

@@ -11,6 +11,15 @@ enum ProcessStart {
     }
   }
 
+  /// A pipe whose ends a program has only if it is given them.
+  static func makePipe() throws -> (read: Int32, write: Int32) {
+    var ends: [Int32] = [0, 0]
+    guard lab_pipe(&ends) == 0 else {
+      throw LabError("cannot make a pipe: \(String(cString: strerror(errno)))")
+    }
+    return (ends[0], ends[1])
+  }
+
   /// Starts a program that prints into a descriptor and finds `descriptors` as 3, 4 and so on.
   ///
   /// - Parameters:

@@ -2,12 +2,12 @@ import Glibc
 
 /// What a run may take of `lab` itself, whose memory holds all messages that are on their way, and all that was answered.
 public final class RunBudget {
-  private let deadline: ContinuousClock.Instant?
+  private let deadline: SuspendingClock.Instant?
   private let residentBytes: Int
   /// How much has come since the memory was last looked at.
   private var unseenBytes = 0
 
-  public init(deadline: ContinuousClock.Instant?, residentBytes: Int = 2 << 30) {
+  public init(deadline: SuspendingClock.Instant?, residentBytes: Int = 2 << 30) {
     self.deadline = deadline
     self.residentBytes = residentBytes
   }
@@ -16,7 +16,7 @@ public final class RunBudget {
   ///
   /// - Throws: A `ProgramTrouble` if the run has taken too much.
   func spend(bytes: Int) throws {
-    if let deadline, ContinuousClock.now > deadline {
+    if let deadline, SuspendingClock.now > deadline {
       throw ProgramTrouble(outcome: .exhausted, message: "time: the submission has used all that it may")
     }
     unseenBytes += bytes

@@ -8,6 +8,7 @@ final class RaftCluster {
   /// The last index that each node's state machine has come to in this boot, entry by entry or by a snapshot.
   private var appliedTo: [Int]
   private var safety: RaftSafety
+  /// What was put out last. It is judged when the next handler begins, or a node falls or starts.
   private var pendingOutputs: [(node: Int, output: RaftOutput)] = []
   private var nextCommand: UInt64 = 1
   private var proposed: Set<UInt64> = []
@@ -39,8 +40,7 @@ final class RaftCluster {
     claims = Array(repeating: .zero, count: trial.nodeCount + 1)
     safety = RaftSafety(nodes: trial.nodeCount, firstMembers: trial.firstMembers)
     appliedTo = restoredTo
-    trial.observesEffects = false
-    trial.observesCalls = false
+    trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in try judge(record) }
   }
 
@@ -76,20 +76,14 @@ final class RaftCluster {
           leader: max(0, Int(fields[3])) - 1, commitIndex: Int(fields[4]), lastIndex: Int(fields[5]),
           snapshotIndex: Int(fields[6]),
           members: UInt64(bitPattern: fields[7])))
-    case .output(let node, let body):
-      pendingOutputs.append((node, try RaftOutput(wireBytes: body)))
-      // They are judged when the next handler begins.
-      trial.observesCalls = true
+    case .output(let node, let body): pendingOutputs.append((node, try RaftOutput(wireBytes: body)))
     default: break
     }
   }
 
   private func judgeOutputs() throws {
     guard !pendingOutputs.isEmpty else { return }
-    defer {
-      pendingOutputs.removeAll(keepingCapacity: true)
-      trial.observesCalls = false
-    }
+    defer { pendingOutputs.removeAll(keepingCapacity: true) }
     for (node, output) in pendingOutputs {
       switch output {
       case .applied(let index, let term, let command):

@@ -80,7 +80,7 @@ struct GitBundle {
         fileBytes: 2 * limits.bundleBytes)
     } catch { throw .unreadable(reason: "no folder for git can be made in \(folder.path)") }
     let repository = tool.path + "/repository"
-    let end = ContinuousClock.now + .seconds(4 * limits.bundleSeconds)
+    let end = SuspendingClock.now + .seconds(4 * limits.bundleSeconds)
     try run(["init", "--bare", "--quiet", "--template=", repository], tool, until: end)
     let place = ["--git-dir", repository]
     guard lseek(file.fileDescriptor, off_t(packStart), SEEK_SET) == packStart else { throw .lastError("") }
@@ -168,7 +168,7 @@ struct GitBundle {
 
   /// Runs git and hands on what it prints.
   private func run(
-    _ arguments: [String], _ tool: BoundedTool, until end: ContinuousClock.Instant, input: FileHandle? = nil,
+    _ arguments: [String], _ tool: BoundedTool, until end: SuspendingClock.Instant, input: FileHandle? = nil,
     _ body: (any ByteStream) throws(SubmissionRefusal) -> Void = { (stream) throws(SubmissionRefusal) in
       var buffer = [UInt8](repeating: 0, count: 1 << 12)
       while try stream.fill(&buffer, count: buffer.count) > 0 {}
@@ -210,15 +210,15 @@ struct GitBundle {
 /// A pipe that is waited for no longer than until some time.
 private final class TimedStream: ByteStream {
   private let stream: FileStream
-  private let end: ContinuousClock.Instant
+  private let end: SuspendingClock.Instant
 
-  init(_ descriptor: Int32, until end: ContinuousClock.Instant) {
+  init(_ descriptor: Int32, until end: SuspendingClock.Instant) {
     stream = FileStream(descriptor)
     self.end = end
   }
 
   func read(into buffer: inout [UInt8], _ part: Range<Int>) throws(SubmissionRefusal) -> Int {
-    while ContinuousClock.now < end {
+    while SuspendingClock.now < end {
       var polled = pollfd(fd: stream.descriptor, events: Int16(POLLIN), revents: 0)
       if poll(&polled, 1, 100) > 0 { return try stream.read(into: &buffer, part) }
     }

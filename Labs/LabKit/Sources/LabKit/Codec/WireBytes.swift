@@ -8,23 +8,14 @@ public struct WireWriter: Sendable {
 
   @inlinable public mutating func byte(_ value: UInt8) { bytes.append(value) }
 
-  @inlinable public mutating func unsigned(_ value: UInt64) {
-    var rest = value
-    while rest >= 0x80 {
-      bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-      rest >>= 7
-    }
-    bytes.append(UInt8(truncatingIfNeeded: rest))
-  }
+  @inlinable public mutating func unsigned(_ value: UInt64) { value.forEachWireByte { bytes.append($0) } }
 
   /// Eight bytes, lowest first: shorter than `unsigned` for numbers that use them all, and faster.
   mutating func word(_ value: UInt64) {
     withUnsafeBytes(of: value.littleEndian) { bytes.append(contentsOf: $0) }
   }
 
-  @inlinable public mutating func integer(_ value: Int) {
-    unsigned(UInt64(bitPattern: Int64((value << 1) ^ (value >> 63))))
-  }
+  @inlinable public mutating func integer(_ value: Int) { unsigned(UInt64(zigzag: value)) }
 
   @inlinable public mutating func raw(_ value: some Collection<UInt8>) {
     unsigned(UInt64(value.count))
@@ -39,6 +30,22 @@ public struct WireWriter: Sendable {
   mutating func optional(_ text: String?) {
     byte(text == nil ? 0 : 1)
     if let text { self.text(text) }
+  }
+}
+
+extension UInt64 {
+  /// A signed number as the wire format codes it: one near zero stays small.
+  @inlinable init(zigzag value: Int) { self.init(bitPattern: Int64((value << 1) ^ (value >> 63))) }
+
+  /// Hands over the number's bytes in the wire format, in order. Always inlined: a call for each byte would take longer than
+  /// to write it.
+  @inlinable @inline(__always) func forEachWireByte(_ body: (UInt8) -> Void) {
+    var rest = self
+    while rest >= 0x80 {
+      body(UInt8(truncatingIfNeeded: rest) | 0x80)
+      rest >>= 7
+    }
+    body(UInt8(truncatingIfNeeded: rest))
   }
 }
 

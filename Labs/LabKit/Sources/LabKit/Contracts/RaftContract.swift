@@ -237,8 +237,7 @@ public enum RaftBounds {
   public static let leastCommandsBesideDeafNode = 30
   /// How long a node hears nobody and campaigns.
   public static let deafSeconds = 10
-  /// Round trips of 200 ms until a node whose last 50 entries, of 5 terms, conflict with the leader's takes in the
-  /// leader's.
+  /// Round trips until a node whose last 50 entries, of 5 terms, conflict with the leader's takes in the leader's.
   public static let mostRoundTripsToCatchUp = 21
   /// Proposals made at one time are applied everywhere within this time.
   public static let concurrentSeconds = 5

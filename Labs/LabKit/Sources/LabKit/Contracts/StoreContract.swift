@@ -117,7 +117,9 @@ public enum Quorum: WireValue, Codable {
 /// never wrong.
 ///
 /// A change takes two views. The first opens it: `next` says who the members will be. When each node of both lists has settled
-/// that one, those left out that have left for good, the second closes it. There is one change at a time.
+/// that one, those left out that had left for good before, the second closes it. If a node leaves for good meanwhile, another
+/// view with the same `members` opens the change again: heirs may lack what that node took in last. There is one change at a
+/// time.
 public struct MembershipView: WireValue, Codable {
   /// Counts the views, from 1. Before its first one a node takes the `members` that it was made with for view 0.
   public let number: Int

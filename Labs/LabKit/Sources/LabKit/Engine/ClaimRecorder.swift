@@ -81,3 +81,11 @@
     }
   }
 }
+
+extension SIMD8<Int64> {
+  /// Takes in the fields that a status record holds behind its node: those that have changed.
+  mutating func readChanges(_ reader: inout WireReader) throws(WireError) {
+    let mask = try reader.byte()
+    for field in 0..<8 where mask & (1 << UInt8(field)) != 0 { self[field] = Int64(try reader.integer()) }
+  }
+}

@@ -48,6 +48,8 @@
   @exclusivity(unchecked) private var cuts: [Bool]
   @exclusivity(unchecked) private var linkCounts: [Int32]
   @exclusivity(unchecked) private var queue = EventQueue()
+  /// The number of the timer event that was put in last, by which one that counts no more is told.
+  @exclusivity(unchecked) private var lastGeneration: Int32 = 0
   private var requests: [(body: [UInt8], token: Token)?] = []
   private var freeRequests: [Int32] = []
   @exclusivity(unchecked) private var trace: TraceWriter
@@ -173,8 +175,7 @@
   private func weighDisks() throws {
     for index in processes.indices {
       let bytes = try processes[index].disk.values.reduce(0) { $0 + (try $1.bytes().count) }
-      trace.append(.diskWeighed)
-      trace.wire.byte(UInt8(index + 1))
+      trace.append(.diskWeighed, node: index + 1)
       trace.wire.integer(bytes)
     }
   }
@@ -287,8 +288,7 @@
     processes[index].boot += 1
     processes[index].clockTime = now
     processes[index].clockReading = 0
-    trace.begin(.started, at: now)
-    trace.wire.byte(UInt8(index + 1))
+    record(.started, index + 1)
     trace.wire.unsigned(UInt64(processes[index].boot))
     try call(index, .start(processes[index].disk))
   }
@@ -315,20 +315,14 @@
       guard processes[index].isUp,
         let position = processes[index].timers.firstIndex(where: { $0.generation == event.number })
       else { return }
-      if processes[index].isPaused {
-        processes[index].held.append(event)
-        return
-      }
+      if holdIfPaused(event, index) { return }
       let name = processes[index].timers.remove(at: position).name
       let number = trace.number(of: name)
       record(.timerFired, index + 1)
       trace.wire.unsigned(UInt64(number))
       try call(index, .timer(name))
     case .message:
-      if processes[index].isUp && processes[index].isPaused {
-        processes[index].held.append(event)
-        return
-      }
+      if holdIfPaused(event, index) { return }
       let kind = trace.number(of: messages.kind(event.slot))
       let isLost = !processes[index].isUp || cuts[(Int(event.from) - 1) * boxes.count + index]
       record(isLost ? .lost : .delivered, index + 1)
@@ -342,10 +336,7 @@
       let isLast = messages.consume(event.slot)
       try call(index, .message(slot: event.slot, isLast: isLast, from: Int(event.from)))
     case .request:
-      if processes[index].isUp && processes[index].isPaused {
-        processes[index].held.append(event)
-        return
-      }
+      if holdIfPaused(event, index) { return }
       guard let (body, token) = takeRequest(event.slot), processes[index].isUp else { return }
       record(.requested, index + 1)
       trace.wire.integer(token.client)
@@ -354,6 +345,13 @@
       callsBeforeSecond += Self.callsOfRequest
       try call(index, .request(body, token))
     }
+  }
+
+  /// Keeps an event until its node goes on, if that is paused; true if it is.
+  private func holdIfPaused(_ event: PendingEvent, _ index: Int) -> Bool {
+    guard processes[index].isUp && processes[index].isPaused else { return false }
+    processes[index].held.append(event)
+    return true
   }
 
   private func call(_ index: Int, _ event: NodeEvent) throws {
@@ -397,8 +395,7 @@
     let end = min(handler.end, handler.next + max(0, count))
     guard handler.next < end else { return }
     if nodeInTrace != handler.node {
-      trace.append(.continued)
-      trace.wire.byte(UInt8(handler.node + 1))
+      trace.append(.continued, node: handler.node + 1)
       nodeInTrace = handler.node
     }
     stopped[position].next = end
@@ -441,44 +438,36 @@
     case .setTimer(let name, let delay): setTimer(name, delay, index)
     case .cancelTimer(let name):
       processes[index].timers.removeAll { $0.name == name }
-      let number = trace.number(of: name)
-      trace.append(.timerCancelled)
-      trace.wire.unsigned(UInt64(number))
+      trace.append(.timerCancelled, name: name)
     case .persist(let key, let value):
       processes[index].disk.set(result.values[Int(value)], under: names.text(key))
-      let number = trace.number(of: key)
-      trace.append(.persisted)
-      trace.wire.unsigned(UInt64(number))
+      trace.append(.persisted, name: key)
     case .reply(let position):
       let (body, token) = result.replies[Int(position)]
       let isAccepted = processes[index].openRequests.remove(token.operation) != nil
       hasReplied = hasReplied || isAccepted
       hasNews = true
-      trace.append(.replied)
-      trace.wire.byte(UInt8(index + 1))
+      trace.append(.replied, node: index + 1)
       trace.wire.integer(token.client)
       trace.wire.integer(token.operation)
       trace.wire.byte(isAccepted ? 1 : 0)
       trace.wire.raw(body)
     case .output(let position):
       hasOutput = true
-      trace.append(.output)
-      trace.wire.byte(UInt8(index + 1))
+      trace.append(.output, node: index + 1)
       trace.wire.raw(result.outputs[Int(position)])
     }
   }
 
   private func recordSource(_ source: EffectSource) {
-    let file = trace.number(of: names.number(of: "\(source.file)"))
-    trace.append(.source)
-    trace.wire.unsigned(UInt64(file))
+    trace.append(.source, name: names.number(of: "\(source.file)"))
     trace.wire.integer(source.line)
   }
 
   /// Puts the event in at which a timer runs out, as its node's clock runs now; one put in before counts no more.
   private func arm(_ position: Int, _ index: Int) {
-    nextGeneration &+= 1
-    processes[index].timers[position].generation = nextGeneration
+    lastGeneration &+= 1
+    processes[index].timers[position].generation = lastGeneration
     // A clock that runs fast reaches the same reading sooner.
     let rest = processes[index].timers[position].deadline - processes[index].uptime(at: now)
     let pace = 1_000_000 + processes[index].driftPartsPerMillion
@@ -487,7 +476,7 @@
     queue.push(
       PendingEvent(
         time: now + max(0, real), tie: key(2, index, processes[index].events), kind: .timer,
-        node: UInt8(index + 1), from: 0, slot: 0, number: nextGeneration))
+        node: UInt8(index + 1), from: 0, slot: 0, number: lastGeneration))
   }
 
   private func setTimer(_ name: Int32, _ delay: Int, _ index: Int) {
@@ -500,13 +489,9 @@
       processes[index].timers.append((name, 0, deadline))
       arm(processes[index].timers.count - 1, index)
     }
-    let number = trace.number(of: name)
-    trace.append(.timerSet)
-    trace.wire.unsigned(UInt64(number))
+    trace.append(.timerSet, name: name)
     trace.wire.integer(delay)
   }
-
-  @exclusivity(unchecked) private var nextGeneration: Int32 = 0
 
   private func send(_ slot: Int32, from index: Int, to receiver: Int) throws {
     guard receiver >= 1, receiver <= boxes.count else { return }
@@ -525,13 +510,11 @@
         .ordinary
       }
     let kind = trace.number(of: messages.kind(slot))
-    trace.append(.sent)
-    trace.wire.byte(UInt8(receiver))
+    trace.append(.sent, node: receiver)
     trace.wire.unsigned(UInt64(kind))
     trace.wire.byte(fate.rawValue)
     if weighsMessages {
-      trace.append(.weighed)
-      trace.wire.byte(UInt8(receiver))
+      trace.append(.weighed, node: receiver)
       trace.wire.integer(try messages.byteCount(slot))
     }
     let copies = fate == .lost ? 0 : fate == .duplicated ? 2 : 1

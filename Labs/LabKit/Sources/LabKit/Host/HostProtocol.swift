@@ -160,11 +160,7 @@ extension ClaimRecorder {
           _ = try reader.integer()
           _ = try reader.unsigned()
         }
-      case TraceTag.status.rawValue:
-        let mask = try reader.byte()
-        for field in 0..<8 where mask & (1 << UInt8(field)) != 0 {
-          status[field] = Int64(try reader.integer())
-        }
+      case TraceTag.status.rawValue: try status.readChanges(&reader)
       default: throw .malformed(what: "a claim of kind \(tag)", offset: reader.offset)
       }
     }
