@@ -214,11 +214,20 @@ extension Stage {
     let rest = others.filter { $0 != first }
     let second = try cluster.awaitNewLeader(among: rest, after: cluster.term(first))
     try cluster.agree(on: 1, among: rest)
-    // The way takes longer than a heartbeat's interval, so that round trips are what the time goes into.
-    let delay = 100
+    // A long way takes longer than a heartbeat's interval, so that round trips are what the time goes into. On a short one
+    // they are counted: there no heartbeat helps a leader along that steps back by one.
+    let (near, far) = (100, 100_000)
+    let delay = trial.choices.element(of: [near, far])
     for (from, to) in [(laggard, second), (second, laggard)] {
-      trial.command(
-        .setLink(from: from, to: to, LinkProfile(delayMicroseconds: delay * 1_000...delay * 1_000)))
+      trial.command(.setLink(from: from, to: to, LinkProfile(delayMicroseconds: delay...delay)))
+    }
+    var (trips, heardAt, shortest) = (0, Int.max, Int.max)
+    trial.watch(Watch(.received, on: laggard, peer: second, maximumHits: 1_000)) {
+      [unowned trial, unowned cluster] _, _ in
+      let (now, last) = (trial.nowMicroseconds, cluster.lastIndex(laggard))
+      // Heartbeats are further apart. Once its log grows, the last common entry is found.
+      if now > heardAt, now - heardAt < 1_000, last <= shortest { trips += 1 }
+      (heardAt, shortest) = (now, min(shortest, last))
     }
     let start = trial.nowMilliseconds
     trial.partition([rest + [laggard], [first]])
@@ -233,8 +242,9 @@ extension Stage {
           "n\(laggard) is in reach of the leader n\(second) for \(RaftBounds.progressSeconds) s: \(cluster.describe(Array(trial.nodes)))"
       )
     }
+    if delay == far { trips = (trial.nowMilliseconds - start) * 1_000 / (2 * delay) }
     try trial.measure(
-      "round trips to the last common entry", (trial.nowMilliseconds - start) / (2 * delay),
+      "round trips to the last common entry", trips,
       .atMost(RaftBounds.mostRoundTripsToCatchUp), property: "Catching up")
   }
 

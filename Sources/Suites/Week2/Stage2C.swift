@@ -113,7 +113,7 @@ extension Stage {
       let holders = trial.choices.shuffled(try clients.locate(StoreClients.key(key), askingNode: 1))
       trial.setAllLinks(.lossy)
       if trial.choices.chance(partsPerMillion: 500_000) {
-        // Answers to what it asks now may reach its next life.
+        // Its next life knows nothing of what it asks now.
         clients.strike(holders[0], occurrence: 1)
         try clients.write(key, by: (client + 1) % 4, through: holders[0])
         try clients.raiseTheFallen()
@@ -130,6 +130,7 @@ extension Stage {
       try clients.demandRead(key, by: (client + 2) % 4, through: holders[1], nodes: key == 0 ? 2 : 3)
       trial.heal()
     }
+    try clients.writeBeforeLateAnswers()
     try clients.closeInCalm()
   }
 
@@ -234,6 +235,30 @@ extension LinkProfile {
 }
 
 extension StoreClients {
+  /// A node falls when it has asked others to write something, and is back before they answer. What it is asked to write then
+  /// it can tell nobody: if it calls that stored, it has counted the answers to its earlier life.
+  fileprivate func writeBeforeLateAnswers() throws {
+    let holders = try [0, 1].map { try locate(Self.key($0), askingNode: 1) }
+    let node = holders[0].first(where: holders[1].contains) ?? holders[0][0]
+    let others = trial.nodes.filter { $0 != node }
+    // The write is to supersede what is there.
+    try read(0, by: 0, through: others[0])
+    // Whoever counts requests from the beginning in each life does so now.
+    trial.crash(node)
+    try raiseTheFallen()
+    for other in others {
+      trial.command(
+        .setLink(from: other, to: node, LinkProfile(delayMicroseconds: 200_000...400_000)))
+    }
+    strike(node, occurrence: 1) { hit, _ in hit.effects.count...hit.effects.count }
+    try write(1, by: 1, through: node, quorum: 2)
+    try raiseTheFallen()
+    for other in others { trial.command(.cut(from: node, to: other, true)) }
+    try write(0, by: 0, through: node)
+    trial.isolate([node])
+    try demandRead(0, by: 2, through: holders[0].first { $0 != node }, nodes: 2)
+  }
+
   /// Every node says the same of where keys lie.
   fileprivate func requireOnePlacement() throws {
     for key in 0..<3 {

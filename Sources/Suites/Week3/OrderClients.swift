@@ -253,7 +253,9 @@ final class OrderClients {
     let events = Set(log).count
     try require(
       log.count == before, "all \(events) events were in the log, and 3 s later there are more records")
-    try require(log.count <= 2 * events, "without a fault, \(events) events make \(log.count) records")
+    // A relay that asks again very soon sends many events twice, and not each of them.
+    try require(
+      10 * (log.count - events) <= 9 * events, "without a fault, \(events) events make \(log.count) records")
     trial.crash(Self.service)
     try run.raiseTheFallen()
     try trial.advance(milliseconds: 3_000)

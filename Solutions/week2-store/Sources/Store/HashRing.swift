@@ -28,6 +28,8 @@ public struct HashRing: Placement {
 
   public mutating func add(_ node: NodeID, weight: Int) {
     remove(node)
+    // Of weight 0 it would have no point, and a list would look for it without end.
+    guard weight > 0 else { return }
     members.insert(node)
     for number in 0..<(weight * Self.pointsPerWeight) {
       points.append(Point(position: hash("\(node)/\(number)"), node: node))

@@ -34,19 +34,19 @@ struct Membership: Hashable, Sendable {
   }
 
   /// The nodes that hold a key's replicas.
-  func replicas(of key: String) -> [NodeID] {
+  func holders(of key: String) -> [NodeID] {
     current.preferenceList(for: key, count: StoreBounds.replicas)
   }
 
   /// The nodes that will hold a key's replicas and do not yet.
   func heirs(of key: String) -> [NodeID] {
     guard let next else { return [] }
-    let replicas = replicas(of: key)
-    return next.preferenceList(for: key, count: StoreBounds.replicas).filter { !replicas.contains($0) }
+    let holders = holders(of: key)
+    return next.preferenceList(for: key, count: StoreBounds.replicas).filter { !holders.contains($0) }
   }
 
   /// Everybody whom a read or a write of a key concerns.
-  func concerned(with key: String) -> [NodeID] { replicas(of: key) + heirs(of: key) }
+  func concerned(with key: String) -> [NodeID] { holders(of: key) + heirs(of: key) }
 
   /// Who may stand in for a replica that is out of reach: all other members, the next on the ring first.
   func standIns(for key: String) -> [NodeID] {

@@ -20,7 +20,7 @@ public enum Message: NodeMessage {
   case replicated(OperationID)
 
   // Writing a key that the coordinator does not hold
-  /// Could you take a write of this key in?
+  /// Could you take a write in?
   case offer(OperationID)
   /// Yes, once, whoever shows this ticket.
   case ready(Ticket, OperationID)
@@ -40,10 +40,10 @@ public enum Message: NodeMessage {
   case exchange([String: Record], leaves: [Int])
 
   // Growing and shrinking
-  /// You will hold this key.
-  case bequeath(key: String, Record)
+  /// You will hold this key, by the view of this number.
+  case bequeath(key: String, Record, view: Int)
   /// It is on disk here.
-  case inherited(key: String)
+  case inherited(key: String, view: Int)
 
   public var kind: String {
     switch self {

@@ -3,7 +3,7 @@ import LabKit
 /// Members come and go. While they do, a request needs enough of those who hold its key and enough of those who will; and
 /// whoever holds a key gives what it knows of it to the heirs. That is settled when it is on their disks.
 extension StoreServer {
-  static let (viewKey, issuerKey) = ("view", "issuer")
+  static let (viewKey, issuerKey, issuersKey) = ("view", "issuer", "issuers")
 
   /// Whether these nodes are as many as the quorum asks for: of every list of the key's replicas, or of all nodes where it
   /// is sloppy.
@@ -70,7 +70,7 @@ extension StoreServer {
   }
 
   private func bequeath(_ key: String, to heir: NodeID, _ context: inout Context<Self>) {
-    context.send(.bequeath(key: key, known(of: key)), to: heir)
+    context.send(.bequeath(key: key, known(of: key), view: membership.view.number), to: heir)
   }
 
   mutating func receiveInherited(_ key: String, from heir: NodeID, _ context: inout Context<Self>) {
@@ -83,7 +83,7 @@ extension StoreServer {
   /// has left may be switched off then, and so must not keep anything for others any more.
   mutating func answerIfSettled(_ context: inout Context<Self>) {
     let hasLeft = !membership.isChanging && !membership.view.members.contains(id)
-    guard estates.isEmpty, !hasLeft || status.hints == 0, let token = service else { return }
+    guard estates.isEmpty, !hasLeft || hints.values.allSatisfy(\.isEmpty), let token = service else { return }
     service = nil
     context.reply(.settled(membership.view.number), to: token)
   }

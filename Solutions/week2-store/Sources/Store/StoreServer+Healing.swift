@@ -3,7 +3,6 @@ import LabKit
 /// Replicas that were out of reach are told what they missed: by whoever stood in for them (Dynamo, 4.6), and, where nobody
 /// did, by another replica that finds that the two differ (4.7).
 extension StoreServer {
-  static let issuersKey = "issuers"
   /// How many hints are under way to a node at a time.
   private static let hintWindow = 20
 
@@ -44,6 +43,7 @@ extension StoreServer {
     guard hints[replica]?[key] == record else { return }
     hints[replica]?[key] = nil
     context.persist(Record?.none, under: place(of: key, for: replica))
+    // Another one may be under way now.
     if let next = hints[replica]?.keys.sorted().dropFirst(Self.hintWindow - 1).first {
       handOff(next, to: replica, &context)
     }
@@ -94,7 +94,7 @@ extension StoreServer {
   private func shared(with node: NodeID, in leaves: [Int]) -> [String: Record] {
     let leaves = Set(leaves)
     return records.filter {
-      leaves.contains(DigestTree.leaf(of: $0.key)) && membership.replicas(of: $0.key).contains(node)
+      leaves.contains(DigestTree.leaf(of: $0.key)) && membership.holders(of: $0.key).contains(node)
     }
   }
 }

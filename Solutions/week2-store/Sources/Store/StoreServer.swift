@@ -11,6 +11,7 @@ extension TimerName {
 /// "Dynamo", 2007, 4.5).
 public struct StoreServer: StoreNode {
   static let retryInterval = Duration.milliseconds(200)
+  /// How long an operation is tried. A linearizable put is two, one after the other, and is to be answered within 3 s.
   static let patience = Duration.milliseconds(1_200)
   static let healingInterval = Duration.seconds(2)
 
@@ -29,6 +30,7 @@ public struct StoreServer: StoreNode {
   // What a crash may take.
   var operations: [OperationID: Operation] = [:]
   private var nextOperation: OperationID = 0
+  /// The writes that this node has offered to take in, and until when.
   var tickets: [Ticket: Duration] = [:]
   /// For each node that holds some of the same keys, digests of what is known of them here.
   private(set) var trees: [NodeID: DigestTree] = [:]
@@ -88,7 +90,7 @@ public struct StoreServer: StoreNode {
     case .get(let key, let quorum): read(key, quorum, for: token, &context)
     case .put(let key, let version, let seen, let quorum):
       write(Put(key: key, version: version, context: seen, quorum: quorum), for: .client(token), &context)
-    case .locate(let key): context.reply(.replicas(membership.replicas(of: key)), to: token)
+    case .locate(let key): context.reply(.replicas(membership.holders(of: key)), to: token)
     case .view(let view):
       adopt(view, &context)
       // Nobody waits for an answer about an older view: such a request has come late.
@@ -105,6 +107,7 @@ public struct StoreServer: StoreNode {
     case .repair(let key, let record):
       if replicas(of: key).contains(id) { learn(record, of: key, &context) }
     case .replicate(let key, let record, let operation):
+      // By the sender's view this node is a replica, and is counted on.
       learn(record, of: key, &context)
       context.send(.replicated(operation), to: sender)
     case .keep(let key, let record, let replica, let operation):
@@ -124,11 +127,13 @@ public struct StoreServer: StoreNode {
     case .taken(let key, let record): drop(record, of: key, for: sender, &context)
     case .compare(let digests): receiveCompare(digests, from: sender, &context)
     case .exchange(let records, let leaves): receiveExchange(records, leaves, from: sender, &context)
-    case .bequeath(let key, let record):
+    case .bequeath(let key, let record, let view):
       guard replicas(of: key).contains(id) else { return }
       learn(record, of: key, &context)
-      context.send(.inherited(key: key), to: sender)
-    case .inherited(let key): receiveInherited(key, from: sender, &context)
+      context.send(.inherited(key: key, view: view), to: sender)
+    case .inherited(let key, let view):
+      // The heir may have confirmed the key in an earlier change, and have let it go since.
+      if view == membership.view.number { receiveInherited(key, from: sender, &context) }
     }
   }
 
@@ -193,7 +198,7 @@ public struct StoreServer: StoreNode {
   private mutating func changeTrees(_ key: String, from old: UInt64, to new: UInt64) {
     // An heir compares nothing of the key yet: before the change is closed the replicas do not reckon with it.
     guard !membership.heirs(of: key).contains(id) else { return }
-    for node in membership.replicas(of: key) where node != id {
+    for node in membership.holders(of: key) where node != id {
       trees[node, default: DigestTree()].change(key, from: old, to: new)
     }
   }
@@ -219,6 +224,7 @@ public struct StoreServer: StoreNode {
     return nextOperation
   }
 
+  /// Sets the timer for the first who waits. For the others it runs already: to set it again would put it off.
   mutating func awaitRetry(_ context: inout Context<Self>) {
     guard operations.count + tickets.count == 1 else { return }
     context.setTimer(.retry, after: Self.retryInterval)
