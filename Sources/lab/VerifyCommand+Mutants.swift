@@ -5,18 +5,23 @@ import Runner
 
 extension VerifyCommand {
   /// Runs each planted bug as a student's `lab test` would, and prints what caught it, after how many seeds and seconds. A
-  /// bug of one stage alone, as its patch may say, is left to that stage. Many runs are of an optimised build, which comes
-  /// to the same in less time.
+  /// bug of one stage alone, as its patch may say, is left to that stage.
   func verifyMutants(_ suite: Suite, _ base: UInt64) throws {
     var survivors = 0
     var stalePictures = 0
     Screen.say(
       "\(Screen.pad("mutant", 34)) caught  by              seeds, most  seconds, most   what broke")
     try PatchBench.forEach(patches("Mutants", suite), of: suite) { patch, course in
-      let program = try SwiftBuild(suite, in: course, runs > 1 ? .release : .debug).build()
+      var program = try SwiftBuild(suite, in: course).build()
       let scenarios = try ordered(scenarios(for: patch, suite), for: patch)
-      let catches = try (0..<runs).compactMap {
-        try firstCatch(scenarios, SuiteRunner(program: program, baseSeed: SuiteRunner.seed($0, base: base)))
+      let started = SuspendingClock.now
+      let catches = try (0..<runs).compactMap { run in
+        // An optimised build comes to the same, and pays where the runs that remain would take long.
+        if run > 0, started.duration(to: .now) / run * (runs - run) > .seconds(45) {
+          program = try SwiftBuild(suite, in: course, .release).build()
+        }
+        return try firstCatch(
+          scenarios, SuiteRunner(program: program, baseSeed: SuiteRunner.seed(run, base: base)))
       }
       let keepsPicture = try self.keepsPicture(
         patch, suite, SuiteRunner(program: program, baseSeed: base))
@@ -43,10 +48,10 @@ extension VerifyCommand {
     if survivors + stalePictures > 0 { throw ExitCode(1) }
   }
 
-  /// In one run, the scenario that is expected to find the bug comes first: whatever `lab test` would say before, it would
-  /// come to that one. Many runs are told as a student would see them.
+  /// The scenario that is expected to find the bug comes first: whatever `lab test` would say before, it would come to that
+  /// one.
   func ordered(_ scenarios: [Scenario], for patch: URL) throws -> [Scenario] {
-    guard runs == 1, let expected = try UnifiedPatch(file: patch).expectedCatcher else { return scenarios }
+    guard let expected = try UnifiedPatch(file: patch).expectedCatcher else { return scenarios }
     let first = scenarios.filter { $0.id == expected }
     guard !first.isEmpty else {
       throw LabError("\(patch.path) expects \(expected) to catch it, which is no scenario of its stages")

@@ -48,14 +48,33 @@ public struct VersionedStore: Sendable {
   }
 }
 
+/// Writes of one key by their places, a bit each: a write supersedes nearly all before it.
+private struct WriteSet {
+  private var words: [UInt64] = []
+
+  func contains(_ place: Int) -> Bool {
+    place / 64 < words.count && words[place / 64] >> (place % 64) & 1 == 1
+  }
+
+  mutating func insert(_ place: Int) {
+    while words.count <= place / 64 { words.append(0) }
+    words[place / 64] |= 1 << (place % 64)
+  }
+
+  mutating func formUnion(_ other: WriteSet) {
+    while words.count < other.words.count { words.append(0) }
+    for (index, word) in other.words.enumerated() { words[index] |= word }
+  }
+}
+
 /// A key's history, with what each write supersedes.
 private struct KeyHistory {
   let history: VersionHistory
   /// By each write, the writes that its client had read, and all that those supersede.
-  private var superseded: [Set<Int>] = []
+  private var superseded: [WriteSet] = []
   /// By each write, those in whose place it may stand: what it supersedes, and earlier writes of the same client, and those in
   /// whose place these may stand. A store may count the writes of clients.
-  private var replaceable: [Set<Int>] = []
+  private var replaceable: [WriteSet] = []
   /// The writes by their names.
   private let places: [String: Int]
 
@@ -66,10 +85,11 @@ private struct KeyHistory {
     places = Dictionary(
       history.writes.enumerated().map { ($1.name, $0) }, uniquingKeysWith: { first, _ in first })
     for (place, write) in history.writes.enumerated() {
-      var known: Set<Int> = []
-      var passed: Set<Int> = []
+      var known = WriteSet()
+      var passed = WriteSet()
       if let earlier = history.writes[..<place].lastIndex(where: { $0.client == write.client }) {
-        passed = replaceable[earlier].union([earlier])
+        passed = replaceable[earlier]
+        passed.insert(earlier)
       }
       for version in write.context.map({ history.reads[$0].found }) ?? [] {
         // What nobody had called by then is an invention, and judged as one.
@@ -79,7 +99,8 @@ private struct KeyHistory {
         passed.formUnion(replaceable[seen])
       }
       superseded.append(known)
-      replaceable.append(passed.union(known))
+      passed.formUnion(known)
+      replaceable.append(passed)
     }
   }
 
@@ -147,10 +168,11 @@ private struct KeyHistory {
     let deletions = writes.indices.filter {
       writes[$0].value == nil && writes[$0].callMicroseconds <= read.returnMicroseconds
     }
+    let heirs = found + deletions
     for write in due where writes[write].value != nil && !found.contains(write) {
       let isExcused =
         switch concurrency {
-        case .siblings: (found + deletions).contains { replaceable[$0].contains(write) }
+        case .siblings: heirs.contains { replaceable[$0].contains(write) }
         case .lastWriterWins:
           found.contains { !superseded[write].contains($0) }
             || found.isEmpty && deletions.contains { !superseded[write].contains($0) }

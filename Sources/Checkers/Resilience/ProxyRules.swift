@@ -102,6 +102,8 @@ public struct ProxyRules: Sendable {
   private var entries: [String: Entry] = [:]
   /// The calls whose clients have not been told.
   private var open: Set<String> = []
+  /// When the first of them must have been.
+  private var firstDue = Int.max
   private var callCounts: [Int: Int] = [:]
   private var retryCounts: [Int: Int] = [:]
   /// How often a service was asked.
@@ -122,6 +124,7 @@ public struct ProxyRules: Sendable {
     try requirePlaces(at: call.askedAt)
     entries[call.name] = Entry(call: call)
     open.insert(call.name)
+    firstDue = min(firstDue, due(call))
     if let proxy = call.proxies.first { callCounts[proxy, default: 0] += 1 }
   }
 
@@ -171,6 +174,7 @@ public struct ProxyRules: Sendable {
     guard var entry = entries[name] else { return }
     open.remove(name)
     let call = entry.call
+    if due(call) == firstDue { firstDue = open.compactMap { entries[$0]?.call }.map(due).min() ?? .max }
     entry.told = (ending, time)
     entries[name] = entry
     switch ending {
@@ -208,9 +212,8 @@ public struct ProxyRules: Sendable {
   ///
   /// - Throws: the rule that is broken.
   public func requireEndings(at time: Int) throws(Violation) {
-    let late = open.filter { name in
-      entries[name].map { time > $0.call.askedAt + $0.call.limit + margin } ?? false
-    }
+    guard time > firstDue else { return }
+    let late = open.filter { name in entries[name].map { time > due($0.call) } ?? false }
     guard let name = late.min(), let call = entries[name]?.call else { return }
     throw violation(
       "A client is answered in time",
@@ -294,7 +297,11 @@ public struct ProxyRules: Sendable {
     )
   }
 
+  /// By when a call's client must have been told.
+  private func due(_ call: Call) -> Int { call.askedAt + call.limit + margin }
+
   private func requirePermits(of call: Call, at time: Int) throws(Violation) {
+    guard areLinksOrdinary, open.count > limits.permits else { return }
     let underWay = open.filter { name in
       guard let entry = entries[name], entry.call.service == call.service,
         entry.call.proxies.last == call.proxies.last
@@ -303,7 +310,7 @@ public struct ProxyRules: Sendable {
         ($0.said == nil || $0.said?.saying == .silence) && time < $0.arrivedAt - delay + limits.attempt
       }
     }
-    guard underWay.count > limits.permits, areLinksOrdinary else { return }
+    guard underWay.count > limits.permits else { return }
     throw violation(
       "No more attempts are under way than there are permits",
       "\(underWay.sorted().joined(separator: ", ")) are under way at \(call.service), by n\(call.proxies.last ?? 0), at \(milliseconds(time)): \(underWay.count), and there are \(limits.permits) permits."
@@ -336,7 +343,7 @@ public struct ProxyRules: Sendable {
   }
 
   private func requirePlaces(at time: Int) throws(Violation) {
-    guard areLinksOrdinary else { return }
+    guard areLinksOrdinary, open.count > limits.permits + limits.places else { return }
     for (proxy, service) in Set(
       open.compactMap { entries[$0]?.call }.map { Way(proxy: $0.proxies.first, service: $0.service) }
     )

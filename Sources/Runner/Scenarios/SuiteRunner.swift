@@ -94,7 +94,7 @@ public struct SuiteRunner: Sendable {
     let fewest = max(Self.fewestSeeds, scenario.pool?.leastSeeds ?? 0)
     let started = SuspendingClock.now
     if let patience { shared.hurry(after: started + patience, onceHavePassed: fewest) }
-    DispatchQueue.concurrentPerform(iterations: workers) { worker in
+    Self.sideBySide(workers) { worker in
       let pool = kept?.pool(of: worker, makePool) ?? makePool(worker: worker)
       while deadline.map({ SuspendingClock.now < $0 }) ?? true, let number = shared.next() {
         let seed = Self.seed(number, base: baseSeed)
@@ -104,6 +104,14 @@ public struct SuiteRunner: Sendable {
       }
     }
     return shared.result(of: scenario, wall: SuspendingClock.now - started, workers: workers)
+  }
+
+  /// Where there is a worker for each processor, each stays on its own, and so do its programs. Fewer go where there is room.
+  private static func sideBySide(_ workers: Int, _ work: @Sendable (_ worker: Int) -> Void) {
+    let fillsMachine = workers == ProcessInfo.processInfo.activeProcessorCount
+    DispatchQueue.concurrentPerform(iterations: workers) { worker in
+      if fillsMachine { OneProcessor.keep(number: worker) { work(worker) } } else { work(worker) }
+    }
   }
 
   /// So many seeds say something of a scenario.

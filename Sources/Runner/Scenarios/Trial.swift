@@ -74,6 +74,8 @@ public final class Trial {
   private var reactions: [(WatchHit, Int?) throws -> Void] = []
   private var hitCounts: [Int] = []
   private var isReacting = false
+  /// Whether all has happened that was due by now: without a command, the world has nothing to tell of this instant.
+  private var isAtRest = false
   private let alterations: Alterations
   private var hasSeenFault = false
   private var isKeepingEverything = false
@@ -160,18 +162,23 @@ public final class Trial {
     guard !isReacting else {
       throw LabError("a reaction to a watch lets time pass; it may only give commands")
     }
+    if isAtRest, commands.isEmpty, end == nowMicroseconds { return .time }
+    isAtRest = false
     let start = nowMicroseconds
     var (time, step) = (end, stepMicroseconds)
     while true {
       let handed = commands
-      commands.removeAll(keepingCapacity: true)
+      commands = []
       let result = try world.run(
         handed, until: time, stopsOnReply: stopsOnReply, stepMicroseconds: step
       ) { try consume($0) }
       nowMicroseconds = result.nowMicroseconds
       calls = result.calls
       switch result.reason {
-      case .time, .reply: return result.reason
+      case .time:
+        isAtRest = true
+        return .time
+      case .reply: return .reply
       case .watch:
         if let hit = result.hit { try react(to: hit) }
         guard step > 0 else { continue }
@@ -223,6 +230,7 @@ public final class Trial {
   }
 
   private func consume(_ batch: [UInt8]) throws {
+    guard !batch.isEmpty else { return }
     digest.add(batch)
     recording?.append(contentsOf: batch)
     // Held for the whole batch, not taken up anew for every record.

@@ -239,8 +239,8 @@ public final class ChildProcess {
     var wait = Wait()
     while true {
       // Mostly a frame comes at once, and is waited for alone: to look at what is printed as well, and at the clock, takes
-      // as long as to read the frame.
-      let ready = wait.watched == nil ? poll(&polled, 1, 1) : poll(&polled, 2, 50)
+      // as long as to read the frame. For a limit that ends before its next tick the kernel would set a timer each time.
+      let ready = wait.watched == nil ? poll(&polled, 1, printedBytes > 0 ? 1 : 10) : poll(&polled, 2, 50)
       if ready < 0 && errno != EINTR { throw .badFrame("poll: \(String(cString: strerror(errno)))") }
       if ready > 0, polled[0].revents != 0 {
         let got = inbox.withUnsafeMutableBytes {

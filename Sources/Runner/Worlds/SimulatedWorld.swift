@@ -41,13 +41,14 @@ public final class TogetherWorld: SimulatedWorld {
   public private(set) var framesSent: [[UInt8]]?
   /// Whether the program waits for what comes next. Then it can serve another world, even if this one's run was broken off.
   private(set) var isIdle = true
+  /// All frames are put together in the same memory.
+  private var writer = WireWriter()
 
   public init(
     _ process: HostedProcess, _ configuration: WorldConfiguration, keepsFrames: Bool = false
   ) throws {
     self.process = process
     framesSent = keepsFrames ? [] : nil
-    var writer = WireWriter()
     writer.byte(HostRequest.makeWorld.rawValue)
     configuration.write(to: &writer)
     try send(writer.bytes)
@@ -62,7 +63,7 @@ public final class TogetherWorld: SimulatedWorld {
     _ commands: [WorldCommand], until timeMicroseconds: Int, stopsOnReply: Bool, stepMicroseconds: Int,
     consume: ([UInt8]) throws -> Void
   ) throws -> Advance {
-    var writer = WireWriter()
+    writer.bytes.removeAll(keepingCapacity: true)
     writer.byte(HostRequest.run.rawValue)
     writer.unsigned(UInt64(commands.count))
     for command in commands { command.write(to: &writer) }

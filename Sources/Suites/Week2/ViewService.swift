@@ -32,15 +32,11 @@ final class ViewService {
   init(_ trial: Trial) {
     self.trial = trial
     members = Array(1...trial.firstMembers)
+    concerned = members
   }
 
-  /// The nodes that are to settle the present view.
-  var concerned: [Int] {
-    Set(members + (next ?? []) + leavers).subtracting(gone).sorted()
-  }
-
-  /// Nodes that were members before the change that the present view closes.
-  private var leavers: [Int] = []
+  /// The nodes that are to settle the present view: the members before and after its change, but for those that are gone.
+  private(set) var concerned: [Int]
 
   var isSettled: Bool { settled.isSuperset(of: concerned) }
   var unsettled: [Int] { concerned.filter { !settled.contains($0) } }
@@ -55,14 +51,13 @@ final class ViewService {
   /// Opens a change. `lost`: members that have fallen for good.
   func open(_ members: [Int], lost: [Int] = []) {
     gone.formUnion(lost)
-    leavers = []
     next = members.sorted()
+    concerned = Set(self.members + members).subtracting(gone).sorted()
     handOut()
   }
 
   /// Closes the change that is under way.
   func close() {
-    leavers = members
     members = next ?? members
     next = nil
     handOut()
@@ -129,7 +124,7 @@ extension StoreClients {
     service.open(members, lost: lost)
     try settle(service, during)
     service.close()
-    reachable = Set(service.concerned).sorted()
+    reachable = service.concerned
     try settle(service, during)
     reachable = service.members
   }

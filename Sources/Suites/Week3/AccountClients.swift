@@ -86,6 +86,7 @@ final class AccountClients {
     run = ServiceRun(
       trial, service: Self.services.lowerBound, client: Self.clientCount + 1,
       answerMilliseconds: AccountBounds.answerMilliseconds)
+    trial.observesOnlyNews = true
     trial.observe = { [unowned self] microseconds, record in try observe(record, microseconds / 1_000) }
   }
 

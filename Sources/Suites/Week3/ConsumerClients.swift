@@ -48,6 +48,7 @@ final class ConsumerClients {
     run = ServiceRun(
       trial, service: service.node, client: 3, answerMilliseconds: ConsumerBounds.answerMilliseconds)
     guard service == .payments else { return }
+    trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in
       guard case .output(Self.provider, let body) = record else { return }
       try judge(Transfer(wireBytes: body))

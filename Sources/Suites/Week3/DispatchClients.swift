@@ -43,6 +43,7 @@ final class DispatchClients {
       mostAttempts: isCalm ? DispatchBounds.mostAttempts + 2 : nil, mayHearTwice: !isCalm)
     run = ServiceRun(
       trial, service: Self.service, client: 3, answerMilliseconds: DispatchBounds.answerMilliseconds)
+    trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in try observe(record) }
   }
 

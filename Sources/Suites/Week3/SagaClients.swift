@@ -59,6 +59,7 @@ final class SagaClients {
       steps: SagaStep.allCases.map(\.description), pivot: SagaStep.shipping.rawValue, isCalm: isCalm)
     run = ServiceRun(
       trial, service: Self.service, client: 2, answerMilliseconds: SagaBounds.answerMilliseconds)
+    trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in try observe(record) }
   }
 

@@ -15,7 +15,7 @@ extension StoreServer {
     guard let operation = operations[number], case .read(var records) = operation.kind else { return }
     records[node] = record
     operations[number]?.kind = .read(records: records)
-    if isMet(operation.quorum, by: Set(records.keys), of: operation.key) {
+    if !operation.isAnswered, isMet(operation.quorum, by: Set(records.keys), of: operation.key) {
       let merged = merged(records)
       if operation.quorum == .linearizable { return goOn(number, with: merged, records, &context) }
       answer(number, .found(merged.siblings, merged.context), &context)

@@ -90,7 +90,7 @@ public struct WireReader: Sendable {
     var shift: UInt64 = 0
     while true {
       let next = try byte()
-      value |= UInt64(next & 0x7F) << shift
+      value |= UInt64(next & 0x7F) &<< shift
       if next < 0x80 { return value }
       shift += 7
       if shift > 63 { throw .malformed(what: "a number of more than 64 bits", offset: offset) }
@@ -151,6 +151,8 @@ public protocol WireValue: Hashable, Sendable {
 extension WireValue {
   public var wireBytes: [UInt8] {
     var writer = WireWriter()
+    // Most fit, and an array that grows from nothing is moved three times on the way.
+    writer.bytes.reserveCapacity(64)
     write(to: &writer)
     return writer.bytes
   }

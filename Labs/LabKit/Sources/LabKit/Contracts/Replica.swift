@@ -42,37 +42,40 @@ public struct Replica<Consensus: RaftNode>: Node {
   public typealias Output = RaftOutput
   public typealias Status = RaftStatus
 
-  public private(set) var consensus: Consensus
-  public private(set) var ledger = Ledger()
+  // Its functions are inlinable, so that they are compiled for the student's own type.
+  public var consensus: Consensus
+  public var ledger = Ledger()
 
   public init(id: NodeID, members: [NodeID]) { self.init(Consensus(id: id, members: members)) }
 
   /// A replica of a node that was made in a way of its own.
   public init(_ consensus: Consensus) { self.consensus = consensus }
 
-  public var status: RaftStatus { consensus.status }
-  public var heldEntries: Range<Int> { consensus.heldEntries }
-  public func entry(at index: Int) -> EntryMark? { consensus.entry(at: index) }
+  @inlinable public var status: RaftStatus { consensus.status }
+  @inlinable public var heldEntries: Range<Int> { consensus.heldEntries }
+  @inlinable public func entry(at index: Int) -> EntryMark? { consensus.entry(at: index) }
 
-  public mutating func start(from disk: Disk, _ context: inout Context<Self>) {
+  @inlinable public mutating func start(from disk: Disk, _ context: inout Context<Self>) {
     run(&context) { $0.start(from: disk, &$1) }
   }
 
-  public mutating func receive(
+  @inlinable public mutating func receive(
     _ message: Consensus.Message, from sender: NodeID, _ context: inout Context<Self>
   ) {
     run(&context) { $0.receive(message, from: sender, &$1) }
   }
 
-  public mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
+  @inlinable public mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
     run(&context) { $0.timerFired(timer, &$1) }
   }
 
-  public mutating func handle(_ request: RaftRequest, replyTo token: Token, _ context: inout Context<Self>) {
+  @inlinable public mutating func handle(
+    _ request: RaftRequest, replyTo token: Token, _ context: inout Context<Self>
+  ) {
     run(&context) { $0.handle(request, replyTo: token, &$1) }
   }
 
-  private mutating func run(
+  @inlinable mutating func run(
     _ context: inout Context<Self>,
     _ handler: (inout Consensus, inout Context<Consensus>) -> Void
   ) {

@@ -66,13 +66,20 @@
   @usableFromInline init() {}
 
   mutating func removeAll() {
-    if !effects.isEmpty { effects.removeAll(keepingCapacity: true) }
+    effects.removeFew()
     if !claims.bytes.isEmpty { claims.bytes.removeAll(keepingCapacity: true) }
-    if !sources.isEmpty { sources.removeAll(keepingCapacity: true) }
-    if !slots.isEmpty { slots.removeAll(keepingCapacity: true) }
-    if !values.isEmpty { values.removeAll(keepingCapacity: true) }
+    sources.removeFew()
+    slots.removeFew()
+    values.removeFew()
     if outputs.count > 0 { outputs.removeAll() }
-    if !replies.isEmpty { replies.removeAll(keepingCapacity: true) }
+    replies.removeFew()
+  }
+}
+
+extension Array {
+  /// Removes all elements and keeps the room. For the few of one handler, `removeAll(keepingCapacity:)` takes longer.
+  @inlinable @inline(__always) mutating func removeFew() {
+    while !isEmpty { removeLast() }
   }
 }
 
@@ -103,7 +110,7 @@
   /// Keeps the room.
   mutating func removeAll() {
     writer.bytes.removeAll(keepingCapacity: true)
-    ends.removeAll(keepingCapacity: true)
+    ends.removeFew()
   }
 }
 

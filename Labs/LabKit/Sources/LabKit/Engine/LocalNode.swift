@@ -3,6 +3,7 @@
   // Handlers run one at a time, and no handler reaches its own node but through `self`.
   @exclusivity(unchecked) @usableFromInline var node: N
   @exclusivity(unchecked) @usableFromInline var recorder: ClaimRecorder
+  @usableFromInline var hasStarted = false
   @usableFromInline let id: NodeID
   @usableFromInline let members: [NodeID]
   @usableFromInline let messages: MessageStore<N.Message>
@@ -39,7 +40,8 @@
     switch event {
     case .start(let disk):
       comparesWholeLog = true
-      node = make(id, members)
+      if hasStarted { node = make(id, members) }
+      hasStarted = true
       node.start(from: disk, &context)
     case .message(let slot, let isLast, let sender):
       node.receive(messages.message(slot, isLast: isLast), from: NodeID(sender), &context)
@@ -53,14 +55,14 @@
     while let message = context.messages.popLast() {
       result.slots.append(messages.store(message, names, inWords: environment.notesSources))
     }
-    result.slots.reverse()
+    if result.slots.count > 1 { result.slots.reverse() }
     if !context.outputs.isEmpty {
       for output in context.outputs { result.outputs.append(encoded: output) }
-      context.outputs.removeAll(keepingCapacity: true)
+      context.outputs.removeFew()
     }
     if !context.replies.isEmpty {
       for (reply, token) in context.replies { result.replies.append((reply.wireBytes, token)) }
-      context.replies.removeAll(keepingCapacity: true)
+      context.replies.removeFew()
     }
     // Swapped and not assigned: to count an array's owners up and down takes longer than to fill it.
     swap(&context.effects, &result.effects)

@@ -91,10 +91,11 @@ public struct TraceReader: Sendable {
   // MARK: Passing over records
 
   // To make a value of a record takes longer than to read it, and three quarters of all records are of these two sorts.
+  // Both functions are mutating so that they work in place: a reader that is lent to them is copied for each record.
 
   /// Passes over an effect without a payload, if that is what `nextTag` has told. `name` is a message's kind, a timer's name
   /// or a value's key.
-  public func passEffect(_ tag: TraceTag, _ reader: inout WireReader) throws(WireError)
+  public mutating func passEffect(_ tag: TraceTag, _ reader: inout WireReader) throws(WireError)
     -> (name: String, fate: UInt8)?
   {
     switch tag {
@@ -108,7 +109,7 @@ public struct TraceReader: Sendable {
   }
 
   /// Passes over what began a handler, if that is what `nextTag` has told: a message, a timer or a request. True if it did.
-  public func passCall(_ tag: TraceTag, _ reader: inout WireReader) throws(WireError) -> Bool {
+  public mutating func passCall(_ tag: TraceTag, _ reader: inout WireReader) throws(WireError) -> Bool {
     switch tag {
     case .delivered: _ = try message(&reader)
     case .timerFired: _ = try timerFired(&reader)
@@ -150,7 +151,7 @@ public struct TraceReader: Sendable {
     timeMicroseconds += Int(elapsed)
   }
 
-  private func tag(_ reader: inout WireReader) throws(WireError) -> TraceTag {
+  @inline(__always) private func tag(_ reader: inout WireReader) throws(WireError) -> TraceTag {
     let code = try reader.byte()
     guard let tag = TraceTag(rawValue: code) else {
       throw .malformed(what: "an unknown trace record \(code)", offset: reader.offset)
@@ -158,7 +159,7 @@ public struct TraceReader: Sendable {
     return tag
   }
 
-  private func name(_ reader: inout WireReader) throws(WireError) -> String {
+  @inline(__always) private func name(_ reader: inout WireReader) throws(WireError) -> String {
     let number = try reader.unsigned()
     guard number < UInt64(names.count) else {
       throw .malformed(what: "name \(number), which was never defined,", offset: reader.offset)
@@ -166,7 +167,7 @@ public struct TraceReader: Sendable {
     return names[Int(number)]
   }
 
-  private func node(_ reader: inout WireReader) throws(WireError) -> Int {
+  @inline(__always) private func node(_ reader: inout WireReader) throws(WireError) -> Int {
     let node = try reader.byte()
     guard (1...64).contains(node) else { throw .malformed(what: "node \(node)", offset: reader.offset) }
     return Int(node)

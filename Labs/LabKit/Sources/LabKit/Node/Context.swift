@@ -113,21 +113,37 @@ public struct Context<N: Node>: ~Copyable {
   ) -> PartResult<Part> {
     var inner = Context<Part>(id: id, environment, names: names)
     inner.random = RandomStream(seed: random.next())
+    let (firstEffect, firstMessage) = (effects.count, Int32(messages.count))
+    swapLists(with: &inner)
     handler(&part, &inner)
-    let (firstMessage, firstValue) = (Int32(messages.count), Int32(values.count))
+    swapLists(with: &inner)
     for message in inner.messages { messages.append(translate(message)) }
-    values.append(contentsOf: inner.values)
-    for (position, effect) in inner.effects.enumerated() {
-      switch effect {
-      case .send(let message, let receiver):
-        effects.append(.send(message: firstMessage + message, to: receiver))
-      case .persist(let key, let value): effects.append(.persist(key: key, value: firstValue + value))
-      case .setTimer, .cancelTimer: effects.append(effect)
-      case .reply, .output: continue
-      }
-      if environment.notesSources { sources.append(inner.sources[position]) }
-    }
+    adoptEffects(from: firstEffect, firstMessage: firstMessage)
     return PartResult(outputs: inner.outputs, replies: inner.replies)
+  }
+
+  /// A part writes on in those lists of its node that are the same for every type of node: they have room already.
+  @inlinable mutating func swapLists<Part: Node>(with other: inout Context<Part>) {
+    swap(&effects, &other.effects)
+    swap(&sources, &other.sources)
+    swap(&values, &other.values)
+  }
+
+  /// Makes the effects that a part has added this node's own, but for its replies and outputs.
+  @inlinable mutating func adoptEffects(from first: Int, firstMessage: Int32) {
+    var end = first
+    for position in first..<effects.count {
+      switch effects[position] {
+      case .reply, .output: continue
+      case .send(let message, let receiver):
+        effects[end] = .send(message: firstMessage + message, to: receiver)
+      case .setTimer, .cancelTimer, .persist: effects[end] = effects[position]
+      }
+      if environment.notesSources { sources[end] = sources[position] }
+      end += 1
+    }
+    effects.removeLast(effects.count - end)
+    if environment.notesSources { sources.removeLast(sources.count - end) }
   }
 }
 

@@ -68,7 +68,10 @@ public enum Mixing {
 }
 
 /// A digest that is the same in every process and on every machine, unlike `hashValue`.
-public func stableHash(_ text: String) -> UInt64 { stableHash(text.utf8) }
+public func stableHash(_ text: String) -> UInt64 {
+  var text = text
+  return text.withUTF8 { stableHash($0) }
+}
 
 /// A digest of a value by its encoding: equal values have equal ones, in every process.
 public func stableHash(of value: some Encodable) -> UInt64 {
