@@ -21,6 +21,14 @@ struct GatewayRulesTests {
     return nil
   }
 
+  @Test("of pages that were asked for at one instant and are late, the first is named, in every run")
+  func lateTogether() {
+    var rules = rules()
+    for number in 2...500 { rules.asked(number, "p\(number)", for: "u1", at: 200) }
+    let violation = #expect(throws: Violation.self) { try rules.requireAnswers(at: 1_000) }
+    #expect(violation?.evidence.hasPrefix("p1 was asked") == true)
+  }
+
   @Test("fresh is what was answered after the page was asked for")
   func fresh() {
     #expect(broken(.fresh("b")) == nil)

@@ -112,9 +112,8 @@ public struct GatewayRules: Sendable {
   ///
   /// - Throws: the rule that is broken.
   public func requireAnswers(at time: Int) throws(Violation) {
-    guard let late = open.values.filter({ time > $0.at + limit + margin }).min(by: { $0.at < $1.at }) else {
-      return
-    }
+    let overdue = open.lazy.filter { time > $0.value.at + limit + margin }
+    guard let late = overdue.min(by: { ($0.value.at, $0.key) < ($1.value.at, $1.key) })?.value else { return }
     throw broken(
       "A page comes in time",
       "\(late.name) was asked for \(milliseconds(time - late.at)) ago, and is not answered: it should be within \(milliseconds(limit))."

@@ -344,10 +344,10 @@ public struct ProxyRules: Sendable {
 
   private func requirePlaces(at time: Int) throws(Violation) {
     guard areLinksOrdinary, open.count > limits.permits + limits.places else { return }
-    for (proxy, service) in Set(
-      open.compactMap { entries[$0]?.call }.map { Way(proxy: $0.proxies.first, service: $0.service) }
-    )
-    .map({ ($0.proxy, $0.service) }) {
+    let ways = Set(
+      open.compactMap { entries[$0]?.call }.map { Way(proxy: $0.proxies.first, service: $0.service) })
+    for way in ways.sorted(by: { ($0.proxy ?? 0, $0.service) < ($1.proxy ?? 0, $1.service) }) {
+      let (proxy, service) = (way.proxy, way.service)
       let untroubled = held(proxy, service, before: time - margin).filter {
         !$0.hasTrouble(at: time, limits, delay: delay)
       }
