@@ -21,15 +21,22 @@ struct VerifyCommand: ParsableCommand {
   @Flag(help: "With --pictures and --signatures: make those anew that are out of date or missing.")
   var write = false
   @Flag(help: "Print every bound beside the worst that a correct design needed.") var margins = false
+  @Flag(help: "Run 10,000 seeds a scenario, or --seeds: the solution, or with --variants the other designs.")
+  var soak = false
   @Option(help: "Runs of each mutant, from different base seeds.") var runs = 1
   @Option(help: "How many seeds each scenario runs; fewer where one run takes long.") var seeds: Int?
   @Option(help: "The base seed, hexadecimal.") var seed: String?
-  @Option(help: "Only the patches whose names hold this.") var only: String?
+  @Option(help: "Only the patches whose names hold this; in a soak of the solution, the scenarios.") var only:
+    String?
   @Option(help: ArgumentHelp("Only one part of the patches: the third of four is 3/4.", valueName: "part"))
   var shard: Shard?
   @Flag(help: "Give each node a process of its own.") var apart = false
 
   func validate() throws {
+    if soak, mutants || determinism || margins || shrinking || pictures || signatures {
+      throw ValidationError(
+        "--soak runs the solution, or --variants. Type the other check as a command of its own")
+    }
     if runs < 1 { throw ValidationError("--runs takes a number from 1 on, not \(runs)") }
     if let seeds, seeds < 1 { throw ValidationError("--seeds takes a number from 1 on, not \(seeds)") }
   }
@@ -38,6 +45,7 @@ struct VerifyCommand: ParsableCommand {
     let suite = try Lab.suite(week)
     let base = try Lab.parse(seed: seed) ?? UInt64.random(in: .min ... .max)
     Screen.note("seed \(Screen.seed(base))")
+    if soak { return try verifySoak(suite, base) }
     if mutants { try verifyMutants(suite, base) }
     if variants { try verifyVariants(suite, base) }
     if determinism { try Self.verifyDeterminism(suite, base, runs: runs > 1 ? runs : 1_000) }
@@ -71,11 +79,15 @@ struct VerifyCommand: ParsableCommand {
       points(isBonus: false), of: suite.maxPoints, bonus: points(isBonus: true), of: suite.maxBonusPoints)
     Screen.say("\n\(sum) in \(Screen.seconds(wall))")
     for result in results.flatMap(\.scenarios) where result.outcome != .passed {
-      Screen.say(
-        "\(result.scenario.id) \(result.outcome.words), seed \(result.failingSeed.map(Screen.seed) ?? "-"): \(result.message ?? "")"
-      )
+      Screen.say(failure(result))
     }
     if results.contains(where: { $0.outcome != .passed }) { throw ExitCode(1) }
+  }
+
+  /// What broke in a scenario, with the seed that brings it back.
+  static func failure(_ result: ScenarioResult) -> String {
+    let seed = result.failingSeed.map(Screen.seed) ?? "-"
+    return "\(result.scenario.id) \(result.outcome.words), seed \(seed): \(result.message ?? "")"
   }
 
   func patches(_ folder: String, _ suite: Suite) throws -> [URL] {
@@ -114,11 +126,7 @@ struct VerifyCommand: ParsableCommand {
       let name = patch.deletingPathExtension().lastPathComponent
       if failed.isEmpty { return Screen.say("✔ \(name)") }
       rejected += 1
-      for result in failed {
-        Screen.say(
-          "✘ \(name): \(result.scenario.id) \(result.outcome.words), seed \(result.failingSeed.map(Screen.seed) ?? "-"): "
-            + (result.message ?? ""))
-      }
+      for result in failed { Screen.say("✘ \(name): \(Self.failure(result))") }
     }
     if rejected > 0 { throw ExitCode(1) }
   }

@@ -52,6 +52,11 @@ extension Scenario {
     guard seeds < ordinary else { return max(count, pool?.leastSeeds ?? 0) }
     return max((count * seeds + ordinary - 1) / ordinary, pool?.leastSeeds ?? 0)
   }
+
+  /// How many seeds it runs in a soak of `count`: all of them, unless its runs are so long that it has ten at most by itself.
+  public func seeds(inSoakOf count: Int) -> Int {
+    max(seeds > 10 ? count : 0, seeds(whereOthersRun: count))
+  }
 }
 
 /// A few scenarios on one idea.
