@@ -23,4 +23,35 @@ extension Trial {
       crash(hit.node)
     }
   }
+
+  /// Lets a node fall where it has said or written something and has more to write: before the last write of the first such
+  /// handler. A strike at random seldom finds that place. Returns the watch, which `unwatch` ends.
+  func strikeHalfway(_ node: Int) -> Int {
+    watch(Watch(.persisted, on: node, maximumHits: 50)) { [unowned self] hit, _ in
+      guard let write = hit.effects.lastIndex(where: \.isWrite),
+        hit.effects[..<write].contains(where: \.outlivesNode)
+      else { return }
+      applyFirst(write)
+      crash(hit.node)
+    }
+  }
+}
+
+extension WatchHit {
+  /// For a strike: right after the handler's first write, or before all its effects if it writes nothing.
+  var afterFirstWrite: ClosedRange<Int> {
+    let count = effects.firstIndex(where: \.isWrite).map { $0 + 1 } ?? 0
+    return count...count
+  }
+}
+
+extension EffectKind {
+  fileprivate var isWrite: Bool { if case .persist = self { true } else { false } }
+
+  fileprivate var outlivesNode: Bool {
+    switch self {
+    case .send, .persist, .reply, .output: true
+    case .setTimer, .cancelTimer: false
+    }
+  }
 }

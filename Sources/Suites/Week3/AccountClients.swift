@@ -384,6 +384,8 @@ final class AccountClients {
       let end = trial.nowMilliseconds + letterLimit
       try rest(withinMilliseconds: limit)
       try demandEnd(before: end)
+      // A fall would excuse them.
+      while rebuilds.contains(where: { $0.read < $0.position }) { try step(milliseconds: 100) }
       try lookAtAll()
       for node in Self.services { trial.crash(node) }
       try run.raiseTheFallen()

@@ -123,6 +123,13 @@ final class ConsumerClients {
     feed.add(.init(topic: topic, key: event.key, value: event.value))
   }
 
+  /// Every order that is not over comes back.
+  func returnAll() {
+    guard trial.takes(.request) else { return }
+    for order in notOver { tell(.returned(id: order.id)) }
+    notOver = []
+  }
+
   /// Tells once more, in any order, what was told so far: so many events of it.
   func tellAgain(_ count: Int) {
     for _ in 0..<count where !feed.told.isEmpty {

@@ -429,7 +429,7 @@ final class LogClients {
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(asked.node) answered \(reply) to something else.", nodes: [asked.node - 1])
+        evidence: "n\(asked.node) answered \(reply.words) to something else.", nodes: [asked.node - 1])
     }
   }
 
@@ -488,6 +488,15 @@ final class LogClients {
     strikes.append(trial.strike(node, at: event, occurrence: occurrence))
   }
 
+  /// Lets a node fall where it has said or written something and has more to write. Then a group's offsets are asked for,
+  /// before another commit makes up for one that was lost.
+  func strikeHalfway(andFetch group: ConsumerGroup) throws {
+    strikes += trial.nodes.map(trial.strikeHalfway)
+    _ = try work(until: { trial.nodes.contains { !trial.isUp[$0] } }, withinMilliseconds: 300)
+    try endFaults()
+    _ = try perform { send(.committed(group), .fetch(group), group.topic, 1, nil) }
+  }
+
   /// One fault, or the end of some.
   func disturb() {
     let nodes = Array(trial.nodes)
@@ -510,5 +519,14 @@ final class LogClients {
     try trial.advance(milliseconds: 1)
     trial.boot(trial.nodes.filter { !trial.isUp[$0] })
     try trial.advance(milliseconds: 1)
+  }
+}
+
+extension LogReply {
+  /// The same words in every run, which those of a dictionary are not.
+  fileprivate var words: String {
+    guard case .offsets(let offsets) = self else { return "\(self)" }
+    let pairs = offsets.sorted { $0.key < $1.key }.map { "\($0): \($1)" }
+    return "offsets(\(pairs.joined(separator: ", ")))"
   }
 }

@@ -63,6 +63,14 @@ final class ServiceRun {
     strikes.append(trial.strike(node, at: event, to: peer, occurrence: occurrence))
   }
 
+  /// Lets a node fall where it has said or written something and has more to write.
+  func strikeHalfway(_ node: Int) { strikes.append(trial.strikeHalfway(node)) }
+
+  /// Lets a node fall in the next handler that asks for such an effect: what it writes first is written, and nothing follows.
+  func strikeAfterWrite(_ node: Int, at event: Watch.Event) {
+    strikes.append(trial.strike(node, at: event, occurrence: 1) { hit, _ in hit.afterFirstWrite })
+  }
+
   /// Lets the service fall between any two effects, soon.
   func strikeService(within occurrences: Int, at events: [Watch.Event] = [.persisted, .sent, .replied]) {
     strike(

@@ -97,6 +97,8 @@ extension Stage {
       trial.boot(trial.nodes.filter { !trial.isUp[$0] })
       try trial.advance(milliseconds: 1)
     }
+    try clients.endFaults()
+    for _ in 0..<2 { try clients.strikeHalfway(andFetch: LogClients.group(of: "orders")) }
     try clients.closeInCalm()
   }
 
@@ -257,6 +259,12 @@ private struct Members {
       _ = try clients.commit(
         group, former.member, generation: former.generation,
         Dictionary(uniqueKeysWithValues: former.partitions.map { ($0, 1) }), through: anyNode)
+    }
+    // Nor does who has it still, in the name of a generation that is over.
+    if let former, former.generation != generation {
+      _ = try clients.commit(
+        group, member, generation: former.generation,
+        Dictionary(uniqueKeysWithValues: partitions.map { ($0, 1) }), through: 1)
     }
     let offset = clients.trial.choices.next(in: 1...9)
     let reply = try clients.commit(

@@ -61,6 +61,8 @@ extension Stage {
       try clients.work(untilServiceFallsOrMilliseconds: trial.choices.next(in: 50...600))
       try clients.run.raiseTheFallen()
     }
+    clients.run.strikeHalfway(OrderClients.service)
+    try clients.work(untilServiceFallsOrMilliseconds: 300)
     try clients.closeInCalm()
   }
 
@@ -102,6 +104,14 @@ extension Stage {
       try clients.work(untilServiceFallsOrMilliseconds: 1_000)
       try clients.run.raiseTheFallen()
     }
+    // Two short lives: the log hears the first alone, and its answers go on coming in the second.
+    let echoing = LinkProfile(delayMicroseconds: 1_000...500_000, duplicationPartsPerMillion: 1_000_000)
+    trial.command(.setLink(from: OrderClients.log, to: OrderClients.service, echoing))
+    try clients.work(milliseconds: 250)
+    trial.command(.cut(from: OrderClients.service, to: OrderClients.log, true))
+    trial.crash(OrderClients.service)
+    try clients.run.raiseTheFallen()
+    try clients.work(milliseconds: 400)
     try clients.closeInCalm()
   }
 

@@ -85,6 +85,13 @@ extension Stage {
     let clients = ConsumerClients(trial, .payments)
     clients.habits = .init(restMilliseconds: 0...40, repeatsPercent: 10, overtakenPercent: 35)
     try trial.start()
+    // While it has nothing else to ask the provider. It comes back to orders that are over meanwhile.
+    for _ in 0..<2 {
+      clients.run.strikeHalfway(clients.service.node)
+      try clients.work(milliseconds: 200, untilServiceFalls: true)
+      if trial.choices.chance(partsPerMillion: 500_000) { clients.returnAll() }
+      try clients.run.raiseTheFallen()
+    }
     for _ in 0..<5 {
       if trial.choices.chance(partsPerMillion: 700_000) {
         clients.run.disturb(ConsumerClients.provider, clients.service.node)

@@ -105,6 +105,15 @@ extension Stage {
       try clients.work(milliseconds: trial.choices.next(in: 50...500), untilOneFalls: true)
       try clients.run.raiseTheFallen()
     }
+    // One node makes up for what the other forgets, unless both fall in the same place.
+    for service in AccountClients.services { clients.run.strikeHalfway(service) }
+    try clients.work(milliseconds: 100)
+    try clients.run.raiseTheFallen()
+    trial.crash(AccountClients.post)
+    try clients.work(milliseconds: 300)
+    for service in AccountClients.services { clients.run.strikeAfterWrite(service, at: .replied) }
+    clients.habits.asksPercent = 0
+    try clients.work(milliseconds: 100)
     try clients.closeInCalm()
   }
 
@@ -134,6 +143,18 @@ extension Stage {
       }
       try clients.work(milliseconds: trial.choices.next(in: 50...600))
     }
+    // Letters pile up at both nodes. Then the post gets half of them, and acknowledges those twice.
+    try clients.run.endFaults()
+    trial.crash(AccountClients.post)
+    try clients.work(milliseconds: 400)
+    for service in AccountClients.services {
+      trial.command(
+        .setLink(from: service, to: AccountClients.post, LinkProfile(lossPartsPerMillion: 500_000)))
+      trial.command(
+        .setLink(from: AccountClients.post, to: service, LinkProfile(duplicationPartsPerMillion: 1_000_000)))
+    }
+    try clients.run.raiseTheFallen()
+    try clients.work(milliseconds: 200)
     try clients.closeInCalm()
   }
 }

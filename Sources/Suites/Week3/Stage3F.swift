@@ -94,6 +94,13 @@ extension Stage {
       }
       try clients.work(milliseconds: trial.choices.next(in: 50...600))
     }
+    // What it has written down and not committed comes again.
+    for _ in 0..<3 {
+      try clients.run.endFaults()
+      try clients.work(milliseconds: 100)
+      clients.run.strikeAfterWrite(service, at: .persisted)
+      try clients.work(milliseconds: 200, untilServiceFalls: true)
+    }
     try clients.closeInCalm()
   }
 }

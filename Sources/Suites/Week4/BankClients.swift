@@ -165,6 +165,21 @@ final class BankClients {
     }
   }
 
+  /// Two clients transfer all that an account holds, at once; then the money is counted. No other client waits for anything.
+  func spendTwice() throws {
+    let accounts = trial.choices.shuffled(AccountID.all)
+    let cents = ledger.balance(of: "\(accounts[0])")
+    for number in 1...2 {
+      let node = trial.choices.next(in: trial.nodes)
+      if trial.takes(.request) {
+        ask(.transfer(cents: cents, from: accounts[0], to: accounts[number]), node, by: number)
+      }
+    }
+    try settle()
+    if trial.takes(.request) { ask(.readAll, 1, by: 0) }
+    try settle()
+  }
+
   /// Two clients withdraw at once, each from one of two accounts that are linked: as much as both hold together, or a little less.
   func withdraw(from pair: [AccountID]) throws {
     let most = pair.reduce(0) { $0 + ledger.balance(of: "\($1)") }

@@ -45,6 +45,7 @@ extension Stage {
     let clients = BankClients(trial, isCalm: true)
     clients.habits = .init(transfers: 6, readings: 1, cents: 50...100, restMilliseconds: 0...30)
     try trial.start()
+    try clients.spendTwice()
     for _ in 0..<3 {
       clients.habits.accounts = (0..<3).map { _ in trial.choices.element(of: AccountID.all) }
       try clients.work(milliseconds: 500)
@@ -92,18 +93,23 @@ extension Stage {
     let clients = BankClients(trial)
     clients.habits = .init(transfers: 5, readings: 1, restMilliseconds: 0...500)
     try trial.start()
-    for round in 0..<2 {
+    // A promise holds for a minute as well. Nobody asks for anything then: soon every client would wait for who is gone.
+    // Not in every run: a minute is long for nodes that look at the time every few milliseconds.
+    let waitsAMinute = trial.choices.chance(partsPerMillion: 500_000)
+    if waitsAMinute {
+      clients.run.strikeAfterWrite(trial.choices.next(in: trial.nodes), at: .replied)
+      try clients.work(milliseconds: 500)
+      try trial.advance(milliseconds: 60_000)
+      try clients.work(milliseconds: 5_000)
+      try clients.run.raiseTheFallen()
+      try clients.work(milliseconds: 500)
+    }
+    for _ in 0..<(waitsAMinute ? 1 : 2) {
       clients.run.strike(
         trial.choices.next(in: trial.nodes), at: .replied, occurrence: trial.choices.next(in: 1...5))
       // Somebody may hear of a decision only when the one who made it has begun anew.
       let away = trial.choices.next(in: trial.nodes)
       if trial.choices.chance(partsPerMillion: 500_000) { trial.isolate([away]) }
-      // A promise holds for a minute as well. Nobody asks for anything then: soon every client would wait for who is gone.
-      // Once is enough: a minute is long for nodes that look at the time every few milliseconds.
-      if round == 0, trial.choices.chance(partsPerMillion: 500_000) {
-        try clients.work(milliseconds: 1_000)
-        try trial.advance(milliseconds: 60_000)
-      }
       try clients.work(milliseconds: trial.choices.next(in: 3_000...15_000))
       try clients.run.raiseTheFallen()
       try clients.work(milliseconds: trial.choices.next(in: 10...200))

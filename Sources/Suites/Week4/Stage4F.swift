@@ -94,7 +94,6 @@ extension Stage {
     "4F.upgrade", "all instances get a new version, one after the other, and no client notices", points: 3,
     bound:
       "no request fails, or waits for \(HealingBounds.patienceMilliseconds) ms, and it ends within \(HealingBounds.upgradeSeconds) s",
-    seeds: 50,
     program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
