@@ -180,6 +180,29 @@ final class BankClients {
     try settle()
   }
 
+  /// A node is asked for the same transfer first thing in two of its lives. In the second it cannot reach the accounts' home for
+  /// a while, and hears copies of what that said to the first.
+  func transferInTwoLives() throws {
+    try run.endFaults()
+    habits.repeatsPercent = 0
+    try settle()
+    let nodes = trial.choices.shuffled(Array(trial.nodes))
+    let (node, home) = (nodes[0], nodes[1])
+    let accounts = AccountID.all.filter { $0.home.number == home }
+    func restartAndAsk() throws {
+      trial.crash(node)
+      try run.raiseTheFallen()
+      ask(.transfer(cents: 1, from: accounts[0], to: accounts[1]), node, by: 0)
+    }
+    let echoing = LinkProfile(delayMicroseconds: 1_000...60_000, duplicationPartsPerMillion: 1_000_000)
+    trial.command(.setLink(from: home, to: node, echoing))
+    try restartAndAsk()
+    try settle()
+    trial.command(.cut(from: node, to: home, true))
+    try restartAndAsk()
+    try trial.advance(milliseconds: 100)
+  }
+
   /// Two clients withdraw at once, each from one of two accounts that are linked: as much as both hold together, or a little less.
   func withdraw(from pair: [AccountID]) throws {
     let most = pair.reduce(0) { $0 + ledger.balance(of: "\($1)") }

@@ -83,6 +83,7 @@ extension Stage {
       try clients.run.raiseTheFallen()
       try clients.work(milliseconds: trial.choices.next(in: 100...700))
     }
+    if trial.takes(.fault) { try trial.always { try clients.transferInTwoLives() } }
     try clients.closeInCalm()
   }
 
