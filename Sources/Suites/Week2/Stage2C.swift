@@ -245,7 +245,8 @@ extension StoreClients {
     try read(0, by: 0, through: others[0])
     // Whoever counts requests from the beginning in each life does so now.
     trial.crash(node)
-    try raiseTheFallen()
+    trial.boot(node)
+    try trial.advance(milliseconds: 1)
     for other in others {
       trial.command(
         .setLink(from: other, to: node, LinkProfile(delayMicroseconds: 200_000...400_000)))
