@@ -155,9 +155,15 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
     }
     guard let (operations, changes) = news else { return }
     let verdict: Verdict
+    var costMicroseconds = 0
     // Not on the event loop that serves who asks, and others with them.
     do {
-      verdict = try await NIOThreadPool.singleton.runIfActive { judge(try History(operations)) }
+      (verdict, costMicroseconds) = try await NIOThreadPool.singleton.runIfActive {
+        // The wait for a thread is no cost: on a busy machine it would put the next verdict off for minutes.
+        let start = Clock.uptimeMicroseconds
+        let verdict = judge(try History(operations))
+        return (verdict, Clock.uptimeMicroseconds - start)
+      }
     } catch {
       verdict = .undecided(reason: "\(error)")
     }
@@ -165,7 +171,7 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
     state.withLock {
       $0.isJudging = false
       $0.judged = Judgement(
-        verdict: verdict, operations: operations.count, changes: changes, costMicroseconds: end - now,
+        verdict: verdict, operations: operations.count, changes: changes, costMicroseconds: costMicroseconds,
         atMicroseconds: end)
     }
   }
