@@ -20,7 +20,7 @@ extension VerifyCommand {
       var runner = SuiteRunner(program: program, baseSeed: base)
       runner.isApart = apart
       for scenario in chosen {
-        let result = runner.run(scenario, seeds: scenario.seeds(inSoakOf: seeds ?? 10_000))
+        let result = runner.run(scenario, seeds: scenario.seeds(whereOthersRun: seeds ?? 10_000))
         Screen.say(TestScreen().line(for: result))
         guard result.outcome != .passed else { continue }
         failures += 1

@@ -168,6 +168,19 @@ struct WatchTests {
     #expect(trial.nowMicroseconds == 100_000)
   }
 
+  @Test(
+    "an answer stops the world only for a client that has rested",
+    arguments: [(20, 32_000), (55, 60_000), (5_000, 130_000)])
+  func restingClient(restsUntilMilliseconds: Int, stopMicroseconds: Int) throws {
+    let trial = Trial.ofToys()
+    trial.boot(trial.nodes)
+    try trial.advance(milliseconds: 30)
+    let operation = trial.request(RaftRequest.propose(Command(id: 1)), to: 2, afterMicroseconds: 2_000)
+    try trial.idle(for: [(restsUntilMilliseconds, true)], withinMilliseconds: 1_000)
+    #expect(trial.nowMicroseconds == stopMicroseconds)
+    #expect(trial.replies[operation]?.timeMicroseconds == 32_000)
+  }
+
   @Test("a watch on a node or field that does not exist is refused")
   func badWatches() throws {
     let world = World<ToyNode.Message>(ToyNode.self, count: 3, seed: 1)

@@ -45,17 +45,10 @@ public struct Scenario: Sendable {
 }
 
 extension Scenario {
-  /// How many seeds it runs where an ordinary scenario runs `count`: as many fewer as by itself, if its runs are long, and
-  /// enough to be judged together, if they are.
+  /// How many seeds it runs where `count` are asked for, as in grading and in a soak: all of them, and enough to be judged
+  /// together, if they are. One whose runs are so long that it has ten at most by itself runs so many of each hundred.
   public func seeds(whereOthersRun count: Int) -> Int {
-    let ordinary = 100
-    guard seeds < ordinary else { return max(count, pool?.leastSeeds ?? 0) }
-    return max((count * seeds + ordinary - 1) / ordinary, pool?.leastSeeds ?? 0)
-  }
-
-  /// How many seeds it runs in a soak of `count`: all of them, unless its runs are so long that it has ten at most by itself.
-  public func seeds(inSoakOf count: Int) -> Int {
-    max(seeds > 10 ? count : 0, seeds(whereOthersRun: count))
+    max(seeds > 10 ? count : (count * seeds + 99) / 100, pool?.leastSeeds ?? 0)
   }
 }
 

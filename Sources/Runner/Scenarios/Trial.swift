@@ -146,14 +146,42 @@ public final class Trial {
   ///
   /// It takes no longer than a tenth of a second: who waits for an answer looks at the clock, and at who is up, as well.
   public func idle(untilMilliseconds wake: Int = .max, withinMilliseconds limit: Int = .max) throws {
-    let (step, most) = (10, 100)
-    let steps = (min(wake, nowMilliseconds + most) - nowMilliseconds + step - 1) / step
-    try advance(untilReplyOrMilliseconds: min(max(1, limit), max(1, steps) * step))
+    try advance(untilReplyOrMilliseconds: milliseconds(until: wake, inStepsOf: 10, atMost: limit))
   }
 
-  /// How long clients let pass at a time who work until `end`: long enough not to ask the world for every few
-  /// milliseconds, and at least one.
-  public func moment(before end: Int) -> Int { max(1, min(25, end - nowMilliseconds)) }
+  /// Lets time pass in the same way, until one of some clients may go on: it has rested, and has its answer. An answer to a
+  /// client that still rests does not stop the world, and is found in `replies` with its time.
+  public func idle(
+    for clients: some Sequence<(restsUntilMilliseconds: Int, awaitsAnswer: Bool)>,
+    withinMilliseconds limit: Int
+  ) throws {
+    var (wake, stopsOnReply) = (Int.max, false)
+    for client in clients {
+      if client.awaitsAnswer, client.restsUntilMilliseconds <= nowMilliseconds {
+        stopsOnReply = true
+      } else {
+        wake = min(wake, client.restsUntilMilliseconds)
+      }
+    }
+    try pass(
+      milliseconds: milliseconds(until: wake, inStepsOf: 10, atMost: limit), stopsOnReply: stopsOnReply)
+  }
+
+  /// Lets time pass that is no step of the scenario: a smaller run waits as long.
+  public func pass(milliseconds: Int, stopsOnReply: Bool = false) throws {
+    try run(until: nowMicroseconds + milliseconds * 1_000, stopsOnReply: stopsOnReply)
+  }
+
+  /// How many milliseconds clients let pass at a time who work until `end` and have nothing to do before `wake`: enough not
+  /// to ask the world for every few of them, and at least one.
+  public func moment(before end: Int, wake: Int = 0) -> Int {
+    milliseconds(until: wake, inStepsOf: 25, atMost: end - nowMilliseconds)
+  }
+
+  private func milliseconds(until wake: Int, inStepsOf step: Int, atMost limit: Int) -> Int {
+    let steps = (min(wake, nowMilliseconds + 100) - nowMilliseconds + step - 1) / step
+    return min(max(1, limit), max(1, steps) * step)
+  }
 
   /// With a step, it ends with the first one in which a node has told something new.
   @discardableResult

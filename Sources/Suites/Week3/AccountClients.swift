@@ -77,6 +77,8 @@ final class AccountClients {
   private var startedAtMilliseconds: [Int: Int] = [:]
   private var rebuilds: [Rebuild] = []
   private var reads = ReadAgain()
+  /// It is not thrown where it is observed, for a smaller run may give a stale answer for a good reason.
+  private var staleAnswer: Violation?
   /// When nodes asked the post for letters first, in a life.
   private var lettersAskedFor: [String: Int] = [:]
 
@@ -94,6 +96,9 @@ final class AccountClients {
 
   private func observe(_ record: TraceRecord, _ milliseconds: Int) throws {
     if case .started(let node, _) = record { startedAtMilliseconds[node] = milliseconds }
+    if case .replied(_, let client, let request, true, let body) = record {
+      try hear(body, to: request, client)
+    }
     guard case .output(let node, let body) = record else { return }
     var nodes = Array(Self.services)
     do {
@@ -183,6 +188,7 @@ final class AccountClients {
       guard trial.nowMilliseconds < end else { throw unanswered(wish, client, limit) }
       try step(milliseconds: 10)
     }
+    if let staleAnswer { throw staleAnswer }
   }
 
   private func begin(_ client: Int) {
@@ -237,23 +243,26 @@ final class AccountClients {
   }
 
   private func step(milliseconds: Int) throws {
-    let end = trial.nowMilliseconds + milliseconds
-    repeat {
-      try hear()
-      try trial.advance(untilReplyOrMilliseconds: max(1, end - trial.nowMilliseconds))
-    } while trial.nowMilliseconds < end
-    try hear()
+    try lookAfterWishes()
+    try trial.pass(milliseconds: milliseconds)
+    if let staleAnswer { throw staleAnswer }
+    try lookAfterWishes()
     try judgeRebuilds()
   }
 
-  private func hear() throws {
-    for (client, wish) in wishes.sorted(by: { $0.key < $1.key }) {
-      if let asked = wish.requests.first(where: { trial.replies[$0.request] != nil }),
-        let reply = trial.replies[asked.request]
-      {
-        wishes[client] = nil
-        try judge(AccountReply(wireBytes: reply.body), to: wish, asked, client)
-      } else if let last = wish.requests.last, trial.isUp[last.node], trial.boots[last.node] == last.boot {
+  /// The first answer to a wish is judged where it stands in the trace, by the events that were written until then.
+  private func hear(_ reply: [UInt8], to request: Int, _ client: Int) throws {
+    guard let wish = wishes[client], let asked = wish.requests.first(where: { $0.request == request }) else {
+      return
+    }
+    wishes[client] = nil
+    try judge(AccountReply(wireBytes: reply), to: wish, asked, client)
+  }
+
+  private func lookAfterWishes() throws {
+    for client in 1...Self.clientCount {
+      guard let wish = wishes[client] else { continue }
+      if let last = wish.requests.last, trial.isUp[last.node], trial.boots[last.node] == last.boot {
         guard trial.nowMilliseconds - last.atMilliseconds > AccountBounds.answerMilliseconds else { continue }
         if isCalm { throw unanswered(wish, client, AccountBounds.answerMilliseconds) }
         // Somebody who waits in vain turns to the other.
@@ -295,12 +304,12 @@ final class AccountClients {
         asked.node)
       known[client, default: [:]][account] = max(version, known[client]?[account] ?? 0)
       note(asked) { $0.versions[account] = max(version, $0.versions[account] ?? 0) }
-      try judgeFreshness(
+      judgeFreshness(
         version, rules.version(of: account, at: freshMilliseconds(asked)), "version", of: account, asked)
     case (.total, .total(let cents, let position)):
       try demand(rules.checkTotal(cents: cents, position: position, known: asked.known), asked.node)
       note(asked) { $0.position = max(position, $0.position) }
-      try judgeFreshness(
+      judgeFreshness(
         position, rules.position(at: freshMilliseconds(asked)), "position", of: "all accounts", asked)
     default:
       throw Violation(
@@ -324,11 +333,11 @@ final class AccountClients {
 
   private func judgeFreshness(
     _ number: Int, _ least: Int, _ unit: String, of what: String, _ asked: Asked
-  ) throws {
+  ) {
     // Who has just started may still read what it has missed.
     let start = startedAtMilliseconds[asked.node] ?? 0
-    guard isCalm, number < least, start <= freshMilliseconds(asked) else { return }
-    throw Violation(
+    guard isCalm, staleAnswer == nil, number < least, start <= freshMilliseconds(asked) else { return }
+    staleAnswer = Violation(
       property: "Queries are answered by what is new", section: "contract",
       evidence:
         "n\(asked.node) answers for \(what) by \(unit) \(number). \(AccountBounds.freshMilliseconds) ms before it was asked, "

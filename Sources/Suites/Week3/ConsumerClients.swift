@@ -80,7 +80,8 @@ final class ConsumerClients {
     let end = trial.nowMilliseconds + trial.waiting(milliseconds)
     while trial.nowMilliseconds < end, !untilServiceFalls || trial.isUp[service.node] {
       if trial.nowMilliseconds >= nextAtMilliseconds { happen() }
-      try feed.step(milliseconds: trial.moment(before: end), also: idle)
+      let wake = untilServiceFalls ? 0 : nextAtMilliseconds
+      try feed.step(milliseconds: trial.moment(before: end, wake: wake), also: idle)
     }
   }
 

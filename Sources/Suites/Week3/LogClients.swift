@@ -60,7 +60,6 @@ final class LogClients {
   private var actors: [Actor] = []
   private var open: [Open] = []
   private var values = 0
-  private var isClosing = false
   /// The answers to requests that were waited for.
   private var answers: [Int: LogReply] = [:]
   /// How many appends were acknowledged.
@@ -126,16 +125,15 @@ final class LogClients {
 
   private func step(within limit: Int) throws {
     for actor in actors.indices { begin(actor) }
-    let busy = Set(open.compactMap(\.actor))
-    let resting = actors.indices.lazy.filter { !self.isClosing && !busy.contains($0) }
     try trial.idle(
-      untilMilliseconds: resting.map { self.actors[$0].restsUntilMilliseconds }.min() ?? .max,
-      withinMilliseconds: limit)
+      for: actors.indices.map { actor in
+        (actors[actor].restsUntilMilliseconds, open.contains { $0.actor == actor })
+      }, withinMilliseconds: limit)
     try hear()
   }
 
   private func begin(_ number: Int) {
-    guard !isClosing, trial.nowMilliseconds >= actors[number].restsUntilMilliseconds,
+    guard trial.nowMilliseconds >= actors[number].restsUntilMilliseconds,
       !open.contains(where: { $0.actor == number }), let node = anyNode
     else { return }
     actors[number].restsUntilMilliseconds =
@@ -363,10 +361,12 @@ final class LogClients {
   // MARK: Hearing
 
   private func hear() throws {
-    let waiting = open
+    // Histories hold answers in the order in which they were given.
+    let waiting = open.map { (asked: $0, reply: trial.replies[$0.request]) }
+      .sorted { $0.reply?.timeMicroseconds ?? .max < $1.reply?.timeMicroseconds ?? .max }
     open = []
-    for asked in waiting {
-      if let reply = trial.replies[asked.request] {
+    for (asked, reply) in waiting {
+      if let reply {
         let reply = (time: reply.timeMicroseconds, answer: try LogReply(wireBytes: reply.body))
         if asked.actor == nil { answers[asked.request] = reply.answer }
         if reply.answer != .unknown { try take(reply.answer, at: reply.time, to: asked) }
@@ -437,8 +437,6 @@ final class LogClients {
 
   /// Lets every request end that is open.
   func settle() throws {
-    isClosing = true
-    defer { isClosing = false }
     while !open.isEmpty {
       try trial.advance(untilReplyOrMilliseconds: 50)
       try hear()

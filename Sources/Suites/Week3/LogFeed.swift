@@ -30,7 +30,8 @@ final class LogFeed {
       hear()
       send()
       try also()
-      try trial.advance(untilReplyOrMilliseconds: max(1, end - trial.nowMilliseconds))
+      // Only the next record waits for the answer.
+      try trial.pass(milliseconds: max(1, end - trial.nowMilliseconds), stopsOnReply: waiting.count > 1)
     } while trial.nowMilliseconds < end
     hear()
   }

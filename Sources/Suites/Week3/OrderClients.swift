@@ -69,9 +69,8 @@ final class OrderClients {
   }
 
   private func step(within limit: Int) throws {
-    let resting = clients.lazy.filter { $0.open == nil }
     try trial.idle(
-      untilMilliseconds: resting.map(\.restsUntilMilliseconds).min() ?? .max, withinMilliseconds: limit)
+      for: clients.lazy.map { ($0.restsUntilMilliseconds, $0.open != nil) }, withinMilliseconds: limit)
     try hear()
   }
 
@@ -235,12 +234,16 @@ final class OrderClients {
             IdempotentRequests.Effect(
               id: $0.id, name: Self.name($0.user, $0.key), body: Self.words($0.order))
           }))
-      for order in orders { try judge(order) }
+      let prices: [PriceReply] = try run.ask(
+        each: orders.map { PriceRequest(item: $0.order.item) }, Self.catalogue)
+      for (order, price) in zip(orders, prices) { try judge(order, price: price.cents) }
       let end = trial.nowMilliseconds + limit
-      while try isMissing(verdict(orders, readLog())), trial.nowMilliseconds < end {
+      var published = try verdict(orders, readLog())
+      while isMissing(published), trial.nowMilliseconds < end {
         try trial.advance(milliseconds: min(500, end - trial.nowMilliseconds))
+        published = try verdict(orders, readLog())
       }
-      try run.demand(verdict(orders, readLog()), nodes: [Self.log, Self.service])
+      try run.demand(published, nodes: [Self.log, Self.service])
     }
   }
 
@@ -274,8 +277,7 @@ final class OrderClients {
       kind: .budget)
   }
 
-  private func judge(_ order: PlacedOrder) throws {
-    let price = try price(of: order.order.item)
+  private func judge(_ order: PlacedOrder, price: Int) throws {
     if order.cents != price * order.order.quantity || costs[order.id] ?? order.cents != order.cents {
       throw Violation(
         property: "The catalogue's price", section: "contract",
@@ -323,11 +325,6 @@ final class OrderClients {
         nodes: [Self.service - 1])
     }
     return orders
-  }
-
-  private func price(of item: String) throws -> Int {
-    let reply: PriceReply = try run.ask(PriceRequest(item: item), Self.catalogue)
-    return reply.cents
   }
 
   /// All that is in the log, by partition.

@@ -66,6 +66,7 @@ final class SagaClients {
   // MARK: Watching
 
   private func observe(_ record: TraceRecord) throws {
+    if case .replied(_, _, let request, true, let body) = record { return try hear(body, to: request) }
     guard case .output(_, let body) = record, let effect = try? SagaEffect(wireBytes: body) else { return }
     do {
       try rules.note(
@@ -84,7 +85,7 @@ final class SagaClients {
     let end = trial.nowMilliseconds + trial.waiting(milliseconds)
     while trial.nowMilliseconds < end, !untilServiceFalls || trial.isUp[Self.service] {
       if trial.nowMilliseconds >= nextAtMilliseconds { begin() }
-      try step(milliseconds: trial.moment(before: end))
+      try step(milliseconds: trial.moment(before: end, wake: untilServiceFalls ? 0 : nextAtMilliseconds))
     }
   }
 
@@ -92,7 +93,7 @@ final class SagaClients {
   func wait(milliseconds: Int, untilServiceFalls: Bool = false) throws {
     let end = trial.nowMilliseconds + trial.waiting(milliseconds)
     while trial.nowMilliseconds < end, !untilServiceFalls || trial.isUp[Self.service] {
-      try step(milliseconds: trial.moment(before: end))
+      try step(milliseconds: trial.moment(before: end, wake: untilServiceFalls ? 0 : end))
     }
   }
 
@@ -154,26 +155,25 @@ final class SagaClients {
   }
 
   private func step(milliseconds: Int) throws {
-    let end = trial.nowMilliseconds + milliseconds
-    repeat {
-      try hear()
-      if trial.isUp[Self.service] {
-        let again = unanswered
-        unanswered = []
-        for body in again { ask(body) }
-      }
-      try trial.advance(untilReplyOrMilliseconds: max(1, end - trial.nowMilliseconds))
-    } while trial.nowMilliseconds < end
-    try hear()
+    try lookAfterQuestions()
+    let again = unanswered
+    unanswered = []
+    for body in again { ask(body) }
+    try trial.pass(milliseconds: milliseconds)
+    try lookAfterQuestions()
   }
 
-  private func hear() throws {
+  /// An answer is judged where it stands in the trace, by what has been done until then.
+  private func hear(_ reply: [UInt8], to request: Int) throws {
+    guard let place = questions.firstIndex(where: { $0.request == request }) else { return }
+    try take(SagaReply(wireBytes: reply), to: questions.remove(at: place).body)
+  }
+
+  private func lookAfterQuestions() throws {
     let open = questions
     questions = []
     for question in open {
-      if let reply = trial.replies[question.request] {
-        try take(SagaReply(wireBytes: reply.body), to: question.body)
-      } else if question.boot != trial.boots[Self.service] || !trial.isUp[Self.service] {
+      if question.boot != trial.boots[Self.service] || !trial.isUp[Self.service] {
         unanswered.append(question.body)
       } else if trial.nowMilliseconds - question.atMilliseconds > SagaBounds.answerMilliseconds {
         throw Violation(

@@ -25,7 +25,16 @@ final class ServiceRun {
 
   /// Asks a node that is up, and waits for its answer.
   func ask<Reply: WireValue>(_ body: some WireValue, _ node: Int) throws -> Reply {
-    let request = trial.request(body, to: node, client: client, isStep: false)
+    try answer(to: trial.request(body, to: node, client: client, isStep: false), of: node)
+  }
+
+  /// Asks a node that is up many things at once, and waits for all answers.
+  func ask<Reply: WireValue>(each bodies: [some WireValue], _ node: Int) throws -> [Reply] {
+    let requests = bodies.map { trial.request($0, to: node, client: client, isStep: false) }
+    return try requests.map { try answer(to: $0, of: node) }
+  }
+
+  private func answer<Reply: WireValue>(to request: Int, of node: Int) throws -> Reply {
     _ = try trial.advance(
       until: { trial.replies[request] != nil }, withinMilliseconds: answerMilliseconds, stepMilliseconds: 1)
     guard let reply = trial.replies[request] else {
@@ -40,9 +49,10 @@ final class ServiceRun {
 
   /// All that is in the log of a topic, by partition.
   func records(of topic: String) throws -> [[LogRecord]] {
-    try (0..<LogBounds.partitions).map { number in
-      let reply: LogReply = try ask(
-        LogRequest.poll(Partition(topic, number), from: 0, limit: 100_000), Self.log)
+    let polls = (0..<LogBounds.partitions).map {
+      LogRequest.poll(Partition(topic, $0), from: 0, limit: 100_000)
+    }
+    return try ask(each: polls, Self.log).map { (reply: LogReply) in
       guard case .records(let records, _) = reply else { throw LabError("the log answered \(reply)") }
       return records
     }

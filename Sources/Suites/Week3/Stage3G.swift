@@ -14,7 +14,7 @@ extension Stage {
 
   private static let calm = Scenario(
     "3G.calm", "orders go from service to service; somebody refuses, and what was done is undone", points: 1,
-    bound: decisionBound, program: "choreography", clusterSizes: [3]
+    bound: decisionBound, seeds: 40, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: true)
     clients.trouble = .init(refusedPercent: 40, mostTimesPutOff: 2)
@@ -27,7 +27,7 @@ extension Stage {
     "3G.cancel", "users cancel at any time, and a step takes long, or never ends", points: 2,
     bound:
       "no parcel \(ChoreographyBounds.cancelMilliseconds) ms after the user cancelled; \(decisionBound)",
-    program: "choreography", clusterSizes: [3]
+    seeds: 40, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: true)
     clients.trouble = .init(
@@ -57,7 +57,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "3G.chaos", "everything at once", points: 1, bound: settleBound, program: "choreography",
+    "3G.chaos", "everything at once", points: 1, bound: settleBound, seeds: 30, program: "choreography",
     clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: false)
