@@ -119,12 +119,22 @@ extension Stage {
         try clients.raiseTheFallen()
       }
       try clients.read(key, by: client, through: holders[0])
-      clients.strike(
-        holders[trial.choices.next(in: 0...1)], at: trial.choices.element(of: [.persisted, .replied]),
-        occurrence: 1)
+      if trial.choices.chance(partsPerMillion: 300_000) {
+        clients.strikeHalfway(holders)
+      } else {
+        clients.strike(
+          holders[trial.choices.next(in: 0...1)], at: trial.choices.element(of: [.persisted, .replied]),
+          occurrence: 1)
+      }
       try clients.write(key, by: client, through: holders[0])
       trial.setAllLinks(LinkProfile())
       try clients.raiseTheFallen()
+      if round >= 6 {
+        // All fall at once: only their disks know of the write.
+        for node in holders { trial.crash(node) }
+        trial.boot(holders)
+        try trial.advance(milliseconds: 1)
+      }
       // Whoever took the write in is out of reach: the others must know of it, if they said so.
       if key == 0 { trial.isolate([holders[0]]) }
       try clients.demandRead(key, by: (client + 2) % 4, through: holders[1], nodes: key == 0 ? 2 : 3)

@@ -89,7 +89,11 @@ extension Stage {
           let count = (effect ?? hit.effects.count - 1) + 1
           return count...count
         }
-        clients.strike(strangers[1], occurrence: 1)
+        if trial.choices.chance(partsPerMillion: 700_000) {
+          clients.strikeHalfway(strangers.dropFirst())
+        } else {
+          clients.strike(strangers[1], occurrence: 1)
+        }
         try clients.write(key, by: 0, through: strangers[0])
         if !trial.isUp[strangers[0]] { clients.reachable.removeAll { $0 == strangers[0] } }
         try clients.raiseTheFallen()

@@ -49,7 +49,8 @@ extension Stage {
   }
 
   private static let leave = Scenario(
-    "2F.leave", "a node leaves, and with it nothing else", points: 3, bound: settling, program: "store",
+    "2F.leave", "a node leaves, and with it nothing else", points: 3, bound: settling, seeds: 30,
+    program: "store",
     clusterSizes: [5, 6]
   ) { trial in
     let clients = StoreClients(
@@ -77,20 +78,30 @@ extension Stage {
 
   private static let lost = Scenario(
     "2F.lost", "a node is lost for good, and its copies are made anew", points: 3, bound: settling,
-    program: "store", clusterSizes: [5, 6]
+    seeds: 40, program: "store", clusterSizes: [5, 6], spareNodes: 1
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2)], restMilliseconds: 0...150))
+      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150))
     try clients.begin()
     let service = ViewService(trial)
     for node in trial.choices.shuffled(service.members).prefix(2) {
       trial.setAllLinks(.lossy)
       try clients.work(milliseconds: 800)
+      // It may be lost while another node joins: then the change is opened again, without it.
+      if !service.members.contains(trial.nodeCount), trial.choices.chance(partsPerMillion: 500_000) {
+        service.open(service.members + [trial.nodeCount])
+        _ = try clients.work(
+          until: {
+            try service.serve()
+            return service.isSettled
+          }, withinMilliseconds: trial.choices.next(in: 100...600))
+      }
       trial.crash(node)
       clients.reachable.removeAll { $0 == node }
       trial.setAllLinks(LinkProfile())
       try clients.work(milliseconds: 500)
-      try clients.change(service, to: service.members.filter { $0 != node }, lost: [node])
+      let members = service.next ?? service.members
+      try clients.change(service, to: members.filter { $0 != node }, lost: [node])
       try clients.requireKnowledge(service)
       try trial.advance(milliseconds: 15_000)
     }
@@ -99,7 +110,7 @@ extension Stage {
 
   private static let stale = Scenario(
     "2F.stale", "views reach nodes seconds apart, and reads and writes go on", points: 4,
-    bound: "each request within \(StoreBounds.successMilliseconds) ms", program: "store",
+    bound: "each request within \(StoreBounds.successMilliseconds) ms", seeds: 25, program: "store",
     clusterSizes: [4, 5], spareNodes: 1
   ) { trial in
     let clients = StoreClients(
@@ -126,7 +137,7 @@ extension Stage {
 
   private static let crash = Scenario(
     "2F.crash", "nodes fall while they hand over, and come back", points: 2, bound: settling,
-    program: "store", clusterSizes: [4, 5], spareNodes: 1
+    seeds: 30, program: "store", clusterSizes: [4, 5], spareNodes: 1
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150))
@@ -137,9 +148,9 @@ extension Stage {
     for members in service.joinThenLeave() {
       try clients.work(milliseconds: 200)
       var fallen = 0
-      // In half of the runs nothing can be handed over before all have fallen.
+      // In most runs nothing can be handed over before all have fallen.
       let joiner = members.contains(trial.nodeCount) && !service.members.contains(trial.nodeCount)
-      if joiner, trial.choices.chance(partsPerMillion: 500_000) { trial.isolate([trial.nodeCount]) }
+      if joiner, trial.choices.chance(partsPerMillion: 700_000) { trial.isolate([trial.nodeCount]) }
       try clients.change(service, to: members) { milliseconds in
         guard milliseconds < 3_000 else {
           trial.heal()
@@ -206,7 +217,7 @@ extension Stage {
 
   private static let churn = Scenario(
     "2F.churn", "members change while every fault comes and goes", points: 2, bound: settling,
-    program: "store", clusterSizes: [4, 5], spareNodes: 2
+    seeds: 25, program: "store", clusterSizes: [4, 5], spareNodes: 2
   ) { trial in
     let clients = StoreClients(
       trial,
@@ -328,9 +339,11 @@ extension StoreClients {
     for key in trial.choices.shuffled(Array(0..<restingKeys.lowerBound)).prefix(2) + Array(restingKeys) {
       let holders = trial.choices.shuffled(try locate(Self.key(key), askingNode: reachable[0]))
       let quorum = quorums(of: key).read
-      let inside = Array(holders.prefix(quorum))
-      trial.isolate(trial.nodes.filter { !inside.contains($0) })
-      try demandRead(key, by: 3, through: inside[0], nodes: quorum)
+      // Where one replica is enough, each is asked: an heir is among them.
+      for inside in quorum == 1 ? holders.map({ [$0] }) : [Array(holders.prefix(quorum))] {
+        trial.isolate(trial.nodes.filter { !inside.contains($0) })
+        try demandRead(key, by: 3, through: inside[0], nodes: quorum)
+      }
       trial.heal()
     }
     try judge()

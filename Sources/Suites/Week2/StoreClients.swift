@@ -136,15 +136,14 @@ final class StoreClients {
 
   private func step(within limit: Int) throws {
     for number in clients.indices { begin(number) }
-    let resting = clients.lazy.filter { $0.open == nil && !self.isClosing }
     try trial.idle(
-      untilMilliseconds: resting.map(\.restsUntilMilliseconds).min() ?? .max, withinMilliseconds: limit)
+      for: clients.lazy.map { ($0.restsUntilMilliseconds, $0.open != nil) }, withinMilliseconds: limit)
     try hear()
   }
 
   private func begin(_ number: Int) {
     let client = clients[number]
-    guard client.open == nil, !isClosing, trial.nowMilliseconds >= client.restsUntilMilliseconds else {
+    guard client.open == nil, trial.nowMilliseconds >= client.restsUntilMilliseconds else {
       return
     }
     let up = reachable.filter { trial.isUp[$0] }
@@ -467,6 +466,9 @@ final class StoreClients {
   ) {
     strikes.append(trial.strike(node, at: event, occurrence: occurrence, after: counts))
   }
+
+  /// Lets each of some nodes fall where it has said or written something and has more to write.
+  func strikeHalfway(_ nodes: some Sequence<Int>) { strikes += nodes.map(trial.strikeHalfway) }
 
   private func endStrikes() {
     for strike in strikes { trial.unwatch(strike) }

@@ -48,7 +48,7 @@ final class ViewService {
     return [joined, joined.filter { $0 != leaver }]
   }
 
-  /// Opens a change. `lost`: members that have fallen for good.
+  /// Opens a change, or opens it again. `lost`: members that have fallen for good.
   func open(_ members: [Int], lost: [Int] = []) {
     gone.formUnion(lost)
     next = members.sorted()

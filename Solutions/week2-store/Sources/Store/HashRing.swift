@@ -31,8 +31,9 @@ public struct HashRing: Placement {
     // Of weight 0 it would have no point, and a list would look for it without end.
     guard weight > 0 else { return }
     members.insert(node)
+    let name = "\(node)/"
     for number in 0..<(weight * Self.pointsPerWeight) {
-      points.append(Point(position: hash("\(node)/\(number)"), node: node))
+      points.append(Point(position: hash(name + String(number)), node: node))
     }
     points.sort()
   }

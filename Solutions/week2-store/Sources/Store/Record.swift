@@ -59,6 +59,7 @@ public struct Record: Hashable, Codable, Sendable {
 
   /// Learns what another replica knows.
   mutating func merge(_ other: Record) {
+    guard other != self else { return }
     let mine = versions.filter { other.versions[$0.key] != nil || !other.seen.covers($0.key) }
     let theirs = other.versions.filter { versions[$0.key] != nil || !seen.covers($0.key) }
     versions = mine.merging(theirs) { mine, _ in mine }

@@ -60,6 +60,6 @@ extension StoreServer {
   }
 
   private func merged(_ records: [NodeID: Record]) -> Record {
-    records.values.reduce(into: Record()) { $0.merge($1) }
+    records.values.reduce(into: records.values.first ?? Record()) { $0.merge($1) }
   }
 }
