@@ -28,7 +28,7 @@ extension VerifyCommand {
       }
       // The same run is kept as long as it shows the mistake.
       let isKept = now != nil && now?.picture.facts.property == present?.trace.picture.facts.property
-      guard let drawn = try isKept ? now : drawn(stage, suite, runner) else {
+      guard let drawn = try isKept ? now : drawn(patch, stage, suite, runner) else {
         stale += 1
         Screen.say("✘ \(name): no run of \(stage.id) breaks a promise")
         continue
@@ -86,12 +86,17 @@ extension VerifyCommand {
   }
 
   /// A small run in which the bug breaks something, of its stage if it can be; one that breaks what must always hold, if there is.
-  private func drawn(_ stage: Stage, _ suite: Suite, _ runner: SuiteRunner) throws -> FailureTrace? {
+  private func drawn(_ patch: URL, _ stage: Stage, _ suite: Suite, _ runner: SuiteRunner) throws
+    -> FailureTrace?
+  {
     var best: (scenario: Scenario, seed: UInt64, run: ShrunkRun)?
     func rank(_ run: ShrunkRun) -> (Int, Int) { (run.result.isUnconditional ? 0 : 1, run.after.events) }
     // What its own stage does not bring out, a later one may.
     let others = suite.stages.filter { $0.id != stage.id }.flatMap(\.scenarios)
-    for scenario in stage.scenarios + others {
+    // The scenario that aims at the bug shows what the handout tells of it. Another may show some side effect.
+    let aimed = try UnifiedPatch(file: patch).expectedCatcher
+    let own = stage.scenarios.filter { $0.id == aimed } + stage.scenarios.filter { $0.id != aimed }
+    for scenario in own + others {
       if best != nil, !stage.scenarios.contains(where: { $0.id == scenario.id }) { break }
       let result = runner.run(scenario, seeds: seeds)
       guard result.outcome == .failed, let seed = result.failingSeed,
@@ -99,7 +104,7 @@ extension VerifyCommand {
       else { continue }
       if best.map({ rank(run) < rank($0.run) }) ?? true { best = (scenario, seed, run) }
       // Good enough to be drawn: the others would take their time, and tell no more.
-      if run.result.isUnconditional, run.after.events <= 80 { break }
+      if run.result.isUnconditional, run.after.events <= (scenario.id == aimed ? 300 : 80) { break }
     }
     return try best.map { try trace($0.scenario, $0.seed, $0.run.alterations, suite, runner) }
   }
