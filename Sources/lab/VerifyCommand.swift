@@ -14,6 +14,8 @@ struct VerifyCommand: ParsableCommand {
   @Flag(help: "Run the same seeds together, apart and without FMA, 1,000 times or --runs.") var determinism =
     false
   @Flag(help: "Shrink a failing run of each planted bug and print how far.") var shrinking = false
+  @Flag(help: "Leave steps out of the solution's runs, as shrinking does: none of these runs may blame it.")
+  var smallerRuns = false
   @Flag(help: "Compare the pictures behind the handouts' mistakes with what the planted bugs do now.")
   var pictures = false
   @Flag(help: "Say of which planted bugs it is not known how they fail; lab diagnose goes by that.")
@@ -26,14 +28,21 @@ struct VerifyCommand: ParsableCommand {
   @Option(help: "Runs of each mutant, from different base seeds.") var runs = 1
   @Option(help: "How many seeds each scenario runs; fewer where one run takes long.") var seeds: Int?
   @Option(help: "The base seed, hexadecimal.") var seed: String?
-  @Option(help: "Only the patches whose names hold this; in a soak of the solution, the scenarios.") var only:
-    String?
+  @Option(
+    help:
+      "Only the patches whose names hold this; where the solution is soaked or has smaller runs, the scenarios."
+  ) var only: String?
   @Option(help: ArgumentHelp("Only one part of the patches: the third of four is 3/4.", valueName: "part"))
   var shard: Shard?
   @Flag(help: "Give each node a process of its own.") var apart = false
 
+  /// Whether more is asked for than that the solution or the other designs pass.
+  private var hasOtherCheck: Bool {
+    mutants || determinism || margins || shrinking || smallerRuns || pictures || signatures
+  }
+
   func validate() throws {
-    if soak, mutants || determinism || margins || shrinking || pictures || signatures {
+    if soak, hasOtherCheck {
       throw ValidationError(
         "--soak runs the solution, or --variants. Type the other check as a command of its own")
     }
@@ -51,9 +60,10 @@ struct VerifyCommand: ParsableCommand {
     if determinism { try Self.verifyDeterminism(suite, base, runs: runs > 1 ? runs : 1_000) }
     if margins { try verifyMargins(suite, base) }
     if shrinking { try verifyShrinking(suite, base) }
+    if smallerRuns { try verifySmallerRuns(suite, base) }
     if pictures { try verifyPictures(suite, base) }
     if signatures { try verifySignatures(suite, base) }
-    if !signatures && !pictures && !mutants && !variants && !determinism && !margins && !shrinking {
+    if !variants && !hasOtherCheck {
       try Self.verifySolution(suite, base, seeds: seeds, isApart: apart)
     }
   }

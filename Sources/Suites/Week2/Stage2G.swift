@@ -45,7 +45,7 @@ extension Stage {
     try trial.always {
       trial.heal()
       trial.setAllLinks(LinkProfile())
-      trial.boot(trial.nodes.filter { !trial.isUp[$0] })
+      trial.boot(trial.nodes)
       try clients.work(milliseconds: 300)
       try clients.settle()
       for node in trial.nodes {

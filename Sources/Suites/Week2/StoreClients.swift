@@ -487,6 +487,12 @@ final class StoreClients {
     trial.heal()
     trial.setAllLinks(LinkProfile())
     try raiseTheFallen()
+    keepAllUp()
+  }
+
+  /// In a smaller run a boot may be left out, or a node may have been told to fall just before the fallen were raised.
+  private func keepAllUp() {
+    for node in reachable where !trial.isUp[node] { trial.commandAlways(.boot(node: node)) }
   }
 
   /// Lets the clients work while faults of every kind come and go.
@@ -520,6 +526,7 @@ final class StoreClients {
   func requireAgreement() throws {
     endStrikes()
     try settle()
+    keepAllUp()
     // A smaller run waits as long: sooner, nobody promises to agree.
     try trial.always { try trial.advance(milliseconds: StoreBounds.agreementMilliseconds) }
     for key in 0..<behaviour.keys {

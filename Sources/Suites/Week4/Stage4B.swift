@@ -239,9 +239,10 @@ extension Stage {
         if trial.takes(.request) {
           for _ in 0..<burst { clients.ask(sick, through: direct, within: limit, repetition) }
         }
-        let well = clients.ask(1 - sick, through: direct, within: 1_000)
-        try trial.advance(milliseconds: 60)
+        guard trial.takes(.request) else { continue }
         try trial.always {
+          let well = clients.ask(1 - sick, through: direct, within: 1_000)
+          try trial.advance(milliseconds: 60)
           guard clients.rules.ending(of: well) != .answered else { return }
           throw clients.broken(
             "One service's trouble is not another's",

@@ -39,7 +39,7 @@ extension Stage {
       try clients.letFall(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
       try trial.advance(milliseconds: trial.choices.next(in: 15_000...25_000))
       trial.boot(node)
-      try trial.advance(milliseconds: HealingBounds.detectionMilliseconds)
+      try trial.pass(milliseconds: HealingBounds.detectionMilliseconds)
       try clients.requireTrust(in: node)
       try trial.advance(milliseconds: trial.choices.next(in: 0...2_000))
     }
