@@ -8,7 +8,7 @@ struct ScatteredTests {
   func hashValue() throws {
     let student = try StudentCourse(of: Suites.week2)
     try student.replace(
-      "hash(\"\\(node)/\\(number)\")", with: "hash(\"\\(node.hashValue)/\\(number)\")", in: "HashRing.swift")
+      "let name = \"\\(node)/\"", with: "let name = \"\\(node.hashValue)/\"", in: "HashRing.swift")
     let runner = SuiteRunner(program: try student.build(), baseSeed: 1)
     #expect(runner.run(try student.scenario("2B.order"), seeds: 5).outcome == .passed)
     let apart = runner.run(try student.scenario("2B.processes"), seeds: 5)
