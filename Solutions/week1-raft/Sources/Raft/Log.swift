@@ -11,7 +11,7 @@ struct Log: Hashable, Codable, Sendable {
   private(set) var snapshot: [UInt8] = []
   /// The members as of the snapshot's last index; without one, those that the cluster began with.
   private(set) var snapshotMembers: [NodeID]
-  private var entries: [LogEntry] = []
+  private var entries = SegmentedEntries()
 
   private(set) var members: [NodeID]
   /// The index of the entry that names them, or of the snapshot.
@@ -46,7 +46,7 @@ struct Log: Hashable, Codable, Sendable {
 
   /// Lets `replacement` follow the entry before `index`, in the place of what stood there.
   mutating func replace(from index: Int, with replacement: some Sequence<LogEntry>) {
-    entries.removeSubrange((index - snapshotIndex - 1)...)
+    entries.truncate(to: index - snapshotIndex - 1)
     if membersIndex >= index { findMembers() }
     for entry in replacement { append(entry) }
   }
@@ -54,7 +54,7 @@ struct Log: Hashable, Codable, Sendable {
   /// Lets a snapshot stand for everything up to `index`. What follows stays, if it does follow: if the log holds that
   /// very entry (Figure 13, step 6).
   mutating func compact(upTo index: Int, term: Int, members: [NodeID], snapshot: [UInt8]) {
-    entries = self.term(at: index) == term ? entries(from: index + 1) : []
+    entries = SegmentedEntries(self.term(at: index) == term ? entries(from: index + 1) : [])
     snapshotIndex = index
     snapshotTerm = term
     self.snapshot = snapshot

@@ -84,7 +84,8 @@ public struct Raft: RaftNode {
 
   public func entry(at index: Int) -> EntryMark? {
     guard log.holds(index) else { return nil }
-    return EntryMark(term: log[index].term, digest: log[index].digest)
+    let entry = log[index]
+    return EntryMark(term: entry.term, digest: entry.digest)
   }
 
   // MARK: Events
