@@ -149,7 +149,7 @@ public struct RaftStatus: NodeStatus {
   /// Who is a member, as far as this node's log tells (from stage 1F on); empty if the node does not say.
   public var members: [NodeID]
 
-  public init(
+  @inlinable public init(
     role: Role, term: Int, vote: NodeID?, leader: NodeID?, commitIndex: Int = 0, lastIndex: Int = 0,
     snapshotIndex: Int = 0, members: [NodeID] = []
   ) {
@@ -179,7 +179,7 @@ public struct RaftStatus: NodeStatus {
     return bits
   }
 
-  public var fields: SIMD8<Int64> {
+  @inlinable public var fields: SIMD8<Int64> {
     SIMD8(
       Int64(role.rawValue), Int64(term), Int64(vote?.number ?? 0), Int64(leader?.number ?? 0),
       Int64(commitIndex), Int64(lastIndex), Int64(snapshotIndex), Self.bits(members))

@@ -35,18 +35,19 @@
     } else if held.upperBound > firstIndex || !marks.isEmpty {
       recordLog(&value, held, comparesWholeLog: comparesWholeLog || roleChanged, into: &writer)
     }
-    recordStatus(fields, into: &writer)
+    // A changed log is followed by a status, changed or not, so that a judge sees both together.
+    if fields.changes(from: status) != 0 || !writer.bytes.isEmpty { recordStatus(fields, into: &writer) }
   }
 
   @usableFromInline mutating func recordStatus(_ fields: SIMD8<Int64>, into writer: inout WireWriter) {
-    var mask: UInt8 = 0
-    for field in 0..<8 where fields[field] != status[field] { mask |= 1 << UInt8(field) }
-    // A changed log is followed by a status, changed or not, so that a judge sees both together.
-    guard mask != 0 || !writer.bytes.isEmpty else { return }
+    var mask = fields.changes(from: status)
     writer.byte(TraceTag.status.rawValue)
     writer.byte(UInt8(node))
     writer.byte(mask)
-    for field in 0..<8 where fields[field] != status[field] { writer.integer(Int(fields[field])) }
+    while mask != 0 {
+      writer.integer(Int(fields[mask.trailingZeroBitCount]))
+      mask &= mask - 1
+    }
     status = fields
   }
 
@@ -83,6 +84,12 @@
 }
 
 extension SIMD8<Int64> {
+  /// A bit for each field that differs. Spelled out: a loop, and `!=` as well, goes through memory for every field.
+  @inlinable func changes(from old: Self) -> UInt8 {
+    @inline(__always) func bit(_ field: Int) -> UInt8 { self[field] == old[field] ? 0 : 1 << field }
+    return bit(0) | bit(1) | bit(2) | bit(3) | bit(4) | bit(5) | bit(6) | bit(7)
+  }
+
   /// Takes in the fields that a status record holds behind its node: those that have changed.
   mutating func readChanges(_ reader: inout WireReader) throws(WireError) {
     let mask = try reader.byte()

@@ -1,7 +1,7 @@
 /// The bytes of a trace, in memory of their own, which goes with them: nobody can copy them. They are written one by one, and
 /// an array would ask for each of them whether anybody else holds it.
 struct TraceBytes: ~Copyable {
-  private var room = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 4_096)
+  private var room = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 100_000)
   private(set) var count = 0
 
   deinit { room.deallocate() }
@@ -12,7 +12,7 @@ struct TraceBytes: ~Copyable {
     count += 1
   }
 
-  mutating func unsigned(_ value: UInt64) { value.forEachWireByte { byte($0) } }
+  @inline(__always) mutating func unsigned(_ value: UInt64) { value.forEachWireByte { byte($0) } }
 
   mutating func integer(_ value: Int) { unsigned(UInt64(zigzag: value)) }
 
@@ -34,7 +34,7 @@ struct TraceBytes: ~Copyable {
     return Array(UnsafeMutableBufferPointer(rebasing: room[..<count]))
   }
 
-  private mutating func makeRoom(for more: Int) {
+  @inline(never) private mutating func makeRoom(for more: Int) {
     let larger = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: max(2 * room.count, count + more))
     _ = larger.initialize(fromContentsOf: UnsafeMutableBufferPointer(rebasing: room[..<count]))
     room.deallocate()

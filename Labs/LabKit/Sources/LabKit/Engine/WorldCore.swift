@@ -8,6 +8,17 @@
   /// Effects of one handler that no correct node reaches. Ten times as many messages and timers are never under way.
   static var effectLimit: Int { 100_000 }
 
+  struct Timer {
+    let name: Int32
+    /// The reading of the monotonic clock at which it runs out.
+    var deadline: Int
+    /// The number and the time of its event in the queue.
+    var generation: Int32 = 0
+    var queuedTime = Int.max
+    /// The event that takes the place of that one when it comes, if the timer was put off meanwhile.
+    var later: PendingEvent?
+  }
+
   struct Process {
     var isUp = false
     var isPaused = false
@@ -20,8 +31,8 @@
     /// More than minus a million: a clock that stands still is no clock.
     var driftPartsPerMillion = 0
     var wallOffsetMicroseconds = 0
-    /// The timers that run, and the reading of the monotonic clock at which each runs out.
-    var timers: [(name: Int32, generation: Int32, deadline: Int)] = []
+    /// The timers that run.
+    var timers: [Timer] = []
     var held: [PendingEvent] = []
     var armedHandler = 0
     var armedFraction = 0
@@ -144,7 +155,9 @@
       processes[node - 1].clockReading = processes[node - 1].uptime(at: now)
       processes[node - 1].clockTime = now
       processes[node - 1].driftPartsPerMillion = max(-999_999, drift)
-      for position in processes[node - 1].timers.indices { arm(position, node - 1) }
+      for position in processes[node - 1].timers.indices {
+        processes[node - 1].timers[position] = armed(processes[node - 1].timers[position], node - 1)
+      }
       processes[node - 1].wallOffsetMicroseconds = offset
       recordFault(command)
     case .request(let node, let client, let operation, let time, let body):
@@ -192,8 +205,8 @@
   private func bringForward(_ turn: Turn) {
     switch turn {
     case .deliver(let message):
-      let copy = queue.remove {
-        $0.kind == .message && Int($0.from) == message.from && Int($0.node) == message.to
+      let copy = queue.remove(.message) {
+        Int($0.from) == message.from && Int($0.node) == message.to
           && Int($0.number) == message.number
       }
       guard var copy else { return }
@@ -204,7 +217,8 @@
         let position = processes[node - 1].timers.firstIndex(where: { names.text($0.name) == timer })
       else { return }
       let generation = processes[node - 1].timers[position].generation
-      guard var event = queue.remove({ $0.kind == .timer && $0.number == generation }) else { return }
+      guard var event = queue.remove(.timer, where: { $0.number == generation }) else { return }
+      processes[node - 1].timers[position].later = nil
       (event.time, event.tie) = (now, 0)
       queue.push(event)
     }
@@ -245,8 +259,7 @@
     if stopsOnReply && hasReplied { return .reply }
     while true {
       if calls >= nextTurn { takeTurns() }
-      guard let next = queue.first, next.time <= time else { break }
-      guard let event = queue.popFirst() else { break }
+      guard let event = queue.popFirst(until: time) else { break }
       if event.time > now {
         now = event.time
         if now >= secondEnd { beginSecond() }
@@ -315,6 +328,12 @@
       guard processes[index].isUp,
         let position = processes[index].timers.firstIndex(where: { $0.generation == event.number })
       else { return }
+      if let later = processes[index].timers[position].later.take() {
+        processes[index].timers[position].queuedTime = later.time
+        return queue.push(later)
+      }
+      // Its event has left the queue, whether it is held or not.
+      processes[index].timers[position].queuedTime = .max
       if holdIfPaused(event, index) { return }
       let name = processes[index].timers.remove(at: position).name
       let number = trace.number(of: name)
@@ -464,30 +483,39 @@
     trace.wire.integer(source.line)
   }
 
-  /// Puts the event in at which a timer runs out, as its node's clock runs now; one put in before counts no more.
-  private func arm(_ position: Int, _ index: Int) {
-    lastGeneration &+= 1
-    processes[index].timers[position].generation = lastGeneration
+  /// Sees to it that a timer runs out at its deadline, as its node's clock runs now, and at no time that it was set to before.
+  private func armed(_ timer: Timer, _ index: Int) -> Timer {
+    var timer = timer
     // A clock that runs fast reaches the same reading sooner.
-    let rest = processes[index].timers[position].deadline - processes[index].uptime(at: now)
+    let rest = timer.deadline - processes[index].uptime(at: now)
     let pace = 1_000_000 + processes[index].driftPartsPerMillion
     // Rounded up: a node that looks at its clock finds that the time has passed.
-    let real = (rest * 1_000_000 + pace - 1) / pace
-    queue.push(
-      PendingEvent(
-        time: now + max(0, real), tie: key(2, index, processes[index].events), kind: .timer,
-        node: UInt8(index + 1), from: 0, slot: 0, number: lastGeneration))
+    let real = pace == 1_000_000 ? rest : (rest * 1_000_000 + pace - 1) / pace
+    var event = PendingEvent(
+      time: now + max(0, real), tie: key(2, index, processes[index].events), kind: .timer,
+      node: UInt8(index + 1), from: 0, slot: 0, number: timer.generation)
+    if timer.queuedTime < event.time {
+      // A timeout is put off by every message, and hardly ever runs out: one event in the queue does for all of that.
+      timer.later = event
+    } else {
+      lastGeneration &+= 1
+      event.number = lastGeneration
+      (timer.generation, timer.queuedTime, timer.later) = (lastGeneration, event.time, nil)
+      queue.push(event)
+    }
+    return timer
   }
 
   private func setTimer(_ name: Int32, _ delay: Int, _ index: Int) {
     // No timer is longer than eleven days.
     let deadline = processes[index].uptime(at: now) + min(delay, 1_000_000_000_000)
     if let position = processes[index].timers.firstIndex(where: { $0.name == name }) {
-      processes[index].timers[position].deadline = deadline
-      arm(position, index)
+      var timer = processes[index].timers[position]
+      timer.deadline = deadline
+      processes[index].timers[position] = armed(timer, index)
     } else {
-      processes[index].timers.append((name, 0, deadline))
-      arm(processes[index].timers.count - 1, index)
+      let timer = armed(Timer(name: name, deadline: deadline), index)
+      processes[index].timers.append(timer)
     }
     trace.append(.timerSet, name: name)
     trace.wire.integer(delay)

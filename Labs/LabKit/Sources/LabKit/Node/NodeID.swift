@@ -9,9 +9,15 @@ public struct NodeID: Hashable, Comparable, Codable, Sendable, CustomStringConve
 
   @inlinable public static func < (left: NodeID, right: NodeID) -> Bool { left.number < right.number }
 
-  // What sets and dictionaries ask for: the same hash as without this, in half the time, for the standard library
-  // hashes a lone number in one go.
-  @inlinable public func _rawHashValue(seed: Int) -> Int { number._rawHashValue(seed: seed) }
+  /// Differs from process to process whenever the standard library's hashes do.
+  @usableFromInline static let salt = UInt64(truncatingIfNeeded: 0.hashValue)
+
+  // What sets and dictionaries ask for. The standard hash withstands keys that an attacker has chosen, which the numbers of
+  // nodes are not, and takes a twentieth of a world's time.
+  @inlinable public func _rawHashValue(seed: Int) -> Int {
+    let key = Self.salt &+ UInt64(truncatingIfNeeded: seed)
+    return Int(truncatingIfNeeded: Mixing.combine(key, UInt64(truncatingIfNeeded: number)))
+  }
 
   public var description: String { "n\(number)" }
 
