@@ -51,8 +51,8 @@ public final class HostedProcess {
     for _ in 0..<(try reader.count()) { programs.append(try reader.text()) }
   }
 
-  /// Processor time that the program has used, in steps of ten milliseconds.
-  public var processorMilliseconds: Int { process.processorUse().milliseconds }
+  /// Processor time that the program has used.
+  var processorSeconds: Double { ProcessorTime.seconds(of: process.pid) }
 
   /// Frames in both directions, and their bytes.
   public var traffic: (frames: Int, bytes: Int) { process.traffic }

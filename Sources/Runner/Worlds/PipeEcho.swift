@@ -23,10 +23,8 @@ final class PipeEcho {
     process.waitUntilExit()
   }
 
-  /// Processor time that the other process has used, in steps of ten milliseconds.
-  var processorSeconds: Double {
-    Double(ChildProcess.processorUse(of: process.processIdentifier).milliseconds) / 1_000
-  }
+  /// Processor time that the other process has used.
+  var processorSeconds: Double { ProcessorTime.seconds(of: process.processIdentifier) }
 
   /// Sends and gets back so many bytes, so many times.
   ///

@@ -1,5 +1,4 @@
 import Foundation
-import Glibc
 import LabKit
 
 /// What a scenario's runs cost: in processor time, which other work on the machine disturbs little, and in wall time.
@@ -35,8 +34,8 @@ public struct WorldBenchmark: Sendable {
     for seed in 1...seeds {
       let configuration = WorldConfiguration(seed: UInt64(seed), nodes: 5, program: scenario.program)
       let trafficBefore = Self.traffic(processes)
-      let programBefore = processes.reduce(0) { $0 + $1.processorMilliseconds }
-      let labBefore = Self.labProcessorSeconds()
+      let programBefore = processes.reduce(0) { $0 + $1.processorSeconds }
+      let labBefore = ProcessorTime.seconds()
       let start = ContinuousClock.now
       let world: any SimulatedWorld =
         isApart
@@ -44,9 +43,8 @@ public struct WorldBenchmark: Sendable {
       let trial = Trial(world: world, configuration: configuration)
       try scenario.run(trial)
       wallSeconds += (ContinuousClock.now - start) / .seconds(1)
-      labProcessorSeconds += Self.labProcessorSeconds() - labBefore
-      programProcessorSeconds +=
-        Double(processes.reduce(0) { $0 + $1.processorMilliseconds } - programBefore) / 1_000
+      labProcessorSeconds += ProcessorTime.seconds() - labBefore
+      programProcessorSeconds += processes.reduce(0) { $0 + $1.processorSeconds } - programBefore
       calls += trial.calls
       virtualMilliseconds += trial.nowMilliseconds
       persists += trial.persistCount
@@ -54,22 +52,16 @@ public struct WorldBenchmark: Sendable {
       frames += traffic.frames - trafficBefore.frames
       frameBytes += traffic.bytes - trafficBefore.bytes
       guard let echo else { continue }
-      let echoBefore = Self.labProcessorSeconds() + echo.processorSeconds
+      let echoBefore = ProcessorTime.seconds() + echo.processorSeconds
       let echoStart = ContinuousClock.now
       try echo.exchange(bytes: frameBytes / max(1, frames), times: trial.calls)
       echoSeconds += (ContinuousClock.now - echoStart) / .seconds(1)
-      echoProcessorSeconds += Self.labProcessorSeconds() + echo.processorSeconds - echoBefore
+      echoProcessorSeconds += ProcessorTime.seconds() + echo.processorSeconds - echoBefore
       echoes += trial.calls
     }
   }
 
   private static func traffic(_ processes: [HostedProcess]) -> (frames: Int, bytes: Int) {
     processes.reduce((0, 0)) { ($0.0 + $1.traffic.frames, $0.1 + $1.traffic.bytes) }
-  }
-
-  private static func labProcessorSeconds() -> Double {
-    var time = timespec()
-    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &time)
-    return Double(time.tv_sec) + Double(time.tv_nsec) / 1_000_000_000
   }
 }
