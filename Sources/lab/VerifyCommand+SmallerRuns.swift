@@ -7,13 +7,13 @@ extension VerifyCommand {
   /// Runs the solution through scenarios of which steps are left out, as the shrinker leaves them out. What is said to hold
   /// whatever was left out must hold: else a student is shown a smallest run that correct code fails as well.
   func verifySmallerRuns(_ suite: Suite, _ base: UInt64) throws {
-    let program = try SwiftBuild(suite, in: SolutionCourse.make(suite), .release).build()
-    let runner = SuiteRunner(program: program, baseSeed: base)
-    let pool = runner.makePool()
     let scenarios = try scenarios(for: nil, suite).filter { $0.isShrunk && only.map($0.id.contains) ?? true }
     guard !scenarios.isEmpty else {
       throw ValidationError("no scenario of \(suite.week) that is shrunk has \"\(only ?? "")\" in its name")
     }
+    let program = try SwiftBuild(suite, in: SolutionCourse.make(suite), .release).build()
+    let runner = SuiteRunner(program: program, baseSeed: base)
+    let pool = runner.makePool()
     var (count, failures) = (0, 0)
     for scenario in scenarios {
       var told: Set<String?> = []
@@ -21,7 +21,9 @@ extension VerifyCommand {
         let seed = SuiteRunner.seed(number, base: base)
         let result = runner.runSeed(scenario, seed, pool, alterations: Alterations(drawnFrom: seed))
         count += 1
-        guard result.outcome == .failed, result.isUnconditional else { continue }
+        guard result.outcome.isEndOfProgram || result.outcome == .failed && result.isUnconditional else {
+          continue
+        }
         failures += 1
         guard told.insert(result.property).inserted else { continue }
         Screen.say("✘ \(scenario.id), seed \(Screen.seed(seed)): \(result.message ?? "")")
