@@ -161,10 +161,10 @@ struct WatchTests {
     trial.boot(trial.nodes)
     try trial.advance(milliseconds: 30)
     let operation = trial.request(RaftRequest.propose(Command(id: 1)), to: 2)
-    #expect(try trial.advance(untilReplyOrMilliseconds: 100))
+    #expect(try trial.pass(milliseconds: 100, stopsOnReply: true))
     #expect(trial.nowMicroseconds == 30_000)
     #expect(trial.replies[operation] != nil)
-    #expect(try !trial.advance(untilReplyOrMilliseconds: 70))
+    #expect(try !trial.pass(milliseconds: 70, stopsOnReply: true))
     #expect(trial.nowMicroseconds == 100_000)
   }
 

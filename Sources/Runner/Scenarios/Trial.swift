@@ -135,18 +135,12 @@ public final class Trial {
     return true
   }
 
-  /// Lets time pass until some client gets a reply; false if none did within the time.
-  @discardableResult
-  public func advance(untilReplyOrMilliseconds limit: Int) throws -> Bool {
-    try run(until: nowMicroseconds + limit * 1_000, stopsOnReply: true) == .reply
-  }
-
   /// Lets time pass until some client gets a reply, or until there is something to do for who acts at `wake`. That is looked at
   /// every ten milliseconds, so that those who wake at about the same time do so at once.
   ///
   /// It takes no longer than a tenth of a second: who waits for an answer looks at the clock, and at who is up, as well.
   public func idle(untilMilliseconds wake: Int = .max, withinMilliseconds limit: Int = .max) throws {
-    try advance(untilReplyOrMilliseconds: milliseconds(until: wake, inStepsOf: 10, atMost: limit))
+    try pass(milliseconds: milliseconds(until: wake, inStepsOf: 10, atMost: limit), stopsOnReply: true)
   }
 
   /// Lets time pass in the same way, until one of some clients may go on: it has rested, and has its answer. An answer to a
@@ -167,9 +161,10 @@ public final class Trial {
       milliseconds: milliseconds(until: wake, inStepsOf: 10, atMost: limit), stopsOnReply: stopsOnReply)
   }
 
-  /// Lets time pass that is no step of the scenario: a smaller run waits as long.
-  public func pass(milliseconds: Int, stopsOnReply: Bool = false) throws {
-    try run(until: nowMicroseconds + milliseconds * 1_000, stopsOnReply: stopsOnReply)
+  /// Lets time pass that is no step of the scenario: a smaller run waits as long. True if a reply has ended it.
+  @discardableResult
+  public func pass(milliseconds: Int, stopsOnReply: Bool = false) throws -> Bool {
+    try run(until: nowMicroseconds + milliseconds * 1_000, stopsOnReply: stopsOnReply) == .reply
   }
 
   /// How many milliseconds clients let pass at a time who work until `end` and have nothing to do before `wake`: enough not

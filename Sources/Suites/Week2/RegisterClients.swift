@@ -80,7 +80,7 @@ final class RegisterClients {
   /// Lets every operation end that is open.
   func settle() throws {
     while clients.contains(where: { $0.open != nil }) {
-      try trial.advance(untilReplyOrMilliseconds: 50)
+      try trial.pass(milliseconds: 50, stopsOnReply: true)
       try hear()
     }
   }

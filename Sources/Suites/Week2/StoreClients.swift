@@ -420,7 +420,7 @@ final class StoreClients {
     isClosing = true
     defer { isClosing = false }
     while clients.contains(where: { $0.open != nil }) {
-      try trial.advance(untilReplyOrMilliseconds: 50)
+      try trial.pass(milliseconds: 50, stopsOnReply: true)
       try hear()
     }
   }

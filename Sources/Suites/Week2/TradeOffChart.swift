@@ -199,7 +199,7 @@ private final class TradeOffRun {
         reads.append((request, finished, seen, trial.nowMilliseconds + StoreBounds.answerMilliseconds))
       }
       guard trial.nowMilliseconds < 600_000 else { return }
-      try trial.advance(untilReplyOrMilliseconds: 50)
+      try trial.pass(milliseconds: 50, stopsOnReply: true)
     }
   }
 

@@ -438,7 +438,7 @@ final class LogClients {
   /// Lets every request end that is open.
   func settle() throws {
     while !open.isEmpty {
-      try trial.advance(untilReplyOrMilliseconds: 50)
+      try trial.pass(milliseconds: 50, stopsOnReply: true)
       try hear()
     }
   }

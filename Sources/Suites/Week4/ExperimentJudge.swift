@@ -68,7 +68,7 @@ struct ExperimentJudge: Sendable {
   func experiments(from trial: Trial) throws -> [Experiment] {
     try trial.start()
     let operation = trial.request(request, to: 1)
-    try trial.advance(untilReplyOrMilliseconds: 1_000)
+    try trial.pass(milliseconds: 1_000, stopsOnReply: true)
     guard let body = trial.replies[operation]?.body else {
       throw broken("An experiment can be carried out", "The program has not told its experiments.")
     }
