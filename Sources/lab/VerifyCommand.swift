@@ -104,6 +104,9 @@ struct VerifyCommand: ParsableCommand {
     let place = try SolutionCourse.repository().appendingPathComponent("Tests/\(folder)/\(suite.week)")
     let found = try Course.sourceFiles(in: place).filter { $0.hasSuffix(".patch") }
     let named = found.filter { only.map($0.contains) ?? true }
+    if let only, named.isEmpty {
+      throw LabError("no patch in \(place.path) has \"\(only)\" in its name; --only takes a part of one")
+    }
     let chosen = shard?.part(of: named) ?? named
     guard !chosen.isEmpty else { throw LabError("there are no such patches in \(place.path)") }
     return chosen.map { place.appendingPathComponent($0) }

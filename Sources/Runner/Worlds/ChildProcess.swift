@@ -315,7 +315,7 @@ public final class ChildProcess {
   }
 
   /// Processor time used so far, and whether the process lies asleep, as `/proc` has it.
-  func processorUse() -> (milliseconds: Int, isAsleep: Bool) {
+  private func processorUse() -> (milliseconds: Int, isAsleep: Bool) {
     guard forkServer != nil else { return Self.processorUse(of: pid) }
     // The node is the last of them: the others start it, and answer `lab` now and then.
     let members = ProcessTree.members(under: pid)
@@ -323,7 +323,7 @@ public final class ChildProcess {
     return (uses.reduce(0) { $0 + $1.milliseconds }, uses.allSatisfy(\.isAsleep))
   }
 
-  static func processorUse(of pid: pid_t) -> (milliseconds: Int, isAsleep: Bool) {
+  private static func processorUse(of pid: pid_t) -> (milliseconds: Int, isAsleep: Bool) {
     guard let text = try? String(contentsOfFile: "/proc/\(pid)/stat", encoding: .utf8),
       let end = text.lastIndex(of: ")")
     else { return (0, false) }

@@ -35,12 +35,15 @@
     } else if held.upperBound > firstIndex || !marks.isEmpty {
       recordLog(&value, held, comparesWholeLog: comparesWholeLog || roleChanged, into: &writer)
     }
+    let changes = fields.changes(from: status)
     // A changed log is followed by a status, changed or not, so that a judge sees both together.
-    if fields.changes(from: status) != 0 || !writer.bytes.isEmpty { recordStatus(fields, into: &writer) }
+    if changes != 0 || !writer.bytes.isEmpty { recordStatus(fields, changes: changes, into: &writer) }
   }
 
-  @usableFromInline mutating func recordStatus(_ fields: SIMD8<Int64>, into writer: inout WireWriter) {
-    var mask = fields.changes(from: status)
+  @usableFromInline mutating func recordStatus(
+    _ fields: SIMD8<Int64>, changes: UInt8, into writer: inout WireWriter
+  ) {
+    var mask = changes
     writer.byte(TraceTag.status.rawValue)
     writer.byte(UInt8(node))
     writer.byte(mask)

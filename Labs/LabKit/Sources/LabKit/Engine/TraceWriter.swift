@@ -1,6 +1,7 @@
 /// The bytes of a trace, in memory of their own, which goes with them: nobody can copy them. They are written one by one, and
 /// an array would ask for each of them whether anybody else holds it.
 struct TraceBytes: ~Copyable {
+  // Ample from the start: to grow is to copy, in every run anew.
   private var room = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 100_000)
   private(set) var count = 0
 
