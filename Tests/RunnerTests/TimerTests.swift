@@ -16,6 +16,10 @@ struct TimerTests {
     var due: [TimerName: Duration] = [:]
     /// By how much each timer that ran out was late; nil for one that was not running.
     var delays: [Duration?] = []
+    /// The timers that ran out, in order.
+    var fired: [TimerName] = []
+    /// The timers that were running after each handler.
+    var running: [Set<TimerName>] = []
 
     init(id: NodeID, members: [NodeID]) {}
     var status: RaftStatus { RaftStatus(role: .follower, term: 0, vote: nil, leader: nil) }
@@ -26,6 +30,7 @@ struct TimerTests {
     mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
       let now = context.uptime
       delays.append(due.removeValue(forKey: timer).map { now - $0 })
+      fired.append(timer)
       fidget(&context)
     }
 
@@ -39,6 +44,7 @@ struct TimerTests {
         context.setTimer(timer, after: delay)
         due[timer] = context.uptime + delay
       }
+      running.append(Set(due.keys))
     }
   }
 
@@ -61,5 +67,21 @@ struct TimerTests {
     let wrong = delays.filter { $0.map(allowed.contains) != true }
     #expect(delays.count > 1_000)
     #expect(wrong.isEmpty)
+  }
+
+  @Test("a timer that a branch rings runs out next and not again, however it was moved before")
+  func rung() throws {
+    let world = World<Fidget.Message>(Fidget.self, count: 1, seed: 5)
+    let handlers = stride(from: 5, through: 1_000, by: 5)
+    for handler in handlers { try world.perform(.turn(afterHandler: handler, .ring(node: 1, timer: "1"))) }
+    try world.perform(.boot(node: 1))
+    _ = try world.advance(until: 5_000_000)
+    let node = try #require(world.node(1, as: Fidget.self))
+    try #require(node.fired.count > 1_000)
+    // The first handler is the start: after the n-th comes the n-th timer.
+    let next = handlers.filter { node.running[$0 - 1].contains("1") }.map { node.fired[$0 - 1] }
+    #expect(next.count > 50)
+    #expect(Set(next) == ["1"])
+    #expect(!node.delays.contains(nil))
   }
 }

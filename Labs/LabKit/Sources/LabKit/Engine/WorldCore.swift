@@ -156,7 +156,7 @@
       processes[node - 1].clockTime = now
       processes[node - 1].driftPartsPerMillion = max(-999_999, drift)
       for position in processes[node - 1].timers.indices {
-        processes[node - 1].timers[position] = armed(processes[node - 1].timers[position], node - 1)
+        processes[node - 1].timers[position] = schedule(processes[node - 1].timers[position], node - 1)
       }
       processes[node - 1].wallOffsetMicroseconds = offset
       recordFault(command)
@@ -484,7 +484,9 @@
   }
 
   /// Sees to it that a timer runs out at its deadline, as its node's clock runs now, and at no time that it was set to before.
-  private func armed(_ timer: Timer, _ index: Int) -> Timer {
+  ///
+  /// - Returns: The timer, which knows its event in the queue now.
+  private func schedule(_ timer: Timer, _ index: Int) -> Timer {
     var timer = timer
     // A clock that runs fast reaches the same reading sooner.
     let rest = timer.deadline - processes[index].uptime(at: now)
@@ -512,9 +514,9 @@
     if let position = processes[index].timers.firstIndex(where: { $0.name == name }) {
       var timer = processes[index].timers[position]
       timer.deadline = deadline
-      processes[index].timers[position] = armed(timer, index)
+      processes[index].timers[position] = schedule(timer, index)
     } else {
-      let timer = armed(Timer(name: name, deadline: deadline), index)
+      let timer = schedule(Timer(name: name, deadline: deadline), index)
       processes[index].timers.append(timer)
     }
     trace.append(.timerSet, name: name)
