@@ -7,6 +7,7 @@
 #include <spawn.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/personality.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
@@ -83,4 +84,14 @@ int lab_keep_to_processor(unsigned number, lab_processors *before) {
 
 int lab_use_processors(const lab_processors *processors) {
   return sched_setaffinity(0, sizeof *processors, (const cpu_set_t *)processors);
+}
+
+int lab_fix_addresses(void) {
+  const unsigned long only_ask = 0xffffffff;
+  int before = personality(only_ask);
+  return before < 0 ? -1 : personality((unsigned long)before | ADDR_NO_RANDOMIZE);
+}
+
+void lab_restore_addresses(int before) {
+  if (before >= 0) personality((unsigned long)before);
 }

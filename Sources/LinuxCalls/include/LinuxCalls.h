@@ -36,6 +36,13 @@ int lab_keep_to_processor(unsigned number, lab_processors *before);
 /// Lets the calling thread use these processors again.
 int lab_use_processors(const lab_processors *processors);
 
+/// Lets the programs that the calling thread starts lie at fixed addresses. Returns the thread's setting until now, or -1
+/// with errno.
+int lab_fix_addresses(void);
+
+/// Gives the calling thread that setting again; does nothing for -1.
+void lab_restore_addresses(int before);
+
 /// A program for the kernel that decides which system calls a sandbox may make, as an open file that other programs do not
 /// inherit: with 0 what a node needs, with 1 what builds need. Returns -1 with errno where there is none for this processor.
 int lab_system_call_filter(int is_for_builds);

@@ -98,7 +98,9 @@ public struct SuiteRunner: Sendable {
       let pool = kept?.pool(of: worker, makePool) ?? makePool(worker: worker)
       while deadline.map({ SuspendingClock.now < $0 }) ?? true, let number = shared.next() {
         let seed = Self.seed(number, base: baseSeed)
-        let result = runSeed(scenario, seed, pool)
+        let result = SameAddresses.give(if: isApart && !scenario.isScattered) {
+          runSeed(scenario, seed, pool)
+        }
         let ended = shared.add(result, number, seed, Self.configuration(scenario, seed: seed).nodes)
         seedEnded?(ended)
       }

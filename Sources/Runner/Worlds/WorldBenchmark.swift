@@ -30,7 +30,9 @@ public struct WorldBenchmark: Sendable {
   private mutating func run(
     _ scenario: Scenario, program: String, seeds: Int, isApart: Bool, echo: PipeEcho?
   ) throws {
-    let processes = try (0..<(isApart ? 5 : 1)).map { _ in try HostedProcess(program: program) }
+    let processes = try SameAddresses.give(if: isApart) {
+      try (0..<(isApart ? 5 : 1)).map { _ in try HostedProcess(program: program) }
+    }
     for seed in 1...seeds {
       let configuration = WorldConfiguration(seed: UInt64(seed), nodes: 5, program: scenario.program)
       let trafficBefore = Self.traffic(processes)
