@@ -7,9 +7,9 @@ extension VerifyCommand {
   /// Runs the solution through scenarios of which steps are left out, as the shrinker leaves them out. What is said to hold
   /// whatever was left out must hold: else a student is shown a smallest run that correct code fails as well.
   func verifySmallerRuns(_ suite: Suite, _ base: UInt64) throws {
-    let scenarios = try scenarios(for: nil, suite).filter { $0.isShrunk && only.map($0.id.contains) ?? true }
+    let scenarios = try scenarios(for: nil, suite).filter(\.isShrunk)
     guard !scenarios.isEmpty else {
-      throw ValidationError("no scenario of \(suite.week) that is shrunk has \"\(only ?? "")\" in its name")
+      throw ValidationError("no smaller run is looked for in \(scenarioNames.joined(separator: " "))")
     }
     let program = try SwiftBuild(suite, in: SolutionCourse.make(suite), .release).build()
     let runner = SuiteRunner(program: program, baseSeed: base)

@@ -28,10 +28,11 @@ struct VerifyCommand: ParsableCommand {
   @Option(help: "Runs of each mutant, from different base seeds.") var runs = 1
   @Option(help: "How many seeds each scenario runs; fewer where one run takes long.") var seeds: Int?
   @Option(help: "The base seed, hexadecimal.") var seed: String?
+  @Option(help: "Only the patches whose names hold this.") var only: String?
   @Option(
-    help:
-      "Only the patches whose names hold this; where the solution is soaked or has smaller runs, the scenarios."
-  ) var only: String?
+    name: .customLong("scenarios"), parsing: .upToNextOption,
+    help: ArgumentHelp("With --soak or --smaller-runs: only these stages and scenarios.", valueName: "name")
+  ) var scenarioNames: [String] = []
   @Option(help: ArgumentHelp("Only one part of the patches: the third of four is 3/4.", valueName: "part"))
   var shard: Shard?
   @Flag(help: "Give each node a process of its own.") var apart = false
@@ -41,10 +42,20 @@ struct VerifyCommand: ParsableCommand {
     mutants || determinism || margins || shrinking || smallerRuns || pictures || signatures
   }
 
+  private var usesPatches: Bool { mutants || variants || margins || shrinking || pictures || signatures }
+
   func validate() throws {
     if soak, hasOtherCheck {
       throw ValidationError(
         "--soak runs the solution, or --variants. Type the other check as a command of its own")
+    }
+    if only != nil || shard != nil, !usesPatches {
+      throw ValidationError(
+        "--only and --shard choose among patches: type --mutants or --variants too. Stages are chosen with --scenarios"
+      )
+    }
+    if !scenarioNames.isEmpty, !soak, !smallerRuns || usesPatches || determinism {
+      throw ValidationError("--scenarios goes with --soak, or with --smaller-runs alone")
     }
     if runs < 1 { throw ValidationError("--runs takes a number from 1 on, not \(runs)") }
     if let seeds, seeds < 1 { throw ValidationError("--seeds takes a number from 1 on, not \(seeds)") }
@@ -112,16 +123,15 @@ struct VerifyCommand: ParsableCommand {
     return chosen.map { place.appendingPathComponent($0) }
   }
 
-  /// The scenarios of the stages that a patch is for, which are all unless it names some.
+  /// The scenarios that were asked for, of the stages that a patch is for: these are all unless it names some.
   func scenarios(for patch: URL?, _ suite: Suite) throws -> [Scenario] {
-    guard let patch, let stages = try UnifiedPatch(file: patch).stages else {
-      return suite.stages.flatMap(\.scenarios)
-    }
+    let asked = try suite.selection(scenarioNames).flatMap(\.scenarios)
+    guard let patch, let stages = try UnifiedPatch(file: patch).stages else { return asked }
     return try stages.flatMap { id in
       guard let stage = suite.stages.first(where: { $0.id == id }) else {
         throw LabError("\(patch.path) is for stage \(id), and \(suite.week) has none of that name")
       }
-      return stage.scenarios
+      return stage.scenarios.filter { asked.map(\.id).contains($0.id) }
     }
   }
 
