@@ -174,6 +174,20 @@ struct CourseTests {
     #expect(!files.fileExists(atPath: copy.appendingPathComponent(".lab/build/mark").path))
   }
 
+  @Test("the solution's builds are left out as well after the checkout was moved")
+  func movedCheckout() throws {
+    // No other test has this worker.
+    let course = try SolutionCourse.make(suite, worker: 2_000)
+    defer { try? files.removeItem(at: course.folder) }
+    let build = course.folder.appendingPathComponent(".lab/build")
+    try files.createDirectory(at: build, withIntermediateDirectories: true)
+    _ = try SolutionCourse.make(suite, worker: 2_000)
+    #expect(files.fileExists(atPath: build.path))
+    try Data("/elsewhere".utf8).write(to: course.folder.appendingPathComponent(".lab/place"))
+    _ = try SolutionCourse.make(suite, worker: 2_000)
+    #expect(!files.fileExists(atPath: build.path))
+  }
+
   // MARK: Updating
 
   @Test("an update writes what the course changed beside the student's files, and nothing over them")

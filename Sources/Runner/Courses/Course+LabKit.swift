@@ -49,7 +49,7 @@ extension Course {
   }
 
   /// A course folder that was moved or copied brings builds that name their old place, and fail.
-  private func forgetBuildsOfAnotherPlace() {
+  func forgetBuildsOfAnotherPlace() {
     let note = hidden.appendingPathComponent("place")
     let here = hidden.resolvingSymlinksInPath().path
     guard (try? String(contentsOf: note, encoding: .utf8)) != here else { return }

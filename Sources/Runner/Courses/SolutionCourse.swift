@@ -42,6 +42,7 @@ public enum SolutionCourse {
     let course = Course(folder: folder)
     let resources = try CourseFiles.folder()
     _ = try course.refreshLabKit(from: resources)
+    course.forgetBuildsOfAnotherPlace()
     let solution = repository.appendingPathComponent("Solutions/\(suite.folder)")
     let week = course.folder(of: suite)
     var contents: [String: Data] = [:]
