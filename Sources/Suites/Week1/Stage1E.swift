@@ -6,7 +6,7 @@ extension Stage {
   /// 1E: a linearizable key-value service (Raft, 8; thesis, 6).
   static let keyValueService = Stage(
     "1E", "A linearizable key-value service", needs: ["1C"], hours: 9,
-    scenarios: [serve, concurrent, speed, once, fresh, stale, deposed, snapshots, chaos])
+    scenarios: [serve, concurrent, speed, once, refused, fresh, stale, deposed, snapshots, chaos])
 
   private static let serve = Scenario(
     "1E.serve", "one client, one operation after another", points: 3, program: "key-value",
@@ -60,7 +60,7 @@ extension Stage {
   }
 
   private static let once = Scenario(
-    "1E.once", "answers are lost, and requests come twice", points: 4, seeds: 150, program: "key-value",
+    "1E.once", "answers are lost, and requests come twice", points: 3, seeds: 150, program: "key-value",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -80,6 +80,33 @@ extension Stage {
       if crashes { trial.boot(leader) } else { trial.heal() }
     }
     try clients.work(untilAnswered: 20)
+    try clients.close()
+  }
+
+  private static let refused = Scenario(
+    "1E.refused", "a node refuses a request, and leads when a late copy comes", points: 1,
+    program: "key-value", clusterSizes: [3]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 6, keys: 4))
+    let old = try cluster.awaitLeader()
+    let others = trial.nodes.filter { $0 != old }
+    try trial.advance(milliseconds: 200)
+    // It forgets that it led. What the others forward to it comes twice, and a copy may take its time.
+    trial.crash(old)
+    trial.boot(old)
+    let doubling = LinkProfile(
+      duplicationPartsPerMillion: 1_000_000, tailPartsPerMillion: 500_000, tailMicroseconds: 1_500_000)
+    for node in others { trial.command(.setLink(from: node, to: old, doubling)) }
+    for number in 0..<6 { clients.turn(number, to: trial.choices.element(of: others)) }
+    // The others are slow to campaign, so that it mostly leads again.
+    cluster.setClocks(of: others, driftPartsPerMillion: -500_000)
+    try clients.work(milliseconds: 100)
+    trial.setAllLinks(LinkProfile())
+    try trial.advance(milliseconds: 1_500)
+    cluster.setClocks(of: others, driftPartsPerMillion: 0)
+    try cluster.awaitLeader()
     try clients.close()
   }
 
