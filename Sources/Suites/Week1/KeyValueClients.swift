@@ -74,6 +74,8 @@ final class KeyValueClients {
   /// When each copy was last answered.
   private var answersMilliseconds: [Copy: Int] = [:]
   private var repeats: [(milliseconds: Int, request: KeyValueRequest, node: Int, place: Int)] = []
+  /// The writes that a node has said it did not take in, and that were not asked for again.
+  private var refusals: [(copy: Copy, command: UInt64)] = []
   private var boots: [Int]
   private var nextSession: UInt64 = 1
   /// No new operations are begun.
@@ -344,6 +346,7 @@ final class KeyValueClients {
         // The client takes the node at its word, and wants something else.
         giveUp(number)
         operations[known.place].outcome = .failed
+        if !known.isRead { refusals.append((known.copy, current.request.command.id)) }
         clients[number].node = hinted ?? trial.choices.next(in: trial.nodes)
         return
       }
@@ -431,8 +434,28 @@ final class KeyValueClients {
     }
     switch Linearizability(KeyValueModel()).check(history) {
     case .holds: return
-    case .violated(let violation): try trial.always { throw violation }
+    case .violated(let violation): try trial.always { throw brokenRefusal ?? violation }
     case .undecided(let reason): throw Undecided(reason)
     }
+  }
+
+  /// A write that was refused and applied all the same. The checker leaves it out of the history, and tells only of those
+  /// who saw its effect.
+  private var brokenRefusal: Violation? {
+    for (copy, command) in refusals {
+      guard let index = cluster.indices[command] else { continue }
+      let operation = operations[copy.place]
+      return Violation(
+        property: "A refused request takes no effect", section: "contract",
+        evidence:
+          "n\(copy.node) answered \"not leader\" to \(KeyValueModel().describe(operation.input)) of session "
+          + "\(operation.client), which never asked for it again. Yet it was applied at index \(index).",
+        nodes: [copy.node - 1],
+        witnesses: [
+          .operation(
+            client: operation.client, callMicroseconds: operation.call, returnMicroseconds: operation.return)
+        ])
+    }
+    return nil
   }
 }

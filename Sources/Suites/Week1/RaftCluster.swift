@@ -21,7 +21,7 @@ final class RaftCluster {
   /// Told whenever a node starts.
   var started: (Int) -> Void = { _ in }
   /// Where commands stand in the log, as far as any node has applied them.
-  private var indices: [UInt64: Int] = [:]
+  private(set) var indices: [UInt64: Int] = [:]
   /// The last index of the snapshot that a node restored in this boot, or 0.
   private(set) var restoredTo: [Int]
   private var snapshotsAtBoot: [Int]

@@ -67,6 +67,9 @@ enum RaftRuleBook {
       + "replicated state.",
     "Exactly once: two answers to one operation":
       "An operation that was answered keeps its answer, whichever node is asked again.",
+    "A refused request takes no effect":
+      "`.notLeader` promises that a request will not take effect. Of a write that was appended or forwarded, that is "
+      + "`.unknown`.",
     "The answer fits the request":
       "A get is answered with a value, a compare-and-set with whether it swapped.",
     "Every proposal is answered":
