@@ -5,10 +5,11 @@ import Testing
 
 @Suite("The space-time diagram's page")
 struct SpaceTimeDiagramTests {
-  private func page(_ text: String) throws -> String {
-    let facts = RunFacts(
+  private func page(_ text: String, rule: String? = nil) throws -> String {
+    var facts = RunFacts(
       week: "week1", scenario: text, title: text, seed: 1, nodeCount: 1, program: "raft", property: text,
       section: text, evidence: text, concernedNodes: [1])
+    facts.rule = rule
     return try SpaceTimeDiagram.html(
       RunPicture(trace: PictureWorld.trace(named: text), about: facts))
   }
@@ -35,6 +36,16 @@ struct SpaceTimeDiagramTests {
     let picture = try picture(in: attacked)
     #expect(picture.facts.property == text)
     #expect(picture.messages.first?.label == text)
+  }
+
+  @Test(
+    "what a rule has between backticks is set as code",
+    arguments: [
+      ("`status` tells, and `<` orders.", "<code>status</code> tells, and <code>&lt;</code> orders."),
+      ("A ` alone, and `two`.", "A ` alone, and `two`."),
+    ])
+  func code(rule: String, markup: String) throws {
+    #expect(try page("name", rule: rule).contains("<b>The rule</b> \(markup)</p>"))
   }
 
   @Test("control characters and turns of direction are shown by their numbers")

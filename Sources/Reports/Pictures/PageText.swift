@@ -19,6 +19,15 @@ package enum PageText {
     return result
   }
 
+  /// A sentence as it stands between tags, with what it has between backticks set as code. If one of them has no partner,
+  /// all stay as they are.
+  static func prose(_ text: String) -> String {
+    let escaped = markup(text)
+    let parts = escaped.split(separator: "`", omittingEmptySubsequences: false)
+    guard !parts.count.isMultiple(of: 2) else { return escaped }
+    return parts.enumerated().map { $0.isMultiple(of: 2) ? "\($1)" : "<code>\($1)</code>" }.joined()
+  }
+
   /// Text whose invisible characters are shown by their numbers, cut if it is long.
   static func visible(_ text: String) -> String {
     var result = String.UnicodeScalarView()
