@@ -47,7 +47,7 @@ public struct Operation<Input: Sendable, Output: Sendable>: Sendable, Identifiab
 
 extension Operation {
   /// The operation as a report finds it again.
-  var witness: Violation.Witness {
+  public var witness: Violation.Witness {
     .operation(client: client, callMicroseconds: call, returnMicroseconds: `return`)
   }
 }

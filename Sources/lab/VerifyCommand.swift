@@ -44,6 +44,9 @@ struct VerifyCommand: ParsableCommand {
 
   private var usesPatches: Bool { mutants || variants || margins || shrinking || pictures || signatures }
 
+  /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
+  private var heedsScenarios: Bool { soak || (smallerRuns && !usesPatches && !determinism) }
+
   func validate() throws {
     if soak, hasOtherCheck {
       throw ValidationError(
@@ -54,7 +57,7 @@ struct VerifyCommand: ParsableCommand {
         "--only and --shard choose among patches: type --mutants or --variants too. Stages are chosen with --scenarios"
       )
     }
-    if !scenarioNames.isEmpty, !soak, !smallerRuns || usesPatches || determinism {
+    if !scenarioNames.isEmpty, !heedsScenarios {
       throw ValidationError("--scenarios goes with --soak, or with --smaller-runs alone")
     }
     if runs < 1 { throw ValidationError("--runs takes a number from 1 on, not \(runs)") }

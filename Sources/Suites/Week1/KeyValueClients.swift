@@ -450,11 +450,7 @@ final class KeyValueClients {
         evidence:
           "n\(copy.node) answered \"not leader\" to \(KeyValueModel().describe(operation.input)) of session "
           + "\(operation.client), which never asked for it again. Yet it was applied at index \(index).",
-        nodes: [copy.node - 1],
-        witnesses: [
-          .operation(
-            client: operation.client, callMicroseconds: operation.call, returnMicroseconds: operation.return)
-        ])
+        nodes: [copy.node - 1], witnesses: [operation.witness])
     }
     return nil
   }
