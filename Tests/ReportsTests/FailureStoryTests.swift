@@ -77,6 +77,15 @@ struct FailureStoryTests {
     try expect(story(trace, facts), looksLike: "endless")
   }
 
+  @Test("a restart that lost something is told before all the messages that followed it without end")
+  func endlessAfterLoss() throws {
+    let facts = facts(
+      "Messages come to an end", kind: .endless, evidence: "It would have gone on.", concerned: [1])
+    let trace = try PictureWorld.busyTrace(events: 240, [(20, .crash(node: 2)), (21, .boot(node: 2))])
+    let lines = try story(trace, facts).lines(columns: 90).map(\.text)
+    #expect(lines.contains { $0.contains("! Before the crash, the term was") }, "\(lines)")
+  }
+
   @Test("a program that ended is told by what it was handling")
   func ended() throws {
     var story = try story(PictureWorld.trace(), facts("crashed", kind: .safety, evidence: ""))

@@ -13,11 +13,11 @@ struct MessageStormTests {
       for _ in 0..<6_000 { try trial.advance(milliseconds: 100) }
     }
     #expect(violation.kind == .endless)
-    #expect(violation.evidence.contains(" word were sent"))
+    #expect(violation.evidence.contains(" word and 600 greeting were sent"))
     #expect(trial.isUnconditional)
-    // Talks begin one after another, each without end: what is shown ends in the first busy second.
+    // Talks begin one after another, each without end: what is shown ends soon, but not among the greetings before them.
     #expect(trial.calls > 50_000)
-    #expect((300...3_000).contains(trial.eventsSeen))
+    #expect((800...3_000).contains(trial.eventsSeen))
     var recorded = 0
     var reader = TraceReader()
     try reader.read(try #require(trial.recording)) { _, record in if record.isEvent { recorded += 1 } }
@@ -25,26 +25,28 @@ struct MessageStormTests {
   }
 }
 
-/// Begins to talk ten times a second, and answers whatever it is told.
+/// Greets its neighbour 200 times, which does no harm. Then begins to talk ten times a second, and answers every word.
 private struct GossipingNode: Node {
-  enum Message: NodeMessage {
-    case word
-    var kind: String { "word" }
+  enum Message: String, NodeMessage {
+    case greeting, word
+    var kind: String { rawValue }
   }
 
   let id: NodeID
   let members: [NodeID]
+  private var neighbour: NodeID { members[id.number % members.count] }
 
   mutating func start(from disk: Disk, _ context: inout Context<Self>) {
+    for _ in 0..<200 { context.send(.greeting, to: neighbour) }
     context.setTimer("talk", after: .milliseconds(100))
   }
 
   mutating func receive(_ message: Message, from sender: NodeID, _ context: inout Context<Self>) {
-    context.send(.word, to: sender)
+    if message == .word { context.send(.word, to: sender) }
   }
 
   mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
-    context.send(.word, to: members[id.number % members.count])
+    context.send(.word, to: neighbour)
     context.setTimer("talk", after: .milliseconds(100))
   }
 

@@ -133,6 +133,8 @@ struct DecisiveEvents {
     // Where it began.
     if let first = picture.violation.named?.first, first == event.id { weight = max(weight, 88) }
     if concerned.contains(event.id) { weight = max(weight, 90) }
+    // Who has forgotten what it had acknowledged is asked for it without end.
+    if picture.facts.kind == .endless, event.kind == .start, !event.notes.isEmpty { weight = max(weight, 90) }
     guard let violation = picture.violation.event else { return weight }
     if violation == event.id { return 200 }
     if commit == event.id { return 150 }

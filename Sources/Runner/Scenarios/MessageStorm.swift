@@ -17,25 +17,25 @@ struct MessageStorm {
     var recordedBytes: Int
   }
 
-  /// A second with so many events may be a part of it.
-  private static let busyEvents = 2_000
-  /// So many events of the first such second show how it goes on.
-  private static let eventsShown = 300
+  /// Time is looked at in windows of this length. A longer one would hold a storm together with what came before it, such as
+  /// a burst of requests, and that would be shown in its place.
+  private static let windowMicroseconds = 100_000
+  /// A window with so many events may be a part of it, and they show how it goes on.
+  private static let busyEvents = 200
 
-  /// Where it shows, if it is one: in the first of the last seconds that were all busy.
+  /// Where it shows, if it is one: in the first of the last windows that were all busy.
   private(set) var place: Place?
-  private var secondEnd = 0
-  private var eventsBefore = 0
-  private var eventsInSecond = 0
+  private var windowEnd = 0
+  private var eventsInWindow = 0
 
   /// Takes in that an event took place, the last one of `place`.
   mutating func see(_ place: Place, at microseconds: Int) {
-    if microseconds >= secondEnd {
-      if eventsInSecond < Self.busyEvents { self.place = nil }
-      (secondEnd, eventsBefore) = (microseconds + 1_000_000, place.events - 1)
+    if microseconds >= windowEnd {
+      if eventsInWindow < Self.busyEvents { self.place = nil }
+      (windowEnd, eventsInWindow) = (microseconds + Self.windowMicroseconds, 0)
     }
-    eventsInSecond = place.events - eventsBefore
-    if eventsInSecond == Self.eventsShown, self.place == nil { self.place = place }
+    eventsInWindow += 1
+    if eventsInWindow == Self.busyEvents, self.place == nil { self.place = place }
   }
 
   /// - Parameter sent: How many messages of each kind were sent in the whole run.
