@@ -77,11 +77,11 @@ struct FailureStoryTests {
     try expect(story(trace, facts), looksLike: "endless")
   }
 
-  @Test("a restart that lost something is told before all the messages that followed it without end")
+  @Test("where messages never end and room is short, a restart that lost something goes before an election")
   func endlessAfterLoss() throws {
-    let facts = facts(
-      "Messages come to an end", kind: .endless, evidence: "It would have gone on.", concerned: [1])
-    let trace = try PictureWorld.busyTrace(events: 240, [(20, .crash(node: 2)), (21, .boot(node: 2))])
+    let long = String(repeating: "It would have gone on. ", count: 20)
+    let facts = facts("Messages come to an end", kind: .endless, evidence: long, rule: long)
+    let trace = try PictureWorld.trace([(50, .crash(node: 2)), (60, .boot(node: 2)), (70, .crash(node: 1))])
     let lines = try story(trace, facts).lines(columns: 90).map(\.text)
     #expect(lines.contains { $0.contains("! Before the crash, the term was") }, "\(lines)")
   }

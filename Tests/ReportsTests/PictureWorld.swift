@@ -105,23 +105,20 @@ enum PictureWorld {
     mutating func handle(_ request: RaftRequest, replyTo token: Token, _ context: inout Context<Self>) {}
   }
 
-  /// Commands at times in milliseconds.
-  typealias Schedule = [(milliseconds: Int, command: WorldCommand)]
-
-  /// The trace of about so many events, with what `schedule` does to the world.
-  static func busyTrace(events: Int, _ schedule: Schedule = []) throws -> [UInt8] {
-    try trace(of: BusyNode.self, milliseconds: events / 6, schedule)
+  /// The trace of about so many events.
+  static func busyTrace(events: Int) throws -> [UInt8] {
+    let world = World<Message>(BusyNode.self, count: 3, seed: 1)
+    try world.perform(.noteSources(true))
+    for node in 1...3 { try world.perform(.boot(node: node)) }
+    _ = try world.advance(until: events / 6 * 1_000)
+    return world.takeTrace()
   }
 
-  /// The trace of the story, with what `schedule` does to the world.
-  static func trace(milliseconds: Int = 100, _ schedule: Schedule = []) throws -> [UInt8] {
-    try trace(of: StoryNode.self, milliseconds: milliseconds, schedule)
-  }
-
-  private static func trace<N: Node>(of node: N.Type, milliseconds: Int, _ schedule: Schedule) throws
-    -> [UInt8] where N.Message == Message
-  {
-    let world = World<Message>(node, count: 3, seed: 1)
+  /// The trace of the story, with what `schedule` does to the world: commands at times in milliseconds.
+  static func trace(
+    milliseconds: Int = 100, _ schedule: [(milliseconds: Int, command: WorldCommand)] = []
+  ) throws -> [UInt8] {
+    let world = World<Message>(StoryNode.self, count: 3, seed: 1)
     try world.perform(.noteSources(true))
     for node in 1...3 { try world.perform(.boot(node: node)) }
     for (time, command) in schedule {
