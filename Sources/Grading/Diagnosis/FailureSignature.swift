@@ -23,8 +23,13 @@ public struct FailureSignature: Codable, Sendable, Equatable {
   }
 
   /// Runs scenarios with a few seeds each, and keeps what fails. Long ones get fewer. If nothing does, they run once
-  /// more with as many seeds as a student's: some bugs are rare.
+  /// more with as many seeds as a student's: some bugs are rare. What is judged over all its seeds together is one run.
   public init(of scenarios: [Scenario], _ runner: SuiteRunner) {
+    for scenario in scenarios {
+      guard let pool = scenario.pool else { continue }
+      let result = runner.run(scenario, seeds: pool.leastSeeds)
+      add(scenario.id, result.outcome.rawValue, result.message, failed: 1, run: 1)
+    }
     let scenarios = scenarios.filter { $0.pool == nil }
     for scenario in scenarios {
       var runner = runner
