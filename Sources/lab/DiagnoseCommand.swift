@@ -32,9 +32,11 @@ struct DiagnoseCommand: ParsableCommand {
         "it is not known yet how \(suite.week)'s planted bugs fail: lab verify \(suite.week) --signatures --write"
       )
     }
-    let signature =
-      FileManager.default.fileExists(atPath: submission)
-      ? try signatureOfFiles(suite) : try signatureOfStudent(suite)
+    let isFiles = FileManager.default.fileExists(atPath: submission)
+    if !isFiles, submission.contains("/") {
+      throw UsageError("there is no folder or archive \(submission); a student is named without a slash")
+    }
+    let signature = isFiles ? try signatureOfFiles(suite) : try signatureOfStudent(suite)
     let count = signature.failures.count
     guard count > 0 else {
       return Screen.say("Nothing that is written fails, so there is no bug to look for.")

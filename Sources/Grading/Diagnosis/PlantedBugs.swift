@@ -39,7 +39,9 @@ public struct PlantedBugs: Codable, Sendable, Equatable {
     let file = folder.appendingPathComponent(Self.fileName)
     guard let data = try? Data(contentsOf: file) else { return }
     do { self = try JSONDecoder().decode(Self.self, from: data) } catch {
-      throw LabError("\(file.path) is damaged. Remove it, and make it anew: lab verify --signatures --write")
+      throw LabError(
+        "\(file.path) is damaged. Remove it, and make it anew: "
+          + "lab verify \(folder.lastPathComponent) --signatures --write")
     }
   }
 
