@@ -68,7 +68,8 @@ let package = Package(
         "Checkers", "CourseFiles", "Runner", "Records", .product(name: "LabKit", package: "LabKit"),
       ],
       exclude: ["SCHEMA.md", "Pictures/SCHEMA.md"], swiftSettings: unoptimised),
-    .target(name: "Records", dependencies: ["CZlib", .product(name: "GRDB", package: "GRDB.swift")]),
+    .target(
+      name: "Records", dependencies: ["CZlib", "LinuxCalls", .product(name: "GRDB", package: "GRDB.swift")]),
     // What students receive travels as a resource beside the executable.
     .target(
       name: "CourseFiles",
@@ -76,7 +77,7 @@ let package = Package(
       sources: ["CourseFiles.swift"],
       resources: [
         .copy("LabKit"), .copy("week1-raft"), .copy("week2-store"), .copy("week3-events"),
-        .copy("week4-chaos"),
+        .copy("week4-chaos"), .copy("Manual"),
       ]),
     // All tests are linked into one program, and this with them.
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),
@@ -105,7 +106,7 @@ let package = Package(
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ],
-      exclude: ["Help"], swiftSettings: unoptimised),
+      exclude: ["Help", "Releases"], swiftSettings: unoptimised),
     .testTarget(
       name: "ReportsTests",
       dependencies: [

@@ -9,11 +9,17 @@
 #include <sys/mman.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 int lab_pipe(int ends[2]) { return pipe2(ends, O_CLOEXEC); }
 
 int lab_shared_memory(const char *name) { return memfd_create(name, MFD_CLOEXEC); }
+
+unsigned lab_file_system_type(const char *path) {
+  struct statfs status;
+  return statfs(path, &status) == 0 ? (unsigned)status.f_type : 0;
+}
 
 static int interrupt_pipe[2] = {-1, -1};
 static volatile sig_atomic_t interrupted = 0;

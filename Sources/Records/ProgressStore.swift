@@ -5,7 +5,7 @@ import GRDB
 ///
 /// Several processes may use one file at once.
 public struct ProgressStore: Sendable {
-  private let pool: DatabasePool
+  private let pool: any DatabaseWriter
   let file: String
 
   /// Opens the records, making them if there are none.
@@ -20,7 +20,7 @@ public struct ProgressStore: Sendable {
       // Two processes that made the tables at once would each find those of the other in their way.
       pool = try FileLock.holding(file + ".lock") {
         if FileManager.default.fileExists(atPath: file) { try Self.inspect(file) }
-        let pool = try DatabasePool(path: file, configuration: configuration)
+        let pool = try JournalMode(for: file).open(file, configuration: configuration)
         // Asked again, for a file that only a writer can open could not be looked at before.
         if try pool.read(Migrations.all.hasBeenSuperseded) { throw RecordsError.newer(file: file) }
         try Migrations.all.migrate(pool)

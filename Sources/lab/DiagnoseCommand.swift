@@ -70,7 +70,7 @@ struct DiagnoseCommand: ParsableCommand {
     let open = try options.read()
     let student = try open.student(submission)
     let grade = try open.grades().row(of: student.id)?.weeks.first { $0.week == suite.week }
-    guard let digest = grade?.submission?.digest, grade?.state == .graded else {
+    guard let digest = grade?.submission?.digest, grade?.result != nil else {
       throw UsageError("\(student.id) has nothing graded in \(suite.week)")
     }
     return FailureSignature(try open.gradebook.countingScores(week: suite.week)[digest] ?? [])
@@ -78,9 +78,8 @@ struct DiagnoseCommand: ParsableCommand {
 
   private func signatureOfFiles(_ suite: Suite) throws -> FailureSignature {
     let sources: GradedSources
-    var reader = SubmissionReader()
-    reader.isSandboxed = !unsandboxed
-    do { sources = try GradedSources(reader.read(submission), for: suite) } catch {
+    let opener = SubmissionOpener(for: suite, course: Lab.suites, isSandboxed: !unsandboxed)
+    do { sources = try opener.sources(at: submission) } catch {
       throw UsageError("\(submission) \(error)")
     }
     Screen.note("building and running it; this takes a minute or two …")

@@ -10,6 +10,7 @@ struct GradeCommand: ParsableCommand {
     commandName: "grade",
     abstract: "Grade submissions: folders, archives or git bundles, one a student.",
     discussion: """
+      lab grade submissions/ --week week1 --roster class.csv --dry-run
       lab grade submissions/ --week week1 --roster class.csv
       lab grade submissions/ --week week1 --rejudge "1C.votes was too strict"
       lab grade submissions/ --week week1 --shard 3/16 --results results/
@@ -18,20 +19,34 @@ struct GradeCommand: ParsableCommand {
 
       Each submission is built and run in a sandbox, with seeds that nobody knows. Points go into the gradebook, and \
       `lab gradebook` shows them. Interrupted, the same command goes on where it was.
+
+      A file whose owner, time or content is uncertain is held: it is listed with the command that resolves it, and its \
+      student's grade stays empty. The exit code is 4 if there is nothing to grade.
       """)
 
   @Argument(help: "Submissions, or folders that hold them.") var paths: [String] = []
   @Option(help: "The week that they are for.") var week: String
-  @Option(help: ArgumentHelp("The class: a table with id, name, email and section.", valueName: "csv"))
-  var roster: String?
+  @Option(
+    help: ArgumentHelp(
+      "Students to add to the class: a CSV or xlsx table with ids and names. May be repeated.",
+      valueName: "table"))
+  var roster: [String] = []
   @Option(help: ArgumentHelp("Where grades are kept; made if there is none.", valueName: "file"))
   var gradebook = GradebookOptions.usualFile
   @Option(
     help: ArgumentHelp(
-      "When these were handed in, if the files' own times do not say: 2026-10-05 23:00.", valueName: "time"))
+      "When these were handed in, where the platform does not say: 2026-10-05 23:00.", valueName: "time"))
   var received: String?
+  @Option(
+    help: ArgumentHelp(
+      "When each student handed in: Moodle's grading worksheet, or a table with ids and times.",
+      valueName: "table"))
+  var times: String?
+  @Flag(help: "Take modification times as submission times, even if they look like those of a download.")
+  var fileTimes = false
+  @Flag(help: "Show each file's student and time. Nothing is built or recorded.") var dryRun = false
   @Option(help: "How many are graded at once; one a core if left out.") var jobs: Int?
-  @Option(help: "How many seeds a scenario runs, instead of what course.yaml says, or \(ordinarySeeds).")
+  @Option(help: "Run only this many seeds per scenario. By default, as many as lab test runs.")
   var seeds: Int?
   @Option(
     help: ArgumentHelp(
@@ -61,6 +76,10 @@ struct GradeCommand: ParsableCommand {
   func validate() throws {
     if let jobs, jobs < 1 { throw ValidationError("--jobs takes a number from 1 on, not \(jobs)") }
     if let seeds, seeds < 1 { throw ValidationError("--seeds takes a number from 1 on, not \(seeds)") }
+    if dryRun && (release || json || merge != nil || paths.isEmpty) {
+      throw ValidationError(
+        "--dry-run needs submissions, and cannot be combined with --release, --merge or --json")
+    }
     if early != nil && !release { throw ValidationError("--early belongs to --release") }
     if release && !(paths.isEmpty && merge == nil && rejudge == nil) {
       throw ValidationError(
@@ -78,46 +97,33 @@ struct GradeCommand: ParsableCommand {
         "there is no file or folder \"\(path)\". Name a folder that holds submissions, or submissions themselves"
       )
     }
+    if dryRun { return try showIntake(of: suite) }
     if (release || !paths.isEmpty) && !unsandboxed { try checkSandbox() }
     if release { return try releaseRuns(of: suite) }
     let open = try OpenGradebook(Gradebook(file: gradebook))
     if let merge { try bringIn(merge, to: open.gradebook) }
     guard !paths.isEmpty else { return sayNext() }
 
-    let received = try received.map { text in
-      guard let date = TimeWords.date(text, in: open.settings.settings.timeZone) else {
-        throw UsageError("--received: \"\(text)\" is no time. It looks like this: 2026-10-05 23:00")
-      }
-      return date
+    var terms = try terms(for: suite, open)
+    let intake = try takeIn(terms, open)
+    var seen: Set<String> = []
+    let digests = intake.received.map(\.digest).filter {
+      seen.insert($0).inserted && shard?.holds($0) ?? true
     }
-    let found = try ClassSubmissions(
-      in: paths, roster: try readRoster(into: open.gradebook), week: suite.week)
-    var terms = GradingTerms(
-      suite, key: try open.gradebook.seedKey(week: suite.week),
-      seeds: seeds ?? open.settings.settings.rules(of: suite.week).seedsPerScenario ?? Self.ordinarySeeds,
-      isSandboxed: !unsandboxed, settings: open.settings.text, reason: "lab grade")
-    let intake = try SubmissionIntakeReport(found, terms, received: received, into: open.gradebook)
-    for line in intake.remarks { Screen.note(line) }
-    let order = intake.received.map(\.digest)
-    let digests = order.enumerated().filter { order.firstIndex(of: $1) == $0 }.map(\.element)
-      .filter { shard?.holds($0) ?? true }
     let rejudging = try rejudge.map { try open.gradebook.rejudge(week: suite.week, reason: $0) }
     terms.rejudging = rejudging?.id
-    if digests.isEmpty {
-      Screen.note(
-        found.submissions.isEmpty
-          ? "no submission was found: there should be a folder or an archive for each student, named after them"
-          : "nothing is left to grade")
-    }
+    if digests.isEmpty && !intake.received.isEmpty { Screen.note("this shard has nothing to grade") }
     let grading = Result { if !digests.isEmpty { try grade(digests, intake, terms, open) } }
     // What could not be graded for an error in lab is in it, too.
     if json { try printDocument(of: intake, terms, open.gradebook) }
+    try sayHeld(in: suite, open)
     try grading.get()
+    try requireSubmissions(intake)
     if !json && !digests.isEmpty { sayNext(rejudging) }
   }
 
   private func printDocument(
-    of intake: SubmissionIntakeReport, _ terms: GradingTerms, _ gradebook: Gradebook
+    of intake: IntakeReport, _ terms: GradingTerms, _ gradebook: Gradebook
   ) throws {
     let week = terms.suite.week
     let graded = try intake.received.map { ($0, try terms.result(at: $0.digest, in: gradebook)) }
@@ -132,7 +138,7 @@ struct GradeCommand: ParsableCommand {
   }
 
   private func grade(
-    _ digests: [String], _ intake: SubmissionIntakeReport, _ terms: GradingTerms, _ open: OpenGradebook
+    _ digests: [String], _ intake: IntakeReport, _ terms: GradingTerms, _ open: OpenGradebook
   ) throws {
     let suite = terms.suite
     let progress = ProgressLine()
@@ -141,6 +147,7 @@ struct GradeCommand: ParsableCommand {
     let patience = Duration.seconds(SubmissionGrader.Limits(seeds: terms.seeds).graderSeconds)
     let grader = ClassGrader(jobs: workers(for: digests.count), patience: patience) { digest in
       ["grade-one", digest, "--gradebook", gradebook, "--week", suite.week, "--seeds", "\(terms.seeds)"]
+        + (terms.searchesAllSeeds ? ["--search"] : [])
         + (unsandboxed ? ["--unsandboxed"] : []) + (terms.rejudging.map { ["--rejudging", $0] } ?? [])
     }
     Interrupt.catchAll(leavingWith: ExitCodes.resumable)
@@ -148,6 +155,8 @@ struct GradeCommand: ParsableCommand {
       progress.erase()
       Screen.note("\ninterrupted; the same command goes on where it was")
     }
+    let submissions = Dictionary(grouping: intake.received, by: \.digest)
+    let rejudging = try open.gradebook.openRejudgings().first { $0.id == terms.rejudging }
     var ended = 0
     var troubles = 0
     progress.begin("grading", total: digests.count)
@@ -159,8 +168,11 @@ struct GradeCommand: ParsableCommand {
       }
       progress.erase()
       if trouble != nil { troubles += 1 }
-      for student in json ? [] : intake.students(of: digest) {
-        Screen.say(GradedLine(student, attempt, trouble).text)
+      if !json {
+        let grades = try open.grades(assuming: rejudging).only(open.week(suite.week))
+        for student in submissions[digest]?.map(\.student) ?? [] {
+          Screen.say(GradedLine(student, attempt, trouble, grade: grades.row(of: student)?.weeks.first).text)
+        }
       }
       if ended < digests.count { progress.begin("grading", total: digests.count) }
       progress.advance(to: ended)
@@ -195,17 +207,6 @@ struct GradeCommand: ParsableCommand {
     }
   }
 
-  private func readRoster(into book: Gradebook) throws -> Roster? {
-    guard let roster else { return nil }
-    guard let file = FileManager.default.contents(atPath: roster) else {
-      throw UsageError("--roster: cannot read \(roster)")
-    }
-    let read: Roster
-    do { read = try Roster(file, name: roster) } catch { throw UsageError("\(error)") }
-    try book.enrol(read.students, isWholeClass: true)
-    return read
-  }
-
   private func bringIn(_ folder: String, to book: Gradebook) throws {
     guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
       throw UsageError("--merge: cannot read the folder \(folder)")
@@ -215,27 +216,5 @@ struct GradeCommand: ParsableCommand {
       try book.merge(AttemptFile(reading: URL(fileURLWithPath: folder).appendingPathComponent($0)))
     }
     Screen.say("\(files.count) results in \(folder), \(new) of them new")
-  }
-}
-
-/// What a student got, in a line.
-struct GradedLine {
-  let text: String
-
-  /// - Parameter trouble: What went wrong, in words.
-  init(_ student: String, _ attempt: FinishedAttempt?, _ trouble: String?) {
-    let name = Screen.pad(student, 16)
-    guard let attempt, trouble == nil else {
-      text = "\(name) \(Screen.paint("error in lab", .red)), \(trouble ?? "it has no result")"
-      return
-    }
-    let most = attempt.attempt.stages.filter { !$0.isBonus }.reduce(0) { $0 + $1.maxPoints }
-    let bonus = attempt.bonusPoints > 0 ? " +\(attempt.bonusPoints)" : ""
-    let first = attempt.scores.first { $0.outcome != "passed" }
-    let reason = attempt.end.message ?? first.map { "\($0.scenario): \($0.message ?? $0.outcome)" } ?? ""
-    let marks = attempt.end.remarks.isEmpty ? "" : "(\(attempt.end.remarks.count) remarks) "
-    text =
-      "\(name) \(Screen.pad("\(attempt.points)/\(most)\(bonus)", 11)) \(marks)"
-      + Screen.harmlessLine(reason.split(separator: "\n").first.map(String.init) ?? "", columns: 90)
   }
 }

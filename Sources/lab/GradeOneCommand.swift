@@ -16,18 +16,20 @@ struct GradeOneCommand: ParsableCommand {
   @Option var week: String
   @Option var seeds: Int
   @Option var rejudging: String?
+  @Flag var search = false
   @Flag var unsandboxed = false
 
   func run() throws {
     // Killed with the command that started it, it leaves the rest to the next one.
     lab_die_with_parent()
     let suite = try Lab.suite(week)
-    let open = try OpenGradebook(Gradebook(file: gradebook))
+    let open = try OpenGradebook(Gradebook(file: gradebook), warns: false)
     let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
-    let terms = GradingTerms(
+    var terms = GradingTerms(
       suite, key: try open.gradebook.seedKey(week: suite.week, digest: digest), seeds: seeds,
       isSandboxed: !unsandboxed,
       settings: open.settings.text, reason: "lab grade", rejudging: rejudging)
+    terms.searchesAllSeeds = search
     let grader = SubmissionGrader(bench: bench, gradebook: open.gradebook, terms: terms)
     let attempt = try terms.attempt(at: digest)
     while true {

@@ -33,7 +33,8 @@ struct GradebookExtendCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "extend", abstract: "Give a student a due date of their own.",
     discussion: """
-      The hard stop moves with it. The newest extension holds; "none" gives back the due date of the class.
+      The hard stop moves with it. The newest extension holds; "none" gives back the due date of the class. \
+      An extension never makes a deadline earlier, and one that is given as a duration moves with the class's due date.
       """)
 
   @OptionGroup var options: GradebookOptions
@@ -48,13 +49,14 @@ struct GradebookExtendCommand: ParsableCommand {
     let student = try open.student(student)
     let week = try open.week(week)
     let reason = try GradebookReason.needed(reason)
-    let due = try due(time.joined(separator: " "), week, open)
+    let text = time.joined(separator: " ")
+    let due = try due(text, week, open)
     let words =
       due.map { "due \(TimeWords.text($0, in: open.settings.settings.timeZone))" } ?? "due with the class"
     try GradebookReason.tellingChange(open, student, week) {
       try open.gradebook.extend(
         student.id, week: week.week, dueMilliseconds: due.map { Int($0.timeIntervalSince1970 * 1_000) },
-        words: words, reason: reason)
+        seconds: TypedDuration.seconds(text), words: words, reason: reason)
       Screen.say("\(student.id), \(week.week): \(words).")
     }
   }
@@ -62,15 +64,26 @@ struct GradebookExtendCommand: ParsableCommand {
   private func due(_ text: String, _ week: CourseWeek, _ open: OpenGradebook) throws -> Date? {
     let settings = open.settings.settings
     if text == "none" { return nil }
-    if let date = TimeWords.date(text, in: settings.timeZone) { return date }
-    guard let seconds = TimeWords.seconds(text) else {
-      throw UsageError("\"\(text)\" is no time. Type one such as \"2 days\", 2026-10-09 23:59, or none")
+    let classDue = settings.rules(of: week.week).due
+    if let seconds = TypedDuration.seconds(text) {
+      guard let classDue else {
+        throw UsageError(
+          "\(week.week) has no due date that \"\(text)\" could be added to: set one in \(SettingsFile.name)")
+      }
+      return TimeWords.adding(seconds, to: classDue, in: settings.timeZone)
     }
-    guard let due = settings.rules(of: week.week).due else {
+    let date = try open.date(text, option: "give a duration such as \"2 days\", a date, or none: ")
+    guard let classDue else {
+      Screen.warn(
+        "\(week.week) has no due date, so this extension has no effect until \(SettingsFile.name) sets one.")
+      return date
+    }
+    guard date >= classDue else {
       throw UsageError(
-        "\(week.week) has no due date that \"\(text)\" could be added to: set one in \(SettingsFile.name)")
+        "\(TimeWords.text(date, in: settings.timeZone)) is before the class's due date, "
+          + "\(TimeWords.text(classDue, in: settings.timeZone)). An extension cannot make a deadline earlier")
     }
-    return due.addingTimeInterval(TimeInterval(seconds))
+    return date
   }
 }
 

@@ -25,6 +25,8 @@ struct GradebookCommand: ParsableCommand {
       """,
     subcommands: [
       GradebookShowCommand.self, GradebookAdjustCommand.self, GradebookExtendCommand.self,
+      GradebookHeldCommand.self, GradebookAssignCommand.self, GradebookTimeCommand.self,
+      GradebookAcceptCommand.self, GradebookRosterCommand.self, GradebookRemoveCommand.self,
       GradebookRejudgingCommand.self, GradebookLogCommand.self,
     ], defaultSubcommand: GradebookShowCommand.self)
 
@@ -64,10 +66,12 @@ struct OpenGradebook {
   let settings: SettingsFile
   let weeks: [CourseWeek]
 
-  init(_ gradebook: Gradebook) throws {
+  /// - Parameter warns: Whether to print the warnings about the settings.
+  init(_ gradebook: Gradebook, warns: Bool = true) throws {
     self.gradebook = gradebook
     weeks = Lab.weeks
     settings = try SettingsFile(beside: gradebook, weeks: weeks)
+    if warns { for warning in settings.settings.warnings { Screen.warn(warning) } }
   }
 
   /// What another command needs to find the same gradebook.
@@ -78,11 +82,14 @@ struct OpenGradebook {
   }
 
   /// The student that a word means: the identifier, the e-mail or the name, in any case.
-  func student(_ word: String) throws -> Student {
-    let students = try gradebook.students()
+  func student(_ word: String) throws -> Student { try student(word, among: gradebook.students()) }
+
+  func student(_ word: String, among students: [Student]) throws -> Student {
     if let exact = students.first(where: { $0.id == word }) { return exact }
     let wanted = word.lowercased()
-    let found = students.filter { [$0.id, $0.email, $0.name].contains { $0.lowercased() == wanted } }
+    let found = students.filter {
+      ([$0.id, $0.email, $0.name] + $0.otherIDs.values).contains { $0.lowercased() == wanted }
+    }
     if found.count == 1 { return found[0] }
     guard found.isEmpty else {
       throw UsageError(
@@ -92,6 +99,15 @@ struct OpenGradebook {
     throw UsageError(
       "there is no student \"\(word)\" in \(gradebook.file)."
         + (near.map { " Did you mean: \($0)" } ?? " Those there are: lab gradebook\(option)"))
+  }
+
+  /// The moment that the instructor typed, in the course's time zone.
+  ///
+  /// - Parameter option: What precedes the error message.
+  func date(_ text: String, option: String = "") throws -> Date {
+    do { return try TypedDate.parse(text, in: settings.settings.timeZone) } catch {
+      throw UsageError("\(option)\"\(text)\" \(error)")
+    }
   }
 
   func week(_ word: String) throws -> CourseWeek {

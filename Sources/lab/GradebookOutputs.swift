@@ -12,6 +12,13 @@ struct GradebookOutputs {
 
   let open: OpenGradebook
   let week: CourseWeek?
+  private let protected: ProtectedFiles
+
+  init(open: OpenGradebook, week: CourseWeek?) throws {
+    self.open = open
+    self.week = week
+    protected = try ProtectedFiles(of: open.gradebook)
+  }
 
   // MARK: Exports
 
@@ -40,10 +47,7 @@ struct GradebookOutputs {
     case .json: exported = try grades.json()
     case .moodle:
       if let worksheet {
-        guard let data = FileManager.default.contents(atPath: worksheet) else {
-          throw UsageError("--worksheet: there is no file \(worksheet)")
-        }
-        exported = try MoodleWorksheet(data, name: worksheet).filled(
+        exported = try MoodleWorksheet(Roster.contents(ofFile: worksheet), name: worksheet).filled(
           with: grades, week: neededWeek("--worksheet"))
       } else {
         exported = grades.moodle()
@@ -53,7 +57,7 @@ struct GradebookOutputs {
     }
     guard student == nil else { throw UsageError("--student belongs to --export gradescope and autolab") }
     try write(Data(exported.text.utf8), to: file)
-    for warning in exported.warnings { Screen.note("! " + warning) }
+    for warning in exported.warnings { Screen.warn(warning) }
     try done("\(grades.rows.count) students are in \(file).", format.rawValue)
   }
 
@@ -66,8 +70,13 @@ struct GradebookOutputs {
     if let student = try student.map(open.student) {
       guard let feedback = try feedback(grades, week).first(where: { $0.student == student }),
         feedback.grade.state == .graded
-      else { throw UsageError("\(student.id) has nothing graded in \(week.week)") }
+      else {
+        throw UsageError(
+          "\(student.id) has no grade in \(week.week). See why: lab gradebook \(student.id.asShellWord)\(open.option)"
+        )
+      }
       try write(data(feedback), to: file)
+      if format == .autolab { warnAboutAutolab([feedback]) }
       return try done("The result of \(student.id) is in \(file).", format.rawValue)
     }
     let graded = try feedback(grades, week).filter { $0.grade.state == .graded }
@@ -75,7 +84,22 @@ struct GradebookOutputs {
     for feedback in graded {
       try write(data(feedback), to: "\(file)/\(feedback.student.id.asFileName).json")
     }
+    for warning in grades.unknownWarnings("Those students have no file.") { Screen.warn(warning) }
+    if format == .autolab { warnAboutAutolab(graded) }
     try done("\(graded.count) results are in \(file), a file a student.", format.rawValue)
+  }
+
+  private func warnAboutAutolab(_ exported: [StudentFeedback]) {
+    let different = exported.filter { $0.autolabDifference != 0 }
+    guard !different.isEmpty else { return }
+    Screen.warn(
+      "Autolab's format has only the points per stage, so it does not include lateness and adjustments. "
+        + "Enter these as tweaks there, unless Autolab applies its own late penalty:")
+    for feedback in different {
+      Screen.note(
+        "    \(Screen.harmless(feedback.student.label)): \(Decimals.text(hundredths: feedback.autolabDifference))"
+      )
+    }
   }
 
   // MARK: Pages
@@ -147,16 +171,13 @@ struct GradebookOutputs {
   }
 
   func makeFolder(_ path: String) throws {
+    try protected.check(path)
     do { try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true) } catch {
       throw UsageError("cannot make the folder \(path): \(error.localizedDescription)")
     }
   }
 
-  func write(_ data: Data, to file: String) throws {
-    do { try data.write(to: URL(fileURLWithPath: file), options: .atomic) } catch {
-      throw UsageError("cannot write \(file): \(error.localizedDescription)")
-    }
-  }
+  func write(_ data: Data, to file: String) throws { try protected.write(data, to: file) }
 
   /// Says what was written, and notes in the log that grades have left the gradebook, where that can be written.
   func done(_ words: String, _ format: String) throws {

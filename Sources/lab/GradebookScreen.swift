@@ -32,7 +32,7 @@ struct GradebookScreen {
     Screen.say(Screen.paint(line("of", grades.weeks.map { "\($0.maxPoints)" } + [""]), .grey))
     for row in grades.rows {
       let name = row.student.name.isEmpty ? row.student.id : "\(row.student.id) \(row.student.name)"
-      Screen.say(line(name, row.weeks.map(\.shortWords) + [Decimals.text(hundredths: row.hundredths)]))
+      Screen.say(line(name, row.weeks.map(\.shortWords) + [row.total.map(Decimals.text(hundredths:)) ?? "–"]))
     }
     Screen.say()
     for index in grades.weeks.indices { sayWeek(index) }
@@ -54,6 +54,10 @@ struct GradebookScreen {
       let states = grades.rows.map { $0.weeks[index].state }
       let waiting = states.count { $0 == .waiting }
       let errors = states.count { $0 == .labError }
+      let held = states.count { $0 == .held }
+      if held > 0 || grades.holds.contains(where: { $0.week == week.week }) {
+        lines.append("\(week.week): \(held.counted("grade")) held. See why: lab gradebook held\(option)")
+      }
       if waiting + errors > 0 {
         let words = [
           waiting > 0 ? "\(waiting) to be graded" : nil,
@@ -143,8 +147,8 @@ struct GradebookScreen {
 
   func showStudent(_ student: Student, week: CourseWeek?) throws {
     guard let row = grades.row(of: student.id) else { return }
-    let about = [student.name, student.email, student.section].filter { !$0.isEmpty }.joined(separator: ", ")
-    Screen.say(Screen.paint(Screen.harmlessLine("\(student.id)  \(about)", columns: columns), .bold))
+    Screen.say(
+      Screen.paint(Screen.harmlessLine("\(student.id)  \(student.details)", columns: columns), .bold))
     for (course, grade) in zip(grades.weeks, row.weeks) where week == nil || week == course {
       try show(grade, of: student, in: course)
     }
@@ -156,7 +160,9 @@ struct GradebookScreen {
 
   private func show(_ grade: WeekGrade, of student: Student, in week: CourseWeek) throws {
     let submissions = try open.gradebook.submissions(week: week.week, student: student.id)
-    guard !submissions.isEmpty || !grade.parts.isEmpty || !grade.notes.isEmpty else { return }
+    guard !submissions.isEmpty || !grade.parts.isEmpty || !grade.notes.isEmpty || grade.state == .held else {
+      return
+    }
     Screen.say()
     Screen.say(
       Screen.paint("\(week.week) \(week.title): \(grade.shortWords) of \(week.maxPoints)", .bold)
@@ -167,13 +173,18 @@ struct GradebookScreen {
       Screen.say("\(points) \(Screen.harmlessLine(part.words, columns: columns - 17))")
     }
     for note in grade.notes { Screen.say("         · \(Screen.harmlessLine(note, columns: columns - 11))") }
+    if grade.state == .held {
+      Screen.say("         · held; see why: lab gradebook held --week \(week.week)\(option)")
+    }
     var told: Set<String> = []
     for submission in submissions.reversed() {
       let mark = submission.id == grade.submission?.id ? ", counts" : ""
       let words =
-        "submitted \(moment(submission.receivedMilliseconds)): \(submission.source), "
-        + "digest \(submission.digest.prefix(12))\(mark)"
-      Screen.say("  " + Screen.harmlessLine(words, columns: columns - 2))
+        "submitted \(ReceivedTime(of: submission).description(in: timeZone))\(mark)"
+      Screen.say("  " + words)
+      Screen.say(
+        "    digest \(submission.digest.prefix(12)), "
+          + Screen.harmlessLine(submission.source, columns: columns - 25))
       for dropped in submission.dropped {
         Screen.say("    left out: " + Screen.harmlessLine(dropped, columns: columns - 14))
       }
@@ -190,8 +201,11 @@ struct GradebookScreen {
     let head =
       "graded \(moment(attempt.finishedMilliseconds)) by \(attempt.who): \(Self.words(attempt.end.outcome)), "
       + "\(attempt.points)\(bonus)\(counts ? ", counts" : "")"
+    let seeds =
+      GradingTerms.searchedAllSeeds(conditions)
+      ? "all seeds" : "\(conditions.seedsPerScenario) seeds per scenario"
     let how =
-      "\(attempt.attempt.reason); \(conditions.seedsPerScenario) seeds a scenario, lab \(attempt.attempt.labVersion), "
+      "\(attempt.attempt.reason); \(seeds), lab \(attempt.attempt.labVersion), "
       + (conditions.isSandboxed ? attempt.attempt.sandbox : "WITHOUT A SANDBOX")
     Screen.say("    " + Screen.harmlessLine(head, columns: columns - 4))
     Screen.say(Screen.paint("      " + Screen.harmlessLine(how, columns: columns - 6), .grey))

@@ -42,7 +42,7 @@ struct GradebookShowCommand: ParsableCommand {
     let open =
       try gradescopeAutograder == nil ? options.read() : OpenGradebook(Gradebook(file: options.file))
     let week = try week.map(open.week)
-    let outputs = GradebookOutputs(open: open, week: week)
+    let outputs = try GradebookOutputs(open: open, week: week)
     if let export { return try outputs.export(export, to: name, student: student, worksheet: worksheet) }
     guard student == nil, worksheet == nil else {
       throw UsageError(

@@ -6,6 +6,7 @@ import Suites
 
 /// What the words on the command line mean.
 extension Lab {
+  static let suites = Suites.all
   static let weeks = Suites.all.map { CourseWeek($0) }
 
   /// The arguments with the command in its own spelling; throws if there is no such command.

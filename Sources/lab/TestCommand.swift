@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Grading
 import Reports
 import Runner
 
@@ -78,8 +79,8 @@ struct TestCommand: ParsableCommand {
   }
 
   private func write(_ text: String, to path: String) throws {
-    do { try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .atomic) } catch {
-      throw UsageError("--junit: cannot write \(path): \(error.localizedDescription)")
+    do { try ProtectedFiles(of: nil).write(Data(text.utf8), to: path) } catch {
+      throw UsageError("--junit: \(error)")
     }
   }
 }

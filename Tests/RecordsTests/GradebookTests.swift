@@ -21,6 +21,15 @@ struct GradebookTests {
     let attempt = try #require(try gradebook.attempts(at: "d1", week: "week1").first)
     try gradebook.release(
       [ReleasedRun(scenario: "1A.0", isRepeatable: true, trace: Data("{}".utf8))], of: attempt)
+    let submission = try gradebook.submissions(week: "week1")[0]
+    try gradebook.correctTime(of: submission, toMilliseconds: 7, source: .instructor, words: "")
+    for students in [["ana"], []] {
+      try gradebook.assign(
+        FileAssignment(students: students), toFile: "a", at: "/a", submissions: [submission.id],
+        week: "week1",
+        reason: "")
+    }
+    try gradebook.remember([InputFile(path: "/a", kind: "a roster")])
 
     let queue = try DatabaseQueue(path: file)
     let tables = try queue.read { database in
@@ -28,7 +37,7 @@ struct GradebookTests {
         database,
         sql: "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('grdb_migrations')")
     }
-    #expect(tables.count == 16)
+    #expect(tables.count == 22)
     for table in tables {
       try queue.write { database in
         let count = try Int.fetchOne(database, sql: "SELECT COUNT(*) FROM \"\(table)\"") ?? 0
@@ -60,16 +69,16 @@ struct GradebookTests {
 
   // MARK: Students
 
-  @Test("a roster that was read before changes nothing; what differs is logged, who is missing has left")
+  @Test("a roster that was read before changes nothing; what differs is logged, and nobody leaves")
   func roster() throws {
     let gradebook = try Gradebook(file: Samples.file(), who: "otto")
-    let class1 = [Student(id: "ana", name: "Ana"), Student(id: "bo", name: "Bo")]
-    try gradebook.enrol(class1, isWholeClass: true)
-    try gradebook.enrol(class1, isWholeClass: true)
+    let class1 = [Student(id: "ana", name: "Ana"), Student(id: "bo", name: "Bo", otherIDs: [.canvas: "7"])]
+    try gradebook.enrol(class1)
+    try gradebook.enrol(class1)
     #expect(try gradebook.changes().count == 2)
-    try gradebook.enrol([Student(id: "ana", name: "Ana Lee")], isWholeClass: true)
-    #expect(try gradebook.students() == [Student(id: "ana", name: "Ana Lee")])
-    #expect(try gradebook.changes().map(\.action) == ["left", "enrolled", "enrolled", "enrolled"])
+    try gradebook.enrol([Student(id: "ana", name: "Ana Lee")])
+    #expect(try gradebook.students() == [Student(id: "ana", name: "Ana Lee"), class1[1]])
+    #expect(try gradebook.changes().map(\.action) == ["enrolled", "enrolled", "enrolled"])
     #expect(try gradebook.changes().allSatisfy { $0.who == "otto" })
   }
 

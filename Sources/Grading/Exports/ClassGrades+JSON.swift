@@ -7,7 +7,7 @@ extension ClassGrades {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
     let text = String(decoding: try encoder.encode(ClassDocument(self)), as: UTF8.self)
-    return ExportedFile(text: text + "\n")
+    return ExportedFile(text: text + "\n", warnings: unknownWarnings())
   }
 }
 
@@ -24,6 +24,7 @@ private struct ClassDocument: Encodable {
     var name: String
     var email: String
     var section: String
+    var otherIDs: [Records.Student.IDKind: String]
     var points: Double
     var weeks: [Grade]
   }
@@ -34,6 +35,8 @@ private struct ClassDocument: Encodable {
     var maxPoints: Int
     @Explicit var digest: String?
     @Explicit var received: String?
+    @Explicit var timeSource: String?
+    var held: [String]
     @Explicit var attempt: String?
     @Explicit var outcome: String?
     var parts: [Part]
@@ -64,6 +67,7 @@ private struct ClassDocument: Encodable {
   private static func student(_ row: ClassGrades.Row) -> Student {
     Student(
       student: row.student.id, name: row.student.name, email: row.student.email, section: row.student.section,
+      otherIDs: row.student.otherIDs,
       points: points(row.hundredths), weeks: row.weeks.map { grade($0) })
   }
 
@@ -73,6 +77,7 @@ private struct ClassDocument: Encodable {
       maxPoints: grade.maxPoints,
       digest: grade.submission?.digest,
       received: grade.submission.map { moment(Date(milliseconds: $0.receivedMilliseconds)) },
+      timeSource: grade.submission?.timeSource.rawValue, held: grade.doubts.map(\.rawValue).sorted(),
       attempt: grade.result?.identity, outcome: grade.result?.outcome,
       parts: grade.parts.map {
         Part(

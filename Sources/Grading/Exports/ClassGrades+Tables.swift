@@ -11,15 +11,18 @@ extension ClassGrades {
       let student = row.student
       table.add(
         [student.id, student.name, student.email, student.section].map { .words($0) }
-          + row.weeks.map { $0.hundredths.map { .points($0) } ?? .empty } + [.points(row.hundredths)])
+          + row.weeks.map { $0.hundredths.map { .points($0) } ?? .empty } + [
+            row.total.map { .points($0) } ?? .empty
+          ])
     }
-    return ExportedFile(text: table.text, warnings: unknownWarning("their cells are empty."))
+    // Without a byte order mark, Excel reads the file in the machine's legacy encoding.
+    return ExportedFile(text: "\u{FEFF}" + table.text, warnings: unknownWarnings())
   }
 
   /// The file that Canvas takes under Grades, Import.
   ///
-  /// The column ID is for Canvas's own numbers, which nobody else knows; students are found by their SIS or login ID, or
-  /// else by name. An assignment is found by its title, with its number if two have the same; others are made anew.
+  /// Canvas finds a student by its own id, then by SIS ID, then by login, and last by
+  /// name. An assignment is found by its title, with its number if two have the same; others are made anew.
   public func canvas() -> ExportedFile {
     var table = CommaSeparatedTable()
     let columns = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section"]
@@ -30,13 +33,24 @@ extension ClassGrades {
     for row in rows {
       let student = row.student
       table.add(
-        [.words(student.name.isEmpty ? student.id : student.name), .empty]
-          + [student.id, student.id, student.section].map { .words($0) }
+        [.words(student.name.isEmpty ? student.id : student.name)]
+          + [
+            student.otherIDs[.canvas] ?? "", student.universityID, student.otherIDs[.login] ?? student.id,
+            student.section,
+          ].map { .words($0) }
           + row.weeks.map { $0.hundredths.map { .points($0) } ?? .empty })
     }
-    return ExportedFile(
-      text: table.text,
-      warnings: unknownWarning("their cells are empty, and Canvas removes a grade that stands there now."))
+    var warnings = unknownWarnings(
+      "Canvas removes an existing grade where a cell is empty. --week exports one week only.")
+    let namesakes = Dictionary(grouping: rows.map(\.student), by: \.name).values.filter { $0.count > 1 }
+      .joined()
+      .filter { $0.otherIDs[.canvas] == nil && !$0.name.isEmpty }.map(\.label).sorted()
+    if !namesakes.isEmpty {
+      warnings.append(
+        "These share a name and have no Canvas id, so Canvas confuses them unless it knows their SIS IDs: "
+          + "\(namesakes.abbreviated()). Add Canvas's gradebook export: lab gradebook roster FILE")
+    }
+    return ExportedFile(text: table.text, warnings: warnings)
   }
 
   /// A table for Moodle's gradebook: Grades, Import, CSV file. One says there which column is what.
@@ -45,13 +59,13 @@ extension ClassGrades {
     table.add((["ID number", "Full name", "Email address"] + weeks.map(title)).map { .words($0) })
     for row in rows {
       table.add(
-        [row.student.id, row.student.name, row.student.email].map { .words($0) }
-          // A dash says that there is no grade.
-          + row.weeks.map { $0.hundredths.map { .points($0) } ?? .dash })
+        [row.student.universityID, row.student.name, row.student.email].map { .words($0) }
+          + row.weeks.map { $0.hundredths.map { .points($0) } ?? .empty })
     }
     return ExportedFile(
       text: table.text,
-      warnings: aboveMostWarning("Moodle takes no grade above the most of its item, and may refuse all."))
+      warnings: unknownWarnings()
+        + aboveMostWarning("Moodle takes no grade above the most of its item, and may refuse all."))
   }
 
   func aboveMostWarning(_ consequence: String) -> [String] {
@@ -78,18 +92,22 @@ extension ClassGrades {
       for row in rows {
         let grade = row.weeks[index]
         let late = -grade.sum { $0 == .late }
-        let score = grade.hundredths ?? 0
-        let name = PersonName(row.student.name)
-        table.add([
-          .words(week.week), .words(Self.timestamp(grade.dueDate)),
-          .words(Self.timestamp(grade.submission.map { Date(milliseconds: $0.receivedMilliseconds) })),
-          .words(row.student.id), .words(name.last), .words(name.first), .words(row.student.email),
+        let scores: [CommaSeparatedTable.Cell] =
           // The table has no column for changes by hand: they are part of the raw score.
-          .points(score + late), .points(late), .points(score), .points(100 * week.maxPoints),
-        ])
+          grade.hundredths.map { [.points($0 + late), .points(late), .points($0)] } ?? [
+            .empty, .empty, .empty,
+          ]
+        let received = grade.submission.map(ReceivedTime.init(of:)).flatMap { $0.isExact ? $0.date : nil }
+        let name = PersonName(row.student.name)
+        let words = [
+          week.week, Self.timestamp(grade.dueDate), Self.timestamp(received), row.student.id, name.last,
+          name.first,
+          row.student.email,
+        ]
+        table.add(words.map { .words($0) } + scores + [.points(100 * week.maxPoints)])
       }
     }
-    return ExportedFile(text: table.text, warnings: unknownWarning("they stand there as 0."))
+    return ExportedFile(text: table.text, warnings: unknownWarnings())
   }
 
   /// As nbgrader writes times: in UTC, without saying so.

@@ -7,8 +7,9 @@ struct CommaSeparatedTable {
     case words(String)
     /// Hundredths, with two decimals.
     case points(Int)
+    /// A cell of a file that goes back to where it came from, unchanged.
+    case verbatim(String)
     case empty
-    case dash
   }
 
   private(set) var text = ""
@@ -20,7 +21,7 @@ struct CommaSeparatedTable {
   private static func text(_ cell: Cell) -> String {
     switch cell {
     case .empty: ""
-    case .dash: "-"
+    case .verbatim(let text): quoted(text)
     case .points(let hundredths): Decimals.fixed(hundredths: hundredths)
     case .words(let words): quoted(harmless(words))
     }

@@ -108,7 +108,18 @@ public struct GradescopeAutograder {
       "$lab" grade "$work/submissions" --week \(suite.week) --gradebook "$work/gradebook.sqlite" --jobs 1 "$@"
     }
     # Where the container allows no sandbox in it, it is the only wall around the student's code.
-    grade || { [ $? = 64 ] && grade --unsandboxed; }
+    status=0
+    grade || status=$?
+    if [ $status = 64 ]; then
+      status=0
+      grade --unsandboxed || status=$?
+    fi
+    # A file that cannot be read gets no points here, with the reason: the student sees it and can submit again.
+    if [ $status = 4 ]; then
+      "$lab" gradebook accept student \(suite.week) --gradebook "$work/gradebook.sqlite" --reason Gradescope
+    elif [ $status != 0 ]; then
+      exit $status
+    fi
     "$lab" gradebook --gradebook "$work/gradebook.sqlite" --week \(suite.week) --student student \\
       --export gradescope results/results.json
 

@@ -4,68 +4,70 @@ import Records
 /// The table for grading offline that Moodle lets one download from an assignment, to be filled in and uploaded again.
 public struct MoodleWorksheet {
   private let columns: [String]
-  private var rows: [[String]]
+  private let rows: [Table.Row]
+  /// Who each row is about, by its line.
+  private let students: [Int: Student]
   private let gradeColumn: Int
-  private let name: String
+
+  /// The columns that Moodle's importer requires, each in English and Korean.
+  private static let required = [
+    ["Identifier", "식별자"], ["Grade", "성적", "점수"], ["Last modified (grade)", "최종 수정 (성적)"],
+  ]
 
   /// - Parameters:
-  ///   - file: What Moodle's "Download grading worksheet" gives, in English.
+  ///   - file: What Moodle's "Download grading worksheet" gives, in English or Korean.
   ///   - name: What the file is called in errors.
   public init(_ file: Data, name: String) throws(SettingsError) {
-    let table: CommaSeparatedValues
-    do { table = try CommaSeparatedValues(file) } catch {
-      throw SettingsError(file: name, line: error.line, words: error.reason)
-    }
-    for needed in ["Identifier", "Grade", "Last modified (grade)"] where !table.columns.contains(needed) {
-      throw SettingsError(
-        file: name, line: 1,
-        words:
-          "there is no column \"\(needed)\". In Moodle, set your language to English, open the assignment, "
-          + "and choose: Download grading worksheet")
-    }
-    columns = table.columns
-    gradeColumn = table.columns.firstIndex(of: "Grade") ?? 0
-    rows = table.rows.map { row in
-      row.cells + Array(repeating: "", count: max(0, table.columns.count - row.cells.count))
-    }
-    self.name = name
+    do throws(Table.Problem) {
+      let table = try Table(file)
+      columns = table.rows.first?.cells ?? []
+      rows = Array(table.rows.dropFirst())
+      let headers = columns.map(TableColumn.normalized)
+      let positions = try Self.required.map { (names) throws(Table.Problem) in
+        guard let position = headers.firstIndex(where: names.map(TableColumn.normalized).contains) else {
+          throw Table.Problem(
+            line: 1,
+            reason:
+              "there is no column \"\(names[0])\". In Moodle, set your language to English, open the assignment, "
+              + "and choose: Download grading worksheet")
+        }
+        return position
+      }
+      gradeColumn = positions[1]
+      students = Dictionary(try StudentTable(file).entries.map { ($0.line, $0.student) }) { $1 }
+    } catch { throw SettingsError(file: name, line: error.line, words: error.reason) }
   }
 
-  /// Fills in the grades of a week. Students are found by e-mail, ID number or full name, whatever the table has.
+  /// Fills in the grades of a week, and changes no other cell.
+  ///
+  /// Students are found by ID number, e-mail, login or participant number, or else by a name that is unique.
   public func filled(with grades: ClassGrades, week: CourseWeek) -> ExportedFile {
-    var places: [String: Int] = [:]
-    // A student without a name would be found by every empty cell.
-    for (place, row) in grades.rows.enumerated() where !row.student.name.isEmpty {
-      // A name that two students have finds neither.
-      let name = Self.key(row.student.name)
-      places[name] = places[name] == nil ? place : -1
-    }
-    for (place, row) in grades.rows.enumerated() {
-      for key in [row.student.id, row.student.email].map(Self.key) where !key.isEmpty { places[key] = place }
-    }
-    let finders = ["Email address", "ID number", "Username", "Full name"].compactMap(columns.firstIndex(of:))
+    let grades = grades.only(week)
+    let byID = Dictionary(grades.rows.map { ($0.student.id, $0.weeks.first) }) { $1 }
+    let described = rows.map { students[$0.line] ?? Student(id: "") }
+    let found = StudentDirectory(grades.rows.map(\.student)).students(describedBy: described)
     var strangers: [String] = []
     var table = CommaSeparatedTable()
-    table.add(columns.map { .words($0) })
-    for row in rows {
-      let place = finders.lazy.compactMap { places[Self.key(row[$0])] }.first { $0 >= 0 }
-      var cells = row.map { CommaSeparatedTable.Cell.words($0) }
-      if let place, let grade = grades.rows[place].weeks.first(where: { $0.week == week.week }) {
+    table.add(columns.map { .verbatim($0) })
+    for (index, row) in rows.enumerated() {
+      var cells =
+        row.cells.map(CommaSeparatedTable.Cell.verbatim)
+        + Array(repeating: .empty, count: max(0, columns.count - row.cells.count))
+      if let student = found[index] {
         // Moodle passes over an empty grade, and leaves what stands there.
-        cells[gradeColumn] = grade.hundredths.map { .points($0) } ?? .empty
+        cells[gradeColumn] = byID[student.id]??.hundredths.map { .points($0) } ?? .empty
       } else {
-        strangers.append(finders.first.map { row[$0] } ?? row[0])
+        strangers.append(described[index].email.isEmpty ? described[index].name : described[index].email)
       }
       table.add(cells)
     }
-    var warnings = grades.aboveMostWarning("Moodle passes over grades above the most of the assignment.")
+    var warnings =
+      grades.unknownWarnings()
+      + grades.aboveMostWarning("Moodle passes over grades above the most of the assignment.")
     if !strangers.isEmpty {
-      warnings.append("nobody in the gradebook is: \(strangers.joined(separator: ", ")); left as they were.")
+      warnings.append(
+        "Rows that match no student, or several, are left as they were: \(strangers.abbreviated(to: 20))")
     }
     return ExportedFile(text: table.text, warnings: warnings)
-  }
-
-  private static func key(_ text: String) -> String {
-    text.lowercased().precomposedStringWithCanonicalMapping
   }
 }

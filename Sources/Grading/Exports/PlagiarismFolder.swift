@@ -53,7 +53,7 @@ public struct PlagiarismFolder {
       do {
         try FileManager.default.createDirectory(
           at: target.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try content.write(to: target)
+        try OlderSwiftSyntax.rewrite(content).write(to: target, options: .atomic)
       } catch {
         throw GradebookError.refused("cannot write \(target.path): \(error.localizedDescription)")
       }

@@ -47,9 +47,14 @@ extension StudentFeedback {
     }
   }
 
+  /// The grade minus the sum of the scores that Autolab gets, in hundredths.
+  public var autolabDifference: Int {
+    (grade.hundredths ?? 0) - 100 * (grade.result?.pointsByStage.values.reduce(0, +) ?? 0)
+  }
+
   /// The line that Autolab reads at the end of a grader's output: the points of each stage, for a problem of its name.
   ///
-  /// Autolab reckons lateness and changes by hand itself, so neither is in it.
+  /// Autolab rejects a score that is not one of its problems, so lateness and adjustments cannot be in it.
   public func autolab() throws -> String {
     struct Result: Encodable {
       var scores: [String: Int]

@@ -107,6 +107,7 @@ public struct StudentFeedback: Sendable, Equatable {
     switch grade.state {
     case .graded: "\(Decimals.text(hundredths: grade.hundredths ?? 0)) of \(grade.maxPoints) points"
     case .waiting: "handed in, to be graded"
+    case .held: "not final: your instructor is checking the submission"
     case .labError: "an error in the grader, not in your code: it will be graded again"
     case .notSubmitted:
       grade.hundredths.map { "nothing handed in, \(Decimals.text(hundredths: $0)) points" }
@@ -116,6 +117,6 @@ public struct StudentFeedback: Sendable, Equatable {
 
   /// When the submission came.
   public var received: String? {
-    grade.submission.map { TimeWords.text(Date(milliseconds: $0.receivedMilliseconds), in: timeZone) }
+    grade.submission.map { ReceivedTime(of: $0).text(in: timeZone) }
   }
 }

@@ -93,7 +93,7 @@ public struct ClassPage {
   private var table: String {
     let rows = grades.rows.map { row in
       [row.student.id, row.student.name, row.student.section] + row.weeks.map(\.shortWords)
-        + [Decimals.text(hundredths: row.hundredths)]
+        + [row.total.map(Decimals.text(hundredths:)) ?? "–"]
     }
     let header =
       ["student", "name", "section"] + grades.weeks.map { "\($0.week) of \($0.maxPoints)" } + ["total"]
@@ -112,6 +112,7 @@ extension WeekGrade {
     switch state {
     case .waiting: "to grade"
     case .labError: "lab error"
+    case .held: "held"
     case .graded, .notSubmitted: hundredths.map { Decimals.text(hundredths: $0) } ?? "–"
     }
   }

@@ -21,7 +21,9 @@ extension CourseSettings {
                                     # or full (all that the grader says)
     pictures: yes                   # whether they get pictures of their own failing runs, once
                                     # lab grade --release shows these; if not, seeds alone
-    # seeds: 100                    # runs a scenario; lab grade has a number of its own
+    teams: no                       # whether one submission may count for several students
+    # seeds: 5                      # seeds per scenario, for a quick trial; leave it out to grade
+                                    # with as many seeds as lab test runs
 
     free_days: 0                    # late days that each student has over the whole course before
                                     # any cost points; they are spent by themselves, week by week

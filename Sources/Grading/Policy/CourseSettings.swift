@@ -10,6 +10,8 @@ public struct CourseSettings: Sendable, Equatable {
   public var rules = WeekRules()
   /// The rules of weeks that say something of their own, complete.
   public var weeks: [String: WeekRules] = [:]
+  /// What the file says that may not be what its author meant, each with its line.
+  public var warnings: [String] = []
 
   public init() {}
 
@@ -25,7 +27,7 @@ public struct WeekRules: Sendable, Equatable {
   /// How long after the due date nothing is lost yet.
   public var graceSeconds = 0
   /// How much of the points earned each late day costs that has begun.
-  public var percentADay = 0
+  public var percentADay = 0.0
   /// How long after the due date a submission still counts; none if it always does.
   public var hardStopSeconds: Int?
   /// Which of several submissions counts.
@@ -37,6 +39,8 @@ public struct WeekRules: Sendable, Equatable {
   public var feedback = Feedback.property
   /// Whether students get pictures of their failing runs when these are released, and not only what brings them back.
   public var showsPictures = true
+  /// Whether one submission may count for several students.
+  public var allowsTeams = false
 
   public init() {}
 }

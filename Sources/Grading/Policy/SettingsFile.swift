@@ -17,11 +17,16 @@ public struct SettingsFile: Sendable {
     let file = URL(fileURLWithPath: path)
     let known = weeks.map(\.week)
     if FileManager.default.fileExists(atPath: file.path) {
-      guard let data = try? Data(contentsOf: file), let text = String(validating: data, as: UTF8.self) else {
-        throw SettingsError(file: file.path, line: nil, words: "cannot be read as UTF-8 text")
+      let decoded: DecodedText
+      do { decoded = try DecodedText(Table.contents(ofFile: file.path)) } catch {
+        throw SettingsError(file: path, line: error.line, words: error.reason)
       }
-      self.text = text
-      settings = try CourseSettings(text, file: Self.name, weeks: known)
+      text = decoded.text
+      var settings = try CourseSettings(text, file: Self.name, weeks: known)
+      if let encoding = decoded.inferredEncoding {
+        settings.warnings.append("\(Self.name) is not UTF-8, and was read as \(encoding)")
+      }
+      self.settings = settings
       remark = nil
     } else if let text = try gradebook.latestSettings(), !text.isEmpty {
       self.text = text

@@ -2,37 +2,18 @@ import Foundation
 
 /// Times as people write and read them.
 public enum TimeWords {
-  /// The seconds that "30 min", "2 h" or "3 days" mean; "0" needs no unit. Nil for anything else.
-  public static func seconds(_ text: String) -> Int? {
-    guard let match = text.wholeMatch(of: /(\d{1,6})\s*([a-z]*)/), let number = Int(match.1) else {
-      return nil
-    }
-    switch match.2 {
-    case "min", "minute", "minutes": return number * 60
-    case "h", "hour", "hours": return number * 3_600
-    case "d", "day", "days": return number * 86_400
-    case "week", "weeks": return number * 7 * 86_400
-    case "" where number == 0: return 0
-    default: return nil
-    }
+  /// A moment plus a duration whose whole days are calendar days: across a change to or from daylight saving time, a
+  /// deadline stays at the same time of day.
+  public static func adding(_ seconds: Int, to date: Date, in timeZone: TimeZone) -> Date {
+    let days = calendar(timeZone).date(byAdding: .day, value: seconds / 86_400, to: date) ?? date
+    return days.addingTimeInterval(TimeInterval(seconds % 86_400))
   }
 
-  /// The end of the minute that "2026-10-05 23:59" names, or of the day if there is no time: that minute is not late.
-  /// Nil if there is no such day.
-  public static func date(_ text: String, in timeZone: TimeZone) -> Date? {
-    let pattern = /(\d{4})-(\d{2})-(\d{2})(?:[ T]+(\d{2}):(\d{2}))?/
-    guard let match = text.wholeMatch(of: pattern), let year = Int(match.1), let month = Int(match.2),
-      let day = Int(match.3)
-    else { return nil }
-    let hour = match.4.flatMap { Int($0) } ?? 23
-    let minute = match.5.flatMap { Int($0) } ?? 59
-    let calendar = calendar(timeZone)
-    guard (1...12).contains(month), (0...23).contains(hour), (0...59).contains(minute),
-      let date = calendar.date(
-        from: DateComponents(year: year, month: month, day: day, hour: hour, minute: minute, second: 59)),
-      calendar.component(.day, from: date) == day, calendar.component(.month, from: date) == month
-    else { return nil }
-    return date
+  /// How many calendar days after `start` have begun by `end`.
+  static func daysBegun(from start: Date, to end: Date, in timeZone: TimeZone) -> Int {
+    var days = max(0, Int(end.timeIntervalSince(start)) / 86_400 - 1)
+    while adding(days * 86_400, to: start, in: timeZone) < end { days += 1 }
+    return days
   }
 
   /// "2026-10-05 23:59"
@@ -60,7 +41,7 @@ public enum TimeWords {
     return minutes > 0 ? "\(minutes) min" : "\(seconds) s"
   }
 
-  private static func calendar(_ timeZone: TimeZone) -> Calendar {
+  static func calendar(_ timeZone: TimeZone) -> Calendar {
     var calendar = Calendar(identifier: .gregorian)
     calendar.timeZone = timeZone
     return calendar

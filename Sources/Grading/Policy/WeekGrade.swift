@@ -10,6 +10,18 @@ public struct WeekGrade: Sendable, Equatable {
     /// Grading ended with an error in lab each time: no fault of the student's, and no points yet.
     case labError
     case graded
+    /// The instructor must decide something first: see `doubts`.
+    case held
+  }
+
+  /// Why a grade is held.
+  public enum Doubt: String, Sendable {
+    /// A file that is, or is likely to be, this student's is held.
+    case file
+    /// The student has no submission, and a file without an owner is held.
+    case unmatchedFile
+    /// The submission may be late, and its time is not known.
+    case time
   }
 
   /// A part of the points, and why.
@@ -39,14 +51,21 @@ public struct WeekGrade: Sendable, Equatable {
   public var lastMoment: Date?
   /// Whether nothing can be handed in any more.
   public var isClosed = false
+  /// Whether `lab grade` has read any submission of this week. Until then, a missing one means nothing.
+  public var isWeekGraded = true
+  public var doubts: Set<Doubt> = []
+
+  /// Whether something may have been handed in whose points are not known yet.
+  public var isPending: Bool { state != .graded && state != .notSubmitted }
 
   /// The points in hundredths: the sum of all parts. None as long as they are not known; nothing handed in is 0 points
   /// once the week is closed.
   public var hundredths: Int? {
     switch state {
     case .graded: sum(of: { _ in true })
-    case .notSubmitted where isClosed || parts.contains { $0.kind == .adjustment }: sum(of: { _ in true })
-    case .notSubmitted, .waiting, .labError: nil
+    case .notSubmitted where (isClosed && isWeekGraded) || parts.contains { $0.kind == .adjustment }:
+      sum(of: { _ in true })
+    case .notSubmitted, .waiting, .labError, .held: nil
     }
   }
 

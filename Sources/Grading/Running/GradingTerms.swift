@@ -10,6 +10,8 @@ public struct GradingTerms: Sendable {
   public var key: SeedKey
   /// How many seeds an ordinary scenario runs.
   public var seeds: Int
+  /// Whether as many seeds as `lab test` runs are searched in addition.
+  public var searchesAllSeeds = false
   public var isSandboxed: Bool
   /// The text of the settings file.
   public var settings: String
@@ -34,7 +36,8 @@ public struct GradingTerms: Sendable {
     NewAttempt(
       week: suite.week, digest: digest,
       conditions: GradingConditions(
-        seedKey: key.id, seedsPerScenario: seeds, suiteVersion: try Self.suiteVersion.get(),
+        seedKey: key.id, seedsPerScenario: seeds,
+        suiteVersion: try Self.suiteVersion.get() + (searchesAllSeeds ? Self.searchMark : ""),
         isSandboxed: isSandboxed),
       sandbox: isSandboxed ? "bubblewrap, with a filter of system calls" : "none",
       labVersion: CourseVersion.lab, labKitVersion: "\(CourseVersion.labKit)",
@@ -50,6 +53,14 @@ public struct GradingTerms: Sendable {
     terms.key = try book.seedKey(week: suite.week, digest: digest)
     return try book.result(like: terms.attempt(at: digest))
   }
+
+  /// Whether an attempt was made with `searchesAllSeeds`.
+  public static func searchedAllSeeds(_ conditions: GradingConditions) -> Bool {
+    conditions.suiteVersion.hasSuffix(searchMark)
+  }
+
+  /// The search is part of the suite's version, so that shard results keep their format.
+  private static let searchMark = "+search"
 
   /// Two programs that are the same judge in the same way.
   private static let suiteVersion = Result { () throws -> String in

@@ -14,7 +14,9 @@ public struct SubmissionGrader {
     /// A program that has hung in so many scenarios, and passed none, is not waited for in the others.
     public var hangingScenarios = 5
     /// Of the process that grades it. All that a student's code can bring about ends long before; one that takes longer hangs.
-    public var graderSeconds: Int { 3_600 + 2 * runningSeconds }
+    public var graderSeconds: Int { 3_600 + 2 * runningSeconds + searchSeconds }
+    /// Of the search for failing seeds, in addition to `runningSeconds`. One scenario gets at most a fifth of it.
+    public let searchSeconds = 900
 
     /// Several times what the slowest scenarios take of a correct program on a busy machine.
     ///
@@ -75,9 +77,11 @@ public struct SubmissionGrader {
   private func run(
     _ program: String, _ attempt: OpenAttempt
   ) throws -> (outcomes: [Outcome], remarks: [String], errors: [String]) {
-    var runner = Self.runner(
-      for: program, in: suite, try SecretKey(terms.key), isSandboxed: bench.isSandboxed)
-    let deadline = SuspendingClock.now + .seconds(limits.runningSeconds)
+    let secret = try SecretKey(terms.key)
+    var runner = Self.runner(for: program, in: suite, secret, isSandboxed: bench.isSandboxed)
+    let search = SeedSearch(program: program, suite: suite, secret: secret, isSandboxed: bench.isSandboxed)
+    var searchTime = Duration.seconds(limits.searchSeconds)
+    var deadline = SuspendingClock.now + .seconds(limits.runningSeconds)
     let done = Dictionary(attempt.takenOver.map { ($0.scenario, $0) }) { $1 }
     var outcomes: [Outcome] = []
     var remarks: [String] = []
@@ -109,6 +113,15 @@ public struct SubmissionGrader {
               end < deadline
               ? "it has used the \(limits.scenarioSeconds) s that a scenario may run"
               : "the submission has used the \(limits.runningSeconds) s that it may run"
+          }
+          if terms.searchesAllSeeds, result.outcome == .passed || result.pooled != nil {
+            let started = SuspendingClock.now
+            let finding = search.search(
+              after: result, until: started + min(searchTime, .seconds(limits.searchSeconds / 5)))
+            result = finding.result
+            if let remark = finding.remark { remarks.append(remark) }
+            searchTime -= started.duration(to: .now)
+            deadline += started.duration(to: .now)
           }
         }
         count(result.outcome)

@@ -50,6 +50,9 @@ struct SwiftText {
     let line: Int
   }
 
+  /// The offset of the byte after the last token.
+  var offset: Int { place }
+
   private let bytes: [UInt8]
   private var place = 0
   private var line = 1

@@ -15,9 +15,12 @@ public struct GradedSources: Sendable, Equatable {
   /// Finds the week in what was handed in, at whatever depth it lies.
   ///
   /// Throws if there is nothing to grade, if it is not clear what, or if a module holds a program of its own.
-  public init(_ submitted: SubmittedFiles, for suite: Suite) throws(SubmissionRefusal) {
+  ///
+  /// - Parameter folder: The copy of the week to take, if the instructor chose one.
+  public init(_ submitted: SubmittedFiles, for suite: Suite, folder: String? = nil) throws(SubmissionRefusal)
+  {
     let folders = suite.modules.map { "Sources/\($0)/" }
-    let root = try Self.root(of: submitted, folders: folders, week: suite.week)
+    let root = try WeekCopies(in: submitted, of: suite).root(chosen: folder)
     var files: [String: Data] = [:]
     var dropped: [DroppedFile] = []
     for (path, content) in submitted.files {
@@ -46,31 +49,6 @@ public struct GradedSources: Sendable, Equatable {
     self.dropped = dropped.sorted { $0.path < $1.path }
     digest = Self.digest(of: files)
     form = submitted.files[root + SubmissionForm.fileName].map(SubmissionForm.init)
-  }
-
-  /// The folder that holds the week's package, with a slash at its end, or nothing.
-  private static func root(
-    of submitted: SubmittedFiles, folders: [String], week: String
-  ) throws(SubmissionRefusal) -> String {
-    var roots: Set<String> = []
-    for path in Array(submitted.files.keys) + submitted.irregular.keys.map({ $0 + "/" }) {
-      let below = "/" + path
-      let starts = folders.compactMap { below.firstRange(of: "/" + $0)?.lowerBound }
-      guard path.hasSuffix(".swift") || path.hasSuffix("/"), let start = starts.min() else { continue }
-      roots.insert(String(below[..<start].dropFirst()))
-    }
-    guard !roots.isEmpty else {
-      let archives = submitted.files.keys.filter(SubmissionName.isArchive).sorted()
-      throw .noSources(expected: folders, archive: archives.first)
-    }
-    // A copy inside of another is a backup. Beside `week1` there may be `week1.new`, and the name decides.
-    let outermost = roots.filter { root in
-      !roots.contains { $0 != root && ($0.isEmpty || root.hasPrefix($0 + "/")) }
-    }
-    let named = outermost.filter { $0 == week || $0.hasSuffix("/" + week) }
-    let nearest = (named.count == 1 ? named : outermost).sorted()
-    guard nearest.count == 1 else { throw .severalCopies(nearest) }
-    return nearest[0].isEmpty ? "" : nearest[0] + "/"
   }
 
   /// What `sha256sum FILES | sha256sum` prints for the files in the order of their names' bytes.

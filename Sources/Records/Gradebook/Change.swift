@@ -5,6 +5,7 @@ public struct Change: Sendable, Equatable {
       released
     case newKey = "new key"
     case settings, documented
+    case removed, assigned, held, resolved, corrected
   }
 
   public var id: Int64

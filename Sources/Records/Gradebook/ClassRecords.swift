@@ -46,6 +46,8 @@ public struct ClassRecords: Sendable {
   public var labErrors: Set<Work> = []
   public var extensions: [Extension] = []
   public var adjustments: [Adjustment] = []
+  /// The files that wait for a decision.
+  public var holds: [Hold] = []
 
   public init() {}
 }
@@ -59,8 +61,9 @@ extension Gradebook {
     records.students = try students()
     records.extensions = try extensions()
     records.adjustments = try adjustments()
+    records.holds = try holds()
     try read { database in
-      let sql = "SELECT * FROM submission ORDER BY receivedMilliseconds, id"
+      let sql = "SELECT * FROM correctedSubmission ORDER BY receivedMilliseconds, id"
       records.submissions = try Row.fetchAll(database, sql: sql).map(Submission.init)
       records.results = try results("SELECT id FROM countingAttempt", [], in: database)
       if let rejudging {

@@ -6,12 +6,15 @@ public struct Extension: Sendable, Equatable {
   public var week: String
   /// None if an extension was taken back.
   public var dueMilliseconds: Int?
+  /// How much longer than the class, if it was given as a duration.
+  public var seconds: Int?
   public var reason: String
   public var who: String
 
   package init(
-    student: String, week: String, dueMilliseconds: Int?, reason: String, who: String
+    student: String, week: String, dueMilliseconds: Int?, seconds: Int? = nil, reason: String, who: String
   ) {
+    self.seconds = seconds
     self.student = student
     self.week = week
     self.dueMilliseconds = dueMilliseconds
@@ -47,14 +50,15 @@ extension Gradebook {
   ///
   /// - Parameter words: the change as the log tells it.
   public func extend(
-    _ student: String, week: String, dueMilliseconds: Int?, words: String, reason: String
+    _ student: String, week: String, dueMilliseconds: Int?, seconds: Int? = nil, words: String,
+    reason: String
   ) throws {
     try write { database in
       try demand(student, in: database)
       let change = try log(.extended, student: student, week: week, words, reason: reason, in: database)
       try database.execute(
-        sql: "INSERT INTO extension (change, student, week, dueMilliseconds) VALUES (?, ?, ?, ?)",
-        arguments: [change, student, week, dueMilliseconds])
+        sql: "INSERT INTO extension (change, student, week, dueMilliseconds, seconds) VALUES (?, ?, ?, ?, ?)",
+        arguments: [change, student, week, dueMilliseconds, seconds])
     }
   }
 
@@ -89,7 +93,7 @@ extension Gradebook {
       ).map {
         Extension(
           student: $0["student"], week: $0["week"], dueMilliseconds: $0["dueMilliseconds"],
-          reason: $0["reason"], who: $0["who"])
+          seconds: $0["seconds"], reason: $0["reason"], who: $0["who"])
       }
     }
   }

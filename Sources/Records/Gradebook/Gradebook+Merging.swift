@@ -9,7 +9,7 @@ extension Gradebook {
       guard let id = try Int64.fetchOne(database, sql: sql, arguments: [identity]) else { return nil }
       let attempt = try attempt(id, in: database)
       let submissions = try Row.fetchAll(
-        database, sql: "SELECT * FROM submission WHERE week = ? AND digest = ? ORDER BY id",
+        database, sql: "SELECT * FROM correctedSubmission WHERE week = ? AND digest = ? ORDER BY id",
         arguments: [attempt.attempt.week, attempt.attempt.digest]
       ).map(Submission.init)
       return (attempt, submissions)
@@ -21,7 +21,8 @@ extension Gradebook {
       submissions: submissions.map {
         NewSubmission(
           student: $0.student, week: $0.week, digest: $0.digest, files: files,
-          receivedMilliseconds: $0.receivedMilliseconds, dropped: $0.dropped, source: $0.source)
+          receivedMilliseconds: $0.receivedMilliseconds, dropped: $0.dropped, source: $0.source,
+          timeSource: $0.timeSource == .unrecorded ? nil : $0.timeSource)
       })
   }
 
@@ -52,6 +53,7 @@ extension Gradebook {
       for submission in file.submissions {
         let cameBefore = !students.insert(submission.student).inserted
         if try Self.holds(submission, in: database) { continue }
+        if try !cameBefore && mergeTime(of: submission, in: database) { continue }
         // Between the same files of one student others came, which may be merged only later.
         _ = try cameBefore ? keep(submission, in: database) : receive(submission, in: database)
       }
@@ -66,6 +68,24 @@ extension Gradebook {
       try log(.merged, week: new.week, file.name, in: database)
       return true
     }
+  }
+
+  /// Returns whether this gradebook has the same file already. Its own time stays, unless only the other is certain:
+  /// a download time differs between machines, and a result file can be older than a correction.
+  private func mergeTime(of new: NewSubmission, in database: Database) throws -> Bool {
+    let row = try Row.fetchOne(
+      database,
+      sql: """
+        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND digest = ? AND source = ?
+        ORDER BY id DESC LIMIT 1
+        """, arguments: [new.student, new.week, new.digest, new.source])
+    guard let known = row.map(Submission.init), let source = new.timeSource else { return false }
+    if known.timeSource.isUncertain && !source.isUncertain {
+      _ = try correctTime(
+        of: known, new.receivedMilliseconds, source, words: "\(new.source): time from \(source.description)",
+        reason: "merged", in: database)
+    }
+    return true
   }
 }
 

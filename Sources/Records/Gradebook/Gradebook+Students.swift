@@ -1,46 +1,57 @@
+import Foundation
 import GRDB
 
 extension Gradebook {
-  /// Takes over what the roster says. Only what is new or different is written and logged.
+  /// The newest entry of a student.
+  struct StudentEntry {
+    let student: Student
+    let isEnrolled: Bool
+    let isRemoved: Bool
+  }
+
+  /// Adds students and updates those who are known. Only what is new or different is written and logged.
   ///
-  /// - Parameter isWholeClass: whether those who are not among them have left the class. Their records stay.
-  public func enrol(_ students: [Student], isWholeClass: Bool = false) throws {
-    let known = Dictionary(uniqueKeysWithValues: try read(Self.students).map { ($0.student.id, $0) })
-    let listed = Set(students.map(\.id))
-    let changed = students.contains { known[$0.id]?.student != $0 || known[$0.id]?.isEnrolled != true }
-    let hasLeavers =
-      isWholeClass && known.values.contains { $0.isEnrolled && !listed.contains($0.student.id) }
-    guard changed || hasLeavers else { return }
-    try write { database in
-      let before = Dictionary(uniqueKeysWithValues: try Self.students(database).map { ($0.student.id, $0) })
-      for student in students { try enrol(student, before: before[student.id], in: database) }
-      guard isWholeClass else { return }
-      for entry in before.values.sorted(by: { $0.student.id < $1.student.id })
-      where entry.isEnrolled && !listed.contains(entry.student.id) {
-        let change = try log(.left, student: entry.student.id, "is not on the roster any more", in: database)
-        try insert(entry.student, isEnrolled: false, change, in: database)
+  /// Students who are not listed stay in the class, and those who were removed stay removed.
+  public func enrol(_ students: [Student]) throws {
+    func changed(in database: Database) throws -> [(student: Student, before: StudentEntry?)] {
+      let known = Dictionary(try entries(in: database).map { ($0.student.id, $0) }) { $1 }
+      return students.map { ($0, known[$0.id]) }.filter { student, before in
+        before?.isRemoved != true && (before?.student != student || before?.isEnrolled != true)
       }
     }
-  }
-
-  private func enrol(
-    _ student: Student, before: (student: Student, isEnrolled: Bool)?, in database: Database
-  ) throws {
-    guard before?.student != student || before?.isEnrolled != true else { return }
-    var words = "\(student.name), \(student.email), \(student.section)"
-    if let before, before.isEnrolled {
-      words += "; before: \(before.student.name), \(before.student.email), \(before.student.section)"
+    guard try !read(changed).isEmpty else { return }
+    try write { database in
+      for (student, before) in try changed(in: database) { try enrol(student, before: before, in: database) }
     }
-    let change = try log(.enrolled, student: student.id, words, in: database)
-    try insert(student, isEnrolled: true, change, in: database)
   }
 
-  private func insert(_ student: Student, isEnrolled: Bool, _ change: Int64, in database: Database) throws {
+  /// Takes a student out of the class and its exports, or back in. The student's records stay.
+  public func setRemoved(_ isRemoved: Bool, student: Student, reason: String) throws {
+    try write { database in
+      let change = try log(
+        isRemoved ? .removed : .enrolled, student: student.id,
+        isRemoved ? "removed from the class" : "back in the class", reason: reason, in: database)
+      try insert(student, isRemoved: isRemoved, change, in: database)
+    }
+  }
+
+  private func enrol(_ student: Student, before: StudentEntry?, in database: Database) throws {
+    var words = student.details
+    if let before, before.isEnrolled { words += "; before: \(before.student.details)" }
+    let change = try log(.enrolled, student: student.id, words, in: database)
+    try insert(student, isRemoved: false, change, in: database)
+  }
+
+  private func insert(_ student: Student, isRemoved: Bool, _ change: Int64, in database: Database) throws {
     try database.execute(
       sql: """
-        INSERT INTO studentEntry (change, student, name, email, section, isEnrolled) VALUES (?, ?, ?, ?, ?, ?)
+        INSERT INTO studentEntry (change, student, name, email, section, otherIDs, team, isEnrolled, isRemoved)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
         """,
-      arguments: [change, student.id, student.name, student.email, student.section, isEnrolled])
+      arguments: [
+        change, student.id, student.name, student.email, student.section, Self.json(student.otherIDs),
+        student.team, !isRemoved, isRemoved,
+      ])
   }
 
   /// Somebody who handed in and is on no roster is known by the name of the submission.
@@ -51,14 +62,30 @@ extension Gradebook {
   }
 
   /// The class, by identifier; those who have left are not in it.
-  public func students() throws -> [Student] {
-    try read(Self.students).filter(\.isEnrolled).map(\.student)
+  public func students() throws -> [Student] { try read(entries).filter(\.isEnrolled).map(\.student) }
+
+  /// The students who were removed by a command, by identifier.
+  public func removedStudents() throws -> [Student] { try read(entries).filter(\.isRemoved).map(\.student) }
+
+  private func entries(in database: Database) throws -> [StudentEntry] {
+    try Row.fetchAll(database, sql: "SELECT * FROM student ORDER BY id").map { row in
+      let student = Student(
+        id: row["id"], name: row["name"], email: row["email"], section: row["section"],
+        otherIDs: try decoded([Student.IDKind: String].self, row["otherIDs"]), team: row["team"])
+      return StudentEntry(student: student, isEnrolled: row["isEnrolled"], isRemoved: row["isRemoved"])
+    }
   }
 
-  static func students(_ database: Database) throws -> [(student: Student, isEnrolled: Bool)] {
-    try Row.fetchAll(database, sql: "SELECT id, name, email, section, isEnrolled FROM student ORDER BY id")
-      .map {
-        (Student(id: $0[0], name: $0[1], email: $0[2], section: $0[3]), $0[4])
-      }
+  static func json(_ value: some Encodable) throws -> String {
+    String(decoding: try JSONEncoder.sorted.encode(value), as: UTF8.self)
+  }
+}
+
+extension Student {
+  /// Everything but the id, on one line.
+  public var details: String {
+    let ids = IDKind.allCases.compactMap { kind in otherIDs[kind].map { "\(kind) \($0)" } }
+    return ([name, email, section, team.isEmpty ? "" : "team \(team)"] + ids).filter { !$0.isEmpty }
+      .joined(separator: ", ")
   }
 }

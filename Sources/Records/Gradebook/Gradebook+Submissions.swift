@@ -37,12 +37,12 @@ extension Gradebook {
       "\(new.source), \(new.files.count) files, digest \(new.digest.prefix(12))", in: database)
     try database.execute(
       sql: """
-        INSERT INTO submission (change, student, week, digest, receivedMilliseconds, source, dropped)
-        VALUES (?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO submission (change, student, week, digest, receivedMilliseconds, source, dropped, timeSource)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
         """,
       arguments: [
         change, new.student, new.week, new.digest, new.receivedMilliseconds, new.source,
-        new.dropped.joined(separator: "\n"),
+        new.dropped.joined(separator: "\n"), (new.timeSource ?? .unrecorded).rawValue,
       ])
     let id = database.lastInsertedRowID
     let sql = "SELECT EXISTS (SELECT 1 FROM sourceFile WHERE digest = ?)"
@@ -56,18 +56,57 @@ extension Gradebook {
     }
     return Submission(
       id: id, student: new.student, week: new.week, digest: new.digest,
-      receivedMilliseconds: new.receivedMilliseconds, source: new.source, dropped: new.dropped)
+      receivedMilliseconds: new.receivedMilliseconds, source: new.source, dropped: new.dropped,
+      timeSource: new.timeSource ?? .unrecorded)
   }
 
   /// The student's last submission before a new one, if it has the same files.
   private static func submission(like new: NewSubmission, in database: Database) throws -> Submission? {
+    // A submission whose time was corrected is still the one that came with the original time.
+    let corrected = try Row.fetchOne(
+      database,
+      sql: """
+        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND digest = ? AND originalMilliseconds = ?
+          AND receivedMilliseconds <> originalMilliseconds
+        """, arguments: [new.student, new.week, new.digest, new.receivedMilliseconds])
+    if let corrected { return Submission(corrected) }
     let before = try Row.fetchOne(
       database,
       sql: """
-        SELECT * FROM submission WHERE student = ? AND week = ? AND receivedMilliseconds <= ?
+        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND receivedMilliseconds <= ?
         ORDER BY receivedMilliseconds DESC, id DESC LIMIT 1
         """, arguments: [new.student, new.week, new.receivedMilliseconds])
     return before.map(Submission.init).flatMap { $0.digest == new.digest ? $0 : nil }
+  }
+
+  /// Changes when a submission was received, and logs the change. The earlier time stays on record.
+  ///
+  /// - Parameter words: The change as the log shows it.
+  /// - Returns: The submission with its new time.
+  @discardableResult
+  public func correctTime(
+    of submission: Submission, toMilliseconds milliseconds: Int, source: TimeSource, words: String,
+    reason: String = ""
+  ) throws -> Submission {
+    try write(isDurable: source == .instructor) { database in
+      try correctTime(of: submission, milliseconds, source, words: words, reason: reason, in: database)
+    }
+  }
+
+  func correctTime(
+    of submission: Submission, _ milliseconds: Int, _ source: TimeSource, words: String, reason: String,
+    in database: Database
+  ) throws -> Submission {
+    let change = try log(
+      .corrected, student: submission.student, week: submission.week, words, reason: reason, in: database)
+    try database.execute(
+      sql:
+        "INSERT INTO timeCorrection (change, submission, receivedMilliseconds, timeSource) VALUES (?, ?, ?, ?)",
+      arguments: [change, submission.id, milliseconds, source.rawValue])
+    var corrected = submission
+    corrected.receivedMilliseconds = milliseconds
+    corrected.timeSource = source
+    return corrected
   }
 
   /// The submissions of a week, or of one student in it, in the order in which they were received.
@@ -76,7 +115,8 @@ extension Gradebook {
       try Row.fetchAll(
         database,
         sql: """
-          SELECT * FROM submission WHERE week = ? AND (? IS NULL OR student = ?) ORDER BY receivedMilliseconds, id
+          SELECT * FROM correctedSubmission WHERE week = ? AND (? IS NULL OR student = ?)
+          ORDER BY receivedMilliseconds, id
           """, arguments: [week, student, student]
       ).map(Submission.init)
     }
@@ -105,6 +145,7 @@ extension Submission {
     self.init(
       id: row["id"], student: row["student"], week: row["week"], digest: row["digest"],
       receivedMilliseconds: row["receivedMilliseconds"], source: row["source"],
-      dropped: dropped.isEmpty ? [] : dropped.components(separatedBy: "\n"))
+      dropped: dropped.isEmpty ? [] : dropped.components(separatedBy: "\n"),
+      timeSource: TimeSource(rawValue: row["timeSource"]) ?? .unrecorded)
   }
 }

@@ -28,7 +28,7 @@ public struct Gradebook: Sendable {
       // Two processes that made the tables at once would each find those of the other in their way.
       pool = try FileLock.holding(file + ".lock") {
         if FileManager.default.fileExists(atPath: file) { try Self.inspect(file) }
-        let pool = try DatabasePool(path: file, configuration: configuration)
+        let pool = try JournalMode(for: file).open(file, configuration: configuration)
         // Asked again, for a file that only a writer can open could not be looked at before.
         if try pool.read(GradebookSchema.all.hasBeenSuperseded) { throw GradebookError.newer(file: file) }
         try GradebookSchema.all.migrate(pool)
@@ -50,19 +50,48 @@ public struct Gradebook: Sendable {
     do {
       self = try Gradebook(file: file)
     } catch GradebookError.readOnly {
-      self.file = file
-      who = NSUserName()
-      var configuration = Configuration()
-      configuration.readonly = true
-      do {
-        // Nothing beside the file can be written, so SQLite is told that nobody else writes it either. What a process that
-        // was killed left in the log beside it counts, and is read in the usual way.
-        let log = try? FileManager.default.attributesOfItem(atPath: file + "-wal")[.size] as? Int
-        let path = (log ?? 0) > 0 ? file : URL(fileURLWithPath: file).absoluteString + "?immutable=1"
-        pool = try DatabaseQueue(path: path, configuration: configuration)
-      } catch let error as DatabaseError {
-        throw GradebookError(error, file: file)
+      self = try Gradebook(copying: file)
+      // A change to the copy would be lost without notice.
+      try pool.writeWithoutTransaction { try $0.execute(sql: "PRAGMA query_only = 1") }
+    }
+  }
+
+  /// Copies a gradebook into memory and migrates the copy. Changes never reach the file, which need not exist.
+  public init(copying file: String) throws {
+    self.file = file
+    who = NSUserName()
+    do {
+      pool = try DatabaseQueue()
+      if FileManager.default.fileExists(atPath: file) {
+        let original = try Self.openReadOnly(file)
+        try original.read { try Self.checkFormat($0, of: file) }
+        try original.backup(to: pool)
       }
+      try GradebookSchema.all.migrate(pool)
+    } catch let error as DatabaseError {
+      throw GradebookError(error, file: file)
+    }
+  }
+
+  private static func openReadOnly(_ file: String) throws -> DatabaseQueue {
+    var configuration = Configuration()
+    configuration.readonly = true
+    configuration.busyMode = .timeout(15)
+    // Without a log or journal the file is complete. Opening it as immutable creates no files beside it.
+    let isComplete = ["-wal", "-journal"].allSatisfy {
+      ((try? FileManager.default.attributesOfItem(atPath: file + $0)[.size] as? Int) ?? 0) == 0
+    }
+    let path = isComplete ? URL(fileURLWithPath: file).absoluteString + "?immutable=1" : file
+    return try DatabaseQueue(path: path, configuration: configuration)
+  }
+
+  private static func checkFormat(_ database: Database, of file: String) throws {
+    if try GradebookSchema.all.hasBeenSuperseded(database) { throw GradebookError.newer(file: file) }
+    // Whoever was killed while making one may have left the list of migrations alone.
+    let tables = try Int.fetchOne(
+      database, sql: "SELECT COUNT(*) FROM sqlite_master WHERE tbl_name <> 'grdb_migrations'")
+    guard try tables == 0 || database.viewExists("countingAttempt") else {
+      throw GradebookError.refused("\(file) is a database, but no gradebook. Name another file.")
     }
   }
 
@@ -79,15 +108,7 @@ public struct Gradebook: Sendable {
     configuration.readonly = true
     configuration.busyMode = .timeout(15)
     do {
-      try DatabaseQueue(path: file, configuration: configuration).read { database in
-        if try GradebookSchema.all.hasBeenSuperseded(database) { throw GradebookError.newer(file: file) }
-        // Whoever was killed while making one may have left the list of migrations alone.
-        let tables = try Int.fetchOne(
-          database, sql: "SELECT COUNT(*) FROM sqlite_master WHERE tbl_name <> 'grdb_migrations'")
-        guard try tables == 0 || database.viewExists("countingAttempt") else {
-          throw GradebookError.refused("\(file) is a database, but no gradebook. Name another file.")
-        }
-      }
+      try DatabaseQueue(path: file, configuration: configuration).read { try checkFormat($0, of: file) }
     } catch let error as DatabaseError
       where error.resultCode == .SQLITE_CANTOPEN || error.resultCode == .SQLITE_READONLY
     {

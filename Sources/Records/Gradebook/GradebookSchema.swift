@@ -16,6 +16,12 @@ enum GradebookSchema {
       try database.execute(sql: releases)
       for table in ["release", "releasedRun"] { try protect(table, in: database) }
     }
+    migrator.registerMigration("gradebook 3") { database in
+      try database.execute(sql: intake)
+      for table in ["timeCorrection", "withdrawal", "fileAssignment", "hold", "holdEnd", "inputFile"] {
+        try protect(table, in: database)
+      }
+    }
     return migrator
   }
 
@@ -201,6 +207,84 @@ enum GradebookSchema {
       size INTEGER NOT NULL,
       content BLOB NOT NULL,
       PRIMARY KEY (attempt, scenario)
+    );
+    """
+
+  private static let intake = """
+    -- A JSON object: the student's ids in other systems, by kind.
+    ALTER TABLE studentEntry ADD COLUMN otherIDs TEXT NOT NULL DEFAULT '{}';
+    ALTER TABLE studentEntry ADD COLUMN team TEXT NOT NULL DEFAULT '';
+    -- Set by an explicit command. A roster does not undo it.
+    ALTER TABLE studentEntry ADD COLUMN isRemoved INTEGER NOT NULL DEFAULT 0;
+    DROP VIEW student;
+    CREATE VIEW student AS
+      SELECT student AS id, name, email, section, isEnrolled, otherIDs, team, isRemoved FROM studentEntry
+      WHERE studentEntry.id IN (SELECT MAX(id) FROM studentEntry GROUP BY student);
+
+    -- How much longer than the class, if the extension was given as a duration.
+    ALTER TABLE extension ADD COLUMN seconds INTEGER;
+
+    ALTER TABLE submission ADD COLUMN timeSource TEXT NOT NULL DEFAULT 'unrecorded';
+    -- The newest correction of a submission applies.
+    CREATE TABLE timeCorrection (
+      id INTEGER PRIMARY KEY,
+      change INTEGER NOT NULL REFERENCES change,
+      submission INTEGER NOT NULL REFERENCES submission,
+      receivedMilliseconds INTEGER NOT NULL,
+      timeSource TEXT NOT NULL
+    );
+    CREATE INDEX timeCorrectionBySubmission ON timeCorrection (submission);
+    -- Whether a submission was taken from its student because the file is not theirs. The newest row applies.
+    CREATE TABLE withdrawal (
+      id INTEGER PRIMARY KEY,
+      change INTEGER NOT NULL REFERENCES change,
+      submission INTEGER NOT NULL REFERENCES submission,
+      isWithdrawn INTEGER NOT NULL
+    );
+    CREATE INDEX withdrawalBySubmission ON withdrawal (submission);
+    CREATE VIEW correctedSubmission AS
+      SELECT submission.id AS id, student, week, digest, source, dropped,
+        submission.receivedMilliseconds AS originalMilliseconds,
+        COALESCE(timeCorrection.receivedMilliseconds, submission.receivedMilliseconds) AS receivedMilliseconds,
+        COALESCE(timeCorrection.timeSource, submission.timeSource) AS timeSource
+      FROM submission LEFT JOIN timeCorrection ON timeCorrection.id =
+        (SELECT MAX(id) FROM timeCorrection AS newest WHERE newest.submission = submission.id)
+      WHERE (SELECT isWithdrawn FROM withdrawal WHERE withdrawal.submission = submission.id
+        ORDER BY withdrawal.id DESC LIMIT 1) IS NOT 1;
+
+    -- Files whose owners were named by hand. The newest row of a file applies; `students` is a JSON array.
+    CREATE TABLE fileAssignment (
+      id INTEGER PRIMARY KEY,
+      change INTEGER NOT NULL REFERENCES change,
+      week TEXT NOT NULL,
+      file TEXT NOT NULL,
+      students TEXT NOT NULL,
+      folder TEXT
+    );
+
+    -- Files that wait for a decision, until they have a row in holdEnd.
+    CREATE TABLE hold (
+      id INTEGER PRIMARY KEY,
+      change INTEGER NOT NULL REFERENCES change,
+      week TEXT NOT NULL,
+      file TEXT NOT NULL,
+      path TEXT NOT NULL,
+      kind TEXT NOT NULL,
+      reason TEXT NOT NULL,
+      students TEXT NOT NULL
+    );
+    CREATE TABLE holdEnd (
+      hold INTEGER PRIMARY KEY REFERENCES hold,
+      change INTEGER NOT NULL REFERENCES change,
+      isAccepted INTEGER NOT NULL
+    );
+
+    -- Rosters, tables of times and submissions that were read. No output may replace them.
+    CREATE TABLE inputFile (
+      path TEXT NOT NULL,
+      kind TEXT NOT NULL,
+      digest TEXT NOT NULL,
+      PRIMARY KEY (path, kind, digest)
     );
     """
 

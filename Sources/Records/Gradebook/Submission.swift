@@ -13,11 +13,14 @@ public struct NewSubmission: Sendable, Equatable, Codable {
   public var dropped: [String]
   /// The name of the archive or folder that it came in.
   public var source: String
+  /// Where the time came from; nil in the shard results of earlier versions.
+  public var timeSource: TimeSource?
 
   public init(
     student: String, week: String, digest: String, files: [String: Data], receivedMilliseconds: Int,
-    dropped: [String] = [], source: String
+    dropped: [String] = [], source: String, timeSource: TimeSource? = nil
   ) {
+    self.timeSource = timeSource
     self.student = student
     self.week = week
     self.digest = digest
@@ -37,11 +40,14 @@ public struct Submission: Sendable, Equatable {
   public var receivedMilliseconds: Int
   public var source: String
   public var dropped: [String]
+  /// Where the time came from.
+  public var timeSource: TimeSource
 
   package init(
     id: Int64, student: String, week: String, digest: String, receivedMilliseconds: Int, source: String,
-    dropped: [String]
+    dropped: [String], timeSource: TimeSource = .unrecorded
   ) {
+    self.timeSource = timeSource
     self.id = id
     self.student = student
     self.week = week

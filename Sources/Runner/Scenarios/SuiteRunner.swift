@@ -13,6 +13,8 @@ public struct SuiteRunner: Sendable {
   /// Keeps the seeds of runs apart from the nodes in them, and gives every boot of a node a fresh process: nothing that a
   /// node is told lets it foresee its world, and nothing outlives a crash but its disk.
   public var secret: SecretKey?
+  /// Whether a run is ended at the deadline, or when it fills the memory, even if there is no `secret`.
+  public var isUntrusted = false
   /// Keeps programs running from one scenario to the next.
   public var kept: KeptPools?
   /// Told, on any thread, how many seeds of the running scenario have ended.
@@ -167,14 +169,15 @@ public struct SuiteRunner: Sendable {
     do {
       let processes = try pool.processes(
         isApart ? configuration.nodes - configuration.givenNodes : 1, areScattered: scenario.isScattered)
+      let budget = secret != nil || isUntrusted ? RunBudget(deadline: deadline) : nil
       let world: any SimulatedWorld
       if isApart {
         world = try ApartWorld(
           processes, configuration, secret: secret,
-          budget: secret == nil ? nil : RunBudget(deadline: deadline))
+          budget: budget)
       } else {
         let beside = try TogetherWorld(
-          processes[0], configuration, keepsFrames: recording != .nothing)
+          processes[0], configuration, keepsFrames: recording != .nothing, budget: budget)
         together = beside
         world = beside
       }

@@ -37,6 +37,7 @@ public struct ProgramTrouble: Error, Sendable {
 /// The engine beside the student's code, in the student's process.
 public final class TogetherWorld: SimulatedWorld {
   private let process: HostedProcess
+  private let budget: RunBudget?
   /// All that was sent to the program, if it is kept: the run can be carried out again from it, without a judge.
   public private(set) var framesSent: [[UInt8]]?
   /// Whether the program waits for what comes next. Then it can serve another world, even if this one's run was broken off.
@@ -45,8 +46,10 @@ public final class TogetherWorld: SimulatedWorld {
   private var writer = WireWriter()
 
   public init(
-    _ process: HostedProcess, _ configuration: WorldConfiguration, keepsFrames: Bool = false
+    _ process: HostedProcess, _ configuration: WorldConfiguration, keepsFrames: Bool = false,
+    budget: RunBudget? = nil
   ) throws {
+    self.budget = budget
     self.process = process
     framesSent = keepsFrames ? [] : nil
     writer.byte(HostRequest.makeWorld.rawValue)
@@ -74,6 +77,7 @@ public final class TogetherWorld: SimulatedWorld {
     try send(writer.bytes)
     while true {
       let frame = try process.receive()
+      try budget?.spend(bytes: frame.count)
       var reader = WireReader(frame)
       guard try reader.byte() == HostAnswer.batch.rawValue else {
         throw ProgramTrouble(

@@ -54,6 +54,11 @@ struct ClassGradesTests {
     "nothing handed in is unknown until the week is closed, and 0 then; an ungraded submission is unknown")
   func states() {
     var sample = Sample()
+    #expect(sample.points() == nil, "nobody's submission was read yet")
+    sample.records.submissions = [
+      Submission(
+        id: 9, student: "bo", week: "week1", digest: "b", receivedMilliseconds: 0, source: "", dropped: [])
+    ]
     #expect(sample.points() == "0")
     sample.now = -1
     #expect(sample.points() == nil)

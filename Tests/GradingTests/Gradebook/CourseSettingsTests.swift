@@ -64,7 +64,7 @@ struct CourseSettingsTests {
       ("hard_stop: 7", 1, "3 days"), ("grace: soon", 1, "30 min"), ("percent_a_day: 101", 1, "0 to 100"),
       ("feedback: all", 1, "nothing, property, full"), ("bonus: maybe", 1, "yes or no"),
       ("course:", 1, "needs a value"), ("just words", 1, "key: value"), ("weeks: [week1]", 1, "key: value"),
-      ("course: A\n  weeks: B: C", 2, "no YAML"),
+      ("course: A\n  weeks: B: C", 2, "not valid YAML"),
     ])
   func refusals(text: String, line: Int, words: String) throws {
     let error = #expect(throws: SettingsError.self) { try read(text) }

@@ -17,15 +17,15 @@ struct ExportTests {
     #expect(course.pointsPossible == ["week1 Raft": 20, "Key-value store": 100])
     #expect(course.grades["week1 Raft"] == [11: "19.50", 12: "8.00", 13: "", 14: "0.00"])
     #expect(course.grades["Key-value store"]?.values.allSatisfy(\.isEmpty) == true)
-    #expect(exported.warnings.count == 1)
+    #expect(exported.warnings.contains("week1: 1 grade left empty, not graded yet: s3"))
     #expect(exported.text.hasPrefix("Student,ID,"))
   }
 
-  @Test("Moodle's gradebook gets a column a week, and a dash where there is no grade")
+  @Test("Moodle's gradebook gets a column a week, and an empty cell where there is no grade")
   func moodle() throws {
     let rows = try commaSeparatedRows(SampleClass.grades(SampleClass.gradebook()).moodle().text)
     #expect(rows[0] == ["ID number", "Full name", "Email address", "week1 Raft", "Key-value store (4711)"])
-    #expect(rows.dropFirst().map { $0[3] } == ["19.50", "8.00", "-", "0.00"])
+    #expect(rows.dropFirst().map { $0[3] } == ["19.50", "8.00", "", "0.00"])
     #expect(rows[3][2] == "Kim@Example.org")
   }
 
@@ -77,7 +77,8 @@ struct ExportTests {
     let late = try #require(rows.first { $0[3] == "s2" })
     #expect(late[2] == "1970-01-02 01:00:00")
     #expect(late[7...] == ["10.00", "2.00", "8.00", "20.00"])
-    for row in rows.dropFirst() {
+    #expect(rows.first { $0[3] == "s3" }?[7...9] == ["", "", ""])
+    for row in rows.dropFirst() where !row[9].isEmpty {
       #expect(try max(0, #require(Double(row[7])) - #require(Double(row[8]))) == Double(row[9]))
     }
     #expect(rows[1][4...5] == ["Lee", "Ana"])

@@ -7,13 +7,29 @@ struct ArchiveMutations {
   private var random: SeededGenerator
   private var count = 0
 
-  init(seed: UInt64) {
+  init(seed: UInt64, originals: [[UInt8]]) {
     random = SeededGenerator(seed: seed)
+    self.originals = originals
+  }
+
+  init(seed: UInt64) {
     let text = String(repeating: "struct Raft {}\n", count: 300)
     let names = (0..<5).map { "week1/Sources/Raft/\($0).swift" }
     let pax = HandMadeArchive.TarEntry("x", type: "x", "22 path=week1/a.swift\n")
     let tar = HandMadeArchive.tar([pax] + names.map { HandMadeArchive.TarEntry($0, text) })
-    originals = [tar, HandMadeArchive.zip(names.map { ZipEntry($0, text) }), Array(gzipped(tar))]
+    let entries = names.map { ZipEntry($0, text) }
+    let inner = HandMadeArchive.zip(entries)
+    // A tar archive has no checksum over its content, so changes reach the archive inside.
+    var wrapper = HandMadeArchive.TarEntry("week1-submission.zip")
+    wrapper.content = inner
+    self.init(
+      seed: seed,
+      originals: [
+        tar, inner, Array(gzipped(tar)), HandMadeArchive.zip(entries, isZip64: true),
+        HandMadeArchive.tar([wrapper]),
+        inner + [UInt8](repeating: 0, count: 300),
+        HandMadeArchive.zip(["/", "week1/Icon\r", "a.md", "A.md"].map { ZipEntry($0) } + entries),
+      ])
   }
 
   mutating func next() -> [UInt8] {

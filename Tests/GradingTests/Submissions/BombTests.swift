@@ -1,6 +1,7 @@
 import Foundation
 import Glibc
 import Grading
+import Suites
 import Testing
 
 @Suite(
@@ -48,8 +49,10 @@ struct BombTests {
       let before = try BombTests.peakBytes()
       let start = ContinuousClock.now
       var (read, refused) = (0, 0)
-      for _ in 0..<3_000 {
-        let isRefused = refusal(of: try folder.write("a", mutations.next())) != nil
+      let opener = SubmissionOpener(for: Suites.week1, isSandboxed: false)
+      for _ in 0..<7_000 {
+        let path = try folder.write("a", mutations.next())
+        let isRefused = (try? opener.sources(at: path)) == nil
         if isRefused { refused += 1 } else { read += 1 }
       }
       #expect(read > 50 && refused > 50)

@@ -39,6 +39,14 @@ struct GitBundleTests {
     #expect(read.files == ["Sources/Raft/Raft.swift": raft])
   }
 
+  @Test("a repository with SHA-256 object names is read")
+  func sha256() throws {
+    let read = try read(
+      "rm -rf .git; git init -q --object-format=sha256; git add .; git commit -qm a; git bundle create -q a.bundle HEAD"
+    )
+    #expect(read.files == ["Sources/Raft/Raft.swift": raft])
+  }
+
   @Test(
     "git reads a bundle in a sandbox, too, and refuses a damaged one there",
     .enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))

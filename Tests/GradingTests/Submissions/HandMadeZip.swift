@@ -32,7 +32,7 @@ struct ZipEntry {
 }
 
 extension HandMadeArchive {
-  static func zip(_ entries: [ZipEntry]) -> [UInt8] {
+  static func zip(_ entries: [ZipEntry], isZip64: Bool = false) -> [UInt8] {
     var bytes: [UInt8] = []
     var directory: [UInt8] = []
     func number(_ value: Int, _ count: Int) -> [UInt8] {
@@ -46,22 +46,32 @@ extension HandMadeArchive {
       let method = number(Int(entry.method ?? (entry.isCompressed ? 8 : 0)), 2)
       func common(size: Int) -> [UInt8] {
         number(20, 2) + number(Int(entry.flags), 2) + method + number(0, 4) + number(checksum, 4)
-          + number(packed.count, 4) + number(size, 4)
+          + number(isZip64 ? -1 : packed.count, 4) + number(isZip64 ? -1 : size, 4)
       }
+      let extra =
+        isZip64 ? number(1, 2) + number(16, 2) + number(entry.content.count, 8) + number(packed.count, 8) : []
       let offset = entry.borrowedOffset ?? bytes.count
       directory +=
         number(0x0201_4B50, 4) + number(3 << 8 | 20, 2) + common(size: entry.toldSize ?? entry.content.count)
-        + number(entry.name.count, 2) + number(0, 8) + number(Int(entry.mode) << 16, 4) + number(offset, 4)
-        + entry.name
+        + number(entry.name.count, 2) + number(extra.count, 8) + number(Int(entry.mode) << 16, 4)
+        + number(offset, 4)
+        + entry.name + extra
       if entry.borrowedOffset != nil { continue }
       let localName = entry.localName ?? entry.name
       bytes +=
         number(0x0403_4B50, 4) + common(size: entry.toldLocalSize ?? entry.toldSize ?? entry.content.count)
-        + number(localName.count, 2) + number(0, 2) + localName + packed
+        + number(localName.count, 2) + number(extra.count, 2) + localName + extra + packed
     }
     let end =
       number(0x0605_4B50, 4) + number(0, 4) + number(entries.count, 2) + number(entries.count, 2)
       + number(directory.count, 4) + number(bytes.count, 4) + number(0, 2)
-    return bytes + directory + end
+    guard isZip64 else { return bytes + directory + end }
+    let record = [
+      (0x0606_4B50, 4), (44, 8), (45 << 16 | 45, 4), (0, 8), (entries.count, 8), (entries.count, 8),
+      (directory.count, 8), (bytes.count, 8),
+    ]
+    let locator = [(0x0706_4B50, 4), (0, 4), (bytes.count + directory.count, 8), (1, 4)]
+    return bytes + directory + (record + locator).flatMap(number) + end.prefix(16) + number(-1, 4)
+      + number(0, 2)
   }
 }

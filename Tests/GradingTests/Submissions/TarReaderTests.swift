@@ -62,8 +62,9 @@ struct TarReaderTests {
   @Test(
     "names that are one file on some systems are refused",
     arguments: [
-      ("a/Raft.swift", "a/Raft.swift"), ("a/Raft.swift", "a/RAFT.swift"), ("a/b", "A/c"), ("é", "e\u{301}"),
-      ("a/./b", "a//b"), ("a", "a/b"), ("a/b", "a"), ("straße", "STRASSE"),
+      ("a/Raft.swift", "a/Raft.swift"), ("a/Raft.swift", "a/RAFT.swift"), ("a/b", "A/c.swift"),
+      ("é", "e\u{301}"),
+      ("a/./b", "a//b"), ("a", "a/b"), ("a/b", "a"), ("Sources/straße", "Sources/STRASSE"),
     ])
   func sameName(first: String, second: String) throws {
     #expect {

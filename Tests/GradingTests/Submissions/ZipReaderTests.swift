@@ -68,9 +68,7 @@ struct ZipReaderTests {
       case .hugeSize: .tooLarge(most: 20_000_000)
       case .checksum: .damaged("the checksum of week1/Sources/Raft/Raft.swift is wrong")
       case .encrypted: .unsupported("is encrypted", instead: "Pack it without a password")
-      case .zip64:
-        .unsupported(
-          "is packed as zip64, for archives of gigabytes", instead: "Pack it as an ordinary zip")
+      case .zip64: .damaged("a size in it is missing")
       case .method:
         .unsupported("is compressed in a rare way (method 14)", instead: "Pack it as an ordinary zip")
       }
@@ -86,8 +84,8 @@ struct ZipReaderTests {
         if case SubmissionRefusal.unsafeName = error { true } else { false }
       }
     }
-    #expect(throws: SubmissionRefusal.sameName("a", "A")) {
-      try read(HandMadeArchive.zip([ZipEntry("a", "x"), ZipEntry("A", "y")]))
+    #expect(throws: SubmissionRefusal.sameName("a.swift", "A.swift")) {
+      try read(HandMadeArchive.zip([ZipEntry("a.swift", "x"), ZipEntry("A.swift", "y")]))
     }
   }
 

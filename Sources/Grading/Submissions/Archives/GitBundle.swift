@@ -81,7 +81,8 @@ struct GitBundle {
     } catch { throw .unreadable(reason: "no folder for git can be made in \(folder.path)") }
     let repository = tool.path + "/repository"
     let end = SuspendingClock.now + .seconds(4 * limits.bundleSeconds)
-    try run(["init", "--bare", "--quiet", "--template=", repository], tool, until: end)
+    let format = commit.count == 64 ? ["--object-format=sha256"] : []
+    try run(["init", "--bare", "--quiet", "--template="] + format + [repository], tool, until: end)
     let place = ["--git-dir", repository]
     guard lseek(file.fileDescriptor, off_t(packStart), SEEK_SET) == packStart else { throw .lastError("") }
     try run(place + ["index-pack", "--stdin", "--threads=1"], tool, until: end, input: file)

@@ -13,8 +13,8 @@ struct ZipReader {
   private static let mostDirectoryBytes = 16 << 20
   /// What stands for a number that is told in zip64's longer fields.
   private static let seeZip64 = 0xFFFF_FFFF
-  private static let zip64 = SubmissionRefusal.unsupported(
-    "is packed as zip64, for archives of gigabytes", instead: "Pack it as an ordinary zip")
+  /// Programs that write to a pipe or a tape fill their last block with zeros.
+  private static let maxPaddingBytes = 1 << 16
 
   static func read(_ descriptor: Int32, into intake: inout SubmissionIntake) throws(SubmissionRefusal) {
     var status = stat()
@@ -41,12 +41,9 @@ struct ZipReader {
   // MARK: The central directory
 
   private mutating func entries(most: Int) throws(SubmissionRefusal) -> [Entry] {
-    let (end, isZip64) = try endOfDirectory()
-    let count = end.number(at: 10, bytes: 2)
-    let length = end.number(at: 12, bytes: 4)
-    let start = end.number(at: 16, bytes: 4)
-    guard !isZip64, count < 0xFFFF, start < Self.seeZip64 else { throw Self.zip64 }
-    guard end.number(at: 4, bytes: 4) == 0, end.number(at: 8, bytes: 2) == count else {
+    let end = try endOfDirectory()
+    let (count, length, start) = (end.count, end.length, end.start)
+    guard end.isSingleFile else {
       throw .unsupported("is a part of a zip in several files", instead: "Pack it as one")
     }
     guard count <= most else { throw .tooManyEntries(most: most) }
@@ -65,10 +62,12 @@ struct ZipReader {
       let nameEnd = place + 46 + field(28, 2)
       let next = nameEnd + field(30, 2) + field(32, 2)
       guard next <= length else { throw .damaged("its list of files cannot be read") }
+      let numbers = try directory.widened(
+        [field(24, 4), field(20, 4), field(42, 4)], extra: nameEnd..<nameEnd + field(30, 2))
       entries.append(
         Entry(
           name: Array(directory.bytes[place + 46..<nameEnd]), flags: field(8, 2), method: field(10, 2),
-          packedSize: field(20, 4), size: field(24, 4), checksum: field(16, 4), offset: field(42, 4),
+          packedSize: numbers[1], size: numbers[0], checksum: field(16, 4), offset: numbers[2],
           mode: mode_t(field(40, 2))))
       place = next
     }
@@ -76,17 +75,47 @@ struct ZipReader {
     return entries
   }
 
-  /// The record at the very end, behind which there may be a comment, and whether one of zip64 is before it.
-  private func endOfDirectory() throws(SubmissionRefusal) -> (Fields, isZip64: Bool) {
-    let tail = try bytes(max(0, size - 22 - 0xFFFF - 20)..<size)
+  /// What the records at the end of the archive say about the central directory.
+  private struct DirectoryEnd {
+    var count, length, start: Int
+    /// Where these records begin.
+    var offset: Int
+    var isSingleFile: Bool
+  }
+
+  /// Finds the last record, which a comment and padding may follow, and the zip64 record if one precedes it.
+  private func endOfDirectory() throws(SubmissionRefusal) -> DirectoryEnd {
+    let tail = try bytes(max(0, size - 22 - 0xFFFF - 20 - Self.maxPaddingBytes)..<size)
+    let paddingStart = (tail.bytes.lastIndex { $0 != 0 } ?? 0) + 1
     for place in stride(from: tail.bytes.count - 22, through: 0, by: -1)
     where tail.number(at: place, bytes: 4) == 0x0605_4B50
-      && place + 22 + tail.number(at: place + 20, bytes: 2) == tail.bytes.count
+      && (paddingStart...tail.bytes.count).contains(place + 22 + tail.number(at: place + 20, bytes: 2))
     {
-      let record = Fields(bytes: Array(tail.bytes[place..<place + 22]), offset: tail.offset + place)
-      return (record, place >= 20 && tail.number(at: place - 20, bytes: 4) == 0x0706_4B50)
+      if place >= 20 && tail.number(at: place - 20, bytes: 4) == 0x0706_4B50 {
+        return try zip64End(at: tail.longNumber(at: place - 12))
+      }
+      let count = tail.number(at: place + 10, bytes: 2)
+      return DirectoryEnd(
+        count: count, length: tail.number(at: place + 12, bytes: 4),
+        start: tail.number(at: place + 16, bytes: 4),
+        offset: tail.offset + place,
+        isSingleFile: tail.number(at: place + 4, bytes: 4) == 0
+          && tail.number(at: place + 8, bytes: 2) == count)
     }
     throw .damaged("it ends in the middle")
+  }
+
+  private func zip64End(at offset: Int) throws(SubmissionRefusal) -> DirectoryEnd {
+    let record = try bytes(offset..<offset + 56)
+    guard record.number(at: 0, bytes: 4) == 0x0606_4B50 else {
+      throw .damaged("its list of files is not where it should be")
+    }
+    let count = try record.longNumber(at: 32)
+    let countInThisFile = try record.longNumber(at: 24)
+    return DirectoryEnd(
+      count: count, length: try record.longNumber(at: 40), start: try record.longNumber(at: 48),
+      offset: offset,
+      isSingleFile: record.number(at: 16, bytes: 8) == 0 && countInThisFile == count)
   }
 
   // MARK: A file
@@ -131,16 +160,14 @@ struct ZipReader {
     guard header.number(at: 0, bytes: 4) == 0x0403_4B50, start + entry.packedSize <= filesEnd else {
       throw .damaged("\(name.path) is not where it should be")
     }
-    guard header.number(at: 18, bytes: 4) != Self.seeZip64, header.number(at: 22, bytes: 4) != Self.seeZip64
-    else {
-      throw Self.zip64
-    }
-    let ownName = try bytes(entry.offset + 30..<entry.offset + 30 + nameLength).bytes
-    let numbers = [(14, entry.checksum), (18, entry.packedSize), (22, entry.size)]
-    let isSame = numbers.allSatisfy { offset, expected in
-      let own = header.number(at: offset, bytes: 4)
-      return own == expected || (entry.hasDescriptor && own == 0)
-    }
+    let rest = try bytes(entry.offset + 30..<start)
+    let ownName = Array(rest.bytes[..<nameLength])
+    let sizes = try rest.widened(
+      [header.number(at: 22, bytes: 4), header.number(at: 18, bytes: 4)], extra: nameLength..<rest.bytes.count
+    )
+    let numbers = zip(
+      sizes + [header.number(at: 14, bytes: 4)], [entry.size, entry.packedSize, entry.checksum])
+    let isSame = numbers.allSatisfy { own, expected in own == expected || (entry.hasDescriptor && own == 0) }
     guard isSame, ownName == entry.name, header.number(at: 8, bytes: 2) == entry.method,
       (header.number(at: 6, bytes: 2) ^ entry.flags) & 1 == 0
     else { throw .damaged("it says two different things of \(name.path)") }
@@ -194,6 +221,30 @@ struct ZipReader {
     /// Numbers have their lowest byte first.
     func number(at place: Int, bytes count: Int) -> Int {
       (0..<count).reduce(0) { $0 | Int(bytes[place + $1]) << (8 * $1) }
+    }
+
+    /// An eight-byte number, small enough that sums of such numbers cannot overflow.
+    func longNumber(at place: Int) throws(SubmissionRefusal) -> Int {
+      let value = number(at: place, bytes: 8)
+      guard (0..<1 << 54).contains(value) else { throw .damaged("a size in it is impossible") }
+      return value
+    }
+
+    /// Replaces the numbers that did not fit into four bytes with those in zip64's extra field (APPNOTE 4.5.3).
+    func widened(_ numbers: [Int], extra: Range<Int>) throws(SubmissionRefusal) -> [Int] {
+      guard numbers.contains(ZipReader.seeZip64) else { return numbers }
+      var place = extra.lowerBound
+      while place + 4 <= extra.upperBound, number(at: place, bytes: 2) != 1 {
+        place += 4 + number(at: place + 2, bytes: 2)
+      }
+      var numbers = numbers
+      place += 4
+      for index in numbers.indices where numbers[index] == ZipReader.seeZip64 {
+        guard place + 8 <= extra.upperBound else { throw .damaged("a size in it is missing") }
+        numbers[index] = try longNumber(at: place)
+        place += 8
+      }
+      return numbers
     }
   }
 

@@ -28,10 +28,13 @@ struct EntryName {
       .unsafeName(String(Self.shown(text).prefix(200)), reason: reason)
     }
     guard !text.isEmpty else { throw refuse("a file needs a name") }
-    guard text.unicodeScalars.allSatisfy({ !$0.isTreacherous }) else {
+    // What follows a hidden part is never shown or written, so it may hold any character.
+    let visible = text.split(separator: "/").prefix { $0 == "." || !Self.isHidden($0) }
+    guard visible.joined().unicodeScalars.allSatisfy({ !$0.isTreacherous }) else {
       throw refuse("control characters are not taken in names")
     }
-    guard !text.hasPrefix("/") else { throw refuse("it leads out of the submission's folder") }
+    // Dropbox and others write an entry "/" for the archive's own folder.
+    guard text == "/" || !text.hasPrefix("/") else { throw refuse("it leads out of the submission's folder") }
     guard !text.contains("\\") else { throw refuse("backslashes are not taken in names") }
     parts = text.split(separator: "/").filter { $0 != "." }.map(String.init)
     namesFolder = text.hasSuffix("/")
@@ -54,7 +57,17 @@ struct EntryName {
   }
 
   /// The first part that neither the package manager nor the grader looks at: hidden files, and what macOS adds to a zip.
-  var passedOver: String? { parts.first { $0.hasPrefix(".") || $0 == "__MACOSX" } }
+  var passedOver: String? { parts.first(where: Self.isHidden).map(Self.shown) }
+
+  /// "Icon\r" holds the custom icon of a folder on a Mac.
+  static func isHidden(_ part: some StringProtocol) -> Bool {
+    part.hasPrefix(".") || part == "__MACOSX" || part == "Icon\r"
+  }
+
+  /// Whether it could be compiled, or hold what is.
+  var mayBeSource: Bool {
+    parts.contains { Self.folded($0) == "sources" } || Self.folded(path).hasSuffix(".swift")
+  }
 
   /// What two names have in common if they are one on a disk that does not tell upper from lower case.
   static func folded(_ path: String) -> String { path.uppercased().lowercased() }

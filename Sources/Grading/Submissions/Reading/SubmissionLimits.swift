@@ -16,6 +16,8 @@ public struct SubmissionLimits: Sendable {
   public var bundleBytes = 100_000_000
   /// How much processor time git may use on a bundle. It is waited for four times as long, on a busy machine.
   public var bundleSeconds = 30
+  /// The most archives inside a submission that are opened. They share the limits above with it.
+  public var innerArchives = 8
 
   public init() {}
 

@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import LinuxCalls
 
 /// Reads a submission from a folder, an archive or a git bundle into memory.
 ///
@@ -25,11 +26,29 @@ public struct SubmissionReader: Sendable {
     let descriptor = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
     guard descriptor >= 0 else { throw .lastError("") }
     defer { close(descriptor) }
-    var intake = SubmissionIntake(limits: limits, takesCodeAlone: readsCodeAlone)
     if kind == .folder {
+      var intake = SubmissionIntake(limits: limits, takesCodeAlone: readsCodeAlone)
       try FolderReader.read(descriptor, into: &intake)
       return intake.taken
     }
+    return try readArchive(descriptor)
+  }
+
+  /// Reads an archive that is in memory, such as one that was inside another.
+  package func read(archive: Data) throws(SubmissionRefusal) -> SubmittedFiles {
+    let descriptor = lab_shared_memory("archive")
+    guard descriptor >= 0 else { throw .lastError("") }
+    let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: false)
+    defer { close(descriptor) }
+    do {
+      try file.write(contentsOf: archive)
+      try file.seek(toOffset: 0)
+    } catch { throw .unreadable(reason: error.localizedDescription) }
+    return try readArchive(descriptor)
+  }
+
+  private func readArchive(_ descriptor: Int32) throws(SubmissionRefusal) -> SubmittedFiles {
+    var intake = SubmissionIntake(limits: limits, takesCodeAlone: readsCodeAlone)
     switch try ArchiveFormat(of: descriptor) {
     case .gzip:
       try TarReader.read(GzipStream(FileStream(descriptor), limits: limits), into: &intake)

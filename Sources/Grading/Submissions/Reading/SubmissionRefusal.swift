@@ -25,6 +25,24 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, CustomStringConvertib
   case severalCopies([String])
   /// Code that would be a program of its own where a module is expected.
   case entryPoints([EntryPoint])
+  /// It is a submission for another week.
+  case otherWeek(String, expected: String)
+  case tooManyArchives(most: Int)
+  /// An archive inside the submission was refused.
+  indirect case inArchive(String, SubmissionRefusal)
+
+  /// Whether the submission certainly breaks a rule. Any other refusal may be an accident of packing or downloading, and
+  /// is held for the instructor.
+  public var isCertain: Bool {
+    switch self {
+    case .entryPoints, .compressedTooMuch: true
+    case .inArchive(_, let refusal): refusal.isCertain
+    default: false
+    }
+  }
+
+  /// How the description of `severalCopies` begins.
+  static let severalCopiesMark = "holds the week"
 
   public var description: String {
     switch self {
@@ -52,10 +70,13 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, CustomStringConvertib
         + (archive.map { "It holds an archive, \($0): hand in that one itself" }
           ?? "Hand in the week's folder, or what lab submit packs")
     case .severalCopies(let folders):
-      "holds the week \(folders.count) times: \(folders.joined(separator: ", ")). Leave the one that counts"
+      "\(Self.severalCopiesMark) \(folders.count) times: \(folders.joined(separator: ", ")). Leave the one that counts"
     case .entryPoints(let places):
       "has code that would be a program of its own, where a module of the week's is expected:\n"
         + places.map { "  \($0)" }.joined(separator: "\n")
+    case .otherWeek(let week, let expected): "is a submission for \(week), not for \(expected)"
+    case .tooManyArchives(let most): "holds more than \(most) archives. Hand in only the one from lab submit"
+    case .inArchive(let name, let refusal): "holds \(name), which \(refusal)"
     }
   }
 }

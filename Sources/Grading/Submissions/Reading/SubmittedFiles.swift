@@ -44,7 +44,12 @@ struct SubmissionIntake {
       return false
     }
     try name.checkLength()
-    try note(name.parts[...], isFolder: kind == .folder)
+    do { try note(name.parts[...], isFolder: kind == .folder) } catch {
+      // Names that differ only in case matter only for what is compiled.
+      guard case .sameName(let first, let second) = error, first != second, !name.mayBeSource else {
+        throw error
+      }
+    }
     switch kind {
     case .folder: return false
     case .file: break

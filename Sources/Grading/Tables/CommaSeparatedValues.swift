@@ -1,40 +1,27 @@
 import Foundation
 
-/// A table as spreadsheets export it (RFC 4180), with a first line that names the columns.
+/// A table as spreadsheets export it (RFC 4180), with any line endings.
 struct CommaSeparatedValues {
-  struct Row {
-    /// The line on which it begins, counted from 1.
-    let line: Int
-    let cells: [String]
-  }
+  typealias Row = Table.Row
+  typealias Trouble = Table.Problem
 
-  /// What cannot be read, and where.
-  struct Trouble: Error, Equatable {
-    let line: Int
-    let reason: String
-  }
-
-  let columns: [String]
   /// Lines without any text are left out.
   let rows: [Row]
 
-  /// Reads UTF-8, with or without a byte order mark, with any ends of lines. Cells are parted by commas, or by the
-  /// semicolons or tabs that spreadsheets write in some countries.
-  init(_ file: Data) throws(Trouble) {
-    guard let text = String(validating: file, as: UTF8.self) else {
-      let lines = file.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-      let line = lines.firstIndex { String(validating: $0, as: UTF8.self) == nil } ?? 0
-      throw Trouble(line: line + 1, reason: "its letters are not UTF-8. Save the table as \"CSV UTF-8\"")
+  /// Splits cells at the separator that Excel's "sep=" line names, or else at the most frequent of comma, semicolon, tab
+  /// and vertical bar.
+  init(_ text: String) throws(Trouble) {
+    let lines = text.prefix(20_000).split(whereSeparator: \.isNewline).prefix(20)
+    let named = lines.first?.wholeMatch(of: /"?sep=(.)"?[,;\t]*/.ignoresCase())?.1.unicodeScalars.first
+    let separators: [Unicode.Scalar] = [",", ";", "\t", "|"]
+    // The header decides, because cells may hold the other separators without quotes.
+    func score(_ separator: Unicode.Scalar) -> (headers: Int, cells: Int) {
+      let cells = lines.map { $0.unicodeScalars.split(separator: separator).map { String($0) } }
+      return (cells.map { $0.count { TableColumn(header: $0) != nil } }.max() ?? 0, cells.joined().count)
     }
-    let scalars = text.unicodeScalars.drop { $0 == "\u{FEFF}" }
-    let header = scalars.prefix { $0 != "\n" && $0 != "\r" }
-    let separators: [Unicode.Scalar] = [",", ";", "\t"]
-    let separator = separators.max { first, second in
-      header.count { $0 == first } < header.count { $0 == second }
-    }
-    let rows = try Self.rows(scalars, separator: separator ?? ",")
-    columns = rows.first?.cells ?? []
-    self.rows = Array(rows.dropFirst())
+    let separator = named ?? separators.max { score($0) < score($1) } ?? ","
+    rows = Array(
+      try Self.rows(text[...].unicodeScalars, separator: separator).dropFirst(named == nil ? 0 : 1))
   }
 
   private static func rows(
@@ -49,15 +36,17 @@ struct CommaSeparatedValues {
     var quoteLine: Int?
     var place = text.startIndex
     func endCell() {
-      cells.append(String(cell).trimmingCharacters(in: .whitespaces))
+      cells.append(String(cell))
       cell = String.UnicodeScalarView()
     }
     func endRow() {
       endCell()
-      if cells.contains(where: { !$0.isEmpty }) { rows.append(Row(line: rowLine, cells: cells)) }
+      if !cells.joined().allSatisfy(\.isWhitespace) { rows.append(Row(line: rowLine, cells: cells)) }
       cells = []
     }
     while place < text.endIndex {
+      guard rows.count <= Table.maxRows else { throw Table.tooManyRows }
+      guard cells.count <= Table.maxColumns else { throw Table.tooManyColumns }
       let scalar = text[place]
       let next = text.index(after: place)
       let following = next < text.endIndex ? text[next] : nil
@@ -74,6 +63,7 @@ struct CommaSeparatedValues {
         }
       } else if scalar == "\"" && cell.allSatisfy({ $0 == " " }) {
         quoteLine = line
+        cell.removeAll()
       } else if scalar == separator {
         endCell()
       } else if scalar == "\n" || scalar == "\r" {

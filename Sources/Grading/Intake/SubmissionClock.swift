@@ -1,0 +1,63 @@
+import Foundation
+import Records
+
+/// Decides when each file was handed in.
+struct SubmissionClock {
+  private let options: IntakeOptions
+  private let tableTimes: [String: Date]
+  private let due: Date?
+  private let now = Date()
+  /// The paths of files whose times are so close together that a download or a copy set them.
+  private let copiedTogether: Set<String>
+  private let isSingleFile: Bool
+
+  /// No submission is older than this. Zip files without times have 1980, and build tools set 1970.
+  private static let earliest = Date(timeIntervalSince1970: 946_684_800)
+
+  /// - Parameters:
+  ///   - files: The files that can hold code.
+  ///   - tableTimes: The times from `options.times`, by student id.
+  init(for files: [FoundFile], options: IntakeOptions, tableTimes: [String: Date], due: Date?) {
+    self.options = options
+    self.tableTimes = tableTimes
+    self.due = due
+    isSingleFile = files.count == 1
+    let sorted = files.sorted { $0.modified < $1.modified }
+    var together: Set<String> = []
+    for (count, seconds) in [(max(2, sorted.count), 60.0), (3, 2.0)] where count <= sorted.count {
+      for start in 0...(sorted.count - count)
+      where sorted[start + count - 1].modified.timeIntervalSince(sorted[start].modified) < seconds {
+        together.formUnion(sorted[start..<start + count].map(\.path))
+      }
+    }
+    copiedTogether = together
+  }
+
+  /// The time of a student's newest file.
+  func time(of file: FoundFile, owners: [Student]) -> ReceivedTime {
+    if let source = options.times?.source, let time = owners.compactMap({ tableTimes[$0.id] }).max() {
+      return ReceivedTime(time, source)
+    }
+    let own = ownTime(of: file)
+    guard let received = options.received, own.source != .gradescope else { return own }
+    // One time for many files does not overrule what Canvas says about each.
+    let isLate = due.map { received > $0 }
+    if own.source == .canvasLate, isLate == false { return own }
+    if own.source == .canvasOnTime, isLate == true, !isSingleFile { return own }
+    return ReceivedTime(received, .received)
+  }
+
+  /// The time according to the file and its platform alone.
+  func ownTime(of file: FoundFile) -> ReceivedTime {
+    if let created = file.gradescope?.created { return ReceivedTime(created, .gradescope) }
+    let isPossible = file.modified > Self.earliest && file.modified < now.addingTimeInterval(86_400)
+    let time = isPossible ? file.modified : now
+    if options.trustsFileTimes, isPossible { return ReceivedTime(time, .file) }
+    if case .canvas(let name, _, _, let isLate, _) = file.name.platform, !name.allSatisfy(\.isNumber) {
+      return ReceivedTime(time, isLate ? .canvasLate : .canvasOnTime)
+    }
+    let isFromPlatform = file.name.platform != nil || file.gradescope != nil
+    let isDownloadTime = !isPossible || isFromPlatform || file.isClone || copiedTogether.contains(file.path)
+    return ReceivedTime(time, isDownloadTime ? .download : .file)
+  }
+}

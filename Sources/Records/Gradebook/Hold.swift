@@ -1,0 +1,52 @@
+/// A file that cannot be graded until the instructor decides something about it.
+public struct Hold: Sendable, Hashable {
+  /// What is uncertain. The raw values are stored.
+  public enum Kind: String, Sendable {
+    /// Whose file it is.
+    case owner
+    /// What is in it, or which part of it is the work.
+    case content
+    /// Nothing any more: it was assigned by hand, and `lab grade` has not read it since.
+    case assigned
+  }
+
+  /// The week that the file was handed in for.
+  public var week: String
+  /// Identifies the file within the week, also after another download.
+  public var file: String
+  /// The absolute path at which it was found.
+  public var path: String
+  /// What is uncertain.
+  public var kind: Kind
+  /// Why it is held.
+  public var reason: String
+  /// The ids of its owners, or of the students who are likely to be.
+  public var students: [String]
+
+  /// Creates a hold that is not recorded yet.
+  public init(week: String, file: String, path: String, kind: Kind, reason: String, students: [String]) {
+    self.week = week
+    self.file = file
+    self.path = path
+    self.kind = kind
+    self.reason = reason
+    self.students = students
+  }
+
+  /// Whether the file may belong to any student who has no submission.
+  public var mayBeAnyones: Bool { kind == .owner }
+}
+
+/// What the instructor decided about a file.
+public struct FileAssignment: Sendable, Equatable {
+  /// The ids of its owners; none if the file is to be ignored.
+  public var students: [String]
+  /// The folder or archive inside it that is graded, if it has several copies of the week.
+  public var folder: String?
+
+  /// Creates a decision that is not recorded yet.
+  public init(students: [String], folder: String? = nil) {
+    self.students = students
+    self.folder = folder
+  }
+}

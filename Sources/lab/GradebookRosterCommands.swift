@@ -1,0 +1,60 @@
+import ArgumentParser
+import Foundation
+import Grading
+import Records
+import Reports
+
+struct GradebookRosterCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "roster", abstract: "Add rosters to the class, and list its students with all their ids.",
+    discussion:
+      "Rosters add up: a student who is missing from one stays in the class until lab gradebook remove.")
+
+  @OptionGroup var options: GradebookOptions
+  @Argument(help: "CSV or xlsx tables, such as the exports of Canvas, Moodle or GitHub Classroom.")
+  var tables: [String] = []
+
+  func run() throws {
+    let rosters = try tables.map(RosterFile.init)
+    let gradebook = try rosters.isEmpty ? Gradebook(reading: options.file) : Gradebook(file: options.file)
+    for roster in rosters { try roster.enrol(in: gradebook) }
+    Screen.say(table: try gradebook.students().map { [$0.id, $0.details] })
+  }
+}
+
+struct GradebookRemoveCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "remove", abstract: "Take a student out of the class and its exports.",
+    discussion: "The student's records stay. A roster does not bring the student back; --undo does.")
+
+  @OptionGroup var options: GradebookOptions
+  @Argument(help: "The student.") var student: String
+  @Flag(help: "Take a removed student back into the class.") var undo = false
+  @Option(help: "Why, for the log.") var reason: String?
+
+  func run() throws {
+    let open = try options.open()
+    let student = try open.student(
+      student, among: undo ? open.gradebook.removedStudents() : open.gradebook.students())
+    try open.gradebook.setRemoved(!undo, student: student, reason: GradebookReason.needed(reason))
+    Screen.say(Screen.harmless("\(student.label) is \(undo ? "back in" : "removed from") the class."))
+  }
+}
+
+/// A roster that was named on the command line.
+struct RosterFile {
+  let path: String
+  let roster: Roster
+  private let content: Data
+
+  init(_ path: String) throws {
+    self.path = path
+    content = try Roster.contents(ofFile: path)
+    roster = try Roster(content, name: path)
+  }
+
+  func enrol(in gradebook: Gradebook) throws {
+    for line in try roster.enrol(in: gradebook) { Screen.note(Screen.harmless(line)) }
+    try gradebook.remember([ProtectedFiles.input(at: path, content: content, kind: InputFile.roster)])
+  }
+}
