@@ -26,36 +26,55 @@ let package = Package(
     .executableTarget(
       name: "lab",
       dependencies: [
-        "Suites", "Runner", "Records", "Reports", "Grading", "Cluster", "LinuxCalls", "Checkers", "Histories",
+        "Weeks", "Verification", "Sessions", "Grading", "Cluster", "Reports", "Runner", "Records", "Checkers",
+        "Histories", "Platform",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ], swiftSettings: unoptimised),
     .target(
-      name: "Suites",
-      dependencies: ["Checkers", "Runner", .product(name: "LabKit", package: "LabKit")],
-      swiftSettings: judging),
+      name: "Weeks",
+      dependencies: [
+        "Checkers", "Cluster", "Grading", "Platform", "Reports", "Runner",
+        .product(name: "LabKit", package: "LabKit"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+      ], swiftSettings: judging),
+    .target(
+      name: "Verification",
+      dependencies: [
+        "Checkers", "Grading", "Platform", "Records", "Reports", "Runner", "Sessions",
+        .product(name: "LabKit", package: "LabKit"),
+      ], swiftSettings: unoptimised),
+    .target(
+      name: "Sessions",
+      dependencies: [
+        "Checkers", "Histories", "Platform", "Records", "Reports", "Runner",
+        .product(name: "LabKit", package: "LabKit"),
+      ], swiftSettings: unoptimised),
     .target(name: "Checkers", swiftSettings: judging),
     .target(name: "Histories", dependencies: ["Checkers"], exclude: ["HISTORY.md"]),
     .target(
       name: "Runner",
       dependencies: [
-        "CourseFiles", "Checkers", "LinuxCalls", .product(name: "LabKit", package: "LabKit"),
+        "CourseFiles", "Checkers", "Platform", .product(name: "LabKit", package: "LabKit"),
       ],
-      sources: ["Builds", "Charts", "Courses", "Determinism", "Sandbox", "Scenarios", "Shrinking", "Worlds"],
       swiftSettings: judging),
-    .executableTarget(name: "checkers-benchmark", dependencies: ["Checkers", "Histories"]),
-    .target(name: "LinuxCalls"),
+    .executableTarget(name: "checkers-benchmark", dependencies: ["Checkers", "Histories", "Platform"]),
+    .target(
+      name: "Platform", dependencies: ["LinuxCalls", .product(name: "LabKit", package: "LabKit")],
+      exclude: ["LinuxCalls"], swiftSettings: judging),
+    .target(name: "LinuxCalls", path: "Sources/Platform/LinuxCalls"),
     .systemLibrary(name: "CZlib"),
     .target(
       name: "Grading",
       dependencies: [
-        "CourseFiles", "CZlib", "LinuxCalls", "Records", "Runner", "Reports",
+        "CourseFiles", "CZlib", "Platform", "Records", "Runner", "Reports",
         .product(name: "LabKit", package: "LabKit"), .product(name: "Yams", package: "Yams"),
       ],
       exclude: ["Exports/SCHEMA.md"]),
     .target(
       name: "Cluster",
       dependencies: [
-        "Checkers", "Runner", .product(name: "LabKit", package: "LabKit"),
+        "Checkers", "CourseFiles", "Platform", "Reports", "Runner",
+        .product(name: "LabKit", package: "LabKit"),
         .product(name: "HeapModule", package: "swift-collections"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
@@ -65,32 +84,33 @@ let package = Package(
     .target(
       name: "Reports",
       dependencies: [
-        "Checkers", "CourseFiles", "Runner", "Records", .product(name: "LabKit", package: "LabKit"),
+        "Checkers", "CourseFiles", "Platform", "Runner", "Records",
+        .product(name: "LabKit", package: "LabKit"),
       ],
       exclude: ["SCHEMA.md", "Pictures/SCHEMA.md"], swiftSettings: unoptimised),
     .target(
-      name: "Records", dependencies: ["CZlib", "LinuxCalls", .product(name: "GRDB", package: "GRDB.swift")]),
+      name: "Records", dependencies: ["CZlib", "Platform", .product(name: "GRDB", package: "GRDB.swift")]),
     // What students receive travels as a resource beside the executable.
     .target(
-      name: "CourseFiles",
+      name: "CourseFiles", dependencies: ["Platform"],
       path: "Labs",
       sources: ["CourseFiles.swift"],
       resources: [
         .copy("LabKit"), .copy("week1-raft"), .copy("week2-store"), .copy("week3-events"),
-        .copy("week4-chaos"), .copy("Manual"),
+        .copy("week4-chaos"), .copy("Manual"), .copy("Pages"),
       ]),
     // All tests are linked into one program, and this with them.
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),
-    .testTarget(name: "CheckersTests", dependencies: ["Checkers", "TemporaryFolder"]),
+    .testTarget(name: "CheckersTests", dependencies: ["Checkers", "Weeks", "TemporaryFolder"]),
     .testTarget(
       name: "GradingTests",
-      dependencies: ["Checkers", "CZlib", "Grading", "Records", "Runner", "Suites"],
+      dependencies: ["Checkers", "CZlib", "Grading", "Records", "Runner", "Weeks"],
       // Submissions that do their worst: built in a sandbox.
       exclude: ["Hostile/Nodes", "Hostile/Submissions"], swiftSettings: unoptimised),
     .testTarget(
       name: "ClusterTests",
       dependencies: [
-        "Checkers", "Cluster", .product(name: "LabKit", package: "LabKit"),
+        "Checkers", "Cluster", "Weeks", .product(name: "LabKit", package: "LabKit"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ], swiftSettings: unoptimised),
@@ -98,11 +118,15 @@ let package = Package(
     .testTarget(
       name: "RecordsTests", dependencies: ["Records", .product(name: "GRDB", package: "GRDB.swift")],
       swiftSettings: unoptimised),
+    .testTarget(
+      name: "ArchitectureTests",
+      dependencies: ["Checkers", "Grading", "Records", "Reports", "Runner", "Sessions", "Weeks"],
+      swiftSettings: unoptimised),
     // The executable itself, from the outside.
     .testTarget(
       name: "LabTests",
       dependencies: [
-        "lab", "Cluster", "Records", "Runner", "Suites", .product(name: "GRDB", package: "GRDB.swift"),
+        "lab", "Cluster", "Records", "Runner", "Weeks", .product(name: "GRDB", package: "GRDB.swift"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ],
@@ -110,12 +134,12 @@ let package = Package(
     .testTarget(
       name: "ReportsTests",
       dependencies: [
-        "Checkers", "Reports", "Runner", "Suites", .product(name: "LabKit", package: "LabKit"),
+        "Checkers", "Reports", "Runner", "Weeks", .product(name: "LabKit", package: "LabKit"),
       ],
       exclude: ["Screens"], swiftSettings: unoptimised),
     .testTarget(
       name: "RunnerTests",
-      dependencies: ["Checkers", "Runner", "Suites", .product(name: "LabKit", package: "LabKit")],
+      dependencies: ["Checkers", "Runner", "Weeks", .product(name: "LabKit", package: "LabKit")],
       swiftSettings: unoptimised),
   ],
   swiftLanguageModes: [.v6]

@@ -1,10 +1,11 @@
 import Foundation
+import Platform
 
 /// What students receive: LabKit and the weeks' starters, as files beside the executable.
 public enum CourseFiles {
   /// The folder that holds `LabKit`, and the weeks' starters.
   public static func folder() throws(CourseFilesMissing) -> URL {
-    let executable = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
+    let executable = CurrentProcess.executable
     let beside = executable.deletingLastPathComponent()
     var places = [
       beside.appendingPathComponent("distributed-lab_CourseFiles.resources"),
@@ -18,6 +19,12 @@ public enum CourseFiles {
       return place
     }
     throw CourseFilesMissing(places: places.map(\.path))
+  }
+
+  /// The name of the course's first week, for the commands that messages suggest.
+  public static var firstWeek: String {
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder().path)) ?? []
+    return names.filter { $0.hasPrefix("week") }.min().map { String($0.prefix { $0 != "-" }) } ?? "WEEK"
   }
 }
 

@@ -6,7 +6,7 @@ package func list(_ items: [String], last conjunction: String = "and") -> String
 }
 
 /// A time in microseconds as milliseconds: "12.345 ms".
-func milliseconds(_ microseconds: Int) -> String {
+package func milliseconds(_ microseconds: Int) -> String {
   let (whole, rest) = microseconds.magnitude.quotientAndRemainder(dividingBy: 1_000)
   let digits = String(rest)
   let fraction = String(repeating: "0", count: 3 - digits.count) + digits
@@ -14,7 +14,7 @@ func milliseconds(_ microseconds: Int) -> String {
 }
 
 /// A node as it is shown: the first is n1.
-func name(_ node: Int) -> String { "n\(node + 1)" }
+package func name(_ node: Int) -> String { "n\(node + 1)" }
 
 /// Nodes as they are shown: "n1, n2 and n4".
-func names(_ nodes: [Int]) -> String { list(nodes.map(name)) }
+package func names(_ nodes: [Int]) -> String { list(nodes.map(name)) }

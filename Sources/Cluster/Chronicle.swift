@@ -1,3 +1,4 @@
+import Platform
 import Synchronization
 
 /// What has happened in a live cluster: its events, and some of its messages.

@@ -34,13 +34,13 @@ public struct ClusterPlan: Sendable {
   }
 
   /// The names of what a node claims about itself.
-  func fieldNames(of node: Int) -> [String] {
+  package func fieldNames(of node: Int) -> [String] {
     let kind = kind(of: node)
     return kind == Self.member ? service.fieldNames : service.fieldNames(ofGiven: kind)
   }
 
   /// What a node is, in a word: "log", or "member" for one of the student's.
-  func kind(of node: Int) -> String {
+  package func kind(of node: Int) -> String {
     givenKinds.indices.contains(node - 1) ? givenKinds[node - 1] : Self.member
   }
 }

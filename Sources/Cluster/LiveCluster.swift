@@ -2,7 +2,7 @@ import Foundation
 import LabKit
 import NIOCore
 import NIOPosix
-import Runner
+import Platform
 import Synchronization
 
 /// A student's nodes as real processes, in real time.
@@ -14,7 +14,7 @@ public final class LiveCluster: Sendable {
   private static let patience = TimeAmount.seconds(5)
 
   public let plan: ClusterPlan
-  let nodes: [LiveNode]
+  package let nodes: [LiveNode]
   let chronicle = Chronicle()
   let network = Mutex(LiveNetwork())
   /// Told when a node has come up or gone down.
@@ -51,11 +51,11 @@ public final class LiveCluster: Sendable {
   /// Ends every node, and returns when their processes are gone.
   public func stop() {
     for node in nodes { node.mailbox.put(.leave) }
-    while running.withLock({ $0 > 0 }) { usleep(1_000) }
+    while running.withLock({ $0 > 0 }) { Thread.sleep(forTimeInterval: 0.001) }
   }
 
   /// Asks whoever runs the cluster to end it.
-  func end() { isEnding.store(true, ordering: .relaxed) }
+  package func end() { isEnding.store(true, ordering: .relaxed) }
 
   /// Whether somebody has asked for the end.
   public var shallEnd: Bool { isEnding.load(ordering: .relaxed) }
@@ -66,7 +66,7 @@ public final class LiveCluster: Sendable {
   }
 
   /// The node of that number, counted from 1; nil if there is none, whatever the number.
-  func node(numbered number: Int) -> LiveNode? {
+  package func node(numbered number: Int) -> LiveNode? {
     (1...nodes.count).contains(number) ? nodes[number - 1] : nil
   }
 
@@ -105,7 +105,7 @@ public final class LiveCluster: Sendable {
   // MARK: Asking nodes
 
   /// A node's answer to a request; nil if the node is down, dies meanwhile, or says nothing.
-  func ask<Reply: WireValue>(_ node: Int, _ request: some WireValue) async -> Reply? {
+  package func ask<Reply: WireValue>(_ node: Int, _ request: some WireValue) async -> Reply? {
     let bytes: [UInt8]? = await withCheckedContinuation { continuation in
       let asker = Mutex<CheckedContinuation<[UInt8]?, Never>?>(continuation)
       let tellOnce: ReplyHandler = { bytes in asker.withLock { $0.take() }?.resume(returning: bytes) }

@@ -1,6 +1,6 @@
 import Foundation
 import GRDB
-import LinuxCalls
+import Platform
 
 /// How SQLite makes a database's transactions atomic.
 package enum JournalMode: Sendable {
@@ -28,7 +28,7 @@ package enum JournalMode: Sendable {
       return
     }
     let folder = URL(fileURLWithPath: file).resolvingSymlinksInPath().deletingLastPathComponent()
-    self.init(fileSystemType: lab_file_system_type(folder.path))
+    self.init(fileSystemType: FileSystem.type(atPath: folder.path))
   }
 
   /// Opens a database for reading and writing, and converts it to the rollback journal if this mode requires that.

@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import Platform
 
 /// A course folder's records: runs, what came of each scenario, failures to replay.
 ///

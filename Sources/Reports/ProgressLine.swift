@@ -1,4 +1,3 @@
-import Glibc
 import Synchronization
 
 /// The one line at the foot of the screen that moves while a scenario runs. Nothing is drawn where nothing may move.

@@ -1,5 +1,5 @@
 import Foundation
-import Glibc
+import Platform
 
 /// The two streams that a person sees: data on standard output, progress and complaints on standard error.
 public enum Screen {
@@ -8,7 +8,7 @@ public enum Screen {
 
   // MARK: What the terminal can do
 
-  public static func isTerminal(_ stream: Stream) -> Bool { isatty(stream.rawValue) == 1 }
+  public static func isTerminal(_ stream: Stream) -> Bool { Terminal.isTerminal(stream.rawValue) }
 
   /// Whether colours may be written to a stream: `NO_COLOR` forbids them, `CLICOLOR_FORCE` asks for them anywhere,
   /// otherwise a terminal that is not dumb has them.
@@ -29,9 +29,7 @@ public enum Screen {
 
   /// The columns of the terminal behind a stream; none if it is no terminal.
   public static func columns(of stream: Stream = .output) -> Int? {
-    var size = winsize()
-    guard ioctl(stream.rawValue, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
-    return Int(size.ws_col)
+    Terminal.columns(of: stream.rawValue)
   }
 
   // MARK: Writing
@@ -58,16 +56,8 @@ public enum Screen {
 
   /// Writes everything, or throws what the system said.
   public static func write(_ text: String, to stream: Stream) throws(WriteFailure) {
-    var bytes = Array(text.utf8)[...]
-    while !bytes.isEmpty {
-      let count = bytes.withUnsafeBytes { Glibc.write(stream.rawValue, $0.baseAddress, $0.count) }
-      if count > 0 {
-        bytes = bytes.dropFirst(count)
-      } else if errno == EAGAIN {
-        usleep(1_000)
-      } else if errno != EINTR {
-        throw WriteFailure(reason: String(cString: strerror(errno)))
-      }
+    do { try Terminal.write(text, to: stream.rawValue) } catch {
+      throw WriteFailure(reason: error.description)
     }
   }
 

@@ -4,6 +4,7 @@
 import Checkers
 import Foundation
 import Histories
+import Platform
 
 // MARK: - Measuring
 
@@ -16,14 +17,6 @@ func padded(_ text: String, _ width: Int) -> String {
 }
 
 func rounded(_ number: Double) -> String { String(format: "%.3f", number) }
-
-/// The most memory that the process has held, in MiB, since it was last asked.
-func peakMebibytes() -> Double {
-  let status = (try? String(contentsOfFile: "/proc/self/status", encoding: .utf8)) ?? ""
-  let line = status.split(separator: "\n").first { $0.hasPrefix("VmHWM:") } ?? ""
-  try? Data("5".utf8).write(to: URL(fileURLWithPath: "/proc/self/clear_refs"))
-  return (line.split(separator: " ").dropFirst().first.flatMap { Double($0) } ?? 0) / 1_024
-}
 
 /// The least and the median of some runs, in milliseconds.
 func figures(_ times: [Double]) -> (least: Double, median: Double) {
@@ -273,13 +266,13 @@ func measureGrowth(rounds: Int, only words: String?) throws {
           let judge = try workload.prepare(clients, operations, lostIn)
           var times: [Double] = []
           var verdict = Verdict.holds
-          _ = peakMebibytes()
-          let before = peakMebibytes()
+          _ = CurrentProcess.takePeakMebibytes()
+          let before = CurrentProcess.takePeakMebibytes()
           // What takes long is not measured often.
           while times.count < rounds, times.reduce(0, +) < 1_000 {
             times.append(milliseconds(ContinuousClock().measure { verdict = judge() }))
           }
-          let more = max(0, peakMebibytes() - before)
+          let more = max(0, CurrentProcess.takePeakMebibytes() - before)
           let (least, median) = figures(times)
           print(
             "\(padded(name, 36))\(padded("\(clients)", 9))\(padded("\(operations)", 12))\(padded(word(verdict), 11))"

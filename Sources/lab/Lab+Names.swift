@@ -1,13 +1,12 @@
 import ArgumentParser
 import Foundation
-import Grading
+import Reports
 import Runner
-import Suites
+import Weeks
 
 /// What the words on the command line mean.
 extension Lab {
   static let suites = Suites.all
-  static let weeks = Suites.all.map { CourseWeek($0) }
 
   /// The arguments with the command in its own spelling; throws if there is no such command.
   static func correctedCommand(_ arguments: [String]) throws(UsageError) -> [String] {

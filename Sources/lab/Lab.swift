@@ -2,9 +2,11 @@ import ArgumentParser
 import Cluster
 import Foundation
 import Grading
+import Platform
 import Records
 import Reports
 import Runner
+import Verification
 
 /// The command line: parsing and wiring, nothing else.
 @main struct Lab: ParsableCommand {
@@ -35,6 +37,8 @@ import Runner
       let arguments = GradebookCommand.ordered(try correctedCommand(typed))
       var command = try parseAsRoot(arguments)
       try command.run()
+    } catch is VerificationFailure {
+      exit(withError: ExitCodes.failed)
     } catch let error as any CustomStringConvertible & Error where exitCode(ofOwn: error) != nil {
       Screen.complain(error.description)
       exit(withError: exitCode(ofOwn: error))
@@ -62,11 +66,5 @@ import Runner
     }
   }
 
-  static var currentFolder: URL { URL(fileURLWithPath: FileManager.default.currentDirectoryPath) }
-}
-
-/// Something typed that means nothing, in words that say what would.
-struct UsageError: Error, CustomStringConvertible {
-  let description: String
-  init(_ description: String) { self.description = description }
+  static var currentFolder: URL { CurrentProcess.folder }
 }

@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("What accounts come to that are kept as events")
 struct AccountRulesTests {

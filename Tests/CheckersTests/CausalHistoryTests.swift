@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("Causal histories")
 struct CausalHistoryTests {

@@ -1,4 +1,5 @@
 import Checkers
+import Weeks
 
 /// A cluster whose every step is written by hand and shown to a checker.
 struct Cluster {

@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 private func write(
   _ id: Int, _ client: Int, _ key: String, _ value: Int, at time: Int? = nil,
@@ -212,8 +213,11 @@ struct SequentialConsistencyTests {
 
   @Test("is undecided when the budget is spent")
   func budget() throws {
-    let operations = (0..<8).flatMap { client in
-      (0..<8).map { write(10 * client + $0, client, "x", 10 * client + $0, at: 100 * $0) }
+    let operations = (0..<8).flatMap { (client: Int) in
+      (0..<8).map { (step: Int) in
+        let id: Int = 10 * client + step
+        return write(id, client, "x", id, at: 100 * step)
+      }
     }
     // No order has the reads of the last client, but there are many to try.
     let reads = [
@@ -238,80 +242,6 @@ struct SequentialConsistencyTests {
     }
     #expect(try check(operations) == .holds)
     #expect(try CausalConsistency(.convergent).check(TransactionHistory(operations)) == .holds)
-  }
-}
-
-@Suite("Bounded staleness")
-struct BoundedStalenessTests {
-  private func check(
-    _ bound: BoundedStaleness.Bound, _ operations: [Transaction<RegisterStep>]
-  ) throws -> Verdict {
-    try BoundedStaleness(bound).check(TransactionHistory(operations))
-  }
-
-  private let writes = [
-    write(1, 1, "x", 1, at: 0), write(2, 1, "x", 2, at: 1_000), write(3, 1, "x", 3, at: 2_000),
-  ]
-
-  @Test("allows what was replaced a short time ago, and no longer")
-  func time() throws {
-    let stale = writes + [read(4, 2, "x", 1, at: 3_000)]
-    #expect(try check(.microseconds(1_950), stale) == .holds)
-    #expect(
-      evidence(try check(.microseconds(1_949), stale))
-        == "T4, called at 3.000 ms, read x = 1, 1.950 ms after it was replaced by T2, which had returned at 1.050 ms."
-    )
-    #expect(try check(.microseconds(0), writes + [read(4, 2, "x", 3, at: 3_000)]) == .holds)
-    #expect(evidence(try check(.microseconds(2_949), writes + [read(4, 2, "x", nil, at: 3_000)])) != nil)
-    #expect(try check(.microseconds(2_950), writes + [read(4, 2, "x", nil, at: 3_000)]) == .holds)
-  }
-
-  @Test("allows so many versions, and no more")
-  func versions() throws {
-    let stale = writes + [read(4, 2, "x", 1, at: 3_000)]
-    #expect(try check(.versions(2), stale) == .holds)
-    #expect(
-      evidence(try check(.versions(1), stale))
-        == "T4, called at 3.000 ms, read x = 1, after it was replaced 2 times, first by T2, which had returned at "
-        + "1.050 ms.")
-    #expect(try check(.versions(0), writes + [read(4, 2, "x", 3, at: 3_000)]) == .holds)
-  }
-
-  @Test("does not count writes that overlap with the one read or with the read")
-  func overlapping() throws {
-    #expect(
-      try check(
-        .versions(0), [write(1, 1, "x", 1, at: 0), write(2, 2, "x", 2, at: 50), read(3, 3, "x", 1, at: 200)])
-        == .holds)
-    #expect(
-      try check(
-        .versions(0), [write(1, 1, "x", 1, at: 0), write(2, 2, "x", 2, at: 60), read(3, 3, "x", 1, at: 110)])
-        == .holds)
-    #expect(
-      evidence(
-        try check(
-          .versions(0),
-          [write(1, 1, "x", 1, at: 0), write(2, 2, "x", 2, at: 60), read(3, 3, "x", 1, at: 111)]))
-        != nil)
-  }
-
-  @Test("finds the write that returned first, though called later than another")
-  func quickest() throws {
-    var slow = write(2, 2, "x", 2, at: 100)
-    slow.return = 900
-    let operations = [
-      write(1, 1, "x", 1, at: 0), slow, write(3, 3, "x", 3, at: 200), read(4, 4, "x", 1, at: 1_000),
-    ]
-    #expect(try check(.microseconds(750), operations) == .holds)
-    #expect(evidence(try check(.microseconds(749), operations))?.contains("by T3") == true)
-  }
-
-  @Test("does not count writes whose end nobody saw")
-  func unknown() throws {
-    let operations = [
-      write(1, 1, "x", 1, at: 0), write(2, 2, "x", 2, at: 100, .unknown), read(3, 3, "x", 1, at: 900),
-    ]
-    #expect(try check(.versions(0), operations) == .holds)
   }
 }
 
@@ -398,56 +328,5 @@ struct BankInvariantTests {
     #expect(
       evidence(many.check(.init(operation: 1, balances: [:])))?.hasSuffix(
         "c holds nothing instead of 5 and 2 more are wrong.") == true)
-  }
-}
-
-@Suite("Exactly-once effects")
-struct ExactlyOnceEffectsTests {
-  private func check(_ applied: [String]) -> Verdict {
-    ExactlyOnceEffects().check(
-      accepted: ["1", "2"], uncertain: ["3"], applied: ["mail": ["2", "1"], "stock": applied])
-  }
-
-  @Test("hold where each accepted operation was applied once, and an uncertain one at most once")
-  func once() {
-    #expect(check(["1", "2"]) == .holds)
-    #expect(check(["3", "1", "2"]) == .holds)
-  }
-
-  @Test("break where one was applied twice, never, or though it was not accepted")
-  func wrong() {
-    #expect(evidence(check(["1", "2", "1"])) == "stock applied 1 2 times.")
-    #expect(evidence(check(["1", "2", "3", "3"])) == "stock applied 3 2 times.")
-    #expect(evidence(check(["1"])) == "stock never applied 2, which was accepted.")
-    #expect(evidence(check([])) == "stock never applied 1, which was accepted, and 1 more.")
-    #expect(evidence(check(["1", "2", "4"])) == "stock applied 4, which was not accepted.")
-  }
-}
-
-@Suite("Order per key")
-struct PerKeyOrderTests {
-  private let published = ["a": ["1", "2", "3"], "b": ["1"]]
-
-  private func check(_ order: PerKeyOrder, _ ids: [String], key: String = "a") -> Verdict {
-    let events = ids.map { PerKeyOrder.Event(key: key, id: $0) }
-    return order.check(published: published, consumed: ["mail": events + [.init(key: "b", id: "1")]])
-  }
-
-  @Test("holds for a beginning of what was published, also seen again")
-  func inOrder() {
-    #expect(check(PerKeyOrder(), ["1", "2"]) == .holds)
-    #expect(check(PerKeyOrder(), ["1", "2", "1", "2", "3"]) == .holds)
-    #expect(check(PerKeyOrder(allowsGaps: true), ["1", "3"]) == .holds)
-  }
-
-  @Test("breaks for events swapped, left out, repeated where that is not allowed, or made up")
-  func disorder() {
-    #expect(
-      evidence(check(PerKeyOrder(allowsGaps: true), ["2", "1"]))
-        == "mail saw 1 of a after 2, which was published later.")
-    #expect(
-      evidence(check(PerKeyOrder(), ["1", "3"])) == "mail saw 3 of a without 2, which was published before.")
-    #expect(evidence(check(PerKeyOrder(allowsRepeats: false), ["1", "1"])) == "mail saw 1 of a twice.")
-    #expect(evidence(check(PerKeyOrder(), ["4"])) == "mail saw 4 of a, which was not published.")
   }
 }

@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("Groups of consumers")
 struct ConsumerGroupsTests {

@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("What an outbox promises")
 struct OutboxTests {

@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("What becomes of parcels that nobody takes")
 struct ParcelRulesTests {

@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("A partitioned log")
 struct PartitionedLogTests {

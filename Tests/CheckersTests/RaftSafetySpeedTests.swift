@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("The speed of Raft safety")
 struct RaftSafetySpeedTests {

@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("Raft safety")
 struct RaftSafetyTests {

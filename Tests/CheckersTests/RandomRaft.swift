@@ -1,4 +1,5 @@
 import Checkers
+import Weeks
 
 /// A plain, correct Raft in a world of lost, repeated and reordered messages, crashes and snapshots.
 struct RandomRaft {

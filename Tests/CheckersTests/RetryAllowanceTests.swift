@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Testing
+import Weeks
 
 @Suite("What a proxy surely has to spend on retries")
 struct RetryAllowanceTests {

@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("What a failure detector says, and what is true")
 struct SuspicionHistoryTests {

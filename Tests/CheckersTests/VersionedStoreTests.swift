@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Weeks
 
 @Suite("The versions of a store without a leader")
 struct VersionedStoreTests {

@@ -2,6 +2,7 @@ import Checkers
 import Cluster
 import LabKit
 import Testing
+import Weeks
 
 @Suite("What chaos blames a cluster for")
 struct ChaosTests {

@@ -1,5 +1,6 @@
 import Cluster
 import Foundation
+import Platform
 import Testing
 
 @Suite("A live node's mailbox")

@@ -2,6 +2,7 @@ import Cluster
 import Foundation
 import NIOHTTP1
 import Testing
+import Weeks
 
 @Suite("Week 2's store over HTTP")
 struct StoreServiceTests {

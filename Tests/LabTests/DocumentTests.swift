@@ -1,7 +1,7 @@
 import Foundation
 import Runner
-import Suites
 import Testing
+import Weeks
 
 /// A document of `lab test --json`.
 struct Document {

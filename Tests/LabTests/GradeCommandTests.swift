@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import Glibc
+import Platform
 import Records
 import Runner
 import Testing

@@ -3,8 +3,8 @@ import GRDB
 import Glibc
 import Records
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("Records under fire", .serialized)
 struct RecordsUnderFireTests {

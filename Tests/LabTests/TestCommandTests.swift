@@ -2,8 +2,8 @@ import Foundation
 import Glibc
 import Records
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("lab test", .serialized)
 struct TestCommandTests {

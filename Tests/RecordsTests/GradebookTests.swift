@@ -1,6 +1,7 @@
 import Foundation
-import Records
 import GRDB
+import Platform
+import Records
 import Testing
 
 @Suite("Gradebook")

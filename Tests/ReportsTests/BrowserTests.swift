@@ -1,6 +1,7 @@
 import Foundation
 import Reports
 import Testing
+import Weeks
 
 /// What `Tests/Browser` needs: a browser, and Node to drive it.
 private enum Browser {
@@ -42,7 +43,8 @@ struct BrowserTests {
   private func check(_ trace: [UInt8], named name: String) throws {
     let facts = RunFacts(
       week: "week1", scenario: "1A.toy", title: "a toy", seed: 1, nodeCount: 3, program: "raft",
-      property: "Election safety", section: "Raft, Figure 3", evidence: "n1 leads.", concernedNodes: [1])
+      property: "Election safety", section: "Raft, Figure 3", evidence: "n1 leads.", concernedNodes: [1],
+      descriptions: Suites.week1.descriptions)
     let page = try SpaceTimeDiagram.html(RunPicture(trace: trace, about: facts))
     let (words, status) = try Browser.check(page, named: name)
     #expect(status == 0 && words.contains("passed: \(name)"), "\(words)")

@@ -1,8 +1,8 @@
 import LabKit
 import Reports
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("Charts")
 struct ChartTests {
@@ -56,8 +56,8 @@ struct ChartTests {
   }
 
   @Test("a plot's page says of each point where it is")
-  func plotPage() {
-    let page = ChartPage.html(Chart(title: "", setting: "", plots: [guesses]))
+  func plotPage() throws {
+    let page = try ChartPage.html(Chart(title: "", setting: "", plots: [guesses]))
     #expect(page.contains("<title>yours: 0, 1</title>"))
     #expect(page.contains("<title>10 &lt;s&gt;: 10, 0</title>"))
     #expect(!page.contains("<s>"))
@@ -146,8 +146,8 @@ struct ChartTests {
   @Test(
     "no words of a chart become part of its page",
     arguments: ["</script><b>", "<img src=x onerror=alert(1)>", "\"><script>", "'&lt;", "</style></svg>"])
-  func markup(_ words: String) {
-    func page(_ words: String) -> String {
+  func markup(_ words: String) throws {
+    func page(_ words: String) throws -> String {
       let panel = Chart.Panel(
         title: words, remark: words, parts: [words], columns: [words],
         rows: [Chart.Row(words, [.bar(1, words: words)]), Chart.Row(words, [.words(words)])])
@@ -155,24 +155,24 @@ struct ChartTests {
         title: words, remark: words, seconds: 3,
         lanes: [Chart.Lane(words, [Chart.Span(start: 1, end: 2, words: words)])],
         curves: [Chart.Curve(words, [1, 2, 3], scale: 3)])
-      return ChartPage.html(Chart(title: words, setting: words, timelines: [timeline], panels: [panel]))
+      return try ChartPage.html(Chart(title: words, setting: words, timelines: [timeline], panels: [panel]))
     }
-    let (plain, attacked) = (page("name"), page(words))
+    let (plain, attacked) = try (page("name"), page(words))
     for letter in "<>\"'" { #expect(attacked.count { $0 == letter } == plain.count { $0 == letter }) }
     #expect(!attacked.contains(words))
   }
 
   @Test("a page fetches nothing and runs nothing")
-  func alone() {
-    let page = ChartPage.html(Self.sharding)
+  func alone() throws {
+    let page = try ChartPage.html(Self.sharding)
     #expect(page.contains("default-src 'none'"))
     let found = ["://", "<script", "<link", "src=", "@import", "url("].filter(page.contains)
     #expect(found == [])
   }
 
   @Test("a page has a drawing a column, with every figure in it and in words")
-  func drawings() {
-    let page = ChartPage.html(chart(weights))
+  func drawings() throws {
+    let page = try ChartPage.html(chart(weights))
     #expect(page.components(separatedBy: "<figure>").count == 3)
     #expect(page.contains("aria-label=\"today: one: 1; two: 4; sum: 5 in all\""))
     #expect(page.contains(">100 in all</text>"))
@@ -181,8 +181,8 @@ struct ChartTests {
   }
 
   @Test("a timeline is drawn with its spans in words, and its curves break off where nothing was measured")
-  func timelineDrawing() {
-    let page = ChartPage.html(Chart(title: "", setting: "", timelines: [afternoon]))
+  func timelineDrawing() throws {
+    let page = try ChartPage.html(Chart(title: "", setting: "", timelines: [afternoon]))
     #expect(page.components(separatedBy: "<polyline").count - 1 == 3)
     #expect(page.components(separatedBy: "class=\"second\"").count - 1 == 1)
     #expect(page.contains("<title>it &lt;pours&gt;</title>"))

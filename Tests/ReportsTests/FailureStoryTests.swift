@@ -4,6 +4,7 @@ import LabKit
 import Reports
 import Runner
 import Testing
+import Weeks
 
 @Suite("A failure in words")
 struct FailureStoryTests {
@@ -12,7 +13,8 @@ struct FailureStoryTests {
   ) -> RunFacts {
     var facts = RunFacts(
       week: "week1", scenario: "1A.toy", title: "a toy", seed: 1, nodeCount: 3, program: "raft",
-      property: property, section: "Raft, Figure 3", evidence: evidence, concernedNodes: concerned)
+      property: property, section: "Raft, Figure 3", evidence: evidence, concernedNodes: concerned,
+      descriptions: Suites.week1.descriptions)
     facts.kind = kind
     facts.rule = rule
     return facts
@@ -113,7 +115,8 @@ struct FailureStoryTests {
   func partingBeside() throws {
     let schedules: [[(milliseconds: Int, command: WorldCommand)]] = [[], [(7, .crash(node: 2))]]
     let traces = try schedules.map { try PictureWorld.trace($0) }
-    let parting = try #require(try TraceDivergence(between: traces[0], and: traces[1]))
+    let parting = try #require(
+      try TraceDivergence(between: traces[0], and: traces[1], of: Suites.week1.stages[0].scenarios[0]))
     var story = FailureStory(
       scenario: "1A.toy", outcome: .nonDeterministic,
       message: "Two runs of this seed differ. Does a node read the clock?\n\(parting.description)\nThe end.")

@@ -1,8 +1,8 @@
 import Foundation
 import Reports
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("The pictures behind the mistakes of the handouts")
 struct MistakePictureTests {

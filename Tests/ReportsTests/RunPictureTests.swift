@@ -2,6 +2,7 @@ import Foundation
 import LabKit
 import Reports
 import Testing
+import Weeks
 
 @Suite("A run as a picture")
 struct RunPictureTests {
@@ -10,7 +11,7 @@ struct RunPictureTests {
       week: "week1", scenario: "1A.toy", title: "a toy", seed: 1, nodeCount: 3, program: "raft",
       property: "Election safety", section: "Raft, Figure 3", evidence: "n1 leads.",
       concernedNodes: concerned,
-      recordCount: records)
+      recordCount: records, descriptions: Suites.week1.descriptions)
   }
 
   private func picture(

@@ -1,12 +1,14 @@
 import LabKit
 import Reports
 import Testing
+import Weeks
 
 @Suite("Walking through a run")
 struct RunWalkTests {
   private let facts = RunFacts(
     week: "week1", scenario: "1A.toy", title: "a toy", seed: 1, nodeCount: 3, program: "raft",
-    property: "Election safety", section: "Raft, Figure 3", evidence: "n1 leads.", concernedNodes: [1])
+    property: "Election safety", section: "Raft, Figure 3", evidence: "n1 leads.", concernedNodes: [1],
+    descriptions: Suites.week1.descriptions)
 
   private func walk(
     milliseconds: Int = 100, _ schedule: [(milliseconds: Int, command: WorldCommand)] = []

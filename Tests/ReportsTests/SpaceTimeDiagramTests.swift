@@ -2,13 +2,14 @@ import Checkers
 import Foundation
 import Reports
 import Testing
+import Weeks
 
 @Suite("The space-time diagram's page")
 struct SpaceTimeDiagramTests {
   private func page(_ text: String, rule: String? = nil) throws -> String {
     var facts = RunFacts(
       week: "week1", scenario: text, title: text, seed: 1, nodeCount: 1, program: "raft", property: text,
-      section: text, evidence: text, concernedNodes: [1])
+      section: text, evidence: text, concernedNodes: [1], descriptions: Suites.week1.descriptions)
     facts.rule = rule
     return try SpaceTimeDiagram.html(
       RunPicture(trace: PictureWorld.trace(named: text), about: facts))
@@ -99,7 +100,7 @@ struct HistoryDiagramTests {
   private func page(words: String = "get(\"x\") → \"1\"") throws -> String {
     var facts = RunFacts(
       week: "week1", scenario: "1E.toy", title: "a toy", seed: 1, nodeCount: 3, program: "raft",
-      property: "Linearizability", evidence: "no order fits")
+      property: "Linearizability", evidence: "no order fits", descriptions: Suites.week1.descriptions)
     facts.contradiction = Contradiction(
       key: "x", returned: [1, 2], order: [1, 2], culprit: 3, open: [4],
       operations: [
@@ -133,7 +134,7 @@ struct HistoryDiagramTests {
   func long() throws {
     var facts = RunFacts(
       week: "week1", scenario: "1E.toy", title: "a toy", seed: 1, nodeCount: 3, program: "raft",
-      property: "Linearizability", evidence: "no order fits")
+      property: "Linearizability", evidence: "no order fits", descriptions: Suites.week1.descriptions)
     let calls = (1...21).map { number in
       Call(
         id: number, client: number, callMicroseconds: number,

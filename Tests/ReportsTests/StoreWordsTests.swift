@@ -2,6 +2,7 @@ import Checkers
 import LabKit
 import Reports
 import Testing
+import Weeks
 
 @Suite("What week 2's nodes and clients say")
 struct StoreWordsTests {
@@ -52,7 +53,7 @@ struct StoreWordsTests {
     for node in 1...2 { try world.perform(.boot(node: node)) }
     var facts = RunFacts(
       week: "week2", scenario: "2A.toy", title: "a toy", seed: 1, nodeCount: 2, program: "toy",
-      property: "Broken", evidence: evidence)
+      property: "Broken", evidence: evidence, descriptions: Suites.week2.descriptions)
     facts.witnesses = witnesses
     for (number, request) in requests.enumerated() {
       facts.requestBodies[number + 1] = request.wireBytes

@@ -1,7 +1,7 @@
 import Foundation
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("A bonus stage", .courseFolder)
 struct BonusTests {

@@ -1,8 +1,8 @@
 import Foundation
 import Glibc
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("Course folders", .serialized)
 struct CourseTests {

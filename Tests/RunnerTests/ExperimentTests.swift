@@ -1,7 +1,7 @@
 import LabKit
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("Chaos experiments")
 struct ExperimentTests {

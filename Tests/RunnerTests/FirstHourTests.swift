@@ -1,8 +1,8 @@
 import Foundation
 import Glibc
 import Runner
-import Suites
 import Testing
+import Weeks
 
 /// A student who types what the first hour of a week's page says, and nothing else.
 @Suite("The first hour", .serialized, .courseFolder)

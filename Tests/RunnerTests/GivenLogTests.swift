@@ -1,7 +1,7 @@
 import LabKit
 import Runner
-import Suites
 import Testing
+import Weeks
 
 /// The log that stages 3B to 3G are given, judged as a student's own is: every verdict of those stages rests on it.
 @Suite("The log that the course gives")

@@ -1,6 +1,6 @@
 import Foundation
 import Runner
-import Suites
+import Weeks
 
 /// A page of a week's handout, taken apart as far as tests need it.
 struct HandoutPage: CustomStringConvertible {

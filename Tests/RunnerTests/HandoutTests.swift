@@ -1,8 +1,8 @@
 import Foundation
 import LabKit
 import Runner
-import Suites
 import Testing
+import Weeks
 
 /// Whether tables that the suite prescribes are written into the pages instead of compared with them.
 private let isUpdating = ProcessInfo.processInfo.environment["LAB_UPDATE_HANDOUTS"] == "1"

@@ -1,7 +1,8 @@
 import Foundation
+import Platform
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("Hints and parts of the handout")
 struct HintTests {

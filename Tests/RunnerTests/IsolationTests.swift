@@ -1,8 +1,9 @@
 import Foundation
 import LabKit
+import Platform
 import Runner
-import Suites
 import Testing
+import Weeks
 
 /// Nodes that are not what their seed makes them, from programs that were really built.
 @Suite("Isolation", .serialized, .courseFolder)

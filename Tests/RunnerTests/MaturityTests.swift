@@ -1,6 +1,6 @@
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("Levels of maturity")
 struct MaturityTests {

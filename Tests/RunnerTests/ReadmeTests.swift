@@ -1,6 +1,6 @@
 import Foundation
-import Suites
 import Testing
+import Weeks
 
 @Suite("README")
 struct ReadmeTests {

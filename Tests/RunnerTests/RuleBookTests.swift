@@ -1,6 +1,6 @@
 import Foundation
-import Suites
 import Testing
+import Weeks
 
 @Suite("The rules behind the verdicts")
 struct RuleBookTests {
@@ -8,7 +8,8 @@ struct RuleBookTests {
   private func sources(_ folder: String, andOf more: [String] = []) throws -> String {
     let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
       .deletingLastPathComponent()
-    return try (["Sources/Suites/\(folder)", "Sources/Checkers", "Sources/Checkers/Consistency"] + more)
+    let own = ([folder, "\(folder)/Checkers"] + more).map { "Sources/Weeks/" + $0 }
+    return try (own + ["", "/Linearizability", "/Consistency"].map { "Sources/Checkers" + $0 })
       .flatMap {
         folder in
         try FileManager.default.contentsOfDirectory(
@@ -56,7 +57,7 @@ struct RuleBookTests {
 
   @Test("every property that week 3 judges has a rule, and every rule a property")
   func thirdWeek() throws {
-    let sources = try sources("Week3", andOf: ["Sources/Checkers/EventLog", "Sources/Checkers/Sagas"])
+    let sources = try sources("Week3", andOf: ["Shared"])
     let properties = Set(
       sources.matches(of: /(?:property: |violation\(\s*)"([^"\\]+)"/).map { String($0.1) })
     let rules = Set(Suites.week3.rules.keys)
@@ -67,7 +68,7 @@ struct RuleBookTests {
 
   @Test("every property that week 4 judges has a rule, and every rule a property")
   func fourthWeek() throws {
-    let sources = try sources("Week4", andOf: ["Sources/Checkers/Resilience"])
+    let sources = try sources("Week4")
     let properties = Set(
       sources.matches(of: /(?:property: |violation\(\s*|broken\(\s*)"([^"\\]+)"/).map { String($0.1) })
     let rules = Set(Suites.week4.rules.keys)

@@ -1,8 +1,8 @@
 import Foundation
 import Glibc
 import Runner
-import Suites
 import Testing
+import Weeks
 
 /// A course folder as a student has it, with the reference solution in it and something of the student's own.
 struct StudentCourse {

@@ -3,8 +3,8 @@ import Foundation
 import Glibc
 import LabKit
 import Runner
-import Suites
 import Testing
+import Weeks
 
 /// Real programs, built from the reference solution with one thing changed, through the real runner.
 @Suite("Students' programs", .serialized, .courseFolder)

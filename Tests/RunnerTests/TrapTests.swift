@@ -1,6 +1,7 @@
 import Foundation
 import Glibc
 import LabKit
+import Platform
 import Runner
 import Testing
 

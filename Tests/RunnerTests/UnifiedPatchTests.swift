@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Runner
 import Testing
 

@@ -1,4 +1,5 @@
 import LabKit
+import Platform
 import Runner
 import Testing
 

@@ -1,5 +1,6 @@
 import Checkers
 import Foundation
+import Platform
 
 /// Hurts a running cluster by a schedule while clients use it, and says how it did.
 public struct ChaosRun: Sendable {
@@ -28,10 +29,11 @@ public struct ChaosRun: Sendable {
   private let schedule: ChaosSchedule
 
   /// Throws `ControlRefusal` if the cluster's week has no clients of this kind.
-  public init(_ remote: ClusterRemote, _ schedule: ChaosSchedule) throws {
+  package init(_ remote: ClusterRemote, _ schedule: ChaosSchedule, weeks: [any LiveWeek]) throws {
     let state = try remote.state()
     guard
-      let workload = LiveServices.workload(of: state.week, firstPort: remote.port, nodes: state.nodes.count)
+      let workload = weeks.first(where: { $0.name == state.week })?.makeWorkload(
+        firstPort: remote.port, nodes: state.nodes.count)
     else {
       throw ControlRefusal("there are no clients for \(state.week)")
     }

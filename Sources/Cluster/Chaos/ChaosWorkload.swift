@@ -1,7 +1,8 @@
 import Checkers
+import Platform
 
 /// What clients do to a cluster while it is hurt, and how it is judged.
-protocol ChaosWorkload: Sendable {
+package protocol ChaosWorkload: Sendable {
   /// One client works until the time has come, and leaves what it saw.
   func work(client: Int, until endMicroseconds: Int, log: CallLog) async
   /// When every node is well again and no client works any more: looks at what is there, and judges it all.
@@ -13,13 +14,13 @@ protocol ChaosWorkload: Sendable {
 }
 
 /// A node's process did nothing between these times, in microseconds.
-struct NodePause: Sendable {
-  let node: Int
-  let times: ClosedRange<Int>
+package struct NodePause: Sendable {
+  package let node: Int
+  package let times: ClosedRange<Int>
 }
 
 /// When clients were answered, for the report.
-actor CallLog {
+package actor CallLog {
   /// One call as its client saw it. Times are microseconds.
   struct Call: Sendable {
     let begin: Int
@@ -29,7 +30,7 @@ actor CallLog {
 
   private(set) var calls: [Call] = []
 
-  func note(since begin: Int, isAnswered: Bool) {
+  package func note(since begin: Int, isAnswered: Bool) {
     calls.append(Call(begin: begin, end: Clock.uptimeMicroseconds, isAnswered: isAnswered))
   }
 }

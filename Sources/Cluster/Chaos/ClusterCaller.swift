@@ -4,8 +4,8 @@ import NIOHTTP1
 import NIOPosix
 
 /// A client's connections to a cluster's nodes.
-struct ClusterCaller {
-  enum Outcome {
+package struct ClusterCaller {
+  package enum Outcome {
     case answered(WebClient.Answer)
     /// The node did not take the request in, for it is down.
     case refused
@@ -19,12 +19,12 @@ struct ClusterCaller {
   private var connections: [Int: WebClient] = [:]
 
   /// - Parameter patienceMilliseconds: Who has no answer by then ends the connection.
-  init(firstPort: Int, patienceMilliseconds: Int = 10_000) {
+  package init(firstPort: Int, patienceMilliseconds: Int = 10_000) {
     self.firstPort = firstPort
     patience = .milliseconds(Int64(patienceMilliseconds))
   }
 
-  mutating func ask(
+  package mutating func ask(
     _ node: Int, _ method: HTTPMethod, _ path: String, headers: HTTPHeaders = [:], body: String = ""
   ) async -> Outcome {
     let isFresh = connections[node] == nil
@@ -52,10 +52,10 @@ struct ClusterCaller {
   }
 
   /// The node that an answer sends its client to.
-  func node(in redirect: WebClient.Answer) -> Int? {
+  package func node(in redirect: WebClient.Answer) -> Int? {
     redirect.headers["Location"].first?.firstMatch(of: /:([0-9]+)\//).flatMap { Int($0.1) }
       .map { $0 - firstPort + 1 }
   }
 
-  func close() { for client in connections.values { client.close() } }
+  package func close() { for client in connections.values { client.close() } }
 }

@@ -1,3 +1,4 @@
+import CourseFiles
 import Foundation
 import NIOCore
 import NIOPosix
@@ -20,7 +21,7 @@ public struct ClusterRemote: Sendable {
     }
     guard let first = found.first else {
       let place = wanted.map { " at port \($0)" } ?? ""
-      throw ControlRefusal("no cluster of yours runs\(place). Type: lab cluster up week1")
+      throw ControlRefusal("no cluster of yours runs\(place). Type: lab cluster up \(CourseFiles.firstWeek)")
     }
     guard found.count == 1 else {
       let ports = found.map { "\($0.port)" }.joined(separator: " and ")

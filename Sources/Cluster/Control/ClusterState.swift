@@ -34,6 +34,9 @@ public struct ClusterState: Codable, Sendable {
   public let messagesASecond: Int
   public let messages: [Chronicle.Message]
   public let history: HistorySummary
+  /// For the page; a cluster that an older `lab` started sends neither.
+  public let pageOperations: [String]?
+  public let writeConfirmation: String?
 }
 
 extension LiveCluster {
@@ -66,6 +69,7 @@ extension LiveCluster {
       },
       lastEvent: news.lastEvent, events: news.events, lastMessage: news.lastMessage,
       messagesASecond: news.messagesASecond, messages: news.messages,
-      history: history)
+      history: history, pageOperations: plan.service.pageOperations,
+      writeConfirmation: plan.service.writeConfirmation)
   }
 }

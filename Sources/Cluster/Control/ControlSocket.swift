@@ -1,5 +1,5 @@
 import Foundation
-import Glibc
+import Platform
 
 /// Where a cluster takes orders from its owner: a Unix socket, named after the cluster's first port.
 public enum ControlSocket {
@@ -21,11 +21,9 @@ public enum ControlSocket {
   private static func folder() throws -> String {
     // After su, in containers and in WSL this may name a folder that is another's, or that there is not.
     let runtime = ProcessInfo.processInfo.environment["XDG_RUNTIME_DIR"] ?? ""
-    let path = access(runtime, W_OK) == 0 ? runtime + "/lab" : "/tmp/lab-\(getuid())"
-    mkdir(path, 0o700)
-    var status = stat()
-    guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR, status.st_uid == getuid(),
-      status.st_mode & 0o077 == 0
+    let path = FileSystem.isWritable(runtime) ? runtime + "/lab" : "/tmp/lab-\(CurrentProcess.userID)"
+    FileSystem.makePrivateFolder(path)
+    guard let status = try? FileStatus(atPath: path), status.isOwnFolder, status.mode & 0o077 == 0
     else {
       throw ControlRefusal(
         "\(path) must be a folder that is yours alone: remove it, or set XDG_RUNTIME_DIR to one that is")

@@ -1,11 +1,12 @@
 import Foundation
 import LabKit
+import Platform
 import Synchronization
 
 /// A node of a live cluster, as everybody but its own thread sees it.
-final class LiveNode: Sendable {
+package final class LiveNode: Sendable {
   /// What is known of a node at a moment.
-  struct State: Sendable {
+  package struct State: Sendable {
     enum Process: String, Sendable { case running, paused, down }
 
     var process = Process.down
@@ -16,21 +17,21 @@ final class LiveNode: Sendable {
     /// Why it ended, if it ended by itself.
     var trouble: String?
     /// What the node claims about itself.
-    var fields = Array(repeating: 0, count: 8)
+    package var fields = Array(repeating: 0, count: 8)
   }
 
-  let number: Int
+  package let number: Int
   let mailbox = Mailbox()
   private let shared = Mutex(State())
 
-  init(number: Int) { self.number = number }
+  package init(number: Int) { self.number = number }
 
-  var state: State { shared.withLock { $0 } }
+  package var state: State { shared.withLock { $0 } }
 
   func update(_ change: (inout State) -> Void) { shared.withLock { change(&$0) } }
 
   /// Asks the node for something. `reply` is called once, at any time, on any thread.
-  func request(_ body: [UInt8], reply: @escaping ReplyHandler) {
+  package func request(_ body: [UInt8], reply: @escaping ReplyHandler) {
     let event = Mailbox.Event.request(body: body, reply: reply)
     if !mailbox.put(event, dueMicroseconds: Clock.uptimeMicroseconds) { reply(nil) }
   }

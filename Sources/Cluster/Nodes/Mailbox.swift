@@ -1,5 +1,6 @@
 import Dispatch
 import HeapModule
+import Platform
 import Synchronization
 
 /// What lies before a node: orders to its process, and events, each with the time at which it is due.

@@ -1,6 +1,6 @@
 import Foundation
-import Glibc
 import LabKit
+import Platform
 import Runner
 
 /// Carries out what happens to a node, on the node's own thread: hands each event to its process, and brings about what the
@@ -83,7 +83,7 @@ struct NodeWorker: ~Copyable {
       return try HostedProcess(program: plan.program)
     }
     return try HostedProcess(
-      program: "/proc/self/exe",
+      program: CurrentProcess.programPath,
       variables: GivenProgram.variables(node: node.number, beside: plan.configuration.program))
   }
 
@@ -110,7 +110,7 @@ struct NodeWorker: ~Copyable {
 
   private mutating func pause() {
     guard let process, node.state.process == .running else { return }
-    kill(process.pid, SIGSTOP)
+    Signal.pause.send(to: process.pid)
     node.mailbox.halt(true)
     node.update { $0.process = .paused }
     cluster.nodeChanged(node, to: "is paused")
@@ -118,7 +118,7 @@ struct NodeWorker: ~Copyable {
 
   private mutating func resume() {
     guard let process, node.state.process == .paused else { return }
-    kill(process.pid, SIGCONT)
+    Signal.resume.send(to: process.pid)
     node.mailbox.halt(false)
     node.update { $0.process = .running }
     cluster.nodeChanged(node, to: "goes on")

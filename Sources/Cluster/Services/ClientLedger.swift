@@ -1,5 +1,6 @@
 import Checkers
 import NIOPosix
+import Platform
 import Synchronization
 
 /// What the clients of a live cluster asked for and were told, and what a checker says of it.
@@ -7,10 +8,10 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
   /// An operation that is under way.
   package struct Open: Sendable {
     /// Counted from 1. A client has one operation open at a time.
-    let client: Int
+    package let client: Int
     fileprivate let place: Int
     /// The operation's number in the history; nil if that is full.
-    var number: Int? { place == .max ? nil : place + 1 }
+    package var number: Int? { place == .max ? nil : place + 1 }
   }
 
   private struct State: Sendable {
@@ -51,7 +52,7 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
   }
 
   /// A client that has nothing under way. It is free again when the operation has ended that it begins.
-  func takeClient() -> Int {
+  package func takeClient() -> Int {
     state.withLock { state in
       if let resting = state.restingClients.popLast() { return resting }
       state.clients += 1
@@ -62,7 +63,7 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
   /// A client asks a node for something.
   package func begin(_ input: Input, at node: Int) -> Open { begin(input, at: node, by: takeClient()) }
 
-  func begin(_ input: Input, at node: Int, by client: Int) -> Open {
+  package func begin(_ input: Input, at node: Int, by client: Int) -> Open {
     state.withLock { state in
       // Within the lock: a client calls after its last return.
       let now = Clock.uptimeMicroseconds
@@ -89,7 +90,7 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
   }
 
   /// What an operation asked for, by its number in the history; nil if there is none of that number.
-  func input(of number: Int) -> Input? {
+  package func input(of number: Int) -> Input? {
     state.withLock { state in
       number > 0 && number <= state.operations.count ? state.operations[number - 1].input : nil
     }
@@ -179,5 +180,5 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
 
 extension ClientLedger where Input == String, Output == String {
   /// A ledger of requests and answers in words, which nobody judges.
-  convenience init() { self.init(judge: nil) { ($0, $1 ?? "no answer") } }
+  package convenience init() { self.init(judge: nil) { ($0, $1 ?? "no answer") } }
 }

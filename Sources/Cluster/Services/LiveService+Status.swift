@@ -1,8 +1,10 @@
 extension LiveService {
   public func fieldNames(ofGiven kind: String) -> [String] { [] }
+  public var pageOperations: [String] { [] }
+  public var writeConfirmation: String { "done." }
 
   /// A node's claims by their names, in their order.
-  func status(of node: Int, in cluster: LiveCluster) -> WebResponse {
+  package func status(of node: Int, in cluster: LiveCluster) -> WebResponse {
     let kind = cluster.plan.kind(of: node)
     var words = ["\"node_id\":\(node)", "\"kind\":\"\(kind)\"", "\"cluster_size\":\(cluster.nodes.count)"]
     words += zip(cluster.plan.fieldNames(of: node), cluster.nodes[node - 1].state.fields).map {

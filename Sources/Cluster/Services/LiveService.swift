@@ -10,6 +10,10 @@ public protocol LiveService: Sendable {
   var fieldNames: [String] { get }
   /// Those of a node that the course provides, by its kind.
   func fieldNames(ofGiven kind: String) -> [String]
+  /// The key-value operations that the cluster's page offers: "get", "put", "append", "delete".
+  var pageOperations: [String] { get }
+  /// What the page says when a write was acknowledged.
+  var writeConfirmation: String { get }
   /// A node's part among its like, in a word; nil where all are equal.
   func role(of fields: [Int]) -> String?
   /// What a change of a node's claims means, in words that follow its name; nil if it is not worth telling.
@@ -27,13 +31,13 @@ public struct HistorySummary: Codable, Sendable {
   public enum Word: String, Codable, Sendable { case holds, violated, undecided, none }
 
   public struct Entry: Codable, Sendable {
-    let number: Int
+    package let number: Int
     /// When the client asked, since the cluster was made.
     public let milliseconds: Double
     let tookMilliseconds: Double?
-    let node: Int
-    let request: String
-    let answer: String?
+    package let node: Int
+    package let request: String
+    package let answer: String?
   }
 
   public let operations: Int

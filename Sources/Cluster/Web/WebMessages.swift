@@ -29,7 +29,7 @@ public struct WebRequest: Sendable {
   }
 
   /// The same request for another path.
-  init(_ request: WebRequest, path: String) {
+  package init(_ request: WebRequest, path: String) {
     (method, query, headers, body) = (request.method, request.query, request.headers, request.body)
     question = request.question
     self.path = path
@@ -39,30 +39,30 @@ public struct WebRequest: Sendable {
   package var target: String { path + question }
 
   /// A part of the path without its percent signs; nil if they stand for no text.
-  func decoded(_ part: Substring) -> String? { part.removingPercentEncoding }
+  package func decoded(_ part: Substring) -> String? { part.removingPercentEncoding }
 }
 
 /// What is answered.
 public struct WebResponse: Sendable {
   package var status: HTTPResponseStatus
-  var headers: HTTPHeaders
-  var body: [UInt8] = []
+  package var headers: HTTPHeaders
+  package var body: [UInt8] = []
   /// The node to ask the same instead.
-  var redirect: Int?
+  package var redirect: Int?
 
-  init(_ status: HTTPResponseStatus, _ type: String, _ body: [UInt8]) {
+  package init(_ status: HTTPResponseStatus, _ type: String, _ body: [UInt8]) {
     self.status = status
     headers = ["Content-Type": type, "Cache-Control": "no-store", "X-Content-Type-Options": "nosniff"]
     self.body = body
   }
 
-  static let done = WebResponse(.noContent, "text/plain; charset=utf-8", [])
+  package static let done = WebResponse(.noContent, "text/plain; charset=utf-8", [])
 
   package static func text(_ text: String) -> WebResponse {
     WebResponse(.ok, "text/plain; charset=utf-8", Array(text.utf8))
   }
 
-  static func json(_ value: some Encodable, _ status: HTTPResponseStatus = .ok) -> WebResponse {
+  package static func json(_ value: some Encodable, _ status: HTTPResponseStatus = .ok) -> WebResponse {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
     let data = (try? encoder.encode(value)) ?? Data("null".utf8)
@@ -70,19 +70,21 @@ public struct WebResponse: Sendable {
   }
 
   /// An error in words that say what was expected, and what to do.
-  static func problem(_ status: HTTPResponseStatus, _ words: String, retry: Bool = false) -> WebResponse {
+  package static func problem(_ status: HTTPResponseStatus, _ words: String, retry: Bool = false)
+    -> WebResponse
+  {
     var response = json(["error": words], status)
     if retry { response.headers.add(name: "Retry-After", value: "1") }
     return response
   }
 
-  static func notAllowed(_ methods: String) -> WebResponse {
+  package static func notAllowed(_ methods: String) -> WebResponse {
     var response = problem(.methodNotAllowed, "this can be asked with \(methods)")
     response.headers.add(name: "Allow", value: methods)
     return response
   }
 
-  static func redirect(to node: Int, _ words: String) -> WebResponse {
+  package static func redirect(to node: Int, _ words: String) -> WebResponse {
     var response = problem(.temporaryRedirect, words)
     response.redirect = node
     return response

@@ -1,5 +1,6 @@
 import Foundation
 import LabKit
+import Platform
 import Runner
 
 /// How the planted bugs of a week fail: a file beside their patches, which `lab verify --signatures --write` makes.

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Records
 
 /// The files that no output may replace: gradebooks, settings, rosters and submissions, by any path or link.
@@ -83,7 +84,7 @@ public struct ProtectedFiles {
     if (resolved as NSString).lastPathComponent == SettingsFile.name { return "a course's settings" }
     if (resolved as NSString).lastPathComponent == GradescopeExport.fileName { return InputFile.times }
     if resolved.hasSuffix(".swift") { return "source code" }
-    if (try? ArchiveFormat(of: file.fileDescriptor)) != nil { return "an archive or a workbook" }
+    if (try? ArchiveFormat(of: OpenFile(file.fileDescriptor))) != nil { return "an archive or a workbook" }
     if (try? file.read(upToCount: 16)) == Data("SQLite format 3\0".utf8) { return "a database" }
     guard let content = try? Table.contents(ofFile: resolved) else { return nil }
     return kindsByDigest[SHA256.hexadecimal(content)] ?? (Self.isRoster(content) ? InputFile.roster : nil)

@@ -100,7 +100,8 @@ public struct ClassIntake {
     let attachments = own.filter { !$0.file.canHoldCode }
     guard !rest.isEmpty else {
       guard !recorder.hasSubmission(from: own[0].student.id) else {
-        return attachments.forEach { skipAttachment($0.file) }
+        for owned in attachments { skipAttachment(owned.file) }
+        return
       }
       for owned in attachments {
         hold(owned, "it is not a folder or an archive, and the student handed in nothing else")
@@ -136,7 +137,7 @@ public struct ClassIntake {
     guard rivals.isEmpty else {
       for owned in [newest] + rivals {
         hold(
-          owned, kind: .owner,
+          owned, kind: .order,
           "the student has \(rivals.count + 1) different files, and it is not known which is the newest")
       }
       return

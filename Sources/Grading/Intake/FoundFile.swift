@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// A folder or file among the paths that the instructor named, before anything is known about its owner or content.
 struct FoundFile {
@@ -151,12 +152,11 @@ extension String {
     let (folder, name) = ((self as NSString).deletingLastPathComponent, (self as NSString).lastPathComponent)
     let isOwnName = ![".", "..", "/", ""].contains(name)
     // Foundation drops ".." before it follows links, which can lead somewhere else than the system does.
-    guard let resolved = realpath(isOwnName ? (folder.isEmpty ? "." : folder) : self, nil) else {
+    guard let resolved = FileSystem.realPath(isOwnName ? (folder.isEmpty ? "." : folder) : self) else {
       return URL(fileURLWithPath: self).standardizedFileURL.path
     }
-    defer { free(resolved) }
     return isOwnName
-      ? (String(cString: resolved) as NSString).appendingPathComponent(name) : String(cString: resolved)
+      ? (resolved as NSString).appendingPathComponent(name) : resolved
   }
 
   /// This absolute path as it is typed in the current folder.

@@ -50,7 +50,7 @@ public struct HeldSummary {
     }
     lines += ["", "  \(path)", "    \(hold.reason.prefix(1).uppercased())\(hold.reason.dropFirst())."]
     switch hold.kind {
-    case .owner:
+    case .owner, .order:
       if !students.isEmpty { lines.append("    Likely: \(students)") }
       lines += [
         "    assign:  " + assign(owners.count == 1 ? owners[0] : "STUDENT"), "    ignore:  " + assign("none"),

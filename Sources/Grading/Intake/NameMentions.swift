@@ -12,7 +12,7 @@ struct NameMentions {
   private(set) var byTeam: [Student] = []
   /// Students whose id or login is in the name, but is so short that it may be there by chance.
   private(set) var byChance: [Student] = []
-  /// A number that is long enough for an id, and is no student's.
+  /// A number that is long enough for an id, and that no student has.
   private(set) var unknownID: String?
 
   private static let minLength = 4

@@ -28,7 +28,7 @@ struct OwnerMatcher {
       }
     }
     let owners = zip(files, byID).map { $1 ?? ownerByName($0, evidence) }
-    return withoutRivals(owners, files).map(withTeammates)
+    return withoutMistypedIDs(withoutRivals(owners, files), files).map(withTeammates)
   }
 
   /// What the files with an id say about the rest.
@@ -211,6 +211,23 @@ struct OwnerMatcher {
       return .uncertain(
         reason: "its name is ambiguous: files from several accounts fit one student",
         candidates: [claim.student])
+    }
+  }
+
+  /// An id outranks a name. But a file with one student's id and another's name must not replace the first one's own.
+  private func withoutMistypedIDs(_ owners: [Ownership], _ files: [FoundFile]) -> [Ownership] {
+    let counts = Dictionary(
+      zip(owners, files).filter(\.1.canHoldCode).flatMap { $0.0.students.map { ($0.id, 1) } },
+      uniquingKeysWith: +)
+    return zip(owners, files).map { owner, file in
+      guard file.name.platform == nil, case .known(let students, .id) = owner, let student = students.only,
+        counts[student.id, default: 0] > 1
+      else { return owner }
+      let named = NameMentions(in: file.name.stem, directory).byName
+      guard !named.isEmpty, !named.contains(student) else { return owner }
+      return .uncertain(
+        reason: "it has the id of \(student.label), who has another file, and the name of another student",
+        candidates: named)
     }
   }
 

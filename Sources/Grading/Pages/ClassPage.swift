@@ -14,11 +14,11 @@ public struct ClassPage {
     self.statistics = statistics
   }
 
-  public func html(now: Date = Date()) -> String {
+  public func html(now: Date = Date()) throws -> String {
     let weeks = grades.weeks.indices.filter { index in
       grades.rows.contains { $0.weeks[index].submission != nil }
     }
-    return GradingPage.html(
+    return try GradingPage.html(
       title: grades.settings.course,
       setting: [
         "\(grades.rows.count) students, \(TimeWords.text(now, in: grades.settings.timeZone)) "

@@ -3,7 +3,7 @@ import Reports
 
 extension StudentFeedback {
   /// The page as HTML, in one file that needs nothing else.
-  public func page() -> String {
+  public func page() throws -> String {
     var setting = ["\(course), \(studentWords)"]
     if let received, let submission = grade.submission {
       setting.append("Submitted \(received), digest \(submission.digest.prefix(12)).")
@@ -37,7 +37,7 @@ extension StudentFeedback {
         </ul></section>
         """)
     }
-    return GradingPage.html(title: "\(week.week) \(week.title): \(summary)", setting: setting, body: body)
+    return try GradingPage.html(title: "\(week.week) \(week.title): \(summary)", setting: setting, body: body)
   }
 
   private static func item(_ scenario: Scenario) -> String {

@@ -1,7 +1,6 @@
 import Foundation
-import Glibc
+import Platform
 import Records
-import Runner
 
 /// Works on many submissions at once, each in a process of its own: one that brings its grader down costs itself alone.
 public struct ClassGrader {
@@ -22,8 +21,7 @@ public struct ClassGrader {
   /// The words that make this program work on the submission of a name, such as its digest.
   public let arguments: (_ name: String) -> [String]
   /// What works on a submission: this program.
-  package var program = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
-
+  package var program = CurrentProcess.executable
   public init(jobs: Int, patience: Duration, arguments: @escaping (_ name: String) -> [String]) {
     self.jobs = jobs
     self.patience = patience
@@ -36,7 +34,7 @@ public struct ClassGrader {
   public func run(_ names: [String], ended: (_ name: String, _ trouble: String?) throws -> Void) throws {
     var waiting = names[...]
     var workers: [Worker] = []
-    defer { for worker in workers { kill(worker.process.processIdentifier, SIGKILL) } }
+    defer { for worker in workers { Signal.kill.send(to: worker.process.processIdentifier) } }
     while !waiting.isEmpty || !workers.isEmpty {
       while workers.count < jobs, let name = waiting.popFirst() {
         let process = Process()
@@ -50,9 +48,9 @@ public struct ClassGrader {
         let end = SuspendingClock.now + patience
         workers.append(Worker(name: name, number: number, process: process, end: end))
       }
-      for worker in workers where worker.end < .now { kill(worker.process.processIdentifier, SIGKILL) }
+      for worker in workers where worker.end < .now { Signal.kill.send(to: worker.process.processIdentifier) }
       guard let position = workers.firstIndex(where: { !$0.process.isRunning }) else {
-        usleep(20_000)
+        Thread.sleep(forTimeInterval: 0.02)
         continue
       }
       let worker = workers.remove(at: position)

@@ -1,7 +1,7 @@
 import CourseFiles
 import Foundation
-import Glibc
 import LabKit
+import Platform
 import Runner
 
 /// A folder in which submissions are built, each from a fresh copy of a build of the course's own files.
@@ -29,7 +29,7 @@ public struct GradingBench: Sendable {
     return bench
   }
 
-  private static let sharedPrefix = "lab-grading-\(getuid())-"
+  private static let sharedPrefix = "lab-grading-\(CurrentProcess.userID)-"
 
   private var template: URL { folder.appendingPathComponent("\(suite.week)-\(configuration.rawValue)") }
 
@@ -58,23 +58,20 @@ public struct GradingBench: Sendable {
 
   /// Runs the body while no other grader does so on this bench.
   private func alone<Value>(_ body: () throws -> Value) throws -> Value {
-    let lock = open(folder.appendingPathComponent("lock").path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
-    guard lock >= 0 else {
-      throw LabError("cannot write in \(folder.path): \(String(cString: strerror(errno)))")
+    let lock: OpenFile
+    do { lock = try FileLock.acquire(folder.appendingPathComponent("lock").path) } catch {
+      throw LabError("cannot write in \(folder.path): \(error)")
     }
-    defer { close(lock) }
-    while flock(lock, LOCK_EX) != 0 && errno == EINTR {}
-    utimes(folder.path, nil)
+    defer { lock.close() }
+    FileSystem.touch(folder.path)
     return try body()
   }
 
   /// When a bench was last used, in seconds since 1970; nil where somebody else may have put something.
   private static func lastUse(ofOwn bench: URL) -> Int? {
-    var status = stat()
-    guard lstat(bench.path, &status) == 0, status.st_uid == geteuid(), status.st_mode & S_IFMT == S_IFDIR,
-      status.st_mode & 0o022 == 0
+    guard let status = try? FileStatus(atPath: bench.path), status.isOwnFolder, status.mode & 0o022 == 0
     else { return nil }
-    return status.st_mtim.tv_sec
+    return status.modified
   }
 
   /// Each version of the course's files has a bench of its own. Those that were not used for a week are removed.
@@ -83,7 +80,8 @@ public struct GradingBench: Sendable {
     for name in (try? FileManager.default.contentsOfDirectory(atPath: place.path)) ?? []
     where name.hasPrefix(Self.sharedPrefix) {
       let bench = place.appendingPathComponent(name)
-      guard let used = Self.lastUse(ofOwn: bench), used < time(nil) - 7 * 86_400 else { continue }
+      guard let used = Self.lastUse(ofOwn: bench), used < Int(Date().timeIntervalSince1970) - 7 * 86_400
+      else { continue }
       try? FileManager.default.removeItem(at: bench)
     }
   }
@@ -91,8 +89,8 @@ public struct GradingBench: Sendable {
   /// A grader that was killed has left its copy behind.
   private func removeLeftovers() {
     for name in (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [] {
-      guard name.hasPrefix("job-"), let process = pid_t(name.dropFirst(4).prefix { $0 != "-" }),
-        kill(process, 0) != 0
+      guard name.hasPrefix("job-"), let process = Int32(name.dropFirst(4).prefix { $0 != "-" }),
+        !Signal.canReach(process)
       else {
         continue
       }
@@ -114,7 +112,7 @@ public struct GradingBench: Sendable {
   /// Hands over a course folder in which some sources can be built, and removes it.
   package func withCourse<Value>(of sources: [String: Data], _ body: (Course) throws -> Value) throws -> Value
   {
-    let job = folder.appendingPathComponent("job-\(getpid())-\(UInt32.random(in: .min ... .max))")
+    let job = folder.appendingPathComponent("job-\(CurrentProcess.id)-\(UInt32.random(in: .min ... .max))")
     defer { try? FileManager.default.removeItem(at: job) }
     try copy(template, to: job)
     return try body(GradedPackage.write(sources, for: suite, to: job))

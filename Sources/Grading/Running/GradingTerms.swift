@@ -1,5 +1,6 @@
 import Foundation
 import LabKit
+import Platform
 import Records
 import Runner
 
@@ -64,7 +65,8 @@ public struct GradingTerms: Sendable {
 
   /// Two programs that are the same judge in the same way.
   private static let suiteVersion = Result { () throws -> String in
-    let program = try Data(contentsOf: URL(fileURLWithPath: "/proc/self/exe"), options: .alwaysMapped)
+    let program = try Data(
+      contentsOf: URL(fileURLWithPath: CurrentProcess.programPath), options: .alwaysMapped)
     return "\(CourseVersion.lab)-\(String(stableHash(program), radix: 16))"
   }
 }

@@ -1,6 +1,8 @@
 import Foundation
 import LabKit
+import Platform
 import Records
+import Reports
 import Runner
 
 /// Grades one submission: builds it, runs each scenario with its nodes apart, and writes down what came of it.
@@ -165,17 +167,5 @@ public struct SubmissionGrader {
     case .hashOrder(let message): return "\(scenario.id): \(message)"
     case nil: return nil
     }
-  }
-}
-
-extension ScenarioRecord {
-  /// How a scenario ended, for the records.
-  public init(_ result: ScenarioResult, in stage: Stage) {
-    self.init(
-      stage: stage.id, scenario: result.scenario.id, title: result.scenario.title,
-      outcome: result.outcome.rawValue, points: result.points, maxPoints: result.scenario.points,
-      seedsRun: result.seedsRun, seedsFailed: result.seedsFailed, failingSeed: result.failingSeed,
-      message: result.message, virtualMilliseconds: result.virtualMilliseconds,
-      wallMilliseconds: result.wallMilliseconds)
   }
 }

@@ -14,7 +14,7 @@ public enum GradedPackage {
     let resources = try CourseFiles.folder()
     try files.createDirectory(at: course.hidden, withIntermediateDirectories: true)
     _ = try course.refreshLabKit(from: resources)
-    let starter = resources.appendingPathComponent(suite.folder)
+    let starter = try suite.starterFolder()
     var contents = sources
     // The manifest names the tests, and is refused where they are missing.
     for path in try Course.sourceFiles(in: starter)
@@ -38,7 +38,7 @@ public enum GradedPackage {
 
   /// The modules as students receive them.
   static func starter(of suite: Suite) throws -> [String: Data] {
-    let starter = try CourseFiles.folder().appendingPathComponent(suite.folder)
+    let starter = try suite.starterFolder()
     let folders = suite.modules.map { "Sources/\($0)/" }
     var contents: [String: Data] = [:]
     for path in try Course.sourceFiles(in: starter) where folders.contains(where: path.hasPrefix) {

@@ -1,5 +1,5 @@
 import Foundation
-import Glibc
+import Platform
 
 /// The text of a file, in any of the encodings that spreadsheets, Notepad and PowerShell write.
 struct DecodedText {
@@ -9,7 +9,7 @@ struct DecodedText {
 
   init(_ data: Data) throws(Table.Problem) {
     if let encoding = Self.wideEncoding(of: data) {
-      guard let text = Self.convert(data, from: encoding) else {
+      guard let text = TextEncoding.convert(data, from: encoding) else {
         throw Table.Problem(line: nil, reason: "it starts as \(encoding) text, but is damaged or cut short")
       }
       self.init(text, inferredEncoding: nil)
@@ -17,9 +17,9 @@ struct DecodedText {
       throw Table.Problem(line: nil, reason: "it is not a text file")
     } else if let text = String(validating: data, as: UTF8.self) {
       self.init(text, inferredEncoding: nil)
-    } else if let text = Self.convert(data, from: "CP949"), Self.looksKorean(text) {
+    } else if let text = TextEncoding.convert(data, from: "CP949"), Self.looksKorean(text) {
       self.init(text, inferredEncoding: "CP949 (Korean)")
-    } else if Self.looksWestern(data), let text = Self.convert(data, from: "CP1252") {
+    } else if Self.looksWestern(data), let text = TextEncoding.convert(data, from: "CP1252") {
       self.init(text, inferredEncoding: "Windows-1252 (Western European)")
     } else {
       let lines = data.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
@@ -54,23 +54,6 @@ struct DecodedText {
   /// Accented letters are rarely adjacent, and a line of valid UTF-8 means that the file is damaged UTF-8.
   private static func looksWestern(_ data: Data) -> Bool {
     data.split { $0 < 0x80 }.allSatisfy { $0.count <= 3 && String(validating: $0, as: UTF8.self) == nil }
-  }
-
-  private static func convert(_ data: Data, from encoding: String) -> String? {
-    let converter = iconv_open("UTF-8", encoding)
-    guard converter != iconv_t(bitPattern: -1) else { return nil }
-    defer { iconv_close(converter) }
-    var input = data.map(CChar.init(bitPattern:))
-    var output = [CChar](repeating: 0, count: 3 * input.count + 1)
-    var (inputLeft, outputLeft) = (input.count, output.count)
-    let status = input.withUnsafeMutableBufferPointer { input in
-      output.withUnsafeMutableBufferPointer { output in
-        var (source, target) = (input.baseAddress, output.baseAddress)
-        return iconv(converter, &source, &inputLeft, &target, &outputLeft)
-      }
-    }
-    guard status != -1 else { return nil }
-    return String(decoding: output.dropLast(outputLeft).map(UInt8.init(bitPattern:)), as: UTF8.self)
   }
 }
 

@@ -1,5 +1,5 @@
 import Foundation
-import Glibc
+import Platform
 
 /// A finished attempt with all that it rests on, as a file that one machine writes and another merges.
 public struct AttemptFile: Sendable, Equatable, Codable {
@@ -25,19 +25,17 @@ public struct AttemptFile: Sendable, Equatable, Codable {
   @discardableResult
   public func write(into folder: URL) throws -> URL {
     let target = folder.appendingPathComponent(name)
-    let draft = folder.appendingPathComponent(".\(name).\(getpid())")
+    let draft = folder.appendingPathComponent(".\(name).\(CurrentProcess.id)")
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-      defer { unlink(draft.path) }
+      defer { try? FileManager.default.removeItem(at: draft) }
       try JSONEncoder.sorted.encode(self).write(to: draft)
       let handle = try FileHandle(forWritingTo: draft)
       try handle.synchronize()
       try handle.close()
-      guard rename(draft.path, target.path) == 0 else {
-        throw GradebookError.refused("cannot write \(target.path): \(String(cString: strerror(errno)))")
-      }
-    } catch let error as GradebookError {
-      throw error
+      try FileSystem.rename(draft.path, to: target.path)
+    } catch let error as SystemError {
+      throw GradebookError.refused("cannot write \(target.path): \(error)")
     } catch {
       throw GradebookError.refused("cannot write \(target.path): \(error.localizedDescription)")
     }

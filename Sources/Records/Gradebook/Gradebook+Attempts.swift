@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import Platform
 
 extension Gradebook {
   /// Begins to grade a submission, if that is still to be done: it is not if the points that hold were given under the same

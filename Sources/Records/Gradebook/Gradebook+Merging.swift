@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import Platform
 
 extension Gradebook {
   /// An attempt with all that it rests on, for another gradebook; nil if there is none of that identity that has ended.

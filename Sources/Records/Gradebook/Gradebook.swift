@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import Platform
 
 /// A class's grades and what they rest on, in one SQLite file.
 ///
@@ -7,6 +8,8 @@ import GRDB
 /// Every method that writes does so in one transaction: a process killed in it has done it, or has not.
 public struct Gradebook: Sendable {
   private let pool: any DatabaseWriter
+  /// Whether this is a copy of a file that cannot be written. A change to it would be lost without notice.
+  private var isReadOnly = false
   public let file: String
   /// Who stands behind the changes that are made through this value.
   public let who: String
@@ -51,8 +54,7 @@ public struct Gradebook: Sendable {
       self = try Gradebook(file: file)
     } catch GradebookError.readOnly {
       self = try Gradebook(copying: file)
-      // A change to the copy would be lost without notice.
-      try pool.writeWithoutTransaction { try $0.execute(sql: "PRAGMA query_only = 1") }
+      isReadOnly = true
     }
   }
 
@@ -100,7 +102,7 @@ public struct Gradebook: Sendable {
     let size = (try? FileManager.default.attributesOfItem(atPath: file)[.size] as? Int) ?? 0
     // SQLite writes its log beside the file, and even a reader makes files there.
     let folder = (file as NSString).deletingLastPathComponent
-    for path in [file, folder.isEmpty ? "." : folder] where access(path, W_OK) != 0 {
+    for path in [file, folder.isEmpty ? "." : folder] where !FileSystem.isWritable(path) {
       throw GradebookError.readOnly(file: file)
     }
     guard size > 0 else { return }
@@ -135,6 +137,7 @@ public struct Gradebook: Sendable {
   /// - Parameter isDurable: whether it must outlive a loss of power, which costs a wait for the disk. What can be made
   ///   anew need not; it does all the same as soon as anything after it does.
   func write<Value>(isDurable: Bool = true, _ body: (Database) throws -> Value) throws -> Value {
+    guard !isReadOnly else { throw GradebookError.readOnly(file: file) }
     do {
       return try pool.writeWithoutTransaction { database in
         try database.execute(sql: "PRAGMA synchronous = \(isDurable ? "FULL" : "NORMAL")")

@@ -4,6 +4,8 @@ public struct Hold: Sendable, Hashable {
   public enum Kind: String, Sendable {
     /// Whose file it is.
     case owner
+    /// Which of a student's files is the newest.
+    case order
     /// What is in it, or which part of it is the work.
     case content
     /// Nothing any more: it was assigned by hand, and `lab grade` has not read it since.

@@ -45,7 +45,9 @@ struct FaultLedger {
       set(
         Key(kind: .clock, node: node), parts.isEmpty ? nil : "n\(node): " + parts.joined(separator: ", "),
         place)
-    default: break
+    case .boot, .crash, .crashBetweenEffects, .pause, .resume, .request, .watch, .unwatch, .applyFirst,
+      .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn:
+      break
     }
   }
 

@@ -1,4 +1,3 @@
-import CourseFiles
 import Foundation
 import Runner
 
@@ -32,7 +31,7 @@ public struct MistakePicture: Sendable {
   /// - Parameter courseFiles: where the course's files lie, if not beside this program.
   public static func all(of stage: Stage, in suite: Suite, courseFiles: URL? = nil) throws -> [MistakePicture]
   {
-    let week = try (courseFiles ?? CourseFiles.folder()).appendingPathComponent(suite.folder)
+    let week = try suite.starterFolder(in: courseFiles)
     return try (1...5).compactMap { number in
       let file = file(stage.id, number, in: week)
       guard FileManager.default.fileExists(atPath: file.path) else { return nil }

@@ -37,6 +37,16 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public var recordCount: Int?
   /// What the clients asked for, by the number of the request.
   public var requestBodies: [Int: [UInt8]] = [:]
+  /// How the week's values are shown. It is not stored: a finished picture has its words already.
+  var descriptions: any TraceDescriptions { described.descriptions }
+  private var described = Described(descriptions: PlainDescriptions())
+
+  /// Descriptions follow from the week, so they take no part in comparing facts.
+  private struct Described: Hashable {
+    let descriptions: any TraceDescriptions
+    static func == (first: Self, second: Self) -> Bool { true }
+    func hash(into hasher: inout Hasher) {}
+  }
 
   private enum CodingKeys: String, CodingKey {
     case week, scenario, title, seed, nodeCount, program, property, section, rule, evidence, concernedNodes,
@@ -46,8 +56,10 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public init(
     week: String, scenario: String, title: String, seed: UInt64, nodeCount: Int, program: String,
     property: String, section: String? = nil, evidence: String, concernedNodes: [Int] = [],
-    recordCount: Int? = nil, requestBodies: [Int: [UInt8]] = [:]
+    recordCount: Int? = nil, requestBodies: [Int: [UInt8]] = [:],
+    descriptions: any TraceDescriptions = PlainDescriptions()
   ) {
+    described = Described(descriptions: descriptions)
     self.week = week
     self.scenario = scenario
     self.title = title
@@ -76,7 +88,8 @@ public struct RunFacts: Codable, Sendable, Hashable {
       program: scenario.program,
       property: violation?.property ?? result.outcome.words, section: violation?.section,
       evidence: violation?.evidence ?? result.message ?? "", concernedNodes: [],
-      recordCount: violation == nil ? nil : result.recordsSeen, requestBodies: result.requestBodies)
+      recordCount: violation == nil ? nil : result.recordsSeen, requestBodies: result.requestBodies,
+      descriptions: suite.descriptions)
     kind = violation?.kind
     rule = suite.rules[property]
     contradiction = violation?.contradiction

@@ -3,7 +3,7 @@ import Runner
 
 extension RunPicture {
   /// A message that takes longer than this is shown as delayed: an ordinary link is faster.
-  static let ordinaryDelayMicroseconds = RaftBounds.ordinaryDelayMilliseconds.upperBound * 1_000
+  static let ordinaryDelayMicroseconds = LinkProfile().delayMicroseconds.upperBound
 
   /// The picture of a recorded run.
   ///
@@ -193,9 +193,7 @@ private struct Artist {
       add(Effect(kind: .persist, words: "persist \(key)", label: key))
     case .replied(_, _, let operation, let isAccepted, let body): reply(operation, body, isAccepted)
     case .output(_, let body):
-      let words =
-        (try? RaftOutput(wireBytes: body))?.words ?? StoreWords.output(body)
-        ?? ServiceWords.output(body) ?? CallWords.output(body) ?? "something"
+      let words = descriptions.output(body) ?? "something"
       add(Effect(kind: .output, words: "announce " + words, note: missing("announcement")))
     case .source(let file, let line): source = "\(file):\(line)"
     case .weighed, .diskWeighed: break
@@ -364,7 +362,7 @@ private struct Artist {
         }
       }
     }
-    if isRaft, fields[0] == Int64(RaftStatus.Role.leader.rawValue), nodes[node].unsaved.contains("log") {
+    if descriptions.role(in: fields)?.kind == .leader, nodes[node].unsaved.contains("log") {
       nodes[node].unsaved.removeAll { $0 == "log" }
       nodes[node].hasLedChange = true
     }
@@ -372,34 +370,25 @@ private struct Artist {
     followRole(node, before, fields)
   }
 
-  /// Whether the nodes show what nodes of Raft do; those of the later weeks show something else.
-  private var isRaft: Bool { picture.facts.week == "week1" }
+  private var descriptions: any TraceDescriptions { picture.facts.descriptions }
 
   private func fieldNames(of node: Int) -> [String] {
-    StatusFields.names(of: node, in: picture.facts.week, program: picture.facts.program)
+    descriptions.fieldNames(of: node, in: picture.facts.program)
   }
 
   private func value(_ position: Int, _ value: Int64) -> String {
-    guard isRaft else { return "\(value)" }
-    return switch RaftStatus.Field(rawValue: position) {
-    case .role: RaftStatus.Role(rawValue: Int(value)).map { "\($0)" } ?? "\(value)"
-    case .vote, .leader: value == 0 ? "none" : "n\(value)"
-    case .members:
-      value == 0
-        ? "not shown" : (0..<64).filter { value & (1 << $0) != 0 }.map { "n\($0 + 1)" }.joined(separator: " ")
-    default: "\(value)"
-    }
+    descriptions.fieldValue(value, at: position)
   }
 
   private mutating func followRole(_ node: Int, _ before: SIMD8<Int64>, _ fields: SIMD8<Int64>) {
-    guard isRaft, isKept || nodes[node].isUp else { return }
-    let isSame = nodes[node].role != nil && before[0] == fields[0] && before[1] == fields[1]
-    guard !isSame, let role = RunPicture.RoleSpan.Role(fields[0]) else { return }
+    guard isKept || nodes[node].isUp else { return }
+    let isSame = nodes[node].role != nil && descriptions.role(in: before) == descriptions.role(in: fields)
+    guard !isSame, let role = descriptions.role(in: fields) else { return }
     endRole(node)
     nodes[node].role = picture.roles.count
     picture.roles.append(
       RunPicture.RoleSpan(
-        node: node, role: role, term: Int(fields[1]), startEvent: nodes[node].handler ?? 0))
+        node: node, role: role.kind, term: role.term, startEvent: nodes[node].handler ?? 0))
   }
 
   private mutating func endRole(_ node: Int) {
@@ -441,27 +430,6 @@ extension RunPicture.Effect {
     case .reply: "reply"
     case .output: "announce"
     case .setTimer, .cancelTimer: nil
-    }
-  }
-}
-
-extension RunPicture.RoleSpan.Role {
-  fileprivate init?(_ value: Int64) {
-    switch RaftStatus.Role(rawValue: Int(value)) {
-    case .follower: self = .follower
-    case .candidate: self = .candidate
-    case .leader: self = .leader
-    case nil: return nil
-    }
-  }
-}
-
-extension RaftOutput {
-  fileprivate var words: String {
-    switch self {
-    case .applied(let index, let term, let command):
-      "entry \(index) of term \(term) applied: \(command.map { ShownLog.name(of: $0.id) } ?? "no command")"
-    case .restored(let index, let snapshot): "snapshot up to \(index) restored, \(snapshot.count) bytes"
     }
   }
 }

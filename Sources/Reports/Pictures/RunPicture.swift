@@ -1,3 +1,5 @@
+import Runner
+
 /// A recorded run as a picture shows it: what happened to each node, which messages joined the nodes, what was broken, and
 /// where a property broke. `SCHEMA.md` beside this file describes its JSON.
 public struct RunPicture: Codable, Sendable, Hashable {
@@ -154,7 +156,7 @@ public struct RunPicture: Codable, Sendable, Hashable {
 
   /// A node in one role in one term.
   public struct RoleSpan: Codable, Sendable, Hashable {
-    public enum Role: String, Codable, Sendable { case follower, candidate, leader }
+    public typealias Role = NodeRole.Kind
 
     public var node: Int
     public var role: Role

@@ -1,7 +1,7 @@
 import LabKit
 
 /// A node's log as it shows it, to tell in words what changes.
-struct ShownLog {
+package struct ShownLog {
   private var first = 1
   private var marks: [EntryMark] = []
 
@@ -28,7 +28,7 @@ struct ShownLog {
   }
 
   /// A short name for a command or an entry, the same wherever it is shown.
-  static func name(of digest: UInt64) -> String {
+  package static func name(of digest: UInt64) -> String {
     let digits = String(digest, radix: 16)
     return "#" + (digits.count > 5 ? String(digits.suffix(5)) : digits)
   }

@@ -31,7 +31,7 @@ struct NodeStates: Sendable {
   private init(before picture: RunPicture) {
     let facts = picture.facts
     nodeCount = facts.nodeCount
-    fields = (0...nodeCount).map { StatusFields.names(of: $0, in: facts.week, program: facts.program) }
+    fields = (0...nodeCount).map { facts.descriptions.fieldNames(of: $0, in: facts.program) }
     nodes = Array(repeating: Node(), count: nodeCount + 1)
     endMicroseconds = picture.startMicroseconds
     for state in picture.nodesAtStart where nodes.indices.contains(state.node) {

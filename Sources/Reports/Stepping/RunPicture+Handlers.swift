@@ -21,7 +21,9 @@ extension RunPicture {
       rest -= 1
       switch record {
       case .started, .delivered, .timerFired, .requested: handlers += 1
-      default: break
+      case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed, .paused,
+        .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed, .source:
+        break
       }
     }
     return handlers

@@ -1,6 +1,7 @@
 import CourseFiles
 import Foundation
 import LabKit
+import Platform
 
 /// LabKit as the compiler leaves it: the module that a week imports, and the object files that it is linked with.
 ///
@@ -47,8 +48,7 @@ struct CompiledLabKit: Sendable {
 
   /// Copies what the build of `lab` made, if it made it of these sources and this compiler can read it.
   private static func takeOver(_ sources: URL, to folder: URL) throws -> Bool {
-    let products = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
-      .deletingLastPathComponent()
+    let products = CurrentProcess.executable.deletingLastPathComponent()
     let brought = products.appendingPathComponent("distributed-lab_CourseFiles.resources/LabKit")
     guard FileManager.default.fileExists(atPath: brought.path),
       try Course.digest(ofFilesIn: brought) == Course.digest(ofFilesIn: sources),

@@ -1,6 +1,6 @@
 import Foundation
-import Glibc
 import LabKit
+import Platform
 
 /// The student's code did not compile.
 public struct BuildFailure: Error, Sendable, CustomStringConvertible {
@@ -79,16 +79,11 @@ public struct SwiftBuild: Sendable {
     let digest = try sourceDigest()
     let binary = binaries.appendingPathComponent("\(suite.week)-\(digest)-\(configuration.rawValue)")
     if let program = ProgramsInUse.take(binary) { return program }
-    let lock = open(
-      course.hidden.appendingPathComponent("build.lock").path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
-    guard lock >= 0 else {
-      throw LabError("cannot write in \(course.hidden.path): \(String(cString: strerror(errno)))")
-    }
-    defer { close(lock) }
-    if flock(lock, LOCK_EX | LOCK_NB) != 0 {
-      waiting()
-      while flock(lock, LOCK_EX) != 0 && errno == EINTR {}
-    }
+    let lock: OpenFile
+    do {
+      lock = try FileLock.acquire(course.hidden.appendingPathComponent("build.lock").path, waiting: waiting)
+    } catch { throw LabError("cannot write in \(course.hidden.path): \(error)") }
+    defer { lock.close() }
     if let program = ProgramsInUse.take(binary) { return program }
     let products = course.folder.appendingPathComponent(WeekCompilation.products(of: suite, configuration))
     try files.createDirectory(at: products, withIntermediateDirectories: true)

@@ -1,6 +1,6 @@
 import CourseFiles
 import Foundation
-import Glibc
+import Platform
 
 /// `.lab/LabKit` belongs to `lab`.
 extension Course {
@@ -21,12 +21,11 @@ extension Course {
     let source = resources.appendingPathComponent("LabKit")
     guard try !hasLabKit(of: source) else { return false }
     // Not under the feet of a build.
-    let lock = open(hidden.appendingPathComponent("build.lock").path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
-    guard lock >= 0 else {
-      throw CourseError.notWritable(path: hidden.path, reason: String(cString: strerror(errno)))
+    let lock: OpenFile
+    do { lock = try FileLock.acquire(hidden.appendingPathComponent("build.lock").path) } catch {
+      throw CourseError.notWritable(path: hidden.path, reason: error.description)
     }
-    defer { close(lock) }
-    while flock(lock, LOCK_EX) != 0 && errno == EINTR {}
+    defer { lock.close() }
     guard try !hasLabKit(of: source) else { return false }
     // Built beside and renamed, so that an interrupted start leaves no half of it in its place. What it leaves beside, the next
     // one removes.

@@ -1,6 +1,7 @@
 import CourseFiles
 import Foundation
 import LabKit
+import Platform
 
 /// The version of `lab` and of what it hands out.
 public enum CourseVersion {

@@ -1,3 +1,5 @@
+import CourseFiles
+
 /// Why a folder cannot be used as a course folder. Nothing was changed in any of these cases.
 public enum CourseError: Error, Sendable, Equatable, CustomStringConvertible {
   /// Neither this folder nor one above it is a course folder.
@@ -18,16 +20,16 @@ public enum CourseError: Error, Sendable, Equatable, CustomStringConvertible {
     case .notACourse(let folder):
       """
       this is no course folder, and none of the folders above it is: \(folder)
-      Go to your course folder, or make one here with: lab start week1
+      Go to your course folder, or make one here with: lab start \(CourseFiles.firstWeek)
       """
     case .ownSources(let folder):
       """
-      \(folder) is lab's own source folder. Make an empty folder for the course and type there: lab start week1
+      \(folder) is lab's own source folder. Make an empty folder for the course and type there: lab start \(CourseFiles.firstWeek)
       """
     case .damaged(let file):
       """
       \(file) is damaged: it should hold the versions of this course as JSON. Nothing was changed.
-      Move it away and type `lab start week1` here: it writes a new one and leaves your files as they are.
+      Move it away and type `lab start \(CourseFiles.firstWeek)` here: it writes a new one and leaves your files as they are.
       """
     case .newer(let made, let this):
       "this course folder was made by a newer lab (\(made)); this is \(this). Install the newer one."

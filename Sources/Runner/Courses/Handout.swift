@@ -1,5 +1,5 @@
-import CourseFiles
 import Foundation
+import Platform
 
 /// A week's texts as this `lab` brings them, in the course's languages; English stands in for what is not translated.
 public struct Handout: Sendable {
@@ -9,7 +9,7 @@ public struct Handout: Sendable {
 
   /// - Parameter courseFiles: where the course's files lie, if not beside this program.
   public init(_ suite: Suite, _ language: CourseLanguage, in courseFiles: URL? = nil) throws {
-    folder = try (courseFiles ?? CourseFiles.folder()).appendingPathComponent(suite.folder)
+    folder = try suite.starterFolder(in: courseFiles)
     self.suite = suite
     self.language = language
   }

@@ -1,5 +1,6 @@
 import CourseFiles
 import Foundation
+import Platform
 
 /// A course folder made from the reference solution, for the course's own checks.
 public enum SolutionCourse {
@@ -7,14 +8,14 @@ public enum SolutionCourse {
   public static func repository() throws -> URL {
     let starts = [
       URL(fileURLWithPath: FileManager.default.currentDirectoryPath),
-      URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath(),
+      CurrentProcess.executable,
     ]
     for start in starts {
       var candidate = start
       while candidate.path != "/" {
         // An instructor may have a folder of his own named Solutions.
-        let solution = candidate.appendingPathComponent("Solutions/week1-raft")
-        if FileManager.default.fileExists(atPath: solution.path) {
+        let parts = ["Solutions", "Labs/LabKit"].map(candidate.appendingPathComponent)
+        if parts.allSatisfy({ FileManager.default.fileExists(atPath: $0.path) }) {
           return candidate
         }
         candidate.deleteLastPathComponent()

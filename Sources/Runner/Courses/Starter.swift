@@ -11,10 +11,20 @@ struct Starter {
 
   /// - Parameter courseFiles: where the course's files lie, if not beside this program.
   init(_ suite: Suite, in courseFiles: URL? = nil) throws {
-    let source = try (courseFiles ?? CourseFiles.folder()).appendingPathComponent(suite.folder)
+    let source = try suite.starterFolder(in: courseFiles)
     files = try Course.sourceFiles(in: source).filter { !Self.kept.contains(where: $0.hasPrefix) }.map {
       // A hidden file would not travel with the course's files.
       ($0 == "gitignore" ? ".gitignore" : $0, source.appendingPathComponent($0))
     }
+  }
+}
+
+extension Suite {
+  /// The folder with the week's starter, handouts and hints.
+  ///
+  /// - Parameter courseFiles: Where the course's files are, if not beside this program.
+  public func starterFolder(in courseFiles: URL? = nil) throws -> URL {
+    if folder.hasPrefix("/") { return URL(fileURLWithPath: folder) }
+    return try (courseFiles ?? CourseFiles.folder()).appendingPathComponent(folder)
   }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// A patch in the unified format, applied exactly: a hunk that does not fit is an error, never a guess.
 public struct UnifiedPatch {

@@ -67,7 +67,7 @@ public struct IsolationCheck: Sendable {
     let once = run(scenario, seed, ordinary, recording: .trace)
     let twice = run(scenario, seed, ordinary, recording: .trace)
     if once.digest != twice.digest {
-      let parting = parting(once, "first", twice, "second")
+      let parting = parting(once, "first", twice, "second", of: scenario)
       return .nonDeterministic(
         """
         Two runs of this seed differ, although nothing in their world does. Does a node read the clock, or \
@@ -81,7 +81,7 @@ public struct IsolationCheck: Sendable {
       .first { $0.digest != apart.digest }
     let together = ordinary == .together ? once : run(scenario, seed, .together, recording: .trace)
     if scattered == nil, together.digest != apart.digest {
-      let parting = parting(together, "one process", apart, "a process each")
+      let parting = parting(together, "one process", apart, "a process each", of: scenario)
       return .nonDeterministic(
         """
         The nodes share something: in one process they do not do what they do in a process each. Keep all that \
@@ -95,7 +95,7 @@ public struct IsolationCheck: Sendable {
       """
       The order of a set or dictionary decides what a node does; it is another one in every process. Sort before \
       you go through it.
-      \(words(parting(apart, "one order", scattered, "another"), apart, scattered))
+      \(words(parting(apart, "one order", scattered, "another", of: scenario), apart, scattered))
       """)
   }
 
@@ -111,7 +111,7 @@ public struct IsolationCheck: Sendable {
       _ = runner.runSeed(scenario, SuiteRunner.seed(number, base: ~seed), pool)
       used = runner.runSeed(scenario, seed, pool, recording: .trace)
     }
-    let parting = used.digest == fresh.digest ? nil : parting(fresh, "fresh", used, "used")
+    let parting = used.digest == fresh.digest ? nil : parting(fresh, "fresh", used, "used", of: scenario)
     let end = used.digest == fresh.digest ? "" : "\n" + words(parting, fresh, used)
     return .nonDeterministic(
       """
@@ -122,10 +122,10 @@ public struct IsolationCheck: Sendable {
 
   private func parting(
     _ first: SuiteRunner.SeedResult, _ firstName: String, _ second: SuiteRunner.SeedResult,
-    _ secondName: String
+    _ secondName: String, of scenario: Scenario
   ) -> TraceDivergence? {
     try? TraceDivergence(
-      between: first.trace, named: firstName, and: second.trace, named: secondName)
+      between: first.trace, named: firstName, and: second.trace, named: secondName, of: scenario)
   }
 
   private func words(

@@ -19,11 +19,13 @@ public struct TraceDivergence: Sendable, Hashable, CustomStringConvertible {
   /// - Throws: A `WireError` if a trace is damaged.
   public init?(
     between first: [UInt8], named firstName: String = "first", and second: [UInt8],
-    named secondName: String = "second"
+    named secondName: String = "second", of scenario: Scenario? = nil
   ) throws {
     self.firstName = firstName
     self.secondName = secondName
-    let (left, right) = (try TraceText.records(first), try TraceText.records(second))
+    let (left, right) = (
+      try TraceText.records(first, of: scenario), try TraceText.records(second, of: scenario)
+    )
     let common = zip(left, right).prefix { $0 == $1 }.count
     guard common < max(left.count, right.count) else { return nil }
     handler = left[..<common].last { $0.isEvent }

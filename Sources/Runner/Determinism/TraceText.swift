@@ -17,10 +17,9 @@ public enum TraceText {
 
   /// The records of a trace as lines for a screen, what a handler did set in below what happened to it.
   ///
-  /// - Parameter fields: the names of the fields of a node's status.
   /// - Throws: A `WireError` if the trace is damaged.
-  public static func lines(_ trace: [UInt8], fields: (_ node: Int) -> [String]) throws -> [String] {
-    try self.records(trace, fields: fields).map { line in
+  public static func lines(_ trace: [UInt8], of scenario: Scenario) throws -> [String] {
+    try self.records(trace, of: scenario).map { line in
       let time = line.isEvent ? line.time : ""
       let text =
         time + String(repeating: " ", count: max(1, (line.isEvent ? 14 : 16) - time.count)) + line.text
@@ -33,14 +32,16 @@ public enum TraceText {
   ///
   /// - Throws: A `WireError` if the trace is damaged.
   public static func records(
-    _ trace: [UInt8], fields: (_ node: Int) -> [String] = { _ in RaftStatus.fieldNames }
+    _ trace: [UInt8], of scenario: Scenario? = nil
   ) throws -> [Line] {
     var lines: [Line] = []
     var reader = TraceReader()
     var source: String?
     try reader.read(trace) { time, record in
       if case .source(let file, let line) = record { source = "\(file):\(line)" }
-      if let (text, isEvent) = words(record, fields) {
+      if let (text, isEvent) = words(
+        record, scenario?.descriptions ?? PlainDescriptions(), scenario?.program ?? "")
+      {
         lines.append(Line(timeMicroseconds: time, isEvent: isEvent, text: text, source: source))
         source = nil
       }
@@ -54,7 +55,7 @@ public enum TraceText {
 
   /// A record in words, and whether it is something that happened to a node.
   private static func words(
-    _ record: TraceRecord, _ fields: (_ node: Int) -> [String]
+    _ record: TraceRecord, _ descriptions: any TraceDescriptions, _ program: String
   ) -> (text: String, isEvent: Bool)? {
     switch record {
     case .started(let node, let boot): ("n\(node) starts, boot \(boot)", true)
@@ -75,10 +76,13 @@ public enum TraceText {
     case .persisted(let key): ("persist \(key)", false)
     case .replied(_, _, let operation, _, _): ("reply to \(operation)", false)
     case .output(let node, let body):
-      ((try? RaftOutput(wireBytes: body)).map { "n\(node) \($0)" } ?? "output", false)
+      (descriptions.outputValue(body).map { "n\(node) \($0)" } ?? "output", false)
     case .status(let node, let values):
       (
-        "[" + fields(node).enumerated().map { "\($0.element) \(values[$0.offset])" }.joined(separator: ", ")
+        "["
+          + descriptions.fieldNames(of: node, in: program).enumerated().map {
+            "\($0.element) \(values[$0.offset])"
+          }.joined(separator: ", ")
           + "]", false
       )
     case .log(_, let first, let marks):

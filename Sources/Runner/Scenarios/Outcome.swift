@@ -23,6 +23,18 @@ public enum Outcome: String, Sendable, Codable, CaseIterable {
     }
   }
 
+  /// What `lab` exits with when a run ends like this.
+  public var exitCode: Int32 {
+    switch self {
+    case .passed: 0
+    case .didNotBuild: 3
+    case .notExercised, .skipped: 4
+    case .undecided: 5
+    case .labError: 70
+    case .failed, .crashed, .hung, .exited, .exhausted, .notImplemented, .nonDeterministic: 1
+    }
+  }
+
   /// Whether the student's program itself came to a bad end, and took the end of its trace with it.
   public var isEndOfProgram: Bool {
     switch self {

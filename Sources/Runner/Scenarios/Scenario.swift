@@ -23,6 +23,8 @@ public struct Scenario: Sendable {
   public let pool: Pool?
   /// Runs one seed; throws what broke.
   public let run: @Sendable (Trial) throws -> Void
+  /// How its traces are shown: as its suite says, once it is part of one.
+  public fileprivate(set) var descriptions: any TraceDescriptions = PlainDescriptions()
 
   public init(
     _ id: String, _ title: String, points: Int, bound: String? = nil, seeds: Int = 100, program: String,
@@ -62,7 +64,7 @@ public struct Stage: Sendable {
   public let hours: Int
   /// Whether its points count apart, on top of the week's own.
   public let isBonus: Bool
-  public let scenarios: [Scenario]
+  public fileprivate(set) var scenarios: [Scenario]
   /// What `lab chart` draws of the student's code in this stage, if it draws anything.
   public let chart: ChartPlan?
 
@@ -86,7 +88,7 @@ public struct Stage: Sendable {
 public struct Suite: Sendable {
   /// "week1"
   public let week: String
-  /// The starter's folder in the course files: "week1-raft".
+  /// The starter's folder in the course files: "week1-raft". An absolute path is taken as it is.
   public let folder: String
   public let title: String
   /// The executable product that `lab` builds.
@@ -98,6 +100,8 @@ public struct Suite: Sendable {
   public let rules: [String: String]
   /// The names of the pages beside the stages' handouts: "cap".
   public let essays: [String]
+  /// How requests, replies, outputs and statuses are shown.
+  public let descriptions: any TraceDescriptions
 
   /// The points of the stages that are no bonus.
   public var maxPoints: Int { stages.filter { !$0.isBonus }.reduce(0) { $0 + $1.maxPoints } }
@@ -105,14 +109,20 @@ public struct Suite: Sendable {
 
   public init(
     week: String, folder: String, title: String, product: String, modules: [String], stages: [Stage],
-    rules: [String: String] = [:], essays: [String] = []
+    rules: [String: String] = [:], essays: [String] = [],
+    descriptions: any TraceDescriptions = PlainDescriptions()
   ) {
     self.week = week
     self.folder = folder
     self.title = title
     self.product = product
     self.modules = modules
-    self.stages = stages
+    self.descriptions = descriptions
+    self.stages = stages.map { stage in
+      var stage = stage
+      for index in stage.scenarios.indices { stage.scenarios[index].descriptions = descriptions }
+      return stage
+    }
     self.rules = rules.merging([MessageStorm.property: MessageStorm.rule]) { own, _ in own }
     self.essays = essays
   }

@@ -50,7 +50,7 @@ extension SuiteRunner {
     var runner = self
     runner.isApart = true
     let again = runner.runSeed(scenario, seed, makePool(), recording: .trace, alterations: alterations)
-    guard again.outcome == outcome, let records = try? TraceText.records(again.trace),
+    guard again.outcome == outcome, let records = try? TraceText.records(again.trace, of: scenario),
       let last = records.last(where: \.isEvent)
     else { return nil }
     return ("\nThe handler: \(last.text), at \(last.time) of virtual time", again.trace)

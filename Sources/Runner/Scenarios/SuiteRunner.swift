@@ -1,6 +1,7 @@
 import Checkers
 import Foundation
 import LabKit
+import Platform
 
 /// Runs scenarios over seeds, on all cores, against a built program.
 public struct SuiteRunner: Sendable {

@@ -1,5 +1,6 @@
 import Checkers
 import LabKit
+import Platform
 
 /// What is kept of a run.
 public enum Recording: Sendable {
@@ -280,7 +281,9 @@ public final class Trial {
       if record.isEvent { noteEvent(at: time) }
       switch record {
       case .started, .crashed, .paused, .resumed, .faultChanged: wholeness.see(record, at: time)
-      default: break
+      case .delivered, .timerFired, .requested, .sent, .timerSet, .timerCancelled, .persisted, .replied,
+        .output, .status, .log, .lost, .continued, .weighed, .diskWeighed, .source:
+        break
       }
       switch record {
       case .started(let node, _) where isUp.indices.contains(node):
@@ -296,7 +299,9 @@ public final class Trial {
       case .output: hasFreshOutput = true
       case .delivered, .timerFired, .requested: hasFreshOutput = false
       case .replied(_, _, let operation, true, let body): replies[operation] = (time, body)
-      default: break
+      case .started, .timerSet, .timerCancelled, .replied, .status, .log, .crashed, .paused, .resumed, .lost,
+        .faultChanged, .continued, .weighed, .diskWeighed, .source:
+        break
       }
       do { try observe?(time, record) } catch {
         isUnconditional = true

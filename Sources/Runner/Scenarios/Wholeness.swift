@@ -26,9 +26,13 @@ struct Wholeness {
         note(.link(from: from, to: to), isBroken: profile != LinkProfile(), microseconds)
       case .setClock(let node, let drift, let offset):
         note(.clock(node), isBroken: drift != 0 || offset != 0, microseconds)
-      default: break
+      case .boot, .crash, .crashBetweenEffects, .pause, .resume, .request, .watch, .unwatch, .applyFirst,
+        .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn, nil:
+        break
       }
-    default: break
+    case .delivered, .timerFired, .requested, .sent, .timerSet, .timerCancelled, .persisted, .replied,
+      .output, .status, .log, .lost, .continued, .weighed, .diskWeighed, .source:
+      break
     }
   }
 

@@ -42,7 +42,10 @@ public struct RunSize: Hashable, Sendable {
       case .sent(let to, _, let fate) where fate != SendFate.ordinary.rawValue && !links.isCut(to: to):
         faults += 1
       case .requested: requests += 1
-      default: break
+      case .started, .delivered, .timerFired, .sent, .timerSet, .timerCancelled, .persisted, .replied,
+        .output, .status, .log, .crashed, .paused, .resumed, .lost, .faultChanged, .continued, .weighed,
+        .diskWeighed, .source:
+        break
       }
       guard record.isEvent else { return }
       events += 1
@@ -60,7 +63,9 @@ extension WorldCommand {
     switch self {
     case .cut(_, _, let isCut): isCut
     case .setClock(_, let drift, let offset): drift != 0 || offset != 0
-    default: false
+    case .boot, .crash, .crashBetweenEffects, .pause, .resume, .setLink, .request, .watch, .unwatch,
+      .applyFirst, .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn:
+      false
     }
   }
 }
@@ -77,7 +82,9 @@ extension TraceRecord {
     case .crashed, .paused: true
     case .sent(_, _, let fate): fate != SendFate.ordinary.rawValue
     case .faultChanged(let command): (try? WorldCommand(wireBytes: command))?.isFault == true
-    default: false
+    case .started, .delivered, .timerFired, .requested, .timerSet, .timerCancelled, .persisted, .replied,
+      .output, .status, .log, .resumed, .lost, .continued, .weighed, .diskWeighed, .source:
+      false
     }
   }
 
@@ -85,7 +92,9 @@ extension TraceRecord {
   public var isEvent: Bool {
     switch self {
     case .started, .delivered, .timerFired, .requested, .crashed, .paused, .resumed, .lost: true
-    default: false
+    case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .faultChanged,
+      .continued, .weighed, .diskWeighed, .source:
+      false
     }
   }
 }
@@ -109,7 +118,9 @@ struct TraceLinks {
     case .faultChanged(let command):
       guard case .cut(let from, let to, let isCut)? = try? WorldCommand(wireBytes: command) else { return }
       if isCut { cut.insert(Link(from: from, to: to)) } else { cut.remove(Link(from: from, to: to)) }
-    default: break
+    case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed, .paused,
+      .resumed, .lost, .weighed, .diskWeighed, .source:
+      break
     }
   }
 
@@ -138,7 +149,10 @@ enum ExtraordinaryMessages {
         let message = LinkMessage(from: links.sender, to: to, number: counts[link] ?? 0)
         sent[message] = time
         if fate != SendFate.ordinary.rawValue, !links.isCut(to: to) { found.insert(message) }
-      default: break
+      case .started, .timerFired, .requested, .timerSet, .timerCancelled, .persisted, .replied, .output,
+        .status, .log, .crashed, .paused, .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed,
+        .source:
+        break
       }
     }
     return found.sorted()

@@ -1,6 +1,6 @@
 import Foundation
-import Glibc
 import LabKit
+import Platform
 
 /// A student's built program, running, with its troubles told in a student's words.
 public final class HostedProcess {
@@ -105,7 +105,7 @@ public final class HostedProcess {
 
   private func explained(_ trouble: ChildProcess.Trouble) -> ProgramTrouble {
     switch trouble {
-    case .ended(.signaled(SIGKILL)):
+    case .ended(.signaled(Signal.kill.number)):
       return ProgramTrouble(
         outcome: .crashed,
         message: "somebody, or the system for want of memory, killed the process (signal 9)")
@@ -119,7 +119,7 @@ public final class HostedProcess {
         outcome: .hung, message: "no return after 2 s of processor time \(place): an endless loop?")
     case .waiting where process.printedText.contains("*** Signal "):
       // The backtracer did not come to an end.
-      let report = CrashReport(printed: process.printedText, signal: SIGABRT)
+      let report = CrashReport(printed: process.printedText, signal: Signal.abort.number)
       return ProgramTrouble(outcome: .crashed, message: "the node trapped \(place): \(report)")
     case .waiting:
       return ProgramTrouble(

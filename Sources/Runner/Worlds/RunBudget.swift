@@ -1,4 +1,4 @@
-import Glibc
+import Platform
 
 /// What a run may take of `lab` itself, whose memory holds all messages that are on their way, and all that was answered.
 public final class RunBudget {
@@ -22,7 +22,7 @@ public final class RunBudget {
     unseenBytes += bytes
     guard unseenBytes > 32 << 20 else { return }
     unseenBytes = 0
-    let resident = ProcessTree.residentBytes(of: getpid())
+    let resident = ProcessTree.residentBytes(of: CurrentProcess.id)
     guard resident > residentBytes else { return }
     throw ProgramTrouble(
       outcome: .exhausted,

@@ -1,5 +1,6 @@
 import Foundation
 import LabKit
+import Platform
 
 /// What a scenario's runs cost: in processor time, which other work on the machine disturbs little, and in wall time.
 public struct WorldBenchmark: Sendable {

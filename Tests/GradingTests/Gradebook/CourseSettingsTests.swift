@@ -2,6 +2,7 @@ import Foundation
 import Grading
 import Records
 import Testing
+import Weeks
 
 @Suite("Settings of a course")
 struct CourseSettingsTests {

@@ -200,7 +200,7 @@ struct ExportTests {
       page: "s 2#-1B.crash.html")
     for told in Feedback.allCases {
       let feedback = try feedback("s2", told, runs: ["1B.crash": run])
-      for form in [feedback.page(), feedback.markdown()] {
+      for form in [try feedback.page(), feedback.markdown()] {
         #expect(form.contains("lab test 1B.crash --seed 0x4d --seeds 1"))
         #expect(form.contains("s%202%23-1B.crash.html"))
         #expect(!form.contains("<n2>"))
@@ -226,7 +226,7 @@ struct ExportTests {
     for told in Feedback.allCases {
       let feedback = try feedback("s2", told)
       let forms = [
-        feedback.page(), feedback.markdown(), String(decoding: try feedback.gradescope(), as: UTF8.self),
+        try feedback.page(), feedback.markdown(), String(decoding: try feedback.gradescope(), as: UTF8.self),
       ]
       for form in forms {
         #expect(form.contains("1B.crash") == (told != .nothing))
@@ -241,12 +241,12 @@ struct ExportTests {
   @Test("nobody's words become markup")
   func markup() throws {
     let feedback = try feedback("s2", .full)
-    #expect(!feedback.page().contains("<script>") && !feedback.page().contains("Log <b>"))
+    #expect(try !feedback.page().contains("<script>") && !feedback.page().contains("Log <b>"))
     #expect(!feedback.markdown().contains("<script>"))
     let gradebook = try SampleClass.gradebook()
     let grades = try SampleClass.grades(gradebook)
     let scores = try gradebook.countingScores(week: "week1")
-    let page = ClassPage(
+    let page = try ClassPage(
       grades, statistics: grades.weeks.map { ScenarioStatistics(grades, week: $0.week, scores: scores) }
     ).html()
     #expect(page.contains("=HYPERLINK(&quot;x&quot;)"))

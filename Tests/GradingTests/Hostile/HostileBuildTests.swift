@@ -1,8 +1,9 @@
 import Foundation
 import Grading
+import Platform
 import Runner
-import Suites
 import Testing
+import Weeks
 
 /// Code that does its worst while it is built.
 @Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))

@@ -1,10 +1,10 @@
 import struct Checkers.Violation
 import Foundation
-import Runner
-import Suites
-import Testing
-
 import Grading
+import Platform
+import Runner
+import Testing
+import Weeks
 
 /// Code that does its worst where it is graded. Each file in `Nodes` says what it tries and how its run must end.
 struct HostileNodeTests {

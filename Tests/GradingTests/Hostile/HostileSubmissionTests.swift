@@ -1,8 +1,9 @@
 import Foundation
 import Grading
+import Platform
 import Runner
-import Suites
 import Testing
+import Weeks
 
 /// Submissions that do their worst by what is handed in. Each folder's `HOSTILE.txt` says what it tries, and what must
 /// become of it.

@@ -1,7 +1,7 @@
 import Foundation
 import Grading
 import Records
-import Suites
+import Weeks
 
 /// An instructor's folder with submissions and a gradebook. Whatever is taken in is graded with 100 points.
 final class ClassFolder {

@@ -59,6 +59,15 @@ struct OwnerTests {
     #expect(try course.counting() == ["5101": Self.namesakes[0], "5102": Self.namesakes[1]])
   }
 
+  @Test func `A mistyped id does not replace another student's file`() throws {
+    let course = try ClassFolder(roster: Self.roster)
+    try course.handIn("20271001_김하늘.zip")
+    try course.handIn("20271001_이바다.zip", at: "2020-12-20 12:00")
+    try course.grade()
+    #expect(try course.counting() == ["20271001": "20271001_김하늘.zip"])
+    #expect(try course.gradebook.holds().map(\.students) == [["20271002"]])
+  }
+
   @Test func `A namesake who is not on the roster replaces nobody's file`() throws {
     let course = try ClassFolder(roster: "id,name\n5102,김민수\n")
     for name in Self.namesakes { try course.handIn(name) }

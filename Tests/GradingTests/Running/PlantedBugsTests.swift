@@ -2,8 +2,8 @@ import Foundation
 import Grading
 import Records
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("What a submission fails like")
 struct PlantedBugsTests {

@@ -1,9 +1,11 @@
-import struct Checkers.Violation
 import Foundation
 import Grading
+import Platform
 import Runner
-import Suites
 import Testing
+import Weeks
+
+import struct Checkers.Violation
 
 @Suite(
   "The search for failing seeds",

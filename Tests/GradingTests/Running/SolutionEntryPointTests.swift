@@ -1,6 +1,6 @@
 import Foundation
-import Suites
 import Testing
+import Weeks
 
 struct SolutionEntryPointTests {
   private static let repository = URL(fileURLWithPath: #filePath)

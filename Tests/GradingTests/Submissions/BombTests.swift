@@ -1,8 +1,8 @@
 import Foundation
 import Glibc
 import Grading
-import Suites
 import Testing
+import Weeks
 
 @Suite(
   "Bombs and broken archives",

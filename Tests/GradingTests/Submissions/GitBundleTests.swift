@@ -1,5 +1,6 @@
 import Foundation
 import Grading
+import Platform
 import Runner
 import Testing
 
@@ -77,7 +78,7 @@ struct GitBundleTests {
     #expect(
       throws: SubmissionRefusal.unsupported(
         "is a bundle of the latest changes alone",
-        instead: "Make it with: git bundle create week1.bundle HEAD")
+        instead: "Make it with: git bundle create submission.bundle HEAD")
     ) {
       try read("echo x > x; git add .; git commit -qm x; git bundle create -q a.bundle HEAD~1..HEAD")
     }

@@ -1,8 +1,8 @@
 import Foundation
 import Grading
 import Runner
-import Suites
 import Testing
+import Weeks
 
 @Suite("Packed submissions")
 struct PackedSubmissionTests {

@@ -1,5 +1,5 @@
 import Foundation
-import Glibc
+import Platform
 
 /// Bytes that come one piece after the other.
 protocol ByteStream: AnyObject {
@@ -22,23 +22,12 @@ extension ByteStream {
 
 /// A file or pipe, read from its beginning to its end.
 final class FileStream: ByteStream {
-  let descriptor: Int32
+  let file: OpenFile
 
-  /// - Parameter descriptor: Stays the caller's to close.
-  init(_ descriptor: Int32) { self.descriptor = descriptor }
+  /// - Parameter file: Stays the caller's to close.
+  init(_ file: OpenFile) { self.file = file }
 
   func read(into buffer: inout [UInt8], _ part: Range<Int>) throws(SubmissionRefusal) -> Int {
-    while true {
-      let count = buffer.withUnsafeMutableBytes { bytes in
-        Glibc.read(descriptor, bytes[part].baseAddress, part.count)
-      }
-      if count >= 0 { return count }
-      guard errno == EINTR else { throw .lastError("") }
-    }
+    try SubmissionRefusal.reading { try file.read(into: &buffer, part) }
   }
-}
-
-extension Slice<UnsafeMutableRawBufferPointer> {
-  /// Where the part begins in memory.
-  var baseAddress: UnsafeMutableRawPointer? { base.baseAddress.map { $0 + startIndex } }
 }

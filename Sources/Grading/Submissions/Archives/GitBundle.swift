@@ -1,6 +1,5 @@
 import Foundation
-import Glibc
-import Runner
+import Platform
 
 /// A repository in a file, as `git bundle create week1.bundle HEAD` writes it.
 ///
@@ -18,16 +17,15 @@ struct GitBundle {
 
   private static let mostHeaderBytes = 1 << 16
 
-  init(_ descriptor: Int32, limits: SubmissionLimits, isSandboxed: Bool) throws(SubmissionRefusal) {
-    file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: false)
+  init(_ bundle: OpenFile, limits: SubmissionLimits, isSandboxed: Bool) throws(SubmissionRefusal) {
+    file = FileHandle(fileDescriptor: bundle.descriptor, closeOnDealloc: false)
     self.limits = limits
     self.isSandboxed = isSandboxed
-    var status = stat()
-    guard fstat(descriptor, &status) == 0 else { throw .lastError("") }
-    guard status.st_size <= limits.bundleBytes else { throw .tooLarge(most: limits.bundleBytes) }
+    let size = try SubmissionRefusal.reading("", bundle.status).size
+    guard size <= limits.bundleBytes else { throw .tooLarge(most: limits.bundleBytes) }
     var bytes = [UInt8](repeating: 0, count: Self.mostHeaderBytes)
-    let count = pread(descriptor, &bytes, bytes.count, 0)
-    let header = bytes.prefix(max(0, count))
+    let count = try SubmissionRefusal.reading { try bundle.read(into: &bytes, bytes.indices, at: 0) }
+    let header = bytes.prefix(count)
     // An empty line ends the header.
     guard let end = header.indices.dropFirst().first(where: { header[$0] == 10 && header[$0 - 1] == 10 })
     else {
@@ -47,7 +45,7 @@ struct GitBundle {
       guard !line.hasPrefix("-") else {
         throw .unsupported(
           "is a bundle of the latest changes alone",
-          instead: "Make it with: git bundle create week1.bundle HEAD")
+          instead: "Make it with: git bundle create submission.bundle HEAD")
       }
       let words = line.split(separator: " ", maxSplits: 1)
       guard words.count == 2, words[0].allSatisfy({ $0.isHexDigit }), [40, 64].contains(words[0].count) else {
@@ -60,7 +58,7 @@ struct GitBundle {
     guard let commit = named ?? (branches.count == 1 ? branches.values.first : nil) else {
       throw .unsupported(
         "is a bundle that does not say which branch counts",
-        instead: "Make it with: git bundle create week1.bundle HEAD")
+        instead: "Make it with: git bundle create submission.bundle HEAD")
     }
     return commit
   }
@@ -84,7 +82,7 @@ struct GitBundle {
     let format = commit.count == 64 ? ["--object-format=sha256"] : []
     try run(["init", "--bare", "--quiet", "--template="] + format + [repository], tool, until: end)
     let place = ["--git-dir", repository]
-    guard lseek(file.fileDescriptor, off_t(packStart), SEEK_SET) == packStart else { throw .lastError("") }
+    try SubmissionRefusal.reading { try OpenFile(file.fileDescriptor).seek(to: packStart) }
     try run(place + ["index-pack", "--stdin", "--threads=1"], tool, until: end, input: file)
     var entries: [Entry] = []
     try run(place + ["ls-tree", "-r", "-t", "-l", "-z", "--full-tree", commit], tool, until: end) {
@@ -136,7 +134,7 @@ struct GitBundle {
   private func entry(_ line: [UInt8]) throws(SubmissionRefusal) -> Entry {
     let head = line.prefix { $0 != UInt8(ascii: "\t") }
     let words = String(decoding: head, as: UTF8.self).split(separator: " ")
-    guard words.count == 4, let mode = mode_t(words[0], radix: 8) else {
+    guard words.count == 4, let mode = UInt32(words[0], radix: 8) else {
       throw .damaged("its list of files cannot be read")
     }
     // A submodule has the type of no file.
@@ -191,7 +189,7 @@ struct GitBundle {
         ["git"] + settings.flatMap { ["-c", $0] } + arguments, environment: environment,
         input: input?.fileDescriptor)
     } catch { throw .unreadable(reason: "git cannot be started: \(error)") }
-    defer { close(git.output) }
+    defer { OpenFile(git.output).close() }
     do {
       try body(TimedStream(git.output, until: end))
     } catch {
@@ -214,14 +212,13 @@ private final class TimedStream: ByteStream {
   private let end: SuspendingClock.Instant
 
   init(_ descriptor: Int32, until end: SuspendingClock.Instant) {
-    stream = FileStream(descriptor)
+    stream = FileStream(OpenFile(descriptor))
     self.end = end
   }
 
   func read(into buffer: inout [UInt8], _ part: Range<Int>) throws(SubmissionRefusal) -> Int {
     while SuspendingClock.now < end {
-      var polled = pollfd(fd: stream.descriptor, events: Int16(POLLIN), revents: 0)
-      if poll(&polled, 1, 100) > 0 { return try stream.read(into: &buffer, part) }
+      if stream.file.isReadable(withinMilliseconds: 100) { return try stream.read(into: &buffer, part) }
     }
     throw .unreadable(reason: "git took too long for it")
   }

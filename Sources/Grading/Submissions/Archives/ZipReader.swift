@@ -1,9 +1,9 @@
 import CZlib
-import Glibc
+import Platform
 
 /// Reads a zip file by its central directory, and compares every file's own header with it.
 struct ZipReader {
-  private let descriptor: Int32
+  private let file: OpenFile
   private let size: Int
   /// Where the central directory begins, and so the files end.
   private var filesEnd = 0
@@ -16,15 +16,13 @@ struct ZipReader {
   /// Programs that write to a pipe or a tape fill their last block with zeros.
   private static let maxPaddingBytes = 1 << 16
 
-  static func read(_ descriptor: Int32, into intake: inout SubmissionIntake) throws(SubmissionRefusal) {
-    var status = stat()
-    guard fstat(descriptor, &status) == 0 else { throw .lastError("") }
-    var reader = ZipReader(descriptor: descriptor, size: Int(status.st_size))
+  static func read(_ file: OpenFile, into intake: inout SubmissionIntake) throws(SubmissionRefusal) {
+    var reader = ZipReader(file: file, size: try SubmissionRefusal.reading("", file.status).size)
     for entry in try reader.entries(most: intake.limits.entries) { try reader.read(entry, into: &intake) }
   }
 
-  private init(descriptor: Int32, size: Int) {
-    self.descriptor = descriptor
+  private init(file: OpenFile, size: Int) {
+    self.file = file
     self.size = size
   }
 
@@ -32,7 +30,7 @@ struct ZipReader {
   private struct Entry {
     var name: [UInt8]
     var flags, method, packedSize, size, checksum, offset: Int
-    var mode: mode_t
+    var mode: UInt32
     var isEncrypted: Bool { flags & 1 != 0 }
     /// Whether checksum and sizes follow the content, and are 0 in the header before it.
     var hasDescriptor: Bool { flags & 8 != 0 }
@@ -68,7 +66,7 @@ struct ZipReader {
         Entry(
           name: Array(directory.bytes[place + 46..<nameEnd]), flags: field(8, 2), method: field(10, 2),
           packedSize: numbers[1], size: numbers[0], checksum: field(16, 4), offset: numbers[2],
-          mode: mode_t(field(40, 2))))
+          mode: UInt32(field(40, 2))))
       place = next
     }
     guard place == length else { throw .damaged("its list of files cannot be read") }
@@ -123,7 +121,7 @@ struct ZipReader {
   private mutating func read(_ entry: Entry, into intake: inout SubmissionIntake) throws(SubmissionRefusal) {
     let name = try EntryName(entry.name, hasBackslashes: true)
     // Programs for Windows leave the mode empty.
-    let type = entry.mode & S_IFMT
+    let type = entry.mode & EntryKind.typeMask
     let kind: EntryKind = type == 0 ? (name.namesFolder ? .folder : .file) : EntryKind(mode: entry.mode)
     if !name.parts.isEmpty && name.passedOver == nil && entry.isEncrypted {
       throw .unsupported("is encrypted", instead: "Pack it without a password")
@@ -253,11 +251,9 @@ struct ZipReader {
     var bytes = [UInt8](repeating: 0, count: range.count)
     var filled = 0
     while filled < bytes.count {
-      let count = bytes.withUnsafeMutableBytes {
-        pread(descriptor, $0[filled...].baseAddress, $0.count - filled, off_t(range.lowerBound + filled))
+      let count = try SubmissionRefusal.reading {
+        try file.read(into: &bytes, filled..<range.count, at: range.lowerBound + filled)
       }
-      if count < 0 && errno == EINTR { continue }
-      guard count >= 0 else { throw .lastError("") }
       guard count > 0 else { throw .damaged("it ends in the middle") }
       filled += count
     }

@@ -1,45 +1,45 @@
 import Foundation
-import Glibc
+import Platform
 
 /// Reads a folder without following a link or opening anything but regular files.
 struct FolderReader {
-  /// - Parameter descriptor: An open folder; stays the caller's to close.
-  static func read(_ descriptor: Int32, into intake: inout SubmissionIntake) throws(SubmissionRefusal) {
-    try read(descriptor, at: "", into: &intake)
+  /// - Parameter folder: An open folder; stays the caller's to close.
+  static func read(_ folder: OpenFile, into intake: inout SubmissionIntake) throws(SubmissionRefusal) {
+    try read(folder, at: "", into: &intake)
   }
 
   private static func read(
-    _ folder: Int32, at path: String, into intake: inout SubmissionIntake
+    _ folder: OpenFile, at path: String, into intake: inout SubmissionIntake
   ) throws(SubmissionRefusal) {
     // Sorted, so that what is refused first does not depend on the disk.
-    for bytes in try names(in: folder).sorted(by: { $0.lexicographicallyPrecedes($1) }) {
+    for bytes in try SubmissionRefusal.reading("", folder.names).sorted(by: {
+      $0.lexicographicallyPrecedes($1)
+    }) {
       let name = try EntryName(Array(path.utf8) + bytes)
-      var status = stat()
-      let cName = bytes.map(CChar.init(bitPattern:)) + [0]
-      guard fstatat(folder, cName, &status, AT_SYMLINK_NOFOLLOW) == 0 else { throw .lastError(name.path) }
-      let kind = EntryKind(mode: status.st_mode)
-      let isWanted = try intake.begin(name, kind, size: kind == .file ? Int(status.st_size) : 0)
+      let status = try SubmissionRefusal.reading(name.path) { try folder.status(ofEntry: bytes) }
+      let kind = EntryKind(mode: status.mode)
+      let isWanted = try intake.begin(name, kind, size: kind == .file ? status.size : 0)
       guard isWanted || (kind == .folder && name.passedOver == nil) else { continue }
       // Something else may have taken the name meanwhile: a link is refused here, and a pipe keeps nobody waiting.
-      let flags = O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC | (kind == .folder ? O_DIRECTORY : 0)
-      let descriptor = openat(folder, cName, flags)
-      guard descriptor >= 0 else { throw .lastError(name.path) }
-      defer { close(descriptor) }
+      let entry = try SubmissionRefusal.reading(name.path) {
+        try folder.open(entry: bytes, isFolder: kind == .folder)
+      }
+      defer { entry.close() }
       if kind == .folder {
-        try read(descriptor, at: name.path + "/", into: &intake)
+        try read(entry, at: name.path + "/", into: &intake)
       } else {
-        guard fstat(descriptor, &status) == 0, EntryKind(mode: status.st_mode) == .file else {
+        guard let opened = try? entry.status(), EntryKind(mode: opened.mode) == .file else {
           throw .unreadable(reason: "\(name.path) changes while it is read")
         }
-        try readFile(descriptor, into: &intake)
+        try readFile(entry, into: &intake)
       }
     }
   }
 
   private static func readFile(
-    _ descriptor: Int32, into intake: inout SubmissionIntake
+    _ file: OpenFile, into intake: inout SubmissionIntake
   ) throws(SubmissionRefusal) {
-    let stream = FileStream(descriptor)
+    let stream = FileStream(file)
     var buffer = [UInt8](repeating: 0, count: 1 << 16)
     while true {
       let count = try stream.fill(&buffer, count: buffer.count)
@@ -47,39 +47,32 @@ struct FolderReader {
       try intake.append(buffer[..<count])
     }
   }
-
-  private static func names(in folder: Int32) throws(SubmissionRefusal) -> [[UInt8]] {
-    // The copy is closed together with the list.
-    let copy = fcntl(folder, F_DUPFD_CLOEXEC, 0)
-    guard copy >= 0, let list = fdopendir(copy) else { throw .lastError("") }
-    defer { closedir(list) }
-    rewinddir(list)
-    var names: [[UInt8]] = []
-    while let entry = readdir(list) {
-      let name = withUnsafeBytes(of: &entry.pointee.d_name) { Array($0.prefix { $0 != 0 }) }
-      if name != Array(".".utf8) && name != Array("..".utf8) { names.append(name) }
-    }
-    return names
-  }
 }
 
 extension EntryKind {
+  /// The bits of a mode that hold the type, the same in the system, in zip and in git.
+  static let typeMask: UInt32 = 0o170000
+
   /// What the type in a file's mode says.
-  init(mode: mode_t) {
-    switch mode & S_IFMT {
-    case S_IFREG: self = .file
-    case S_IFDIR: self = .folder
-    case S_IFLNK: self = .symbolicLink
-    case S_IFIFO: self = .pipe
-    case S_IFBLK, S_IFCHR: self = .device
+  init(mode: UInt32) {
+    switch mode & Self.typeMask {
+    case 0o100000: self = .file
+    case 0o040000: self = .folder
+    case 0o120000: self = .symbolicLink
+    case 0o010000: self = .pipe
+    case 0o060000, 0o020000: self = .device
     default: self = .other
     }
   }
 }
 
 extension SubmissionRefusal {
-  /// What the system said last.
-  static func lastError(_ path: String) -> SubmissionRefusal {
-    .unreadable(reason: (path.isEmpty ? "" : path + ": ") + String(cString: strerror(errno)))
+  /// Makes a system call. If it fails, the refusal names the path, if there is one, and what the system said.
+  static func reading<Value>(_ path: String = "", _ call: () throws -> Value) throws(SubmissionRefusal)
+    -> Value
+  {
+    do { return try call() } catch {
+      throw .unreadable(reason: (path.isEmpty ? "" : path + ": ") + "\(error)")
+    }
   }
 }

@@ -1,6 +1,5 @@
 import Foundation
-import Glibc
-import LinuxCalls
+import Platform
 
 /// Reads a submission from a folder, an archive or a git bundle into memory.
 ///
@@ -19,45 +18,36 @@ public struct SubmissionReader: Sendable {
   /// Reads what lies at a path, whatever its name says that it is.
   public func read(_ path: String) throws(SubmissionRefusal) -> SubmittedFiles {
     // A pipe or a device must not keep us waiting, and a link not lead us to another student's files.
-    var status = stat()
-    guard lstat(path, &status) == 0 else { throw .lastError("") }
-    let kind = EntryKind(mode: status.st_mode)
+    let kind = EntryKind(mode: try SubmissionRefusal.reading { try FileStatus(atPath: path) }.mode)
     guard kind == .file || kind == .folder else { throw .unknownFormat(kind.words) }
-    let descriptor = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
-    guard descriptor >= 0 else { throw .lastError("") }
-    defer { close(descriptor) }
+    let file = try SubmissionRefusal.reading { try OpenFile(atPath: path) }
+    defer { file.close() }
     if kind == .folder {
       var intake = SubmissionIntake(limits: limits, takesCodeAlone: readsCodeAlone)
-      try FolderReader.read(descriptor, into: &intake)
+      try FolderReader.read(file, into: &intake)
       return intake.taken
     }
-    return try readArchive(descriptor)
+    return try readArchive(file)
   }
 
   /// Reads an archive that is in memory, such as one that was inside another.
   package func read(archive: Data) throws(SubmissionRefusal) -> SubmittedFiles {
-    let descriptor = lab_shared_memory("archive")
-    guard descriptor >= 0 else { throw .lastError("") }
-    let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: false)
-    defer { close(descriptor) }
-    do {
-      try file.write(contentsOf: archive)
-      try file.seek(toOffset: 0)
-    } catch { throw .unreadable(reason: error.localizedDescription) }
-    return try readArchive(descriptor)
+    let file = try SubmissionRefusal.reading { try OpenFile(content: archive) }
+    defer { file.close() }
+    return try readArchive(file)
   }
 
-  private func readArchive(_ descriptor: Int32) throws(SubmissionRefusal) -> SubmittedFiles {
+  private func readArchive(_ file: OpenFile) throws(SubmissionRefusal) -> SubmittedFiles {
     var intake = SubmissionIntake(limits: limits, takesCodeAlone: readsCodeAlone)
-    switch try ArchiveFormat(of: descriptor) {
+    switch try ArchiveFormat(of: file) {
     case .gzip:
-      try TarReader.read(GzipStream(FileStream(descriptor), limits: limits), into: &intake)
+      try TarReader.read(GzipStream(FileStream(file), limits: limits), into: &intake)
     case .tar:
-      try TarReader.read(FileStream(descriptor), into: &intake)
+      try TarReader.read(FileStream(file), into: &intake)
     case .zip:
-      try ZipReader.read(descriptor, into: &intake)
+      try ZipReader.read(file, into: &intake)
     case .gitBundle:
-      try GitBundle(descriptor, limits: limits, isSandboxed: isSandboxed).read(into: &intake)
+      try GitBundle(file, limits: limits, isSandboxed: isSandboxed).read(into: &intake)
     }
     return intake.taken
   }
@@ -67,10 +57,9 @@ public struct SubmissionReader: Sendable {
 enum ArchiveFormat {
   case tar, gzip, zip, gitBundle
 
-  init(of descriptor: Int32) throws(SubmissionRefusal) {
+  init(of file: OpenFile) throws(SubmissionRefusal) {
     var bytes = [UInt8](repeating: 0, count: 512)
-    let count = pread(descriptor, &bytes, bytes.count, 0)
-    guard count >= 0 else { throw .lastError("") }
+    let count = try SubmissionRefusal.reading { try file.read(into: &bytes, bytes.indices, at: 0) }
     guard count > 0 else { throw .unknownFormat("an empty file") }
     func begins(with beginning: [UInt8], at offset: Int = 0) -> Bool {
       bytes[offset..<count].starts(with: beginning)

@@ -10,7 +10,7 @@ public final class World<Message: NodeMessage> {
   /// A world of `count` nodes of one type, for tests beside the nodes' code.
   @inlinable public convenience init<N: Node>(_ type: N.Type, count: Int, seed: UInt64)
   where N.Message == Message {
-    self.init(type, WorldConfiguration(seed: seed, nodes: count, program: "\(N.self)"))
+    self.init(type, WorldConfiguration(seed: seed, nodes: count, program: "\(N.self)", givenNodes: 0))
   }
 
   @inlinable convenience init<N: Node>(_ type: N.Type, _ configuration: WorldConfiguration)

@@ -193,14 +193,16 @@ public struct WorldConfiguration: Hashable, Sendable, WireValue {
   /// Which of the program's nodes runs here, by the name under which it was registered.
   public var program: String
 
-  /// How many nodes, the first ones of all, the course provides.
-  public var givenNodes: Int { GivenNodes.beside(program).count }
+  /// How many nodes, the first ones of all, the course provides. It is not sent: the program knows it.
+  public internal(set) var givenNodes = 0
 
   /// - Parameter firstMembers: all nodes that the course does not provide, if nil.
-  public init(seed: UInt64, nodes: Int, firstMembers: Int? = nil, program: String) {
+  @usableFromInline init(seed: UInt64, nodes: Int, firstMembers: Int? = nil, program: String, givenNodes: Int)
+  {
     self.seed = seed
     self.nodes = nodes
-    self.firstMembers = firstMembers ?? nodes - GivenNodes.beside(program).count
+    self.firstMembers = firstMembers ?? nodes - givenNodes
+    self.givenNodes = givenNodes
     self.program = program
   }
 
@@ -221,9 +223,15 @@ public struct WorldConfiguration: Hashable, Sendable, WireValue {
     guard (1...64).contains(nodes) else {
       throw .malformed(what: "a world of \(nodes) nodes (1 to 64 are possible)", offset: reader.offset)
     }
+    try setGivenNodes(0, offset: reader.offset)
+  }
+
+  /// Completes a configuration that was read, and checks that its members fit.
+  mutating func setGivenNodes(_ count: Int, offset: Int) throws(WireError) {
+    givenNodes = count
     guard firstMembers >= 1, firstMembers <= nodes - givenNodes else {
       throw .malformed(
-        what: "\(firstMembers) first members of \(nodes - givenNodes) nodes", offset: reader.offset)
+        what: "\(firstMembers) first members of \(nodes - givenNodes) nodes", offset: offset)
     }
   }
 }

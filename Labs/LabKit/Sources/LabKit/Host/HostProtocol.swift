@@ -169,10 +169,10 @@ extension ClaimRecorder {
 
 extension World where Message == EncodedMessage {
   /// A world whose nodes run in processes of their own, but for those that the course provides.
-  public convenience init(apart configuration: WorldConfiguration, processes: RemoteProcesses) {
+  convenience init(apart configuration: WorldConfiguration, given: [AnyGivenNode], processes: RemoteProcesses)
+  {
     let messages = MessageStore<EncodedMessage>()
     let names = NameTable()
-    let given = GivenNodes.beside(configuration.program)
     self.init(
       core: WorldCore(configuration, messages: messages, names: names) { id, members in
         guard given.indices.contains(id.number - 1) else {

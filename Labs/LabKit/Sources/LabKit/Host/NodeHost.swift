@@ -9,6 +9,8 @@
 /// A node type that a program offers to `lab`, under a name.
 public struct NodeProgram {
   let name: String
+  /// How many nodes the course provides beside it.
+  let givenNodes: Int
   let makeWorld: (WorldConfiguration) -> WorldCore
   @usableFromInline let makeNode: (NodeID, [NodeID]) -> HostedNode
 
@@ -30,10 +32,11 @@ public struct NodeProgram {
   }
 
   @usableFromInline init(
-    _ name: String, makeWorld: @escaping (WorldConfiguration) -> WorldCore,
+    _ name: String, givenNodes: Int = 0, makeWorld: @escaping (WorldConfiguration) -> WorldCore,
     makeNode: @escaping (NodeID, [NodeID]) -> HostedNode
   ) {
     self.name = name
+    self.givenNodes = givenNodes
     self.makeWorld = makeWorld
     self.makeNode = makeNode
   }
@@ -207,12 +210,18 @@ struct Server {
     return program
   }
 
+  private func configuration(from reader: inout WireReader) throws -> WorldConfiguration {
+    var configuration = try WorldConfiguration(from: &reader)
+    try configuration.setGivenNodes(program(configuration.program).givenNodes, offset: reader.offset)
+    return configuration
+  }
+
   /// Does what a frame asks for, and writes the answer, if there is one.
   mutating func answer(_ frame: ArraySlice<UInt8>, into writer: inout WireWriter) throws {
     var reader = WireReader(frame)
     switch HostRequest(rawValue: try reader.byte()) {
     case .makeWorld:
-      let configuration = try WorldConfiguration(from: &reader)
+      let configuration = try configuration(from: &reader)
       let world = try program(configuration.program).makeWorld(configuration)
       if let note {
         world.willCall = { note.willCall(node: $0, call: $1) }
@@ -239,7 +248,7 @@ struct Server {
         until: time, stopsOnReply: stopsOnReply, step: max(0, try reader.integer()))
       Self.write(world.takeTrace(), isLast: true, reason, world, to: &writer)
     case .makeNode:
-      let configuration = try WorldConfiguration(from: &reader)
+      let configuration = try configuration(from: &reader)
       nodeNumber = try reader.integer()
       node = try program(configuration.program).makeNode(NodeID(nodeNumber), configuration.members)
     case .event:

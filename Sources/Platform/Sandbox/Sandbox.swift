@@ -1,0 +1,156 @@
+import Foundation
+import Glibc
+import LinuxCalls
+
+/// A place from which a program reaches nothing but the pipes that it is given: bubblewrap, run by a user without rights.
+///
+/// It has its own processes, network (none), users and shared memory, an empty environment, a read-only system, and a filter
+/// of system calls as a second layer.
+public struct Sandbox: Sendable {
+  /// Who runs inside where `lab` runs as root: bubblewrap would let root inside be root outside.
+  static let unprivilegedUser: uid_t = 65_534
+
+  /// What a program may use of the machine.
+  public struct Limits: Sendable {
+    /// Of each process.
+    public var processorSeconds: Int
+    /// Address space of each process.
+    public var memoryBytes: Int
+    public var fileBytes: Int
+    public var temporaryBytes: Int
+    public var openFiles = 256
+
+    /// A node of a student's: it thinks, and leaves nothing behind.
+    public static let node = Limits(
+      processorSeconds: 60, memoryBytes: 1 << 30, fileBytes: 0, temporaryBytes: 0)
+    /// A compiler.
+    public static let build = Limits(
+      processorSeconds: 300, memoryBytes: 16 << 30, fileBytes: 1 << 30, temporaryBytes: 512 << 20,
+      openFiles: 4_096)
+  }
+
+  /// What is seen inside under a path, beside the system's libraries.
+  struct Mount: Sendable {
+    var source: String
+    var target: String
+    var isWritable = false
+  }
+
+  package let limits: Limits
+  let mounts: [Mount]
+  package let environment: [String: String]
+  let isForBuilds: Bool
+
+  /// Where a node's program lies inside.
+  package static let nodeProgram = "/node"
+
+  /// For a student's program: nothing can be written, and nobody else is there.
+  package static func forNode(program: String, environment: [String: String]) throws -> Sandbox {
+    var mounts = [Mount(source: program, target: nodeProgram)]
+    if let libraries = Toolchain.runtimeLibraries {
+      mounts.append(Mount(source: libraries, target: libraries))
+    }
+    return Sandbox(limits: .node, mounts: mounts, environment: environment, isForBuilds: false)
+  }
+
+  /// For a compiler that works in one folder, which is seen as `place`: what was built there can be moved elsewhere and back.
+  package static func forBuild(in folder: URL, seenAs place: String) throws -> Sandbox {
+    let toolchain = try Toolchain.folder()
+    let root = toolchain.deletingLastPathComponent().deletingLastPathComponent().path
+    var mounts = [Mount(source: "/usr", target: "/usr")]
+    if root != "/" { mounts.append(Mount(source: root, target: root)) }
+    for path in ["/etc/alternatives"] where exists(path) { mounts.append(Mount(source: path, target: path)) }
+    mounts.append(Mount(source: folder.path, target: place, isWritable: true))
+    let environment = [
+      "PATH": "\(toolchain.path):/usr/bin:/bin", "HOME": "/tmp", "LANG": "C.UTF-8",
+    ]
+    return Sandbox(limits: .build, mounts: mounts, environment: environment, isForBuilds: true)
+  }
+
+  /// The words before a program's own that put it into the sandbox. `filter` is the descriptor that the filter of system
+  /// calls will have.
+  package func launcher(filter: Int32) throws(SandboxError) -> [String] {
+    var words = ["/usr/bin/env", "-i", "PATH=/usr/bin:/bin"]
+    if geteuid() == 0 {
+      let user = "\(Self.unprivilegedUser)"
+      words += [
+        try Self.tool("setpriv"), "--reuid=\(user)", "--regid=\(user)", "--clear-groups",
+        "--bounding-set=-all", "--no-new-privs",
+      ]
+    }
+    words += [
+      try Self.tool("prlimit"), "--core=0", "--nofile=\(limits.openFiles)", "--fsize=\(limits.fileBytes)",
+      "--cpu=\(limits.processorSeconds):\(limits.processorSeconds + 1)", "--as=\(limits.memoryBytes)", "--",
+      try Self.tool("bwrap"), "--unshare-all", "--unshare-user", "--disable-userns", "--die-with-parent",
+      "--new-session", "--as-pid-1", "--clearenv", "--hostname", "node", "--seccomp", "\(filter)",
+    ]
+    for path in ["/usr/lib", "/usr/lib64", "/usr/lib32"] where !isForBuilds && Self.exists(path) {
+      words += ["--ro-bind", path, path]
+    }
+    for link in ["/lib", "/lib64", "/lib32", "/bin"] where link != "/bin" || isForBuilds {
+      guard let target = try? FileManager.default.destinationOfSymbolicLink(atPath: link) else {
+        // Older systems keep libraries there.
+        if Self.exists(link) { words += ["--ro-bind", link, link] }
+        continue
+      }
+      words += ["--symlink", target, link]
+    }
+    if Self.exists("/etc/ld.so.cache") { words += ["--ro-bind", "/etc/ld.so.cache", "/etc/ld.so.cache"] }
+    words += ["--dev", "/dev", "--remount-ro", "/dev"]
+    if limits.temporaryBytes > 0 {
+      words += ["--size", "\(limits.temporaryBytes)", "--tmpfs", "/tmp"]
+    }
+    if isForBuilds { words += ["--proc", "/proc"] }
+    for mount in mounts {
+      words += [mount.isWritable ? "--bind" : "--ro-bind", mount.source, mount.target]
+    }
+    words += ["--remount-ro", "/"]
+    for (name, value) in environment.sorted(by: { $0.key < $1.key }) { words += ["--setenv", name, value] }
+    return words + ["--"]
+  }
+
+  /// Lets the programs inside write in a folder, but not in what lies in it already.
+  package static func handOver(_ folder: URL) throws {
+    guard geteuid() == 0 else { return }
+    guard chown(folder.path, unprivilegedUser, unprivilegedUser) == 0 else {
+      throw LabError("cannot give \(folder.path) to another user: \(String(cString: strerror(errno)))")
+    }
+  }
+
+  /// The filter of system calls, as an open file.
+  func makeFilter() throws(SandboxError) -> Int32 {
+    let filter = lab_system_call_filter(isForBuilds ? 1 : 0)
+    guard filter >= 0 else {
+      throw .refused("no filter of system calls: \(String(cString: strerror(errno)))")
+    }
+    return filter
+  }
+
+  private static func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: path) }
+
+  /// A tool of the system's own, never one that a PATH names.
+  private static func tool(_ name: String) throws(SandboxError) -> String {
+    for folder in ["/usr/bin", "/bin"] where FileManager.default.isExecutableFile(atPath: "\(folder)/\(name)")
+    {
+      return "\(folder)/\(name)"
+    }
+    throw SandboxError.missing(tool: name)
+  }
+}
+
+/// Why there is no sandbox on this machine.
+public enum SandboxError: Error, Sendable, Equatable, CustomStringConvertible {
+  case missing(tool: String)
+  case refused(String)
+  /// Something got out.
+  case leaks([String])
+
+  public var description: String {
+    switch self {
+    case .missing(let tool):
+      "there is no \(tool) on this machine. Install \(tool == "bwrap" ? "bubblewrap" : "util-linux")"
+    case .refused(let reason): "bubblewrap does not start: \(reason)"
+    case .leaks(let what): "the sandbox does not hold: \(what.joined(separator: "; "))"
+    }
+  }
+}

@@ -1,0 +1,24 @@
+import CourseFiles
+import Foundation
+import Platform
+
+/// The HTML, CSS and JavaScript in `Labs/Pages`, put together into pages that need no other file.
+public enum PageTemplate {
+  /// Fills a template. `{{name}}` stands for the markup in `values`, and `{{name.css}}` or `{{name.js}}` for that file.
+  ///
+  /// What is inserted is not searched for placeholders, so users' text stays text. The caller escapes it.
+  public static func fill(_ template: String, with values: [String: String]) throws -> String {
+    let parts = try text(of: template).components(separatedBy: "{{")
+    return try parts.dropFirst().reduce(parts[0]) { page, part in
+      guard let end = part.range(of: "}}") else { throw LabError("\(template) has a {{ without }}") }
+      let name = String(part[..<end.lowerBound])
+      return try page + (values[name] ?? text(of: name).trimmingCharacters(in: .newlines))
+        + part[end.upperBound...]
+    }
+  }
+
+  /// The content of one file.
+  public static func text(of file: String) throws -> String {
+    try String(contentsOf: CourseFiles.folder().appendingPathComponent("Pages/" + file), encoding: .utf8)
+  }
+}

@@ -1,0 +1,14 @@
+import Records
+import Runner
+
+extension ScenarioRecord {
+  /// How a scenario ended, for the records.
+  public init(_ result: ScenarioResult, in stage: Stage) {
+    self.init(
+      stage: stage.id, scenario: result.scenario.id, title: result.scenario.title,
+      outcome: result.outcome.rawValue, points: result.points, maxPoints: result.scenario.points,
+      seedsRun: result.seedsRun, seedsFailed: result.seedsFailed, failingSeed: result.failingSeed,
+      message: result.message, virtualMilliseconds: result.virtualMilliseconds,
+      wallMilliseconds: result.wallMilliseconds)
+  }
+}

@@ -1,0 +1,83 @@
+import Foundation
+import Platform
+
+/// Builds a week in a sandbox, whoever wrote it.
+public struct SandboxedBuild: Sendable {
+  /// Where the course folder is seen from inside. A build depends on its path, and this one is always the same.
+  private static let place = "/course"
+
+  public let course: Course
+  public let suite: Suite
+  public let configuration: SwiftBuild.Configuration
+  /// A build that uses more of the processors is ended.
+  public var processorSeconds = 300
+  /// And so is one whose processes take more memory together.
+  public var residentBytes = 6 << 30
+
+  public init(_ suite: Suite, in course: Course, _ configuration: SwiftBuild.Configuration) {
+    self.suite = suite
+    self.course = course
+    self.configuration = configuration
+  }
+
+  /// Builds the week's program.
+  ///
+  /// - Throws: A `BuildFailure` if the code does not build, or not within its limits.
+  public func run() throws -> BuiltProgram {
+    let logFile = course.hidden.appendingPathComponent("build.log")
+    func failure(_ errors: [String]) -> BuildFailure { BuildFailure(errors: errors, logFile: logFile.path) }
+    _ = FileManager.default.createFile(atPath: logFile.path, contents: nil)
+    let log = try FileHandle(forWritingTo: logFile)
+    defer { try? log.close() }
+    let compilation = WeekCompilation(
+      suite: suite, configuration: configuration,
+      sources: try Course.sourceFiles(in: course.folder(of: suite)).filter { $0.hasSuffix(".swift") },
+      labKit: try CompiledLabKit(in: course, printingTo: log), place: Self.place)
+    let products = course.folder.appendingPathComponent(WeekCompilation.products(of: suite, configuration))
+    try FileManager.default.createDirectory(at: products, withIntermediateDirectories: true)
+    try compilation.prepare(in: course)
+    try Sandbox.handOver(products)
+    for module in suite.modules { try Sandbox.handOver(products.appendingPathComponent("\(module).build")) }
+    let compiler = try Toolchain.folder().appendingPathComponent("swiftc").path
+    for words in compilation.commands {
+      var command = SandboxedCommand(
+        words: [compiler] + words, sandbox: try .forBuild(in: course.folder, seenAs: Self.place),
+        processorSeconds: processorSeconds)
+      command.residentBytes = residentBytes
+      let result = try command.run()
+      try log.write(contentsOf: Data(result.text.utf8))
+      switch result.end {
+      case .exited(0): break
+      case .exited, .signaled:
+        let log = BuildLog(text: result.text, folder: URL(fileURLWithPath: "\(Self.place)/\(suite.week)"))
+        throw failure(log.errors)
+      case .tookTooLong(let seconds):
+        throw failure(["the compiler had not finished after \(seconds) s of processor time"])
+      case .tookTooMuchMemory(let bytes): throw failure(["the compiler took \(bytes >> 20) MiB of memory"])
+      }
+    }
+    let program = products.appendingPathComponent(suite.product)
+    // What lies there was written by nobody's friend: no link leads out.
+    guard try program.resourceValues(forKeys: [.isRegularFileKey]).isRegularFile == true else {
+      throw failure(["the build made no \(suite.product)"])
+    }
+    let uses = try ForbiddenSymbols.uses(
+      inObjectsAt: compilation.objects.map(products.appendingPathComponent))
+    // Points are for what handlers do.
+    let intruders = uses.filter { $0.kind == .interposition }
+    guard intruders.isEmpty else { throw failure(intruders.map(\.description)) }
+    return BuiltProgram(path: program.path, forbiddenUses: uses)
+  }
+}
+
+/// What a build made.
+public struct BuiltProgram: Sendable {
+  public let path: String
+  /// What the code uses although a node may not.
+  public let forbiddenUses: [ForbiddenUse]
+
+  public init(path: String, forbiddenUses: [ForbiddenUse]) {
+    self.path = path
+    self.forbiddenUses = forbiddenUses
+  }
+}

@@ -1,0 +1,73 @@
+/// How a week's requests, replies, outputs and statuses are shown in traces, stories and diagrams.
+///
+/// Every requirement has a default that shows the value without interpreting it.
+public protocol TraceDescriptions: Sendable {
+  /// A client's request to `program`; nil if the bytes are not one.
+  func request(_ body: [UInt8], in program: String) -> RequestDescription?
+  /// A reply from `program`; nil if the bytes are not one.
+  func reply(_ body: [UInt8], in program: String) -> String?
+  /// A node's output, for stories and diagrams; nil if the bytes are not one.
+  func output(_ body: [UInt8]) -> String?
+  /// A node's output as its Swift value, for listings of a trace; nil to leave it out.
+  func outputValue(_ body: [UInt8]) -> String?
+  /// The names of the fields of a node's status. Nodes are counted from 1.
+  func fieldNames(of node: Int, in program: String) -> [String]
+  /// The value of the status field at `position`.
+  func fieldValue(_ value: Int64, at position: Int) -> String
+  /// The role that a status claims; nil if the week's nodes have no roles.
+  func role(in status: SIMD8<Int64>) -> NodeRole?
+}
+
+extension TraceDescriptions {
+  /// Describes no request.
+  public func request(_ body: [UInt8], in program: String) -> RequestDescription? { nil }
+  /// Describes no reply.
+  public func reply(_ body: [UInt8], in program: String) -> String? { nil }
+  /// Describes no output.
+  public func output(_ body: [UInt8]) -> String? { nil }
+  /// Lists no output's value.
+  public func outputValue(_ body: [UInt8]) -> String? { nil }
+  /// Numbers the fields.
+  public func fieldNames(of node: Int, in program: String) -> [String] { (1...8).map { "field \($0)" } }
+  /// Shows the number.
+  public func fieldValue(_ value: Int64, at position: Int) -> String { "\(value)" }
+  /// Finds no role.
+  public func role(in status: SIMD8<Int64>) -> NodeRole? { nil }
+}
+
+/// The descriptions of a week that has none of its own.
+public struct PlainDescriptions: TraceDescriptions {
+  /// Creates the default descriptions.
+  public init() {}
+}
+
+/// A client's request in words.
+public struct RequestDescription: Sendable {
+  /// What the client asks for.
+  public let words: String
+  /// Equal for the retries of one operation; nil if each request is an operation of its own.
+  public let operation: [UInt64]?
+
+  /// Creates a description.
+  public init(_ words: String, operation: [UInt64]? = nil) {
+    self.words = words
+    self.operation = operation
+  }
+}
+
+/// A node's role in a leader-based protocol.
+public struct NodeRole: Sendable, Equatable {
+  /// The roles that diagrams draw.
+  public enum Kind: String, Codable, Sendable { case follower, candidate, leader }
+
+  /// Which role it is.
+  public let kind: Kind
+  /// The term in which the node has it.
+  public let term: Int
+
+  /// Creates a role.
+  public init(_ kind: Kind, term: Int) {
+    self.kind = kind
+    self.term = term
+  }
+}

@@ -1,0 +1,118 @@
+import Reports
+import Runner
+
+/// One `lab replay`: runs a recorded failure again, and shows it in the way that was asked for.
+package struct Replay {
+  private let step: Bool
+  private let debug: Bool
+  private let at: Int?
+  private let events: Int?
+  private let compare: Bool
+
+  /// The parameters are `lab replay`'s options of the same names.
+  package init(
+    step: Bool = false, debug: Bool = false, at: Int? = nil, events: Int? = nil, compare: Bool = false
+  ) {
+    self.step = step
+    self.debug = debug
+    self.at = at
+    self.events = events
+    self.compare = compare
+  }
+
+  /// Builds the student's current code, and returns how the run ends with it.
+  package func run(_ failure: RecordedFailure, in course: Course) throws -> SuiteRunner.SeedResult {
+    let program = try SwiftBuild(failure.suite, in: course).build()
+    let runner = SuiteRunner(program: program, baseSeed: failure.seed)
+    let result = runner.replay(
+      failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: failure.alterations)
+    Screen.say(failure.verdict(result))
+    let pictures = FailurePictures(course: course)
+    let picture = try pictures.picture(
+      of: result, failure.scenario, in: failure.suite, seed: failure.seed, failure.alterations)
+    let page =
+      try result.outcome == .passed
+      ? nil : picture.map { try pictures.keep($0, result, failure.alterations, failure: failure.number) }
+    try list(result, of: failure)
+    if step {
+      try walk(failure, runner, result, picture)
+    } else if compare {
+      try contrast(failure, runner, result, picture)
+    } else if debug {
+      guard let picture else { throw UsageError("--debug: the run is too long to find a handler in") }
+      let debugger = ReplayDebug(
+        course: course, suite: failure.suite, scenario: failure.scenario, program: program,
+        failure: failure.number)
+      for line in try debugger.prepare(result, picture, event: at) { Screen.say(line) }
+    } else if result.outcome != .passed {
+      let history = try pictures.keepHistory(of: result, failure.scenario, failure: failure.number)
+      tell(failure, runner, result, picture, page, history)
+    }
+    return result
+  }
+
+  /// The last events as they were recorded, if they are asked for.
+  private func list(_ result: SuiteRunner.SeedResult, of failure: RecordedFailure) throws {
+    guard let events else { return }
+    let lines = try TraceText.lines(result.trace, of: failure.scenario)
+    Screen.say()
+    for line in lines.suffix(events) { Screen.say(Screen.harmless(line)) }
+  }
+
+  private func walk(
+    _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
+    _ picture: RunPicture?
+  ) throws {
+    guard let picture else { throw UsageError("--step: the run is too long to walk through") }
+    guard let walk = RunWalk(picture) else {
+      throw UsageError("nothing happened in this run: there is nothing to walk through")
+    }
+    var steps = ReplayWalk(failure: failure, runner: runner, trace: result.trace, walk: walk)
+    steps.loop()
+  }
+
+  private func contrast(
+    _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
+    _ picture: RunPicture?
+  ) throws {
+    guard let picture, result.outcome == .failed else {
+      throw UsageError("--compare: only a run that breaks a promise has a nearest one that keeps it")
+    }
+    let search = NearestPass(runner, failure.scenario, seed: failure.seed, failure.alterations)
+    Screen.say()
+    guard let nearest = search.find(result) else {
+      return Screen.say(
+        "No fault can be left out of this run so that the promise holds: the code breaks it by itself.")
+    }
+    let passing = try RunPicture(
+      trace: nearest.result.trace,
+      about: RunFacts(
+        suite: failure.suite, scenario: failure.scenario, seed: failure.seed,
+        alterations: nearest.alterations, result: nearest.result))
+    let columns = Screen.storyColumns()
+    Screen.say(
+      RunComparison(failing: picture, passing: passing, message: nearest.message).lines(columns: columns))
+  }
+
+  private func tell(
+    _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
+    _ picture: RunPicture?, _ page: String?, _ history: String?
+  ) {
+    var story = FailureStory(
+      scenario: failure.scenario.id, outcome: result.outcome, message: result.message ?? "")
+    story.picture = picture
+    story.parting = result.parting
+    story.size = RunSize(result, failure.alterations, nodes: failure.nodeCount)
+    story.failure = failure.number
+    story.historyFile = history
+    story.pictureFile = page
+    story.isReplayed = true
+    // Nobody waits for long to be told of a command that he may not want.
+    let search = NearestPass(
+      runner, failure.scenario, seed: failure.seed, failure.alterations, for: .seconds(1))
+    story.isComparable = result.outcome == .failed && search.exists(result)
+    Screen.say()
+    let columns = Screen.storyColumns()
+    Screen.say(story.lines(columns: columns))
+  }
+}

@@ -1,0 +1,52 @@
+import Foundation
+import Reports
+import Runner
+
+/// Measures how fast the engine runs a solution, in-process and with a process per node.
+package enum Benchmark {
+  /// Prints the figures of `lab bench`. One run of `load` submits `commands` commands.
+  package static func run(_ load: Scenario, commands: Int, of suite: Suite, runs: Int, apartRuns: Int) throws
+  {
+    let course = try SolutionCourse.make(suite)
+    let program = try SwiftBuild(suite, in: course, .release).build()
+    let together = try WorldBenchmark(load, program: program, seeds: runs, isApart: false)
+    let apart = try WorldBenchmark(
+      load, program: program, seeds: apartRuns, isApart: true, echoes: true)
+
+    let operations = runs * commands
+    Screen.say(
+      "5 nodes, 20 commands a second, logs of 0 to \(commands) entries, "
+        + "\(Self.ratio(together.persists, operations)) persists a command; optimised build")
+    let both = together.programProcessorSeconds + together.labProcessorSeconds
+    Self.row(
+      "engine", together.calls, per: together.programProcessorSeconds,
+      "handler calls a second of the program's processor time, full trace, \(together.calls) calls")
+    Self.row(
+      "lab test", together.calls, per: both,
+      "calls a second of both processes' processor time, every property judged; "
+        + "\(Int(Double(together.virtualMilliseconds) / 1_000 / both)) virtual seconds a second")
+    Self.row(
+      "apart", apart.calls, per: apart.wallSeconds, "calls a second of wall time, \(apart.calls) calls")
+    Self.row(
+      "echo", apart.echoes, per: apart.echoSeconds,
+      "exchanges a second of wall time, frames of \(apart.frameBytes / max(1, apart.frames)) bytes, "
+        + "by turns with the runs apart")
+    let wall = Double(apart.calls) / apart.wallSeconds / (Double(apart.echoes) / apart.echoSeconds)
+    let processor =
+      Double(apart.calls) / (apart.programProcessorSeconds + apart.labProcessorSeconds)
+      / (Double(apart.echoes) / apart.echoProcessorSeconds)
+    Screen.say(
+      "\(Screen.pad("apart/echo", 11)) \(Self.rounded(wall)) by wall time, \(Self.rounded(processor)) by processor time"
+    )
+  }
+
+  private static func row(_ name: String, _ count: Int, per seconds: Double, _ words: String) {
+    Screen.say("\(Screen.pad(name, 11)) \(Int(Double(count) / max(0.001, seconds))) \(words)")
+  }
+
+  private static func ratio(_ count: Int, _ other: Int) -> String {
+    rounded(Double(count) / Double(max(1, other)))
+  }
+
+  private static func rounded(_ number: Double) -> String { String(format: "%.2f", number) }
+}

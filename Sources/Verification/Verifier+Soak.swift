@@ -1,0 +1,34 @@
+import Foundation
+import Reports
+import Runner
+
+extension Verifier {
+  /// Runs the solution, or one other design after another, through very many seeds. Each scenario is told as it ends: a soak
+  /// takes hours, and after an interrupt `--scenarios` runs what is left.
+  package func verifySoak(_ suite: Suite, _ base: UInt64) throws {
+    var designs: [URL?] = [nil]
+    if variants { designs = try patches("Variants", suite) }
+    var results: [ScenarioResult] = []
+    for patch in designs {
+      let chosen = try scenarios(for: patch, suite)
+      guard !chosen.isEmpty else { continue }
+      Screen.say(patch?.deletingPathExtension().lastPathComponent ?? "the solution")
+      let program = try SwiftBuild(suite, in: SolutionCourse.make(suite, patch: patch), .release).build()
+      var runner = SuiteRunner(program: program, baseSeed: base)
+      runner.isApart = apart
+      for scenario in chosen {
+        let result = runner.run(scenario, seeds: scenario.seeds(whereOthersRun: seeds ?? 10_000))
+        results.append(result)
+        Screen.say(TestScreen().line(for: result))
+        if result.outcome != .passed { Screen.say("    " + Self.failure(result)) }
+      }
+    }
+    guard !results.isEmpty else {
+      throw UsageError(
+        "none of these designs is for \(scenarioNames.joined(separator: " ")): each patch names its stages")
+    }
+    let passed = results.count { $0.outcome == .passed }
+    Screen.say("\n\(passed) of \(results.count) passed, in \(results.reduce(0) { $0 + $1.seedsRun }) runs")
+    if passed < results.count { throw VerificationFailure() }
+  }
+}

@@ -1,0 +1,100 @@
+import Foundation
+import Platform
+import Reports
+import Runner
+
+/// Checks the course itself: solutions and variants must pass, and mutants must be caught.
+///
+/// Each check prints what it finds. The properties are `lab verify`'s options of the same names.
+package struct Verifier {
+  package var variants = false
+  package var write = false
+  package var runs = 1
+  package var seeds: Int?
+  package var only: String?
+  package var scenarioNames: [String] = []
+  package var shard: Shard?
+  package var apart = false
+
+  /// Creates a verifier with the default options.
+  package init() {}
+
+  package static func verifySolution(_ suite: Suite, _ base: UInt64, seeds: Int? = nil, isApart: Bool = false)
+    throws
+  {
+    let course = try SolutionCourse.make(suite)
+    Screen.note("building \(suite.week)'s solution")
+    let program = try SwiftBuild(suite, in: course, .release).build()
+    try Canary.check(suite, program: program, baseSeed: base)
+    let started = ContinuousClock.now
+    var runner = SuiteRunner(program: program, baseSeed: base)
+    runner.isApart = isApart
+    let screen = TestScreen()
+    runner.seedEnded = { screen.progress.advance(to: $0) }
+    let session = SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true) { screen.show($0) }
+    let results = try session.run()
+    let wall = Int((ContinuousClock.now - started) / .milliseconds(1))
+    func points(isBonus: Bool) -> Int {
+      results.filter { $0.stage.isBonus == isBonus }.reduce(0) { $0 + $1.points }
+    }
+    let sum = Screen.points(
+      points(isBonus: false), of: suite.maxPoints, bonus: points(isBonus: true), of: suite.maxBonusPoints)
+    Screen.say("\n\(sum) in \(Screen.seconds(wall))")
+    for result in results.flatMap(\.scenarios) where result.outcome != .passed {
+      Screen.say(failure(result))
+    }
+    if results.contains(where: { $0.outcome != .passed }) { throw VerificationFailure() }
+  }
+
+  /// What broke in a scenario, with the seed that brings it back.
+  package static func failure(_ result: ScenarioResult) -> String {
+    let seed = result.failingSeed.map(Screen.seed) ?? "-"
+    return "\(result.scenario.id) \(result.outcome.words), seed \(seed): \(result.message ?? "")"
+  }
+
+  package func patches(_ folder: String, _ suite: Suite) throws -> [URL] {
+    let place = try SolutionCourse.repository().appendingPathComponent("Tests/\(folder)/\(suite.week)")
+    let found = try Course.sourceFiles(in: place).filter { $0.hasSuffix(".patch") }
+    let named = found.filter { only.map($0.contains) ?? true }
+    if let only, named.isEmpty {
+      throw LabError("no patch in \(place.path) has \"\(only)\" in its name; --only takes a part of one")
+    }
+    let chosen = shard?.part(of: named) ?? named
+    guard !chosen.isEmpty else { throw LabError("there are no such patches in \(place.path)") }
+    return chosen.map { place.appendingPathComponent($0) }
+  }
+
+  /// The scenarios that were asked for, of the stages that a patch is for: these are all unless it names some.
+  package func scenarios(for patch: URL?, _ suite: Suite) throws -> [Scenario] {
+    let asked = try suite.selection(scenarioNames).flatMap(\.scenarios)
+    guard let patch, let stages = try UnifiedPatch(file: patch).stages else { return asked }
+    return try stages.flatMap { id in
+      guard let stage = suite.stages.first(where: { $0.id == id }) else {
+        throw LabError("\(patch.path) is for stage \(id), and \(suite.week) has none of that name")
+      }
+      return stage.scenarios.filter { asked.map(\.id).contains($0.id) }
+    }
+  }
+
+  package func verifyVariants(_ suite: Suite, _ base: UInt64) throws {
+    // To optimise takes longer than a few seeds do without it.
+    let configuration: SwiftBuild.Configuration = seeds.map { $0 <= 20 } ?? false ? .debug : .release
+    var rejected = 0
+    try PatchBench.forEach(patches("Variants", suite), of: suite) { patch, course in
+      let program = try SwiftBuild(suite, in: course, configuration).build()
+      let runner = SuiteRunner(program: program, baseSeed: base)
+      return try scenarios(for: patch, suite)
+        .map { runner.run($0, seeds: seeds.map($0.seeds(whereOthersRun:))) }
+        .filter { $0.outcome != .passed }
+    } tell: { patch, failed in
+      let name = patch.deletingPathExtension().lastPathComponent
+      if failed.isEmpty { return Screen.say("✔ \(name)") }
+      rejected += 1
+      for result in failed { Screen.say("✘ \(name): \(Self.failure(result))") }
+    }
+    if rejected > 0 { throw VerificationFailure() }
+  }
+}
+
+/// A check did not pass, and has printed why.
+package struct VerificationFailure: Error {}

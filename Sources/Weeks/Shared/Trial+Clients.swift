@@ -1,0 +1,34 @@
+import LabKit
+import Runner
+
+extension Trial {
+  /// Drives clients for a time, which shrinking may shorten.
+  ///
+  /// - Parameters:
+  ///   - condition: Ends the work early once it is false.
+  ///   - step: Issues the requests that are due and lets some time pass. It gets the time at which the work ends.
+  func driveClients(
+    milliseconds: Int, while condition: () -> Bool = { true }, step: (_ end: Int) throws -> Void
+  ) rethrows {
+    let end = nowMilliseconds + waiting(milliseconds)
+    while nowMilliseconds < end, condition() { try step(end) }
+  }
+
+  /// Restarts the nodes that are down.
+  func restartCrashedNodes() { boot(nodes.filter { !isUp[$0] }) }
+
+  /// Cancels the planned crashes, and restarts the nodes that are down, also one whose crash was just due.
+  func endCrashes(planned strikes: [Int]) throws {
+    for strike in strikes { unwatch(strike) }
+    try advance(milliseconds: 1)
+    restartCrashedNodes()
+    try advance(milliseconds: 1)
+  }
+
+  /// Starts a scenario's fault-free phase: heals the network, then lets `restart` bring the nodes back.
+  func endFaults(restart: () throws -> Void) rethrows {
+    heal()
+    setAllLinks(LinkProfile())
+    try restart()
+  }
+}

@@ -1,0 +1,15 @@
+import Runner
+
+extension Week {
+  static let week2 = Week(
+    suite: Suites.week2, service: { StoreService() }, workload: { StoreWorkload(firstPort: $0, nodes: $1) })
+}
+
+extension Suites {
+  /// The stages of week 2.
+  public static let week2 = Suite(
+    week: "week2", folder: "week2-store", title: "Key-value store", product: "week2-node",
+    modules: ["Store"],
+    stages: [.timeAndOrder, .placement, .replication, .versions, .healing, .growing, .tradeOffs],
+    rules: StoreRuleBook.sentences, descriptions: StoreDescriptions())
+}

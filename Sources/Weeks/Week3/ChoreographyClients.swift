@@ -1,0 +1,285 @@
+import Checkers
+import LabKit
+import Runner
+
+/// Users who place orders and cancel some of them, while the judge watches what becomes of each: at those who do the steps, and
+/// in the log.
+final class ChoreographyClients {
+  /// How orders fare.
+  struct Trouble {
+    /// Of a hundred orders, so many are refused by somebody.
+    var refusedPercent = 0
+    /// Of a hundred orders, so many meet somebody who is slow.
+    var slowPercent = 0
+    /// Of a hundred orders, so many are cancelled by their users.
+    var cancelledPercent = 0
+    /// How often a step is put off that is to be undone.
+    var mostTimesPutOff = 0
+    /// Of a hundred orders, so many come with an event that the log has told before.
+    var repeatsPercent = 10
+    var restMilliseconds = 0...80
+  }
+
+  private enum End {
+    case completed, cancelled
+  }
+
+  private struct Order {
+    let id: String
+    /// What was arranged with those who do the steps.
+    var refused: SagaStep?
+    var slow: (step: SagaStep, milliseconds: Int)?
+    /// When its user cancels it, or has.
+    var cancelledAtMilliseconds: Int?
+    var isCancellationTold = false
+    /// By the word of the services, in the log.
+    var end: End?
+
+    /// Whether it has to be completed, where nothing fails.
+    var isWithoutTrouble: Bool {
+      let isInTime =
+        slow.map { $0.step == .shipping || $0.milliseconds <= ChoreographyBounds.patienceMilliseconds }
+      return refused == nil && !isCancellationTold && isInTime ?? true
+    }
+  }
+
+  /// Those who have a service of their own, in their order.
+  private static let steps: [SagaStep] = [.payment, .inventory, .shipping]
+  private static let services = 5...7
+  /// Longer than any run.
+  private static let neverMilliseconds = 3_600_000
+
+  let trial: Trial
+  let run: ServiceRun
+  var trouble = Trouble()
+  private let feed: LogFeed
+  private var rules: SagaRules
+  private let isCalm: Bool
+  private var orders: [Order] = []
+  private var nextAtMilliseconds = 0
+
+  /// - Parameter isCalm: whether there are no faults.
+  init(_ trial: Trial, isCalm: Bool) {
+    self.trial = trial
+    self.isCalm = isCalm
+    feed = LogFeed(trial)
+    // Whoever hears of a cancellation first blocks what nobody has asked for yet.
+    rules = SagaRules(steps: Self.steps.map(\.description), pivot: Self.steps.count - 1, isCalm: false)
+    run = ServiceRun(
+      trial, service: Self.services.lowerBound, client: 2,
+      answerMilliseconds: SagaBounds.answerMilliseconds)
+    trial.observe = { [unowned self] _, record in try observe(record) }
+  }
+
+  // MARK: Watching
+
+  private func observe(_ record: TraceRecord) throws {
+    switch record {
+    case .delivered(let node, let sender, _, _) where Self.services.contains(sender):
+      // The participant of n5 is n2, and so on.
+      guard node != ServiceRun.log, node != sender - Self.steps.count else { return }
+      throw Violation(
+        property: "Each service does its own step", section: "contract",
+        evidence:
+          "n\(sender) speaks to n\(node). It hears of others by the log, and does its step through n\(sender - Self.steps.count).",
+        nodes: [sender - 1, node - 1])
+    case .output(_, let body):
+      if let effect = try? SagaEffect(wireBytes: body) {
+        try note(effect)
+      } else if case .appended(let record, _)? = try? LogNews(wireBytes: body),
+        let event = StepEvent(record)
+      {
+        try note(event)
+      }
+    case .started, .delivered, .timerFired, .requested, .sent, .timerSet, .timerCancelled, .persisted,
+      .replied, .status, .log, .crashed, .paused, .resumed, .lost, .faultChanged, .continued, .weighed,
+      .diskWeighed, .source:
+      return
+    }
+  }
+
+  private func note(_ effect: SagaEffect) throws {
+    let action = effect.action
+    do {
+      try rules.note(
+        SagaRules.Effect(effect.kind), step: Self.steps.firstIndex(of: action.step) ?? 0, saga: action.saga,
+        order: action.order)
+    } catch {
+      throw blaming(action.step, error)
+    }
+    guard isCalm, action.step == .shipping, effect.kind == .begun,
+      let order = orders.first(where: { $0.id == action.order }), order.isCancellationTold,
+      let cancelledAt = order.cancelledAtMilliseconds
+    else { return }
+    let passed = trial.nowMilliseconds - cancelledAt
+    guard passed > ChoreographyBounds.cancelMilliseconds else { return }
+    throw blaming(
+      .shipping,
+      Violation(
+        property: "Who cancels in time is sent nothing", section: "contract",
+        evidence: "The shipping of \(order.id) begins, \(passed) ms after its user cancelled it."))
+  }
+
+  /// An order ends with its last step, or when its first one is cancelled. Who tells of that must be right.
+  private func note(_ event: StepEvent) throws {
+    let end: End
+    switch event {
+    case .done(.shipping, _): end = .completed
+    case .cancelled(.payment, _): end = .cancelled
+    default: return
+    }
+    if case .violated(let violation) = rules.checkTold(completed: end == .completed, order: event.order) {
+      throw blaming(event.step, violation)
+    }
+    for place in orders.indices where orders[place].id == event.order { orders[place].end = end }
+  }
+
+  private func blaming(_ step: SagaStep, _ violation: Violation) -> Violation {
+    var violation = violation
+    let participant = step.participant.number
+    violation.nodes = [participant + Self.steps.count - 1, participant - 1]
+    return violation
+  }
+
+  // MARK: Users
+
+  func work(milliseconds: Int, untilServiceFalls: Bool = false) throws {
+    try trial.driveClients(
+      milliseconds: milliseconds,
+      while: { !untilServiceFalls || Self.services.allSatisfy({ trial.isUp[$0] }) }
+    ) { end in
+      if trial.nowMilliseconds >= nextAtMilliseconds { begin() }
+      try feed.step(milliseconds: trial.moment(before: end), also: cancelWhatIsDue)
+    }
+  }
+
+  private func begin() {
+    nextAtMilliseconds = trial.nowMilliseconds + trial.choices.next(in: trouble.restMilliseconds)
+    var order = Order(id: "o\(orders.count + 1)")
+    let (refusing, slow) = (
+      trial.choices.element(of: Self.steps), trial.choices.element(of: Self.steps)
+    )
+    if trial.choices.next(in: 0...99) < trouble.refusedPercent { order.refused = refusing }
+    // Well within what is waited for, or for ever; a parcel that leaves late must be waited for in any case.
+    let short = trial.choices.next(in: 50...ChoreographyBounds.patienceMilliseconds - 200)
+    let long = slow == .shipping ? short + ChoreographyBounds.patienceMilliseconds : Self.neverMilliseconds
+    let isLong = trial.choices.chance(partsPerMillion: 400_000)
+    if trial.choices.next(in: 0...99) < trouble.slowPercent { order.slow = (slow, isLong ? long : short) }
+    let delay = trial.choices.next(in: 0...2_000)
+    if trial.choices.next(in: 0...99) < trouble.cancelledPercent {
+      order.cancelledAtMilliseconds = trial.nowMilliseconds + delay
+    }
+    let timesPutOff = trial.choices.next(in: 0...trouble.mostTimesPutOff)
+    let (choice, place) = (trial.choices.next(in: 0...99), trial.choices.next(in: 0...999_999))
+    guard trial.takes(.request) else { return }
+    if choice < trouble.repeatsPercent, !feed.told.isEmpty { feed.add(feed.told[place % feed.told.count]) }
+    self.place(order, timesPutOff: timesPutOff)
+  }
+
+  private func place(_ order: Order, timesPutOff: Int = 0) {
+    orders.append(order)
+    for step in Self.steps {
+      var manner = Arrangement.Manner(refuses: order.refused == step)
+      if let slow = order.slow, slow.step == step { manner.milliseconds = slow.milliseconds }
+      if step.isCompensable { manner.timesPutOff = timesPutOff }
+      guard manner != Arrangement.Manner() else { continue }
+      _ = trial.request(
+        Arrangement(order: order.id, step: step, manner), to: step.participant.number, client: 2,
+        isStep: false)
+    }
+    tell(.done(.order, order: order.id))
+  }
+
+  private func cancelWhatIsDue() {
+    for (place, order) in orders.enumerated() where !order.isCancellationTold {
+      guard let time = order.cancelledAtMilliseconds, time <= trial.nowMilliseconds else { continue }
+      orders[place].isCancellationTold = true
+      tell(.cancelled(.order, order: order.id))
+    }
+  }
+
+  private func tell(_ event: StepEvent) {
+    feed.add(.init(topic: event.step.topic, key: event.order, value: event.value))
+  }
+
+  /// Lets one of the services fall between any two effects, soon; often while it speaks to its participant.
+  func strikeSomeService() {
+    let service = trial.choices.next(in: Self.services)
+    if trial.choices.chance(partsPerMillion: 500_000) {
+      run.strike(
+        service, at: .sent, to: service - Self.steps.count, occurrence: trial.choices.next(in: 1...4))
+    } else {
+      run.strike(
+        service, at: trial.choices.element(of: [.persisted, .sent]),
+        occurrence: trial.choices.next(in: 1...12))
+    }
+  }
+
+  /// The users of some orders that are under way have waited long enough.
+  func losePatience() {
+    for (place, order) in orders.enumerated() where order.end == nil && !order.isCancellationTold {
+      if trial.choices.chance(partsPerMillion: 500_000), trial.takes(.request) {
+        orders[place].cancelledAtMilliseconds = trial.nowMilliseconds
+      }
+    }
+  }
+
+  // MARK: The end
+
+  /// Lets faults end, and all orders with them; judges all.
+  func closeInCalm(withinMilliseconds limit: Int = ChoreographyBounds.settleMilliseconds) throws {
+    try trial.always {
+      try run.endFaults()
+      try settle(withinMilliseconds: limit)
+      // Whoever orders now meets no trouble, whatever was before.
+      let last = orders.count
+      for number in 1...2 { place(Order(id: "o\(last + number)")) }
+      try settle(withinMilliseconds: limit)
+      // What comes late changes nothing, and neither does what is read again.
+      try trial.advance(milliseconds: 500)
+      for service in Self.services { trial.crash(service) }
+      try run.raiseTheFallen()
+      try trial.advance(milliseconds: 1_000)
+      for order in orders { try run.demand(rules.checkEnd(of: order.id), nodes: Array(Self.services)) }
+      try judgeOutcomes(from: isCalm ? 0 : last)
+    }
+  }
+
+  /// Waits until the log tells of an end of each order.
+  private func settle(withinMilliseconds limit: Int) throws {
+    try feed.finish(withinMilliseconds: limit, also: cancelWhatIsDue)
+    let end = trial.nowMilliseconds + limit
+    while let open = orders.first(where: { $0.end == nil }) {
+      guard trial.nowMilliseconds < end else { throw endless(open, limit) }
+      try feed.step(milliseconds: 100, also: cancelWhatIsDue)
+    }
+  }
+
+  private func judgeOutcomes(from first: Int) throws {
+    for order in orders[first...] where order.end == .cancelled && order.isWithoutTrouble {
+      throw Violation(
+        property: "A saga without trouble is carried through", section: "contract",
+        evidence:
+          "\(order.id) is cancelled. Neither its user wanted that, nor did anybody refuse it\(words(order.slow)). "
+          + "What takes \(ChoreographyBounds.patienceMilliseconds) ms is waited for.",
+        nodes: Self.services.map { $0 - 1 })
+    }
+  }
+
+  private func words(_ slow: (step: SagaStep, milliseconds: Int)?) -> String {
+    slow.map {
+      $0.milliseconds == Self.neverMilliseconds
+        ? "; the \($0.step) never ends" : "; the \($0.step) takes \($0.milliseconds) ms"
+    } ?? ""
+  }
+
+  private func endless(_ order: Order, _ limit: Int) -> Violation {
+    Violation(
+      property: "No progress: a saga does not end", section: "contract",
+      evidence:
+        "The log tells neither that the shipping of \(order.id) is done nor that its payment is cancelled, \(limit) ms after "
+        + (isCalm ? "the last event" : "the last fault")
+        + ": \(rules.words(of: order.id))\(words(order.slow)).",
+      nodes: Self.services.map { $0 - 1 }, kind: .progress)
+  }
+}

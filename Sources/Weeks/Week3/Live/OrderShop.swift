@@ -1,0 +1,157 @@
+import Checkers
+import Cluster
+import Foundation
+import LabKit
+import NIOHTTP1
+
+/// Week 3's order service over HTTP, beside the log and the catalogue that the course provides.
+public final class OrderShop: LiveService {
+  static let (log, catalogue, service) = (NodeID.log.number, NodeID.catalogue.number, 3)
+
+  public let program = "orders"
+  public let ordinaryNodes = 1
+  public let fieldNames = OrderStatus.fieldNames
+
+  private let ledger = ClientLedger<String, String>()
+
+  public init() {}
+
+  public func examples(port: Int) -> [String] {
+    [
+      "curl -L -X PUT localhost:\(port)/api/orders/550e8400-e29b-41d4-a716-446655440000 \\",
+      "     -d '{\"user\": \"ana\", \"item\": \"book\", \"quantity\": 2}'",
+      "curl -L localhost:\(port)/api/orders", "curl localhost:\(port)/topics/orders/0", "lab cluster kill 1",
+    ]
+  }
+
+  public func fieldNames(ofGiven kind: String) -> [String] { kind == "log" ? LogStatus.fieldNames : [] }
+  public func role(of fields: [Int]) -> String? { nil }
+  public func change(from before: [Int], to now: [Int]) -> String? { nil }
+
+  public func history(since startMicroseconds: Int) async -> HistorySummary {
+    await ledger.summary(since: startMicroseconds, holds: "lab chaos judges what becomes of orders")
+  }
+
+  // MARK: Requests
+
+  /// What somebody wants to buy, as JSON has it.
+  struct Wish: Codable {
+    let user: String
+    let item: String
+    let quantity: Int
+  }
+
+  /// An order, as JSON has it.
+  struct Placed: Codable {
+    let id: String
+    let user: String
+    let key: String
+    let item: String
+    let quantity: Int
+    let cents: Int
+    let cancelled: Bool
+  }
+
+  struct Record: Codable {
+    let offset: Int
+    let key: String
+    let value: String
+  }
+
+  public func answer(_ request: WebRequest, at node: Int, in cluster: LiveCluster) async -> WebResponse {
+    let words = request.path.split(separator: "/").compactMap { request.decoded($0) }
+    switch words.first {
+    case "status" where words.count == 1:
+      return request.method == .GET ? status(of: node, in: cluster) : .notAllowed("GET")
+    case "topics" where words.count == 3:
+      guard node == Self.log else { return elsewhere(Self.log, "the log") }
+      return await records(of: words[1], words[2], from: request.query["from"], in: cluster)
+    case "prices" where words.count == 2:
+      guard node == Self.catalogue else { return elsewhere(Self.catalogue, "the catalogue") }
+      let reply: PriceReply? = await cluster.ask(node, PriceRequest(item: words[1]))
+      return reply.map { .json(["cents": $0.cents]) } ?? silence(node)
+    case "api" where words.count > 1 && words[1] == "orders":
+      guard node >= Self.service else { return elsewhere(Self.service, "the order service") }
+      return await orders(request, words.dropFirst(2).first, at: node, in: cluster)
+    default:
+      return .problem(
+        .notFound, "there is /status, /api/orders, /topics/orders/0 and /prices/book, not \(request.path)")
+    }
+  }
+
+  private func elsewhere(_ node: Int, _ name: String) -> WebResponse {
+    .redirect(to: node, "\(name) is n\(node)")
+  }
+
+  private func silence(_ node: Int) -> WebResponse {
+    .problem(.gatewayTimeout, "n\(node) says nothing: ask again, with the same key")
+  }
+
+  private func orders(
+    _ request: WebRequest, _ name: String?, at node: Int, in cluster: LiveCluster
+  ) async -> WebResponse {
+    switch (request.method, name) {
+    case (.GET, nil):
+      guard case .orders(let orders)? = await cluster.ask(node, OrderRequest.orders) as OrderReply? else {
+        return silence(node)
+      }
+      return .json(
+        orders.map {
+          Placed(
+            id: $0.id, user: $0.user, key: $0.key, item: $0.order.item, quantity: $0.order.quantity,
+            cents: $0.cents,
+            cancelled: $0.isCancelled)
+        })
+    case (.PUT, let name?):
+      guard let wish = try? JSONDecoder().decode(Wish.self, from: Data(request.body)) else {
+        return .problem(.badRequest, #"the body must be like {"user": "ana", "item": "book", "quantity": 2}"#)
+      }
+      let key = request.headers["Idempotency-Key"].first ?? name
+      return await place(wish, key, at: node, in: cluster)
+    case (.DELETE, let id?):
+      let open = ledger.begin("cancel \(id)", at: node)
+      let reply: OrderReply? = await cluster.ask(node, OrderRequest.cancel(id: id))
+      ledger.end(open, reply == nil ? .unknown : .ok(reply == .cancelled ? "cancelled" : "no such order"))
+      return reply == nil
+        ? silence(node) : reply == .cancelled ? .done : .problem(.notFound, "there is no order \(id)")
+    default: return .notAllowed("GET for all orders, PUT with a key, DELETE with an order's id")
+    }
+  }
+
+  private func place(_ wish: Wish, _ key: String, at node: Int, in cluster: LiveCluster) async -> WebResponse
+  {
+    let open = ledger.begin("\(wish.quantity) \(wish.item) for \(wish.user), key \(key)", at: node)
+    let order = Order(item: wish.item, quantity: wish.quantity)
+    let reply: OrderReply? = await cluster.ask(node, OrderRequest.place(user: wish.user, key: key, order))
+    switch reply {
+    case .placed(let id, let cents):
+      ledger.end(open, .ok("\(id), \(cents) cents"))
+      return .json(
+        Placed(
+          id: id, user: wish.user, key: key, item: wish.item, quantity: wish.quantity, cents: cents,
+          cancelled: false),
+        .created)
+    case .conflict:
+      ledger.end(open, .ok("conflict"))
+      return .problem(.conflict, "\(wish.user)'s key \(key) stands for another order: take a new key")
+    default:
+      ledger.end(open, .unknown)
+      return silence(node)
+    }
+  }
+
+  private func records(
+    of topic: String, _ number: String, from offset: String?, in cluster: LiveCluster
+  ) async -> WebResponse {
+    guard let number = Int(number), (0..<LogBounds.partitions).contains(number),
+      let offset = Int(offset ?? "0")
+    else {
+      return .problem(.badRequest, "partitions are 0 to \(LogBounds.partitions - 1), ?from= takes an offset")
+    }
+    let request = LogRequest.poll(Partition(topic, number), from: offset, limit: 1_000)
+    guard case .records(let records, _)? = await cluster.ask(Self.log, request) as LogReply? else {
+      return silence(Self.log)
+    }
+    return .json(records.map { Record(offset: $0.offset, key: $0.key, value: $0.value) })
+  }
+}

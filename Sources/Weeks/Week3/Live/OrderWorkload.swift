@@ -1,0 +1,147 @@
+import Checkers
+import Cluster
+import Foundation
+import LabKit
+import NIOHTTP1
+import Platform
+import Synchronization
+
+/// Users of week 3's order service, who ask again with the same key until they are answered. In the end every order that was
+/// acknowledged is there once, and the log tells of all of them.
+final class OrderWorkload: ChaosWorkload {
+  private static let restMilliseconds = 30
+  /// A person who waits for the end is told so often how far it is.
+  private static let wordsMicroseconds = 5_000_000
+
+  private let firstPort: Int
+  private let run = UInt32.random(in: .min ... .max)
+  private let requests = Mutex<[IdempotentRequests.Request]>([])
+
+  init(firstPort: Int) { self.firstPort = firstPort }
+
+  func work(client: Int, until endMicroseconds: Int, log: CallLog) async {
+    var caller = ClusterCaller(firstPort: firstPort)
+    defer { caller.close() }
+    var choices = RandomStream(seed: UInt64(client))
+    var count = 0
+    while Clock.uptimeMicroseconds < endMicroseconds {
+      count += 1
+      let wish = OrderShop.Wish(
+        user: "user\(client)", item: choices.element(of: ["book", "lamp", "tea"]),
+        quantity: choices.next(in: 1...4))
+      let begin = Clock.uptimeMicroseconds
+      let end = begin + 10_000_000
+      var isAnswered = false
+      while !isAnswered, Clock.uptimeMicroseconds < end {
+        isAnswered = await place(wish, key: "\(run)-\(count)", through: &caller)
+        if !isAnswered { try? await Task.sleep(for: .milliseconds(20)) }
+      }
+      await log.note(since: begin, isAnswered: isAnswered)
+      try? await Task.sleep(for: .milliseconds(Self.restMilliseconds))
+    }
+  }
+
+  private func place(_ wish: OrderShop.Wish, key: String, through caller: inout ClusterCaller) async -> Bool {
+    let place = requests.withLock { requests in
+      requests.append(
+        IdempotentRequests.Request(
+          name: Self.name(wish.user, key), body: "\(wish.quantity) \(wish.item)",
+          call: Clock.uptimeMicroseconds))
+      return requests.count - 1
+    }
+    let body = String(decoding: (try? JSONEncoder().encode(wish)) ?? Data(), as: UTF8.self)
+    guard
+      case .answered(let answer) = await caller.ask(OrderShop.service, .PUT, "/api/orders/\(key)", body: body)
+    else {
+      return false
+    }
+    let placed = try? JSONDecoder().decode(OrderShop.Placed.self, from: Data(answer.body))
+    requests.withLock { requests in
+      if answer.status == 409 { requests[place].answer = .conflict }
+      if let placed { requests[place].answer = .done(id: placed.id) }
+      requests[place].time = Clock.uptimeMicroseconds
+    }
+    return placed != nil || answer.status == 409
+  }
+
+  private static func name(_ user: String, _ key: String) -> String { "\(user)'s key \(key)" }
+
+  func judge(pauses: [NodePause], tell: (String) -> Void) async -> Verdict {
+    var caller = ClusterCaller(firstPort: firstPort)
+    defer { caller.close() }
+    guard let orders: [OrderShop.Placed] = await read(OrderShop.service, "/api/orders", through: &caller)
+    else {
+      return .violated(
+        Violation(
+          property: "No progress: a request is never answered", section: "contract",
+          evidence: "Every node runs, no link is hurt, and the service does not say which orders there are."))
+    }
+    let effects = orders.filter { $0.key.hasPrefix("\(run)-") }.map {
+      IdempotentRequests.Effect(
+        id: $0.id, name: Self.name($0.user, $0.key), body: "\($0.quantity) \($0.item)")
+    }
+    let verdict = IdempotentRequests().check(requests.withLock { $0 }, effects: effects)
+    guard verdict == .holds else { return verdict }
+    return await judgeLog(orders, through: &caller, tell: tell)
+  }
+
+  /// Waits until all events are in the log. Each that comes gives the others the contract's time once more: after a long run
+  /// there may be many to publish.
+  private func judgeLog(
+    _ orders: [OrderShop.Placed], through caller: inout ClusterCaller, tell: (String) -> Void
+  ) async -> Verdict {
+    let byID = Dictionary(grouping: orders, by: \.id)
+    // This may be one that was placed before the run.
+    if let id = byID.filter({ $0.value.count > 1 }).keys.min() {
+      return .violated(
+        Violation(
+          property: "An order is there once", section: "contract",
+          evidence: "The service says more than once that there is the order \(id)."))
+    }
+    let changes = byID.mapValues { $0.flatMap(Self.events(of:)) }
+    let expected = changes.values.reduce(0) { $0 + $1.count }
+    var log = [[OrderShop.Record]](repeating: [], count: LogBounds.partitions)
+    var patience = Patience(limitMicroseconds: OrderBounds.publishMilliseconds * 1_000)
+    var nextWords = Clock.uptimeMicroseconds + Self.wordsMicroseconds
+    while true {
+      for partition in log.indices {
+        while let more: [OrderShop.Record] = await read(
+          OrderShop.log, "/topics/orders/\(partition)?from=\((log[partition].last?.offset ?? -1) + 1)",
+          through: &caller),
+          !more.isEmpty
+        { log[partition] += more }
+      }
+      let published = log.reduce(0) { $0 + $1.count }
+      let verdict = PublishedChanges().check(
+        changes: changes, log: log.map { $0.map { ($0.key, $0.value) } })
+      let now = Clock.uptimeMicroseconds
+      if verdict == .holds || patience.isOver(progress: published, at: now) { return verdict }
+      if now > nextWords {
+        tell("the log has \(published) events, and the outbox still publishes: \(expected) happened")
+        nextWords = now + Self.wordsMicroseconds
+      }
+      try? await Task.sleep(for: .milliseconds(200))
+    }
+  }
+
+  private static func events(of order: OrderShop.Placed) -> [String] {
+    let placed = PlacedOrder(
+      id: order.id, user: order.user, key: order.key,
+      order: Order(item: order.item, quantity: order.quantity),
+      cents: order.cents)
+    return [OrderEvent.placed(placed).value]
+      + (order.cancelled ? [OrderEvent.cancelled(id: order.id).value] : [])
+  }
+
+  private func read<Value: Decodable>(
+    _ node: Int, _ path: String, through caller: inout ClusterCaller
+  ) async -> Value? {
+    for _ in 0..<100 {
+      if case .answered(let answer) = await caller.ask(node, .GET, path), answer.status == 200 {
+        return try? JSONDecoder().decode(Value.self, from: Data(answer.body))
+      }
+      try? await Task.sleep(for: .milliseconds(50))
+    }
+    return nil
+  }
+}

@@ -1,0 +1,15 @@
+import Runner
+
+extension Week {
+  static let week3 = Week(
+    suite: Suites.week3, service: { OrderShop() },
+    workload: { firstPort, _ in OrderWorkload(firstPort: firstPort) })
+}
+
+extension Suites {
+  /// The stages of week 3.
+  public static let week3 = Suite(
+    week: "week3", folder: "week3-events", title: "Events", product: "week3-node", modules: ["Events"],
+    stages: [.log, .outbox, .consumers, .saga, .accounts, .deadLetters, .choreography],
+    rules: EventRuleBook.sentences, descriptions: ServiceDescriptions())
+}

@@ -1,0 +1,561 @@
+import Checkers
+import LabKit
+import Platform
+import Runner
+
+/// Clients of a bank, each with one request at a time under way, and a judge who knows what they were told.
+final class BankClients {
+  /// What clients ask for, and how.
+  struct Habits {
+    /// Of all requests so many times as many are of a kind as of another.
+    var transfers = 0
+    var readings = 0
+    var transactions = 0
+    /// The accounts that money comes from, and goes to.
+    var accounts = AccountID.all
+    var cents = 1...20
+    var restMilliseconds = 0...100
+    /// Of a hundred answers so many get lost, and of a hundred requests so many are made twice: their clients ask again.
+    var repeatsPercent = 0
+  }
+
+  /// Something that a client wants done, and what came of it.
+  private struct Wish {
+    let client: Int
+    /// The number of its request, by which its client counts.
+    let number: Int
+    let operation: BankOperation
+    let call: Int
+    var `return`: Int?
+    var reply: BankReply?
+
+    var name: String { "c\(client).\(number)" }
+  }
+
+  private struct Client {
+    /// How many requests it has made.
+    var count = 0
+    /// The place of its wish, as long as it waits.
+    var wish: Int?
+    var request: BankRequest?
+    var node = 1
+    var boot = 0
+    /// The same request, as often as it was handed in to this life of the node.
+    var copies: [Int] = []
+    var askedAtMilliseconds = 0
+    /// When it asks once more for what it has been told, if it takes its time.
+    var asksAgainAtMilliseconds: Int?
+    var restsUntilMilliseconds = 0
+    var turns = 0
+    /// What it chooses in its present turn. It has nothing to do with other turns: a smaller run leaves some out, and those
+    /// that remain are as before.
+    var choices = RandomStream(seed: 0)
+  }
+
+  let trial: Trial
+  let run: ServiceRun
+  var habits = Habits()
+  private let isCalm: Bool
+  private var clients: [Client]
+  private var wishes: [Wish] = []
+  private var ledger = BankLedger(
+    accounts: AccountID.all.map(\.description), initialBalance: BankBounds.initialCents)
+  /// Money that was paid out.
+  private var withdrawn = 0
+  /// The notes that were added to each account, in the order in which their clients heard of it.
+  private var notes: [AccountID: [Int]] = [:]
+  private var lastNote = 0
+
+  /// - Parameter isCalm: whether there are no faults, so that each request is answered in time.
+  init(_ trial: Trial, clients: Int = 8, isCalm: Bool = false) {
+    self.trial = trial
+    self.isCalm = isCalm
+    self.clients = Array(repeating: Client(), count: clients)
+    run = ServiceRun(trial, service: 1, client: 99, answerMilliseconds: BankBounds.answerMilliseconds)
+  }
+
+  // MARK: Clients
+
+  /// Lets clients ask for what they want, one thing after the other.
+  func work(milliseconds: Int) throws {
+    try trial.driveClients(milliseconds: milliseconds) { end in
+      for number in clients.indices
+      where clients[number].wish == nil && clients[number].restsUntilMilliseconds <= trial.nowMilliseconds {
+        let operation = beginTurn(number)
+        let node = clients[number].choices.next(in: trial.nodes)
+        rest(number)
+        if trial.takes(.request) { ask(operation, node, by: number) }
+      }
+      let wake = clients.filter { $0.wish == nil }.map(\.restsUntilMilliseconds).min() ?? .max
+      try trial.idle(untilMilliseconds: wake, withinMilliseconds: end - trial.nowMilliseconds)
+      try hear()
+    }
+  }
+
+  /// What a client wants next.
+  private func beginTurn(_ number: Int) -> BankOperation {
+    clients[number].turns += 1
+    var choices = RandomStream(
+      seed: Mixing.combine(Mixing.combine(trial.seed, UInt64(number)), UInt64(clients[number].turns)))
+    defer { clients[number].choices = choices }
+    let kind = choices.next(in: 1...habits.transfers + habits.readings + habits.transactions)
+    if kind <= habits.transfers {
+      return .transfer(
+        cents: choices.next(in: habits.cents), from: choices.element(of: habits.accounts),
+        to: choices.element(of: habits.accounts))
+    }
+    if kind <= habits.transfers + habits.readings { return .readAll }
+    return .transaction(
+      (0..<choices.next(in: 1...4)).map { _ in
+        let account = choices.element(of: habits.accounts)
+        if choices.chance(partsPerMillion: 500_000) { return .read(account) }
+        lastNote += 1
+        return .append(lastNote, to: account)
+      })
+  }
+
+  private func rest(_ number: Int) {
+    clients[number].restsUntilMilliseconds =
+      trial.nowMilliseconds + clients[number].choices.next(in: habits.restMilliseconds)
+  }
+
+  /// Lets a client that waits for nothing ask a node for something. Returns the place of its wish.
+  @discardableResult
+  func ask(_ operation: BankOperation, _ node: Int, by number: Int) -> Int {
+    let wish = wishes.count
+    clients[number].count += 1
+    wishes.append(
+      Wish(
+        client: number + 1, number: clients[number].count, operation: operation, call: trial.nowMicroseconds))
+    clients[number].wish = wish
+    clients[number].request = BankRequest(client: number + 1, number: clients[number].count, operation)
+    clients[number].node = node
+    clients[number].boot = 0
+    clients[number].copies = []
+    handIn(number)
+    if clients[number].choices.next(in: 0...99) < habits.repeatsPercent { handIn(number) }
+    return wish
+  }
+
+  /// One client asks for something while no other does.
+  func askAlone() throws {
+    let number = trial.choices.next(in: 0...clients.count - 1)
+    let (operation, isLinked) = (beginTurn(number), trial.choices.chance(partsPerMillion: 200_000))
+    let (node, rest) = (trial.choices.next(in: trial.nodes), trial.choices.next(in: 50...300))
+    guard trial.takes(.request) else { return }
+    if isLinked, case .transfer(let cents, let from, let to) = operation, from != to {
+      try askAlone(.withdrawLinked(cents: cents, from: from, linked: to), node, by: number)
+    } else {
+      try askAlone(operation, node, by: number)
+    }
+    try trial.advance(milliseconds: rest)
+  }
+
+  /// A client who is alone finds what was before.
+  private func askAlone(_ operation: BankOperation, _ node: Int, by number: Int) throws {
+    try trial.always {
+      let expected = expectedReply(to: operation)
+      let wish = ask(operation, node, by: number)
+      try settle()
+      guard let reply = reply(to: wish), reply != expected else { return }
+      throw broken(
+        "Who is alone finds what was before",
+        "No other client asks for anything. \(name(number)) asked to \(operation), and was answered: \(reply). It should be: \(expected).",
+        number)
+    }
+  }
+
+  /// Two clients transfer all that an account holds, at once; then the money is counted. No other client waits for anything.
+  func spendTwice() throws {
+    let accounts = trial.choices.shuffled(AccountID.all)
+    let cents = ledger.balance(of: "\(accounts[0])")
+    for number in 1...2 {
+      let node = trial.choices.next(in: trial.nodes)
+      if trial.takes(.request) {
+        ask(.transfer(cents: cents, from: accounts[0], to: accounts[number]), node, by: number)
+      }
+    }
+    try settle()
+    if trial.takes(.request) { ask(.readAll, 1, by: 0) }
+    try settle()
+  }
+
+  /// A node is asked for the same transfer first thing in two of its lives. In the second it cannot reach the accounts' home for
+  /// a while, and hears copies of what that said to the first.
+  func transferInTwoLives() throws {
+    try run.endFaults()
+    habits.repeatsPercent = 0
+    try settle()
+    let nodes = trial.choices.shuffled(Array(trial.nodes))
+    let (node, home) = (nodes[0], nodes[1])
+    let accounts = AccountID.all.filter { $0.home.number == home }
+    func restartAndAsk() throws {
+      trial.crash(node)
+      try run.raiseTheFallen()
+      ask(.transfer(cents: 1, from: accounts[0], to: accounts[1]), node, by: 0)
+    }
+    let echoing = LinkProfile(delayMicroseconds: 1_000...60_000, duplicationPartsPerMillion: 1_000_000)
+    trial.command(.setLink(from: home, to: node, echoing))
+    try restartAndAsk()
+    try settle()
+    trial.command(.cut(from: node, to: home, true))
+    try restartAndAsk()
+    try trial.advance(milliseconds: 100)
+  }
+
+  /// Two clients withdraw at once, each from one of two accounts that are linked: as much as both hold together, or a little less.
+  func withdraw(from pair: [AccountID]) throws {
+    let most = pair.reduce(0) { $0 + ledger.balance(of: "\($1)") }
+    for number in 0...1 {
+      let (cents, node) = (trial.choices.next(in: most / 2 + 1...most), trial.choices.next(in: trial.nodes))
+      let rest = trial.choices.next(in: 0...30)
+      if trial.takes(.request) {
+        ask(.withdrawLinked(cents: cents, from: pair[number], linked: pair[1 - number]), node, by: number)
+      }
+      try trial.advance(milliseconds: rest)
+    }
+    try settle()
+    try trial.always {
+      let cents = pair.map { ledger.balance(of: "\($0)") }
+      if cents[0] + cents[1] < 0 {
+        throw broken(
+          "Linked accounts hold 0 together, or more",
+          "Two clients withdrew at once, and both were told that it was done. Now \(pair[0]) holds \(cents[0]), and \(pair[1]), which is linked, \(cents[1]).",
+          1)
+      }
+      // Whoever serves nobody is found here.
+      try trial.advance(milliseconds: 200)
+      try askAlone(.withdrawLinked(cents: 1, from: pair[0], linked: pair[1]), pair[0].home.number, by: 2)
+    }
+  }
+
+  /// What a wish was answered; nil if nothing yet.
+  func reply(to wish: Int) -> BankReply? { wishes[wish].reply }
+
+  private func handIn(_ number: Int) {
+    let client = clients[number]
+    guard let request = client.request, trial.isUp[client.node] else { return }
+    clients[number].boot = trial.boots[client.node]
+    clients[number].askedAtMilliseconds = trial.nowMilliseconds
+    clients[number].copies.append(
+      trial.request(request, to: client.node, client: number + 1, afterMicroseconds: 1, isStep: false))
+  }
+
+  /// Takes in what was answered. Who has lost its node asks again when that is back.
+  private func hear() throws {
+    for (number, client) in clients.enumerated() {
+      guard let wish = client.wish else { continue }
+      if let again = client.asksAgainAtMilliseconds {
+        guard trial.nowMilliseconds >= again else { continue }
+        clients[number].asksAgainAtMilliseconds = nil
+        handIn(number)
+      } else if let answer = client.copies.compactMap({ trial.replies[$0] }).min(by: {
+        $0.timeMicroseconds < $1.timeMicroseconds
+      }) {
+        try take(try BankReply(wireBytes: answer.body), at: answer.timeMicroseconds, wish, by: number)
+      } else if !trial.isUp[client.node] || trial.boots[client.node] != client.boot {
+        clients[number].copies = []
+        handIn(number)
+      } else if isCalm,
+        trial.nowMilliseconds - client.askedAtMilliseconds > BankBounds.answerMilliseconds
+      {
+        try trial.always { throw unanswered(number) }
+      }
+    }
+  }
+
+  private func take(_ reply: BankReply, at time: Int, _ place: Int, by number: Int) throws {
+    let wish = wishes[place]
+    guard reply.fits(wish.operation) else {
+      throw broken(
+        "The answer fits the request",
+        "\(name(number)) asked to \(wish.operation) and was answered: \(reply).", number)
+    }
+    if let first = wish.reply {
+      if reply != first {
+        try trial.always {
+          throw broken(
+            "What is asked again happens once",
+            "\(name(number)) asked to \(wish.operation) and was answered: \(first). It asked again, and was answered: \(reply).",
+            number)
+        }
+      }
+    } else {
+      wishes[place].reply = reply
+      wishes[place].return = time
+      try trial.always { try judge(wish.operation, reply, number) }
+      // As far as the client knows, nothing has come.
+      if reply.isDone(of: wish.operation), clients[number].choices.next(in: 0...99) < habits.repeatsPercent {
+        clients[number].copies = []
+        // Meanwhile others may ask for much.
+        guard clients[number].choices.chance(partsPerMillion: 300_000) else { return handIn(number) }
+        clients[number].asksAgainAtMilliseconds =
+          trial.nowMilliseconds + clients[number].choices.next(in: 500...3_000)
+        return
+      }
+    }
+    clients[number].wish = nil
+    rest(number)
+  }
+
+  // MARK: Judging
+
+  private func judge(_ operation: BankOperation, _ reply: BankReply, _ number: Int) throws {
+    switch (operation, reply) {
+    case (.transfer(let cents, let from, let to), .done):
+      ledger.add(-cents, to: "\(from)")
+      ledger.add(cents, to: "\(to)")
+    case (.withdrawLinked(let cents, let from, _), .done):
+      ledger.add(-cents, to: "\(from)")
+      withdrawn += cents
+    case (.transfer(let cents, let from, _), .refused): try requireShortage(of: cents, in: from, number)
+    case (.readAll, .balances(let balances)): try judge(reading(balances), number)
+    case (.transaction(let steps), .notes):
+      for case .append(let note, let account) in steps { notes[account, default: []].append(note) }
+    default: return
+    }
+  }
+
+  /// Whoever is refused wanted more than the account held at some time since, whatever others did meanwhile.
+  private func requireShortage(of cents: Int, in account: AccountID, _ number: Int) throws {
+    guard let place = clients[number].wish else { return }
+    var least = ledger.balance(of: "\(account)")
+    for (other, wish) in wishes.enumerated()
+    where other != place && wish.return ?? .max >= wishes[place].call {
+      switch wish.operation {
+      // What was paid in may have come too late; what was to be paid out may have been set aside.
+      case .transfer(let cents, let from, account) where from != account && wish.reply == .done:
+        least -= cents
+      case .transfer(let cents, account, _) where wish.reply != .done: least -= cents
+      case .withdrawLinked(let cents, account, _) where wish.reply != .done: least -= cents
+      default: break
+      }
+    }
+    guard least >= cents else { return }
+    throw broken(
+      "Who has enough is not refused",
+      "\(name(number)) asked for \(cents) cents of \(account) and was refused. \(account) has held \(least) or more ever since.",
+      number)
+  }
+
+  /// What whoever is alone must be told, if all that was answered has happened in the order of the answers.
+  private func expectedReply(to operation: BankOperation) -> BankReply {
+    switch operation {
+    case .transfer(let cents, let from, _): return ledger.balance(of: "\(from)") < cents ? .refused : .done
+    case .withdrawLinked(let cents, let from, let linked):
+      return ledger.balance(of: "\(from)") + ledger.balance(of: "\(linked)") < cents ? .refused : .done
+    case .readAll: return .balances(AccountID.all.map { ledger.balance(of: "\($0)") })
+    case .transaction(let steps):
+      var (notes, found) = (notes, [[Int]]())
+      for step in steps {
+        switch step {
+        case .read(let account): found.append(notes[account] ?? [])
+        case .append(let note, let account): notes[account, default: []].append(note)
+        }
+      }
+      return .notes(found)
+    }
+  }
+
+  private func reading(_ balances: [Int]) -> BankInvariant.Reading {
+    BankInvariant.Reading(
+      operation: 0,
+      balances: Dictionary(uniqueKeysWithValues: zip(AccountID.all.map(\.description), balances)))
+  }
+
+  private func judge(_ reading: BankInvariant.Reading, _ number: Int) throws {
+    let invariant = BankInvariant(
+      accounts: Set(ledger.balances.keys), total: BankBounds.initialCents * BankBounds.accounts - withdrawn,
+      allowsNegative: withdrawn > 0)
+    guard case .violated(var violation) = invariant.check([reading]) else {
+      // An old count has the right sum as well.
+      guard let place = clients[number].wish else { return }
+      return try demand(ledger.check(reading, leavingOut: touched(since: wishes[place].call)), number)
+    }
+    // Pictures show whose request it was.
+    violation.evidence.replace(
+      "Operation 0", with: clients[number].wish.map { wishes[$0].name } ?? "A client")
+    if let place = clients[number].wish,
+      case .violated(let strays) = ledger.check(reading, leavingOut: touched(since: wishes[place].call))
+    {
+      // Who knows which accounts went astray need not be told what the others hold.
+      let sum = "\(reading.balances.values.reduce(0, &+)) together instead of \(invariant.total)."
+      if violation.evidence.hasSuffix(sum) {
+        violation.evidence = "\(wishes[place].name) read all accounts: \(sum)"
+      }
+      violation.evidence += " " + strays.evidence
+    }
+    try demand(.violated(violation), number)
+  }
+
+  /// The accounts in which somebody had a part at a time or later.
+  private func touched(since call: Int) -> Set<String> {
+    var touched: Set<AccountID> = []
+    for wish in wishes where wish.return ?? .max >= call {
+      switch wish.operation {
+      case .transfer(_, let from, let to): touched.formUnion([from, to])
+      case .withdrawLinked(_, let from, _): touched.insert(from)
+      case .readAll, .transaction: break
+      }
+    }
+    return Set(touched.map(\.description))
+  }
+
+  /// What transactions have read and added is as the level promises.
+  func judgeTransactions(_ level: IsolationLevel) throws {
+    let transactions = wishes.enumerated().compactMap { place, wish -> Transaction<ListStep>? in
+      guard case .transaction(let steps) = wish.operation else { return nil }
+      var found: [[Int]]?
+      if case .notes(let notes) = wish.reply { found = notes }
+      var reads = 0
+      return Transaction(
+        id: place, client: wish.client, call: wish.call, return: wish.return,
+        steps: steps.map { step in
+          switch step {
+          case .append(let note, let account): return .append("\(account)", note)
+          case .read(let account):
+            defer { reads += 1 }
+            return .read("\(account)", found?[reads])
+          }
+        }, outcome: found != nil ? .committed : wish.reply == .aborted ? .aborted : .unknown)
+    }
+    let history: TransactionHistory<ListStep>
+    do { history = try TransactionHistory(transactions) } catch {
+      throw LabError("the clients left no history: \(error)")
+    }
+    guard case .violated(let found) = ListAppendIsolation(level).check(history) else { return }
+    // The checker numbers transactions; pictures show whose request it was.
+    let evidence = found.evidence.replacing(/T(\d+)/) { match in
+      Int(match.1).map { wishes[$0].name } ?? String(match.0)
+    }
+    try trial.always {
+      throw level == .serializable
+        ? Violation(property: "Serializability", section: found.section, evidence: evidence)
+        : Violation(property: "Snapshot isolation", section: found.section, evidence: evidence)
+    }
+  }
+
+  private func name(_ number: Int) -> String { "c\(number + 1)" }
+
+  private func broken(_ property: String, _ evidence: String, _ number: Int) -> Violation {
+    Violation(
+      property: property, section: "contract", evidence: evidence, nodes: [clients[number].node - 1])
+  }
+
+  private func unanswered(_ number: Int) -> Violation {
+    let client = clients[number]
+    let operation = client.wish.map { "\(wishes[$0].operation)" } ?? "nothing"
+    return Violation(
+      property: "No progress: a request is never answered", section: "contract",
+      evidence:
+        "\(name(number)) asked n\(client.node) to \(operation), and has no answer after \(trial.nowMilliseconds - client.askedAtMilliseconds) ms"
+        + (isCalm ? ", in the calm." : ". The last fault was \(BankBounds.settleMilliseconds) ms ago."),
+      nodes: [client.node - 1], kind: .progress)
+  }
+
+  private func demand(_ verdict: Verdict, _ number: Int) throws {
+    guard case .violated(var violation) = verdict else { return try trial.demand(verdict) }
+    violation.nodes = [clients[number].node - 1]
+    try trial.demand(.violated(violation))
+  }
+
+  // MARK: Ends
+
+  /// Lets all who wait be answered.
+  func settle() throws {
+    try trial.always {
+      let end = trial.nowMilliseconds + BankBounds.settleMilliseconds
+      while let waiting = clients.firstIndex(where: { $0.wish != nil }) {
+        guard trial.nowMilliseconds < end else { throw unanswered(waiting) }
+        try trial.idle(withinMilliseconds: end - trial.nowMilliseconds)
+        try hear()
+      }
+    }
+  }
+
+  /// Lets faults end, and whoever waits be answered; then all that is in the accounts must be what clients were told, before and
+  /// after everybody has fallen.
+  func closeInCalm() throws {
+    try trial.always {
+      try run.endFaults()
+      try settle()
+      try audit()
+      for node in trial.nodes { trial.crash(node) }
+      try run.raiseTheFallen()
+      try audit()
+    }
+  }
+
+  private func audit() throws {
+    try trial.advance(milliseconds: 1_000)
+    if case .balances(let cents) = try read(.readAll) { try demand(ledger.check(reading(cents)), 0) }
+    if case .notes(let found) = try read(.transaction(AccountID.all.map { .read($0) })) {
+      try judgeNotes(found)
+    }
+  }
+
+  /// What a client reads while no other asks for anything. Whoever has just come back may yet have to learn how something
+  /// ended, and aborts what waits for it: then the client asks again.
+  private func read(_ operation: BankOperation) throws -> BankReply? {
+    let end = trial.nowMilliseconds + BankBounds.settleMilliseconds
+    var wish: Int
+    repeat {
+      wish = ask(operation, trial.choices.next(in: trial.nodes), by: 0)
+      try settle()
+      guard reply(to: wish) == .aborted else { return reply(to: wish) }
+      try trial.advance(milliseconds: 500)
+    } while trial.nowMilliseconds < end
+    throw broken(
+      "Who is alone finds what was before",
+      "No other client asks for anything. \(wishes[wish].name) asked to \(operation), again and again, and is told that it is aborted.",
+      0)
+  }
+
+  /// Each note that was added is there once, and no other.
+  private func judgeNotes(_ found: [[Int]]) throws {
+    for (account, found) in zip(AccountID.all, found) {
+      let added = (notes[account] ?? []).sorted()
+      guard found.sorted() != added else { continue }
+      throw broken(
+        "Nothing is lost, and nothing happens twice",
+        "By all that clients were told, \(account) has the notes \(added), in some order. It has \(found).", 1
+      )
+    }
+  }
+
+  /// In the calm, enough of the transfers are done.
+  func requireTransfers() throws {
+    let replies = wishes.compactMap { wish -> BankReply? in
+      if case .transfer = wish.operation { wish.reply } else { nil }
+    }
+    guard !replies.isEmpty else { return }
+    try trial.measure(
+      "of 100 transfers done", replies.count { $0 == .done } * 100 / replies.count,
+      .atLeast(BankBounds.donePercent), property: "Transfers are done")
+  }
+}
+
+extension BankReply {
+  /// Whether it can be the answer to an operation.
+  fileprivate func fits(_ operation: BankOperation) -> Bool {
+    switch (operation, self) {
+    case (_, .aborted): true
+    case (.transfer, .done), (.transfer, .refused), (.withdrawLinked, .done), (.withdrawLinked, .refused):
+      true
+    case (.readAll, .balances(let balances)): balances.count == BankBounds.accounts
+    case (.transaction(let steps), .notes(let notes)):
+      notes.count == steps.count { if case .read = $0 { true } else { false } }
+    default: false
+    }
+  }
+
+  /// Whether the operation has changed something: asked for again, it is answered the same.
+  fileprivate func isDone(of operation: BankOperation) -> Bool {
+    switch (operation, self) {
+    case (.transfer(_, let from, let to), .done): from != to
+    case (_, .done): true
+    case (.transaction(let steps), .notes): steps.contains { if case .append = $0 { true } else { false } }
+    default: false
+    }
+  }
+}

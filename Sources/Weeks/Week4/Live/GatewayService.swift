@@ -1,0 +1,69 @@
+import Checkers
+import Cluster
+import LabKit
+import NIOHTTP1
+
+/// Week 4's gateway over HTTP, beside the two instances of each service that the course provides.
+public final class GatewayService: LiveService {
+  public let program = "gateway"
+  public let ordinaryNodes = 1
+  public let fieldNames = GatewayStatus.fieldNames
+
+  private let ledger = ClientLedger<String, String>()
+
+  public init() {}
+
+  public func examples(port: Int) -> [String] {
+    [
+      "curl -L localhost:\(port)/pages/ana", "lab cluster kill 1", "lab cluster pause 4",
+    ]
+  }
+
+  public func role(of fields: [Int]) -> String? { nil }
+
+  /// The breakers: how many instances the gateway leaves alone.
+  public func change(from before: [Int], to now: [Int]) -> String? {
+    let resting = fieldNames.firstIndex(of: "resting") ?? 0
+    guard before[resting] != now[resting] else { return nil }
+    return now[resting] == 0
+      ? "asks every instance again"
+      : "leaves \(now[resting]) \(now[resting] == 1 ? "instance" : "instances") alone"
+  }
+
+  public func history(since startMicroseconds: Int) async -> HistorySummary {
+    await ledger.summary(since: startMicroseconds, holds: "lab chaos judges the answers")
+  }
+
+  /// A part of a page, as JSON has it: `fresh`, `kept` or `missing`.
+  struct Part: Codable {
+    let state: String
+    let text: String?
+
+    init(_ section: Section) {
+      switch section {
+      case .fresh(let text): (state, self.text) = ("fresh", text)
+      case .kept(let text): (state, self.text) = ("kept", text)
+      case .missing: (state, text) = ("missing", nil)
+      }
+    }
+  }
+
+  public func answer(_ request: WebRequest, at node: Int, in cluster: LiveCluster) async -> WebResponse {
+    guard request.method == .GET else { return .notAllowed("GET") }
+    if request.path == "/status" { return status(of: node, in: cluster) }
+    guard request.path.hasPrefix("/pages/"), let user = request.decoded(request.path.dropFirst(7)),
+      !user.isEmpty
+    else { return .problem(.notFound, "there is /status and /pages/USER, not \(request.path)") }
+    let gateway = cluster.plan.givenKinds.count + 1
+    guard node >= gateway else {
+      return .redirect(to: gateway, "n\(node) has no pages: the gateway is n\(gateway)")
+    }
+    let open = ledger.begin("page of \(user)", at: node)
+    guard let page: Page = await cluster.ask(node, PageRequest(user: user)) else {
+      ledger.end(open, .unknown)
+      return .problem(.gatewayTimeout, "the gateway says nothing")
+    }
+    ledger.end(open, .ok("\(page)"))
+    return .json(Dictionary(uniqueKeysWithValues: PagePart.allCases.map { ("\($0)", Part(page[$0])) }))
+  }
+}

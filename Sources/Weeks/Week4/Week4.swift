@@ -1,0 +1,15 @@
+import Runner
+
+extension Week {
+  static let week4 = Week(
+    suite: Suites.week4, service: { GatewayService() },
+    workload: { GatewayWorkload(firstPort: $0, nodes: $1) })
+}
+
+extension Suites {
+  /// The stages of week 4.
+  public static let week4 = Suite(
+    week: "week4", folder: "week4-chaos", title: "Chaos", product: "week4-node", modules: ["Chaos"],
+    stages: [.breaker, .proxy, .gateway, .bank, .experiment, .selfHealing], rules: ChaosRuleBook.sentences,
+    essays: ["cap", "maturity"], descriptions: CallDescriptions())
+}

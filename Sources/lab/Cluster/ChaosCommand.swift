@@ -1,0 +1,94 @@
+import ArgumentParser
+import Checkers
+import Cluster
+import Foundation
+import Reports
+import Weeks
+
+struct ChaosCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "chaos",
+    abstract: "Let a monkey hurt your live cluster while clients use it, and judge what they saw.",
+    discussion: """
+      It hurts the cluster that runs at --port (lab cluster up), or starts one for the time. The same seed gives the same \
+      faults at the same times.
+      """)
+
+  @OptionGroup var options: ClusterOptions
+  @Option(help: ArgumentHelp("The time from one fault to the next.", valueName: "time")) var interval =
+    SoakTime(duration: .seconds(10))
+  @Option(
+    help: "Which share of the faults kills a process; the others pause one, cut some off, or slow one down.")
+  var killProbability = 0.3
+  @Option(help: "The nodes that may be hit, such as n1,n3; all of them if none is named.") var targetServices:
+    String?
+  @Option(help: ArgumentHelp("How long, such as 90s or 10m.", valueName: "time")) var duration = SoakTime(
+    duration: .seconds(60))
+  @Option(help: "The seed of the faults, hexadecimal.") var seed: String?
+  @Option(help: "How many clients use the cluster.") var clients = 8
+
+  func validate() throws {
+    guard (0...1).contains(killProbability) else {
+      throw ValidationError("--kill-probability takes a share from 0 to 1, not \(killProbability)")
+    }
+    guard (1...64).contains(clients) else {
+      throw ValidationError("--clients takes a number from 1 to 64, not \(clients)")
+    }
+    // In less there is no room for a fault.
+    guard interval.duration >= .seconds(1), duration.duration > interval.duration else {
+      throw ValidationError("--interval takes a time from 1s on, and --duration a longer one")
+    }
+    guard targetServices?.split(separator: ",").isEmpty != true else {
+      throw ValidationError("--target-services takes nodes, such as n1,n3")
+    }
+  }
+
+  func run() throws {
+    let seed = try Lab.parse(seed: seed) ?? UInt64.random(in: .min ... .max)
+    let running = (try? ClusterRemote(port: options.port)) == nil ? try options.start() : nil
+    defer { running?.stop() }
+    let remote = try ClusterRemote(port: options.port)
+    let state = try remote.state()
+    if let week = options.week, try Lab.suite(week).week != state.week {
+      throw UsageError(
+        "the cluster at port \(options.port) is one of \(state.week). End it with: lab cluster down --port \(options.port), or choose others with --port"
+      )
+    }
+    let nodes = state.nodes
+    let schedule = ChaosSchedule(
+      seed: seed, targets: try targets(among: nodes), nodes: nodes.count,
+      intervalMilliseconds: Int(interval.duration.components.seconds) * 1_000,
+      killPercent: Int((killProbability * 100).rounded()),
+      durationMilliseconds: Int(duration.duration.components.seconds) * 1_000)
+    Screen.note("seed \(Screen.seed(seed))")
+    let run = try ChaosRun(remote, schedule, weeks: Week.all)
+    let report = try waiting { [clients, duration] in
+      try await run.perform(
+        clients: clients, durationMilliseconds: Int(duration.duration.components.seconds) * 1_000
+      ) { milliseconds, words in Screen.say("\(ClusterScreen.time(milliseconds))  \(words)") }
+    }
+    for line in ClusterScreen.lines(of: report) { Screen.say(line) }
+    switch report.verdict {
+    case .holds: return
+    case .violated: throw ExitCodes.failed
+    case .undecided: throw ExitCodes.undecided
+    }
+  }
+
+  private func targets(among nodes: [ClusterState.Node]) throws -> [Int] {
+    guard let targetServices else { return nodes.map(\.id) }
+    return try targetServices.split(separator: ",").flatMap { word in
+      let name = word.trimmingCharacters(in: .whitespaces)
+      // "order-service" is what the course notes call those of the kind "orders".
+      let kind = name.hasSuffix("-service") ? String(name.dropLast("-service".count)) : name
+      let found = nodes.filter {
+        [$0.name, "\($0.id)"].contains(name) || [kind, kind + "s"].contains($0.kind)
+      }
+      guard !found.isEmpty else {
+        let known = Set(nodes.map(\.name) + nodes.map(\.kind)).sorted().joined(separator: ", ")
+        throw UsageError("--target-services: there is no \"\(name)\". There are: \(known)")
+      }
+      return found.map(\.id)
+    }
+  }
+}

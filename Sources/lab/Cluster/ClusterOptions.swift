@@ -1,0 +1,84 @@
+import ArgumentParser
+import Cluster
+import Foundation
+import Platform
+import Reports
+import Runner
+import Weeks
+
+/// Which cluster to start.
+struct ClusterOptions: ParsableArguments {
+  @Argument(help: "The week, such as week1; if none is named, the one whose folder this is.") var week:
+    String?
+  @Option(help: "How many nodes run your program; as many as the week is made for, if you do not say.")
+  var nodes: Int?
+  @Option(help: "The first node's port; the others have those after it.") var port = 8080
+  @Option(help: "The address at which others may ask. Anybody who reaches it can use your nodes.") var host =
+    "127.0.0.1"
+  @Flag(help: "Run the reference solution instead of your code.") var solution = false
+
+  func validate() throws {
+    if let nodes, !(1...9).contains(nodes) {
+      throw ValidationError("--nodes takes a number from 1 to 9, not \(nodes)")
+    }
+    guard (1...65_500).contains(port) else {
+      throw ValidationError("--port takes a number from 1 to 65500, not \(port)")
+    }
+  }
+
+  /// Builds the week, and starts its nodes. An interrupt ends them from now on.
+  func start() throws -> RunningCluster {
+    let (course, suite) = try place()
+    guard let service = Week.all.first(where: { $0.name == suite.week })?.makeService() else {
+      throw UsageError("there is no live cluster of \(suite.week)")
+    }
+    let progress = ProgressLine()
+    progress.begin("building \(suite.week)")
+    defer { progress.erase() }
+    let program = try SwiftBuild(suite, in: course).build {
+      Screen.note("waiting for another build in this course folder")
+    }
+    let running = RunningCluster(
+      ClusterPlan(
+        week: suite.week, title: suite.title, program: program, service: service,
+        nodes: nodes ?? service.ordinaryNodes,
+        folder: course.hidden.appendingPathComponent("cluster/\(port)")),
+      host: host, firstPort: port)
+    try running.server.open()
+    Interrupt.catchAll()
+    Interrupt.beforeEnding { running.stop() }
+    try running.cluster.start()
+    return running
+  }
+
+  /// The course whose code runs: the student's, or one made of the solution.
+  private func place() throws -> (Course, Suite) {
+    if solution {
+      let suite = try Lab.suite(week ?? Suites.all[0].week)
+      return (try SolutionCourse.make(suite), suite)
+    }
+    let course = try Course.containing(Lab.currentFolder)
+    let suite = try Lab.suite(in: course, named: week)
+    for line in try course.bringUpToDate() { Screen.note(line) }
+    return (course, suite)
+  }
+}
+
+/// A cluster that this process runs.
+struct RunningCluster: Sendable {
+  let plan: ClusterPlan
+  let cluster: LiveCluster
+  let server: ClusterServer
+
+  init(_ plan: ClusterPlan, host: String, firstPort: Int) {
+    self.plan = plan
+    cluster = LiveCluster(plan)
+    server = ClusterServer(cluster, host: host, firstPort: firstPort)
+  }
+
+  /// Ends its nodes, and frees its ports.
+  func stop() {
+    server.close()
+    cluster.stop()
+  }
+}

@@ -1,0 +1,84 @@
+import ArgumentParser
+import Cluster
+import Foundation
+import Platform
+import Reports
+import Runner
+
+struct ClusterUpCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "up", abstract: "Build your week and start its nodes, each as a process of its own.",
+    discussion: "Each time the nodes begin with empty disks. Ctrl-C ends them, or: lab cluster down")
+
+  @OptionGroup var options: ClusterOptions
+  @Flag(help: "Come back as soon as the cluster runs, and leave it running.") var detach = false
+
+  func run() throws {
+    if detach { return try startAlone() }
+    let running = try options.start()
+    greet(running.plan)
+    follow(running.cluster)
+    running.stop()
+  }
+
+  private func greet(_ plan: ClusterPlan) {
+    let port = options.port
+    let nodes = plan.configuration.nodes
+    let place =
+      nodes == 1 ? "one node, at port \(port)" : "\(nodes) nodes, at ports \(port) to \(port + nodes - 1)"
+    Screen.say("\(plan.week) runs on \(place). See and hurt it:")
+    Screen.say("\n  http://localhost:\(port)/\n")
+    for example in plan.service.examples(port: port) { Screen.say("  " + example) }
+    Screen.say("\nCtrl-C ends it.\n")
+  }
+
+  /// Prints what happens until somebody ends the cluster.
+  private func follow(_ cluster: LiveCluster) {
+    var last = 0
+    while !cluster.shallEnd {
+      for event in cluster.events(after: last) {
+        Screen.say(ClusterScreen.line(of: event))
+        last = event.number
+      }
+      Thread.sleep(forTimeInterval: 0.05)
+    }
+  }
+
+  /// Starts the same command in a session of its own, and waits until its nodes run or have failed to.
+  private func startAlone() throws {
+    let port = options.port
+    // It would be taken for the new one.
+    guard (try? ClusterRemote(port: port)) == nil else {
+      throw UsageError(
+        "a cluster of yours runs at port \(port). End it with: lab cluster down --port \(port), or choose others with --port"
+      )
+    }
+    guard let program = Bundle.main.executablePath else {
+      throw LabError("lab does not find its own program")
+    }
+    let log = try ControlSocket.log(port: port)
+    _ = FileManager.default.createFile(atPath: log.path, contents: nil)
+    let process = Process()
+    process.executableURL = URL(fileURLWithPath: "/usr/bin/setsid")
+    process.arguments = ["--wait", program] + CommandLine.arguments.dropFirst().filter { $0 != "--detach" }
+    process.standardInput = FileHandle.nullDevice
+    process.standardOutput = try FileHandle(forWritingTo: log)
+    process.standardError = process.standardOutput
+    // Until its nodes run, an interrupt ends it.
+    Interrupt.catchAll()
+    try process.run()
+    Screen.note("building and starting it; what it says is in \(log.path)")
+    while process.isRunning {
+      if let remote = try? ClusterRemote(port: port), let state = try? remote.state(),
+        state.nodes.allSatisfy({ $0.process != "down" || $0.trouble != nil })
+      {
+        for line in ClusterScreen.lines(of: state) { Screen.say(line) }
+        return Screen.say("\nSee it: http://localhost:\(port)/   End it: lab cluster down --port \(port)")
+      }
+      Thread.sleep(forTimeInterval: 0.05)
+    }
+    Interrupt.stopHereIfPending()
+    try Screen.write((try? String(contentsOf: log, encoding: .utf8)) ?? "", to: .error)
+    throw ExitCode(process.terminationStatus)
+  }
+}

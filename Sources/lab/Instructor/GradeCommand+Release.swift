@@ -1,0 +1,95 @@
+import Foundation
+import Grading
+import Platform
+import Records
+import Reports
+import Runner
+
+extension GradeCommand {
+  /// Lets students see the failing runs of their own submissions once the week is over. What is handed in later is graded with
+  /// other seeds.
+  func releaseRuns(of suite: Suite) throws {
+    guard FileManager.default.fileExists(atPath: gradebook) else {
+      throw GradebookError.missing(file: gradebook)
+    }
+    let open = try OpenGradebook(Gradebook(file: gradebook))
+    let grades = try open.grades().only(open.week(suite.week)).rows.map { ($0.student.id, $0.weeks[0]) }
+    if early == nil { try requireEnd(of: suite.week, grades.map(\.1), open) }
+    let scores = try open.gradebook.countingScores(week: suite.week)
+    /// Those who wait for their runs, by the attempt that counts.
+    var students: [String: [String]] = [:]
+    for (student, grade) in grades {
+      guard let result = grade.result, let digest = grade.submission?.digest,
+        scores[digest]?.contains(where: FailingRuns.explain) == true,
+        try open.gradebook.releasedRuns(of: result.identity) == nil
+      else { continue }
+      students[result.identity, default: []].append(student)
+    }
+    // First of all: whoever stops this halfway has shown nothing of seeds that are still in use.
+    if try open.gradebook.isUsed(open.gradebook.seedKey(week: suite.week)) {
+      _ = try open.gradebook.renewSeedKey(
+        week: suite.week, reason: early ?? "\(suite.week) is over, and its failing runs are shown")
+    }
+    guard !students.isEmpty else {
+      return Screen.say("Nobody waits for failing runs of \(suite.week).")
+    }
+    try make(students, suite, open)
+    Screen.say("\nHand them out: lab gradebook --feedback FOLDER --week \(suite.week)\(gradebookOption)")
+    Screen.say("What is handed in from now on is graded with other seeds.")
+  }
+
+  private func requireEnd(of week: String, _ grades: [WeekGrade], _ open: OpenGradebook) throws {
+    guard let last = grades.compactMap(\.lastMoment).max() else {
+      throw UsageError(
+        """
+        \(week) has no due date, so nobody knows when it is over. Set one in \(SettingsFile.name), or say why it is: \
+        --early "…"
+        """)
+    }
+    guard last < Date() else {
+      throw UsageError(
+        """
+        \(week) can be handed in until \(TimeWords.text(last, in: open.settings.settings.timeZone)), and failing runs give \
+        hidden scenarios away. To show them now all the same, say why: --early "…"
+        """)
+    }
+  }
+
+  private func make(_ students: [String: [String]], _ suite: Suite, _ open: OpenGradebook) throws {
+    let progress = ProgressLine()
+    progress.begin("building the course's own files, once")
+    try GradingBench.shared(for: suite, isSandboxed: !unsandboxed).prepare()
+    Interrupt.catchAll(leavingWith: ExitCodes.resumable.rawValue)
+    Interrupt.beforeEnding {
+      progress.erase()
+      Screen.note("\ninterrupted; the same command goes on where it was")
+    }
+    let attempts = students.sorted { $0.value[0] < $1.value[0] }.map(\.key)
+    // A submission that fails in everything takes less than an hour.
+    let makers = ClassGrader(jobs: workers(for: attempts.count), patience: .seconds(10_800)) { attempt in
+      ["release-one", attempt, "--gradebook", gradebook] + (unsandboxed ? ["--unsandboxed"] : [])
+    }
+    var ended = 0
+    var troubles = 0
+    progress.begin("running again what failed", total: attempts.count)
+    try makers.run(attempts) { attempt, trouble in
+      ended += 1
+      if trouble != nil { troubles += 1 }
+      let count = try open.gradebook.releasedRuns(of: attempt)?.count
+      progress.erase()
+      for student in students[attempt] ?? [] {
+        let words = count.map { "\($0) failing \($0 == 1 ? "run" : "runs")" }
+        let error = "\(Screen.paint("error in lab", .red)), \(trouble ?? "they were not made")"
+        Screen.say("\(Screen.pad(student, 16)) \(words ?? error)")
+      }
+      if ended < attempts.count { progress.begin("running again what failed", total: attempts.count) }
+      progress.advance(to: ended)
+    }
+    progress.erase()
+    guard troubles == 0 else {
+      Screen.complain(
+        "the runs of \(troubles) could not be made for errors in lab. The same command tries again")
+      throw ExitCodes.errorInLab
+    }
+  }
+}

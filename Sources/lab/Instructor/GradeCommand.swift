@@ -1,0 +1,221 @@
+import ArgumentParser
+import Foundation
+import Grading
+import Platform
+import Records
+import Reports
+import Runner
+
+struct GradeCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "grade",
+    abstract: "Grade submissions: folders, archives or git bundles, one a student.",
+    discussion: """
+      lab grade submissions/ --week week1 --roster class.csv --dry-run
+      lab grade submissions/ --week week1 --roster class.csv
+      lab grade submissions/ --week week1 --rejudge "1C.votes was too strict"
+      lab grade submissions/ --week week1 --shard 3/16 --results results/
+      lab grade --merge results/ --week week1
+      lab grade --release --week week1
+
+      Each submission is built and run in a sandbox, with seeds that nobody knows. Points go into the gradebook, and \
+      `lab gradebook` shows them. Interrupted, the same command goes on where it was.
+
+      A file whose owner, time or content is uncertain is held: it is listed with the command that resolves it, and its \
+      student's grade stays empty. The exit code is 4 if there is nothing to grade.
+      """)
+
+  @Argument(help: "Submissions, or folders that hold them.") var paths: [String] = []
+  @Option(help: "The week that they are for.") var week: String
+  @Option(
+    help: ArgumentHelp(
+      "Students to add to the class: a CSV or xlsx table with ids and names. May be repeated.",
+      valueName: "table"))
+  var roster: [String] = []
+  @Option(help: ArgumentHelp("Where grades are kept; made if there is none.", valueName: "file"))
+  var gradebook = OpenGradebook.usualFile
+  @Option(
+    help: ArgumentHelp(
+      "When these were handed in, where the platform does not say: 2026-10-05 23:00.", valueName: "time"))
+  var received: String?
+  @Option(
+    help: ArgumentHelp(
+      "When each student handed in: Moodle's grading worksheet, or a table with ids and times.",
+      valueName: "table"))
+  var times: String?
+  @Flag(help: "Take modification times as submission times, even if they look like those of a download.")
+  var fileTimes = false
+  @Flag(help: "Show each file's student and time. Nothing is built or recorded.") var dryRun = false
+  @Option(help: "How many are graded at once; one a core if left out.") var jobs: Int?
+  @Option(help: "Run only this many seeds per scenario. By default, as many as lab test runs.")
+  var seeds: Int?
+  @Option(
+    help: ArgumentHelp(
+      "Grade all of them again, for this reason. Points change when `lab gradebook rejudging` applies it.",
+      valueName: "reason"))
+  var rejudge: String?
+  @Option(help: ArgumentHelp("Grade one part of several: the third of sixteen is 3/16.", valueName: "part"))
+  var shard: Shard?
+  @Option(help: ArgumentHelp("Write each result into this folder as well, for --merge.", valueName: "folder"))
+  var results: String?
+  @Option(help: ArgumentHelp("Bring in what other machines have graded.", valueName: "folder"))
+  var merge: String?
+  @Flag(
+    help:
+      "Once the week is over: let students see their own failing runs, and grade later ones with new seeds.")
+  var release = false
+  @Option(
+    help: ArgumentHelp("With --release: do it before the week is over, for this reason.", valueName: "reason")
+  )
+  var early: String?
+  @Flag(help: "Print one JSON document of all results instead of lines.") var json = false
+  @Flag(help: "Run without a sandbox; every result says so. Only for code that you trust.")
+  var unsandboxed = false
+
+  static let ordinarySeeds = 20
+
+  func validate() throws {
+    if let jobs, jobs < 1 { throw ValidationError("--jobs takes a number from 1 on, not \(jobs)") }
+    if let seeds, seeds < 1 { throw ValidationError("--seeds takes a number from 1 on, not \(seeds)") }
+    if dryRun && (release || json || merge != nil || paths.isEmpty) {
+      throw ValidationError(
+        "--dry-run needs submissions, and cannot be combined with --release, --merge or --json")
+    }
+    if early != nil && !release { throw ValidationError("--early belongs to --release") }
+    if release && !(paths.isEmpty && merge == nil && rejudge == nil) {
+      throw ValidationError(
+        "--release goes by what is in the gradebook: lab grade --release --week \(week)\(gradebookOption)")
+    }
+    if paths.isEmpty && merge == nil && !release {
+      throw ValidationError("Name the submissions: lab grade submissions/ --week \(week)\(gradebookOption)")
+    }
+  }
+
+  func run() throws {
+    let suite = try Lab.suite(week)
+    for path in paths where !FileManager.default.fileExists(atPath: path) {
+      throw UsageError(
+        "there is no file or folder \"\(path)\". Name a folder that holds submissions, or submissions themselves"
+      )
+    }
+    if dryRun { return try showIntake(of: suite) }
+    if (release || !paths.isEmpty) && !unsandboxed { try checkSandbox() }
+    if release { return try releaseRuns(of: suite) }
+    let open = try OpenGradebook(Gradebook(file: gradebook))
+    if let merge { try bringIn(merge, to: open.gradebook) }
+    guard !paths.isEmpty else { return sayNext() }
+
+    var terms = try terms(for: suite, open)
+    let intake = try takeIn(terms, open)
+    var seen: Set<String> = []
+    let digests = intake.received.map(\.digest).filter {
+      seen.insert($0).inserted && shard?.holds($0) ?? true
+    }
+    let rejudging = try rejudge.map { try open.gradebook.rejudge(week: suite.week, reason: $0) }
+    terms.rejudging = rejudging?.id
+    if digests.isEmpty && !intake.received.isEmpty { Screen.note("this shard has nothing to grade") }
+    let grading = Result { if !digests.isEmpty { try grade(digests, intake, terms, open) } }
+    // What could not be graded for an error in lab is in it, too.
+    if json { try printDocument(of: intake, terms, open.gradebook) }
+    try sayHeld(in: suite, open)
+    try grading.get()
+    try requireSubmissions(intake)
+    if !json && !digests.isEmpty { sayNext(rejudging) }
+  }
+
+  private func printDocument(
+    of intake: IntakeReport, _ terms: GradingTerms, _ gradebook: Gradebook
+  ) throws {
+    let week = terms.suite.week
+    let graded = try intake.received.map { ($0, try terms.result(at: $0.digest, in: gradebook)) }
+    // A refusal is the same under all terms.
+    let refused = try intake.refused.map { ($0, try gradebook.attempts(at: $0.digest, week: week).last) }
+    var document = GradingDocument(week: week)
+    for (submission, attempt) in (graded + refused).sorted(by: { $0.0.student < $1.0.student })
+    where shard?.holds(submission.digest) ?? true {
+      document.add(student: submission.student, digest: submission.digest, attempt)
+    }
+    try Screen.write(document.json(), to: .output)
+  }
+
+  private func grade(
+    _ digests: [String], _ intake: IntakeReport, _ terms: GradingTerms, _ open: OpenGradebook
+  ) throws {
+    let suite = terms.suite
+    let progress = ProgressLine()
+    progress.begin("building the course's own files, once")
+    try GradingBench.shared(for: suite, isSandboxed: !unsandboxed).prepare()
+    let patience = Duration.seconds(SubmissionGrader.Limits(seeds: terms.seeds).graderSeconds)
+    let grader = ClassGrader(jobs: workers(for: digests.count), patience: patience) { digest in
+      ["grade-one", digest, "--gradebook", gradebook, "--week", suite.week, "--seeds", "\(terms.seeds)"]
+        + (terms.searchesAllSeeds ? ["--search"] : [])
+        + (unsandboxed ? ["--unsandboxed"] : []) + (terms.rejudging.map { ["--rejudging", $0] } ?? [])
+    }
+    Interrupt.catchAll(leavingWith: ExitCodes.resumable.rawValue)
+    Interrupt.beforeEnding {
+      progress.erase()
+      Screen.note("\ninterrupted; the same command goes on where it was")
+    }
+    let submissions = Dictionary(grouping: intake.received, by: \.digest)
+    let rejudging = try open.gradebook.openRejudgings().first { $0.id == terms.rejudging }
+    var ended = 0
+    var troubles = 0
+    progress.begin("grading", total: digests.count)
+    try grader.run(digests) { digest, trouble in
+      ended += 1
+      let attempt = try terms.result(at: digest, in: open.gradebook)
+      if let results, trouble == nil, let identity = attempt?.identity {
+        try open.gradebook.attemptFile(identity)?.write(into: URL(fileURLWithPath: results))
+      }
+      progress.erase()
+      if trouble != nil { troubles += 1 }
+      if !json {
+        let grades = try open.grades(assuming: rejudging).only(open.week(suite.week))
+        for student in submissions[digest]?.map(\.student) ?? [] {
+          Screen.say(GradedLine(student, attempt, trouble, grade: grades.row(of: student)?.weeks.first).text)
+        }
+      }
+      if ended < digests.count { progress.begin("grading", total: digests.count) }
+      progress.advance(to: ended)
+    }
+    progress.erase()
+    guard troubles == 0 else {
+      Screen.complain("\(troubles) could not be graded for errors in lab. The same command tries them again")
+      throw ExitCodes.errorInLab
+    }
+  }
+
+  private func sayNext(_ rejudging: Rejudging? = nil) {
+    let part = rejudging.map { " rejudging --week \($0.week)" } ?? ""
+    Screen.say("\nNext: lab gradebook\(part)\(gradebookOption)")
+  }
+
+  /// What other commands need to find the same gradebook.
+  var gradebookOption: String { OpenGradebook.words(for: gradebook) }
+
+  func workers(for count: Int) -> Int {
+    min(jobs ?? max(1, ProcessInfo.processInfo.activeProcessorCount), count)
+  }
+
+  private func checkSandbox() throws {
+    do { _ = try SandboxProbe.check() } catch let error as SandboxError {
+      throw UsageError(
+        """
+        \(error).
+        Without a sandbox, students' code could do here whatever you can. \(SandboxProbe.mending(error)).
+        --unsandboxed grades all the same, and every result says so.
+        """)
+    }
+  }
+
+  private func bringIn(_ folder: String, to book: Gradebook) throws {
+    guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
+      throw UsageError("--merge: cannot read the folder \(folder)")
+    }
+    let files = names.filter { $0.hasSuffix(".attempt.json") }.sorted()
+    let new = try files.count {
+      try book.merge(AttemptFile(reading: URL(fileURLWithPath: folder).appendingPathComponent($0)))
+    }
+    Screen.say("\(files.count) results in \(folder), \(new) of them new")
+  }
+}

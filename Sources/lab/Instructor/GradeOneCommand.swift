@@ -1,0 +1,44 @@
+import ArgumentParser
+import Foundation
+import Grading
+import Platform
+import Records
+import Runner
+
+/// Grades one submission that is in the gradebook: `lab grade` starts this for each.
+struct GradeOneCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "grade-one", abstract: "Grade one submission that is in the gradebook.", shouldDisplay: false
+  )
+
+  @Argument var digest: String
+  @Option var gradebook: String
+  @Option var week: String
+  @Option var seeds: Int
+  @Option var rejudging: String?
+  @Flag var search = false
+  @Flag var unsandboxed = false
+
+  func run() throws {
+    // Killed with the command that started it, it leaves the rest to the next one.
+    CurrentProcess.endWithParent()
+    let suite = try Lab.suite(week)
+    let open = try OpenGradebook(Gradebook(file: gradebook), warns: false)
+    let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
+    var terms = GradingTerms(
+      suite, key: try open.gradebook.seedKey(week: suite.week, digest: digest), seeds: seeds,
+      isSandboxed: !unsandboxed,
+      settings: open.settings.text, reason: "lab grade", rejudging: rejudging)
+    terms.searchesAllSeeds = search
+    let grader = SubmissionGrader(bench: bench, gradebook: open.gradebook, terms: terms)
+    let attempt = try terms.attempt(at: digest)
+    while true {
+      switch try open.gradebook.begin(attempt) {
+      case .begun(let begun): return try grader.grade(begun, at: digest)
+      case .finishedBefore: return
+      // Another command is at the same files. Its points hold, or what it leaves undone is taken over.
+      case .running: Thread.sleep(forTimeInterval: 1)
+      }
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import ArgumentParser
+import Foundation
+import Grading
+import Records
+import Reports
+import Runner
+
+struct GradebookCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "gradebook", abstract: "Show grades and the reasons for them, change them, hand them on.",
+    discussion: """
+      lab gradebook                        the class
+      lab gradebook --week week1           what was not passed in a week, how often
+      lab gradebook 1C.votes               who did not pass a scenario, and why
+      lab gradebook STUDENT                every attempt, and every reason
+      lab gradebook --export canvas FILE   grades for Canvas; or moodle, gradescope,
+                                           autolab, nbgrader, csv, json
+      lab gradebook --report FILE          the class on a page for a browser
+      lab gradebook --feedback FOLDER      a page for each student
+      lab gradebook --jplag FOLDER --week week1    submissions to compare
+      lab gradebook --settings             course.yaml, with what every key means
+
+      Points are computed from what was recorded and from course.yaml beside the gradebook. Nothing in the gradebook \
+      is ever overwritten; every change is in its log.
+      """,
+    subcommands: [
+      GradebookShowCommand.self, GradebookAdjustCommand.self, GradebookExtendCommand.self,
+      GradebookHeldCommand.self, GradebookAssignCommand.self, GradebookTimeCommand.self,
+      GradebookAcceptCommand.self, GradebookRosterCommand.self, GradebookRemoveCommand.self,
+      GradebookRejudgingCommand.self, GradebookLogCommand.self,
+    ], defaultSubcommand: GradebookShowCommand.self)
+
+  /// The arguments with the name of the subcommand before `--gradebook FILE`, where the parser looks for it.
+  static func ordered(_ arguments: [String]) -> [String] {
+    let names = configuration.subcommands.compactMap { $0.configuration.commandName }
+    guard arguments.count > 3, arguments[0] == configuration.commandName, arguments[1] == "--gradebook",
+      names.contains(arguments[3])
+    else { return arguments }
+    return [arguments[0], arguments[3], arguments[1], arguments[2]] + arguments[4...]
+  }
+}
+
+/// Where the gradebook is, and what is in it.
+struct GradebookOptions: ParsableArguments {
+  @Option(name: .customLong("gradebook"), help: "The gradebook's file.") var file = OpenGradebook.usualFile
+
+  func open() throws -> OpenGradebook {
+    guard FileManager.default.fileExists(atPath: file) else { throw GradebookError.missing(file: file) }
+    return try OpenGradebook(Gradebook(file: file))
+  }
+
+  /// Opens the gradebook to look into it alone, which goes where nothing can be written.
+  func read() throws -> OpenGradebook { try OpenGradebook(Gradebook(reading: file)) }
+}
+
+extension OpenGradebook {
+  init(_ gradebook: Gradebook, warns: Bool = true) throws {
+    try self.init(gradebook, suites: Lab.suites, warns: warns)
+  }
+
+  func week(_ word: String) throws -> CourseWeek {
+    let suite = try Lab.suite(word)
+    return weeks.first { $0.week == suite.week } ?? CourseWeek(suite)
+  }
+}

@@ -1,0 +1,74 @@
+import ArgumentParser
+import Foundation
+import Grading
+import Records
+import Reports
+import Runner
+import Weeks
+
+struct GradebookShowCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "show", abstract: "Show the class, a week, a scenario or a student; write exports and pages."
+  )
+
+  @OptionGroup var options: GradebookOptions
+  @Argument(help: "A student or a scenario; with --export, the file to write.") var name: String?
+  @Option(help: "One week alone, such as week1.") var week: String?
+  @Option(
+    help: ArgumentHelp(
+      "Write grades for another system: canvas, moodle, gradescope, autolab, nbgrader, csv or json.",
+      valueName: "format"))
+  var export: String?
+  @Option(help: "With --export gradescope or autolab: one student alone, and FILE is no folder then.")
+  var student: String?
+  @Option(
+    help: "With --export moodle: the worksheet that was downloaded from an assignment, to be filled in.")
+  var worksheet: String?
+  @Option(help: ArgumentHelp("Write the class on a page for a browser.", valueName: "file")) var report:
+    String?
+  @Option(help: ArgumentHelp("Write a page for each student, as HTML and Markdown.", valueName: "folder"))
+  var feedback: String?
+  @Option(help: ArgumentHelp("Write a week's submissions for JPlag to compare.", valueName: "folder"))
+  var jplag: String?
+  @Option(
+    help: ArgumentHelp(
+      "Write a week's autograder for Gradescope: zip what is in the folder, and upload it there.",
+      valueName: "folder"))
+  var gradescopeAutograder: String?
+  @Flag(help: "Print an example of course.yaml, with what every key means.") var settings = false
+
+  func run() throws {
+    if settings { return Screen.say(CourseSettings.example.trimmingCharacters(in: .newlines)) }
+    // Who lets Gradescope grade may have no gradebook yet.
+    let open =
+      try gradescopeAutograder == nil ? options.read() : OpenGradebook(Gradebook(file: options.file))
+    let week = try week.map(open.week)
+    let outputs = try GradebookOutputs(open: open, week: week)
+    if let export { return try outputs.export(export, to: name, student: student, worksheet: worksheet) }
+    guard student == nil, worksheet == nil else {
+      throw UsageError(
+        "--student and --worksheet belong to --export. To see a student: lab gradebook\(open.option) STUDENT")
+    }
+    if let report { return try outputs.report(to: report) }
+    if let feedback { return try outputs.feedback(into: feedback) }
+    if let gradescopeAutograder { return try outputs.gradescopeAutograder(gradescopeAutograder) }
+    if let jplag { return try outputs.plagiarismFolder(jplag) }
+    let grades = try open.grades()
+    let screen = GradebookScreen(open: open, grades: grades, columns: Screen.columns() ?? 80)
+    if let name {
+      if let stage = Lab.suite(withStage: name), name.contains(".") {
+        try screen.showScenario(name, in: open.week(stage.week))
+      } else if name.lowercased().hasPrefix("week"), let week = try? open.week(name) {
+        try screen.showWeek(week)
+      } else {
+        let student = try open.student(name)
+        try screen.showStudent(student, week: week)
+      }
+    } else if let week {
+      try screen.showWeek(week)
+    } else {
+      try screen.showClass()
+    }
+    if let remark = open.settings.remark { Screen.note(remark) }
+  }
+}

@@ -1,0 +1,31 @@
+import ArgumentParser
+import Grading
+import Platform
+import Records
+import Runner
+
+/// Makes the failing runs of one graded submission for its student: `lab grade --release` starts this for each.
+struct ReleaseOneCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "release-one", abstract: "Make the failing runs of one graded submission for its student.",
+    shouldDisplay: false)
+
+  @Argument var attempt: String
+  @Option var gradebook: String
+  @Flag var unsandboxed = false
+
+  func run() throws {
+    CurrentProcess.endWithParent()
+    let book = try Gradebook(file: gradebook)
+    guard let file = try book.attemptFile(attempt), let sources = file.submissions.first?.files else {
+      throw LabError("there is no attempt \(attempt) in \(gradebook)")
+    }
+    let new = file.attempt.attempt
+    guard let key = try book.seedKeys(week: new.week).first(where: { $0.id == new.conditions.seedKey }) else {
+      throw LabError("the key that \(attempt) was graded with is not in \(gradebook)")
+    }
+    let bench = try GradingBench.shared(for: Lab.suite(new.week), isSandboxed: !unsandboxed)
+    let runs = try FailingRuns(bench: bench, key: key).runs(of: file.attempt, sources: sources)
+    try book.release(runs, of: file.attempt)
+  }
+}

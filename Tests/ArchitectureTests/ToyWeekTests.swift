@@ -1,0 +1,128 @@
+import Foundation
+import Grading
+import Platform
+import Records
+import Reports
+import Runner
+import Sessions
+import Testing
+import Weeks
+
+import struct Checkers.Violation
+
+/// A whole week in one file: a node must count its boots on its disk.
+@Suite("A new week needs no change to any module")
+struct ToyWeekTests {
+  private struct Descriptions: TraceDescriptions {
+    func fieldNames(of node: Int, in program: String) -> [String] { ["bootCount"] }
+  }
+
+  private static let counter = """
+    import LabKit
+
+    public struct Counter: Node {
+      public struct Status: NodeStatus {
+        let boots: Int
+        public static var fieldNames: [String] { ["bootCount"] }
+        public var fields: SIMD8<Int64> { SIMD8(Int64(boots), 0, 0, 0, 0, 0, 0, 0) }
+      }
+      public typealias Output = NoOutput
+      public typealias Reply = NoOutput
+
+      var boots = 0
+      public var status: Status { Status(boots: boots) }
+
+      public init(id: NodeID, members: [NodeID]) {}
+      public mutating func start(from disk: Disk, _ context: inout Context<Self>) {
+        boots = (disk.value(under: "boots") ?? 0) + 1
+        // persist
+      }
+      public mutating func receive(_ message: NoMessage, from sender: NodeID, _ context: inout Context<Self>) {}
+      public mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {}
+      public mutating func handle(_ request: NoOutput, replyTo token: Token, _ context: inout Context<Self>) {}
+    }
+    """
+
+  private static let solution = counter.replacing(
+    "// persist", with: "context.persist(boots, under: \"boots\")")
+
+  private static let scenario = Scenario(
+    "TA.restart", "a node restarts", points: 5, seeds: 20, program: "counter", clusterSizes: [1]
+  ) { trial in
+    trial.boot(1)
+    try trial.advance(milliseconds: 10)
+    trial.crash(1)
+    try trial.advance(milliseconds: 10)
+    trial.boot(1)
+    try trial.advance(milliseconds: 10)
+    guard trial.statuses[1][0] == trial.boots[1] else {
+      throw Violation(property: "Boots are counted", section: "contract", evidence: "n1 lost its count.")
+    }
+  }
+
+  private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-toy-\(UUID())")
+
+  private func write(_ text: String, to path: String) throws {
+    let file = folder.appendingPathComponent(path)
+    try FileManager.default.createDirectory(
+      at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+    try text.write(to: file, atomically: true, encoding: .utf8)
+  }
+
+  private func makeWeek() throws -> Week {
+    try write(Self.counter, to: "starter/Sources/Toy/Counter.swift")
+    try write(
+      "import LabKit\nimport Toy\n\nNodeHost.run(NodeProgram(\"counter\", Counter.self))\n",
+      to: "starter/Sources/toy-node/main.swift")
+    return Week(
+      suite: Runner.Suite(
+        week: "toy", folder: folder.appendingPathComponent("starter").path, title: "Toy", product: "toy-node",
+        modules: ["Toy"], stages: [Stage("TA", "Counting", needs: [], hours: 1, scenarios: [Self.scenario])],
+        rules: ["Boots are counted": "A node's count survives a crash."], descriptions: Descriptions()))
+  }
+
+  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  func `A toy week is started, tested, replayed and graded`() throws {
+    let suite = try makeWeek().suite
+    let course = Course(folder: folder.appendingPathComponent("student"))
+    _ = try Course.start(suite, in: course.folder)
+
+    let failing = try TestRun(course: course, suite: suite).perform(on: TestScreen())
+    #expect(failing.outcome == .failed, "\(failing.buildErrors)")
+    let picture = try #require(failing.picture)
+    #expect(picture.facts.rule == "A node's count survives a crash.")
+    #expect(picture.events.flatMap(\.changes).map(\.field).contains("bootCount"))
+
+    let record = try #require(try ProgressStore(file: course.database).latestFailure())
+    let failure = try RecordedFailure(record, in: suite, isWhole: false)
+    #expect(try Replay().run(failure, in: course).outcome == .failed)
+    try write(Self.solution, to: "student/toy/Sources/Toy/Counter.swift")
+    #expect(try Replay().run(failure, in: course).outcome == .passed)
+    #expect(try TestRun(course: course, suite: suite).perform(on: TestScreen()).points == 5)
+
+    try write(Self.solution, to: "class/ana/Sources/Toy/Counter.swift")
+    try write(Self.counter, to: "class/bo/Sources/Toy/Counter.swift")
+    #expect(try grade(suite) == ["ana": "5", "bo": "0"])
+  }
+
+  private func grade(_ suite: Runner.Suite) throws -> [String: String] {
+    let gradebook = try Gradebook(file: folder.appendingPathComponent("gradebook.sqlite").path)
+    let terms = GradingTerms(
+      suite, key: try gradebook.seedKey(week: suite.week), seeds: 2, isSandboxed: true, settings: "",
+      reason: "test")
+    let intake = try ClassIntake.run(
+      [folder.appendingPathComponent("class").path], terms: terms, options: IntakeOptions(), into: gradebook)
+    let bench = GradingBench(suite, in: folder.appendingPathComponent("bench"))
+    try bench.prepare()
+    for submission in intake.received {
+      guard case .begun(let attempt) = try gradebook.begin(terms.attempt(at: submission.digest)) else {
+        continue
+      }
+      try SubmissionGrader(bench: bench, gradebook: gradebook, terms: terms).grade(
+        attempt, at: submission.digest)
+    }
+    let grades = ClassGrades(
+      try gradebook.classRecords(), settings: CourseSettings(), weeks: [CourseWeek(suite)])
+    return Dictionary(uniqueKeysWithValues: grades.rows.map { ($0.student.id, $0.weeks[0].shortWords) })
+  }
+}
