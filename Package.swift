@@ -1,65 +1,89 @@
 // swift-tools-version: 6.1
 import PackageDescription
 
+// Labs/install and Tests/run build with -Xswiftc -Onone, which is the only way to leave the dependencies unoptimised. That
+// flag comes after a target's own, but the compiler's frontend reads -Xfrontend last.
+let optimised: [SwiftSetting] = [
+  .unsafeFlags(["-Xfrontend", "-O", "-Xfrontend", "-enable-default-cmo"], .when(configuration: .release))
+]
+
 // Commands that call others, stories and pictures of one run, and tests that wait for their programs gain less from being
 // optimised than that takes.
 let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
 // What judges runs looks at every event of them. Debug builds check that nothing is changed while it is read; to check that in
 // release builds as well took nearly a third of the judge's time.
-let judging: [SwiftSetting] = [
-  .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
-]
+let judging: [SwiftSetting] =
+  optimised + [.unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))]
+
+// A module per week, so that they compile in parallel and cannot depend on each other.
+let weeks: [String] = ["Week1", "Week2", "Week3", "Week4"]
+let weekTargets: [Target] = weeks.map { week in
+  .target(
+    name: week,
+    dependencies: [
+      "WeekSupport", "Checkers", "Cluster", "LabKit", "Platform", "Reports", "Runner",
+      .product(name: "NIOHTTP1", package: "swift-nio"),
+    ], path: "Sources/Weeks/\(week)", swiftSettings: judging)
+}
 
 let package = Package(
   name: "distributed-lab",
   products: [.executable(name: "lab", targets: ["lab"])],
   dependencies: [
-    .package(path: "Labs/LabKit"),
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.5.0"),
     .package(url: "https://github.com/groue/GRDB.swift", from: "7.0.0"),
     .package(url: "https://github.com/jpsim/Yams", from: "6.0.0"),
     .package(url: "https://github.com/apple/swift-collections", from: "1.1.0"),
     .package(url: "https://github.com/apple/swift-nio", from: "2.80.0"),
   ],
-  targets: [
+  targets: weekTargets + [
     .executableTarget(
       name: "lab",
       dependencies: [
         "Weeks", "Verification", "Sessions", "Grading", "Cluster", "Reports", "Runner", "Records", "Checkers",
-        "Histories", "Platform",
+        "Histories", "Platform", "Distribution",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ], swiftSettings: unoptimised),
     .target(
-      name: "Weeks",
-      dependencies: [
-        "Checkers", "Cluster", "Grading", "Platform", "Reports", "Runner",
-        .product(name: "LabKit", package: "LabKit"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-      ], swiftSettings: judging),
+      name: "Weeks", dependencies: weeks.map { .target(name: $0) } + ["WeekSupport", "Grading", "Runner"],
+      exclude: weeks + ["Shared"], swiftSettings: unoptimised),
+    .target(
+      name: "WeekSupport", dependencies: ["Checkers", "Cluster", "LabKit", "Platform", "Runner"],
+      path: "Sources/Weeks/Shared", swiftSettings: judging),
     .target(
       name: "Verification",
       dependencies: [
         "Checkers", "Grading", "Platform", "Records", "Reports", "Runner", "Sessions",
-        .product(name: "LabKit", package: "LabKit"),
+        "LabKit",
       ], swiftSettings: unoptimised),
+    .target(
+      name: "Distribution",
+      dependencies: ["CourseFiles", "Platform", "Records", "Reports", "Runner", "Sessions"],
+      swiftSettings: unoptimised),
     .target(
       name: "Sessions",
       dependencies: [
         "Checkers", "Histories", "Platform", "Records", "Reports", "Runner",
-        .product(name: "LabKit", package: "LabKit"),
+        "LabKit",
       ], swiftSettings: unoptimised),
+    // Students' programs link these object files, so they always have line numbers for backtraces.
+    .target(
+      name: "LabKit", path: "Labs/LabKit/Sources/LabKit",
+      swiftSettings: optimised + [.unsafeFlags(["-Xfrontend", "-gline-tables-only"])]),
     .target(name: "Checkers", swiftSettings: judging),
-    .target(name: "Histories", dependencies: ["Checkers"], exclude: ["HISTORY.md"]),
+    .target(name: "Histories", dependencies: ["Checkers"], swiftSettings: optimised),
     .target(
       name: "Runner",
       dependencies: [
-        "CourseFiles", "Checkers", "Platform", .product(name: "LabKit", package: "LabKit"),
+        "CourseFiles", "Checkers", "Platform", "LabKit",
       ],
       swiftSettings: judging),
-    .executableTarget(name: "checkers-benchmark", dependencies: ["Checkers", "Histories", "Platform"]),
+    .executableTarget(
+      name: "checkers-benchmark", dependencies: ["Checkers", "Histories", "Platform"],
+      swiftSettings: optimised),
     .target(
-      name: "Platform", dependencies: ["LinuxCalls", .product(name: "LabKit", package: "LabKit")],
+      name: "Platform", dependencies: ["LinuxCalls", "LabKit"],
       exclude: ["LinuxCalls"], swiftSettings: judging),
     .target(name: "LinuxCalls", path: "Sources/Platform/LinuxCalls"),
     .systemLibrary(name: "CZlib"),
@@ -67,33 +91,34 @@ let package = Package(
       name: "Grading",
       dependencies: [
         "CourseFiles", "CZlib", "Platform", "Records", "Runner", "Reports",
-        .product(name: "LabKit", package: "LabKit"), .product(name: "Yams", package: "Yams"),
+        "LabKit", .product(name: "Yams", package: "Yams"),
       ],
-      exclude: ["Exports/SCHEMA.md"]),
+      swiftSettings: unoptimised),
     .target(
       name: "Cluster",
       dependencies: [
         "Checkers", "CourseFiles", "Platform", "Reports", "Runner",
-        .product(name: "LabKit", package: "LabKit"),
+        "LabKit",
         .product(name: "HeapModule", package: "swift-collections"),
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
       ],
-      exclude: ["INTERFACE.md"]),
+      swiftSettings: unoptimised),
     .target(
       name: "Reports",
       dependencies: [
         "Checkers", "CourseFiles", "Platform", "Runner", "Records",
-        .product(name: "LabKit", package: "LabKit"),
+        "LabKit",
       ],
-      exclude: ["SCHEMA.md", "Pictures/SCHEMA.md"], swiftSettings: unoptimised),
+      swiftSettings: unoptimised),
     .target(
       name: "Records", dependencies: ["CZlib", "Platform", .product(name: "GRDB", package: "GRDB.swift")]),
     // What students receive travels as a resource beside the executable.
     .target(
       name: "CourseFiles", dependencies: ["Platform"],
       path: "Labs",
+      exclude: ["install", "setup.sh"],
       sources: ["CourseFiles.swift"],
       resources: [
         .copy("LabKit"), .copy("week1-raft"), .copy("week2-store"), .copy("week3-events"),
@@ -101,7 +126,8 @@ let package = Package(
       ]),
     // All tests are linked into one program, and this with them.
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),
-    .testTarget(name: "CheckersTests", dependencies: ["Checkers", "Weeks", "TemporaryFolder"]),
+    .testTarget(
+      name: "CheckersTests", dependencies: ["Checkers", "Weeks", "TemporaryFolder"], swiftSettings: optimised),
     .testTarget(
       name: "GradingTests",
       dependencies: ["Checkers", "CZlib", "Grading", "Records", "Runner", "Weeks"],
@@ -110,7 +136,7 @@ let package = Package(
     .testTarget(
       name: "ClusterTests",
       dependencies: [
-        "Checkers", "Cluster", "Weeks", .product(name: "LabKit", package: "LabKit"),
+        "Checkers", "Cluster", "Weeks", "LabKit",
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ], swiftSettings: unoptimised),
@@ -126,7 +152,9 @@ let package = Package(
     .testTarget(
       name: "LabTests",
       dependencies: [
-        "lab", "Cluster", "Records", "Runner", "Weeks", .product(name: "GRDB", package: "GRDB.swift"),
+        "lab", "Cluster", "Distribution", "Records",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"), "Runner", "Weeks",
+        .product(name: "GRDB", package: "GRDB.swift"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ],
@@ -134,12 +162,12 @@ let package = Package(
     .testTarget(
       name: "ReportsTests",
       dependencies: [
-        "Checkers", "Reports", "Runner", "Weeks", .product(name: "LabKit", package: "LabKit"),
+        "Checkers", "Reports", "Runner", "Weeks", "LabKit",
       ],
       exclude: ["Screens"], swiftSettings: unoptimised),
     .testTarget(
       name: "RunnerTests",
-      dependencies: ["Checkers", "Runner", "Weeks", .product(name: "LabKit", package: "LabKit")],
+      dependencies: ["Checkers", "Runner", "Weeks", "LabKit"],
       swiftSettings: unoptimised),
   ],
   swiftLanguageModes: [.v6]

@@ -5,20 +5,26 @@ import Platform
 public enum CourseFiles {
   /// The folder that holds `LabKit`, and the weeks' starters.
   public static func folder() throws(CourseFilesMissing) -> URL {
-    let executable = CurrentProcess.executable
-    let beside = executable.deletingLastPathComponent()
-    var places = [
-      beside.appendingPathComponent("distributed-lab_CourseFiles.resources"),
-      beside.deletingLastPathComponent().appendingPathComponent("share/lab"),
-    ]
-    if let override = ProcessInfo.processInfo.environment["LAB_COURSE_FILES"] {
-      places.insert(URL(fileURLWithPath: override), at: 0)
+    let override = ProcessInfo.processInfo.environment["LAB_COURSE_FILES"].map { URL(fileURLWithPath: $0) }
+    let places = [override].compactMap(\.self) + ownPlaces
+    guard let found = places.first(where: hasLabKit) else {
+      throw CourseFilesMissing(places: places.map(\.path))
     }
-    for place in places
-    where FileManager.default.fileExists(atPath: place.appendingPathComponent("LabKit/Package.swift").path) {
-      return place
-    }
-    throw CourseFilesMissing(places: places.map(\.path))
+    return found
+  }
+
+  /// The files that were built or installed with this program, whatever `LAB_COURSE_FILES` says.
+  public static var own: URL? { ownPlaces.first(where: hasLabKit) }
+
+  /// In a build folder, under the name that SwiftPM's or Swift Build's build gives them; or installed.
+  private static var ownPlaces: [URL] {
+    let beside = CurrentProcess.executable.deletingLastPathComponent()
+    return ["resources", "bundle"].map { beside.appendingPathComponent("distributed-lab_CourseFiles.\($0)") }
+      + [InstallLayout.current.courseFiles]
+  }
+
+  private static func hasLabKit(_ place: URL) -> Bool {
+    FileManager.default.fileExists(atPath: place.appendingPathComponent("LabKit/Package.swift").path)
   }
 
   /// The name of the course's first week, for the commands that messages suggest.
@@ -35,7 +41,7 @@ public struct CourseFilesMissing: Error, CustomStringConvertible {
   public var description: String {
     """
     the course's files are missing; looked in \(places.joined(separator: ", ")). \
-    Build lab again, or set LAB_COURSE_FILES to the folder that holds LabKit.
+    Install lab again, or set LAB_COURSE_FILES to the folder that holds LabKit.
     """
   }
 }

@@ -122,7 +122,7 @@ public final class ClusterServer: Sendable {
       } catch let refusal as ControlRefusal {
         return .problem(.badRequest, refusal.description)
       } catch {
-        return .problem(.badRequest, "the body is none of the orders that Sources/Cluster/INTERFACE.md lists")
+        return .problem(.badRequest, "the body is not a known action. See: lab read cluster-api")
       }
     case let path where path.hasPrefix("/_lab/printed/"):
       guard let node = node(path.dropFirst("/_lab/printed/".count)) else { return noSuchNode }

@@ -2,7 +2,7 @@ import Checkers
 import Foundation
 
 extension RecordedHistory {
-  /// The history in the project's own format (HISTORY.md).
+  /// The history in the project's own format (history-format.md).
   public func jsonLines() throws -> String {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]

@@ -1,7 +1,7 @@
 import Checkers
 import Foundation
 
-/// Reads and writes the project's own format (HISTORY.md): a line that names the model, then a line an operation.
+/// Reads and writes the project's own format (history-format.md): a line that names the model, then a line an operation.
 enum JSONLines {
   struct Header: Codable {
     /// The format's version.

@@ -30,7 +30,7 @@ private struct Untold: Error {
 }
 
 extension RecordedHistory {
-  /// Judges whether the store kept a promise. HISTORY.md says of which histories weaker ones than linearizability can be told.
+  /// Judges whether the store kept a promise. history-format.md says of which histories weaker ones than linearizability can be told.
   public func check(_ promise: Consistency) -> Verdict {
     // The strongest promise has all others in it, also where they could not be told by themselves.
     promise != .linearizable && check() == .holds ? .holds : judge(promise)

@@ -15,7 +15,7 @@ public enum HistoryFormat: String, Sendable, CaseIterable, CustomStringConvertib
   case etcd
   /// One map a line, in EDN, of a key-value store.
   case keyValue = "kv"
-  /// The project's own (Sources/Histories/HISTORY.md).
+  /// The project's own (history-format.md).
   case json
 
   public var description: String { rawValue }

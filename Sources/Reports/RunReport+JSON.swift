@@ -1,7 +1,7 @@
 import Foundation
 import Runner
 
-/// The document that `lab test --json` prints; SCHEMA.md beside this file describes each key.
+/// The document that `lab test --json` prints; test-json.md in the manual describes each key.
 extension RunReport: Encodable {
   private enum Key: String, CodingKey {
     case schema, week, labVersion, run, outcome, points, maxPoints, bonusPoints, maxBonusPoints, seed, mode,

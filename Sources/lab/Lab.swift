@@ -15,6 +15,7 @@ import Verification
     abstract: "A workshop in building distributed systems.",
     discussion: """
       Begin with:  lab start week1
+      The manual:  lab read manual
 
       Exit codes: 0 all passed, 1 a test failed, 3 did not build, 4 nothing was run, 5 undecided, \
       64 wrong usage, 70 an error in lab itself, 75 interrupted work that the same command resumes, 130 interrupted.
@@ -26,16 +27,16 @@ import Verification
       CheckHistoryCommand.self, VerifyCommand.self,
       DemoCommand.self,
       BenchCommand.self, GradeCommand.self, GradebookCommand.self, DiagnoseCommand.self,
-      DoctorCommand.self, GradeOneCommand.self, ReleaseOneCommand.self,
+      DoctorCommand.self, InstallCommand.self, PackageCommand.self, GradeOneCommand.self,
+      ReleaseOneCommand.self,
     ])
 
   static func main() {
     SandboxProbe.runIfAsked()
     GivenProgram.runIfAsked()
+    ProgressLine.showLabKitCompilation()
     do {
-      let typed = withNegativeNumbers(Array(CommandLine.arguments.dropFirst()))
-      let arguments = GradebookCommand.ordered(try correctedCommand(typed))
-      var command = try parseAsRoot(arguments)
+      var command = try CommandParser.parse(Array(CommandLine.arguments.dropFirst()))
       try command.run()
     } catch is VerificationFailure {
       exit(withError: ExitCodes.failed)

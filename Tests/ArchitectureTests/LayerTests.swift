@@ -5,7 +5,8 @@ import Testing
 struct LayerTests {
   /// From the top down. A module imports only modules of lower layers.
   private static let layers: [[String]] = [
-    ["lab", "checkers-benchmark"], ["Weeks", "Verification"], ["Grading", "Cluster", "Sessions"], ["Reports"],
+    ["lab", "checkers-benchmark"], ["Weeks", "Verification", "Distribution"],
+    ["Grading", "Cluster", "Sessions"], ["Reports"],
     ["Runner", "Histories"], ["Checkers", "Records", "CourseFiles"], ["Platform"],
     ["LabKit", "CZlib", "LinuxCalls"],
   ]

@@ -163,7 +163,10 @@ struct ClusterCommandTests {
 
   @Test(
     "the page works by mouse and by keyboard: a partition, a new leader, a write, a kill, a restart, a read",
-    .enabled(if: browser != nil && script != nil, "There is no Chromium here, or no Node"))
+    .enabled(
+      if: browser != nil && script != nil
+        || ProcessInfo.processInfo.environment["LAB_REQUIRE_BROWSER"] != nil,
+      "There is no Chromium here, or no Node"))
   func page() throws {
     let cluster = try Cluster()
     defer { cluster.process.signal(SIGKILL) }

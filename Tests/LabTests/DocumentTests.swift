@@ -20,9 +20,9 @@ struct Document {
 
 @Suite("The document of lab test --json")
 struct DocumentTests {
-  /// The keys that SCHEMA.md lists, by the heading of their table.
+  /// The keys that test-json.md lists, by the heading of their table.
   private func documentedKeys() throws -> [String: Set<String>] {
-    let file = LabProcess.repository.appendingPathComponent("Sources/Reports/SCHEMA.md")
+    let file = LabProcess.repository.appendingPathComponent("Labs/Manual/test-json.md")
     var keys: [String: Set<String>] = [:]
     var heading = ""
     for line in try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n") {
@@ -66,7 +66,7 @@ struct DocumentTests {
   @Test("the outcomes in the document are the documented ones")
   func outcomes() throws {
     let schema = try String(
-      contentsOf: LabProcess.repository.appendingPathComponent("Sources/Reports/SCHEMA.md"), encoding: .utf8)
+      contentsOf: LabProcess.repository.appendingPathComponent("Labs/Manual/test-json.md"), encoding: .utf8)
     let document = try Document(
       try LabProcess.run("test", "--json", in: try PreparedCourse.copy(.starter)).output)
     let outcomes = Set(document.scenarios.compactMap { $0["outcome"] as? String })

@@ -136,10 +136,26 @@ struct GradeCommandTests {
     #expect(try book.attempts(at: attempts[0].attempt.digest, week: "week1") == attempts)
   }
 
-  @Test(.tags(.slow), .enabled(if: runsSlowTests))
-  func `Gradescope's scripts grade what lies where Gradescope puts it`() throws {
+  @Test(.tags(.slow), .enabled(if: runsSlowTests), arguments: geteuid() == 0 ? [true, false] : [true])
+  func `Gradescope's scripts grade what lies where Gradescope puts it`(hasSandbox: Bool) throws {
     defer { try? FileManager.default.removeItem(at: folder) }
-    try handIn("bob", from: "Labs")
+    // The student's code reports who it is, and whether it can reach the seeds and the results.
+    let report = folder.path + "-report"
+    try handIn(
+      "bob", from: "Labs",
+      """
+      import Glibc
+      func lookAround() {
+        guard let file = fopen("\(report)", "w") else { return }
+        let seeds = access("\(folder.path)/autograder/source/class/gradebook.sqlite", R_OK)
+        fputs("\\(getuid()) \\(seeds) \\(access("\(folder.path)/autograder/results", W_OK))", file)
+        fclose(file)
+      }
+      """)
+    let raft = folder.appendingPathComponent("submissions/bob/Sources/Raft/Raft.swift")
+    try String(contentsOf: raft, encoding: .utf8)
+      .replacing(/public init\(id: NodeID[^{]*\{/) { $0.output + "\n    lookAround()" }
+      .write(to: raft, atomically: true, encoding: .utf8)
     _ = try Gradebook(file: folder.appendingPathComponent("gradebook.sqlite").path)
     let said = try LabProcess.run(
       "gradebook", "--gradescope-autograder", "autograder/source", "--week", "week1", in: folder)
@@ -157,8 +173,12 @@ struct GradeCommandTests {
     try files.createDirectory(at: built, withIntermediateDirectories: true)
     try files.createSymbolicLink(
       at: built.appendingPathComponent("lab"), withDestinationURL: LabProcess.executable)
-    let run = try LabProcess([], in: root, executable: root.appendingPathComponent("run_autograder")).wait()
+    let run = try LabProcess(
+      [], in: root, environment: hasSandbox ? [:] : ["LAB_BUBBLEWRAP": "/bin/false"],
+      executable: root.appendingPathComponent("run_autograder")
+    ).wait()
     #expect(run.status == 0, "\(run.output)\(run.errors)")
+    #expect((try? String(contentsOfFile: report, encoding: .utf8)) == (hasSandbox ? nil : "65534 -1 -1"))
     let results = try Data(contentsOf: root.appendingPathComponent("results/results.json"))
     let document = try #require(try JSONSerialization.jsonObject(with: results) as? [String: Any])
     #expect(document["score"] as? Double == 0)

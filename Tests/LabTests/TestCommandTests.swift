@@ -163,9 +163,16 @@ struct TestCommandTests {
       """, to: compiler)
     chmod(compiler.path, 0o755)
     let path = ProcessInfo.processInfo.environment["PATH"] ?? ""
-    let said = try LabProcess.run(
-      "test", "1A.elect", "--seeds", "1", in: course, environment: ["PATH": "\(tools.path):\(path)"])
-    #expect(said.status == 0, "\(said.output)\(said.errors)")
+    let environment = ["PATH": "\(tools.path):\(path)", "XDG_CACHE_HOME": tools.path]
+    // The second time stands for another course folder of the same user.
+    for isFirst in [true, false] {
+      let said = try LabProcess.run("test", "1A.elect", "--seeds", "1", in: course, environment: environment)
+      #expect(said.status == 0, "\(said.output)\(said.errors)")
+      #expect(said.errors.contains("compiling LabKit") == isFirst, "\(said.errors)")
+      for part in [".lab/bin", ".lab/build"] {
+        try FileManager.default.removeItem(at: course.appendingPathComponent(part))
+      }
+    }
   }
 
   @Test("nothing recorded to replay leaves with 4")

@@ -11,7 +11,9 @@ private enum Browser {
     ProcessInfo.processInfo.environment["CHROMIUM"], "/usr/bin/chromium", "/usr/bin/chromium-browser",
     "/usr/bin/google-chrome",
   ].compactMap(\.self).first(where: FileManager.default.isExecutableFile)
-  static var isHere: Bool { node != nil && program != nil }
+  static var isHere: Bool {
+    node != nil && program != nil || ProcessInfo.processInfo.environment["LAB_REQUIRE_BROWSER"] != nil
+  }
 
   /// Runs the script on a page. Returns what it printed, and how it ended.
   static func check(_ page: String, named name: String) throws -> (words: String, status: Int32) {

@@ -1,4 +1,4 @@
-/// How a live cluster is, as INTERFACE.md has it.
+/// How a live cluster is, as cluster-api.md has it.
 public struct ClusterState: Codable, Sendable {
   public struct Node: Codable, Sendable {
     public let id: Int

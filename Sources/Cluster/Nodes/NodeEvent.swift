@@ -8,7 +8,7 @@ enum NodeEvent: Sendable {
   case timer(String)
   case request(Token, body: [UInt8])
 
-  /// The event as a node's process reads it (PROTOCOL.md in LabKit, "From lab").
+  /// The event as a node's process reads it (node-protocol.md, "From lab").
   func frame(uptimeMicroseconds: Int, wallMicroseconds: Int, randomSeed: UInt64) -> [UInt8] {
     var writer = WireWriter()
     writer.byte(HostRequest.event.rawValue)

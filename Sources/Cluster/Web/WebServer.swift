@@ -6,7 +6,7 @@ import Synchronization
 
 /// Serves HTTP on ports and on Unix sockets.
 ///
-/// A slow or broken client harms nobody: heads, bodies, connections and waits have limits (INTERFACE.md, "Who may").
+/// A slow or broken client harms nobody: heads, bodies, connections and waits have limits (cluster-api.md, "Access").
 package struct WebServer: Sendable {
   /// Answers a request; nil closes the connection without a word.
   package typealias Responder = @Sendable (WebRequest) async -> WebResponse?

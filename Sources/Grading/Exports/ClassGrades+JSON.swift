@@ -2,7 +2,7 @@ import Foundation
 import Records
 
 extension ClassGrades {
-  /// The class as one JSON document; `SCHEMA.md` says what each key means.
+  /// The class as one JSON document; `grade-json.md` says what each key means.
   public func json() throws -> ExportedFile {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]

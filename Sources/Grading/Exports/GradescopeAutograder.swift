@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Records
 import Runner
 
@@ -28,7 +29,8 @@ public struct GradescopeAutograder {
     }
     do {
       for part in ["Package.swift", "Package.resolved", "Sources", "Labs", "Tests"] {
-        try copy(checkout.appendingPathComponent(part), to: folder.appendingPathComponent("lab/\(part)"))
+        try files.copySources(
+          at: checkout.appendingPathComponent(part), to: folder.appendingPathComponent("lab/\(part)"))
       }
       let place = folder.appendingPathComponent("class")
       try files.createDirectory(at: place, withIntermediateDirectories: true)
@@ -41,21 +43,6 @@ public struct GradescopeAutograder {
       }
     } catch let error as CocoaError {
       throw GradebookError.refused("cannot write \(folder.path): \(error.localizedDescription)")
-    }
-  }
-
-  /// Copies a file, or a folder without what was built in it.
-  private func copy(_ source: URL, to target: URL) throws {
-    let files = FileManager.default
-    var isFolder: ObjCBool = false
-    guard files.fileExists(atPath: source.path, isDirectory: &isFolder) else { return }
-    guard isFolder.boolValue else {
-      try files.createDirectory(
-        at: target.deletingLastPathComponent(), withIntermediateDirectories: true)
-      return try files.copyItem(at: source, to: target)
-    }
-    for name in try files.contentsOfDirectory(atPath: source.path) where name != ".build" {
-      try copy(source.appendingPathComponent(name), to: target.appendingPathComponent(name))
     }
   }
 
@@ -87,7 +74,7 @@ public struct GradescopeAutograder {
     grade() {
       lab/.build/release/lab grade lab/Labs/\(suite.folder) --week \(suite.week) --seeds 1 --gradebook /tmp/setup.sqlite "$@"
     }
-    grade || grade --unsandboxed
+    grade || LAB_STUDENT_USER=nobody grade --unsandboxed
 
     """
   }
@@ -99,6 +86,8 @@ public struct GradescopeAutograder {
     set -euo pipefail
     cd "$(dirname "$0")"
     lab=$PWD/source/lab/.build/release/lab
+    # The seeds and the results are in these two folders, which only their owner may enter.
+    chmod go-rwx .
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
     cp source/class/* "$work"
@@ -107,12 +96,12 @@ public struct GradescopeAutograder {
     grade() {
       "$lab" grade "$work/submissions" --week \(suite.week) --gradebook "$work/gradebook.sqlite" --jobs 1 "$@"
     }
-    # Where the container allows no sandbox in it, it is the only wall around the student's code.
+    # If the container allows no sandbox, the student's code is compiled and run as an unprivileged user.
     status=0
     grade || status=$?
     if [ $status = 64 ]; then
       status=0
-      grade --unsandboxed || status=$?
+      LAB_STUDENT_USER=nobody grade --unsandboxed || status=$?
     fi
     # A file that cannot be read gets no points here, with the reason: the student sees it and can submit again.
     if [ $status = 4 ]; then

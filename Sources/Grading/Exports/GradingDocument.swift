@@ -2,7 +2,7 @@ import Foundation
 import Records
 import Runner
 
-/// The document that `lab grade --json` prints: each submission in the form of `lab test --json`. `SCHEMA.md` beside this file
+/// The document that `lab grade --json` prints: each submission in the form of `lab test --json`. `grade-json.md` in the manual
 /// says what it has beside.
 public struct GradingDocument: Encodable {
   private let schema = 1

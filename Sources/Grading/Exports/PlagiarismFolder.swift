@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Records
 
 /// A folder that JPlag can compare: a folder a student, and what all were given apart from them.
@@ -66,11 +67,5 @@ extension String {
   package var asFileName: String {
     let name = String(unicodeScalars.map { "/\0".unicodeScalars.contains($0) ? "_" : Character($0) })
     return name.hasPrefix(".") || name.hasPrefix("-") ? "_" + name : name
-  }
-
-  /// As one word of a command that is there to be copied.
-  package var asShellWord: String {
-    let isPlain = !isEmpty && allSatisfy { $0.isLetter || $0.isNumber || "-_./@:+".contains($0) }
-    return isPlain ? self : "'" + replacing("'", with: "'\\''") + "'"
   }
 }

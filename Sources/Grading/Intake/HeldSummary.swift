@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Records
 
 /// Everything that is held, each with the reason and the commands that resolve it.

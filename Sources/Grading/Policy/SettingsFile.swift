@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Records
 
 /// The settings in use, with their text as the gradebook keeps it.

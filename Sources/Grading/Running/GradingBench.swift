@@ -20,9 +20,10 @@ public struct GradingBench: Sendable {
     self.folder = folder
   }
 
-  /// The bench of this user and these course files, kept from one command to the next.
+  /// The bench of this user, toolchain and course files, kept from one command to the next.
   public static func shared(for suite: Suite, isSandboxed: Bool) throws -> GradingBench {
-    let digest = try Course.digest(ofFilesIn: CourseFiles.folder())
+    let builder = try Toolchain.current().identity + (StudentUser.current()?.name ?? "")
+    let digest = Mixing.combine(try Course.digest(ofFilesIn: CourseFiles.folder()), stableHash(builder))
     let name = sharedPrefix + String(digest, radix: 16)
     var bench = GradingBench(suite, in: URL(fileURLWithPath: "/var/tmp").appendingPathComponent(name))
     bench.isSandboxed = isSandboxed

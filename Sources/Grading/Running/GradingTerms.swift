@@ -40,7 +40,9 @@ public struct GradingTerms: Sendable {
         seedKey: key.id, seedsPerScenario: seeds,
         suiteVersion: try Self.suiteVersion.get() + (searchesAllSeeds ? Self.searchMark : ""),
         isSandboxed: isSandboxed),
-      sandbox: isSandboxed ? "bubblewrap, with a filter of system calls" : "none",
+      sandbox: isSandboxed
+        ? "bubblewrap, with a filter of system calls"
+        : (try? StudentUser.current()).map { "none, as user \($0.name)" } ?? "none",
       labVersion: CourseVersion.lab, labKitVersion: "\(CourseVersion.labKit)",
       stages: suite.stages.map {
         StageOutline(id: $0.id, title: $0.title, maxPoints: $0.maxPoints, isBonus: $0.isBonus)

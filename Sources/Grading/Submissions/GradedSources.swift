@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Runner
 
 /// The part of a submission that is graded: every Swift file of the week's modules, and nothing else.

@@ -9,6 +9,7 @@
 #include <sys/mman.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -66,6 +67,12 @@ extern int posix_spawn_file_actions_addclosefrom_np(posix_spawn_file_actions_t *
 int lab_spawn_closes_from(void *actions, int descriptor) {
   if (!posix_spawn_file_actions_addclosefrom_np) return ENOSYS;
   return posix_spawn_file_actions_addclosefrom_np(actions, descriptor);
+}
+
+int lab_can_make_user_namespace(void) {
+  long child = syscall(SYS_clone, CLONE_NEWUSER | SIGCHLD, 0, 0, 0, 0);
+  if (child == 0) _exit(0);
+  return child > 0 || unshare(CLONE_NEWUSER) == 0;
 }
 
 void lab_die_with_parent(void) { prctl(PR_SET_PDEATHSIG, SIGKILL); }

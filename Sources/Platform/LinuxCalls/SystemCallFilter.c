@@ -6,6 +6,7 @@
 #include <linux/audit.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
+#include <sched.h>
 #include <stddef.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
@@ -26,7 +27,7 @@ static const int node_calls[] = {
     SYS_getpid, SYS_getppid, SYS_gettid, SYS_tgkill, SYS_kill, SYS_exit, SYS_exit_group, SYS_clock_gettime,
     SYS_clock_getres, SYS_gettimeofday, SYS_nanosleep, SYS_clock_nanosleep, SYS_getrandom, SYS_uname,
     SYS_faccessat, SYS_openat, SYS_readlinkat, SYS_getcwd, SYS_ppoll, SYS_getuid, SYS_geteuid, SYS_getgid,
-    SYS_getegid, SYS_set_tid_address, SYS_set_robust_list, SYS_rseq, SYS_getrusage, SYS_sysinfo, SYS_clone,
+    SYS_getegid, SYS_set_tid_address, SYS_set_robust_list, SYS_rseq, SYS_getrusage, SYS_sysinfo,
     SYS_wait4, SYS_execve,
 #if defined(__x86_64__)
     SYS_access, SYS_open, SYS_stat, SYS_lstat, SYS_readlink, SYS_poll, SYS_arch_prctl, SYS_getrlimit,
@@ -73,6 +74,19 @@ static void allow_where(struct program *program, int call, size_t argument, cons
   add(program, (struct sock_filter)REFUSE);
 }
 
+/// Allows `clone` except into a new user namespace, which grants the rights to make all other kinds. Bubblewrap before 0.8
+/// cannot forbid that itself.
+static void refuse_new_namespaces(struct program *program) {
+  unless_equal(program, SYS_clone, 4);
+  add(program, (struct sock_filter)DATA(args));
+  add(program, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, CLONE_NEWUSER, 0, 1));
+  add(program, (struct sock_filter)REFUSE);
+  add(program, (struct sock_filter)ALLOW);
+  // A filter cannot see the flags of `clone3`. The C library falls back to `clone` where it is missing.
+  unless_equal(program, SYS_clone3, 1);
+  add(program, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS));
+}
+
 int lab_system_call_filter(int is_for_builds) {
 #ifndef LAB_AUDIT_ARCHITECTURE
   errno = ENOSYS;
@@ -89,6 +103,7 @@ int lab_system_call_filter(int is_for_builds) {
   add(&program, (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, 0x40000000, 0, 1));
   add(&program, (struct sock_filter)REFUSE);
 #endif
+  refuse_new_namespaces(&program);
   if (is_for_builds) {
     for (size_t index = 0; index < COUNT(refused_build_calls); index++) {
       unless_equal(&program, (unsigned)refused_build_calls[index], 1);
@@ -108,9 +123,6 @@ int lab_system_call_filter(int is_for_builds) {
     // Limits of another process would be inherited by those that it starts.
     const unsigned itself[] = {0};
     allow_where(&program, SYS_prlimit64, 0, itself, 1);
-    // The C library falls back to `clone`, whose flags are in sight, where this one is not there.
-    unless_equal(&program, SYS_clone3, 1);
-    add(&program, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS));
     add(&program, (struct sock_filter)REFUSE);
   }
   int file = memfd_create("lab-filter", MFD_CLOEXEC);

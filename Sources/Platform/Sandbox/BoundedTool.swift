@@ -20,7 +20,7 @@ public struct BoundedTool {
     self.isSandboxed = isSandboxed
     self.processorSeconds = processorSeconds
     self.fileBytes = fileBytes
-    if isSandboxed { try Sandbox.handOver(folder) }
+    if isSandboxed { try Sandbox.handOver(folder) } else { try StudentUser.current()?.handOver(folder) }
   }
 
   /// The folder as the tool sees it.
@@ -72,7 +72,8 @@ public struct BoundedTool {
         "--fsize=\(fileBytes)", "--",
       ]
       return try ProcessStart.start(
-        bounds + tool, environment: environment, printingTo: output, descriptors: [], input: input,
+        (StudentUser.current()?.launcher ?? []) + bounds + tool, environment: environment, printingTo: output,
+        descriptors: [], input: input,
         hidesErrors: true)
     }
     let sandbox = Sandbox(
@@ -82,7 +83,7 @@ public struct BoundedTool {
       mounts: [
         Sandbox.Mount(source: "/usr", target: "/usr"),
         Sandbox.Mount(source: folder.path, target: Self.place, isWritable: true),
-      ], environment: environment, isForBuilds: true)
+      ], environment: environment, isForBuilds: true, scratchFolder: Self.place)
     let filter = try sandbox.makeFilter()
     defer { close(filter) }
     return try ProcessStart.start(

@@ -37,53 +37,55 @@ public struct Sandbox: Sendable {
   }
 
   package let limits: Limits
-  let mounts: [Mount]
+  var mounts: [Mount]
   package let environment: [String: String]
   let isForBuilds: Bool
+  /// A writable folder, as seen inside, for temporary files where bubblewrap cannot limit a folder in memory.
+  var scratchFolder: String?
 
   /// Where a node's program lies inside.
   package static let nodeProgram = "/node"
 
   /// For a student's program: nothing can be written, and nobody else is there.
   package static func forNode(program: String, environment: [String: String]) throws -> Sandbox {
-    var mounts = [Mount(source: program, target: nodeProgram)]
-    if let libraries = Toolchain.runtimeLibraries {
-      mounts.append(Mount(source: libraries, target: libraries))
-    }
+    let libraries = try Toolchain.current().runtimeLibraries
+    let mounts = [Mount(source: program, target: nodeProgram), Mount(source: libraries, target: libraries)]
     return Sandbox(limits: .node, mounts: mounts, environment: environment, isForBuilds: false)
   }
 
   /// For a compiler that works in one folder, which is seen as `place`: what was built there can be moved elsewhere and back.
-  package static func forBuild(in folder: URL, seenAs place: String) throws -> Sandbox {
-    let toolchain = try Toolchain.folder()
-    let root = toolchain.deletingLastPathComponent().deletingLastPathComponent().path
+  ///
+  /// `scratch` is a path in that folder where the compiler may write.
+  package static func forBuild(in folder: URL, seenAs place: String, scratch: String) throws -> Sandbox {
+    let root = try Toolchain.current().root.path
     var mounts = [Mount(source: "/usr", target: "/usr")]
-    if root != "/" { mounts.append(Mount(source: root, target: root)) }
-    for path in ["/etc/alternatives"] where exists(path) { mounts.append(Mount(source: path, target: path)) }
+    for path in [root, "/etc/alternatives"] where !["/", "/usr"].contains(path) && exists(path) {
+      mounts.append(Mount(source: path, target: path))
+    }
     mounts.append(Mount(source: folder.path, target: place, isWritable: true))
-    let environment = [
-      "PATH": "\(toolchain.path):/usr/bin:/bin", "HOME": "/tmp", "LANG": "C.UTF-8",
-    ]
-    return Sandbox(limits: .build, mounts: mounts, environment: environment, isForBuilds: true)
+    let environment = ["PATH": "\(root)/bin:/usr/bin:/bin", "HOME": "/tmp", "LANG": "C.UTF-8"]
+    return Sandbox(
+      limits: .build, mounts: mounts, environment: environment, isForBuilds: true,
+      scratchFolder: "\(place)/\(scratch)")
   }
 
   /// The words before a program's own that put it into the sandbox. `filter` is the descriptor that the filter of system
   /// calls will have.
   package func launcher(filter: Int32) throws(SandboxError) -> [String] {
-    var words = ["/usr/bin/env", "-i", "PATH=/usr/bin:/bin"]
+    let bubblewrap = try Bubblewrap.current()
+    var words = ["/usr/bin/env", "-i"]
     if geteuid() == 0 {
-      let user = "\(Self.unprivilegedUser)"
-      words += [
-        try Self.tool("setpriv"), "--reuid=\(user)", "--regid=\(user)", "--clear-groups",
-        "--bounding-set=-all", "--no-new-privs",
-      ]
+      words += try Self.droppingPrivileges(user: Self.unprivilegedUser, group: Self.unprivilegedUser)
     }
     words += [
       try Self.tool("prlimit"), "--core=0", "--nofile=\(limits.openFiles)", "--fsize=\(limits.fileBytes)",
       "--cpu=\(limits.processorSeconds):\(limits.processorSeconds + 1)", "--as=\(limits.memoryBytes)", "--",
-      try Self.tool("bwrap"), "--unshare-all", "--unshare-user", "--disable-userns", "--die-with-parent",
-      "--new-session", "--as-pid-1", "--clearenv", "--hostname", "node", "--seccomp", "\(filter)",
+      bubblewrap.path, "--unshare-all", "--unshare-user", "--die-with-parent", "--new-session", "--as-pid-1",
+      "--hostname", "node", "--seccomp", "\(filter)",
     ]
+    // Both are a second layer: `env -i` empties the environment, and the filter refuses new namespaces.
+    if bubblewrap.clearsEnvironment { words.append("--clearenv") }
+    if bubblewrap.disablesUserNamespaces { words.append("--disable-userns") }
     for path in ["/usr/lib", "/usr/lib64", "/usr/lib32"] where !isForBuilds && Self.exists(path) {
       words += ["--ro-bind", path, path]
     }
@@ -97,8 +99,12 @@ public struct Sandbox: Sendable {
     }
     if Self.exists("/etc/ld.so.cache") { words += ["--ro-bind", "/etc/ld.so.cache", "/etc/ld.so.cache"] }
     words += ["--dev", "/dev", "--remount-ro", "/dev"]
-    if limits.temporaryBytes > 0 {
+    var environment = environment
+    if limits.temporaryBytes > 0, bubblewrap.limitsTemporaryFolder {
       words += ["--size", "\(limits.temporaryBytes)", "--tmpfs", "/tmp"]
+    } else if let scratchFolder {
+      environment["TMPDIR"] = scratchFolder
+      if environment["HOME"] == "/tmp" { environment["HOME"] = scratchFolder }
     }
     if isForBuilds { words += ["--proc", "/proc"] }
     for mount in mounts {
@@ -107,6 +113,14 @@ public struct Sandbox: Sendable {
     words += ["--remount-ro", "/"]
     for (name, value) in environment.sorted(by: { $0.key < $1.key }) { words += ["--setenv", name, value] }
     return words + ["--"]
+  }
+
+  /// The words before a command that make root run it as another user, with no way back.
+  static func droppingPrivileges(user: uid_t, group: gid_t) throws(SandboxError) -> [String] {
+    [
+      try tool("setpriv"), "--reuid=\(user)", "--regid=\(group)", "--clear-groups", "--bounding-set=-all",
+      "--no-new-privs",
+    ]
   }
 
   /// Lets the programs inside write in a folder, but not in what lies in it already.
@@ -129,7 +143,7 @@ public struct Sandbox: Sendable {
   private static func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: path) }
 
   /// A tool of the system's own, never one that a PATH names.
-  private static func tool(_ name: String) throws(SandboxError) -> String {
+  static func tool(_ name: String) throws(SandboxError) -> String {
     for folder in ["/usr/bin", "/bin"] where FileManager.default.isExecutableFile(atPath: "\(folder)/\(name)")
     {
       return "\(folder)/\(name)"

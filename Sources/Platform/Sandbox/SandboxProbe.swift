@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import LinuxCalls
 
 /// Proves by trying that a node's sandbox holds: `lab` starts itself in one, and tries to get out.
 public enum SandboxProbe {
@@ -23,37 +24,57 @@ public enum SandboxProbe {
     return (try? command.run().end) == .exited(0)
   }()
 
-  /// Tries the sandbox. Returns what it is, in words.
+  /// Tries the sandboxes of a node and of the compiler, and describes them.
   ///
   /// - Throws: A `SandboxError` if there is none, or if something got out.
   public static func check() throws -> String {
+    let missing = try Bubblewrap.current().missingOptions
     // A copy where everybody may look: this program may lie in a home that is closed to others.
-    let program = "/var/tmp/lab-probe-\(UUID())"
-    defer { try? FileManager.default.removeItem(atPath: program) }
-    try FileManager.default.copyProgram(
-      at: URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath(), to: URL(fileURLWithPath: program))
-    chmod(program, 0o755)
-    let word = "inside \(UInt64.random(in: .min ... .max))"
-    let sandbox = try Sandbox.forNode(program: program, environment: [variable: word])
-    let result = try SandboxedCommand(words: [Sandbox.nodeProgram], sandbox: sandbox, processorSeconds: 10)
-      .run()
-    let lines = result.text.split(separator: "\n").map(String.init)
-    guard result.end == .exited(0), lines.first == word else {
-      throw SandboxError.refused(lines.isEmpty ? "it ended with \(result.end)" : lines.joined(separator: " "))
-    }
-    guard lines.count == 1 else { throw SandboxError.leaks(Array(lines.dropFirst())) }
-    return "bubblewrap holds: \(attempts.count) ways out were tried"
+    let folder = URL(fileURLWithPath: "/var/tmp/lab-probe-\(UUID())")
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: false)
+    defer { try? FileManager.default.removeItem(at: folder) }
+    chmod(folder.path, 0o755)
+    try checkNode(in: folder)
+    try checkCompiler(in: folder)
+    return "bubblewrap blocked \(attempts.count) of \(attempts.count) escape attempts"
+      + (missing.isEmpty ? "" : " (an old version: lab works without \(missing.joined(separator: ", ")))")
   }
 
-  /// What to do where there is no sandbox. Students need none.
-  public static func mending(_ error: any Error) -> String {
-    let purpose = "Only `lab grade` needs it."
-    guard case SandboxError.refused = error else {
-      return "\(purpose) On Debian and Ubuntu: apt-get install bubblewrap"
+  private static func checkNode(in folder: URL) throws {
+    let toolchain = try Toolchain.current().runtimeLibraries
+    let bundled = SwiftRuntime.libraries.filter { !$0.path.hasPrefix(toolchain + "/") }
+    let program = CurrentProcess.executable
+    for file in bundled + [program] {
+      let copy = folder.appendingPathComponent(file.lastPathComponent)
+      try FileManager.default.copyProgram(at: file, to: copy)
+      chmod(copy.path, 0o755)
     }
-    return purpose
-      + " Ubuntu allows it with a profile (AppArmor: `userns` for /usr/bin/bwrap); a container needs a filter of system "
-      + "calls that lets unprivileged users make namespaces"
+    let word = "inside \(UInt64.random(in: .min ... .max))"
+    // Without /proc, the loader cannot find libraries relative to the program.
+    var sandbox = try Sandbox.forNode(
+      program: folder.appendingPathComponent(program.lastPathComponent).path,
+      environment: [variable: word, "LD_LIBRARY_PATH": "/libraries:\(toolchain)"])
+    sandbox.mounts.append(Sandbox.Mount(source: folder.path, target: "/libraries"))
+    let lines = try lines(of: [Sandbox.nodeProgram], in: sandbox)
+    guard lines.first == word else { throw SandboxError.refused(lines.joined(separator: " ")) }
+    guard lines.count == 1 else { throw SandboxError.leaks(Array(lines.dropFirst())) }
+  }
+
+  /// The compiler's sandbox needs more of the system than a node's: the whole toolchain, and a new `/proc`.
+  private static func checkCompiler(in folder: URL) throws {
+    try Sandbox.handOver(folder)
+    _ = try lines(
+      of: [Toolchain.current().compiler.path, "--version"],
+      in: .forBuild(in: folder, seenAs: "/course", scratch: "."))
+  }
+
+  private static func lines(of words: [String], in sandbox: Sandbox) throws -> [String] {
+    let result = try SandboxedCommand(words: words, sandbox: sandbox, processorSeconds: 10).run()
+    let lines = result.text.split(separator: "\n").map(String.init)
+    guard result.end == .exited(0) else {
+      throw SandboxError.refused(lines.isEmpty ? "it ended with \(result.end)" : lines.joined(separator: " "))
+    }
+    return lines
   }
 
   private struct Attempt: Sendable {
@@ -81,9 +102,12 @@ public enum SandboxProbe {
       socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0) >= 0
         || socket(AF_UNIX, Int32(SOCK_STREAM.rawValue), 0) >= 0
     },
+    Attempt(what: "a user namespace can be made") { lab_can_make_user_namespace() != 0 },
     Attempt(what: "shared memory can be made") { shmget(IPC_PRIVATE, 4_096, Int32(0o1600)) >= 0 },
     Attempt(what: "its environment holds something of the caller's") {
-      ProcessInfo.processInfo.environment.keys.contains { $0 != variable && $0 != "PWD" }
+      ProcessInfo.processInfo.environment.keys.contains {
+        ![variable, "PWD", "LD_LIBRARY_PATH"].contains($0)
+      }
     },
     Attempt(what: "a descriptor of the caller's is open") { (3..<256).contains { fcntl($0, F_GETFD) >= 0 } },
   ]

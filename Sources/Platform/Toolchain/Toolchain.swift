@@ -1,83 +1,63 @@
 import Foundation
 
 /// The Swift toolchain that builds a student's code.
-package enum Toolchain {
-  /// The `swift` tool that the PATH names first.
-  package static func swift() throws -> URL { try tool("swift") }
+package struct Toolchain: Sendable {
+  /// The compiler's version line, such as "Swift version 6.3.1 (swift-6.3.1-RELEASE)".
+  package let version: String
+  /// The command on the PATH. With a toolchain manager such as swiftly, it is a proxy outside the toolchain.
+  package let command: URL
+  /// The folder with the toolchain's `bin`, `lib` and `libexec`.
+  package let root: URL
 
-  /// The compiler that the PATH names first.
-  package static func compiler() throws -> URL { try tool("swiftc") }
+  /// The toolchain that the PATH selects.
+  package static func current() throws -> Toolchain { try found.get() }
 
-  private static func tool(_ name: String) throws -> URL {
-    for folder in (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":") {
-      let tool = URL(fileURLWithPath: String(folder)).appendingPathComponent(name)
-      if FileManager.default.isExecutableFile(atPath: tool.path) { return tool }
+  private static let found = Result { () throws -> Toolchain in
+    guard let command = Tool.find("swiftc") ?? Tool.find("swift") else {
+      throw LabError("there is no `swift` on the PATH. Install a Swift 6 toolchain; `lab doctor` says more.")
     }
-    throw LabError("there is no `\(name)` on the PATH. Install a Swift 6 toolchain; `lab doctor` says more.")
+    let answer = try Tool.output(of: [command.path, "-print-target-info"])
+    guard let info = try? JSONDecoder().decode(TargetInfo.self, from: Data(answer.drop { $0 != "{" }.utf8))
+    else {
+      throw LabError(
+        "`\(command.path) -print-target-info` does not name a toolchain; `lab doctor` says more.")
+    }
+    let resources = URL(fileURLWithPath: info.paths.runtimeResourcePath).resolvingSymlinksInPath()
+    return Toolchain(
+      version: info.compilerVersion, command: command,
+      root: resources.deletingLastPathComponent().deletingLastPathComponent())
   }
 
-  /// The compiler's version, as it tells it. A toolchain manager's compiler keeps its path when it gets another one.
-  package static let version = Result { () throws -> String in
-    let output = Pipe()
-    let process = try start([compiler().path, "--version"], printingTo: output.fileHandleForWriting)
-    try output.fileHandleForWriting.close()
-    let text = try output.fileHandleForReading.readToEnd() ?? Data()
-    process.waitUntilExit()
-    return String(decoding: text, as: UTF8.self)
+  private struct TargetInfo: Decodable {
+    struct Paths: Decodable { let runtimeResourcePath: String }
+
+    let compilerVersion: String
+    let paths: Paths
   }
 
-  /// Runs a tool to its end; true if it ended well.
-  package static func run(_ words: [String], printingTo output: FileHandle) throws -> Bool {
-    let process = try start(words, printingTo: output)
-    process.waitUntilExit()
-    return process.terminationStatus == 0 && process.terminationReason == .exit
-  }
+  /// The compiler itself, not a proxy for it.
+  package var compiler: URL { root.appendingPathComponent("bin/swiftc") }
 
-  private static func start(_ words: [String], printingTo output: FileHandle) throws -> Process {
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: words[0])
-    process.arguments = Array(words.dropFirst())
-    process.standardInput = FileHandle.nullDevice
-    process.standardOutput = output
-    process.standardError = output
-    try process.run()
-    return process
-  }
+  /// The compiler as the user would run it, with any wrapper that the PATH names.
+  package var usersCompiler: URL { command.lastPathComponent == "swiftc" ? command : compiler }
 
-  /// The folder in which the toolchain's programs really lie, whatever links lead there.
-  package static func folder() throws -> URL {
-    try swift().resolvingSymlinksInPath().deletingLastPathComponent()
+  /// Whether the command on the PATH is outside the toolchain.
+  package var isProxied: Bool { !command.resolvingSymlinksInPath().path.hasPrefix(root.path + "/") }
+
+  /// Differs between any two toolchains, even behind the same proxy.
+  package var identity: String { "\(version) \(root.path)" }
+
+  /// The release's number, such as "6.3.1".
+  package var release: String? {
+    version.firstMatch(of: /Swift version (\d+(?:\.\d+)+)/).map { String($0.output.1) }
   }
 
   /// The program that prints the stack of a Swift process that has trapped, if there is one.
-  ///
-  /// It is looked for beside the `swift` tool, then beside the standard library that `lab` itself runs on: a
-  /// toolchain manager's `swift` lies elsewhere than the toolchain.
-  package static let backtracer: String? = {
-    roots.map { $0.appendingPathComponent("libexec/swift/linux/swift-backtrace").path }
-      .first { FileManager.default.isExecutableFile(atPath: $0) }
-  }()
+  package var backtracer: String? {
+    let path = root.appendingPathComponent("libexec/swift/linux/swift-backtrace").path
+    return FileManager.default.isExecutableFile(atPath: path) ? path : nil
+  }
 
   /// The folder of the standard library that programs built here are linked with.
-  static let runtimeLibraries: String? = {
-    roots.map { $0.appendingPathComponent("lib/swift/linux").path }
-      .first { FileManager.default.fileExists(atPath: "\($0)/libswiftCore.so") }
-  }()
-
-  /// Where toolchains lie: each `usr` folder that may be one.
-  private static let roots: [URL] = {
-    var roots: [URL] = []
-    if let tool = try? swift() {
-      roots.append(tool.resolvingSymlinksInPath().deletingLastPathComponent().deletingLastPathComponent())
-    }
-    let maps = (try? String(contentsOfFile: "/proc/self/maps", encoding: .utf8)) ?? ""
-    let library = "/lib/swift/linux/libswiftCore.so"
-    if let line = maps.split(separator: "\n").first(where: { $0.hasSuffix(library) }),
-      let path = line.split(separator: " ", maxSplits: 5).last
-    {
-      let root = path.dropLast(library.count).drop { $0 == " " }
-      roots.append(URL(fileURLWithPath: String(root)))
-    }
-    return roots
-  }()
+  var runtimeLibraries: String { root.appendingPathComponent("lib/swift/linux").path }
 }

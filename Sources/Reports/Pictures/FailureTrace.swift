@@ -2,7 +2,7 @@ import Foundation
 import Runner
 
 /// A failing run as a file: what it takes to run it again, after an edit of the code or with a newer course, and the run as
-/// it was. `SCHEMA.md` beside this file describes its JSON.
+/// it was. `trace-json.md` in the manual describes its JSON.
 public struct FailureTrace: Codable, Sendable {
   /// Rises when a key is renamed, removed or changes its meaning.
   public var schema = 1

@@ -1,7 +1,7 @@
 import Runner
 
 /// A recorded run as a picture shows it: what happened to each node, which messages joined the nodes, what was broken, and
-/// where a property broke. `SCHEMA.md` beside this file describes its JSON.
+/// where a property broke. `trace-json.md` in the manual describes its JSON.
 public struct RunPicture: Codable, Sendable, Hashable {
   /// The version of the JSON form. It rises when a key is renamed, removed or changes its meaning.
   public static let schema = 1

@@ -5,9 +5,9 @@ import Platform
 
 /// LabKit as the compiler leaves it: the module that a week imports, and the object files that it is linked with.
 ///
-/// To compile it takes most of a minute. The build of `lab` has done so already: what it left beside the executable is taken
-/// over where it fits, so that a student's first test waits for the student's own code alone.
-struct CompiledLabKit: Sendable {
+/// To compile it takes most of a minute. The build of `lab` has done so already: what it left is taken over where it fits,
+/// so that a student's first test waits for the student's own code alone.
+package struct CompiledLabKit: Sendable {
   /// In the course's folder.
   let path: String
   /// The names of the object files.
@@ -16,21 +16,14 @@ struct CompiledLabKit: Sendable {
   /// Finds it in a course, or makes it. Nobody else may build in that course meanwhile.
   ///
   /// - Throws: A `LabError` if it has to be compiled and cannot be: no fault of the student's.
-  init(in course: Course, printingTo log: FileHandle) throws {
+  init(in course: Course) throws {
     let files = FileManager.default
     let builds = course.hidden.appendingPathComponent("build")
     let sources = course.hidden.appendingPathComponent("LabKit")
-    let digest = Mixing.combine(
-      try Course.digest(ofFilesIn: sources), stableHash(try Toolchain.version.get()))
-    let folder = builds.appendingPathComponent("LabKit-\(String(digest, radix: 16))")
+    let folder = builds.appendingPathComponent(try Self.name(for: sources))
     if !files.fileExists(atPath: folder.path) {
       let draft = builds.appendingPathComponent("LabKit-draft")
-      try Self.makeEmpty(draft)
-      if try !Self.takeOver(sources, to: draft) {
-        // What was copied before this compiler refused it would be in the way.
-        try Self.makeEmpty(draft)
-        try Self.compile(sources, to: draft, printingTo: log)
-      }
+      try Self.write(from: sources, to: draft)
       for old in try files.contentsOfDirectory(atPath: builds.path)
       where old.hasPrefix("LabKit-") && old != draft.lastPathComponent {
         try files.removeItem(at: builds.appendingPathComponent(old))
@@ -41,54 +34,57 @@ struct CompiledLabKit: Sendable {
     objects = try files.contentsOfDirectory(atPath: folder.path).filter { $0.hasSuffix(".o") }.sorted()
   }
 
-  private static func makeEmpty(_ folder: URL) throws {
-    try? FileManager.default.removeItem(at: folder)
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+  /// Fills a folder with the module and the objects of LabKit's package, for the current toolchain.
+  package static func write(from sources: URL, to folder: URL) throws {
+    try FileManager.default.makeEmptyFolder(at: folder)
+    if try takeOver(sources, to: folder) { return }
+    // What was copied before this compiler refused it would be in the way.
+    try FileManager.default.makeEmptyFolder(at: folder)
+    try LabKitCompiler.cachedProducts(of: sources, named: name(for: sources), orIn: folder)?.copy(to: folder)
+    try wrapModule(in: folder)
+  }
+
+  /// Whether the current toolchain can use the LabKit that was compiled with this program.
+  package static func isPrebuiltUsable() throws -> Bool {
+    let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-kit-\(UUID())")
+    try FileManager.default.makeEmptyFolder(at: folder)
+    defer { try? FileManager.default.removeItem(at: folder) }
+    return try takeOver(CourseFiles.folder().appendingPathComponent("LabKit"), to: folder)
+  }
+
+  /// Differs with the sources and with the toolchain.
+  private static func name(for sources: URL) throws -> String {
+    let digest = Mixing.combine(
+      try Course.digest(ofFilesIn: sources), stableHash(try Toolchain.current().identity))
+    return "LabKit-\(String(digest, radix: 16))"
   }
 
   /// Copies what the build of `lab` made, if it made it of these sources and this compiler can read it.
   private static func takeOver(_ sources: URL, to folder: URL) throws -> Bool {
-    let products = CurrentProcess.executable.deletingLastPathComponent()
-    let brought = products.appendingPathComponent("distributed-lab_CourseFiles.resources/LabKit")
-    guard FileManager.default.fileExists(atPath: brought.path),
+    guard let brought = CourseFiles.own?.appendingPathComponent("LabKit"),
       try Course.digest(ofFilesIn: brought) == Course.digest(ofFilesIn: sources),
-      (try? copy(products, to: folder)) != nil
+      let products = try LabKitProducts(in: InstallLayout.current.compiledLabKit, sources: sources)
+        ?? LabKitProducts(in: CurrentProcess.executable.deletingLastPathComponent(), sources: sources)
     else { return false }
+    try products.copy(to: folder)
     let probe = folder.appendingPathComponent("probe.swift")
+    let cache = folder.appendingPathComponent("ModuleCache")
     try Data("import LabKit\n".utf8).write(to: probe)
-    defer { try? FileManager.default.removeItem(at: probe) }
-    return try Toolchain.run(
-      [Toolchain.compiler().path, "-typecheck", "-I", folder.path, probe.path], printingTo: .nullDevice)
+    defer { for file in [probe, cache] { try? FileManager.default.removeItem(at: file) } }
+    let words = [try Toolchain.current().usersCompiler.path, "-typecheck", "-I", folder.path, probe.path]
+    // Without a home to keep the compiler's module cache in, the check would fail for that reason.
+    let hasHome = FileSystem.isWritable(InstallLayout.home.path)
+    guard try Tool.run(words + (hasHome ? [] : ["-module-cache-path", cache.path]), printingTo: .nullDevice)
+    else { return false }
+    try wrapModule(in: folder)
+    return true
   }
 
-  private static func compile(_ sources: URL, to folder: URL, printingTo log: FileHandle) throws {
-    let scratch = folder.appendingPathComponent("scratch")
-    let words = [
-      try Toolchain.swift().path, "build", "--package-path", sources.path, "--scratch-path", scratch.path,
-      "--configuration", "release",
-    ]
-    guard try Toolchain.run(words, printingTo: log) else {
-      throw LabError("LabKit does not build, which is no fault of yours. The log is in .lab/build.log")
-    }
-    try copy(scratch.appendingPathComponent("release"), to: folder)
-    try FileManager.default.removeItem(at: scratch)
-  }
-
-  /// Takes from a package's build what others need of LabKit.
-  private static func copy(_ products: URL, to folder: URL) throws {
-    let files = FileManager.default
-    let built = products.appendingPathComponent("LabKit.build")
-    let module = folder.appendingPathComponent("LabKit.swiftmodule")
-    try files.copyItem(at: products.appendingPathComponent("Modules/LabKit.swiftmodule"), to: module)
-    for object in try files.contentsOfDirectory(atPath: built.path) where object.hasSuffix(".swift.o") {
-      try files.copyItem(
-        at: built.appendingPathComponent(object), to: folder.appendingPathComponent(object))
-    }
-    // A debugger finds the types there.
-    let wrapped = folder.appendingPathComponent("LabKit.swiftmodule.o").path
-    let words = [try Toolchain.compiler().path, "-frontend", "-modulewrap", module.path, "-o", wrapped]
-    guard try Toolchain.run(words, printingTo: .nullDevice) else {
-      throw LabError("the compiler cannot read \(module.path)")
-    }
+  /// A debugger finds the types there.
+  private static func wrapModule(in folder: URL) throws {
+    let module = folder.appendingPathComponent(LabKitProducts.moduleName).path
+    try Tool.output(of: [
+      Toolchain.current().usersCompiler.path, "-frontend", "-modulewrap", module, "-o", module + ".o",
+    ])
   }
 }

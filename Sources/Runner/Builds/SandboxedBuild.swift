@@ -32,16 +32,18 @@ public struct SandboxedBuild: Sendable {
     let compilation = WeekCompilation(
       suite: suite, configuration: configuration,
       sources: try Course.sourceFiles(in: course.folder(of: suite)).filter { $0.hasSuffix(".swift") },
-      labKit: try CompiledLabKit(in: course, printingTo: log), place: Self.place)
+      labKit: try CompiledLabKit(in: course), place: Self.place)
     let products = course.folder.appendingPathComponent(WeekCompilation.products(of: suite, configuration))
     try FileManager.default.createDirectory(at: products, withIntermediateDirectories: true)
     try compilation.prepare(in: course)
     try Sandbox.handOver(products)
     for module in suite.modules { try Sandbox.handOver(products.appendingPathComponent("\(module).build")) }
-    let compiler = try Toolchain.folder().appendingPathComponent("swiftc").path
+    let compiler = try Toolchain.current().compiler.path
+    let sandbox = try Sandbox.forBuild(
+      in: course.folder, seenAs: Self.place, scratch: WeekCompilation.products(of: suite, configuration))
     for words in compilation.commands {
       var command = SandboxedCommand(
-        words: [compiler] + words, sandbox: try .forBuild(in: course.folder, seenAs: Self.place),
+        words: [compiler] + words, sandbox: sandbox,
         processorSeconds: processorSeconds)
       command.residentBytes = residentBytes
       let result = try command.run()

@@ -40,8 +40,7 @@ public struct SwiftBuild: Sendable {
     for (path, content) in sources.sorted(by: { $0.key < $1.key }) {
       digest = Mixing.combine(Mixing.combine(digest, stableHash(path)), content)
     }
-    let tool = try Toolchain.swift()
-    digest = Mixing.combine(digest, stableHash(tool.resolvingSymlinksInPath().path))
+    digest = Mixing.combine(digest, stableHash(try Toolchain.current().identity))
     return String(digest, radix: 16)
   }
 
@@ -117,17 +116,27 @@ public struct SwiftBuild: Sendable {
     defer { try? log.close() }
     let compilation = WeekCompilation(
       suite: suite, configuration: configuration, sources: sources,
-      labKit: try CompiledLabKit(in: course, printingTo: log),
+      labKit: try CompiledLabKit(in: course),
       place: course.folder.resolvingSymlinksInPath().path)
     try compilation.prepare(in: course)
-    let compiler = try Toolchain.compiler().path
-    for command in compilation.commands
-    where try !Toolchain.run([compiler] + command, printingTo: log) {
+    let compiler = try compilerCommand()
+    for command in compilation.commands where try !Tool.run(compiler + command, printingTo: log) {
       let text = (try? String(contentsOf: logFile, encoding: .utf8)) ?? ""
       let errors = BuildLog(text: text, folder: course.folder(of: suite)).errors
       throw BuildFailure(errors: errors, logFile: logFile.path)
     }
     return compilation.objects
+  }
+
+  /// The words that start the compiler. Its diagnostics can quote any file that it may read, so it runs as student code does.
+  private func compilerCommand() throws -> [String] {
+    let toolchain = try Toolchain.current()
+    guard let user = try StudentUser.current() else { return [toolchain.usersCompiler.path] }
+    let products = course.folder.appendingPathComponent(WeekCompilation.products(of: suite, configuration))
+    try user.handOver(products)
+    for module in suite.modules { try user.handOver(products.appendingPathComponent("\(module).build")) }
+    let environment = ["PATH=/usr/bin:/bin", "HOME=\(products.path)", "TMPDIR=\(products.path)"]
+    return user.launcher + ["/usr/bin/env", "-i"] + environment + [toolchain.compiler.path]
   }
 
   private static func usesFile(of program: String) -> URL {

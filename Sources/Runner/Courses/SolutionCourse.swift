@@ -4,8 +4,19 @@ import Platform
 
 /// A course folder made from the reference solution, for the course's own checks.
 public enum SolutionCourse {
-  /// The repository that this program was built in: found upward from the current folder, then from the executable.
+  /// The course's repository: a checkout above the current folder or the executable, or else the installed copy.
   public static func repository() throws -> URL {
+    if let checkout { return checkout }
+    let installed = InstallLayout.current.instructorFiles
+    guard isRepository(installed) else {
+      throw LabError(
+        "this command needs the reference solutions, which only an instructor's lab has. "
+          + "To check a student's installation, run: lab doctor")
+    }
+    return installed
+  }
+
+  private static var checkout: URL? {
     let starts = [
       URL(fileURLWithPath: FileManager.default.currentDirectoryPath),
       CurrentProcess.executable,
@@ -13,16 +24,18 @@ public enum SolutionCourse {
     for start in starts {
       var candidate = start
       while candidate.path != "/" {
-        // An instructor may have a folder of his own named Solutions.
-        let parts = ["Solutions", "Labs/LabKit"].map(candidate.appendingPathComponent)
-        if parts.allSatisfy({ FileManager.default.fileExists(atPath: $0.path) }) {
-          return candidate
-        }
+        if isRepository(candidate) { return candidate }
         candidate.deleteLastPathComponent()
       }
     }
-    throw LabError(
-      "the reference solutions are not here: run this inside a checkout of the course's repository")
+    return nil
+  }
+
+  private static func isRepository(_ folder: URL) -> Bool {
+    // An instructor may have another folder named Solutions.
+    ["Solutions", "Labs/LabKit"].allSatisfy {
+      FileManager.default.fileExists(atPath: folder.appendingPathComponent($0).path)
+    }
   }
 
   /// The course folder of one of this process's workers.
@@ -30,8 +43,16 @@ public enum SolutionCourse {
   /// It is this process's own until it ends: another `lab` in the same checkout gets another one. All weeks share it, so
   /// that LabKit is built once a worker.
   public static func folder(worker: Int = 0) throws -> URL {
-    try FolderSlots.folder(
-      named: "worker-\(worker + 1)", in: repository().appendingPathComponent(".build/courses"))
+    let parent = try checkout?.appendingPathComponent(".build/courses") ?? privateCache()
+    return try FolderSlots.folder(named: "worker-\(worker + 1)", in: parent)
+  }
+
+  /// Where an installed `lab` builds solutions. Other users of the machine may be students.
+  private static func privateCache() throws -> URL {
+    try FileManager.default.createDirectory(at: InstallLayout.cache, withIntermediateDirectories: true)
+    let folder = InstallLayout.cache.appendingPathComponent("solutions")
+    FileSystem.makePrivateFolder(folder.path)
+    return folder
   }
 
   /// A worker's folder with the starter, the solution's sources in their place, and a patch if one is given.

@@ -36,7 +36,8 @@ public final class HostedProcess {
         in: .forNode(program: program, environment: environment), forks: forks)
     } else {
       process = try ChildProcess(
-        executable: program, environment: environment, under: launcher, forks: forks)
+        executable: program, environment: environment,
+        under: (StudentUser.current()?.launcher ?? []) + launcher, forks: forks)
     }
     var reader = WireReader(try receive())
     guard try reader.byte() == HostAnswer.hello.rawValue else {
@@ -142,7 +143,8 @@ public final class HostedProcess {
   private static let backtraceSettings: String = {
     let settings = [
       "enable": "yes", "color": "no", "interactive": "no", "threads": "crashed", "registers": "none",
-      "images": "none", "sanitize": "no", "limit": "24", "top": "4", "swift-backtrace": Toolchain.backtracer,
+      "images": "none", "sanitize": "no", "limit": "24", "top": "4",
+      "swift-backtrace": try? Toolchain.current().backtracer,
     ]
     return settings.compactMap { name, value in value.map { "\(name)=\($0)" } }.sorted().joined(
       separator: ",")

@@ -1,6 +1,6 @@
 import LabKit
 
-/// A run as a file that a student's program carries out by itself, without `lab`: `PROTOCOL.md` describes it.
+/// A run as a file that a student's program carries out by itself, without `lab`: `node-protocol.md` describes it.
 public struct RecordedRunFile: Sendable {
   public let header: RecordedRunHeader
   /// What was sent to the program, in order.

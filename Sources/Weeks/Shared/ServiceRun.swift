@@ -4,18 +4,18 @@ import Platform
 import Runner
 
 /// A service in a world with nodes of the course: how the judge asks nodes, and lets them fall and rise.
-final class ServiceRun {
-  static let log = NodeID.log.number
+package final class ServiceRun {
+  package static let log = NodeID.log.number
 
-  let trial: Trial
+  package let trial: Trial
   /// The number of the student's node.
-  let service: Int
+  package let service: Int
   /// The judge is a client of its own.
   private let client: Int
   private let answerMilliseconds: Int
   private var strikes: [Int] = []
 
-  init(_ trial: Trial, service: Int, client: Int, answerMilliseconds: Int) {
+  package init(_ trial: Trial, service: Int, client: Int, answerMilliseconds: Int) {
     self.trial = trial
     self.service = service
     self.client = client
@@ -25,12 +25,12 @@ final class ServiceRun {
   // MARK: Asking
 
   /// Asks a node that is up, and waits for its answer.
-  func ask<Reply: WireValue>(_ body: some WireValue, _ node: Int) throws -> Reply {
+  package func ask<Reply: WireValue>(_ body: some WireValue, _ node: Int) throws -> Reply {
     try answer(to: trial.request(body, to: node, client: client, isStep: false), of: node)
   }
 
   /// Asks a node that is up many things at once, and waits for all answers.
-  func ask<Reply: WireValue>(each bodies: [some WireValue], _ node: Int) throws -> [Reply] {
+  package func ask<Reply: WireValue>(each bodies: [some WireValue], _ node: Int) throws -> [Reply] {
     let requests = bodies.map { trial.request($0, to: node, client: client, isStep: false) }
     return try requests.map { try answer(to: $0, of: node) }
   }
@@ -49,7 +49,7 @@ final class ServiceRun {
   }
 
   /// All that is in the log of a topic, by partition.
-  func records(of topic: String) throws -> [[LogRecord]] {
+  package func records(of topic: String) throws -> [[LogRecord]] {
     let polls = (0..<LogBounds.partitions).map {
       LogRequest.poll(Partition(topic, $0), from: 0, limit: 100_000)
     }
@@ -60,7 +60,7 @@ final class ServiceRun {
   }
 
   /// Demands a verdict on the service, or on others as well.
-  func demand(_ verdict: Verdict, nodes: [Int]? = nil) throws {
+  package func demand(_ verdict: Verdict, nodes: [Int]? = nil) throws {
     guard case .violated(var violation) = verdict else { return try trial.demand(verdict) }
     violation.nodes = (nodes ?? [service]).map { $0 - 1 }
     try trial.demand(.violated(violation))
@@ -70,37 +70,39 @@ final class ServiceRun {
 
   /// Lets a node fall in the midst of a handler that asks for such an effect, after any number of its effects. `peer` is whom
   /// it sends to, if not anybody.
-  func strike(_ node: Int, at event: Watch.Event, to peer: Int? = nil, occurrence: Int) {
+  package func strike(_ node: Int, at event: Watch.Event, to peer: Int? = nil, occurrence: Int) {
     strikes.append(trial.strike(node, at: event, to: peer, occurrence: occurrence))
   }
 
   /// Lets a node fall where it has said or written something and has more to write.
-  func strikeHalfway(_ node: Int) { strikes.append(trial.strikeHalfway(node)) }
+  package func strikeHalfway(_ node: Int) { strikes.append(trial.strikeHalfway(node)) }
 
   /// Lets a node fall in the next handler that asks for such an effect: what it writes first is written, and nothing follows.
-  func strikeAfterWrite(_ node: Int, at event: Watch.Event) {
+  package func strikeAfterWrite(_ node: Int, at event: Watch.Event) {
     strikes.append(trial.strike(node, at: event, occurrence: 1) { hit, _ in hit.afterFirstWrite })
   }
 
   /// Lets the service fall between any two effects, soon.
-  func strikeService(within occurrences: Int, at events: [Watch.Event] = [.persisted, .sent, .replied]) {
+  package func strikeService(
+    within occurrences: Int, at events: [Watch.Event] = [.persisted, .sent, .replied]
+  ) {
     strike(
       service, at: trial.choices.element(of: events), occurrence: trial.choices.next(in: 1...occurrences))
   }
 
   /// Lets the links between two nodes lose, double and delay what they carry.
-  func disturb(_ first: Int, _ second: Int) {
+  package func disturb(_ first: Int, _ second: Int) {
     trial.command(.setLink(from: first, to: second, .harsh))
     trial.command(.setLink(from: second, to: first, .harsh))
   }
 
   /// Boots whatever has fallen. Whoever was to fall and has not does not any more.
-  func raiseTheFallen() throws {
+  package func raiseTheFallen() throws {
     try trial.endCrashes(planned: strikes)
     strikes = []
   }
 
-  func endFaults() throws {
+  package func endFaults() throws {
     try trial.endFaults(restart: raiseTheFallen)
   }
 }

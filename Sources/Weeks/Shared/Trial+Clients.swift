@@ -7,7 +7,7 @@ extension Trial {
   /// - Parameters:
   ///   - condition: Ends the work early once it is false.
   ///   - step: Issues the requests that are due and lets some time pass. It gets the time at which the work ends.
-  func driveClients(
+  package func driveClients(
     milliseconds: Int, while condition: () -> Bool = { true }, step: (_ end: Int) throws -> Void
   ) rethrows {
     let end = nowMilliseconds + waiting(milliseconds)
@@ -15,10 +15,10 @@ extension Trial {
   }
 
   /// Restarts the nodes that are down.
-  func restartCrashedNodes() { boot(nodes.filter { !isUp[$0] }) }
+  package func restartCrashedNodes() { boot(nodes.filter { !isUp[$0] }) }
 
   /// Cancels the planned crashes, and restarts the nodes that are down, also one whose crash was just due.
-  func endCrashes(planned strikes: [Int]) throws {
+  package func endCrashes(planned strikes: [Int]) throws {
     for strike in strikes { unwatch(strike) }
     try advance(milliseconds: 1)
     restartCrashedNodes()
@@ -26,7 +26,7 @@ extension Trial {
   }
 
   /// Starts a scenario's fault-free phase: heals the network, then lets `restart` bring the nodes back.
-  func endFaults(restart: () throws -> Void) rethrows {
+  package func endFaults(restart: () throws -> Void) rethrows {
     heal()
     setAllLinks(LinkProfile())
     try restart()

@@ -3,7 +3,7 @@ import Runner
 
 extension Trial {
   /// Boots all nodes. No smaller run does without that.
-  func start() throws {
+  package func start() throws {
     try always {
       boot(nodes)
       try advance(milliseconds: 1)
@@ -12,7 +12,7 @@ extension Trial {
 
   /// Lets a node fall in the midst of a handler that asks for such an effect: after any number of its effects, or after one
   /// of `counts`. `peer` is whom it sends to or hears from, if not anybody. Returns the watch, which `unwatch` ends.
-  func strike(
+  package func strike(
     _ node: Int, at event: Watch.Event = .persisted, to peer: Int? = nil, occurrence: Int,
     after counts: @escaping (_ hit: WatchHit, _ effect: Int?) -> ClosedRange<Int> = { hit, _ in
       0...hit.effects.count
@@ -26,7 +26,7 @@ extension Trial {
 
   /// Lets a node fall where it has said or written something and has more to write: before the last write of the first such
   /// handler. A strike at random seldom finds that place. Returns the watch, which `unwatch` ends.
-  func strikeHalfway(_ node: Int) -> Int {
+  package func strikeHalfway(_ node: Int) -> Int {
     watch(Watch(.persisted, on: node, maximumHits: 50)) { [unowned self] hit, _ in
       guard let write = hit.effects.lastIndex(where: \.isWrite),
         hit.effects[..<write].contains(where: \.outlivesNode)
@@ -39,7 +39,7 @@ extension Trial {
 
 extension WatchHit {
   /// For a strike: right after the handler's first write, or before all its effects if it writes nothing.
-  var afterFirstWrite: ClosedRange<Int> {
+  package var afterFirstWrite: ClosedRange<Int> {
     let count = effects.firstIndex(where: \.isWrite).map { $0 + 1 } ?? 0
     return count...count
   }

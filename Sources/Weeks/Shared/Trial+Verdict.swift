@@ -3,7 +3,7 @@ import Runner
 
 extension Trial {
   /// Throws what a checker found. It had to hold whatever was done or left out before.
-  func demand(_ verdict: Verdict) throws {
+  package func demand(_ verdict: Verdict) throws {
     switch verdict {
     case .holds: return
     case .violated(let violation): try always { throw violation }

@@ -2,6 +2,7 @@ import Checkers
 import LabKit
 import Platform
 import Runner
+import WeekSupport
 
 /// How the clients of a key-value service behave.
 struct ClientBehaviour {

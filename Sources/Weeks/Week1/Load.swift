@@ -1,5 +1,6 @@
 import Checkers
 import Runner
+import WeekSupport
 
 extension Suites {
   /// Raft under load, for measuring: 20 commands a second for 9 s, at a steady leader.

@@ -61,7 +61,7 @@ final class RaftCluster {
     case .delivered, .timerFired, .requested: try judgeOutputs()
     case .log(let node, let first, let marks):
       try safety.logChanged(
-        node - 1, from: first, marks: marks.map { Weeks.EntryMark(term: $0.term, digest: $0.digest) })
+        node - 1, from: first, marks: marks.map { Week1.EntryMark(term: $0.term, digest: $0.digest) })
     case .status(let node, let fields):
       let before = claims[node]
       claims[node] = fields

@@ -4,7 +4,7 @@ import Runner
 
 extension Stage {
   /// 1B: log replication (Raft, 5.3 and 5.4).
-  static let logReplication = Stage(
+  package static let logReplication = Stage(
     "1B", "Log replication", needs: ["1A"], hours: 9,
     scenarios: [
       agree, followers, leaders, minority, rejoin, concurrent, deaf, behind, budget, copies,

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 1C: persistence (Raft, Figure 2 and 5.4.2).
@@ -194,13 +195,6 @@ extension Stage {
     cluster.setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
     try cluster.calm()
   }
-}
-
-extension LinkProfile {
-  /// One message in ten lost, one in ten twice, one in eight so late that it comes from another age.
-  static let harsh = LinkProfile(
-    delayMicroseconds: 500...15_000, lossPartsPerMillion: 100_000, duplicationPartsPerMillion: 100_000,
-    tailPartsPerMillion: 120_000, tailMicroseconds: 1_200_000)
 }
 
 /// Nodes that are struck down in the midst of a handler.

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 1E: a linearizable key-value service (Raft, 8; thesis, 6).

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 1F: what Raft needs to be run for years: pre-vote (thesis, 9.6), handing over the lead (3.10) and changes of members

@@ -1,7 +1,9 @@
 import Runner
+import WeekSupport
 
 extension Week {
-  static let week1 = Week(
+  /// Week 1, for the registry.
+  package static let week1 = Week(
     suite: Suites.week1, service: { KeyValueService() },
     workload: { KeyValueWorkload(firstPort: $0, nodes: $1) })
 }

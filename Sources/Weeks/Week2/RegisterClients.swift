@@ -2,6 +2,7 @@ import Checkers
 import LabKit
 import Platform
 import Runner
+import WeekSupport
 
 /// Clients that use each key of a store as one register, in its linearizable mode. They leave a history that is judged by
 /// `Linearizability`.

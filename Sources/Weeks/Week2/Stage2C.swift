@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 2C: replicas and quorums (DeCandia and others, 2007, 4.3 and 4.5).

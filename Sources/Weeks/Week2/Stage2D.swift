@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 2D: versions and read repair (DeCandia and others, 2007, 4.4; Almeida and others, 2014).

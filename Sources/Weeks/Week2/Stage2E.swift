@@ -1,10 +1,11 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 2E: sloppy quorums, hinted handoff and anti-entropy (DeCandia and others, 2007, 4.6 and 4.7).
-  static let healing = Stage(
+  package static let healing = Stage(
     "2E", "Healing", needs: ["2D"], hours: 8,
     scenarios: [available, strict, handoff, entropy, delete, payload, chaos])
 

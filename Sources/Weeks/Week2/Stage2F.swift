@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 2F: members come and go (Karger and others, 1997; DeCandia and others, 2007, 4.2 and 4.8; Ongaro and Ousterhout, 2014, 6).

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 2G: what consistency costs (Abadi, 2012; Attiya, Bar-Noy and Dolev, 1995).

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// How the clients of a store behave.
 struct StoreBehaviour {

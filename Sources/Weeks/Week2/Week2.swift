@@ -1,7 +1,9 @@
 import Runner
+import WeekSupport
 
 extension Week {
-  static let week2 = Week(
+  /// Week 2, for the registry.
+  package static let week2 = Week(
     suite: Suites.week2, service: { StoreService() }, workload: { StoreWorkload(firstPort: $0, nodes: $1) })
 }
 

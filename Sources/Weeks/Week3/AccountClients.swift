@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// Clients who deposit, withdraw and ask how much there is, at any node, while the judge watches what is written to the event
 /// store and what the post sends.

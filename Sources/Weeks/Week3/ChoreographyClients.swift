@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// Users who place orders and cancel some of them, while the judge watches what becomes of each: at those who do the steps, and
 /// in the log.

@@ -2,6 +2,7 @@ import Checkers
 import LabKit
 import Platform
 import Runner
+import WeekSupport
 
 /// Events that come into the log for a service which lives on them: orders that are placed, cancelled and returned, each told
 /// at least once. What the service has made of them is judged when all is quiet.

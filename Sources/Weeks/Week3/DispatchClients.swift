@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// Parcels that come into the log, a carrier that will not take all of them, and an operator.
 final class DispatchClients {

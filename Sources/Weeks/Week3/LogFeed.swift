@@ -1,5 +1,6 @@
 import LabKit
 import Runner
+import WeekSupport
 
 /// Records that come into the given log one after the other, as from somebody with an outbox.
 final class LogFeed {

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// Users of the order service, who ask again until they are answered. What they were told is judged beside what is on the
 /// service's disk and in the log.

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// Clients who start orders and ask how they ended, while the judge watches what those who take part do.
 final class SagaClients {

@@ -1,4 +1,5 @@
 import LabKit
+import WeekSupport
 
 /// What the clients and nodes of week 3 say, in words, and what its nodes are.
 enum ServiceWords {

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 3A: the log (Kreps, Narkhede and Rao, "Kafka", 2011).

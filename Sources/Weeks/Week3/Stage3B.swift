@@ -1,10 +1,11 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 3B: the outbox (Kleppmann, 2017, chapter 11).
-  static let outbox = Stage(
+  package static let outbox = Stage(
     "3B", "No lost event: the outbox", needs: [], hours: 4,
     scenarios: [calm, again, between, away, late, chaos])
 

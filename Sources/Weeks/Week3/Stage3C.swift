@@ -1,9 +1,10 @@
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 3C: idempotent consumers (Helland, "Life beyond Distributed Transactions", CIDR 2007, section 4).
-  static let consumers = Stage(
+  package static let consumers = Stage(
     "3C", "No double effect: idempotent consumers", needs: [], hours: 5,
     scenarios: [calm, twice, between, members, pay, unsure, chaos])
 

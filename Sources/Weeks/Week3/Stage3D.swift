@@ -1,5 +1,6 @@
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 3D: sagas (Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Richardson, "Microservices Patterns", 2018, chapter 4).

@@ -1,5 +1,6 @@
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 3E: event sourcing and CQRS (Vernon, "Implementing Domain-Driven Design", 2013, appendix A).

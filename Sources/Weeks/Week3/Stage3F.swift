@@ -1,5 +1,6 @@
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 3F: dead letters and backpressure (Hohpe and Woolf, "Enterprise Integration Patterns", 2003).

@@ -1,5 +1,6 @@
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 3G, a bonus: choreography (Richardson, "Microservices Patterns", 2018, 4.2.1).

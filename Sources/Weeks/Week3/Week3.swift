@@ -1,7 +1,9 @@
 import Runner
+import WeekSupport
 
 extension Week {
-  static let week3 = Week(
+  /// Week 3, for the registry.
+  package static let week3 = Week(
     suite: Suites.week3, service: { OrderShop() },
     workload: { firstPort, _ in OrderWorkload(firstPort: firstPort) })
 }

@@ -2,6 +2,7 @@ import Checkers
 import LabKit
 import Platform
 import Runner
+import WeekSupport
 
 /// Clients of a bank, each with one request at a time under way, and a judge who knows what they were told.
 final class BankClients {

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// Clients who let services be called through a circuit breaker each, while the judge plays the services' moods and watches what
 /// is let through.

@@ -1,5 +1,6 @@
 import LabKit
 import Runner
+import WeekSupport
 
 /// The chart of stage 4F: how often a student's detector is wrong, and how soon it is right, beside every fixed timeout on the same
 /// beats.

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// The builds of a system, right and buggy, on which the experiments of stage 4E are carried out. They run in this process:
 /// the student's program is asked for the experiments and for nothing else.

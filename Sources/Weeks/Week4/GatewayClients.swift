@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// Clients who ask a gateway for pages, while the judge watches what the instances answer.
 final class GatewayClients {

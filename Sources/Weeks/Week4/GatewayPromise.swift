@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// 4C.promise: a monkey is at work, clients ask for pages all the time, and all seeds together say how well the gateway does.
 struct GatewayPromise {

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// Clients who want order numbers from whichever instance is the primary, and a judge who knows which instances live.
 final class HealingClients {

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// Clients of proxies, while the judge plays the services' moods and watches what reaches them.
 final class ProxyClients {

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 /// A run in which some instances have machines of their own, and others share one: those beat often, and these seldom.
 final class SilenceWatch {

@@ -1,9 +1,10 @@
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 4A: a circuit breaker before each service (Nygard, "Release It!", 2nd edition, 2018, chapter 5).
-  static let breaker = Stage(
+  package static let breaker = Stage(
     "4A", "Fail fast: the circuit breaker", needs: [], hours: 3,
     scenarios: [trip, probe, late, share, clock, chaos])
 

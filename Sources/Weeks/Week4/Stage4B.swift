@@ -1,11 +1,12 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 4B: timeouts, retries and bulkheads (Nygard, "Release It!", 2nd edition, 2018, chapter 5; Beyer and others, "Site
   /// Reliability Engineering", 2016, chapters 21 and 22).
-  static let proxy = Stage(
+  package static let proxy = Stage(
     "4B", "Trouble stays where it is: timeouts, retries, bulkheads", needs: [], hours: 5,
     scenarios: [deadline, retry, jitter, budget, bulkhead, chaos])
 

@@ -1,11 +1,12 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 4C: the gateway keeps its promise (Nygard, "Release It!", 2nd edition, 2018, chapters 4 and 5; Dean and Barroso, "The Tail
   /// at Scale", Communications of the ACM, 2013).
-  static let gateway = Stage(
+  package static let gateway = Stage(
     "4C", "The gateway keeps its promise", needs: [], hours: 6,
     scenarios: [page, other, kept, promise], chart: PromiseChart.plan)
 

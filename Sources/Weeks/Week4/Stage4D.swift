@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 4D: the bank (Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery in Database Systems", 1987; Jepsen's

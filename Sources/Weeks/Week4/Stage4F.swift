@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 4F, a bonus: self-healing (Hayashibara and others, "The φ Accrual Failure Detector", 2004; Kleppmann, "Designing

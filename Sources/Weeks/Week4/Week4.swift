@@ -1,7 +1,9 @@
 import Runner
+import WeekSupport
 
 extension Week {
-  static let week4 = Week(
+  /// Week 4, for the registry.
+  package static let week4 = Week(
     suite: Suites.week4, service: { GatewayService() },
     workload: { GatewayWorkload(firstPort: $0, nodes: $1) })
 }

@@ -14,7 +14,7 @@ struct DiagnoseCommand: ParsableCommand {
       lab diagnose ada.zip --week week1    a submission that is not graded: it is built and run first
 
       Compares which scenarios fail, and how, with the bugs that the course plants in its own solution. Points are never \
-      touched by it. Needs a checkout of the course's repository.
+      touched by it. Needs an instructor's installation, or a checkout of the course's repository.
       """)
 
   @Argument(help: "A student, or a folder or archive.") var submission: String

@@ -202,7 +202,8 @@ struct GradeCommand: ParsableCommand {
       throw UsageError(
         """
         \(error).
-        Without a sandbox, students' code could do here whatever you can. \(SandboxProbe.mending(error)).
+        Without a sandbox, students' code could do here whatever you can.
+        \(SandboxRemedy.advice(for: error))
         --unsandboxed grades all the same, and every result says so.
         """)
     }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import Grading
+import Platform
 import Records
 import Reports
 

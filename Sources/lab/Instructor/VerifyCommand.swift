@@ -7,7 +7,7 @@ import Verification
 struct VerifyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "verify", abstract: "The course checks itself: solutions pass, planted bugs are caught.",
-    discussion: "Needs a checkout of the course's repository.")
+    discussion: "Needs an instructor's installation, or a checkout of the course's repository.")
 
   @Argument(help: "The week.") var week = "week1"
   @Flag(help: "Run the planted bugs: each must be caught.") var mutants = false

@@ -22,7 +22,7 @@ struct CheckHistoryCommand: ParsableCommand {
       read-your-writes  Clients see what they wrote, or something newer.
       monotonic-reads   No client reads something older than before.
 
-      Formats: etcd, Jepsen's log of a register; kv, a map a line in EDN; json, Sources/Histories/HISTORY.md. The \
+      Formats: etcd, Jepsen's log of a register; kv, a map a line in EDN; json, see lab read history-format. The \
       first two tell no time, so that a microsecond stands for a line.
       """)
 

@@ -7,9 +7,12 @@ import Weeks
 
 struct ReadCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "read", abstract: "Show the handout, or a stage's part of it.")
+    commandName: "read", abstract: "Show a handout, or a page of the manual.")
 
-  @Argument(help: "A stage, such as 1A, or an essay, such as cap; the week's handout if none is named.")
+  @Argument(
+    help:
+      "A stage (1A), an essay (cap) or a page of the manual (manual lists them). By default, the week's handout."
+  )
   var stage: String?
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
   @Option(help: "The language, en or ko, if not the course's own.") var language: String?
@@ -18,23 +21,28 @@ struct ReadCommand: ParsableCommand {
     let course = try? Course.containing(Lab.currentFolder)
     // A scenario is read of in its stage's part.
     let page = stage.map { String($0.lowercased().prefix { $0 != "." }) }
-    let suite = try suite(with: page, course)
     let language = try Lab.language(language) ?? course?.language ?? .english
+    if let page, let text = Manual.text(of: page, in: language) { return try show(lines(of: text)) }
+    let suite = try suite(with: page, course)
     let handout = try Handout(suite, language)
     let named = suite.stages.first { $0.id.lowercased() == page }
     let essay = suite.essays.first { $0 == page }
     let isWeek = named == nil && essay == nil
     let text = try named.map(handout.part) ?? essay.map(handout.essay) ?? handout.week()
     if let course { try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures")) }
-    let columns = min(100, Screen.columns() ?? 100)
-    var lines = Markdown.lines(text, columns: columns, hasColour: Screen.hasColour(on: .output))
+    var lines = lines(of: text)
     if isWeek {
       lines += ["", "A stage's part: \(suite.stages.map { "lab read \($0.id)" }.joined(separator: ", "))"]
       if !suite.essays.isEmpty {
         lines += ["An essay: \(suite.essays.map { "lab read \($0)" }.joined(separator: ", "))"]
       }
+      lines += ["The manual: lab read \(Manual.index)"]
     }
-    try show(lines.joined(separator: "\n") + "\n")
+    try show(lines)
+  }
+
+  private func lines(of text: String) -> [String] {
+    Markdown.lines(text, columns: min(100, Screen.columns() ?? 100), hasColour: Screen.hasColour(on: .output))
   }
 
   /// The week that has a page, or the one that is meant if none is named.
@@ -47,7 +55,7 @@ struct ReadCommand: ParsableCommand {
     if let found = suites.first(where: { pages(of: $0).contains { $0.lowercased() == page } }) {
       return found
     }
-    let known = suites.flatMap(pages)
+    let known = suites.flatMap(pages) + Manual.pages
     let nearest = NearestName.of(page, among: known)
     throw UsageError(
       "there is no page \"\(stage ?? page)\". "
@@ -55,7 +63,8 @@ struct ReadCommand: ParsableCommand {
   }
 
   /// In the student's pager on a terminal, otherwise as it is.
-  private func show(_ text: String) throws {
+  private func show(_ lines: [String]) throws {
+    let text = lines.joined(separator: "\n") + "\n"
     if Screen.isTerminal(.output), Screen.moves, Terminal.page(text) { return }
     try Screen.write(text, to: .output)
   }

@@ -37,6 +37,7 @@ struct ReplayCommand: ParsableCommand {
     let store = try ProgressStore(file: course.database)
     let record = try record(in: store)
     let failure = try RecordedFailure(record, in: Lab.suite(record.week), isWhole: whole)
+    for line in try course.bringUpToDate() { Screen.note(line) }
     Interrupt.catchAll()
     let replay = Replay(step: step, debug: debug, at: at, events: events, compare: compare)
     let result = try replay.run(failure, in: course)

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Distribution
 import Foundation
 import Records
 import Reports
@@ -13,6 +14,8 @@ struct StartCommand: ParsableCommand {
   @Argument(help: "The week, such as week1.") var week: String?
   @Option(help: "The language of handout and hints: en or ko.") var language: String?
   @Flag(help: "Write what the course has changed since beside your files, and list it.") var update = false
+  @Flag(help: "Also write .devcontainer/, a container with Swift and lab for macOS and Windows.")
+  var devcontainer = false
 
   func run() throws {
     let language = try Lab.language(language)
@@ -26,14 +29,21 @@ struct StartCommand: ParsableCommand {
     let course = try Course.containing(Lab.currentFolder)
     try ProgressStore(file: course.database).recordBegun(week: suite.week)
     try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures"))
+    try writeDevContainer(in: course)
     let readme = course.language.fileName("README")
     Screen.say("\nRead \(suite.week)/\(readme) (or type: lab read), then type: lab test")
+  }
+
+  private func writeDevContainer(in course: Course) throws {
+    guard devcontainer else { return }
+    Screen.say(try DevContainer.write(in: course.folder, archive: StudentArchive(Lab.installTree)))
   }
 
   private func updateWeek() throws {
     let course = try Course.containing(Lab.currentFolder)
     let suite = try Lab.suite(in: course, named: week)
     for line in try course.bringUpToDate() { Screen.say(line) }
+    try writeDevContainer(in: course)
     let changes = try course.update(suite)
     if changes.isEmpty { return Screen.say("\(suite.week)/ is what this lab hands out; nothing is new") }
     for change in changes { Screen.show(change) }

@@ -177,11 +177,11 @@ struct ExportTests {
     }
   }
 
-  /// The keys in the tables of `Reports/SCHEMA.md`, by their headings.
+  /// The keys in the tables of `test-json.md`, by their headings.
   private static func keysOfTestDocument() throws -> [String: Set<String>] {
     let repository = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
       .deletingLastPathComponent().deletingLastPathComponent()
-    let file = repository.appendingPathComponent("Sources/Reports/SCHEMA.md")
+    let file = repository.appendingPathComponent("Labs/Manual/test-json.md")
     var keys: [String: Set<String>] = [:]
     for section in try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n## ") {
       let lines = section.split(separator: "\n")

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Runner
 
 /// What a student hands in: the sources that are graded, what the student says of them, and a list of both.

@@ -1,4 +1,4 @@
-/// The kinds of record in a trace. `PROTOCOL.md` beside the sources lists their fields.
+/// The kinds of record in a trace. `lab read node-protocol` lists their fields.
 public enum TraceTag: UInt8, Sendable {
   case started = 1
   case delivered = 2

@@ -5,9 +5,6 @@ import Runner
 ///
 /// The generic modules receive its parts as a `Suite`, as `TraceDescriptions` and as a `LiveWeek`, and name no week.
 package struct Week: LiveWeek {
-  /// The registry: every week, in the order of the course.
-  package static let all: [Week] = [.week1, .week2, .week3, .week4]
-
   /// The stages, the starter's folder, the rule texts and the trace descriptions.
   package let suite: Suite
   private let service: @Sendable () -> (any LiveService)?

@@ -1,0 +1,55 @@
+# What Labs/install and Tests/run share. They source this file.
+# shellcheck shell=bash
+
+# Only the targets that Package.swift marks as optimised are. Both scripts use these options, so they share one build.
+# shellcheck disable=SC2034
+build_options=(--configuration release -Xswiftc -Onone -Xswiftc -no-emit-module-separately-wmo -debug-info-format none)
+
+fail() {
+  echo "$0: $*" >&2
+  exit 1
+}
+
+has() { command -v "$1" >/dev/null; }
+
+has_header() { [ -e "/usr/include/$1" ] || compgen -G "/usr/include/*/$1" >/dev/null; }
+
+has_library() { PATH=$PATH:/sbin:/usr/sbin ldconfig -p | grep -F "$1" >/dev/null; }
+
+# Installs Debian packages, as root or through sudo. Returns 1 after printing the command if it cannot.
+install_packages() {
+  [ $# -gt 0 ] || return 0
+  local as_root=()
+  [ "$(id -u)" = 0 ] || as_root=(sudo)
+  if ! has apt-get; then
+    echo "Install these packages, or your system's equivalents: $*" >&2
+    return 1
+  fi
+  echo "Installing system packages: $*" >&2
+  if has "${as_root[0]:-true}"; then
+    # One unreachable repository must not stop packages that come from another.
+    "${as_root[@]}" apt-get update -qq || true
+    "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null && return
+  fi
+  echo "Ask your administrator to run: apt-get install $*" >&2
+  return 1
+}
+
+# Installs what the Swift toolchain and the build need, if it is missing.
+prepare_build() {
+  has swift || fail "there is no swift on the PATH. Install Swift 6.1 or newer: https://www.swift.org/install/linux/"
+  local missing=()
+  has git || missing+=(git ca-certificates)
+  has g++ && has ld && has_header stdio.h || missing+=(g++)
+  has_header sqlite3.h || missing+=(libsqlite3-dev)
+  has_header zlib.h || missing+=(zlib1g-dev)
+  has_library libxml2.so || missing+=(libxml2-dev)
+  has_library libcurl.so || missing+=(libcurl4-openssl-dev)
+  has_library libncurses.so || missing+=(libncurses6)
+  has_library libedit.so || missing+=(libedit2)
+  [ -d /usr/share/zoneinfo/Asia ] || missing+=(tzdata)
+  if ! install_packages "${missing[@]}"; then
+    # These checks know Debian's paths. Elsewhere, the build shows whether something is really missing.
+    ! has apt-get || exit 1
+  fi
+}

@@ -1,0 +1,75 @@
+import Foundation
+import Platform
+import Reports
+
+/// The one file that students receive: `lab` with its libraries and the course files, and no solutions.
+package struct StudentArchive {
+  /// The folder that the archive unpacks to.
+  static let folderName = "lab"
+
+  private let tree: InstallTree
+
+  /// Creates an archive of what a tree writes.
+  package init(_ tree: InstallTree) { self.tree = tree }
+
+  /// The file beside an archive that `sha256sum --check` reads.
+  package static func checksumFile(of archive: URL) -> URL { URL(fileURLWithPath: archive.path + ".sha256") }
+
+  /// Writes the archive and its checksum file, and returns the archive's size in bytes.
+  ///
+  /// An earlier archive is replaced only by a complete one.
+  @discardableResult package func write(to output: URL) throws -> Int {
+    try check(output)
+    let files = FileManager.default
+    let work = files.temporaryDirectory.appendingPathComponent("lab-package-\(UUID())")
+    let partial = output.deletingLastPathComponent().appendingPathComponent(
+      ".\(output.lastPathComponent).partial")
+    defer { for file in [work, partial] { try? files.removeItem(at: file) } }
+    let layout = InstallLayout(prefix: work.appendingPathComponent(Self.folderName))
+    try tree.write(to: layout)
+    try shrink(layout)
+    try DevContainer.writeDefinition(to: layout.prefix.appendingPathComponent("devcontainer"))
+    let guide = layout.courseFiles.appendingPathComponent("Manual/install.md")
+    try files.copyItem(at: guide, to: layout.prefix.appendingPathComponent("INSTALL.md"))
+    try Tool.output(of: [
+      "tar", "--create", output.pathExtension == "xz" ? "--xz" : "--gzip", "--sort=name", "--owner=0",
+      "--group=0",
+      "--numeric-owner", "--mode=u+rwX,go=rX", "--file", partial.path, "--directory", work.path,
+      Self.folderName,
+    ])
+    // The line begins with a backslash if the name in it is escaped.
+    let checksum = try Tool.output(of: ["sha256sum", partial.path]).drop { $0 == "\\" }.prefix(64)
+    try FileSystem.rename(partial.path, to: output.path)
+    try Data("\(checksum)  \(output.lastPathComponent)\n".utf8).write(
+      to: Self.checksumFile(of: output), options: .atomic)
+    return try FileStatus(atPath: output.path).size
+  }
+
+  private func check(_ output: URL) throws {
+    guard [".tar.gz", ".tgz", ".tar.xz"].contains(where: output.lastPathComponent.hasSuffix) else {
+      throw UsageError("--output: the name must end in .tar.gz, .tgz or .tar.xz, as in lab.tar.gz")
+    }
+    let folder = output.deletingLastPathComponent().path
+    guard FileSystem.isWritable(folder + "/.") else {
+      throw UsageError("--output: \(folder) is not a folder that you can write in")
+    }
+    guard !FileManager.default.fileExists(atPath: output.path + "/.") else {
+      throw UsageError("--output: \(output.path) is a folder. Name a file, such as lab.tar.gz")
+    }
+  }
+
+  /// Removes symbol tables, debug information and unused locale data, which are most of the size.
+  private func shrink(_ layout: InstallLayout) throws {
+    let libraries = try FileManager.default.contentsOfDirectory(atPath: layout.libraries.path)
+      .filter { $0.hasSuffix(".so") }.map { layout.libraries.appendingPathComponent($0) }
+    let objcopy = try Toolchain.current().root.appendingPathComponent("bin/llvm-objcopy").path
+    let strip = FileManager.default.isExecutableFile(atPath: objcopy) ? objcopy : "strip"
+    for file in libraries + [layout.program] {
+      try Tool.output(of: [strip, "--strip-all", file.path])
+      guard file.lastPathComponent.contains("ICU") || libraries.isEmpty else { continue }
+      var bytes = try Data(contentsOf: file)
+      LocaleData.blankUnusedItems(in: &bytes)
+      try bytes.write(to: file)
+    }
+  }
+}

@@ -1,0 +1,67 @@
+import Foundation
+import Glibc
+
+/// Finds out why the sandbox does not start on this machine, and which command fixes that.
+package enum SandboxRemedy {
+  /// What is known about the machine.
+  package struct Machine: Sendable {
+    /// Kernel settings by their `sysctl` name.
+    package var settings: [String: String] = [:]
+    /// Whether a container filters this process's system calls.
+    package var isInContainer = false
+    /// The folders above the toolchain that the sandbox's user cannot enter.
+    package var closedFolders: [String] = []
+
+    /// Creates a machine without restrictions.
+    package init() {}
+
+    /// This machine.
+    package static var current: Machine {
+      var machine = Machine()
+      for (name, _, _) in blockingSettings {
+        machine.settings[name] = KernelFile.lines(of: "/proc/sys/" + name.replacing(".", with: "/")).first
+      }
+      machine.isInContainer = KernelFile.lines(of: "/proc/self/status").contains("Seccomp:\t2")
+      guard geteuid() == 0, var folder = try? Toolchain.current().root else { return machine }
+      while folder.path != "/" {
+        if let status = try? FileStatus(atPath: folder.path), status.mode & 0o001 == 0 {
+          machine.closedFolders.insert(folder.path, at: 0)
+        }
+        folder.deleteLastPathComponent()
+      }
+      return machine
+    }
+  }
+
+  private static let blockingSettings: [(name: String, blocking: String, allowing: String)] = [
+    ("user.max_user_namespaces", "0", "15000"), ("kernel.unprivileged_userns_clone", "0", "1"),
+    ("kernel.apparmor_restrict_unprivileged_userns", "1", "0"),
+  ]
+
+  /// The cause of a failed `SandboxProbe.check`, followed by the command that fixes it.
+  package static func advice(for error: any Error, on machine: Machine = .current) -> String {
+    switch error as? SandboxError {
+    case nil: return "The sandbox needs a working Swift toolchain and a writable /var/tmp."
+    case .missing(let tool):
+      return "Run: sudo apt-get install \(tool == "bwrap" ? "bubblewrap" : "util-linux")"
+    case .leaks: return "Do not grade on this machine until bubblewrap is the system's own again."
+    case .refused(let reason):
+      if reason.contains("LAB_BUBBLEWRAP") { return "Run: unset LAB_BUBBLEWRAP" }
+      // Namespaces come first: if they are refused, bubblewrap never looks at a path.
+      if !machine.closedFolders.isEmpty, reason.contains("source path") || reason.contains("execvp") {
+        let folders = machine.closedFolders.map(\.asShellWord)
+        return "Root runs the sandbox as the user nobody, who cannot reach the Swift toolchain. "
+          + "Run: chmod o+x \(folders.joined(separator: " "))"
+      }
+      if let setting = blockingSettings.first(where: { machine.settings[$0.name] == $0.blocking }) {
+        return "This system forbids unprivileged user namespaces. To allow them until the next boot, run: "
+          + "sudo sysctl \(setting.name)=\(setting.allowing)"
+      }
+      if machine.isInContainer {
+        return "This container forbids the sandbox's namespaces. Start it with: docker run "
+          + "--security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined"
+      }
+      return "To see whether bubblewrap works at all, run: bwrap --unshare-all --ro-bind / / true"
+    }
+  }
+}

@@ -1,0 +1,16 @@
+import Runner
+@_exported import Week1
+@_exported import Week2
+@_exported import Week3
+@_exported import Week4
+@_exported import WeekSupport
+
+extension Week {
+  /// Every week, in the order of the course.
+  package static let all: [Week] = [.week1, .week2, .week3, .week4]
+}
+
+extension Suites {
+  /// Every week's suite, in the order of the course.
+  public static let all: [Suite] = Week.all.map(\.suite)
+}

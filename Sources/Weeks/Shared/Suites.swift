@@ -1,0 +1,2 @@
+/// The suites of the course's weeks.
+public enum Suites {}

@@ -1,0 +1,12 @@
+import ArgumentParser
+
+/// Turns the words on the command line into a command.
+package enum CommandParser {
+  /// The root command, for its help and error messages.
+  package static var root: any ParsableCommand.Type { Lab.self }
+
+  /// The command that the arguments name, parsed and validated but not run.
+  package static func parse(_ arguments: [String]) throws -> any ParsableCommand {
+    try Lab.parseAsRoot(GradebookCommand.ordered(Lab.correctedCommand(Lab.withNegativeNumbers(arguments))))
+  }
+}

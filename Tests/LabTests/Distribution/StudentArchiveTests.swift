@@ -1,0 +1,131 @@
+import Distribution
+import Foundation
+import Runner
+import Testing
+import Weeks
+
+@Suite("lab package", .tags(.slow), .enabled(if: runsSlowTests))
+struct StudentArchiveTests {
+  @Test func `The archive is at most 25 MB, and matches its checksum`() throws {
+    let archive = try InstalledLab.archive.get()
+    // The limit is for a release build.
+    if !LabProcess.executable.path.lowercased().contains("/debug") {
+      #expect(try Data(contentsOf: archive).count <= 25_000_000)
+    }
+    let check = try InstalledLab.shell(
+      "sha256sum --check lab.tar.gz.sha256", in: archive.deletingLastPathComponent())
+    #expect(check.output == "lab.tar.gz: OK\n")
+  }
+
+  @Test func `It has completions and the licences of everything in it`() throws {
+    let lab = try InstalledLab.student.get()
+    func text(_ path: String) throws -> String {
+      try String(contentsOf: lab.appendingPathComponent(path), encoding: .utf8)
+    }
+    for path in [
+      "bash-completion/completions/lab", "zsh/site-functions/_lab", "fish/vendor_completions.d/lab.fish",
+    ] {
+      #expect(try text("share/" + path).contains("check-history"))
+    }
+    let notices = try text("share/doc/lab/THIRD-PARTY-NOTICES.txt")
+    for name in [
+      "GRDB.swift:", "Yams:", "swift-nio:", "CNIOLLHTTP", "swift-argument-parser:", "Foundation", "Unicode",
+    ] {
+      #expect(notices.contains(name), "\(name)")
+    }
+  }
+
+  /// Each run of three lines of code in a solution that its starter does not have.
+  private func secretPassages() throws -> [String: String] {
+    var secrets: [String: String] = [:]
+    for suite in Suites.all {
+      let starter = LabProcess.repository.appendingPathComponent("Labs/\(suite.folder)/Sources")
+      let handedOut = Set(try Course.sourceFiles(in: starter).flatMap { try passages(in: starter, $0) })
+      let solution = LabProcess.repository.appendingPathComponent("Solutions/\(suite.folder)")
+      for path in try Course.sourceFiles(in: solution) {
+        for passage in try passages(in: solution, path) where !handedOut.contains(passage) {
+          secrets[passage] = "\(suite.folder)/\(path)"
+        }
+      }
+    }
+    return secrets
+  }
+
+  private func passages(in folder: URL, _ path: String) throws -> [String] {
+    let bytes = try Data(contentsOf: folder.appendingPathComponent(path))
+    let lines = String(decoding: bytes, as: UTF8.self).components(separatedBy: "\n")
+      .map { $0.trimmingCharacters(in: [" ", "+"]) }.filter { $0.utf8.count >= 20 && !$0.hasPrefix("//") }
+    return lines.indices.dropLast(2).map { lines[$0...$0 + 2].joined(separator: "\n") }
+  }
+
+  @Test func `It has no solution code, as source, patch or compiled`() throws {
+    let lab = try InstalledLab.student.get()
+    let secrets = try secretPassages()
+    #expect(secrets.count > 1_000)
+    let paths = try FileManager.default.subpathsOfDirectory(atPath: lab.path)
+    #expect(paths.filter { $0.contains(/Solutions|Mutants|Variants|instructor$|\.patch$/) } == [])
+    for path in try Course.sourceFiles(in: lab) where !path.hasPrefix("lib/") && path != "bin/lab" {
+      // A handout's first steps show a few lines of the solution on purpose.
+      let found = Set(try passages(in: lab, path).filter { secrets[$0] != nil })
+      #expect(
+        found.count <= (path.hasSuffix(".md") ? 12 : 3),
+        "\(path) has code of \(Set(found.map { secrets[$0] }))")
+    }
+    // Compiled code has its module's name in its symbols, and its file's name in its traps.
+    let names = Suites.all.flatMap(\.modules).flatMap { ["-e '$s\($0.count)\($0)'", "-e '\($0)/\($0)+'"] }
+    #expect(try InstalledLab.shell("grep -rlF \(names.joined(separator: " ")) bin lib", in: lab).output == "")
+    let demo = try InstalledLab.run(["demo"], with: lab, in: InstalledLab.emptyFolder())
+    #expect(demo.errors.contains("only an instructor's lab has"))
+  }
+
+  @Test func `Its own Swift libraries win over any others`() throws {
+    let lab = try InstalledLab.student.get()
+    let decoy = try InstalledLab.emptyFolder()
+    try Data("not a library".utf8).write(to: decoy.appendingPathComponent("libswiftCore.so"))
+    let loaded = try InstalledLab.shell("LD_LIBRARY_PATH=\(decoy.path) ldd bin/lab", in: lab).output
+    let swift = loaded.split(separator: "\n").filter { $0.contains(/libswift|Foundation|dispatch/) }
+    #expect(swift.count > 8)
+    #expect(swift.filter { !$0.contains("=> \(lab.path)/") } == [])
+  }
+
+  @Test func `Without most locale data, it still reads Korean rosters and time zones`() throws {
+    let folder = try InstalledLab.emptyFolder()
+    let line = """
+      printf 'time_zone: Asia/Seoul\\nweeks:\\n  week1:\\n    due: 2026년 12월 20일\\n' > course.yaml
+      printf '학번,이름\\n1,한글\\n' | iconv -t CP949 > class.csv
+      export LC_ALL=de_DE.UTF-8 TZ=Europe/Berlin
+      lab gradebook roster class.csv && lab gradebook 1
+      """
+    let said = try InstalledLab.shell(line, with: InstalledLab.student.get(), in: folder)
+    #expect(said.status == 0 && said.output.contains("한글"), "\(said.output)\(said.errors)")
+  }
+
+  @Test(arguments: [
+    ("lab.zip", "must end in .tar.gz"), ("missing/lab.tar.gz", "is not a folder that you can write in"),
+  ])
+  func `A bad output is refused, and nothing is written`(output: String, reason: String) throws {
+    let folder = try InstalledLab.emptyFolder()
+    let said = try LabProcess.run("package", "--output", output, in: folder)
+    #expect(said.status == 64 && said.errors.contains(reason), "\(said.errors)")
+    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
+  }
+
+  @Test func `lab start adds a dev container, and keeps the files that are there`() throws {
+    let course = try InstalledLab.emptyFolder()
+    let archive = try InstalledLab.archive.get()
+    let before =
+      "mkdir .devcontainer && ln -s \(archive.path) .devcontainer/ && echo mine > .devcontainer/.gitignore"
+    let said = try InstalledLab.shell(
+      before + " && lab start week1 --devcontainer", with: InstalledLab.student.get(), in: course)
+    #expect(said.status == 0, "\(said.errors)")
+    func data(_ name: String) throws -> Data {
+      try Data(contentsOf: course.appendingPathComponent(".devcontainer/\(name)"))
+    }
+    let settings = try JSONSerialization.jsonObject(with: data("devcontainer.json")) as? [String: Any]
+    #expect(settings?["build"] as? [String: String] == ["dockerfile": "Dockerfile"])
+    #expect(try String(decoding: data("Dockerfile"), as: UTF8.self).contains("ADD lab.tar.gz"))
+    #expect(try data(".gitignore") == Data("mine\n".utf8))
+    #expect(DevContainer.image(release: "6.3.1", system: "VERSION_CODENAME=jammy\n") == "swift:6.3.1-jammy")
+    #expect(DevContainer.image(release: "6.2", system: "ID=fedora\n") == "swift:6.2")
+  }
+}
