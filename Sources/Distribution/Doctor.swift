@@ -71,7 +71,7 @@ package enum Doctor {
     try FileManager.default.makeEmptyFolder(at: folder)
     defer { try? FileManager.default.removeItem(at: folder) }
     let (source, program) = (folder.path + "/main.swift", folder.path + "/main")
-    try "import Glibc\nprint(abs(-1))\n".write(toFile: source, atomically: false, encoding: .utf8)
+    try "print(1)\n".write(toFile: source, atomically: false, encoding: .utf8)
     try Tool.output(of: [
       Toolchain.current().usersCompiler.path, source, "-module-cache-path", folder.path, "-o", program,
     ])

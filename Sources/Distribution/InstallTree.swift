@@ -32,6 +32,8 @@ package struct InstallTree {
     try files.copySources(at: CourseFiles.folder(), to: layout.courseFiles)
     try CompiledLabKit.write(
       from: layout.courseFiles.appendingPathComponent("LabKit"), to: layout.compiledLabKit)
+    // This copy of the module is made again for each course folder.
+    try files.removeItem(at: layout.compiledLabKit.appendingPathComponent("LabKit.swiftmodule.o"))
     try writeProgram(to: layout)
     try Data(ThirdPartyNotices.text().utf8).write(to: layout.notices)
     for (shell, path) in Self.completionPaths {

@@ -7,6 +7,10 @@ import Platform
 /// as missing and falls back to the root locale, and zeros take no room in an archive.
 package enum LocaleData {
   private static let keptLanguages: Set<Substring> = ["en", "ko"]
+  /// Word breaking, collation, transliteration, and the names of currencies, languages, regions and units.
+  private static let unusedFolders: [String] = [
+    "brkitr", "coll", "translit", "curr", "lang", "region", "unit",
+  ]
   /// The magic number, the header's size and byte order, and the format "CmnD", two bytes into the data package.
   private static let signature: Data = Data([0xda, 0x27, 0x14, 0, 0, 0, 0, 0, 2, 0] + "CmnD".utf8)
 
@@ -15,11 +19,11 @@ package enum LocaleData {
     for item in items(in: library) where isUnused(item.name) { library.resetBytes(in: item.bytes) }
   }
 
-  /// Whether an item is another language's locale, a dictionary for breaking words, or a transliteration table.
+  /// Whether an item is another language's locale, or belongs to a service that `lab` does not use.
   ///
-  /// Time zones, normalization and character encodings are kept, because class files need them.
+  /// Time zones and normalization are kept, because class files need them. Their encodings are converted with iconv.
   private static func isUnused(_ name: String) -> Bool {
-    if name.hasSuffix(".dict") || name.contains("/translit/") { return true }
+    if name.hasSuffix(".cnv") || unusedFolders.contains(where: { name.contains("/\($0)/") }) { return true }
     guard let locale = name.firstMatch(of: /\/([a-z]{2,3})(_[A-Z0-9]\w*)?\.res$/) else { return false }
     return !keptLanguages.contains(locale.output.1)
   }

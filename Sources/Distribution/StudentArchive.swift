@@ -32,7 +32,8 @@ package struct StudentArchive {
     let guide = layout.courseFiles.appendingPathComponent("Manual/install.md")
     try files.copyItem(at: guide, to: layout.prefix.appendingPathComponent("INSTALL.md"))
     try Tool.output(of: [
-      "tar", "--create", output.pathExtension == "xz" ? "--xz" : "--gzip", "--sort=name", "--owner=0",
+      "tar", "--create", output.pathExtension == "xz" ? "--xz" : "--use-compress-program=gzip -9",
+      "--sort=name", "--owner=0",
       "--group=0",
       "--numeric-owner", "--mode=u+rwX,go=rX", "--file", partial.path, "--directory", work.path,
       Self.folderName,
@@ -58,18 +59,26 @@ package struct StudentArchive {
     }
   }
 
-  /// Removes symbol tables, debug information and unused locale data, which are most of the size.
+  /// Removes what only a debugger of `lab` itself would use, and unused locale data. They are most of the size.
   private func shrink(_ layout: InstallLayout) throws {
-    let libraries = try FileManager.default.contentsOfDirectory(atPath: layout.libraries.path)
-      .filter { $0.hasSuffix(".so") }.map { layout.libraries.appendingPathComponent($0) }
-    let objcopy = try Toolchain.current().root.appendingPathComponent("bin/llvm-objcopy").path
-    let strip = FileManager.default.isExecutableFile(atPath: objcopy) ? objcopy : "strip"
-    for file in libraries + [layout.program] {
-      try Tool.output(of: [strip, "--strip-all", file.path])
-      guard file.lastPathComponent.contains("ICU") || libraries.isEmpty else { continue }
-      var bytes = try Data(contentsOf: file)
-      LocaleData.blankUnusedItems(in: &bytes)
-      try bytes.write(to: file)
+    func files(in folder: URL, ending suffix: String) throws -> [String] {
+      try FileManager.default.contentsOfDirectory(atPath: folder.path).filter { $0.hasSuffix(suffix) }
+        .map { "\(folder.path)/\($0)" }
     }
+    let toolchains = try Toolchain.current().root.appendingPathComponent("bin/llvm-objcopy").path
+    let objcopy = FileManager.default.isExecutableFile(atPath: toolchains) ? toolchains : "objcopy"
+    for object in try files(in: layout.compiledLabKit, ending: ".o") {
+      try Tool.output(of: [objcopy, "--strip-debug", object])
+    }
+    // Swift throws errors without unwind tables, and prints backtraces from frame pointers.
+    try Tool.output(of: [
+      objcopy, "--strip-all", "-R", ".eh_frame", "-R", ".eh_frame_hdr", layout.program.path,
+    ])
+    let libraries = try files(in: layout.libraries, ending: ".so")
+    for library in libraries { try Tool.output(of: [objcopy, "--strip-all", library]) }
+    let icu = URL(fileURLWithPath: libraries.first { $0.hasSuffix("ICU.so") } ?? layout.program.path)
+    var bytes = try Data(contentsOf: icu)
+    LocaleData.blankUnusedItems(in: &bytes)
+    try bytes.write(to: icu)
   }
 }
