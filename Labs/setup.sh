@@ -2,7 +2,6 @@
 # shellcheck shell=bash
 
 # Only the targets that Package.swift marks as optimised are. Both scripts use these options, so they share one build.
-# shellcheck disable=SC2034
 build_options=(--configuration release -Xswiftc -Onone -Xswiftc -no-emit-module-separately-wmo -debug-info-format none)
 
 fail() {
@@ -52,4 +51,11 @@ prepare_build() {
     # These checks know Debian's paths. Elsewhere, the build shows whether something is really missing.
     ! has apt-get || exit 1
   fi
+}
+
+# Runs `swift SUBCOMMAND` with the build options, from the real toolchain: Swift Build rejects a proxy's folder.
+run_swift() {
+  local resources
+  resources=$(swift -print-target-info | sed -n 's/.*"runtimeResourcePath": *"\(.*\)".*/\1/p')
+  PATH=${resources%/lib/swift}/bin:$PATH swift "$1" "${build_options[@]}" "${@:2}"
 }
