@@ -70,7 +70,8 @@ struct LayerTests {
     for module in try modules() where module != "Platform" {
       for file in try SourceFile.all(in: "Sources/" + module) {
         #expect(file.words.intersection(calls) == [], "\(file.path)")
-        #expect(!file.lines.contains { $0.contains("\"/proc/") }, "\(file.path)")
+        // Foundation's Process hangs where there is no network interface.
+        #expect(!file.lines.contains { $0.contains("\"/proc/") || $0.contains(" Process()") }, "\(file.path)")
       }
     }
   }

@@ -9,7 +9,7 @@ public struct ClassGrader {
     let name: String
     /// Different from those of the others at work.
     let number: Int
-    let process: Process
+    let process: Subprocess
     /// When it is taken for hung. The time that a machine sleeps does not count.
     let end: SuspendingClock.Instant
   }
@@ -34,22 +34,17 @@ public struct ClassGrader {
   public func run(_ names: [String], ended: (_ name: String, _ trouble: String?) throws -> Void) throws {
     var waiting = names[...]
     var workers: [Worker] = []
-    defer { for worker in workers { Signal.kill.send(to: worker.process.processIdentifier) } }
+    defer { for worker in workers { Signal.kill.send(to: worker.process.id) } }
     while !waiting.isEmpty || !workers.isEmpty {
       while workers.count < jobs, let name = waiting.popFirst() {
-        let process = Process()
-        process.executableURL = program
-        process.arguments = arguments(name)
-        process.standardInput = FileHandle.nullDevice
         let number = (0...).first { number in !workers.contains { $0.number == number } } ?? 0
-        process.environment = ProcessInfo.processInfo.environment
-          .merging([OneProcessor.numberVariable: "\(number)"]) { $1 }
-        try process.run()
+        let process = try Subprocess(
+          [program.path] + arguments(name), adding: [OneProcessor.numberVariable: "\(number)"])
         let end = SuspendingClock.now + patience
         workers.append(Worker(name: name, number: number, process: process, end: end))
       }
-      for worker in workers where worker.end < .now { Signal.kill.send(to: worker.process.processIdentifier) }
-      guard let position = workers.firstIndex(where: { !$0.process.isRunning }) else {
+      for worker in workers where worker.end < .now { Signal.kill.send(to: worker.process.id) }
+      guard let position = workers.firstIndex(where: { $0.process.ending != nil }) else {
         Thread.sleep(forTimeInterval: 0.02)
         continue
       }
@@ -59,10 +54,12 @@ public struct ClassGrader {
   }
 
   private func trouble(with worker: Worker) -> String? {
-    let code = worker.process.terminationStatus
-    if worker.process.terminationReason == .exit { return code == 0 ? nil : "its grader left with \(code)" }
-    return worker.end < .now
-      ? "its grader had not ended after \(patience.components.seconds / 60) minutes, and was stopped"
-      : "its grader was ended by signal \(code)"
+    switch worker.process.wait() {
+    case .exited(let code): code == 0 ? nil : "its grader left with \(code)"
+    case .signaled(let signal):
+      worker.end < .now
+        ? "its grader had not ended after \(patience.components.seconds / 60) minutes, and was stopped"
+        : "its grader was ended by signal \(signal)"
+    }
   }
 }

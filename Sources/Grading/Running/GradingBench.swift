@@ -133,13 +133,7 @@ public struct GradingBench: Sendable {
 
   /// With times and owners, by which the build knows what it has done.
   private func copy(_ source: URL, to target: URL) throws {
-    let copying = Process()
-    copying.executableURL = URL(fileURLWithPath: "/bin/cp")
-    copying.arguments = ["-a", "--reflink=auto", source.path, target.path]
-    copying.standardInput = FileHandle.nullDevice
-    try copying.run()
-    copying.waitUntilExit()
-    guard copying.terminationStatus == 0 else {
+    guard try Tool.run(["/bin/cp", "-a", "--reflink=auto", source.path, target.path], printingTo: nil) else {
       throw LabError("cannot copy \(source.path) to \(target.path): is the disk full?")
     }
   }

@@ -3,28 +3,25 @@ import Glibc
 
 /// Another process that sends back what it is sent: what any exchange over pipes costs at least.
 package final class PipeEcho {
-  private let process = Process()
+  private let process: Subprocess
   private let toChild = Pipe()
   private let fromChild = Pipe()
 
   package init() throws {
-    process.executableURL = URL(fileURLWithPath: "/bin/cat")
-    process.standardInput = toChild
-    process.standardOutput = fromChild
-    // No other child may hold these ends.
-    for handle in [toChild.fileHandleForWriting, fromChild.fileHandleForReading] {
-      _ = fcntl(handle.fileDescriptor, F_SETFD, FD_CLOEXEC)
-    }
-    try process.run()
+    process = try Subprocess(
+      ["/bin/cat"], input: toChild.fileHandleForReading.fileDescriptor,
+      output: fromChild.fileHandleForWriting.fileDescriptor)
+    try toChild.fileHandleForReading.close()
+    try fromChild.fileHandleForWriting.close()
   }
 
   deinit {
-    process.terminate()
-    process.waitUntilExit()
+    kill(process.id, SIGKILL)
+    process.wait()
   }
 
   /// Processor time that the other process has used.
-  package var processorSeconds: Double { ProcessorTime.seconds(of: process.processIdentifier) }
+  package var processorSeconds: Double { ProcessorTime.seconds(of: process.id) }
 
   /// Sends and gets back so many bytes, so many times.
   ///

@@ -27,7 +27,7 @@ enum ProcessStart {
   ///   - hidesErrors: Whether what it prints on standard error goes nowhere, and not where the rest goes.
   static func start(
     _ words: [String], environment: [String: String], printingTo output: Int32, descriptors: [Int32],
-    input: Int32? = nil, hidesErrors: Bool = false
+    input: Int32? = nil, hidesErrors: Bool = false, errors: Int32? = nil, isInOwnGroup: Bool = false
   ) throws -> pid_t {
     var actions = posix_spawn_file_actions_t()
     posix_spawn_file_actions_init(&actions)
@@ -46,7 +46,7 @@ enum ProcessStart {
     if hidesErrors {
       posix_spawn_file_actions_addopen(&actions, 2, "/dev/null", O_WRONLY, 0)
     } else {
-      posix_spawn_file_actions_adddup2(&actions, output, 2)
+      posix_spawn_file_actions_adddup2(&actions, errors ?? output, 2)
     }
     for (offset, source) in sources.enumerated() {
       posix_spawn_file_actions_adddup2(&actions, source, Int32(3 + offset))
@@ -57,12 +57,16 @@ enum ProcessStart {
     var variables: [UnsafeMutablePointer<CChar>?] =
       environment.sorted { $0.key < $1.key }.map { strdup("\($0.key)=\($0.value)") } + [nil]
     defer { for pointer in arguments + variables { free(pointer) } }
+    var attributes = posix_spawnattr_t()
+    posix_spawnattr_init(&attributes)
+    defer { posix_spawnattr_destroy(&attributes) }
+    if isInOwnGroup { posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETPGROUP)) }
     var child: pid_t = 0
-    var status = posix_spawn(&child, words[0], &actions, nil, &arguments, &variables)
+    var status = posix_spawn(&child, words[0], &actions, &attributes, &arguments, &variables)
     // A program just written is busy as long as a process that was started meanwhile has not let go of its file.
     for _ in 0..<1_000 where status == ETXTBSY {
       usleep(10_000)
-      status = posix_spawn(&child, words[0], &actions, nil, &arguments, &variables)
+      status = posix_spawn(&child, words[0], &actions, &attributes, &arguments, &variables)
     }
     guard status == 0 else {
       throw LabError("cannot start \(words[0]): \(String(cString: strerror(status)))")

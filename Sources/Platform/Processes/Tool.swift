@@ -1,5 +1,6 @@
 import Foundation
-import Synchronization
+import Glibc
+import LinuxCalls
 
 /// Runs trusted programs, such as the compiler or `tar`, to their end.
 package enum Tool {
@@ -10,65 +11,58 @@ package enum Tool {
       .first { FileManager.default.isExecutableFile(atPath: $0.path) }
   }
 
-  /// Runs a command, and returns whether it succeeded.
+  /// Runs a command, and returns whether it succeeded. It prints to `log`, or nowhere.
   ///
   /// If there is a `tick`, it is called once per second with the seconds so far.
-  package static func run(
-    _ words: [String], printingTo log: FileHandle, tick: ((Int) -> Void)? = nil
-  ) throws -> Bool {
-    let ended = DispatchSemaphore(value: 0)
-    let process = try start(words, output: log, errors: log, ended: ended)
-    var seconds = 0
-    while ended.wait(timeout: .now() + 1) == .timedOut {
-      seconds += 1
-      tick?(seconds)
+  package static func run(_ words: [String], printingTo log: FileHandle?, tick: ((Int) -> Void)? = nil) throws
+    -> Bool
+  {
+    let discarded = try memoryFile()
+    let output = (log ?? discarded).fileDescriptor
+    let process = try withExtendedLifetime(discarded) {
+      try Subprocess(resolved(words), output: output, errors: output)
     }
-    return process.terminationStatus == 0 && process.terminationReason == .exit
+    var tenths = 0
+    while let tick, process.ending == nil {
+      usleep(100_000)
+      tenths += 1
+      if tenths.isMultiple(of: 10) { tick(tenths / 10) }
+    }
+    return process.wait() == .exited(0)
   }
 
   /// Runs a command, and returns what it prints on standard output.
   ///
   /// - Throws: A `LabError` with the command's error output if it fails.
   @discardableResult package static func output(of words: [String]) throws -> String {
-    let (output, errors) = (Pipe(), Pipe())
-    let ended = DispatchSemaphore(value: 0)
-    let process = try start(words, output: output, errors: errors, ended: ended)
-    // Both pipes are read at once, because a command blocks when either is full.
-    let complaint = Mutex("")
-    let reading = DispatchSemaphore(value: 0)
-    Thread.detachNewThread {
-      complaint.withLock { $0 = text(of: errors) }
-      reading.signal()
-    }
-    let answer = text(of: output)
-    reading.wait()
-    ended.wait()
-    guard process.terminationStatus == 0, process.terminationReason == .exit else {
-      let reason = complaint.withLock { $0.trimmingCharacters(in: .whitespacesAndNewlines) }
-      throw LabError("\(words[0]) failed: \(reason.isEmpty ? "status \(process.terminationStatus)" : reason)")
+    let (output, errors) = (try memoryFile(), try memoryFile())
+    let ending = try Subprocess(resolved(words), output: output.fileDescriptor, errors: errors.fileDescriptor)
+      .wait()
+    let (answer, reason) = (
+      try text(of: output), try text(of: errors).trimmingCharacters(in: .whitespacesAndNewlines)
+    )
+    guard ending == .exited(0) else {
+      throw LabError("\(words[0]) failed: \(reason.isEmpty ? "\(ending)" : reason)")
     }
     return answer
   }
 
-  private static func text(of pipe: Pipe) -> String {
-    String(decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+  /// Unlike a pipe, it never makes the command wait for a reader.
+  private static func memoryFile() throws -> FileHandle {
+    let file = lab_shared_memory("lab-output")
+    guard file >= 0 else { throw LabError("cannot make shared memory: \(String(cString: strerror(errno)))") }
+    return FileHandle(fileDescriptor: file, closeOnDealloc: true)
   }
 
-  /// `output` and `errors` are file handles or pipes, as `Process` takes them.
-  private static func start(
-    _ words: [String], output: Any, errors: Any, ended: DispatchSemaphore
-  ) throws -> Process {
-    guard let program = words[0].contains("/") ? URL(fileURLWithPath: words[0]) : find(words[0]) else {
+  private static func text(of file: FileHandle) throws -> String {
+    try file.seek(toOffset: 0)
+    return String(decoding: try file.readToEnd() ?? Data(), as: UTF8.self)
+  }
+
+  private static func resolved(_ words: [String]) throws -> [String] {
+    guard let program = words[0].contains("/") ? words[0] : find(words[0])?.path else {
       throw LabError("there is no `\(words[0])` on the PATH. Install it, and run the command again.")
     }
-    let process = Process()
-    process.executableURL = program
-    process.arguments = Array(words.dropFirst())
-    process.standardInput = FileHandle.nullDevice
-    process.standardOutput = output
-    process.standardError = errors
-    process.terminationHandler = { _ in ended.signal() }
-    try process.run()
-    return process
+    return [program] + words.dropFirst()
   }
 }

@@ -26,7 +26,7 @@ package struct Bubblewrap: Sendable {
   private init(path: String) {
     // Distributions backport options, so the version proves nothing. Options are parsed in order, and --version exits.
     func accepts(_ options: String...) -> Bool {
-      (try? Tool.run([path] + options + ["--version"], printingTo: .nullDevice)) == true
+      (try? Tool.run([path] + options + ["--version"], printingTo: nil)) == true
     }
     self.path = path
     clearsEnvironment = accepts("--clearenv")

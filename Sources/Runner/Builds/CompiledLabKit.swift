@@ -74,7 +74,7 @@ package struct CompiledLabKit: Sendable {
     let words = [try Toolchain.current().usersCompiler.path, "-typecheck", "-I", folder.path, probe.path]
     // Without a home to keep the compiler's module cache in, the check would fail for that reason.
     let hasHome = FileSystem.isWritable(InstallLayout.home.path)
-    guard try Tool.run(words + (hasHome ? [] : ["-module-cache-path", cache.path]), printingTo: .nullDevice)
+    guard try Tool.run(words + (hasHome ? [] : ["-module-cache-path", cache.path]), printingTo: nil)
     else { return false }
     try wrapModule(in: folder)
     return true

@@ -1,21 +1,13 @@
-import Foundation
+import Platform
 
 /// Whether the toolchain's debugger runs on this machine.
 package enum DebuggerCheck {
   /// The first line of what it says when it is started, and whether it runs.
   package static func start() -> (said: String, runs: Bool) {
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: "/usr/bin/env")
-    process.arguments = ["lldb", "--version"]
-    let said = Pipe()
-    process.standardInput = FileHandle.nullDevice
-    process.standardOutput = said
-    process.standardError = said
-    do { try process.run() } catch { return ("\(error)", false) }
-    let text = String(decoding: said.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-    process.waitUntilExit()
-    let first = text.split(separator: "\n").first.map(String.init)
-    return (first ?? "it ends with \(process.terminationStatus)", process.terminationStatus == 0)
+    func firstLine(_ text: String) -> String { String(text.prefix { $0 != "\n" }) }
+    do { return (firstLine(try Tool.output(of: ["lldb", "--version"])), true) } catch {
+      return (firstLine("\(error)").replacing("lldb failed: ", with: ""), false)
+    }
   }
 
   /// What to do about what it says.

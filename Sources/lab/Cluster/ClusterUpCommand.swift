@@ -58,17 +58,15 @@ struct ClusterUpCommand: ParsableCommand {
     }
     let log = try ControlSocket.log(port: port)
     _ = FileManager.default.createFile(atPath: log.path, contents: nil)
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: "/usr/bin/setsid")
-    process.arguments = ["--wait", program] + CommandLine.arguments.dropFirst().filter { $0 != "--detach" }
-    process.standardInput = FileHandle.nullDevice
-    process.standardOutput = try FileHandle(forWritingTo: log)
-    process.standardError = process.standardOutput
+    let words =
+      ["/usr/bin/setsid", "--wait", program] + CommandLine.arguments.dropFirst().filter { $0 != "--detach" }
+    let output = try FileHandle(forWritingTo: log)
     // Until its nodes run, an interrupt ends it.
     Interrupt.catchAll()
-    try process.run()
+    let process = try Subprocess(words, output: output.fileDescriptor, errors: output.fileDescriptor)
+    try output.close()
     Screen.note("building and starting it; what it says is in \(log.path)")
-    while process.isRunning {
+    while process.ending == nil {
       if let remote = try? ClusterRemote(port: port), let state = try? remote.state(),
         state.nodes.allSatisfy({ $0.process != "down" || $0.trouble != nil })
       {
@@ -79,6 +77,7 @@ struct ClusterUpCommand: ParsableCommand {
     }
     Interrupt.stopHereIfPending()
     try Screen.write((try? String(contentsOf: log, encoding: .utf8)) ?? "", to: .error)
-    throw ExitCode(process.terminationStatus)
+    guard case .exited(let code) = process.wait() else { throw ExitCodes.errorInLab }
+    throw ExitCode(code)
   }
 }

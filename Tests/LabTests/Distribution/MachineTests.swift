@@ -45,6 +45,15 @@ struct MachineTests {
     #expect(text.contains("No attack gets out of its sandbox"))
   }
 
+  @Test(.enabled(if: SandboxProbe.isThere))
+  func `Tools run on a machine without any network interface`() throws {
+    let said = try LabProcess(
+      ["doctor"], in: LabProcess.repository,
+      launcher: ["/usr/bin/timeout", "600", "unshare", "--map-root-user", "--net"]
+    ).wait()
+    #expect(said.output.contains("✔ linker"), "\(said.output)\(said.errors)")
+  }
+
   @Test func `A proxy without a toolchain is reported in its own words, and the sandbox is not blamed`()
     throws
   {
