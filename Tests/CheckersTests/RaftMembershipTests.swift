@@ -42,8 +42,8 @@ struct RaftMembershipTests {
     try cluster.write(0, from: 3, terms: [1]) { $0.members = bits(1, 2, 3) }
     try cluster.write(1, from: 3, terms: [1]) { $0.members = bits(1, 2, 3) }
     let evidence =
-      "n1, in term 1, counts the entry of term 1 at index 3 as committed, but only n1 and n2 hold it, which is no "
-      + "majority of n2, n3 and n4."
+      "n1, in term 1, marked the entry of term 1 at index 3 as committed. The entry is stored only on "
+      + "n1 and n2, which is not a majority of the members n2, n3 and n4."
     expect("Commit needs a majority", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.commit(0, 3)
     }
@@ -62,8 +62,9 @@ struct RaftMembershipTests {
     }
     try cluster.write(1, from: 3, terms: [2]) { $0.members = bits(0, 1, 2, 3) }
     let evidence =
-      "n1, leader of term 2, changes the members at index 4, while the change at index 3 is not committed."
-    expect("One change of members at a time", evidence, in: cluster) { cluster throws(Violation) in
+      "n1, leader of term 2, appended a membership change at index 4 before the change at index 3 was "
+      + "committed."
+    expect("One membership change at a time", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.write(0, from: 4, terms: [2]) { $0.members = bits(0, 1, 3) }
     }
     try cluster.write(3, from: 1, terms: [1, 2, 2]) { $0.members = bits(0, 1, 2, 3) }
@@ -81,8 +82,9 @@ struct RaftMembershipTests {
     try cluster.commit(0, 1)
     for node in 0..<2 { try cluster.write(node, from: 2, terms: [1]) { $0.members = bits(0, 1, 2, 3) } }
     let evidence =
-      "n1, leader of term 1, changes the members at index 3, while the change at index 2 is not committed."
-    expect("One change of members at a time", evidence, in: cluster) { cluster throws(Violation) in
+      "n1, leader of term 1, appended a membership change at index 3 before the change at index 2 was "
+      + "committed."
+    expect("One membership change at a time", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.write(0, from: 3, terms: [1]) {
         $0.commitIndex = 2
         $0.members = bits(0, 1, 2)
@@ -93,7 +95,8 @@ struct RaftMembershipTests {
   @Test("votes of nodes that are no members elect nobody")
   func votesOfOutsiders() throws {
     let evidence =
-      "n1 became leader of term 2 with the votes of n1, n4 and n5, which is no majority of n1, n2 and n3."
+      "n1 became leader of term 2 with votes only from n1, n4 and n5, which is not a majority of the "
+      + "members n1, n2 and n3."
     expect("Leader without a majority", evidence, in: try cluster()) { cluster throws(Violation) in
       try cluster.elect(0, term: 2, voters: [0, 3, 4])
     }
@@ -102,9 +105,10 @@ struct RaftMembershipTests {
   @Test("two nodes at once are too many")
   func twoAtOnce() throws {
     let evidence =
-      "n1, leader of term 1, changes the members at index 2 from n1, n2 and n3 to n1, n2, n3, n4 and n5: two "
-      + "majorities need not have a node in common."
-    expect("One member at a time", evidence, in: try cluster()) { cluster throws(Violation) in
+      "n1, leader of term 1, changed the members at index 2 from n1, n2 and n3 to n1, n2, n3, n4 and "
+      + "n5. Unless a change adds or removes exactly one member, the old and new majorities may not "
+      + "overlap."
+    expect("A change adds or removes one member", evidence, in: try cluster()) { cluster throws(Violation) in
       try cluster.write(0, from: 2, terms: [1]) { $0.members = bits(0, 1, 2, 3, 4) }
     }
     // Nor is one in the place of another a single change.
@@ -119,8 +123,9 @@ struct RaftMembershipTests {
     var cluster = try cluster()
     try cluster.write(0, from: 2, terms: [1]) { $0.members = bits(0, 1, 2, 3) }
     let evidence =
-      "n1, leader of term 1, changes the members at index 3, while the change at index 2 is not committed."
-    expect("One change of members at a time", evidence, in: cluster) { cluster throws(Violation) in
+      "n1, leader of term 1, appended a membership change at index 3 before the change at index 2 was "
+      + "committed."
+    expect("One membership change at a time", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.write(0, from: 3, terms: [1]) { $0.members = bits(0, 1, 2) }
     }
   }
@@ -131,10 +136,10 @@ struct RaftMembershipTests {
     try cluster.elect(1, term: 2, voters: [1, 2])
     try cluster.commit(1, 1)
     let evidence =
-      "n2, leader of term 2, changes the members at index 2, and has committed no entry of its term yet: its commit "
-      + "index is 1, an entry of term 1."
+      "n2, leader of term 2, appended a membership change at index 2 before committing an entry of its "
+      + "own term. Its last committed entry, at index 1, has term 1."
     expect(
-      "No change of members before a commit of the own term", evidence, in: cluster
+      "A new leader commits before changing members", evidence, in: cluster
     ) { cluster throws(Violation) in
       try cluster.write(1, from: 2, terms: [2]) { $0.members = bits(0, 1, 2, 3) }
     }
@@ -148,13 +153,15 @@ struct RaftMembershipTests {
     var cluster = try cluster()
     try cluster.write(0, from: 2, terms: [1]) { $0.members = bits(0, 1, 2, 3) }
     let late =
-      "n2 shows the members n1, n2 and n3, but the change at index 2 makes them n1, n2, n3 and n4."
-    expect("Members follow the log", late, in: cluster) { cluster throws(Violation) in
+      "n2 reports the members n1, n2 and n3, but the membership change at index 2 sets them to n1, n2, "
+      + "n3 and n4."
+    expect("Membership matches the log", late, in: cluster) { cluster throws(Violation) in
       try cluster.write(1, from: 2, terms: [1])
     }
     let early =
-      "n3 shows the members n1, n2, n3 and n4, but no change in its log or snapshot makes them n1, n2 and n3."
-    expect("Members follow the log", early, in: cluster) { cluster throws(Violation) in
+      "n3 reports the members n1, n2, n3 and n4, but its log and snapshot contain no membership "
+      + "change, so the members are still n1, n2 and n3."
+    expect("Membership matches the log", early, in: cluster) { cluster throws(Violation) in
       try cluster.step(2) { $0.members = bits(0, 1, 2, 3) }
     }
     // n2 leads, and its entry takes the place of the change.
@@ -162,8 +169,9 @@ struct RaftMembershipTests {
     try cluster.write(1, from: 2, terms: [2])
     try cluster.step(0) { ($0.role, $0.term, $0.leader, $0.vote) = (.follower, 2, 1, -1) }
     let kept =
-      "n1 shows the members n1, n2, n3 and n4, but no change in its log or snapshot makes them n1, n2 and n3."
-    expect("Members follow the log", kept, in: cluster) { cluster throws(Violation) in
+      "n1 reports the members n1, n2, n3 and n4, but its log and snapshot contain no membership "
+      + "change, so the members are still n1, n2 and n3."
+    expect("Membership matches the log", kept, in: cluster) { cluster throws(Violation) in
       try cluster.write(0, from: 2, terms: [2])
     }
     try cluster.write(0, from: 2, terms: [2]) { $0.members = bits(0, 1, 2) }
@@ -181,8 +189,9 @@ struct RaftMembershipTests {
     try cluster.step(0) { $0.snapshotIndex = 2 }
     // n5 is sent that snapshot.
     let evidence =
-      "n5 shows the members n1, n2 and n3, but the change at index 2 makes them n1, n2, n3 and n4."
-    expect("Members follow the log", evidence, in: cluster) { cluster throws(Violation) in
+      "n5 reports the members n1, n2 and n3, but the membership change at index 2 sets them to n1, n2, "
+      + "n3 and n4."
+    expect("Membership matches the log", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.write(4, from: 3, marks: []) { ($0.snapshotIndex, $0.commitIndex) = (2, 2) }
     }
     try cluster.write(4, from: 3, marks: []) {
@@ -192,9 +201,9 @@ struct RaftMembershipTests {
 
   @Test("members are nodes, and there are some")
   func membersAreNodes() throws {
-    let evidence = "n1 shows members that are no nodes of this cluster, or no member at all."
+    let evidence = "n1 reports an empty member list, or a member that is not a node of this cluster."
     for members in [UInt64(0), 1 << 5] {
-      expect("Members are nodes", evidence, in: try cluster()) { cluster throws(Violation) in
+      expect("Members are nodes of the cluster", evidence, in: try cluster()) { cluster throws(Violation) in
         try cluster.write(0, from: 2, terms: [1]) { $0.members = members }
       }
     }

@@ -46,7 +46,8 @@ struct RaftSafetyTests {
   func electionSafety() throws {
     var cluster = Cluster(5)
     try cluster.elect(0, term: 3, voters: [0, 1, 2])
-    expect("Election safety", "n1 and n4 both led term 3.", in: cluster) { cluster throws(Violation) in
+    expect("Election safety", "n1 and n4 were both leader in term 3.", in: cluster) {
+      cluster throws(Violation) in
       try cluster.vote(3, for: 3, term: 3)
       try cluster.lead(3, term: 3)
     }
@@ -57,18 +58,21 @@ struct RaftSafetyTests {
     var cluster = Cluster(3)
     try cluster.elect(2, term: 1, voters: [1, 2])
     try cluster.step(2) { $0.role = .follower }
-    expect("Election safety", "n1 and n3 both led term 1.", in: cluster) { cluster throws(Violation) in
+    expect("Election safety", "n1 and n3 were both leader in term 1.", in: cluster) {
+      cluster throws(Violation) in
       try cluster.lead(0, term: 1)
     }
   }
 
   @Test("sees a leader whose votes are no majority, also of an even number")
   func majorityOfVotes() throws {
-    let evidence = "n1 became leader of term 1 with the votes of n1 and n2, which is no majority of 4."
+    let evidence =
+      "n1 became leader of term 1 with votes only from n1 and n2, which is not a majority of the "
+      + "4-node cluster."
     expect("Leader without a majority", evidence, in: Cluster(4)) { cluster throws(Violation) in
       try cluster.elect(0, term: 1, voters: [0, 1])
     }
-    let none = "n2 became leader of term 1 with no vote, which is no majority of 3."
+    let none = "n2 became leader of term 1 without any votes. It needs a majority of the 3-node cluster."
     expect("Leader without a majority", none, in: Cluster(3)) { cluster throws(Violation) in
       try cluster.lead(1, term: 1)
     }
@@ -98,10 +102,10 @@ struct RaftSafetyTests {
     var cluster = Cluster(3)
     try cluster.vote(2, for: 0, term: 1)
     let evidence = "n3 voted for n1 in term 1, then for n2 in the same term."
-    expect("One vote a term", evidence, in: cluster) { cluster throws(Violation) in
+    expect("One vote per term", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.vote(2, for: 1, term: 1)
     }
-    expect("One vote a term", evidence, in: cluster) { cluster throws(Violation) in
+    expect("One vote per term", evidence, in: cluster) { cluster throws(Violation) in
       cluster.restart(2)
       try cluster.step(2) { $0.vote = -1 }
       try cluster.vote(2, for: 1, term: 1)
@@ -121,15 +125,15 @@ struct RaftSafetyTests {
     try other.vote(2, for: 1, term: 1)
   }
 
-  @Test("sees a term fall, at once or over a restart")
+  @Test("sees a term decrease, at once or over a restart")
   func termFalls() throws {
     var cluster = Cluster(3)
     try cluster.vote(0, for: 0, term: 4)
-    let evidence = "n1 was in term 4 and went back to term 3."
-    expect("Term never falls", evidence, in: cluster) { cluster throws(Violation) in
+    let evidence = "The term of n1 decreased from 4 to 3."
+    expect("Term never decreases", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.step(0) { ($0.term, $0.vote) = (3, -1) }
     }
-    expect("Term never falls", evidence, in: cluster) { cluster throws(Violation) in
+    expect("Term never decreases", evidence, in: cluster) { cluster throws(Violation) in
       cluster.restart(0)
       try cluster.step(0) { ($0.term, $0.vote) = (3, -1) }
     }
@@ -160,7 +164,7 @@ struct RaftSafetyTests {
     var cluster = Cluster(3)
     try cluster.elect(0, term: 2, voters: [0, 1])
     try cluster.write(0, from: 1, terms: [1, 2, 2])
-    let removed = "n1, leader of term 2, removed the entry of term 2 at index 3 in its own log."
+    let removed = "n1, leader of term 2, removed the entry of term 2 at index 3 from its own log."
     expect("Leader append-only", removed, in: cluster) { cluster throws(Violation) in
       try cluster.write(0, from: 3, terms: [])
     }
@@ -188,7 +192,7 @@ struct RaftSafetyTests {
   func logMatching() throws {
     var cluster = Cluster(3)
     try cluster.write(0, from: 1, terms: [1, 1])
-    expect("Log matching", "n1 and n3 held different entries at index 2 and term 1.", in: cluster) {
+    expect("Log matching", "n1 and n3 had different entries at index 2 with the same term 1.", in: cluster) {
       cluster throws(Violation) in
       try cluster.write(2, from: 1, marks: [Cluster.mark(1, 1), EntryMark(term: 1, digest: 9)])
     }
@@ -200,7 +204,8 @@ struct RaftSafetyTests {
     try cluster.write(0, from: 1, terms: [1, 3])
     try cluster.write(1, from: 1, terms: [2])
     let evidence =
-      "n2 holds the entry at index 2 and term 3 after one of term 2, but n1 held it after one of term 1."
+      "On n2, the entry at index 2 with term 3 follows an entry of term 2, but on n1 it followed an "
+      + "entry of term 1."
     expect("Log matching", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.write(1, from: 2, terms: [3])
     }
@@ -237,7 +242,7 @@ struct RaftSafetyTests {
     let commit = violation(in: Cluster(3)) { cluster throws(Violation) in
       try cluster.step(0) { $0.commitIndex = .max }
     }
-    #expect(commit?.property == "Committed entries stay")
+    #expect(commit?.property == "Committed entries are never lost")
   }
 
   // MARK: - Commitment
@@ -248,8 +253,8 @@ struct RaftSafetyTests {
     try cluster.elect(0, term: 1, voters: [0, 1, 2])
     for node in [0, 1] { try cluster.write(node, from: 1, terms: [1]) }
     let evidence =
-      "n1, in term 1, counts the entry of term 1 at index 1 as committed, but only n1 and n2 hold it, "
-      + "which is no majority of 4."
+      "n1, in term 1, marked the entry of term 1 at index 1 as committed. The entry is stored only on "
+      + "n1 and n2, which is not a majority of the 4-node cluster."
     expect("Commit needs a majority", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.commit(0, 1)
     }
@@ -265,8 +270,8 @@ struct RaftSafetyTests {
     var cluster = try Cluster.settled()
     try cluster.write(0, from: 4, terms: [1])
     let evidence =
-      "n1, in term 1, has the uncommitted index 4 in its snapshot, but only n1 holds it, which is no "
-      + "majority of 3."
+      "n1, in term 1, included the uncommitted index 4 in its snapshot. The entry is stored only on "
+      + "n1, which is not a majority of the 3-node cluster."
     expect("Commit needs a majority", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.step(0) { $0.snapshotIndex = 4 }
     }
@@ -302,9 +307,9 @@ struct RaftSafetyTests {
     try cluster.write(2, from: 1, terms: [1, 1])
     try cluster.commit(0, 2)
     let evidence =
-      "n3 counts index 2 as committed and holds an entry of term 1 there, but the entry committed there is "
-      + "of term 2."
-    expect("Committed entries stay", evidence, in: cluster) { cluster throws(Violation) in
+      "n3 treats index 2 as committed and has an entry of term 1 there, but the committed entry at "
+      + "that index has term 2."
+    expect("Committed entries are never lost", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.commit(2, 2)
     }
   }
@@ -316,7 +321,7 @@ struct RaftSafetyTests {
     for node in [0, 1] { try cluster.write(node, from: 1, terms: [1, 2]) }
     try cluster.commit(0, 2)
     let evidence = "n2 removed the entry of term 2 at index 2 from its log, although it is committed."
-    expect("Committed entries stay", evidence, in: cluster) { cluster throws(Violation) in
+    expect("Committed entries are never lost", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.write(1, from: 2, terms: [])
     }
     cluster.safety.crashed(1, cuttingShort: true)
@@ -341,7 +346,7 @@ struct RaftSafetyTests {
     for node in [2, 3] { try cluster.write(node, from: 2, terms: [3]) }
     try cluster.commit(4, 2)
     expect(
-      "Committed entries stay",
+      "Committed entries are never lost",
       "n1 removed the entry of term 1 at index 1 from its log, although it is committed.", in: cluster
     ) { cluster throws(Violation) in
       try cluster.write(0, from: 1, terms: [2]) { $0.term = 3 }
@@ -354,26 +359,32 @@ struct RaftSafetyTests {
   func committedChanged() throws {
     let cluster = try Cluster.settled()
     let replaced =
-      "n2 counts index 3 as committed and holds an entry of term 2 there, but the entry committed there "
-      + "is of term 1."
-    expect("Committed entries stay", replaced, in: cluster) { cluster throws(Violation) in
+      "n2 treats index 3 as committed and has an entry of term 2 there, but the committed entry at "
+      + "that index has term 1."
+    expect("Committed entries are never lost", replaced, in: cluster) { cluster throws(Violation) in
       try cluster.write(1, from: 3, terms: [2])
     }
-    expect("Committed entries stay", "n2 shows commit index 3, but its log ends at index 2.", in: cluster) {
+    expect(
+      "Committed entries are never lost", "n2 reports commit index 3, but its log ends at index 2.",
+      in: cluster
+    ) {
       cluster throws(Violation) in
       try cluster.write(1, from: 3, terms: [])
     }
-    expect("Committed entries stay", "n2 shows commit index 5, but its log ends at index 3.", in: cluster) {
+    expect(
+      "Committed entries are never lost", "n2 reports commit index 5, but its log ends at index 3.",
+      in: cluster
+    ) {
       cluster throws(Violation) in
       try cluster.commit(1, 5)
     }
   }
 
-  @Test("sees the commit index fall, but for a restart")
+  @Test("sees the commit index decrease, except after a restart")
   func commitFalls() throws {
     var cluster = try Cluster.settled()
-    let evidence = "n3 had committed up to index 3 and went back to 2 without a restart."
-    expect("Commit index never falls", evidence, in: cluster) { cluster throws(Violation) in
+    let evidence = "n3 had committed up to index 3, but its commit index decreased to 2 without a restart."
+    expect("Commit index never decreases", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.commit(2, 2)
     }
     for start in [0, 2, 3] {
@@ -401,7 +412,8 @@ struct RaftSafetyTests {
     for node in [0, 1] { try cluster.write(node, from: 4, terms: [1]) }
     try cluster.commit(0, 4)
     let evidence =
-      "n3 leads term 2, but its log lacks the entry of term 1 at index 4, which was committed in term 1."
+      "n3 is leader of term 2, but its log lacks the entry of term 1 at index 4, which was committed "
+      + "in term 1."
     expect("Leader completeness", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.elect(2, term: 2, voters: [1, 2])
     }
@@ -415,7 +427,8 @@ struct RaftSafetyTests {
     try cluster.elect(2, term: 2, voters: [1, 2])
     try cluster.write(1, from: 4, terms: [1])
     let evidence =
-      "n3 leads term 2, but its log lacks the entry of term 1 at index 4, which was committed in term 1."
+      "n3 is leader of term 2, but its log lacks the entry of term 1 at index 4, which was committed "
+      + "in term 1."
     expect("Leader completeness", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.commit(0, 4)
     }
@@ -451,7 +464,7 @@ struct RaftSafetyTests {
       cluster throws(Violation) in
       try cluster.safety.applied(1, index: 4, term: 1, command: nil)
     }
-    let term = "n2 applied an entry of term 2 at index 4, where the committed entry is of term 1."
+    let term = "n2 applied an entry of term 2 at index 4, but the committed entry at that index has term 1."
     expect("State machine safety", term, in: cluster) { cluster throws(Violation) in
       try cluster.safety.applied(1, index: 4, term: 2, command: 7)
     }
@@ -469,23 +482,26 @@ struct RaftSafetyTests {
     for node in 0..<3 { try cluster.write(node, from: 4, terms: [1, 1]) }
     for node in 0..<3 { try cluster.commit(node, 5) }
     for index in [2, 3, 5] {
-      let evidence = "n1 applied index \(index) after index 3, where index 4 was due."
-      expect("Applied in order", evidence, in: cluster) { cluster throws(Violation) in
+      let evidence = "n1 applied index \(index). It had applied up to index 3, so index 4 must come next."
+      expect("Entries are applied in order", evidence, in: cluster) { cluster throws(Violation) in
         try cluster.safety.applied(0, index: index, term: 1, command: 0)
       }
     }
-    let restored = "n1 restored a snapshot up to index 2 after index 3, where index 4 was due."
-    expect("Applied in order", restored, in: cluster) { cluster throws(Violation) in
+    let restored =
+      "n1 restored a snapshot up to index 2. It had applied up to index 3, so index 4 must come next."
+    expect("Entries are applied in order", restored, in: cluster) { cluster throws(Violation) in
       try cluster.safety.restored(0, index: 2)
     }
-    let first = "n1 applied index 4 as the first after its start, where index 1 was due."
-    expect("Applied in order", first, in: cluster) { cluster throws(Violation) in
+    let first = "n1 applied index 4. It had applied nothing since it started, so index 1 must come next."
+    expect("Entries are applied in order", first, in: cluster) { cluster throws(Violation) in
       cluster.restart(0)
       try cluster.commit(0, 5)
       try cluster.apply(0, 4...4, term: 1)
     }
-    let none = "n1 restored a snapshot up to index -1 as the first after its start, where index 1 was due."
-    expect("Applied in order", none, in: cluster) { cluster throws(Violation) in
+    let none =
+      "n1 restored a snapshot up to index -1. It had applied nothing since it started, so index 1 must "
+      + "come next."
+    expect("Entries are applied in order", none, in: cluster) { cluster throws(Violation) in
       cluster.restart(0)
       try cluster.safety.restored(0, index: -1)
     }
@@ -525,9 +541,9 @@ struct RaftSafetyTests {
     try cluster.step(1) { $0.snapshotIndex = 2 }
     cluster.restart(1)
     let evidence =
-      "n2 applied index 1 after its restart without restoring the snapshot that its log starts from, which "
-      + "covers indices 1 to 2."
-    expect("Applied from a compacted log", evidence, in: cluster) { cluster throws(Violation) in
+      "n2 applied index 1 after a restart without first restoring its snapshot, which covers indices 1 "
+      + "to 2."
+    expect("The snapshot is restored before applying", evidence, in: cluster) { cluster throws(Violation) in
       try cluster.commit(1, 3)
       try cluster.apply(1, 1...1, term: 1)
     }
@@ -549,20 +565,20 @@ struct RaftSafetyTests {
     var cluster = try Cluster.settled()
     for node in 0..<3 { try cluster.write(node, from: 4, terms: [1]) }
     let nobody =
-      "n2 applied index 4, but its commit index was 3, and the cluster had committed up to index 3."
-    expect("Applied before committed", nobody, in: cluster) { cluster throws(Violation) in
+      "n2 applied index 4. Its commit index was only 3, and the cluster had committed up to index 3."
+    expect("Only committed entries are applied", nobody, in: cluster) { cluster throws(Violation) in
       try cluster.apply(1, 4...4, term: 1)
     }
     try cluster.commit(0, 4)
     let others =
-      "n2 applied index 4, but its commit index was 3, and the cluster had committed up to index 4."
-    expect("Applied before committed", others, in: cluster) { cluster throws(Violation) in
+      "n2 applied index 4. Its commit index was only 3, and the cluster had committed up to index 4."
+    expect("Only committed entries are applied", others, in: cluster) { cluster throws(Violation) in
       try cluster.apply(1, 4...4, term: 1)
     }
     let restored =
-      "n2 restored a snapshot up to index 9, but its commit index was 3, and the cluster had committed up "
-      + "to index 4."
-    expect("Applied before committed", restored, in: cluster) { cluster throws(Violation) in
+      "n2 restored a snapshot up to index 9. Its commit index was only 3, and the cluster had "
+      + "committed up to index 4."
+    expect("Only committed entries are applied", restored, in: cluster) { cluster throws(Violation) in
       try cluster.safety.restored(1, index: 9)
     }
   }

@@ -33,7 +33,7 @@ struct RandomRaftTests {
   func forgottenVotes() throws {
     let found = try properties { $0.forgetsVotes = true }
     print("votes forgotten: \(found)")
-    #expect(found["One vote a term", default: 0] > 10)
+    #expect(found["One vote per term", default: 0] > 10)
   }
 
   /// How often each property broke in a hundred runs of four nodes after `change`.

@@ -121,10 +121,10 @@ final class KeyValueClients {
     while answered < goal {
       guard trial.nowMilliseconds < end else {
         throw Violation(
-          property: "No progress: clients unanswered", section: "Raft, 8",
+          property: "No progress: clients get no replies", section: "Raft, 8",
           evidence:
-            "\(limit / 1_000) s without a fault, and only \(count - goal + answered) of \(count) operations were answered: "
-            + cluster.describe(Array(trial.nodes)))
+            "Only \(count - goal + answered) of \(count) operations completed within \(limit / 1_000) s "
+            + "without faults. Nodes: \(cluster.describe(Array(trial.nodes)))")
       }
       try step(within: end - trial.nowMilliseconds)
     }
@@ -149,9 +149,9 @@ final class KeyValueClients {
     while clients.contains(where: { $0.open != nil }), trial.nowMilliseconds < end { try step(within: 50) }
     if let place = clients.lazy.compactMap(\.open).first?.place {
       throw Violation(
-        property: "No progress: an operation is never answered", section: "Raft, 8",
-        evidence: "\(RaftBounds.progressSeconds) s without a fault, and \(describe(place)) is still open: "
-          + cluster.describe(Array(trial.nodes)))
+        property: "No progress: an operation never completes", section: "Raft, 8",
+        evidence: "After \(RaftBounds.progressSeconds) s without faults, \(describe(place)) has still not "
+          + "completed. Nodes: \(cluster.describe(Array(trial.nodes)))")
     }
     for key in 0..<behaviour.keys { try perform(.get(Self.key(key)), by: key % clients.count) }
     try judgeWaiting()
@@ -169,9 +169,9 @@ final class KeyValueClients {
     while clients[number].open != nil, trial.nowMilliseconds < end { try step(within: 50) }
     if let place = clients[number].open?.place {
       throw Violation(
-        property: "No progress: an operation is never answered", section: "Raft, 8",
-        evidence: "\(RaftBounds.progressSeconds) s without a fault, and \(describe(place)) is still open: "
-          + cluster.describe(Array(trial.nodes)))
+        property: "No progress: an operation never completes", section: "Raft, 8",
+        evidence: "After \(RaftBounds.progressSeconds) s without faults, \(describe(place)) has still not "
+          + "completed. Nodes: \(cluster.describe(Array(trial.nodes)))")
     }
   }
 
@@ -360,13 +360,16 @@ final class KeyValueClients {
       throw Violation(
         property: "Exactly once", section: "Raft, 8",
         evidence:
-          "n\(known.node) answered \"stale\" to \(describe(known.place)), the newest operation of its session.",
+          "n\(known.node) replied `.stale` to \(describe(known.place)), although it is the latest "
+          + "operation of that session.",
         nodes: [known.node - 1])
     case .value, .done, .swapped:
       guard let output = answer.output(of: operations[known.place].input) else {
         throw Violation(
-          property: "The answer fits the request", section: "contract",
-          evidence: "n\(known.node) answered \(answer) to \(describe(known.place)).", nodes: [known.node - 1])
+          property: "The reply type matches the request", section: "contract",
+          evidence:
+            "n\(known.node) replied \(answer) to \(describe(known.place)), which is the wrong type of "
+            + "reply for that operation.", nodes: [known.node - 1])
       }
       operations[known.place].outcome = .ok(output)
       operations[known.place].return = max(time, operations[known.place].call)
@@ -390,10 +393,11 @@ final class KeyValueClients {
     case .value, .done, .swapped:
       guard answer.output(of: operations[known.place].input) != first else { return }
       throw Violation(
-        property: "Exactly once: two answers to one operation", section: "Raft, 8",
+        property: "A retry gets the same reply", section: "Raft, 8",
         evidence:
-          "\(describe(known.place)) was answered before; asked again, n\(known.node) answered \(answer). "
-          + "An operation that its session has left behind is stale, or keeps its first answer.",
+          "\(describe(known.place)) had already completed, but n\(known.node) replied \(answer) to a "
+          + "duplicate of it. A duplicate of a completed operation must get the original reply or "
+          + "`.stale`.",
         nodes: [known.node - 1])
     }
   }
@@ -407,10 +411,11 @@ final class KeyValueClients {
       && now - attempt.sentMilliseconds > 2 * RaftBounds.longestElectionTimeoutMilliseconds + 1_000
     {
       throw Violation(
-        property: "Every client is answered", section: "Raft thesis, 6.2",
+        property: "Every client gets a reply", section: "Raft thesis, 6.2",
         evidence:
-          "n\(attempt.node) was asked for \(describe(attempt.place)) \(now - attempt.sentMilliseconds) ms ago, "
-          + "has not crashed, and never answered: not even that it does not know.",
+          "n\(attempt.node) received \(describe(attempt.place)) \(now - attempt.sentMilliseconds) ms "
+          + "ago and has not crashed, but never replied. If it cannot know the outcome, it must reply "
+          + "`.unknown`.",
         nodes: [attempt.node - 1])
     }
   }
@@ -432,7 +437,7 @@ final class KeyValueClients {
   func judge() throws {
     let history: KeyValueHistory
     do { history = try KeyValueHistory(operations) } catch {
-      throw LabError("the clients left no history: \(error)")
+      throw LabError("the client history is not valid: \(error)")
     }
     switch Linearizability(KeyValueModel()).check(history) {
     case .holds: return
@@ -448,10 +453,11 @@ final class KeyValueClients {
       guard let index = cluster.indices[command] else { continue }
       let operation = operations[copy.place]
       return Violation(
-        property: "A refused request takes no effect", section: "contract",
+        property: "A rejected request has no effect", section: "contract",
         evidence:
-          "n\(copy.node) answered \"not leader\" to \(KeyValueModel().describe(operation.input)) of session "
-          + "\(operation.client), which never asked for it again. Yet it was applied at index \(index).",
+          "n\(copy.node) replied `.notLeader` to \(KeyValueModel().describe(operation.input)) of "
+          + "session \(operation.client), and the client never retried it. The operation was still "
+          + "applied at index \(index).",
         nodes: [copy.node - 1], witnesses: [operation.witness])
     }
     return nil

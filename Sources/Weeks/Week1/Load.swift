@@ -5,7 +5,7 @@ import WeekSupport
 extension Suites {
   /// Raft under load, for measuring: 20 commands a second for 9 s, at a steady leader.
   public static let raftLoad = Scenario(
-    "load", "five nodes, 20 commands a second", points: 0, program: "raft", clusterSizes: [5]
+    "load", "five nodes, 20 commands per second", points: 0, program: "raft", clusterSizes: [5]
   ) { trial in
     let cluster = RaftCluster(trial)
     trial.boot(trial.nodes)
@@ -16,7 +16,7 @@ extension Suites {
     guard applied == commands.count else {
       throw Violation(
         property: "No progress under load", section: "Raft, 5.3",
-        evidence: "\(applied) of \(commands.count) commands were applied by all nodes")
+        evidence: "Only \(applied) of \(commands.count) commands were applied by all nodes.")
     }
   }
 

@@ -16,8 +16,9 @@ extension RaftCluster {
   func requireMembersShown() throws {
     for node in firstMembers where trial.isUp[node] && members(node).isEmpty {
       throw Violation(
-        property: "Members are shown", section: "contract",
-        evidence: "n\(node) shows no members: `status` passes them on as `members:` from stage 1F on",
+        property: "Status reports the members", section: "contract",
+        evidence: "n\(node) reports no members. From stage 1F on, `status` must pass the current members as "
+          + "`members:`.",
         nodes: [node - 1])
     }
   }
@@ -50,10 +51,10 @@ extension RaftCluster {
       { if let leader = self.leader(among: members) { self.administer(request, at: leader) } },
       otherwise: {
         Violation(
-          property: "No progress: members unchanged", section: "Raft thesis, 4.1",
+          property: "No progress: membership does not change", section: "Raft thesis, 4.1",
           evidence:
-            "\(RaftBounds.progressSeconds) s in which nothing new failed, and the leader was asked again and again to "
-            + "\(words): " + self.describeMembers(wanted))
+            "The leader was repeatedly asked to \(words), but the change did not complete within "
+            + "\(RaftBounds.progressSeconds) s without new faults. Nodes: \(self.describeMembers(wanted))")
       })
     try agree(among: reachable)
   }
@@ -83,12 +84,12 @@ extension RaftCluster {
       { if let leader = self.leader(among: nodes) { mine.append(self.propose(to: leader)) } },
       otherwise: {
         Violation(
-          property: "No progress: nothing agreed", section: "Raft thesis, 4.1",
+          property: "No progress: no command is applied", section: "Raft thesis, 4.1",
           evidence:
-            "\(RaftBounds.progressSeconds) s without a fault, and no command was applied by a leader and all of its members: "
-            + self.describeMembers(nodes))
+            "No command was applied by a leader and all of its members within "
+            + "\(RaftBounds.progressSeconds) s without faults. Nodes: \(self.describeMembers(nodes))")
       })
-    guard let agreed else { throw NotExercised("the leader changed at that very instant") }
+    guard let agreed else { throw NotExercised("the leader changed just as the command was applied") }
     return agreed
   }
 
@@ -113,10 +114,10 @@ extension RaftCluster {
     _ = try trial.advance(until: { !stays() }, withinMilliseconds: milliseconds)
     guard stays() else {
       throw Violation(
-        property: "A stable leader stays", section: "Raft thesis, 9.6 and 4.2.3",
+        property: "A healthy leader stays leader", section: "Raft thesis, 9.6 and 4.2.3",
         evidence:
-          "n\(leader) led term \(term), and a majority heard it all the time; \(because), and it leads no more: "
-          + describe(Array(trial.nodes)),
+          "n\(leader) lost its leadership of term \(term), although a majority could always reach it. "
+          + "\(because) Nodes: \(describe(Array(trial.nodes)))",
         nodes: [leader - 1])
     }
   }

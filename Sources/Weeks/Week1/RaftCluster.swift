@@ -67,7 +67,9 @@ final class RaftCluster {
       claims[node] = fields
       try claimChanged(node, before, fields)
       guard let role = RaftState.Role(rawValue: Int(fields[0])) else {
-        throw Violation(property: "Status", section: "contract", evidence: "n\(node) shows role \(fields[0])")
+        throw Violation(
+          property: "Status", section: "contract", evidence: "n\(node) reports the invalid role \(fields[0])."
+        )
       }
       try safety.statusChanged(
         node - 1,
@@ -100,8 +102,8 @@ final class RaftCluster {
         }
         if let identity, !proposed.contains(identity) {
           throw Violation(
-            property: "Only what was proposed", section: "Raft, 5.3",
-            evidence: "n\(node) applied x\(identity) at index \(index), which no client proposed",
+            property: "Only proposed commands are applied", section: "Raft, 5.3",
+            evidence: "n\(node) applied x\(identity) at index \(index), but no client proposed that command.",
             nodes: [node - 1])
         }
       case .restored(let index, let snapshot):
@@ -117,11 +119,12 @@ final class RaftCluster {
   /// A node whose state machine is LabKit's ledger: the snapshot must be what the entries up to its index lead to.
   private func judgeSnapshot(_ node: Int, _ index: Int, _ snapshot: [UInt8]) throws {
     guard replicatesLedger, index < ledgers.count, ledgers[index].snapshot != snapshot else { return }
-    let held = Ledger(snapshot: snapshot).map { "the state after index \($0.index)" } ?? "no state at all"
+    let held = Ledger(snapshot: snapshot).map { "the state after index \($0.index)" } ?? "no valid state"
     throw Violation(
       property: "State machine safety", section: "Raft, 7",
       evidence:
-        "n\(node) restored a snapshot up to index \(index) that holds \(held), not what the entries up to there lead to",
+        "n\(node) restored a snapshot up to index \(index) that contains \(held). It must contain "
+        + "the state that results from applying the committed entries up to that index.",
       nodes: [node - 1])
   }
 
@@ -178,7 +181,8 @@ final class RaftCluster {
       throw Violation(
         property: "No progress: no leader", section: "Raft, 5.2",
         evidence:
-          "\(limit / 1_000) s without a fault, and these nodes have no leader that all follow: \(describe(nodes))"
+          "These nodes did not agree on a leader within \(limit / 1_000) s without faults: "
+          + "\(describe(nodes))"
       )
     }
     return leader
@@ -188,7 +192,7 @@ final class RaftCluster {
     nodes.map { node in
       guard trial.isUp[node] else { return "n\(node) down" }
       let role = ["follower", "candidate", "leader"][min(2, max(0, Int(trial.statuses[node][0])))]
-      return "n\(node) \(role) of term \(term(node)), commit \(commitIndex(node))"
+      return "n\(node) \(role) in term \(term(node)), commit \(commitIndex(node))"
     }.joined(separator: "; ")
   }
 
@@ -215,9 +219,10 @@ final class RaftCluster {
           continue
         }
         throw Violation(
-          property: "Every proposal is answered", section: "contract",
+          property: "Every proposal gets a reply", section: "contract",
           evidence:
-            "n\(node) was asked to take in a command 1000 ms ago, and has not answered: not even that it does not lead.",
+            "n\(node) did not reply to a proposal within 1000 ms. A node that is not the leader must "
+            + "reply `.notLeader`.",
           nodes: [node - 1], kind: .progress)
       }
     }
@@ -254,10 +259,10 @@ final class RaftCluster {
       while !isDone {
         guard trial.nowMilliseconds < end else {
           throw Violation(
-            property: "No progress: nothing agreed", section: "Raft, 5.3",
+            property: "No progress: no command is applied", section: "Raft, 5.3",
             evidence:
-              "\(limit / 1_000) s without a fault, and no command proposed in that time was applied by all of these: "
-              + describe(nodes))
+              "Within \(limit / 1_000) s without faults, no newly proposed command was applied by all of "
+              + "these nodes: \(describe(nodes))")
         }
         if let leader = leader(among: nodes) { mine.append(propose(to: leader)) }
         isDone = try trial.advance(
@@ -276,7 +281,8 @@ extension RaftCluster {
     guard try trial.advance(until: { newer() != nil }, withinMilliseconds: limit), let leader = newer() else {
       throw Violation(
         property: "No progress: no new leader", section: "Raft, 5.2",
-        evidence: "\(limit / 1_000) s after the leader of term \(term) was lost: \(describe(nodes))")
+        evidence: "No new leader was elected within \(limit / 1_000) s of losing the leader of term \(term). "
+          + "Nodes: \(describe(nodes))")
     }
     return leader
   }

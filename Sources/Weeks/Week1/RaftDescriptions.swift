@@ -22,15 +22,15 @@ struct RaftDescriptions: TraceDescriptions {
       case .value(let value): value.map { "\"\($0)\"" } ?? "nothing"
       case .done: "done"
       case .swapped(let swapped): swapped ? "swapped" : "not swapped"
-      case .notLeader(let hint): "not leader" + (hint.map { ", ask n\($0.number)" } ?? "")
-      case .unknown: "unknown whether it took effect"
+      case .notLeader(let hint): "not leader" + (hint.map { ", try n\($0.number)" } ?? "")
+      case .unknown: "outcome unknown"
       case .stale: "stale"
       case nil: nil
       }
     }
     return switch try? RaftReply(wireBytes: body) {
     case .accepted(let index, let term): "accepted at index \(index) in term \(term)"
-    case .notLeader(let hint): "not leader" + (hint.map { ", ask n\($0.number)" } ?? "")
+    case .notLeader(let hint): "not leader" + (hint.map { ", try n\($0.number)" } ?? "")
     case .refused: "refused"
     case nil: nil
     }
@@ -79,7 +79,7 @@ extension RaftRequest {
     case .propose(let command): "propose \(ShownLog.name(of: command.id))"
     case .administer(.add(let node)): "add n\(node.number)"
     case .administer(.remove(let node)): "remove n\(node.number)"
-    case .administer(.transfer(let node)): "hand the lead to n\(node.number)"
+    case .administer(.transfer(let node)): "transfer leadership to n\(node.number)"
     }
   }
 }

@@ -10,7 +10,7 @@ extension Stage {
 
   private static let elect = Scenario(
     "1A.elect", "a cluster elects one leader and keeps it", points: 3,
-    bound: "the same leader for \(RaftBounds.stableSeconds) s", program: "raft",
+    bound: "the same leader for at least \(RaftBounds.stableSeconds) s", program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -20,15 +20,16 @@ extension Stage {
     try trial.advance(milliseconds: RaftBounds.stableSeconds * 1_000)
     guard cluster.isLeader(leader), cluster.term(leader) == term else {
       throw Violation(
-        property: "A stable leader stays", section: "Raft, 5.2",
+        property: "A healthy leader stays leader", section: "Raft, 5.2",
         evidence:
-          "n\(leader) led term \(term) and nothing failed for \(RaftBounds.stableSeconds) s, yet now: \(cluster.describe(Array(trial.nodes)))"
+          "n\(leader) lost its leadership of term \(term) during \(RaftBounds.stableSeconds) s without "
+          + "faults. Nodes: \(cluster.describe(Array(trial.nodes)))"
       )
     }
   }
 
   private static let reelect = Scenario(
-    "1A.reelect", "a new leader after the old one crashes or is cut off", points: 3, program: "raft",
+    "1A.reelect", "re-election after the leader crashes or is isolated", points: 3, program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -47,13 +48,15 @@ extension Stage {
       guard !(cluster.isLeader(old) && cluster.term(old) == oldTerm) else {
         throw Violation(
           property: "An old leader steps down", section: "Raft, 5.1",
-          evidence: "n\(old) still leads term \(oldTerm), although it can hear n\(new) of a newer term")
+          evidence: "n\(old) is still leader of term \(oldTerm), although it can reach n\(new), which has a "
+            + "higher term.")
       }
     }
   }
 
   private static let majority = Scenario(
-    "1A.majority", "nobody leads without a majority", points: 2, bound: "no leader in a minority",
+    "1A.majority", "no node becomes leader without a majority", points: 2,
+    bound: "no leader in a minority partition",
     program: "raft", clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -68,7 +71,8 @@ extension Stage {
       throw Violation(
         property: "Leader without a majority", section: "Raft, 5.2",
         evidence:
-          "n\(node) leads term \(cluster.term(node)), but could reach only \(minority.count) of \(trial.nodeCount) nodes",
+          "n\(node) is leader of term \(cluster.term(node)), but it could reach only \(minority.count) "
+          + "of \(trial.nodeCount) nodes.",
         nodes: [node - 1])
     }
     trial.heal()
@@ -76,7 +80,7 @@ extension Stage {
   }
 
   private static let seven = Scenario(
-    "1A.seven", "seven nodes, three cut off, again and again", points: 2, program: "raft",
+    "1A.seven", "three of seven nodes are repeatedly isolated", points: 2, program: "raft",
     clusterSizes: [7]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -93,7 +97,7 @@ extension Stage {
   }
 
   private static let tie = Scenario(
-    "1A.tie", "ties resolve", points: 2, program: "raft", clusterSizes: [3, 4, 5]
+    "1A.tie", "split votes are resolved", points: 2, program: "raft", clusterSizes: [3, 4, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
     // Equal delays, one instant: nodes that wait a fixed time stand for ever at the same moment.
@@ -103,7 +107,7 @@ extension Stage {
   }
 
   private static let heard = Scenario(
-    "1A.heard", "a leader hears of a newer term in an answer", points: 1, program: "raft",
+    "1A.heard", "a leader learns of a higher term from a reply", points: 1, program: "raft",
     clusterSizes: [3, 4, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -130,7 +134,7 @@ extension Stage {
 
   private static let idle = Scenario(
     "1A.idle", "few messages and no new terms when idle", points: 2,
-    bound: "\(idleMessages.lowerBound) to \(idleMessages.upperBound) messages a second", program: "raft",
+    bound: "\(idleMessages.lowerBound) to \(idleMessages.upperBound) messages per second", program: "raft",
     clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -142,16 +146,17 @@ extension Stage {
     let perSecond = (trial.messagesSent.values.reduce(0, +) - before) / 10
     guard cluster.term(leader) == term else {
       throw Violation(
-        property: "A stable leader stays", section: "Raft, 5.2",
-        evidence: "the term rose from \(term) to \(cluster.term(leader)) in 10 s without a fault")
+        property: "A healthy leader stays leader", section: "Raft, 5.2",
+        evidence: "The term increased from \(term) to \(cluster.term(leader)) during 10 s without faults.")
     }
     try trial.measure(
-      "messages a second on three idle nodes", perSecond, .atMost(idleMessages.upperBound),
+      "messages per second on three idle nodes", perSecond, .atMost(idleMessages.upperBound),
       property: "Message budget")
     guard perSecond >= idleMessages.lowerBound else {
       throw Violation(
         property: "Heartbeats", section: "Raft, 5.2",
-        evidence: "\(perSecond) messages a second: a leader shows itself at least every 150 ms")
+        evidence: "The nodes sent only \(perSecond) messages per second. A leader must send a heartbeat at "
+          + "least every 150 ms.")
     }
   }
 }

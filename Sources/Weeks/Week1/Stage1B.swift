@@ -11,7 +11,7 @@ extension Stage {
     ])
 
   private static let agree = Scenario(
-    "1B.agree", "all nodes apply what was proposed, in one order", points: 3, program: "raft",
+    "1B.agree", "all nodes apply the proposed commands in the same order", points: 3, program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -22,7 +22,8 @@ extension Stage {
   }
 
   private static let followers = Scenario(
-    "1B.followers", "followers are cut off and return", points: 3, program: "raft", clusterSizes: [3, 5, 7]
+    "1B.followers", "followers are isolated and then reconnect", points: 3, program: "raft",
+    clusterSizes: [3, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
     trial.boot(trial.nodes)
@@ -39,7 +40,7 @@ extension Stage {
   }
 
   private static let leaders = Scenario(
-    "1B.leaders", "leaders are cut off, one after another", points: 3, program: "raft",
+    "1B.leaders", "leaders are isolated, one after another", points: 3, program: "raft",
     clusterSizes: [3, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -58,7 +59,7 @@ extension Stage {
 
   private static let minority = Scenario(
     "1B.minority", "a leader without a majority commits nothing", points: 3,
-    bound: "no commit in a minority", program: "raft",
+    bound: "no commit in a minority partition", program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -78,7 +79,8 @@ extension Stage {
       throw Violation(
         property: "Commit needs a majority", section: "Raft, 5.3",
         evidence:
-          "n\(node) committed up to \(cluster.commitIndex(node)) with only \(kept.count) of \(trial.nodeCount) nodes in reach",
+          "n\(node) advanced its commit index to \(cluster.commitIndex(node)), although it could reach "
+          + "only \(kept.count) of \(trial.nodeCount) nodes.",
         nodes: [node - 1])
     }
     trial.heal()
@@ -86,7 +88,7 @@ extension Stage {
   }
 
   private static let rejoin = Scenario(
-    "1B.rejoin", "nodes that return lose their unwanted entries and catch up", points: 3, program: "raft",
+    "1B.rejoin", "rejoining nodes discard conflicting entries and catch up", points: 3, program: "raft",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -105,7 +107,7 @@ extension Stage {
   }
 
   private static let concurrent = Scenario(
-    "1B.concurrent", "many proposals at one time", points: 1,
+    "1B.concurrent", "many concurrent proposals", points: 1,
     bound: "all applied within \(RaftBounds.concurrentSeconds) s", program: "raft", clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -123,13 +125,14 @@ extension Stage {
       throw Violation(
         property: "No progress: proposals lost", section: "Raft, 5.3",
         evidence:
-          "20 commands proposed to n\(leader) at one time; \(RaftBounds.concurrentSeconds) s later not all are applied: \(cluster.describe(Array(trial.nodes)))"
+          "20 commands were proposed to n\(leader) at the same time, but not all were applied within "
+          + "\(RaftBounds.concurrentSeconds) s. Nodes: \(cluster.describe(Array(trial.nodes)))"
       )
     }
   }
 
   private static let deaf = Scenario(
-    "1B.deaf", "a deaf node with a fast clock does not keep the others from committing", points: 1,
+    "1B.deaf", "commits continue despite a send-only node with a fast clock", points: 1,
     bound: "at least \(RaftBounds.leastCommandsBesideDeafNode) commands in \(RaftBounds.deafSeconds) s",
     program: "raft", clusterSizes: [3, 5]
   ) { trial in
@@ -150,15 +153,16 @@ extension Stage {
     }
     let agreed = commands.count { command in others.allSatisfy { cluster.hasApplied($0, command) } }
     try trial.measure(
-      "commands agreed beside a deaf node", agreed, .atLeast(RaftBounds.leastCommandsBesideDeafNode),
-      property: "No progress: one node's campaigns keep the others from committing")
+      "commands applied while one node receives no messages", agreed,
+      .atLeast(RaftBounds.leastCommandsBesideDeafNode),
+      property: "No progress: a disruptive node blocks commits")
     trial.heal()
     cluster.setClocks(of: [deaf], driftPartsPerMillion: 0)
     try cluster.agree(on: 1)
   }
 
   private static let behind = Scenario(
-    "1B.behind", "a node 50 conflicting entries in 5 terms behind catches up", points: 1,
+    "1B.behind", "a node with 50 conflicting entries from 5 terms catches up", points: 1,
     bound: "at most \(RaftBounds.mostRoundTripsToCatchUp) round trips", program: "raft", clusterSizes: [5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -197,7 +201,7 @@ extension Stage {
       }
       trial.partition([[laggard] + voters, [deposer]])
       guard try trial.advance(until: { cluster.isLeader(laggard) }, withinMilliseconds: 10_000) else {
-        throw NotExercised("n\(laggard) did not lead again")
+        throw NotExercised("n\(laggard) was not re-elected")
       }
     }
     trial.unwatch(reigns)
@@ -239,18 +243,20 @@ extension Stage {
       throw Violation(
         property: "No progress: a node does not catch up", section: "Raft, 5.3",
         evidence:
-          "n\(laggard) is in reach of the leader n\(second) for \(RaftBounds.progressSeconds) s: \(cluster.describe(Array(trial.nodes)))"
+          "n\(laggard) did not catch up, although it could reach the leader n\(second) for "
+          + "\(RaftBounds.progressSeconds) s. Nodes: \(cluster.describe(Array(trial.nodes)))"
       )
     }
     if delay == far { trips = (trial.nowMilliseconds - start) * 1_000 / (2 * delay) }
     try trial.measure(
-      "round trips to the last common entry", trips,
-      .atMost(RaftBounds.mostRoundTripsToCatchUp), property: "Catching up")
+      "round trips to find the last matching entry", trips,
+      .atMost(RaftBounds.mostRoundTripsToCatchUp), property: "A lagging follower catches up quickly")
   }
 
   private static let budget = Scenario(
     "1B.budget", "ten commands on three nodes take few messages", points: 1,
-    bound: "at most \(RaftBounds.mostMessagesForTenCommands) messages beside the heartbeats", program: "raft",
+    bound: "at most \(RaftBounds.mostMessagesForTenCommands) messages, not counting heartbeats",
+    program: "raft",
     clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -271,8 +277,8 @@ extension Stage {
   }
 
   private static let copies = Scenario(
-    "1B.copies", "each command goes to each peer about once", points: 1,
-    bound: "at most \(RaftBounds.mostCopiesToAPeer) copies of each command of 4 KiB to a peer",
+    "1B.copies", "each command is sent to each peer about once", points: 1,
+    bound: "at most \(RaftBounds.mostCopiesToAPeer) copies of each 4 KiB command per peer",
     program: "raft",
     clusterSizes: [3, 5]
   ) { trial in
@@ -294,15 +300,17 @@ extension Stage {
       guard cluster.isLeader(leader) else { throw NotExercised("n\(leader) did not stay the leader") }
       guard isApplied else {
         throw Violation(
-          property: "No progress: nothing agreed", section: "Raft, 5.3",
+          property: "No progress: no command is applied", section: "Raft, 5.3",
           evidence:
-            "\(RaftBounds.progressSeconds) s without a fault, and a command of \(size) bytes proposed to n\(leader) was not applied by all: \(cluster.describe(Array(trial.nodes)))"
+            "A command of \(size) bytes proposed to n\(leader) was not applied by all nodes within "
+            + "\(RaftBounds.progressSeconds) s without faults. Nodes: "
+            + "\(cluster.describe(Array(trial.nodes)))"
         )
       }
     }
     let most = trial.nodes.filter { $0 != leader }.map { trial.bytesSent[$0] }.max() ?? 0
     try trial.measure(
-      "KiB to one peer for \(count) commands of 4 KiB", most / 1_024,
+      "KiB sent to one peer for \(count) commands of 4 KiB", most / 1_024,
       .atMost(RaftBounds.mostCopiesToAPeer * count * size / 1_024), property: "Payload budget")
   }
 }

@@ -10,7 +10,7 @@ extension Stage {
     scenarios: [restart, between, votes, figure8, falling, answers, unreliable, churn])
 
   private static let restart = Scenario(
-    "1C.restart", "one, a majority, all nodes crash and start again", points: 3, program: "raft",
+    "1C.restart", "one node, a majority, then all nodes crash and restart", points: 3, program: "raft",
     clusterSizes: [3, 4, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -44,7 +44,7 @@ extension Stage {
   }
 
   private static let votes = Scenario(
-    "1C.votes", "voters crash with the grant on its way", points: 2, seeds: 150, program: "raft",
+    "1C.votes", "nodes crash right after granting a vote", points: 2, seeds: 150, program: "raft",
     clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -101,7 +101,7 @@ extension Stage {
   }
 
   private static let falling = Scenario(
-    "1C.falling", "leaders fall right after they took an entry in", points: 2, program: "raft",
+    "1C.falling", "leaders crash right after appending an entry", points: 2, program: "raft",
     clusterSizes: [5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -128,7 +128,7 @@ extension Stage {
   }
 
   private static let unreliable = Scenario(
-    "1C.unreliable", "loss, duplicates, long delays, reordering", points: 3, program: "raft",
+    "1C.unreliable", "message loss, duplicates, long delays and reordering", points: 3, program: "raft",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -142,7 +142,8 @@ extension Stage {
   }
 
   private static let churn = Scenario(
-    "1C.churn", "crashes, partitions and a bad network together", points: 3, seeds: 400, program: "raft",
+    "1C.churn", "crashes, partitions and an unreliable network together", points: 3, seeds: 400,
+    program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -157,7 +158,7 @@ extension Stage {
   }
 
   private static let answers = Scenario(
-    "1C.answers", "answers of an earlier reign arrive in a later one", points: 2, program: "raft",
+    "1C.answers", "AppendEntries replies from an earlier term arrive late", points: 2, program: "raft",
     clusterSizes: [5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -181,7 +182,7 @@ extension Stage {
     // The first leader leads again: the clocks of the others hardly run, and the rival falls.
     try cluster.letLead(leader, insteadOf: rival)
     guard cluster.isLeader(leader), trial.nowMilliseconds < sent + delay - 100 else {
-      throw NotExercised("n\(leader) did not lead again before the late answers arrived")
+      throw NotExercised("n\(leader) was not re-elected before the delayed replies arrived")
     }
     try trial.advance(milliseconds: sent + delay - 60 - trial.nowMilliseconds)
     // One follower hears it: with the late answers of the other, it may believe in a majority.
@@ -220,7 +221,7 @@ final class Strikes {
   /// No more strikes. Throws if there was none.
   func end() throws {
     for watch in watches { trial.unwatch(watch) }
-    guard count > 0 else { throw NotExercised("no node was struck down in the midst of a handler") }
+    guard count > 0 else { throw NotExercised("no node crashed in the middle of a handler") }
   }
 }
 

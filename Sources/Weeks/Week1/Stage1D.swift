@@ -11,7 +11,7 @@ extension Stage {
 
   private static let compact = Scenario(
     "1D.compact", "the log is compacted as it grows", points: 2,
-    bound: "at most \(RaftBounds.mostAppliedEntries) applied entries held", program: "replica",
+    bound: "at most \(RaftBounds.mostAppliedEntries) applied entries in the log", program: "replica",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -24,7 +24,7 @@ extension Stage {
   }
 
   private static let laggard = Scenario(
-    "1D.laggard", "a follower returns and needs entries that are no more", points: 2, program: "replica",
+    "1D.laggard", "a returning follower needs entries that were compacted", points: 2, program: "replica",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -44,13 +44,14 @@ extension Stage {
         throw Violation(
           property: "Snapshots are sent", section: "Raft, 7",
           evidence:
-            "n\(away) missed 200 entries and caught up without a snapshot: the others kept their whole log")
+            "n\(away) missed 200 entries but caught up without a snapshot, so the other nodes did not "
+            + "compact their logs.")
       }
     }
   }
 
   private static let restart = Scenario(
-    "1D.restart", "nodes start again from their snapshots", points: 2, program: "replica",
+    "1D.restart", "nodes restart from their snapshots", points: 2, program: "replica",
     clusterSizes: [3, 4, 5]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -68,15 +69,16 @@ extension Stage {
     try cluster.requireSnapshots()
     for node in trial.nodes where cluster.snapshotIndex(node) > 0 && cluster.restoredTo[node] == 0 {
       throw Violation(
-        property: "A restart begins at the snapshot", section: "Raft, 7",
+        property: "A restarted node restores its snapshot", section: "Raft, 7",
         evidence:
-          "n\(node) holds a snapshot up to index \(cluster.snapshotIndex(node)), but announced none since its start",
+          "n\(node) has a snapshot up to index \(cluster.snapshotIndex(node)), but has not output "
+          + "`.restored` since it started.",
         nodes: [node - 1])
     }
   }
 
   private static let late = Scenario(
-    "1D.late", "snapshots arrive late, twice, and overlap a log that moved on", points: 2, seeds: 200,
+    "1D.late", "late and duplicate snapshots overlap a newer log", points: 2, seeds: 200,
     program: "replica", clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -115,7 +117,7 @@ extension Stage {
   }
 
   private static let inside = Scenario(
-    "1D.inside", "a leader that heard no answer sends what a follower's snapshot covers", points: 1,
+    "1D.inside", "a leader resends entries that a follower has compacted", points: 1,
     program: "replica", clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -137,7 +139,8 @@ extension Stage {
   }
 
   private static let overhang = Scenario(
-    "1D.overhang", "a snapshot meets a log that goes on otherwise behind it", points: 1, program: "replica",
+    "1D.overhang", "a follower's log conflicts after the snapshot's last index", points: 1,
+    program: "replica",
     clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -163,7 +166,7 @@ extension Stage {
   }
 
   private static let candidate = Scenario(
-    "1D.candidate", "a leader's first word to a candidate is a snapshot", points: 1, program: "replica",
+    "1D.candidate", "a leader's first message to a candidate is a snapshot", points: 1, program: "replica",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -194,7 +197,8 @@ extension Stage {
           throw Violation(
             property: "A candidate follows the leader of its term", section: "Raft, 5.2",
             evidence:
-              "n\(away) is a candidate of term \(cluster.term(away)), heard from n\(new), which leads that term, and did not follow",
+              "n\(away) is still a candidate in term \(cluster.term(away)), although it received a message "
+              + "from n\(new), the leader of that term.",
             nodes: [away - 1])
         }
         trial.boot(trial.nodes.filter { !trial.isUp[$0] })
@@ -207,11 +211,11 @@ extension Stage {
       try cluster.agree(on: 1)
     }
     guard canBeRival else { return }
-    throw NotExercised("in 40 rounds no laggard was a candidate of the very term that another node won")
+    throw NotExercised("in 40 rounds, the lagging node was never a candidate in a term that another node won")
   }
 
   private static let between = Scenario(
-    "1D.between", "nodes crash between two effects while snapshots are taken and installed", points: 2,
+    "1D.between", "crashes between effects while taking or installing snapshots", points: 2,
     seeds: 200, program: "replica", clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -230,7 +234,7 @@ extension Stage {
   }
 
   private static let churn = Scenario(
-    "1D.churn", "crashes, partitions and a bad network, with snapshots", points: 2, seeds: 150,
+    "1D.churn", "snapshots under crashes, partitions and message loss", points: 2, seeds: 150,
     program: "replica", clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -302,10 +306,10 @@ extension RaftCluster {
       trial.unwatch(fall)
       guard !wasLeader || trial.hits(of: fall) == 0 else {
         throw Violation(
-          property: "An old leader deposes nobody", section: "Raft, 5.1 and Figure 13",
+          property: "Requests from older terms are rejected", section: "Raft, 5.1 and Figure 13",
           evidence:
-            "n\(new) led term \(term), and heard what n\(old) had sent it as leader of an older term; now: "
-            + describe([new]),
+            "n\(new), leader of term \(term), stepped down on a delayed message that n\(old) sent as "
+            + "leader of an older term. Now: \(describe([new]))",
           nodes: [old - 1, new - 1])
       }
     }
@@ -320,8 +324,9 @@ extension RaftCluster {
       throw Violation(
         property: "The log is compacted", section: "Raft, 7",
         evidence:
-          "n\(node) has committed index \(commitIndex(node)), and its snapshot ends at \(snapshotIndex(node)): "
-          + "it holds \(commitIndex(node) - snapshotIndex(node)) applied entries; \(allowed) are allowed",
+          "n\(node) has commit index \(commitIndex(node)) and its snapshot ends at "
+          + "\(snapshotIndex(node)), so its log still has \(commitIndex(node) - snapshotIndex(node)) "
+          + "applied entries. At most \(allowed) are allowed.",
         nodes: [node - 1])
     }
   }
@@ -331,7 +336,8 @@ extension RaftCluster {
     for node in trial.nodes where snapshotIndex(node) == 0 {
       throw Violation(
         property: "The log is compacted", section: "Raft, 7",
-        evidence: "n\(node) has committed index \(commitIndex(node)) and has no snapshot", nodes: [node - 1])
+        evidence: "n\(node) has committed up to index \(commitIndex(node)) but has no snapshot.",
+        nodes: [node - 1])
     }
   }
 

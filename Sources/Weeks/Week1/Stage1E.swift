@@ -22,7 +22,7 @@ extension Stage {
   }
 
   private static let concurrent = Scenario(
-    "1E.concurrent", "many clients at once", points: 3, program: "key-value", clusterSizes: [3, 5]
+    "1E.concurrent", "many concurrent clients", points: 3, program: "key-value", clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
     trial.boot(trial.nodes)
@@ -33,9 +33,10 @@ extension Stage {
   }
 
   private static let speed = Scenario(
-    "1E.speed", "writes are quick where nothing fails", points: 2,
+    "1E.speed", "writes are fast when there are no faults", points: 2,
     bound:
-      "median write at most \(KeyValueBounds.medianWriteMilliseconds) ms, at least \(KeyValueBounds.leastOperationsASecond) operations a second",
+      "median write at most \(KeyValueBounds.medianWriteMilliseconds) ms, at least "
+      + "\(KeyValueBounds.leastOperationsASecond) operations per second",
     program: "key-value", clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -49,19 +50,22 @@ extension Stage {
     try clients.work(untilAnswered: count)
     let elapsed = trial.nowMilliseconds - start
     let times = clients.writeMicroseconds.sorted()
-    guard times.count > 20 else { throw NotExercised("only \(times.count) writes were answered at once") }
+    guard times.count > 20 else {
+      throw NotExercised("only \(times.count) writes completed on the first attempt")
+    }
     let median = times[times.count / 2] / 1_000
     try trial.measure(
-      "ms for the median write, links of 10 ms", median, .atMost(KeyValueBounds.medianWriteMilliseconds),
+      "ms of median write latency with a 10 ms link delay", median,
+      .atMost(KeyValueBounds.medianWriteMilliseconds),
       property: "Latency")
     try trial.measure(
-      "operations a second for four clients", count * 1_000 / max(1, elapsed),
+      "operations per second with four clients", count * 1_000 / max(1, elapsed),
       .atLeast(KeyValueBounds.leastOperationsASecond), property: "Throughput")
     try clients.close()
   }
 
   private static let once = Scenario(
-    "1E.once", "answers are lost, and requests come twice", points: 3, seeds: 150, program: "key-value",
+    "1E.once", "replies are lost and requests are duplicated", points: 3, seeds: 150, program: "key-value",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -85,7 +89,7 @@ extension Stage {
   }
 
   private static let refused = Scenario(
-    "1E.refused", "a node refuses a request, and leads when a late copy comes", points: 1,
+    "1E.refused", "a node rejects a request, then gets a duplicate as leader", points: 1,
     program: "key-value", clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -112,7 +116,7 @@ extension Stage {
   }
 
   private static let fresh = Scenario(
-    "1E.fresh", "a new leader is asked before it knows what is committed", points: 4, seeds: 200,
+    "1E.fresh", "a new leader gets a read before it knows what is committed", points: 4, seeds: 200,
     program: "key-value", clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -153,7 +157,7 @@ extension Stage {
   }
 
   private static let stale = Scenario(
-    "1E.stale", "an old leader is asked while a new one writes, and clocks run unevenly", points: 4,
+    "1E.stale", "reads at an old leader as a new one writes, with clock drift", points: 4,
     seeds: 150,
     program: "key-value", clusterSizes: [3, 5]
   ) { trial in
@@ -204,7 +208,7 @@ extension Stage {
   }
 
   private static let deposed = Scenario(
-    "1E.deposed", "a leader that nobody hears steps down and lets its clients go", points: 3,
+    "1E.deposed", "an isolated leader steps down and replies to its clients", points: 3,
     bound: "within \(RaftBounds.stepDownMilliseconds) ms",
     program: "key-value", clusterSizes: [3, 4, 5]
   ) { trial in
@@ -216,7 +220,7 @@ extension Stage {
     let old = try cluster.awaitLeader()
     for number in 0..<4 { clients.turn(number, to: old) }
     try clients.work(milliseconds: 20)
-    guard cluster.isLeader(old) else { throw NotExercised("the leader changed by itself") }
+    guard cluster.isLeader(old) else { throw NotExercised("the leader changed unexpectedly") }
     trial.isolate([old])
     for number in 0..<4 where clients.isResting(number) {
       clients.open(number.isMultiple(of: 2) ? .append("k0", "+\(number)") : .get("k1"), by: number)
@@ -232,10 +236,11 @@ extension Stage {
     guard hasStopped else {
       throw Violation(
         property: "A leader without a majority steps down", section: "Raft thesis, 6.2",
-        evidence:
-          "n\(old) has heard from nobody for \(limit) ms, which is more than two of the longest election timeouts; "
-          + (cluster.isLeader(old) ? "it still leads term \(cluster.term(old))" : "it steps down")
-          + ", and \(waiting()) of its clients wait without an answer",
+        evidence: cluster.isLeader(old)
+          ? "n\(old) has been isolated for \(limit) ms, more than twice the longest election timeout, but is still "
+            + "leader of term \(cluster.term(old)). Requests still waiting for a reply: \(waiting())."
+          : "n\(old) has been isolated for \(limit) ms, more than twice the longest election timeout. It stepped "
+            + "down, but did not reply to all of its clients. Requests still waiting for a reply: \(waiting()).",
         nodes: [old - 1])
     }
     trial.heal()
@@ -244,7 +249,7 @@ extension Stage {
   }
 
   private static let snapshots = Scenario(
-    "1E.snapshots", "restarts from snapshots lose neither values nor sessions", points: 3,
+    "1E.snapshots", "values and sessions survive restarts from snapshots", points: 3,
     program: "key-value",
     clusterSizes: [3]
   ) { trial in
@@ -270,7 +275,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "1E.chaos", "long histories under every fault", points: 4, seeds: 100, program: "key-value",
+    "1E.chaos", "long histories under all kinds of faults", points: 4, seeds: 100, program: "key-value",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)

@@ -7,7 +7,7 @@ extension Stage {
   /// 1F: what Raft needs to be run for years: pre-vote (thesis, 9.6), handing over the lead (3.10) and changes of members
   /// (4.1 and 4.2).
   static let administration = Stage(
-    "1F", "Beyond the paper's core", needs: ["1C"], hours: 8, isBonus: true,
+    "1F", "Raft extensions", needs: ["1C"], hours: 8, isBonus: true,
     scenarios: [
       transfer, abandoned, preVote, oneWay, members, removed, early, rollback, snapshot, churn,
     ])
@@ -15,8 +15,8 @@ extension Stage {
   // MARK: The lead
 
   private static let transfer = Scenario(
-    "1F.transfer", "the lead is handed over", points: 2,
-    bound: "within \(RaftBounds.transferMilliseconds) ms, and in the next term", program: "elastic",
+    "1F.transfer", "leadership is transferred to another node", points: 2,
+    bound: "within \(RaftBounds.transferMilliseconds) ms, in the next term", program: "elastic",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -47,23 +47,26 @@ extension Stage {
       }
       guard cluster.isLeader(target), cluster.term(target) == term + 1 else {
         throw Violation(
-          property: "The lead is handed over", section: "Raft thesis, 3.10",
+          property: "Leadership transfer", section: "Raft thesis, 3.10",
           evidence:
-            "n\(leader), leader of term \(term), was asked to hand over to n\(target), and nothing failed; "
-            + "\(trial.nowMilliseconds - start) ms later: " + cluster.describe(Array(trial.nodes)),
+            "n\(leader), leader of term \(term), was asked to transfer leadership to n\(target). After "
+            + "\(trial.nowMilliseconds - start) ms without faults, the target is not leader of the next "
+            + "term. Nodes: \(cluster.describe(Array(trial.nodes)))",
           nodes: [leader - 1, target - 1])
       }
       try trial.measure(
-        "ms to hand over the lead", trial.nowMilliseconds - start, .atMost(limit),
-        property: "The lead is handed over")
+        "ms to transfer leadership", trial.nowMilliseconds - start, .atMost(limit),
+        property: "Leadership transfer")
       count += 1
     }
-    guard count > 0 else { throw NotExercised("the lead changed by itself before it could be handed over") }
+    guard count > 0 else {
+      throw NotExercised("the leader changed before the leadership transfer could start")
+    }
     try cluster.agree(on: 1)
   }
 
   private static let abandoned = Scenario(
-    "1F.abandoned", "a leader that cannot hand over leads on", points: 1,
+    "1F.abandoned", "a leader aborts a transfer to an unreachable node", points: 1,
     bound: "within \(RaftBounds.abandonMilliseconds) ms", program: "elastic", clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -89,16 +92,16 @@ extension Stage {
         { if let leader = cluster.leader(among: others) { commands.append(cluster.propose(to: leader)) } },
         otherwise: {
           Violation(
-            property: "No progress: the lead hangs in the air", section: "Raft thesis, 3.10",
+            property: "No progress: leadership transfer is stuck", section: "Raft thesis, 3.10",
             evidence:
-              "n\(leader) was asked to hand over to n\(target), which nobody can reach; \(2 * limit) ms later no "
-              + "command is taken in: " + cluster.describe(others),
+              "n\(leader) was asked to transfer leadership to n\(target), which is unreachable. No new "
+              + "command was applied in the next \(2 * limit) ms. Nodes: \(cluster.describe(others))",
             nodes: [leader - 1])
         })
       try trial.measure(
-        "ms until a vain hand-over is given up", trial.nowMilliseconds - start,
+        "ms to abort a failed leadership transfer", trial.nowMilliseconds - start,
         .atMost(limit),
-        property: "No progress: the lead hangs in the air")
+        property: "No progress: leadership transfer is stuck")
       if crashes { trial.boot(target) } else { trial.heal() }
       try cluster.agree(on: 1)
     }
@@ -107,8 +110,8 @@ extension Stage {
   // MARK: Pre-vote
 
   private static let preVote = Scenario(
-    "1F.prevote", "a node that was cut off returns and disturbs nobody", points: 2,
-    bound: "no newer term", program: "elastic", clusterSizes: [3, 5]
+    "1F.prevote", "an isolated node rejoins without disrupting the leader", points: 2,
+    bound: "the term does not increase", program: "elastic", clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
     trial.boot(trial.nodes)
@@ -124,25 +127,27 @@ extension Stage {
       try trial.advance(milliseconds: 4_000)
       guard cluster.term(away) == term else {
         throw Violation(
-          property: "Who cannot win does not campaign", section: "Raft thesis, 9.6",
+          property: "No election without a successful pre-vote", section: "Raft thesis, 9.6",
           evidence:
-            "n\(away) heard nobody for 4 s, and went from term \(term) to term \(cluster.term(away))",
+            "n\(away) was isolated for 4 s and could not win a pre-vote, but raised its term from "
+            + "\(term) to \(cluster.term(away)).",
           nodes: [away - 1])
       }
       guard cluster.isLeader(leader), cluster.term(leader) == term else {
-        throw NotExercised("the lead changed by itself")
+        throw NotExercised("the leader changed unexpectedly")
       }
       trial.heal()
-      try cluster.requireStable(leader, milliseconds: 2_000, because: "n\(away) returned")
+      try cluster.requireStable(
+        leader, milliseconds: 2_000, because: "This happened after the isolated node n\(away) reconnected.")
       try cluster.agree(on: 1)
     }
     // Answers now take as long as a timeout: some come when their question is settled.
     cluster.claimChanged = { node, before, after in
       guard before[0] == 2, after[0] == 1, after[1] > before[1] else { return }
       throw Violation(
-        property: "Who leads does not campaign", section: "Raft thesis, 9.6",
+        property: "A leader does not start an election", section: "Raft thesis, 9.6",
         evidence:
-          "n\(node) led term \(before[1]), and went straight on to stand for election in term \(after[1])",
+          "n\(node) went directly from leader of term \(before[1]) to candidate in term \(after[1]).",
         nodes: [node - 1])
     }
     trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
@@ -155,8 +160,8 @@ extension Stage {
   }
 
   private static let oneWay = Scenario(
-    "1F.oneway", "a node that the leader cannot reach disturbs nobody", points: 1,
-    bound: "no newer term", program: "elastic", clusterSizes: [3, 5]
+    "1F.oneway", "a node that misses heartbeats does not disrupt the leader", points: 1,
+    bound: "the term does not increase", program: "elastic", clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
     trial.boot(trial.nodes)
@@ -167,7 +172,7 @@ extension Stage {
     trial.command(.cut(from: leader, to: deaf, true))
     try cluster.requireStable(
       leader, milliseconds: 3 * RaftBounds.longestElectionTimeoutMilliseconds,
-      because: "n\(deaf) alone did not hear it and asked for votes")
+      because: "Only n\(deaf) missed its heartbeats and asked for votes.")
     trial.heal()
     try cluster.agree(on: 1)
   }
@@ -216,7 +221,7 @@ extension Stage {
   }
 
   private static let removed = Scenario(
-    "1F.removed", "a leader removes itself, and whoever is removed disturbs nobody", points: 1,
+    "1F.removed", "a leader removes itself and does not disrupt the cluster", points: 1,
     program: "elastic", clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -231,14 +236,15 @@ extension Stage {
     else {
       throw Violation(
         property: "A removed leader steps down", section: "Raft thesis, 4.2.2",
-        evidence: "n\(old) is no member any more, which is committed, and it leads on", nodes: [old - 1])
+        evidence: "n\(old) is still leader, although its removal from the cluster is committed.",
+        nodes: [old - 1])
     }
     let leader = try cluster.awaitLeader(among: rest)
     try cluster.agree(on: 1, among: rest)
-    guard cluster.isLeader(leader) else { throw NotExercised("the lead changed meanwhile") }
+    guard cluster.isLeader(leader) else { throw NotExercised("the leader changed unexpectedly") }
     try cluster.requireStable(
       leader, milliseconds: 2 * RaftBounds.longestElectionTimeoutMilliseconds,
-      because: "n\(old), which is no member any more, was left running")
+      because: "The removed node n\(old) was still running.")
     // The next one to remove itself falls before it has told anyone. It alone holds that entry, and so many of the others are
     // down that nobody leads without its vote: it has to be elected once more.
     let others = trial.choices.shuffled(rest.filter { $0 != leader })
@@ -256,7 +262,7 @@ extension Stage {
   }
 
   private static let early = Scenario(
-    "1F.early", "a new leader is asked for a change before it knows what is committed", points: 2,
+    "1F.early", "a membership change reaches a leader before its first commit", points: 2,
     program: "elastic", clusterSizes: [3, 4, 5], spareNodes: 1
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -291,7 +297,7 @@ extension Stage {
   }
 
   private static let rollback = Scenario(
-    "1F.rollback", "a change that is not committed is taken back", points: 1, program: "elastic",
+    "1F.rollback", "an uncommitted membership change is rolled back", points: 1, program: "elastic",
     clusterSizes: [3, 5], spareNodes: 1
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -318,8 +324,10 @@ extension Stage {
       try cluster.agree(on: 1, among: members)
       for node in members where cluster.members(node) != members {
         throw Violation(
-          property: "A change that is not committed is taken back", section: "Raft thesis, 4.1",
-          evidence: "the entry that added n\(spare) is gone: " + cluster.describeMembers(members),
+          property: "A discarded membership change is rolled back", section: "Raft thesis, 4.1",
+          evidence:
+            "The entry that added n\(spare) was removed from the log, but a node did not return to the "
+            + "previous membership. Nodes: \(cluster.describeMembers(members))",
           nodes: [node - 1])
       }
     }
@@ -327,7 +335,8 @@ extension Stage {
   }
 
   private static let snapshot = Scenario(
-    "1F.snapshot", "a snapshot holds the members", points: 1, program: "elastic-replica", clusterSizes: [3],
+    "1F.snapshot", "the membership is restored from a snapshot", points: 1, program: "elastic-replica",
+    clusterSizes: [3],
     spareNodes: 1
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -352,13 +361,14 @@ extension Stage {
     try cluster.agree(on: 1)
     for node in members where cluster.members(node) != members {
       throw Violation(
-        property: "A snapshot holds the members", section: "Raft thesis, 4.1 and 5.1",
-        evidence: "after a restart: " + cluster.describeMembers(members), nodes: [node - 1])
+        property: "A snapshot includes the membership", section: "Raft thesis, 4.1 and 5.1",
+        evidence: "A node reports the wrong members after restarting from its snapshot. Nodes: "
+          + "\(cluster.describeMembers(members))", nodes: [node - 1])
     }
   }
 
   private static let churn = Scenario(
-    "1F.churn", "members change while everything fails", points: 2, program: "elastic-replica",
+    "1F.churn", "membership changes under all kinds of faults", points: 2, program: "elastic-replica",
     clusterSizes: [3, 5], spareNodes: 2
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
@@ -407,10 +417,10 @@ extension RaftCluster {
     // It may have heard of a newer term, if another one campaigns for whatever reason: who does votes for itself.
     guard term(laggard) <= newest || vote(laggard) != laggard else {
       throw Violation(
-        property: "Who cannot win does not campaign", section: "Raft thesis, 9.6",
+        property: "No election without a successful pre-vote", section: "Raft thesis, 9.6",
         evidence:
-          "n\(laggard) lacks an entry that all others in its reach hold, so that none of them would vote for it; "
-          + "nobody had gone beyond term \(newest), and it went on to term \(term(laggard))",
+          "n\(laggard) lacks an entry that all reachable nodes have, so it could not win a pre-vote. "
+          + "The highest term was \(newest), but it started an election in term \(term(laggard)).",
         nodes: [laggard - 1])
     }
     setClocks(of: voters, driftPartsPerMillion: 0)

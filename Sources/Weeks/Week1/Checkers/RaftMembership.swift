@@ -27,7 +27,8 @@ extension RaftSafety {
   /// The voters in words: their number where all nodes are.
   func electorate(of node: Int) -> String {
     let voters = voters(of: node)
-    return voters.nonzeroBitCount == nodes ? "\(nodes)" : names(nodes(in: voters))
+    return voters.nonzeroBitCount == nodes
+      ? "the \(nodes)-node cluster" : "the members \(names(nodes(in: voters)))"
   }
 
   // MARK: - Rules
@@ -79,10 +80,10 @@ extension RaftSafety {
   ) throws(Violation) {
     guard let earlier = latestChange(node, before.snapshotIndex), earlier.index > committed else { return }
     throw Violation(
-      property: "One change of members at a time", section: "Raft thesis, 4.1",
+      property: "One membership change at a time", section: "Raft thesis, 4.1",
       evidence:
-        "\(name(node)), leader of term \(before.term), changes the members at index \(index), while the change at "
-        + "index \(earlier.index) is not committed.",
+        "\(name(node)), leader of term \(before.term), appended a membership change at index "
+        + "\(index) before the change at index \(earlier.index) was committed.",
       nodes: [node])
   }
 
@@ -98,12 +99,13 @@ extension RaftSafety {
     }
     if term == before.term || term == EntryMark.unseen.term { return }
     throw Violation(
-      property: "No change of members before a commit of the own term",
+      property: "A new leader commits before changing members",
       section: "Raft thesis, 4.1, as corrected in 2015",
-      evidence:
-        "\(name(node)), leader of term \(before.term), changes the members at index \(index), and has committed no "
-        + "entry of its term yet"
-        + (commit == 0 ? "." : ": its commit index is \(commit), an entry of term \(term)."),
+      evidence: commit == 0
+        ? "\(name(node)), leader of term \(before.term), appended a membership change at index \(index) before "
+          + "committing an entry of its own term."
+        : "\(name(node)), leader of term \(before.term), appended a membership change at index \(index) before "
+          + "committing an entry of its own term. Its last committed entry, at index \(commit), has term \(term).",
       nodes: [node])
   }
 
@@ -111,28 +113,33 @@ extension RaftSafety {
 
   private func noMembers(_ node: Int) -> Violation {
     Violation(
-      property: "Members are nodes", section: "Raft thesis, 4.1",
-      evidence: "\(name(node)) shows members that are no nodes of this cluster, or no member at all.",
+      property: "Members are nodes of the cluster", section: "Raft thesis, 4.1",
+      evidence: "\(name(node)) reports an empty member list, or a member that is not a node of this cluster.",
       nodes: [node])
   }
 
   private func membersUnlikeLog(_ node: Int, _ state: RaftState, _ told: UInt64) -> Violation {
-    let source = latestChange(node, state.snapshotIndex).map { "the change at index \($0.index)" }
+    let (shown, expected) = (names(nodes(in: state.members)), names(nodes(in: told)))
+    let evidence =
+      if let change = latestChange(node, state.snapshotIndex) {
+        "\(name(node)) reports the members \(shown), but the membership change at index \(change.index) sets "
+          + "them to \(expected)."
+      } else {
+        "\(name(node)) reports the members \(shown), but its log and snapshot contain no membership change, so "
+          + "the members are still \(expected)."
+      }
     return Violation(
-      property: "Members follow the log", section: "Raft thesis, 4.1",
-      evidence:
-        "\(name(node)) shows the members \(names(nodes(in: state.members))), but "
-        + "\(source ?? "no change in its log or snapshot") makes them \(names(nodes(in: told))).",
+      property: "Membership matches the log", section: "Raft thesis, 4.1", evidence: evidence,
       nodes: [node])
   }
 
   private func manyAtOnce(_ node: Int, _ index: Int, _ state: RaftState, _ told: UInt64) -> Violation {
     Violation(
-      property: "One member at a time", section: "Raft thesis, 4.1",
+      property: "A change adds or removes one member", section: "Raft thesis, 4.1",
       evidence:
-        "\(name(node)), leader of term \(state.term), changes the members at index \(index) from "
-        + "\(names(nodes(in: told))) to \(names(nodes(in: state.members))): two majorities need not have a node in "
-        + "common.",
+        "\(name(node)), leader of term \(state.term), changed the members at index \(index) from "
+        + "\(names(nodes(in: told))) to \(names(nodes(in: state.members))). Unless a change adds or "
+        + "removes exactly one member, the old and new majorities may not overlap.",
       nodes: [node])
   }
 }

@@ -26,8 +26,8 @@ extension RaftSafety {
   private func checkTerm(_ node: Int, from before: RaftState, to state: RaftState) throws(Violation) {
     guard state.term < before.term else { return }
     throw Violation(
-      property: "Term never falls", section: "Raft, 5.1",
-      evidence: "\(name(node)) was in term \(before.term) and went back to term \(state.term).", nodes: [node]
+      property: "Term never decreases", section: "Raft, 5.1",
+      evidence: "The term of \(name(node)) decreased from \(before.term) to \(state.term).", nodes: [node]
     )
   }
 
@@ -36,7 +36,7 @@ extension RaftSafety {
     if earlier == state.vote { return }
     guard earlier < 0 else {
       throw Violation(
-        property: "One vote a term", section: "Raft, 5.2",
+        property: "One vote per term", section: "Raft, 5.2",
         evidence:
           "\(name(node)) voted for \(name(earlier)) in term \(state.term), then for \(name(state.vote)) "
           + "in the same term.",
@@ -53,7 +53,7 @@ extension RaftSafety {
       let pair = [min(earlier, node), max(earlier, node)]
       throw Violation(
         property: "Election safety", section: "Raft, Figure 3",
-        evidence: "\(names(pair)) both led term \(term).", nodes: pair)
+        evidence: "\(names(pair)) were both leader in term \(term).", nodes: pair)
     }
     let empty = emptyTerm
     terms[term, default: empty].leader = node
@@ -68,10 +68,11 @@ extension RaftSafety {
     let voters = nodes(in: bits)
     throw Violation(
       property: "Leader without a majority", section: "Raft, 5.2",
-      evidence:
-        "\(name(node)) became leader of term \(term) with \(voters.isEmpty ? "no vote" : "the votes of")"
-        + "\(voters.isEmpty ? "" : " \(names(voters))\(voters.count == 1 ? " alone" : "")"), "
-        + "which is no majority of \(electorate(of: node)).",
+      evidence: voters.isEmpty
+        ? "\(name(node)) became leader of term \(term) without any votes. It needs a majority of "
+          + "\(electorate(of: node))."
+        : "\(name(node)) became leader of term \(term) with votes only from \(names(voters)), which is not a "
+          + "majority of \(electorate(of: node)).",
       nodes: [node])
   }
 
@@ -96,12 +97,12 @@ extension RaftSafety {
   }
 
   private func differentContent(_ node: Int, _ other: Int, _ index: Int, _ term: Int) -> Violation {
-    let place = "at index \(index) and term \(term)"
-    return Violation(
+    Violation(
       property: "Log matching", section: "Raft, Figure 3",
       evidence: node == other
-        ? "\(name(node)) held two different entries \(place), one after the other."
-        : "\(names([min(node, other), max(node, other)])) held different entries \(place).",
+        ? "\(name(node)) replaced its entry at index \(index) with a different entry of the same term \(term)."
+        : "\(names([min(node, other), max(node, other)])) had different entries at index \(index) with the same "
+          + "term \(term).",
       nodes: node == other ? [node] : [min(node, other), max(node, other)])
   }
 
@@ -110,8 +111,9 @@ extension RaftSafety {
   ) -> Violation {
     Violation(
       property: "Log matching", section: "Raft, Figure 3",
-      evidence: "\(name(node)) holds the entry at index \(index) and term \(term) after one of term "
-        + "\(previousTerm), but \(name(Int(known.node))) held it after one of term \(known.previousTerm).",
+      evidence: "On \(name(node)), the entry at index \(index) with term \(term) follows an entry of term "
+        + "\(previousTerm), but on \(name(Int(known.node))) it followed an entry of term "
+        + "\(known.previousTerm).",
       nodes: [node, Int(known.node)])
   }
 
@@ -140,7 +142,7 @@ extension RaftSafety {
       return
     }
     throw Violation(
-      property: "Committed entries stay", section: "Raft, 5.3",
+      property: "Committed entries are never lost", section: "Raft, 5.3",
       evidence:
         "\(name(node)) removed the entry of term \(entry.mark.term) at index \(index) from its log, although it is "
         + "committed.",
@@ -162,12 +164,13 @@ extension RaftSafety {
   }
 
   private func lostByLeader(_ node: Int, _ index: Int, _ term: Int) -> Violation {
-    let what = index <= logs[node].count ? "replaced" : "removed"
-    return Violation(
+    Violation(
       property: "Leader append-only", section: "Raft, Figure 3",
-      evidence:
-        "\(name(node)), leader of term \(term), \(what) the entry of term \(members[node].lostTerm) at index "
-        + "\(index) in its own log.",
+      evidence: index <= logs[node].count
+        ? "\(name(node)), leader of term \(term), replaced the entry of term \(members[node].lostTerm) at index "
+          + "\(index) in its own log."
+        : "\(name(node)), leader of term \(term), removed the entry of term \(members[node].lostTerm) at index "
+          + "\(index) from its own log.",
       nodes: [node])
   }
 
@@ -197,17 +200,17 @@ extension RaftSafety {
 
   private func commitFell(_ node: Int, _ before: RaftState, _ state: RaftState) -> Violation {
     Violation(
-      property: "Commit index never falls", section: "Raft, Figure 2",
-      evidence: "\(name(node)) had committed up to index \(before.commitIndex) and went back to "
-        + "\(state.commitIndex) without a restart.",
+      property: "Commit index never decreases", section: "Raft, Figure 2",
+      evidence: "\(name(node)) had committed up to index \(before.commitIndex), but its commit index "
+        + "decreased to \(state.commitIndex) without a restart.",
       nodes: [node])
   }
 
   private func commitPastEnd(_ node: Int, _ state: RaftState) -> Violation {
     let end = max(logs[node].count, state.snapshotIndex)
     return Violation(
-      property: "Committed entries stay", section: "Raft, 5.3",
-      evidence: "\(name(node)) shows commit index \(state.commitIndex), but its log ends at index \(end).",
+      property: "Committed entries are never lost", section: "Raft, 5.3",
+      evidence: "\(name(node)) reports commit index \(state.commitIndex), but its log ends at index \(end).",
       nodes: [node])
   }
 
@@ -215,7 +218,7 @@ extension RaftSafety {
     if index > highestIndex + Self.indexSlack {
       throw Violation(
         property: "Consecutive indices", section: "Raft, 7",
-        evidence: "\(name(node)) shows a snapshot up to index \(index), but no log went further than index "
+        evidence: "\(name(node)) reports a snapshot up to index \(index), but no log has grown past index "
           + "\(highestIndex) yet.",
         nodes: [node])
     }
@@ -267,12 +270,14 @@ extension RaftSafety {
     let holding = nodes(in: holders(of: own, at: index))
     let claim =
       index <= state.snapshotIndex
-      ? "\(name(node)), in term \(state.term), has the uncommitted index \(index) in its snapshot"
-      : "\(name(node)), in term \(state.term), counts the entry of term \(own.term) at index \(index) as committed"
+      ? "\(name(node)), in term \(state.term), included the uncommitted index \(index) in its "
+        + "snapshot."
+      : "\(name(node)), in term \(state.term), marked the entry of term \(own.term) at index "
+        + "\(index) as committed."
     return Violation(
       property: "Commit needs a majority", section: "Raft, 5.3",
-      evidence: "\(claim), but only \(names(holding)) hold\(holding.count == 1 ? "s" : "") it, which is no "
-        + "majority of \(electorate(of: node)).",
+      evidence: "\(claim) The entry is stored only on \(names(holding)), which is not a majority of "
+        + "\(electorate(of: node)).",
       nodes: [node])
   }
 
@@ -287,12 +292,12 @@ extension RaftSafety {
     let held =
       own == .unseen
       ? "no entry"
-      : own.term == committed.term ? "another entry of that term" : "an entry of term \(own.term)"
+      : own.term == committed.term ? "a different entry of the same term" : "an entry of term \(own.term)"
     throw Violation(
-      property: "Committed entries stay", section: "Raft, 5.4",
+      property: "Committed entries are never lost", section: "Raft, 5.4",
       evidence:
-        "\(name(node)) counts index \(index) as committed and holds \(held) there, but the entry committed "
-        + "there is of term \(committed.term).",
+        "\(name(node)) treats index \(index) as committed and has \(held) there, but the committed "
+        + "entry at that index has term \(committed.term).",
       nodes: [node])
   }
 
@@ -310,8 +315,8 @@ extension RaftSafety {
   private func leaderLacks(_ node: Int, _ index: Int, _ mark: EntryMark, _ shownTerm: Int) -> Violation {
     Violation(
       property: "Leader completeness", section: "Raft, Figure 3",
-      evidence: "\(name(node)) leads term \(members[node].shown.term), but its log lacks the entry of term "
-        + "\(mark.term) at index \(index), which was committed in term \(shownTerm).",
+      evidence: "\(name(node)) is leader of term \(members[node].shown.term), but its log lacks the entry of "
+        + "term \(mark.term) at index \(index), which was committed in term \(shownTerm).",
       nodes: [node])
   }
 
@@ -320,47 +325,49 @@ extension RaftSafety {
   func checkOrder(_ node: Int, _ index: Int) throws(Violation) {
     let last = members[node].lastApplied
     guard index == max(last, 0) + 1 else {
-      throw appliedOutOfOrder(node, "applied index \(index)")
+      throw appliedOutOfOrder(node, "\(name(node)) applied index \(index).")
     }
     if last < 0, members[node].snapshotAtBoot > 0 {
       throw Violation(
-        property: "Applied from a compacted log", section: "Raft, 7",
+        property: "The snapshot is restored before applying", section: "Raft, 7",
         evidence:
-          "\(name(node)) applied index 1 after its restart without restoring the snapshot that its log starts "
-          + "from, which covers indices 1 to \(members[node].snapshotAtBoot).",
+          "\(name(node)) applied index 1 after a restart without first restoring its snapshot, which "
+          + "covers indices 1 to \(members[node].snapshotAtBoot).",
         nodes: [node])
     }
   }
 
   func checkRestoreOrder(_ node: Int, _ index: Int) throws(Violation) {
     guard index >= max(members[node].lastApplied, 0) else {
-      throw appliedOutOfOrder(node, "restored a snapshot up to index \(index)")
+      throw appliedOutOfOrder(node, "\(name(node)) restored a snapshot up to index \(index).")
     }
     guard index <= highestCommitted else {
-      throw appliedTooEarly(node, "restored a snapshot up to index \(index)")
+      throw appliedTooEarly(node, "\(name(node)) restored a snapshot up to index \(index).")
     }
   }
 
   private func appliedOutOfOrder(_ node: Int, _ what: String) -> Violation {
     let last = members[node].lastApplied
-    let before = last < 0 ? "as the first after its start" : "after index \(last)"
     return Violation(
-      property: "Applied in order", section: "Raft, 5.3",
-      evidence: "\(name(node)) \(what) \(before), where index \(max(last, 0) + 1) was due.", nodes: [node])
+      property: "Entries are applied in order", section: "Raft, 5.3",
+      evidence: last < 0
+        ? "\(what) It had applied nothing since it started, so index 1 must come next."
+        : "\(what) It had applied up to index \(last), so index \(last + 1) must come next.",
+      nodes: [node])
   }
 
   func checkCommittedFirst(_ node: Int, _ index: Int) throws(Violation) {
     guard index <= highestCommitted, index <= members[node].shown.commitIndex else {
-      throw appliedTooEarly(node, "applied index \(index)")
+      throw appliedTooEarly(node, "\(name(node)) applied index \(index).")
     }
   }
 
   private func appliedTooEarly(_ node: Int, _ what: String) -> Violation {
     Violation(
-      property: "Applied before committed", section: "Raft, 5.3",
+      property: "Only committed entries are applied", section: "Raft, 5.3",
       evidence:
-        "\(name(node)) \(what), but its commit index was \(members[node].shown.commitIndex), and the cluster "
-        + "had committed up to index \(highestCommitted).",
+        "\(what) Its commit index was only \(members[node].shown.commitIndex), and the cluster had "
+        + "committed up to index \(highestCommitted).",
       nodes: [node])
   }
 
@@ -372,8 +379,8 @@ extension RaftSafety {
       throw Violation(
         property: "State machine safety", section: "Raft, Figure 3",
         evidence:
-          "\(name(node)) applied an entry of term \(term) at index \(index), where the committed entry is of "
-          + "term \(committed.term).",
+          "\(name(node)) applied an entry of term \(term) at index \(index), but the committed entry "
+          + "at that index has term \(committed.term).",
         nodes: [node])
     }
     while appliedEntries.count < index {

@@ -31,7 +31,8 @@ public struct RaftSafety: Sendable {
   public init(nodes: Int, firstMembers: Int? = nil) {
     let firstMembers = firstMembers ?? nodes
     precondition((1...64).contains(nodes), "A cluster has 1 to 64 nodes.")
-    precondition((1...nodes).contains(firstMembers), "The first members are some of the nodes.")
+    precondition(
+      (1...nodes).contains(firstMembers), "The initial members must be a non-empty subset of the nodes.")
     self.nodes = nodes
     self.firstMembers = UInt64.max >> UInt64(64 - firstMembers)
     members = ContiguousArray(repeating: Member(), count: nodes)
@@ -247,7 +248,7 @@ public struct RaftSafety: Sendable {
     guard first >= 1, first <= highestIndex + Self.indexSlack else {
       throw Violation(
         property: "Consecutive indices", section: "Raft, 5.3",
-        evidence: "\(name(node)) shows log entries from index \(first), but no log went further than index "
+        evidence: "\(name(node)) reports log entries from index \(first), but no log has grown past index "
           + "\(highestIndex) yet. Indices start at 1 and have no gaps.",
         nodes: [node])
     }

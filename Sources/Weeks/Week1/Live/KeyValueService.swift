@@ -9,7 +9,7 @@ public final class KeyValueService: LiveService {
   public let program = "key-value"
   public let ordinaryNodes = 5
   public let pageOperations = ["get", "put", "append", "delete"]
-  public let writeConfirmation = "done. A majority has it on disk."
+  public let writeConfirmation = "done. A majority has persisted the write."
   public let fieldNames = RaftStatus.fieldNames
 
   private let ledger = ClientLedger<KeyValueInput, KeyValueOutput> { history in
@@ -20,8 +20,8 @@ public final class KeyValueService: LiveService {
       switch output {
       case .value(let value): model.describe(state: value)
       case .done: "done"
-      case .swapped(let swapped): swapped ? "done" : "it held something else"
-      case nil: "no answer"
+      case .swapped(let swapped): swapped ? "done" : "the key had a different value"
+      case nil: "no reply"
       }
     return (model.describe(input), answer)
   }
@@ -49,10 +49,10 @@ public final class KeyValueService: LiveService {
     let (role, term) = (RaftStatus.Field.role.rawValue, RaftStatus.Field.term.rawValue)
     guard before[role] != now[role] else { return nil }
     switch RaftStatus.Role(rawValue: now[role]) {
-    case .leader: return "leads term \(now[term])"
-    case .candidate: return "stands for election in term \(now[term])"
+    case .leader: return "becomes leader of term \(now[term])"
+    case .candidate: return "starts an election in term \(now[term])"
     case .follower where before[role] == RaftStatus.Role.leader.rawValue:
-      return "steps down, in term \(now[term])"
+      return "steps down in term \(now[term])"
     case .follower, nil: return nil
     }
   }
@@ -80,14 +80,14 @@ public final class KeyValueService: LiveService {
       return request.method == .GET ? status(of: node, in: cluster) : .notAllowed("GET")
     }
     guard request.path.hasPrefix("/kv/"), let key = request.decoded(request.path.dropFirst(4)), !key.isEmpty
-    else { return .problem(.notFound, "there is /status and /kv/KEY, not \(request.path)") }
+    else { return .problem(.notFound, "unknown path \(request.path): use /status or /kv/KEY") }
     let operation: KeyValueOperation
     switch request.method {
     case .GET: operation = .get(key)
     case .DELETE: operation = .delete(key)
     case .PUT, .POST:
       guard let value = String(validating: request.body, as: UTF8.self) else {
-        return .problem(.badRequest, "a value is text in UTF-8")
+        return .problem(.badRequest, "the value must be UTF-8 text")
       }
       if request.method == .POST {
         operation = .append(key, value)
@@ -125,16 +125,17 @@ public final class KeyValueService: LiveService {
       ledger.end(open, .failed)
       guard let hint, cluster.node(numbered: hint.number) != nil, hint.number != node else {
         return .problem(
-          .serviceUnavailable, "n\(node) does not lead, and knows no leader: ask again", retry: true)
+          .serviceUnavailable, "n\(node) is not the leader and knows of no leader: try again", retry: true)
       }
-      return .redirect(to: hint.number, "n\(node) does not lead: ask n\(hint.number)")
+      return .redirect(to: hint.number, "n\(node) is not the leader: try n\(hint.number)")
     case .unknown, .stale, nil:
       ledger.end(open, .unknown)
       return .problem(
-        .gatewayTimeout, "n\(node) took it in and does not say what became of it: it may take effect or not")
+        .gatewayTimeout,
+        "n\(node) received the request but did not report the outcome: it may or may not take effect")
     case .value, .done, .swapped:
       ledger.end(open, .unknown)
-      return .problem(.badGateway, "n\(node) answered something else than it was asked")
+      return .problem(.badGateway, "n\(node) sent the wrong type of reply for this request")
     }
   }
 
@@ -143,7 +144,7 @@ public final class KeyValueService: LiveService {
     case .value(let value?): .text(value)
     case .value(nil): .problem(.notFound, "there is no such key")
     case .done, .swapped(true): .done
-    case .swapped(false): .problem(.preconditionFailed, "the key holds something else")
+    case .swapped(false): .problem(.preconditionFailed, "the key does not have the expected value")
     }
   }
 

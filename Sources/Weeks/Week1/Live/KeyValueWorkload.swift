@@ -141,7 +141,8 @@ final class KeyValueWorkload: ChaosWorkload {
       return .violated(
         Violation(
           property: "No progress: a key cannot be read", section: "Raft, 8",
-          evidence: "Every node runs, no link is hurt, and \(prefix)\(key) was not answered."))
+          evidence: "All nodes are running and no link has a fault, but a read of \(prefix)\(key) did not "
+            + "complete."))
     }
     do { return Linearizability(KeyValueModel()).check(try History(operations.withLock { $0 })) } catch {
       return .undecided(reason: "\(error)")

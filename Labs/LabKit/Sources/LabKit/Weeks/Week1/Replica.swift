@@ -87,7 +87,8 @@ public struct Replica<Consensus: RaftNode>: Node {
       case .restored(let index, let snapshot):
         guard let restored = Ledger(snapshot: snapshot) else {
           fatalError(
-            "the node restored \(snapshot.count) bytes up to index \(index) that are no snapshot of the ledger"
+            "the node restored a snapshot of \(snapshot.count) bytes up to index \(index) that is not "
+              + "valid. Output exactly the bytes that were passed to compact(upTo:snapshot:)."
           )
         }
         ledger = restored
