@@ -6,22 +6,22 @@ public struct HashRing: Placement {
 
   public init(hash: PlacementHash) { self.hash = hash }
 
-  /// A node comes, or has another weight from now on.
+  /// Adds a node, or changes its weight if it is already present.
   public mutating func add(_ node: NodeID, weight: Int) {
     notImplemented()
   }
 
-  /// A node goes. Nothing happens if it is not there.
+  /// Removes a node. Does nothing if it is not present.
   public mutating func remove(_ node: NodeID) {
     notImplemented()
   }
 
-  /// The node that a key belongs to; nil if there is no node.
+  /// The node that owns a key, or nil if the ring is empty.
   public func owner(of key: String) -> NodeID? {
     notImplemented()
   }
 
-  /// The `count` nodes that hold a key's replicas, each once, the owner first; all nodes if there are fewer.
+  /// The `count` distinct nodes that hold a key's replicas, the owner first; all nodes if there are fewer.
   public func preferenceList(for key: String, count: Int) -> [NodeID] {
     notImplemented()
   }

@@ -1,6 +1,6 @@
 import LabKit
 
-/// A stamp of a hybrid logical clock: a reading of a wall clock, and a counter for the events that share it.
+/// A hybrid timestamp: a wall clock reading, and a counter that orders events with the same reading.
 public struct HybridTime: HybridTimestamp {
   public let physical: Int
   public let counter: Int
@@ -14,12 +14,12 @@ public struct HybridTime: HybridTimestamp {
 public struct HybridClock: HybridClocking {
   public init() {}
 
-  /// This process takes a step or sends a message. `wall` is what the wall clock says now, in milliseconds.
+  /// Returns the timestamp of a local or send event. `wall` is the current wall clock, in milliseconds.
   public mutating func tick(wall: Int) -> HybridTime {
     notImplemented()
   }
 
-  /// A message arrives that was sent at `timestamp`. Returns the arrival's own stamp.
+  /// Returns the timestamp of receiving a message that was sent at `timestamp`.
   public mutating func receive(_ timestamp: HybridTime, wall: Int) -> HybridTime {
     notImplemented()
   }

@@ -1,18 +1,18 @@
 import LabKit
 
-/// A Lamport clock (Lamport, 1978): a cause has a smaller time than its effect.
+/// A Lamport clock (Lamport, 1978): a cause has a smaller timestamp than its effect.
 public struct LamportClock: LamportClocking {
-  /// The time of the latest event.
+  /// The timestamp of the latest event.
   private(set) var time = 0
 
   public init() {}
 
-  /// This process takes a step or sends a message. Returns the event's time.
+  /// Counts a local or send event, and returns its timestamp.
   public mutating func tick() -> Int {
     notImplemented()
   }
 
-  /// A message arrives that was sent at `time`. Returns the arrival's own time.
+  /// Counts the receipt of a message that was sent at `time`, and returns the receive event's timestamp.
   public mutating func receive(_ time: Int) -> Int {
     notImplemented()
   }

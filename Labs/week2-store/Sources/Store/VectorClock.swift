@@ -1,28 +1,29 @@
 import LabKit
 
-/// A vector clock (Fidge, 1988; Mattern, 1989): how many events of each process are known. It is its own stamp.
+/// A vector clock (Fidge, 1988; Mattern, 1989): how many events of each process are known. The clock's value
+/// is also the timestamp.
 public struct VectorClock: VectorClocking {
-  /// The events known of each process; of one that is not among them, none.
+  /// The number of known events per process. A missing process counts as 0.
   private(set) var counts: [ProcessID: Int] = [:]
 
   public init() {}
 
-  /// `process`, whose clock this is, takes a step or sends a message.
+  /// Counts a local or send event of `process`, the owner of this clock.
   public mutating func tick(at process: ProcessID) {
     notImplemented()
   }
 
-  /// Takes in all that `other` knows. This is no event.
+  /// Adds everything that `other` knows, without counting an event.
   public mutating func merge(_ other: VectorClock) {
     notImplemented()
   }
 
-  /// A message with the stamp `other` arrives at `process`, whose clock this is.
+  /// Counts the receipt of a message with the timestamp `other` by `process`, the owner of this clock.
   public mutating func receive(_ other: VectorClock, at process: ProcessID) {
     notImplemented()
   }
 
-  /// How this stamp lies to another: before, after, equal, or concurrent.
+  /// Whether this timestamp is before, after, equal to or concurrent with `other`.
   public func compared(to other: VectorClock) -> CausalOrder {
     notImplemented()
   }

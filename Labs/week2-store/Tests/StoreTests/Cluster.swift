@@ -2,7 +2,7 @@ import LabKit
 import Store
 import Testing
 
-/// Your store in a simulated world. One seed gives one run.
+/// Your store in the simulator. The same seed always gives the same run.
 final class Cluster {
   let world: World<Message>
   let nodes: ClosedRange<Int>
@@ -10,7 +10,7 @@ final class Cluster {
   private var contexts: [String: CausalContext] = [:]
   private var reader = TraceReader()
 
-  /// Starts `count` nodes at one instant.
+  /// Starts `count` nodes at the same instant.
   init(_ count: Int, seed: UInt64 = 1) throws {
     world = World(StoreServer.self, count: count, seed: seed)
     nodes = 1...count
@@ -19,10 +19,10 @@ final class Cluster {
 
   func boot(_ node: Int) throws { try world.perform(.boot(node: node)) }
 
-  /// What the node knew is gone; what it persisted stays.
+  /// Crashes a node: it loses its memory and keeps what it persisted.
   func crash(_ node: Int) throws { try world.perform(.crash(node: node)) }
 
-  /// Lets no message reach the node or leave it.
+  /// Blocks all messages to and from the node, or unblocks them if `isCut` is false.
   func cut(_ node: Int, _ isCut: Bool = true) throws {
     for other in nodes where other != node {
       try world.perform(.cut(from: node, to: other, isCut))
@@ -30,7 +30,7 @@ final class Cluster {
     }
   }
 
-  /// The node as it is now, or nil if it is down: look into your own fields.
+  /// The node's current state, for inspecting your own fields; nil if it is down.
   func node(_ node: Int) -> StoreServer? { world.node(NodeID(node)) }
 
   func advance(milliseconds: Int) throws { _ = try world.advance(until: world.now + milliseconds * 1_000) }
@@ -41,7 +41,7 @@ final class Cluster {
     return nodes.map(\.number)
   }
 
-  /// Asks a node, and returns its answer; nil if it gives none within three seconds.
+  /// Sends a request to a node and returns the reply, or nil if there is none within three seconds.
   func ask(_ request: StoreRequest, _ node: Int) throws -> StoreReply? {
     requests += 1
     try world.perform(
@@ -64,7 +64,7 @@ final class Cluster {
     return found
   }
 
-  /// Reads a key through a node, and keeps the context for a write that follows. nil: it failed.
+  /// Reads a key through a node and saves the context for the next write. Returns nil if the read failed.
   @discardableResult
   func get(_ key: String, r: Int = 2, through node: Int) throws -> [String?]? {
     guard case .found(let versions, let context)? = try ask(.get(key, .strict(r)), node) else { return nil }
@@ -72,7 +72,8 @@ final class Cluster {
     return versions.map(\.value)
   }
 
-  /// Writes a key through a node, with the context of the last read unless that is to be forgotten; nil deletes it.
+  /// Writes a key through a node, with the context of the last read unless `forgetting` is true. A nil value
+  /// deletes the key.
   @discardableResult
   func put(
     _ key: String, _ value: String?, w: Int = 2, sloppy: Bool = false, forgetting: Bool = false,

@@ -2,8 +2,8 @@ import LabKit
 import Store
 import Testing
 
-// A test a rule, to begin with; add your own. What is tested here are plain values, so that a breakpoint in them works.
-// What you have not written yet stops the run and is named.
+// One test per rule to start with; add your own. The tests call your code directly, so breakpoints work.
+// A function that you have not written yet stops the run and prints its name.
 //
 //     swift test --filter Stage2A
 
@@ -16,7 +16,7 @@ extension FirstSteps {
     private let first = ProcessID(node: 1)
     private let second = ProcessID(node: 2)
 
-    @Test("a message that arrives was sent earlier, by the Lamport clocks of both")
+    @Test("a receive event has a greater Lamport timestamp than its send event")
     func lamport() {
       var (sender, receiver) = (LamportClock(), LamportClock())
       for _ in 1...5 { _ = sender.tick() }
@@ -24,7 +24,7 @@ extension FirstSteps {
       #expect(receiver.receive(sent) > sent)
     }
 
-    @Test("two who have not heard of each other are concurrent, by their vector clocks")
+    @Test("events of processes that have not communicated have concurrent vector clocks")
     func concurrent() {
       var (left, right) = (VectorClock(), VectorClock())
       left.tick(at: first)
@@ -35,7 +35,7 @@ extension FirstSteps {
       #expect(right.compared(to: left) == .after)
     }
 
-    @Test("a hybrid clock goes on where the wall clock jumps back")
+    @Test("a hybrid clock keeps increasing when the wall clock jumps back")
     func hybrid() {
       var clock = HybridClock()
       let before = clock.tick(wall: 1_000)
@@ -53,7 +53,7 @@ extension FirstSteps {
       return ring
     }
 
-    @Test("three replicas lie on three nodes, the owner first")
+    @Test("three replicas are on three distinct nodes, the owner first")
     func replicas() {
       let ring = ring(of: [1, 2, 3, 4, 5])
       for number in 1...100 {
@@ -63,7 +63,7 @@ extension FirstSteps {
       }
     }
 
-    @Test("a key keeps its owner when another node goes")
+    @Test("a key keeps its owner when another node leaves")
     func removal() {
       let whole = ring(of: [1, 2, 3, 4, 5])
       var rest = whole
@@ -78,7 +78,7 @@ extension FirstSteps {
 
   @Suite("2C")
   struct Stage2C {
-    @Test("what is written through one node is read through another")
+    @Test("a write through one node can be read through another")
     func anyNode() throws {
       let cluster = try Cluster(5)
       for node in cluster.nodes {
@@ -88,7 +88,7 @@ extension FirstSteps {
       }
     }
 
-    @Test("a write that asks for three replicas is not stored where one is out of reach")
+    @Test("a write with W = 3 is not acknowledged if one replica is unreachable")
     func quorum() throws {
       let cluster = try Cluster(3)
       try cluster.cut(3)
@@ -97,7 +97,7 @@ extension FirstSteps {
       #expect(try cluster.get("tea", r: 2, through: 1) == ["cup"])
     }
 
-    @Test("a node that crashes and starts again still holds what it held")
+    @Test("a node keeps its records across a crash and restart")
     func restart() throws {
       let cluster = try Cluster(3)
       try cluster.put("tea", "cup", w: 3, through: 1)
@@ -111,7 +111,7 @@ extension FirstSteps {
 
   @Suite("2D")
   struct Stage2D {
-    @Test("two writes that did not know of each other stay both, until somebody has read them")
+    @Test("concurrent writes remain siblings until a client that read both replaces them")
     func siblings() throws {
       let cluster = try Cluster(3)
       try cluster.put("tea", "cup", forgetting: true, through: 1)
@@ -121,7 +121,7 @@ extension FirstSteps {
       #expect(try cluster.get("tea", through: 1) == ["both"])
     }
 
-    @Test("a replica that was away knows, some time after a read, what the others know")
+    @Test("a read repairs a replica that missed a write")
     func repair() throws {
       let cluster = try Cluster(3)
       try cluster.cut(3)
@@ -134,7 +134,7 @@ extension FirstSteps {
       #expect(try cluster.get("tea", r: 1, through: 3) == ["cup"])
     }
 
-    @Test("carts that are merged hold what was added to either")
+    @Test("a merged cart contains the items added to either version")
     func carts() {
       var (left, right) = (Cart(), Cart())
       left.add("tea")
@@ -148,7 +148,7 @@ extension FirstSteps {
 
   @Suite("2E")
   struct Stage2E {
-    @Test("where all replicas are out of reach others stand in, and hand on what they kept")
+    @Test("fallback replicas store a write when all replicas are unreachable, and hand it off later")
     func standIns() throws {
       let cluster = try Cluster(5)
       let replicas = try cluster.replicas(of: "tea")
@@ -165,7 +165,7 @@ extension FirstSteps {
       }
     }
 
-    @Test("replicas that nobody reads come to agree")
+    @Test("replicas converge without any reads")
     func agreement() throws {
       let cluster = try Cluster(3)
       try cluster.cut(3)
