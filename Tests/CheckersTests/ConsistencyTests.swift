@@ -262,15 +262,17 @@ struct ConvergenceTests {
   func differ() {
     #expect(
       evidence(check([["x": "1"], ["x": "1"], ["x": "2"]]))
-        == #"n1 and n2 hold x = "1" and n3 holds x = "2"."#)
-    #expect(evidence(check([["x": "1"], [:]])) == #"n1 holds x = "1" and n2 holds no x."#)
+        == #"The replicas must agree on key x, but they differ (n1 and n2: "1"; n3: "2")."#)
+    #expect(
+      evidence(check([["x": "1"], [:]]))
+        == #"The replicas must agree on key x, but they differ (n1: "1"; n2: no value)."#)
   }
 
   @Test("breaks where replicas agree on what nobody wrote")
   func unwritten() {
     #expect(
       evidence(check([["x": "3"], ["x": "3"]], written: ["x": ["1"]]))
-        == #"n1 holds x = "3", which nobody wrote."#)
+        == #"n1 holds "3" for key x, but no client wrote that value."#)
   }
 }
 

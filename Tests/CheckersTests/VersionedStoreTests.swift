@@ -79,12 +79,12 @@ struct VersionedStoreTests {
     var teller = Teller()
     teller.write("tea")
     teller.read()
-    #expect(teller.broken() == "Acknowledged writes are read")
-    #expect(teller.broken(.lastWriterWins) == "Acknowledged writes are read")
+    #expect(teller.broken() == "Reads see acknowledged writes")
+    #expect(teller.broken(.lastWriterWins) == "Reads see acknowledged writes")
     teller.history.reads[0].quorum = 1
     #expect(teller.verdict() == .holds)
     teller.history.reads[0].quorum = nil
-    #expect(teller.broken() == "Acknowledged writes are read")
+    #expect(teller.broken() == "Reads see acknowledged writes")
   }
 
   @Test(
@@ -95,7 +95,7 @@ struct VersionedStoreTests {
     let second = teller.write("soap", client: 2)
     teller.read(second)
     #expect(teller.verdict(.lastWriterWins) == .holds)
-    #expect(teller.broken(.siblings) == "Acknowledged writes are read")
+    #expect(teller.broken(.siblings) == "Reads see acknowledged writes")
   }
 
   @Test("a client's own later write may take the place of its earlier one")
@@ -122,7 +122,7 @@ struct VersionedStoreTests {
     other.write("soap", client: 1)
     let fourth = other.write("salt", client: 2, knowing: other.read("c1.2"))
     other.read(fourth)
-    #expect(other.broken() == "Acknowledged writes are read")
+    #expect(other.broken() == "Reads see acknowledged writes")
   }
 
   @Test("where the last writer wins, a write does not lose to what its client had read")
@@ -132,7 +132,7 @@ struct VersionedStoreTests {
     let read = teller.read(first)
     teller.write("soap", client: 2, knowing: read)
     teller.read(first)
-    #expect(teller.broken(.lastWriterWins) == "No superseded version comes back")
+    #expect(teller.broken(.lastWriterWins) == "Superseded versions do not reappear")
   }
 
   @Test("a write that was sent twice is no sibling of itself")
@@ -140,7 +140,7 @@ struct VersionedStoreTests {
     var teller = Teller()
     let tea = teller.write("tea")
     teller.read(tea, tea)
-    #expect(teller.broken() == "A write is one version")
+    #expect(teller.broken() == "One write creates one version")
   }
 
   @Test("a version never stands beside one that supersedes it, however few replicas answer")
@@ -150,7 +150,7 @@ struct VersionedStoreTests {
     let read = teller.read(first)
     let second = teller.write("soap", client: 2, knowing: read, isAcknowledged: false)
     teller.read(first, second, quorum: 1)
-    #expect(teller.broken() == "A version goes when it is superseded")
+    #expect(teller.broken() == "A superseded version is not a sibling")
     // A write that was sent twice may take effect twice.
     teller.history.writes[0].isRepeated = true
     #expect(teller.verdict() == .holds)
@@ -163,7 +163,7 @@ struct VersionedStoreTests {
     let second = teller.write("soap", client: 2, knowing: teller.read(first))
     teller.write("salt", client: 3, knowing: teller.read(second))
     teller.read(first)
-    #expect(teller.broken() == "No superseded version comes back")
+    #expect(teller.broken() == "Superseded versions do not reappear")
   }
 
   @Test("a deletion may be left out of what is read, and what it deleted may not return")
@@ -174,7 +174,7 @@ struct VersionedStoreTests {
     teller.read()
     #expect(teller.verdict() == .holds)
     teller.read(first)
-    #expect(teller.broken() == "No superseded version comes back")
+    #expect(teller.broken() == "Superseded versions do not reappear")
   }
 
   @Test("a deletion by somebody who had not read a version does not excuse its loss")
@@ -183,7 +183,7 @@ struct VersionedStoreTests {
     teller.write("tea", client: 1)
     teller.write(nil, client: 2)
     teller.read()
-    #expect(teller.broken(.siblings) == "Acknowledged writes are read")
+    #expect(teller.broken(.siblings) == "Reads see acknowledged writes")
     #expect(teller.verdict(.lastWriterWins) == .holds)
   }
 
@@ -202,7 +202,7 @@ struct VersionedStoreTests {
     teller.read(failed)
     #expect(teller.verdict() == .holds)
     teller.history.writes[0].hasFailed = true
-    #expect(teller.broken() == "A failed write never happens")
+    #expect(teller.broken() == "A failed write never takes effect")
   }
 
   // MARK: Random histories
@@ -248,7 +248,7 @@ struct VersionedStoreTests {
       var lossy = ideal
       if let lost = values.first {
         lossy.teller.read(lossy.present.filter { $0 != lost }, quorum: 3)
-        #expect(lossy.teller.broken() == "Acknowledged writes are read", "seed \(seed)")
+        #expect(lossy.teller.broken() == "Reads see acknowledged writes", "seed \(seed)")
         lies += 1
       }
       var haunted = ideal

@@ -68,10 +68,10 @@ struct StoreWordsTests {
   @Test("a clock's requests and stamps are told in words")
   func clocks() throws {
     let words = try words(LamportProbe<ToyClock>.self, [ClockRequest.step, .send(to: NodeID(2))])
-    #expect(words.contains("client 1 asks n1: take a step"))
+    #expect(words.contains("client 1 asks n1: take a local step"))
     #expect(words.contains("client 1 asks n1: send a message to n2"))
-    #expect(words.contains("announce step stamped (1), wall clock 17"))
-    #expect(words.contains("announce arrival stamped (3), wall clock 17"))
+    #expect(words.contains("output local step with timestamp (1), wall clock 17"))
+    #expect(words.contains("output receive event with timestamp (3), wall clock 17"))
   }
 
   @Test("what a vector clock counts is told in the order of its processes")
@@ -104,7 +104,9 @@ struct StoreWordsTests {
     let requests = ["k22", "a/k2", "k2", "k1", "k2"].map { StoreRequest.locate($0) }
     let picture = try picture(ToyStore.self, requests, evidence: "Of k2, n1 says nothing; k9 is lost.")
     let named = try #require(picture.violation.named)
-    let words = ["client 1 asks n1: where does k2 lie?", "client 1 asks n1: where does k1 lie?"]
+    let words = [
+      "client 1 asks n1: locate the replicas of k2", "client 1 asks n1: locate the replicas of k1",
+    ]
     #expect(named.map { picture.events[$0].words } == words)
     #expect(picture.violation.decisive.contains(named[0]))
     #expect(try self.picture(ToyStore.self, requests, evidence: "n1 says nothing.").violation.named == nil)
@@ -120,8 +122,8 @@ struct StoreWordsTests {
         .remove(NodeID(7)),
       ])
     #expect(words.contains("client 1 asks n1: add n7, weight 2"))
-    #expect(words.contains("client 1 asks n1: the owners of 5 keys"))
-    #expect(words.contains("n7; n7; n7; … 5 in all"))
+    #expect(words.contains("client 1 asks n1: get the owners of 5 keys"))
+    #expect(words.contains("n7; n7; n7; … 5 in total"))
     #expect(words.contains("client 1 asks n1: remove n7"))
   }
 
@@ -151,12 +153,12 @@ struct StoreWordsTests {
         StoreRequest.put("tea", version, .none, .sloppy(2)), .get("tea", .strict(3)), .locate("tea"),
         .view(MembershipView(number: 7, members: [1, 2], next: [1, 3])), .get("tea", .linearizable),
       ])
-    #expect(words.contains("client 1 asks n1: put tea as c1.4, W = 2, sloppy, without a context"))
+    #expect(words.contains("client 1 asks n1: put tea as c1.4, W = 2, sloppy quorum, without a context"))
     #expect(words.contains("unknown"))
     #expect(words.contains("get tea, R = 3"))
-    #expect(words.contains("found c3.2, a deletion"))
-    #expect(words.contains("on n2 n1"))
-    #expect(words.contains("view 7: n1 n2, next n1 n3"))
+    #expect(words.contains("found versions c3.2 (a deletion)"))
+    #expect(words.contains("the replicas are n2 n1"))
+    #expect(words.contains("view 7: members n1 n2, next members n1 n3"))
     #expect(words.contains("view 7 is settled"))
     #expect(words.contains("get tea, linearizable"))
   }

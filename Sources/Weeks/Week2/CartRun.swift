@@ -52,22 +52,26 @@ final class CartRun {
     where !items.contains(addition.item) && !removed.contains(addition.item) {
       throw broken(
         "No added item is lost",
-        "\"\(addition.item)\" had been added, and nobody who knew that had removed it; \(merged) merged is \(shown(items))"
+        "Merging \(merged) gave \(shown(items)), which lacks \"\(addition.item)\". That item must "
+          + "stay, because it was added and no client that saw the addition removed it."
       )
     }
     for item in added where !items.contains(item) && !removed.contains(item) {
       throw broken(
-        "No added item is lost", "\"\(item)\" was added to \(merged), which is \(shown(items)) now")
+        "No added item is lost",
+        "Adding \"\(item)\" to \(merged) gave \(shown(items)), which lacks that item.")
     }
     for item in removed where items.contains(item) {
       throw broken(
-        "What is removed is gone", "\"\(item)\" was removed from \(merged), which is \(shown(items)) now")
+        "A removed item leaves the cart",
+        "Removing \"\(item)\" from \(merged) gave \(shown(items)), which still contains that item.")
     }
     for item in items.sorted()
     where !added.contains(item) && !known.contains(where: { $0.items.contains(item) }) {
       throw broken(
-        "A removed item returns from a concurrent version alone",
-        "none of \(merged) holds \"\(item)\"; merged they are \(shown(items))")
+        "Merging adds no items of its own",
+        "Merging \(merged) gave \(shown(items)), but none of the merged versions contains "
+          + "\"\(item)\".")
     }
     var additions = all
     for item in added where !removed.contains(item) { additions.insert(addition(of: item)) }
@@ -85,8 +89,10 @@ final class CartRun {
     let words = list(other.compactMap { versions[$0]?.words })
     guard first.items == second.items else {
       throw broken(
-        "Merging is commutative, associative and idempotent",
-        "\(list(parents.compactMap { versions[$0]?.words })) merge to \(shown(Set(first.items))), and \(words) to \(shown(Set(second.items)))"
+        "Merge order and repetition do not matter",
+        "Merging \(list(parents.compactMap { versions[$0]?.words })) gave "
+          + "\(shown(Set(first.items))), but merging \(words) gave \(shown(Set(second.items))). Order "
+          + "and repetition must not change the result."
       )
     }
     // Parts first, and then the whole.
@@ -96,8 +102,10 @@ final class CartRun {
     let third = try ask([right.version, left.version])
     guard first.items == third.items else {
       throw broken(
-        "Merging is commutative, associative and idempotent",
-        "\(list(parents.compactMap { versions[$0]?.words })) merge to \(shown(Set(first.items))) one after the other, and in two groups to \(shown(Set(third.items)))"
+        "Merge order and repetition do not matter",
+        "Merging \(list(parents.compactMap { versions[$0]?.words })) one by one gave "
+          + "\(shown(Set(first.items))), but merging them in two groups gave \(shown(Set(third.items))). "
+          + "Grouping must not change the result."
       )
     }
   }
@@ -114,7 +122,7 @@ final class CartRun {
       CartRequest.change(parents, add: added, remove: removed), to: 1, isStep: false)
     guard try trial.advance(until: { trial.replies[number] != nil }, withinMilliseconds: 10),
       let reply = trial.replies[number]
-    else { throw NotExercised("the probe did not answer") }
+    else { throw NotExercised("the probe did not reply") }
     return try CartReply(wireBytes: reply.body)
   }
 
@@ -125,6 +133,6 @@ final class CartRun {
   }
 
   private func broken(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "Dynamo, 4.4", evidence: evidence + ".")
+    Violation(property: property, section: "Dynamo, 4.4", evidence: evidence)
   }
 }

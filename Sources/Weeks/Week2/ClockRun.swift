@@ -51,12 +51,14 @@ final class ClockRun {
     case .delivered(let node, let from, _, let number):
       let sent = sendings[Link(from: from, to: node)] ?? []
       guard sent.indices.contains(number - 1) else {
-        throw LabError("n\(node) was handed a message that n\(from) did not send")
+        throw LabError("n\(node) received a message that n\(from) did not send")
       }
       sending = sent[number - 1]
     case .requested: sending = nil
     case .output(let node, let body):
-      guard let process = processes[node] else { throw LabError("n\(node) is down and stamps an event") }
+      guard let process = processes[node] else {
+        throw LabError("n\(node) timestamped an event while it was down")
+      }
       let stamped = try StampedEvent(wireBytes: body)
       let event = history.append(
         to: process.number, receiving: stamped.kind == .arrival ? sending : nil)
@@ -75,12 +77,7 @@ final class ClockRun {
   /// An event in words: "n1's send at 12.345 ms".
   func name(_ event: Int) -> String {
     let (process, time) = (events[event].process, events[event].timeMicroseconds)
-    let kind =
-      switch events[event].stamped.kind {
-      case .step: "step"
-      case .send: "send"
-      case .arrival: "arrival"
-      }
+    let kind = StoreWords.words(events[event].stamped.kind)
     return "\(process)'s \(kind) at \(time / 1_000).\(String(1_000 + time % 1_000).dropFirst()) ms"
   }
 
@@ -119,7 +116,7 @@ final class ClockRun {
     try trial.advance(milliseconds: 200)
     let arrivals = events.count { $0.stamped.kind == .arrival }
     guard events.count >= 20, arrivals >= 5 else {
-      throw NotExercised("only \(events.count) events, \(arrivals) of them arrivals")
+      throw NotExercised("the run had only \(events.count) events, of which \(arrivals) were receive events")
     }
   }
 
@@ -148,14 +145,14 @@ final class ClockRun {
   /// How each of some stamps lies to each, by the student's own comparison.
   func orders(of stamps: [[UInt8]]) throws -> [[CausalOrder]] {
     guard case .orders(let orders) = try ask(.compare(stamps)), orders.count == stamps.count * stamps.count
-    else { throw LabError("a probe did not compare \(stamps.count) stamps") }
+    else { throw LabError("a probe did not compare \(stamps.count) timestamps") }
     return stamps.indices.map { row in Array(orders[(row * stamps.count)..<((row + 1) * stamps.count)]) }
   }
 
   /// The stamp of all that two stamps know, by the student's own merging.
   func merged(_ first: [UInt8], _ second: [UInt8]) throws -> [UInt8] {
     guard case .merged(let stamp) = try ask(.merge(first, second)) else {
-      throw LabError("a probe did not merge two stamps")
+      throw LabError("a probe did not merge two timestamps")
     }
     return stamp
   }
@@ -163,7 +160,7 @@ final class ClockRun {
   /// What a stamp holds, in the student's words.
   func words(of stamp: [UInt8]) throws -> String {
     guard case .described(let words) = try ask(.describe(stamp)) else {
-      throw LabError("a probe did not describe a stamp")
+      throw LabError("a probe did not describe a timestamp")
     }
     return words
   }
@@ -172,7 +169,7 @@ final class ClockRun {
     let number = trial.request(question, to: trial.choices.next(in: trial.nodes), isStep: false)
     guard try trial.advance(until: { trial.replies[number] != nil }, withinMilliseconds: 10),
       let reply = trial.replies[number]
-    else { throw NotExercised("a node that was asked is down") }
+    else { throw NotExercised("the queried node is down") }
     return try ClockReply(wireBytes: reply.body)
   }
 }

@@ -40,8 +40,8 @@ final class ManyKeys {
       throw Violation(
         property: "No progress: requests do not succeed", section: "Dynamo, 4.5",
         evidence:
-          "\(keys.count) keys were written, five a millisecond, with W = \(quorum) and as many replicas in reach: "
-          + "\(stored) were stored.")
+          "Only \(stored) of \(keys.count) writes succeeded. They were sent at 5 per ms with W = "
+          + "\(quorum), and enough replicas were reachable for all to succeed.")
     }
   }
 
@@ -62,8 +62,10 @@ final class ManyKeys {
         throw Violation(
           property: "Eventual convergence", section: "Dynamo, 4.7",
           evidence:
-            "\(key(number)) was written with W = 2 or more long ago, and all that stood in the way is over; n\(node), asked with "
-            + "R = \(quorum), says of it: \(found.isEmpty ? "nothing" : found.map { "\($0)" }.joined(separator: " ")).",
+            "A read of \(key(number)) through n\(node) with R = \(quorum) must return the latest write, "
+            + "but it returned "
+            + "\(found.isEmpty ? "no versions" : found.map { "\($0)" }.joined(separator: " ")). That write "
+            + "used W = 2 or more, all faults have ended, and the replicas have had time to converge.",
           nodes: [node - 1])
       }
     }

@@ -63,14 +63,15 @@ final class PlacementRun {
     for start in stride(from: 0, to: keys.count, by: 1_000) {
       let some = KeyRange(first: keys.first + start, count: min(1_000, keys.count - start))
       guard case .owners(let found) = try ask(.owners(some), at: node), found.count == some.count else {
-        throw LabError("a probe did not answer for its owners")
+        throw LabError("a probe did not return the owners of the keys")
       }
       owners += found
     }
     for (offset, owner) in owners.enumerated() where !isSound(owner, at: node) {
       throw broken(
         "Every key has an owner",
-        "\(name(offset)) belongs to \(owner.map { "\($0)" } ?? "nobody"); the nodes are \(shown(members(at: node)))"
+        "Key \(name(offset)) belongs to \(owner.map { "\($0)" } ?? "no node"), but its owner must be "
+          + "one of the ring's nodes (\(shown(members(at: node))))."
       )
     }
     return owners.map { $0?.number ?? 0 }
@@ -85,7 +86,7 @@ final class PlacementRun {
   func lists(_ count: Int, at node: Int = 1) throws -> [[Int]] {
     guard case .preferenceLists(let lists) = try ask(.preferenceLists(keys, count: count), at: node),
       lists.count == keys.count
-    else { throw LabError("a probe did not answer for its preference lists") }
+    else { throw LabError("a probe did not return the preference lists") }
     let wanted = min(count, weights[node].count)
     for (offset, list) in lists.enumerated() {
       let isSound =
@@ -93,8 +94,9 @@ final class PlacementRun {
         && list.allSatisfy { weights[node][$0.number] != nil }
       guard !isSound else { continue }
       throw broken(
-        "Replicas on distinct nodes",
-        "\(name(offset)) asks for \(count) nodes of \(shown(members(at: node))) and gets \(shown(list.map(\.number)))"
+        "Replicas are on distinct nodes",
+        "The preference list of key \(name(offset)) with count \(count) must have \(wanted) distinct "
+          + "nodes of the ring (\(shown(members(at: node)))), but it is \(shown(list.map(\.number)))."
       )
     }
     return lists.map { $0.map(\.number) }
@@ -104,7 +106,7 @@ final class PlacementRun {
     let number = trial.request(question, to: node, isStep: false)
     guard try trial.advance(until: { trial.replies[number] != nil }, withinMilliseconds: 10),
       let reply = trial.replies[number]
-    else { throw NotExercised("n\(node) did not answer") }
+    else { throw NotExercised("n\(node) did not reply") }
     return try PlacementReply(wireBytes: reply.body)
   }
 
@@ -127,13 +129,19 @@ final class PlacementRun {
   ) throws {
     let percent = owned * share.whole * 100 / (share.part * keys.count)
     guard !bounds.contains(percent) else { return }
-    throw broken(property, "\(who) and owns \(owned) of \(keys.count) keys: \(percent) % of its share")
+    throw broken(
+      property,
+      "\(who) owns \(owned) of \(keys.count) keys, which is \(percent) % of its fair share. The "
+        + "allowed range is \(bounds.lowerBound) to \(bounds.upperBound) %.")
   }
 
   /// Throws at the first key for which two placements differ.
-  func requireSame(_ first: [[Int]], _ second: [[Int]], _ property: String, _ words: String) throws {
+  func requireSame(
+    _ first: [[Int]], _ second: [[Int]], _ property: String,
+    _ evidence: (_ key: String, _ first: String, _ second: String) -> String
+  ) throws {
     for (offset, (left, right)) in zip(first, second).enumerated() where left != right {
-      throw broken(property, "\(name(offset)) has \(shown(left)), and \(words) \(shown(right))")
+      throw broken(property, evidence(name(offset), shown(left), shown(right)))
     }
   }
 }

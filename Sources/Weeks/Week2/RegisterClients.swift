@@ -94,12 +94,12 @@ final class RegisterClients {
     let succeeded = try perform(kind, key, through: node)
     let elapsed = trial.nowMilliseconds - start
     guard !succeeded || elapsed > StoreBounds.successMilliseconds else { return }
+    let outcome = succeeded ? "it took \(elapsed) ms" : "it did not succeed"
     throw Violation(
-      property: "No progress: a quorum in reach", section: "Attiya, Bar-Noy and Dolev, 1995",
+      property: "No progress: request fails despite a quorum", section: "Attiya, Bar-Noy and Dolev, 1995",
       evidence:
-        "A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) "
-        + (succeeded ? "was answered after \(elapsed) ms" : "did not succeed")
-        + "; \(why), and it had \(StoreBounds.successMilliseconds) ms.",
+        "A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) must succeed within "
+        + "\(StoreBounds.successMilliseconds) ms when \(why), but \(outcome).",
       witnesses: [latest].compactMap(\.self), kind: .progress)
   }
 
@@ -107,8 +107,9 @@ final class RegisterClients {
   func forbid(_ kind: Kind, _ key: Int, through node: Int, _ why: String) throws {
     guard try perform(kind, key, through: node) else { return }
     throw Violation(
-      property: "The request's quorum counts", section: "Attiya, Bar-Noy and Dolev, 1995",
-      evidence: "A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) succeeded; only \(why).",
+      property: "A request succeeds only with its quorum", section: "Attiya, Bar-Noy and Dolev, 1995",
+      evidence: "A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) must not succeed when "
+        + "\(why), but it did.",
       witnesses: [latest].compactMap(\.self))
   }
 
@@ -132,7 +133,7 @@ final class RegisterClients {
     trial.boot(trial.nodes.filter { !trial.isUp[$0] })
     for pair in [holders.prefix(2), holders.suffix(2)] {
       trial.isolate(trial.nodes.filter { !pair.contains($0) })
-      try demand(.get, key, through: holders[1], "two of the key's three replicas are in reach")
+      try demand(.get, key, through: holders[1], "two of the key's three replicas are reachable")
       trial.heal()
     }
   }
@@ -145,7 +146,7 @@ final class RegisterClients {
       let reply = trial.replies[number],
       case .replicas(let nodes) = try StoreReply(wireBytes: reply.body),
       nodes.count == min(StoreBounds.replicas, trial.nodeCount)
-    else { throw NotExercised("n1 did not say where a key lies") }
+    else { throw NotExercised("n1 did not report the replicas of a key") }
     return nodes.map(\.number)
   }
 
@@ -189,7 +190,8 @@ final class RegisterClients {
         throw Violation(
           property: "No progress: a request is never answered", section: "contract",
           evidence:
-            "n\(open.node) was asked \(StoreBounds.answerMilliseconds) ms ago, has not crashed, and has not answered.",
+            "n\(open.node) must reply to a request within \(StoreBounds.answerMilliseconds) ms unless it "
+            + "crashes. It did not crash and has not replied.",
           nodes: [open.node - 1],
           witnesses: [
             .operation(
@@ -210,7 +212,8 @@ final class RegisterClients {
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(open.node) answered \(reply) to a linearizable request.", nodes: [open.node - 1])
+        evidence: "n\(open.node) replied \(reply), which is not a valid reply to this linearizable request.",
+        nodes: [open.node - 1])
     }
   }
 
@@ -225,7 +228,7 @@ final class RegisterClients {
   func judge() throws {
     let history: KeyValueHistory
     do { history = try KeyValueHistory(trial.clientOperations) } catch {
-      throw LabError("the clients left no history: \(error)")
+      throw LabError("the client history is invalid: \(error)")
     }
     try trial.demand(Linearizability(KeyValueModel()).check(history))
   }

@@ -34,7 +34,7 @@ public struct ShardingChart: Sendable {
     let entries: Int
   }
 
-  static let plan = ChartPlan("your ring beside ranges and a directory, on the same keys") { runner in
+  static let plan = ChartPlan("your ring compared with ranges and a directory") { runner in
     let hash = PlacementHash(seed: runner.baseSeed)
     return runner.observe("2B.chart", program: "placement") { try ring($0, hash: hash) }
       .map { chart(ring: $0, hash: hash) }
@@ -105,10 +105,10 @@ public struct ShardingChart: Sendable {
     let all = contenders + [modulo(hash: hash)]
     let (first, last) = (KeyRange.key(keys.first), KeyRange.key(keys.first + keys.count - 1))
     return Chart(
-      title: "2B Placement: hashes, ranges, a directory",
+      title: "2B Consistent hashing compared with range and directory sharding",
       setting:
-        "\(grouped(keys.count)) keys, \(first) to \(last), written in this order. A node came for each "
-        + "\(grouped(keys.count / nodes.count)) of them.",
+        "\(grouped(keys.count)) keys were written in order, from \(first) to \(last). One node was "
+        + "added per \(grouped(keys.count / nodes.count)) keys.",
       panels: [held(contenders), moved(all), asked(all)])
   }
 
@@ -131,11 +131,12 @@ public struct ShardingChart: Sendable {
       return Chart.Cell.words("\(percent(most, of: newest)) % on one node")
     }
     return Chart.Panel(
-      title: "Keys that each node holds",
-      remark: "Who writes the newest keys? With ranges one node takes them all, and the others rest.",
-      parts: ["older keys", "the newest \(percent(1, of: newestPart)) %"],
+      title: "Keys per node",
+      remark: "With range sharding, all the newest keys go to one node, so it takes every new write while "
+        + "the other nodes are idle.",
+      parts: ["older keys", "newest \(percent(1, of: newestPart)) % of keys"],
       columns: contenders.map(\.name),
-      rows: bars + [Chart.Row("fullest", fullest), Chart.Row("newest", hottest)], sharesScale: true)
+      rows: bars + [Chart.Row("fullest node", fullest), Chart.Row("newest keys", hottest)], sharesScale: true)
   }
 
   private static func moved(_ contenders: [Contender]) -> Chart.Panel {
@@ -150,11 +151,12 @@ public struct ShardingChart: Sendable {
     }
     let share = keys.count / (nodes.count + 1)
     return Chart.Panel(
-      title: "Keys that move when nodes change",
+      title: "Keys moved when a node joins or leaves",
       remark:
-        "A fair share for n\(comer) is \(grouped(share)) keys. Who takes over what n\(goer) held: one, or all?",
-      parts: ["to the node that came, from the node that went", "between others, for nothing"],
-      columns: ["n\(comer) comes", "then n\(goer) goes", "the fullest then"], rows: rows)
+        "A fair share for n\(comer) is \(grouped(share)) keys. The last column shows whether the "
+        + "keys of n\(goer) go to one node or are spread over all nodes.",
+      parts: ["necessary (to the new node, from the removed node)", "unnecessary (between other nodes)"],
+      columns: ["n\(comer) joins", "then n\(goer) leaves", "fullest node after"], rows: rows)
   }
 
   private static func asked(_ contenders: [Contender]) -> Chart.Panel {
@@ -168,10 +170,11 @@ public struct ShardingChart: Sendable {
         ])
     }
     return Chart.Panel(
-      title: "What asking costs",
+      title: "Cost of scans and lookups",
       remark:
-        "Hashing tears neighbours apart: a scan asks everybody. A directory must list each key.",
-      columns: ["nodes that a scan of \(scanLength) asks", "entries to know"], rows: rows)
+        "Hashing scatters adjacent keys, so a range scan must query every node. A directory needs "
+        + "one entry per key.",
+      columns: ["nodes per scan of \(scanLength) keys", "routing table entries"], rows: rows)
   }
 
   private static func bar(_ moved: (needed: Int, idle: Int)) -> Chart.Cell {

@@ -5,14 +5,14 @@ import Runner
 extension Stage {
   /// 2A: clocks that tell which event came first (Lamport, 1978; Fidge, 1988; Mattern, 1989; Kulkarni and others, 2014).
   static let timeAndOrder = Stage(
-    "2A", "Time and order", needs: [], hours: 3,
+    "2A", "Logical clocks", needs: [], hours: 3,
     scenarios: [lamport, vector, storm, merge, servers, synchronised, jump])
 
   // MARK: Lamport clocks
 
   private static let lamport = Scenario(
-    "2A.lamport", "Lamport clocks, with loss, overtaking and crashes", points: 2,
-    bound: "every cause before its effect", program: "lamport", clusterSizes: [3, 4, 5]
+    "2A.lamport", "Lamport clocks with message loss, reordering and crashes", points: 2,
+    bound: "every cause has a smaller timestamp than its effect", program: "lamport", clusterSizes: [3, 4, 5]
   ) { trial in
     let run = ClockRun(trial)
     run.judge = { [unowned run] event in
@@ -22,7 +22,8 @@ extension Stage {
         guard earlier >= time else { continue }
         throw run.violation(
           "Clock condition", "Lamport, 1978", of: [event, cause],
-          "\(run.name(event)) has time \(time), and \(run.name(cause)), which caused it, has time \(earlier)")
+          "\(run.name(cause)) happened before \(run.name(event)), so its timestamp must be smaller. It "
+            + "is \(earlier), and the later event's is \(time).")
       }
     }
     trial.setAllLinks(stormyLinks)
@@ -37,8 +38,8 @@ extension Stage {
   // MARK: Vector clocks
 
   private static let vector = Scenario(
-    "2A.vector", "vector clocks tell before, after and concurrent", points: 2,
-    bound: "every pair exactly", program: "vector", clusterSizes: [3, 4, 5]
+    "2A.vector", "vector clocks distinguish before, after and concurrent", points: 2,
+    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5]
   ) { trial in
     let run = ClockRun(trial)
     trial.boot(trial.nodes)
@@ -47,22 +48,22 @@ extension Stage {
   }
 
   private static let storm = Scenario(
-    "2A.storm", "vector clocks, with loss, overtaking and crashes", points: 1,
-    bound: "every pair exactly", program: "vector", clusterSizes: [3, 4, 5]
+    "2A.storm", "vector clocks with message loss, reordering and crashes", points: 1,
+    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5]
   ) { trial in
     let run = ClockRun(trial)
     trial.setAllLinks(stormyLinks)
     trial.boot(trial.nodes)
     try run.live(.init(hasCrashes: true))
     guard run.events.contains(where: { $0.process.boot > 1 }) else {
-      throw NotExercised("no node came back and did something")
+      throw NotExercised("no node had an event after a restart")
     }
     try run.judgeOrders()
   }
 
   private static let merge = Scenario(
-    "2A.merge", "merged vector clocks know what either knew", points: 1,
-    bound: "every pair exactly", program: "vector", clusterSizes: [3, 4, 5]
+    "2A.merge", "a merged vector clock covers the events of both inputs", points: 1,
+    bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5]
   ) { trial in
     let run = ClockRun(trial)
     trial.boot(trial.nodes)
@@ -75,8 +76,9 @@ extension Stage {
   private static let offsets = ClockBounds.serverOffsetsMilliseconds
 
   private static let servers = Scenario(
-    "2A.servers", "hybrid clocks on three servers that disagree", points: 1,
-    bound: "\(offsets[1]) ms fast and \(-offsets[2]) ms slow", program: "hybrid", clusterSizes: [3]
+    "2A.servers", "hybrid clocks on three servers with clock skew", points: 1,
+    bound: "one wall clock is \(offsets[1]) ms fast, another \(-offsets[2]) ms slow", program: "hybrid",
+    clusterSizes: [3]
   ) { trial in
     let run = ClockRun(trial)
     run.judgeHybridStamps()
@@ -89,7 +91,7 @@ extension Stage {
   }
 
   private static let synchronised = Scenario(
-    "2A.close", "hybrid clocks stay close to synchronised wall clocks", points: 2,
+    "2A.close", "hybrid clocks stay close to synchronized wall clocks", points: 2,
     bound: "at most \(ClockBounds.synchronisedMilliseconds) ms from the wall clock", program: "hybrid",
     clusterSizes: [3, 4, 5]
   ) { trial in
@@ -106,8 +108,9 @@ extension Stage {
   }
 
   private static let jump = Scenario(
-    "2A.jump", "hybrid clocks where wall clocks jump, forth and back", points: 1,
-    bound: "up to \(ClockBounds.jumpMilliseconds) ms", program: "hybrid", clusterSizes: [3, 4, 5]
+    "2A.jump", "hybrid clocks when wall clocks jump forward and backward", points: 1,
+    bound: "wall clocks are off by up to \(ClockBounds.jumpMilliseconds) ms", program: "hybrid",
+    clusterSizes: [3, 4, 5]
   ) { trial in
     let run = ClockRun(trial)
     run.judgeHybridStamps()
@@ -119,7 +122,9 @@ extension Stage {
           && run.events[cause].stamped.wall > run.events[event].stamped.wall
       }
     }
-    guard hasGoneBack else { throw NotExercised("no wall clock went back between two events of its node") }
+    guard hasGoneBack else {
+      throw NotExercised("no wall clock jumped backward between two events on its node")
+    }
     try run.judgeHybridComparison()
   }
 }
@@ -138,14 +143,15 @@ extension ClockRun {
         counts[expected, default: 0] += 1
         guard orders[row][column] != expected else { continue }
         throw violation(
-          "Vector clocks are exact", "Mattern, 1989", of: [first, second],
-          "\(name(first)) \(expected.words) \(name(second)), and the comparison of their stamps says "
-            + "\(orders[row][column]): the one is (\(try words(of: stamp(first)))), the other (\(try words(of: stamp(second))))"
+          "Vector clocks match causal order", "Mattern, 1989", of: [first, second],
+          "Comparing \(name(first)) with \(name(second)) must give `.\(expected)`, but your clock gave "
+            + "`.\(orders[row][column])`. Their timestamps are (\(try words(of: stamp(first)))) and "
+            + "(\(try words(of: stamp(second))))."
         )
       }
     }
     guard counts[.before, default: 0] > 0, counts[.concurrent, default: 0] > 0 else {
-      throw NotExercised("no two of the events were concurrent, or none was the cause of another")
+      throw NotExercised("the sampled events had no concurrent pair or no causally ordered pair")
     }
   }
 
@@ -154,7 +160,7 @@ extension ClockRun {
     let sample = sample(12)
     let all = sample.flatMap { first in sample.map { (first, $0) } }
     let concurrent = all.filter { history.order(of: $0, to: $1) == .concurrent }
-    guard !concurrent.isEmpty else { throw NotExercised("no two of the merged stamps were concurrent") }
+    guard !concurrent.isEmpty else { throw NotExercised("no two of the timestamps to merge were concurrent") }
     let pairs = (0..<3).flatMap { _ in
       [trial.choices.element(of: all), trial.choices.element(of: concurrent)]
     }
@@ -179,10 +185,11 @@ extension ClockRun {
           guard orders[row][column] != expected else { continue }
           let whole = number + (row < sample.count + pairs.count ? 0 : pairs.count)
           throw violation(
-            "Merging is exact", "Mattern, 1989", of: [first, second, event],
-            "the stamps of \(name(first)) and \(name(second)), merged, are (\(try words(of: (merged + reversed)[whole]))): "
-              + "\(orders[row][column].relation) that of \(name(event)), (\(try words(of: stamp(event)))). "
-              + "They should be \(expected.relation) it")
+            "A merged clock covers exactly both inputs", "Mattern, 1989", of: [first, second, event],
+            "Merging the timestamps of \(name(first)) and \(name(second)) gave "
+              + "(\(try words(of: (merged + reversed)[whole]))). Comparing that with the timestamp of "
+              + "\(name(event)), (\(try words(of: stamp(event)))), must give `.\(expected)`, but your clock "
+              + "gave `.\(orders[row][column])`.")
         }
       }
     }
@@ -204,23 +211,27 @@ extension ClockRun {
       latestReadings.append(latest)
       for cause in causes where words(cause) >= words(event) {
         throw violation(
-          "A hybrid clock goes forward", "Kulkarni and others, 2014", of: [event, cause],
-          "\(name(event)) is stamped \(shown(event)), and \(name(cause)), which caused it, \(shown(cause))")
+          "Hybrid timestamps always increase", "Kulkarni and others, 2014", of: [event, cause],
+          "\(name(cause)) happened before \(name(event)), so its timestamp must be smaller. It is "
+            + "\(shown(cause)), and the later event's is \(shown(event)).")
       }
       guard (stamped.wall...latest).contains(physical) else {
         let limit =
           physical < stamped.wall
-          ? "behind its own wall clock"
-          : "ahead of every wall clock that it or any of its causes has read"
+          ? "must not be behind its node's wall clock"
+          : "must not exceed the highest wall clock reading of this event and its causes"
         throw violation(
-          "Close to physical time", "Kulkarni and others, 2014", of: [event],
-          "\(name(event)) is stamped \(shown(event)), \(limit): \(physical < stamped.wall ? stamped.wall : latest)"
+          "The physical part follows the wall clocks", "Kulkarni and others, 2014", of: [event],
+          "\(name(event)) has timestamp \(shown(event)), but the physical part \(limit) "
+            + "(\(physical < stamped.wall ? stamped.wall : latest))."
         )
       }
       if let most, physical - stamped.wall > most {
         throw violation(
           "Bounded drift", "Kulkarni and others, 2014", of: [event],
-          "\(name(event)) is stamped \(shown(event)) where the wall clock says \(stamped.wall); no two wall clocks are \(most) ms apart"
+          "\(name(event)) has timestamp \(shown(event)) while its wall clock reads \(stamped.wall). "
+            + "The physical part may be at most \(most) ms ahead, because no two wall clocks differ by "
+            + "more."
         )
       }
       let sharing = (0..<event).count {
@@ -228,8 +239,9 @@ extension ClockRun {
       }
       guard (0...sharing).contains(counter) else {
         throw violation(
-          "A small counter", "Kulkarni and others, 2014", of: [event],
-          "\(name(event)) is stamped \(shown(event)), and of what may have caused it \(sharing) events have that physical part"
+          "The counter stays small", "Kulkarni and others, 2014", of: [event],
+          "\(name(event)) has timestamp \(shown(event)), but the counter must be between 0 and "
+            + "\(sharing), the number of events that happened before it with the same physical part."
         )
       }
     }
@@ -245,8 +257,9 @@ extension ClockRun {
           words(first) < words(second) ? .before : words(first) == words(second) ? .equal : .after
         guard orders[row][column] != expected else { continue }
         throw violation(
-          "Order of hybrid stamps", "contract", of: [first, second],
-          "\(shown(first)) is \(expected.relation) \(shown(second)), and `<` says \(orders[row][column])")
+          "Hybrid timestamps compare correctly", "contract", of: [first, second],
+          "The order of \(shown(first)) relative to \(shown(second)) must be `.\(expected)`, but your "
+            + "`<` gives `.\(orders[row][column])`.")
       }
     }
   }
@@ -268,25 +281,5 @@ extension CausalOrder {
       case .equal: .equal
       case .concurrent: .concurrent
       }
-  }
-
-  /// Between two stamps: "a is before b".
-  fileprivate var relation: String {
-    switch self {
-    case .before: "before"
-    case .after: "after"
-    case .equal: "equal to"
-    case .concurrent: "concurrent with"
-    }
-  }
-
-  /// Between two events: "a happened before b".
-  fileprivate var words: String {
-    switch self {
-    case .before: "happened before"
-    case .after: "happened after"
-    case .equal: "is the same event as"
-    case .concurrent: "is concurrent with"
-    }
   }
 }

@@ -5,13 +5,13 @@ import Runner
 extension Stage {
   /// 2B: which nodes hold which keys (Karger and others, 1997; DeCandia and others, 2007, 4.2 and 4.3).
   static let placement = Stage(
-    "2B", "Placement", needs: [], hours: 4,
+    "2B", "Consistent hashing", needs: [], hours: 4,
     scenarios: [owner, list, join, leave, order, collisions, processes, balance, weights],
     chart: ShardingChart.plan)
 
   private static let owner = Scenario(
-    "2B.owner", "every key has one owner, whoever comes and goes", points: 1,
-    bound: "the first of its preference list", program: "placement", clusterSizes: [1]
+    "2B.owner", "every key has one owner as nodes join and leave", points: 1,
+    bound: "the owner is first in the key's preference list", program: "placement", clusterSizes: [1]
   ) { trial in
     let run = try PlacementRun(trial, keys: 50)
     _ = (try run.owners(), try run.lists(1))
@@ -22,7 +22,11 @@ extension Stage {
       let isThere = run.members().contains(servers[0])
       if isThere, run.members().count > 1 { try run.remove(servers[0]) } else { try run.add(servers[0]) }
       try run.requireSame(
-        try run.lists(1), try run.owners().map { [$0] }, "The owner comes first", "its owner is")
+        try run.lists(1), try run.owners().map { [$0] }, "The owner is first in the preference list"
+      ) { key, actual, expected in
+        "The preference list of key \(key) must start with its owner, \(expected), but it starts "
+          + "with \(actual)."
+      }
     }
   }
 
@@ -30,8 +34,9 @@ extension Stage {
 
   private static let balance = Scenario(
     "2B.balance",
-    "\(PlacementBounds.balancedKeys) keys on \(PlacementBounds.balancedNodes) nodes are spread evenly",
-    points: 3, bound: "at most \(PlacementBounds.mostKeysPercent) % of the mean on any node",
+    "\(PlacementBounds.balancedKeys) keys are spread evenly over "
+      + "\(PlacementBounds.balancedNodes) nodes",
+    points: 3, bound: "each node owns at most \(PlacementBounds.mostKeysPercent) % of the mean key count",
     program: "placement", clusterSizes: [1]
   ) { trial in
     let run = try PlacementRun(trial, keys: PlacementBounds.balancedKeys)
@@ -44,8 +49,9 @@ extension Stage {
   }
 
   private static let weights = Scenario(
-    "2B.weights", "a node of twice the weight owns twice the keys", points: 2,
-    bound: "\(range(PlacementBounds.weightedPercent)) % of a node's share", program: "placement",
+    "2B.weights", "a node with twice the weight owns twice as many keys", points: 2,
+    bound: "each node owns \(PlacementBounds.weightedPercent.lowerBound) to "
+      + "\(PlacementBounds.weightedPercent.upperBound) % of its fair share", program: "placement",
     clusterSizes: [1]
   ) { trial in
     let run = try PlacementRun(trial, keys: 2_000)
@@ -58,7 +64,7 @@ extension Stage {
       for (server, weight) in weights.sorted(by: { $0.key < $1.key }) {
         try run.requireShare(
           counts[server, default: 0], of: (weight, total), within: PlacementBounds.weightedPercent,
-          "Keys by weight", "n\(server) has weight \(weight) of \(total)")
+          "Key counts are proportional to weights", "n\(server) (weight \(weight) of \(total) in total)")
       }
     }
     try judge()
@@ -71,8 +77,10 @@ extension Stage {
   // MARK: Movement
 
   private static let join = Scenario(
-    "2B.join", "a node that comes takes its share, nothing else moves", points: 2,
-    bound: "\(range(PlacementBounds.movedPercent)) % of its share", program: "placement", clusterSizes: [1]
+    "2B.join", "a new node takes its share, and no other keys move", points: 2,
+    bound: "the new node owns \(PlacementBounds.movedPercent.lowerBound) to "
+      + "\(PlacementBounds.movedPercent.upperBound) % of its fair share", program: "placement",
+    clusterSizes: [1]
   ) { trial in
     let run = try PlacementRun(trial, keys: 600)
     let servers = run.servers(trial.choices.next(in: 8...11))
@@ -84,18 +92,22 @@ extension Stage {
       try run.requireSame(
         after.map { $0.filter { $0 != server } },
         zip(before, after).map { Array($0.prefix($1.count { $0 != server })) },
-        "A node that comes moves nothing between others", "had, before n\(server) came,")
+        "A join moves keys only to the new node"
+      ) { key, actual, expected in
+        "After n\(server) joined, the other nodes in the preference list of key \(key) must still "
+          + "be \(expected), but they are \(actual)."
+      }
       before = after
       let taken = after.count { $0[0] == server }
       try run.requireShare(
         taken, of: (1, run.members().count), within: PlacementBounds.movedPercent,
-        "A node that comes takes its share", "n\(server) is one of \(run.members().count) nodes")
+        "A new node takes its fair share", "n\(server) (one of \(run.members().count) nodes)")
     }
   }
 
   private static let leave = Scenario(
-    "2B.leave", "a node that goes leaves its keys, nothing else moves", points: 2,
-    bound: "all as before when it returns", program: "placement", clusterSizes: [1]
+    "2B.leave", "when a node leaves, only its keys move", points: 2,
+    bound: "adding the node back restores the same placement", program: "placement", clusterSizes: [1]
   ) { trial in
     let run = try PlacementRun(trial, keys: 300)
     let servers = run.servers(trial.choices.next(in: 5...9))
@@ -109,19 +121,27 @@ extension Stage {
         zip(before, after).map { list, now in
           Array(now.prefix(list.count { $0 != server }))
         }, before.map { $0.filter { $0 != server } },
-        "A node that goes moves nothing between others", "had, before n\(server) went, beside it")
+        "Removing a node moves only its keys"
+      ) { key, actual, expected in
+        "After n\(server) was removed, the preference list of key \(key) must start with its "
+          + "remaining nodes, \(expected), but it starts with \(actual)."
+      }
       before = after
     }
     try run.add(Array(servers.prefix(2)))
     try run.requireSame(
-      try run.lists(3), whole, "A node that returns finds its keys",
-      "had, before \(run.shown(Array(servers.prefix(2)))) went,")
+      try run.lists(3), whole, "A re-added node gets the same keys"
+    ) { key, actual, expected in
+      "After \(run.shown(Array(servers.prefix(2)))) were removed and added again, the preference "
+        + "list of key \(key) must be \(expected) as before, but it is \(actual)."
+    }
   }
 
   // MARK: Replicas
 
   private static let list = Scenario(
-    "2B.list", "replicas lie on distinct nodes", points: 2, bound: "as many nodes as asked for, or all",
+    "2B.list", "replicas are placed on distinct nodes", points: 2,
+    bound: "the requested number of nodes, or all if there are fewer",
     program: "placement", clusterSizes: [1]
   ) { trial in
     let run = try PlacementRun(trial, keys: 50)
@@ -132,16 +152,19 @@ extension Stage {
       // A longer list goes on where a shorter one ends.
       let longer = try run.lists(count + 2)
       try run.requireSame(
-        longer.map { Array($0.prefix(count)) }, lists, "A longer list goes on from a shorter one",
-        "with \(count) of \(number + 1) nodes")
+        longer.map { Array($0.prefix(count)) }, lists, "A longer list extends a shorter one"
+      ) { key, actual, expected in
+        "On a ring of size \(number + 1), the preference list of key \(key) with count \(count) is "
+          + "\(expected). A longer list must start the same way, but it starts with \(actual)."
+      }
     }
   }
 
   // MARK: The same everywhere
 
   private static let order = Scenario(
-    "2B.order", "the same nodes place alike, whoever came first", points: 1,
-    bound: "all lists alike",
+    "2B.order", "placement does not depend on the order nodes were added in", points: 1,
+    bound: "all preference lists are identical",
     program: "placement", clusterSizes: [2]
   ) { trial in
     let run = try PlacementRun(trial, keys: 150)
@@ -149,7 +172,8 @@ extension Stage {
   }
 
   private static let processes = Scenario(
-    "2B.processes", "every process places alike", points: 1, bound: "all lists alike", program: "placement",
+    "2B.processes", "every process computes the same placement", points: 1,
+    bound: "all preference lists are identical", program: "placement",
     clusterSizes: [2, 3], isScattered: true
   ) { trial in
     let run = try PlacementRun(trial, keys: 150)
@@ -157,8 +181,8 @@ extension Stage {
   }
 
   private static let collisions = Scenario(
-    "2B.collisions", "a hash function with few values: nodes collide", points: 1,
-    bound: "\(PlacementBounds.collidingBits) bits", program: "placement", clusterSizes: [2]
+    "2B.collisions", "virtual nodes collide under a small hash range", points: 1,
+    bound: "hashes have only \(PlacementBounds.collidingBits) bits", program: "placement", clusterSizes: [2]
   ) { trial in
     let bits = PlacementBounds.collidingBits
     let run = try PlacementRun(
@@ -170,20 +194,21 @@ extension Stage {
     try run.remove(gone)
     try run.requireSame(
       try run.lists(servers.count), lists.map { $0.filter { $0 != gone } },
-      "A node that goes moves nothing between others", "had, before n\(gone) went, beside it")
+      "Removing a node moves only its keys"
+    ) { key, actual, expected in
+      "After n\(gone) was removed, the preference list of key \(key) must start with its "
+        + "remaining nodes, \(expected), but it starts with \(actual)."
+    }
     // The lists come from the hash function that was given.
     try run.begin(PlacementHash(seed: trial.choices.next(), bits: bits))
     try run.add(servers)
     guard try run.lists(servers.count) != lists else {
       throw run.broken(
-        "The hash function comes from outside",
-        "with another hash function all of \(run.keys.count) keys have the lists that they had before",
+        "The ring uses the provided hash function",
+        "A different hash function must change the placement, but all \(run.keys.count) keys kept "
+          + "their preference lists. Check that the ring uses the function passed to `init(hash:)`.",
         section: "contract")
     }
-  }
-
-  private static func range(_ range: ClosedRange<Int>) -> String {
-    "\(range.lowerBound) to \(range.upperBound)"
   }
 
   /// How many keys each server owns.
@@ -207,8 +232,11 @@ extension PlacementRun {
       let mine = try self.lists(servers.count, at: node)
       if node > 1 {
         try requireSame(
-          lists, mine, "Every process places alike",
-          "at n\(node), where the same nodes came in another order,")
+          lists, mine, "Every process computes the same placement"
+        ) { key, first, other in
+          "The preference list of key \(key) must be the same everywhere, but it is \(first) on n1 "
+            + "and \(other) on n\(node), which added the same nodes in a different order."
+        }
       }
       lists = node > 1 ? lists : mine
     }

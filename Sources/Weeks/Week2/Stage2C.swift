@@ -10,8 +10,8 @@ extension Stage {
     scenarios: [calm, lag, quorum, overlap, crash, lost, partition, chaos])
 
   private static let calm = Scenario(
-    "2C.calm", "any node reads and writes any key", points: 3,
-    bound: "each request within \(StoreBounds.successMilliseconds) ms", program: "store",
+    "2C.calm", "any node can read and write any key", points: 3,
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
     clusterSizes: [3, 5, 7]
   ) { trial in
     let clients = StoreClients(trial)
@@ -30,8 +30,8 @@ extension Stage {
   }
 
   private static let lag = Scenario(
-    "2C.lag", "a replica is seconds behind, and nobody waits for it", points: 3,
-    bound: "each request within \(StoreBounds.successMilliseconds) ms", program: "store",
+    "2C.lag", "requests do not wait for a replica that lags by seconds", points: 3,
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 1)]))
@@ -55,8 +55,8 @@ extension Stage {
   }
 
   private static let quorum = Scenario(
-    "2C.quorum", "R and W are the request's, and count replicas", points: 4,
-    bound: "too few replicas: the request does not succeed", program: "store", clusterSizes: [2, 3, 5]
+    "2C.quorum", "each request sets its own R or W, counted in replicas", points: 4,
+    bound: "no request succeeds with too few replicas", program: "store", clusterSizes: [2, 3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2))
     try clients.start()
@@ -85,7 +85,7 @@ extension Stage {
   }
 
   private static let overlap = Scenario(
-    "2C.overlap", "R + W > N: a read finds the newest write, through loss and late messages", points: 3,
+    "2C.overlap", "R + W > N: reads see the latest write despite loss and delay", points: 3,
     program: "store", clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
@@ -104,7 +104,7 @@ extension Stage {
   }
 
   private static let crash = Scenario(
-    "2C.crash", "nodes fall between two effects and come back", points: 3, program: "store",
+    "2C.crash", "nodes crash between two effects and restart", points: 3, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 3)]))
@@ -146,8 +146,8 @@ extension Stage {
   }
 
   private static let lost = Scenario(
-    "2C.lost", "W - 1 replicas are lost for good, and no acknowledged write", points: 3,
-    bound: "a read within \(StoreBounds.successMilliseconds) ms", program: "store",
+    "2C.lost", "acknowledged writes survive permanent loss of W - 1 replicas", points: 3,
+    bound: "each read succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (3, 1)]))
@@ -162,7 +162,7 @@ extension Stage {
       trial.crash(hit.node)
     }
     try clients.work(milliseconds: 3_000)
-    guard trial.hits(of: strike) > 0 else { throw NotExercised("n\(first) answered nobody") }
+    guard trial.hits(of: strike) > 0 else { throw NotExercised("n\(first) did not reply to any client") }
     clients.reachable.removeAll { $0 == first }
     try clients.work(milliseconds: 2_000)
     trial.setAllLinks(LinkProfile())
@@ -179,8 +179,8 @@ extension Stage {
   }
 
   private static let partition = Scenario(
-    "2C.partition", "in a partition the side with a quorum goes on, and the other refuses", points: 3,
-    bound: "each request within \(StoreBounds.successMilliseconds) ms", program: "store",
+    "2C.partition", "in a partition, only the side with a quorum serves requests", points: 3,
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2))
@@ -212,7 +212,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "2C.chaos", "every fault at once", points: 3, program: "store", clusterSizes: [3, 5]
+    "2C.chaos", "all faults combined", points: 3, program: "store", clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
       trial,
@@ -279,9 +279,10 @@ extension StoreClients {
         let other = try locate(Self.key(key), askingNode: node)
         guard Set(other) == Set(first) else {
           throw Violation(
-            property: "Every process places alike", section: "Dynamo, 4.2",
+            property: "Every process computes the same placement", section: "Dynamo, 4.2",
             evidence:
-              "\(Self.key(key)) lies on \(first.map { "n\($0)" }) by the word of n1, and on \(other.map { "n\($0)" }) by that of n\(node).",
+              "All nodes must report the same replicas for \(Self.key(key)), but n1 reports "
+              + "\(first.map { "n\($0)" }) and n\(node) reports \(other.map { "n\($0)" }).",
             nodes: [0, node - 1])
         }
       }

@@ -10,8 +10,8 @@ extension Stage {
     scenarios: [siblings, coordinator, merge, repair, delete, cart, chaos])
 
   private static let siblings = Scenario(
-    "2D.siblings", "concurrent writes stay side by side until somebody has read them", points: 3,
-    bound: "all of them, and nothing else", program: "store", clusterSizes: [3, 5]
+    "2D.siblings", "concurrent writes stay siblings until a write merges them", points: 3,
+    bound: "a read returns all siblings and nothing else", program: "store", clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings))
     try clients.start()
@@ -30,7 +30,8 @@ extension Stage {
   }
 
   private static let coordinator = Scenario(
-    "2D.coordinator", "concurrent writes through one node", points: 3, bound: "all of them, and nothing else",
+    "2D.coordinator", "concurrent writes through the same coordinator", points: 3,
+    bound: "a read returns all siblings and nothing else",
     program: "store", clusterSizes: [3]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings))
@@ -48,7 +49,7 @@ extension Stage {
   }
 
   private static let merge = Scenario(
-    "2D.merge", "siblings, where nodes fall and messages are lost", points: 4, program: "store",
+    "2D.merge", "siblings with crashes and message loss", points: 4, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
@@ -67,8 +68,9 @@ extension Stage {
   }
 
   private static let repair = Scenario(
-    "2D.repair", "after a read, a replica that was behind knows what the others know", points: 5,
-    bound: "\(StoreBounds.repairMilliseconds) ms after the read", program: "store", clusterSizes: [3, 5]
+    "2D.repair", "a read repairs a stale replica", points: 5,
+    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", program: "store",
+    clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 1, concurrency: .siblings))
@@ -101,8 +103,8 @@ extension Stage {
   }
 
   private static let delete = Scenario(
-    "2D.delete", "what is deleted stays away, however long a replica was", points: 4,
-    bound: "\(StoreBounds.repairMilliseconds) ms after the read", program: "store",
+    "2D.delete", "deleted values stay deleted after a long replica outage", points: 4,
+    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings))
@@ -134,7 +136,7 @@ extension Stage {
   }
 
   private static let cart = Scenario(
-    "2D.cart", "carts that are merged lose nothing", points: 3, bound: "the same in whatever order",
+    "2D.cart", "merging carts loses no items", points: 3, bound: "the same result in any merge order",
     program: "cart", clusterSizes: [1]
   ) { trial in
     let run = try CartRun(trial)
@@ -152,7 +154,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "2D.chaos", "every fault at once, and deletions", points: 3, program: "store", clusterSizes: [3, 5]
+    "2D.chaos", "all faults combined, with deletions", points: 3, program: "store", clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
       trial,

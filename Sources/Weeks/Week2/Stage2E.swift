@@ -6,12 +6,13 @@ import WeekSupport
 extension Stage {
   /// 2E: sloppy quorums, hinted handoff and anti-entropy (DeCandia and others, 2007, 4.6 and 4.7).
   package static let healing = Stage(
-    "2E", "Healing", needs: ["2D"], hours: 8,
+    "2E", "Hinted handoff and anti-entropy", needs: ["2D"], hours: 8,
     scenarios: [available, strict, handoff, entropy, delete, payload, chaos])
 
   private static let available = Scenario(
-    "2E.available", "a sloppy quorum counts the nodes in reach, each once", points: 4,
-    bound: "each request within \(StoreBounds.successMilliseconds) ms, where there are as many nodes",
+    "2E.available", "a sloppy quorum counts each reachable node once", points: 4,
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms if enough nodes are "
+      + "reachable",
     program: "store", clusterSizes: [3, 4, 5, 6]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings))
@@ -37,8 +38,8 @@ extension Stage {
   }
 
   private static let strict = Scenario(
-    "2E.strict", "a strict quorum counts replicas alone, though others are in reach", points: 2,
-    bound: "too few replicas: the request does not succeed", program: "store", clusterSizes: [5, 6]
+    "2E.strict", "a strict quorum counts only replicas, not other nodes", points: 2,
+    bound: "no request succeeds with too few replicas", program: "store", clusterSizes: [5, 6]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, concurrency: .siblings))
     try clients.start()
@@ -54,8 +55,9 @@ extension Stage {
   }
 
   private static let handoff = Scenario(
-    "2E.handoff", "what others kept for a replica reaches it, though they fall meanwhile", points: 5,
-    bound: "\(StoreBounds.agreementMilliseconds / 1_000) s after the last fault", program: "store",
+    "2E.handoff", "hints reach their replica even if fallback replicas crash", points: 5,
+    bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
+    program: "store",
     clusterSizes: [5, 6, 7]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings))
@@ -110,8 +112,9 @@ extension Stage {
   }
 
   private static let entropy = Scenario(
-    "2E.entropy", "replicas that nobody wrote to and nobody reads come to agree", points: 4,
-    bound: "\(StoreBounds.agreementMilliseconds / 1_000) s after the last fault", program: "store",
+    "2E.entropy", "replicas converge without client reads or writes", points: 4,
+    bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
+    program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
@@ -144,8 +147,9 @@ extension Stage {
   }
 
   private static let delete = Scenario(
-    "2E.delete", "what is deleted stays away, whoever was out of reach and for how long", points: 3,
-    bound: "\(StoreBounds.agreementMilliseconds / 1_000) s after the last fault", program: "store",
+    "2E.delete", "deleted values stay deleted after a long partition", points: 3,
+    bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
+    program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
@@ -168,9 +172,11 @@ extension Stage {
   }
 
   private static let payload = Scenario(
-    "2E.payload", "of \(StoreBounds.manyKeys) keys \(StoreBounds.differingKeys) differ", points: 3,
+    "2E.payload",
+    "anti-entropy when only \(StoreBounds.differingKeys) of \(StoreBounds.manyKeys) keys differ", points: 3,
     bound:
-      "at most \(StoreBounds.exchangedPercent) % of what a copy of all has, in \(StoreBounds.agreementMilliseconds / 1_000) s",
+      "send at most \(StoreBounds.exchangedPercent) % of the size of a full copy in "
+      + "\(StoreBounds.agreementMilliseconds / 1_000) s",
     seeds: 2, program: "store",
     clusterSizes: [3], isShrunk: false
   ) { trial in
@@ -197,12 +203,13 @@ extension Stage {
     try trial.measure(
       "% of a whole copy sent in \(StoreBounds.agreementMilliseconds / 1_000) s", bytes * 100 / whole,
       .atMost(StoreBounds.exchangedPercent),
-      property: "Agreement is cheap")
+      property: "Anti-entropy sends little data")
   }
 
   private static let chaos = Scenario(
-    "2E.chaos", "every fault at once, with sloppy quorums", points: 4,
-    bound: "\(StoreBounds.agreementMilliseconds / 1_000) s after the last fault", program: "store",
+    "2E.chaos", "all faults combined, with sloppy quorums", points: 4,
+    bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
+    program: "store",
     clusterSizes: [3, 5, 6]
   ) { trial in
     let clients = StoreClients(

@@ -6,13 +6,14 @@ import WeekSupport
 extension Stage {
   /// 2F: members come and go (Karger and others, 1997; DeCandia and others, 2007, 4.2 and 4.8; Ongaro and Ousterhout, 2014, 6).
   static let growing = Stage(
-    "2F", "Growing and shrinking", needs: ["2C"], hours: 9, isBonus: true,
+    "2F", "Membership changes", needs: ["2C"], hours: 9, isBonus: true,
     scenarios: [join, leave, lost, stale, crash, balance, churn])
 
-  private static let settling = "\(StoreBounds.settleMilliseconds / 1_000) s for a change"
+  private static let settling = "each view is settled within \(StoreBounds.settleMilliseconds / 1_000) s"
 
   private static let join = Scenario(
-    "2F.join", "a node joins, and answers for what it is given", points: 4, bound: settling, program: "store",
+    "2F.join", "a node joins and serves the keys handed off to it", points: 4, bound: settling,
+    program: "store",
     clusterSizes: [3, 4, 5], spareNodes: 2
   ) { trial in
     let clients = StoreClients(
@@ -50,7 +51,7 @@ extension Stage {
   }
 
   private static let leave = Scenario(
-    "2F.leave", "a node leaves, and with it nothing else", points: 3, bound: settling, seeds: 30,
+    "2F.leave", "a node leaves without losing data", points: 3, bound: settling, seeds: 30,
     program: "store",
     clusterSizes: [5, 6]
   ) { trial in
@@ -78,7 +79,7 @@ extension Stage {
   }
 
   private static let lost = Scenario(
-    "2F.lost", "a node is lost for good, and its copies are made anew", points: 3, bound: settling,
+    "2F.lost", "a node is lost permanently, and its keys are re-replicated", points: 3, bound: settling,
     seeds: 40, program: "store", clusterSizes: [5, 6], spareNodes: 1
   ) { trial in
     let clients = StoreClients(
@@ -110,8 +111,8 @@ extension Stage {
   }
 
   private static let stale = Scenario(
-    "2F.stale", "views reach nodes seconds apart, and reads and writes go on", points: 4,
-    bound: "each request within \(StoreBounds.successMilliseconds) ms", seeds: 25, program: "store",
+    "2F.stale", "requests continue while views reach nodes seconds apart", points: 4,
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 25, program: "store",
     clusterSizes: [4, 5], spareNodes: 1
   ) { trial in
     let clients = StoreClients(
@@ -137,7 +138,7 @@ extension Stage {
   }
 
   private static let crash = Scenario(
-    "2F.crash", "nodes fall while they hand over, and come back", points: 2, bound: settling,
+    "2F.crash", "nodes crash during handoff and restart", points: 2, bound: settling,
     seeds: 30, program: "store", clusterSizes: [4, 5], spareNodes: 1
   ) { trial in
     let clients = StoreClients(
@@ -188,10 +189,12 @@ extension Stage {
   }
 
   private static let balance = Scenario(
-    "2F.balance", "\(StoreBounds.manyKeys) keys on \(StoreBounds.manyNodes) nodes: one comes, one goes",
+    "2F.balance",
+    "\(StoreBounds.manyKeys) keys on \(StoreBounds.manyNodes) nodes: one node joins, one leaves",
     points: 2,
     bound:
-      "each disk has \(StoreBounds.diskPercent.lowerBound) to \(StoreBounds.diskPercent.upperBound) % of its share",
+      "each disk holds \(StoreBounds.diskPercent.lowerBound) to "
+      + "\(StoreBounds.diskPercent.upperBound) % of its fair share",
     seeds: 1, program: "store",
     clusterSizes: [StoreBounds.manyNodes], spareNodes: 1, isShrunk: false
   ) { trial in
@@ -217,7 +220,7 @@ extension Stage {
   }
 
   private static let churn = Scenario(
-    "2F.churn", "members change while every fault comes and goes", points: 2, bound: settling,
+    "2F.churn", "membership changes with all faults combined", points: 2, bound: settling,
     seeds: 25, program: "store", clusterSizes: [4, 5], spareNodes: 2
   ) { trial in
     let clients = StoreClients(
@@ -358,18 +361,20 @@ extension StoreClients {
       for (key, (first, list)) in zip(keys, zip(firsts, lists[node, default: []]))
       where Set(list) != Set(first) || !list.allSatisfy(members.contains) {
         throw Violation(
-          property: "Keys lie on members", section: "contract",
+          property: "Keys are placed on the current members", section: "contract",
           evidence:
-            "The members are \(Self.names(members)). \(key) lies on \(Self.names(first)) by the word of n\(members[0]), "
-            + "and on \(Self.names(list)) by that of n\(node).", nodes: [node - 1])
+            "All members (\(Self.names(members))) must report the same replicas for \(key), and each "
+            + "replica must be a member. n\(members[0]) reports \(Self.names(first)), and n\(node) reports "
+            + "\(Self.names(list)).", nodes: [node - 1])
       }
     }
     let holding = Set(firsts.joined())
     guard let idle = members.first(where: { !holding.contains($0) }) else { return }
     throw Violation(
-      property: "Keys lie on members", section: "contract",
+      property: "Keys are placed on the current members", section: "contract",
       evidence:
-        "n\(idle) is one of \(members.count) members, and holds none of \(Self.placedKeys) keys.",
+        "Every member must hold some keys, but n\(idle), one of \(members.count) members, is a "
+        + "replica for none of \(Self.placedKeys) keys.",
       nodes: [idle - 1])
   }
 
@@ -389,12 +394,13 @@ extension StoreClients {
       let bounds = members.contains(node) ? StoreBounds.diskPercent : 0...10
       guard !bounds.contains(percent) else { continue }
       throw Violation(
-        property: "Disks hold their share", section: "Dynamo, 4.2",
+        property: "Each disk holds its fair share", section: "Dynamo, 4.2",
         evidence:
-          "n\(node), \(members.contains(node) ? "one of \(members.count) members" : "no member any more"), has "
-          + "\(trial.bytesOnDisk[node]) bytes on its disk: \(percent) % of a member's share, with "
-          + "\(StoreBounds.overheadBytes) bytes for each key beside its value; \(bounds.lowerBound) to \(bounds.upperBound) % "
-          + "are allowed.",
+          "n\(node) "
+          + "(\(members.contains(node) ? "one of \(members.count) members" : "no longer a member")) must "
+          + "store \(bounds.lowerBound) to \(bounds.upperBound) % of a member's fair share, but has "
+          + "\(trial.bytesOnDisk[node]) bytes on disk, which is \(percent) %. The share allows "
+          + "\(StoreBounds.overheadBytes) bytes per key in addition to the value.",
         nodes: [node - 1])
     }
   }

@@ -6,12 +6,13 @@ import WeekSupport
 extension Stage {
   /// 2G: what consistency costs (Abadi, 2012; Attiya, Bar-Noy and Dolev, 1995).
   static let tradeOffs = Stage(
-    "2G", "Trade-offs", needs: ["2C"], hours: 3, isBonus: true, scenarios: [fast, linearizable, minority],
+    "2G", "Consistency trade-offs", needs: ["2C"], hours: 3, isBonus: true,
+    scenarios: [fast, linearizable, minority],
     chart: TradeOffChart.plan)
 
   private static let fast = Scenario(
-    "2G.fast", "R = 1 and W = 1 while two of three replicas are seconds behind", points: 3,
-    bound: "each request within \(StoreBounds.successMilliseconds) ms", program: "store",
+    "2G.fast", "R = 1 and W = 1 while two of three replicas lag by seconds", points: 3,
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(1, 1)]))
@@ -31,7 +32,7 @@ extension Stage {
   }
 
   private static let linearizable = Scenario(
-    "2G.linearizable", "gets and puts in linearizable mode, through faults: as if there were one copy",
+    "2G.linearizable", "linearizable gets and puts under faults",
     points: 5,
     program: "store", clusterSizes: [3, 5]
   ) { trial in
@@ -50,15 +51,15 @@ extension Stage {
       try clients.work(milliseconds: 300)
       try clients.settle()
       for node in trial.nodes {
-        for key in 0...1 { try clients.demand(.get, key, through: node, "all replicas are in reach") }
+        for key in 0...1 { try clients.demand(.get, key, through: node, "all replicas are reachable") }
       }
       try clients.judge()
     }
   }
 
   private static let minority = Scenario(
-    "2G.minority", "linearizable requests: a majority goes on, a minority refuses", points: 2,
-    bound: "each request within \(StoreBounds.successMilliseconds) ms", program: "store",
+    "2G.minority", "linearizable requests succeed only on the majority side", points: 2,
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = RegisterClients(trial, clients: 3, keys: 2)
@@ -71,9 +72,11 @@ extension Stage {
       trial.partition([few, many])
       for kind in [RegisterClients.Kind.put, .get] {
         try clients.demand(
-          kind, key, through: trial.choices.element(of: many), "two of the key's three replicas are in reach")
+          kind, key, through: trial.choices.element(of: many), "two of the key's three replicas are reachable"
+        )
         try clients.forbid(
-          kind, key, through: trial.choices.element(of: few), "one of the key's three replicas is in reach")
+          kind, key, through: trial.choices.element(of: few),
+          "only one of the key's three replicas is reachable")
       }
       trial.heal()
     }

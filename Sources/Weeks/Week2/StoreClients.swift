@@ -117,7 +117,8 @@ final class StoreClients {
         throw Violation(
           property: "No progress: requests do not succeed", section: "Dynamo, 4.5",
           evidence:
-            "\(limit / 1_000) s without a fault, and only \(count - goal + succeeded) of \(count) requests succeeded."
+            "\(count) requests must succeed within a fault-free period of \(limit / 1_000) s, but only "
+            + "\(count - goal + succeeded) did."
         )
       }
       try step(within: end - trial.nowMilliseconds)
@@ -209,15 +210,16 @@ final class StoreClients {
     switch answer {
     case .found, .stored:
       if elapsed <= StoreBounds.successMilliseconds { return }
-      outcome = "was answered after \(elapsed) ms"
-    case .failed: outcome = "failed"
-    case .unknown: outcome = "was answered \"unknown\""
-    case .none: outcome = "was not answered, for the node fell"
+      outcome = "it took \(elapsed) ms"
+    case .failed: outcome = "the reply was \"failed\""
+    case .unknown: outcome = "the reply was \"unknown\""
+    case .none: outcome = "the node crashed before replying"
     }
     throw Violation(
-      property: "No progress: a quorum in reach",
+      property: "No progress: request fails despite a quorum",
       section: behaviour.isSloppy ? "Dynamo, 4.6" : "Dynamo, 4.5",
-      evidence: "\(words) \(outcome); \(inReach(nodes)), and it had \(StoreBounds.successMilliseconds) ms.",
+      evidence: "\(words) must succeed within \(StoreBounds.successMilliseconds) ms when it can reach "
+        + "\(inReach(nodes)), but \(outcome).",
       witnesses: [latest].compactMap(\.self), kind: .progress)
   }
 
@@ -227,16 +229,15 @@ final class StoreClients {
     case .failed, .unknown, .none: return
     case .found, .stored:
       throw Violation(
-        property: "The request's quorum counts",
+        property: "A request succeeds only with its quorum",
         section: behaviour.isSloppy ? "Dynamo, 4.6" : "Dynamo, 4.5",
-        evidence: "\(words) succeeded; only \(inReach(nodes)).", witnesses: [latest].compactMap(\.self))
+        evidence: "\(words) must not succeed when it can reach only \(inReach(nodes)), but it did.",
+        witnesses: [latest].compactMap(\.self))
     }
   }
 
   private func inReach(_ nodes: Int) -> String {
-    let nodes =
-      behaviour.isSloppy ? "\(nodes) \(nodes == 1 ? "node" : "nodes")" : "\(nodes) of the key's replicas"
-    return "\(nodes) in reach"
+    behaviour.isSloppy ? "\(nodes) of the cluster's nodes" : "\(nodes) of the key's replicas"
   }
 
   /// Demands that a read succeeds in time, through any node in reach if none is named.
@@ -268,7 +269,7 @@ final class StoreClients {
   func demandKnowledge(of key: Int, at node: Int) throws -> [StoreVersion] {
     var found: [StoreVersion] = []
     trial.isolate([node])
-    try demand("A read of \(Self.key(key)) with R = 1 through n\(node), which holds it,", nodes: 1) {
+    try demand("A read of \(Self.key(key)) with R = 1 through its replica n\(node)", nodes: 1) {
       let answer = try read(key, through: node, quorum: 1, knowsEverything: true)
       if case .found(let versions) = answer { found = versions }
       return answer
@@ -290,11 +291,15 @@ final class StoreClients {
   }
 
   private func reading(_ key: Int, _ node: Int, _ quorum: Int) -> String {
-    "A \(behaviour.isSloppy ? "sloppy" : "strict") read of \(Self.key(key)) through n\(node) with R = \(quorum)"
+    behaviour.isSloppy
+      ? "A sloppy-quorum read of \(Self.key(key)) through n\(node) with R = \(quorum)"
+      : "A strict-quorum read of \(Self.key(key)) through n\(node) with R = \(quorum)"
   }
 
   private func writing(_ key: Int, _ node: Int, _ quorum: Int) -> String {
-    "A \(behaviour.isSloppy ? "sloppy" : "strict") write of \(Self.key(key)) through n\(node) with W = \(quorum)"
+    behaviour.isSloppy
+      ? "A sloppy-quorum write of \(Self.key(key)) through n\(node) with W = \(quorum)"
+      : "A strict-quorum write of \(Self.key(key)) through n\(node) with W = \(quorum)"
   }
 
   // MARK: Asking
@@ -365,8 +370,9 @@ final class StoreClients {
           throw Violation(
             property: "No progress: a request is never answered", section: "contract",
             evidence:
-              "n\(open.node) was asked for \(Self.key(open.key)) \(StoreBounds.answerMilliseconds) ms ago, has not crashed, "
-              + "and has not answered: not even that it failed.", nodes: [open.node - 1],
+              "n\(open.node) must reply to a request for \(Self.key(open.key)) within "
+              + "\(StoreBounds.answerMilliseconds) ms, even if only to report a failure. It did not crash "
+              + "and has not replied.", nodes: [open.node - 1],
             witnesses: [witness(of: number)].compactMap(\.self), kind: .progress)
         }
       }
@@ -399,7 +405,8 @@ final class StoreClients {
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(open.node) answered \(reply) to \(open.body).", nodes: [open.node - 1])
+        evidence: "n\(open.node) replied \(reply), which is not a valid reply to the request \(open.body).",
+        nodes: [open.node - 1])
     }
   }
 
@@ -568,19 +575,22 @@ final class StoreClients {
   private func hear(location key: String, _ request: Int, from node: Int) throws -> [Int] {
     guard try trial.advance(until: { trial.replies[request] != nil }, withinMilliseconds: 10),
       let reply = trial.replies[request]
-    else { throw NotExercised("n\(node) did not answer") }
+    else { throw NotExercised("n\(node) did not reply") }
     guard case .replicas(let nodes) = try StoreReply(wireBytes: reply.body) else {
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(node) was asked where \(key) lies and answered something else.", nodes: [node - 1])
+        evidence:
+          "n\(node) must answer a `locate` request for \(key) with `replicas`, but it sent a different "
+          + "reply.", nodes: [node - 1])
     }
     let numbers = nodes.map(\.number)
     guard numbers.count == replicas, Set(numbers).count == replicas, numbers.allSatisfy(trial.nodes.contains)
     else {
       throw Violation(
-        property: "Replicas on distinct nodes", section: "Dynamo, 4.3",
+        property: "Replicas are on distinct nodes", section: "Dynamo, 4.3",
         evidence:
-          "n\(node) says that \(key) lies on \(numbers.map { "n\($0)" }); it has \(replicas) replicas.",
+          "\(key) must have \(replicas) replicas on distinct nodes of the cluster, but n\(node) "
+          + "reports \(numbers.map { "n\($0)" }).",
         nodes: [node - 1])
     }
     return numbers

@@ -21,36 +21,46 @@ enum StoreWords {
   static func output(_ body: [UInt8]) -> String? {
     guard let event = try? StampedEvent(wireBytes: body) else { return nil }
     // A vector has no fixed numbers: only its comparison says what it holds.
-    let stamp =
-      event.numbers.isEmpty ? "" : " stamped (\(event.numbers.map(String.init).joined(separator: ", ")))"
-    return "\(event.kind)\(stamp), wall clock \(event.wall)"
+    guard !event.numbers.isEmpty else { return "\(words(event.kind)), wall clock \(event.wall)" }
+    let stamp = event.numbers.map(String.init).joined(separator: ", ")
+    return "\(words(event.kind)) with timestamp (\(stamp)), wall clock \(event.wall)"
+  }
+
+  /// The name of a kind of event, as traces and verdicts show it.
+  static func words(_ kind: StampedEvent.Kind) -> String {
+    switch kind {
+    case .step: "local step"
+    case .send: "send event"
+    case .arrival: "receive event"
+    }
   }
 
   private static func words(_ request: ClockRequest) -> String {
     switch request {
-    case .step: "take a step"
+    case .step: "take a local step"
     case .send(let receiver): "send a message to n\(receiver.number)"
-    case .compare(let stamps): "compare \(stamps.count) stamps, each with each"
-    case .merge: "merge two stamps"
-    case .describe: "say what a stamp holds"
+    case .compare(let stamps): "compare \(stamps.count) timestamps pairwise"
+    case .merge: "merge two timestamps"
+    case .describe: "describe a timestamp"
     }
   }
 
   private static func words(_ reply: ClockReply) -> String {
     switch reply {
     case .orders(let orders): "\(orders.count) comparisons"
-    case .merged: "the merged stamp"
+    case .merged: "the merged timestamp"
     case .described(let words): words
     }
   }
 
   private static func words(_ request: PlacementRequest) -> String {
     switch request {
-    case .begin(let hash): "begin anew, with a hash of \(hash.bits) bits"
+    case .begin(let hash): "start an empty ring with a hash of \(hash.bits) bits"
     case .add(let node, let weight): "add n\(node.number), weight \(weight)"
     case .remove(let node): "remove n\(node.number)"
-    case .owners(let keys): "the owners of \(keys.count) keys"
-    case .preferenceLists(let keys, let count): "\(count) nodes each for \(keys.count) keys"
+    case .owners(let keys): "get the owners of \(keys.count) keys"
+    case .preferenceLists(let keys, let count):
+      "get preference lists of \(count) nodes for \(keys.count) keys"
     }
   }
 
@@ -67,18 +77,21 @@ enum StoreWords {
     switch request {
     case .get(let key, let quorum): "get \(key), \(words(quorum, "R"))"
     case .put(let key, let version, let context, let quorum):
-      (version.value == nil ? "delete \(key)" : "put \(key)") + " as \(version.write), \(words(quorum, "W"))"
+      (version.value == nil
+        ? "delete \(key) as \(version.write), \(words(quorum, "W"))"
+        : "put \(key) as \(version.write), \(words(quorum, "W"))")
         + (context == .none ? ", without a context" : "")
-    case .locate(let key): "where does \(key) lie?"
+    case .locate(let key): "locate the replicas of \(key)"
     case .view(let view):
-      "view \(view.number): \(names(view.members))" + (view.next.map { ", next \(names($0))" } ?? "")
+      view.next.map { "view \(view.number): members \(names(view.members)), next members \(names($0))" }
+        ?? "view \(view.number): members \(names(view.members))"
     }
   }
 
   private static func words(_ quorum: Quorum, _ letter: String) -> String {
     switch quorum {
     case .strict(let count): "\(letter) = \(count)"
-    case .sloppy(let count): "\(letter) = \(count), sloppy"
+    case .sloppy(let count): "\(letter) = \(count), sloppy quorum"
     case .linearizable: "linearizable"
     }
   }
@@ -86,21 +99,21 @@ enum StoreWords {
   private static func words(_ reply: StoreReply) -> String {
     switch reply {
     case .found(let versions, _):
-      versions.isEmpty
-        ? "found nothing"
-        : "found " + list(versions.map { $0.value == nil ? "\($0.write), a deletion" : "\($0.write)" })
-    case .stored: "stored"
-    case .failed: "failed"
-    case .unknown: "unknown"
-    case .replicas(let nodes): "on \(names(nodes))"
-    case .settled(let number): "view \(number) is settled"
+      let found = list(versions.map { $0.value == nil ? "\($0.write) (a deletion)" : "\($0.write)" })
+      return versions.isEmpty ? "found no versions" : "found versions \(found)"
+    case .stored: return "stored"
+    case .failed: return "failed"
+    case .unknown: return "unknown"
+    case .replicas(let nodes): return "the replicas are \(names(nodes))"
+    case .settled(let number): return "view \(number) is settled"
     }
   }
 
   private static func words(_ request: CartRequest) -> String {
     guard case .change(let versions, let added, let removed) = request else { return "change a cart" }
-    let merged = "versions " + versions.map(String.init).joined(separator: " ")
-    return ([merged] + added.map { "add \($0)" } + removed.map { "remove \($0)" }).joined(separator: ", ")
+    let merged = "merge versions \(versions.map(String.init).joined(separator: " "))"
+    return ([merged] + added.map { "add item \($0)" } + removed.map { "remove item \($0)" }).joined(
+      separator: ", ")
   }
 
   private static func names(_ nodes: [NodeID]) -> String {
@@ -108,6 +121,6 @@ enum StoreWords {
   }
 
   private static func list(_ items: [String]) -> String {
-    items.prefix(3).joined(separator: "; ") + (items.count > 3 ? "; … \(items.count) in all" : "")
+    items.prefix(3).joined(separator: "; ") + (items.count > 3 ? "; … \(items.count) in total" : "")
   }
 }

@@ -40,7 +40,7 @@ public struct TradeOffChart: Sendable {
   static let farMilliseconds = 60
   static let requests = 100
 
-  static let plan = ChartPlan("what your store costs and gives, for each R and W (PACELC)") { runner in
+  static let plan = ChartPlan("costs and benefits of R and W (PACELC)") { runner in
     var rows: [(name: String, figures: Figures?)] = []
     for mode in modes {
       switch runner.observe(
@@ -58,31 +58,35 @@ public struct TradeOffChart: Sendable {
   /// The chart of these figures; nil for a mode that is not written yet.
   public static func chart(_ rows: [(name: String, figures: Figures?)]) -> Chart {
     func row(_ name: String, _ figures: Figures?, _ cells: (Figures) -> [Chart.Cell]) -> Chart.Row {
-      Chart.Row(name, figures.map(cells) ?? [.words("not yet"), .words("not yet")])
+      Chart.Row(name, figures.map(cells) ?? [.words("not implemented"), .words("not implemented")])
     }
     return Chart(
-      title: "2G Trade-offs: PACELC",
+      title: "2G Consistency trade-offs: PACELC",
       setting:
-        "\(nodes) nodes, three replicas, one of them \(farMilliseconds) ms away. \(requests) gets and \(requests) puts for each "
-        + "mode; then a partition; then late messages.",
+        "\(nodes) nodes and three replicas, one of them \(farMilliseconds) ms away. Each mode runs "
+        + "\(requests) gets and \(requests) puts, then a network partition, then a period of delayed "
+        + "messages.",
       panels: [
         Chart.Panel(
-          title: "Else: how long a request takes",
-          remark: "The median, in ms. Who waits for the far replica?", columns: ["a get", "a put"],
+          title: "Without a partition: latency",
+          remark: "Median latency in ms. A request is slow if its quorum needs the distant replica.",
+          columns: ["get latency", "put latency"],
           rows: rows.map { name, figures in
             row(name, figures) { [time($0.getMilliseconds), time($0.putMilliseconds)] }
           }, sharesScale: true),
         Chart.Panel(
-          title: "In a partition: who is still answered",
-          remark: "Gets and puts that succeed. Which mode leaves nobody without an answer?",
-          columns: ["beside two replicas", "beside one"],
+          title: "During a partition: availability",
+          remark: "The share of gets and puts that succeed. Which mode stays available on both sides?",
+          columns: ["side with two replicas", "side with one replica"],
           rows: rows.map { name, figures in
             row(name, figures) { [share($0.manyPercent), share($0.fewPercent)] }
           }, sharesScale: true),
         Chart.Panel(
-          title: "What readers see while writes are under way",
-          remark: "The price of a fast answer; and what R + W > N alone does not prevent.",
-          columns: ["miss a finished put", "go back behind a get"],
+          title: "Stale reads while writes are in flight",
+          remark:
+            "Small quorums are fast but can miss a completed put. Even with R + W > N, a get can return "
+            + "an older value than an earlier get did.",
+          columns: ["missed a completed put", "older than an earlier get"],
           rows: rows.map { name, figures in
             row(name, figures) { [count($0.stale, of: $0.reads), count($0.backward, of: $0.reads)] }
           }, sharesScale: true),
@@ -96,7 +100,7 @@ public struct TradeOffChart: Sendable {
   private static func share(_ percent: Int) -> Chart.Cell { .bar(Double(percent), words: "\(percent) %") }
 
   private static func count(_ part: Int, of whole: Int) -> Chart.Cell {
-    .bar(Double(part), words: "\(part) of \(whole)")
+    .bar(Double(part), words: "\(part) of \(whole) reads")
   }
 }
 
@@ -127,7 +131,9 @@ private final class TradeOffRun {
 
   private func locate() throws -> [Int] {
     let (_, reply) = try wait(for: trial.request(StoreRequest.locate(key), to: 1))
-    guard case .replicas(let nodes)? = reply else { throw NotExercised("n1 did not say where a key lies") }
+    guard case .replicas(let nodes)? = reply else {
+      throw NotExercised("n1 did not report the replicas of a key")
+    }
     return nodes.map(\.number)
   }
 

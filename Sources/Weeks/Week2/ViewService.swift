@@ -99,12 +99,13 @@ final class ViewService {
     guard case .settled(let number) = reply else {
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(node) was given a view and answered something else.", nodes: [node - 1])
+        evidence: "n\(node) must answer a view with `settled`, but it sent a different reply.",
+        nodes: [node - 1])
     }
     guard number == self.number else {
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(node) was given view \(self.number) and says that it has settled view \(number).",
+        evidence: "n\(node) was sent view \(self.number), but its `settled` reply names view \(number).",
         nodes: [node - 1])
     }
     settled.insert(node)
@@ -140,12 +141,16 @@ extension StoreClients {
       }, withinMilliseconds: 120_000)
     guard isSettled, service.isSettled else {
       let who = service.unsettled.map { "n\($0)" }.joined(separator: " ")
+      let members = service.members.map { "n\($0)" }.joined(separator: " ")
+      let next = service.next?.map { "n\($0)" }.joined(separator: " ")
+      let view =
+        next.map { "the view that changes the members from \(members) to \($0)" }
+        ?? "the view with members \(members)"
       throw Violation(
-        property: "No progress: a view is settled", section: "contract",
+        property: "No progress: a view is never settled", section: "contract",
         evidence:
-          "Members \(service.members.map { "n\($0)" }.joined(separator: " "))"
-          + (service.next.map { ", next \($0.map { "n\($0)" }.joined(separator: " "))" } ?? "")
-          + ": \(StoreBounds.settleMilliseconds / 1_000) s in which nothing failed, and \(who) has not settled the view.",
+          "Every node must reply `settled` to \(view) within a fault-free period of "
+          + "\(StoreBounds.settleMilliseconds / 1_000) s, but \(who) did not.",
         nodes: service.unsettled.map { $0 - 1 }, kind: .progress)
     }
   }

@@ -29,7 +29,8 @@ public struct Convergence: Sendable {
       if let written, let stranger = replicas.first(where: { !isKnown($0.values[key], of: key, in: written) })
       {
         return violation(
-          "\(name(stranger.node)) holds \(shown(key, stranger.values[key])), which nobody wrote",
+          "\(name(stranger.node)) holds \(shown(stranger.values[key])) for key \(key), but no client "
+            + "wrote that value.",
           [stranger.node])
       }
       let values = replicas.map { $0.values[key] }
@@ -43,10 +44,9 @@ public struct Convergence: Sendable {
           groups.append((value, [replica.node]))
         }
       }
-      let words = groups.map { group in
-        "\(names(group.nodes)) \(group.nodes.count == 1 ? "holds" : "hold") \(shown(key, group.value))"
-      }
-      return violation(list(words), replicas.map(\.node))
+      let words = groups.map { "\(names($0.nodes)): \(shown($0.value))" }.joined(separator: "; ")
+      return violation(
+        "The replicas must agree on key \(key), but they differ (\(words)).", replicas.map(\.node))
     }
     return .holds
   }
@@ -55,13 +55,13 @@ public struct Convergence: Sendable {
     value.map { written[key]?.contains($0) ?? false } ?? true
   }
 
-  private func shown(_ key: String, _ value: String?) -> String {
-    value.map { "\(key) = \"\($0)\"" } ?? "no \(key)"
+  private func shown(_ value: String?) -> String {
+    value.map { "\"\($0)\"" } ?? "no value"
   }
 
   private func violation(_ evidence: String, _ nodes: [Int]) -> Verdict {
     .violated(
       Violation(
-        property: "Eventual convergence", section: "Vogels 2009", evidence: evidence + ".", nodes: nodes))
+        property: "Eventual convergence", section: "Vogels 2009", evidence: evidence, nodes: nodes))
   }
 }

@@ -113,17 +113,21 @@ private struct KeyHistory {
     for version in read.found {
       guard let place = places[version.name], writes[place].callMicroseconds <= read.returnMicroseconds else {
         return violation(
-          "Nothing is invented", read, [], "\(version.name), which nobody had written to \(history.key)")
+          "Nothing is invented", read, [], version.name,
+          "No client had written that version to this key.")
       }
       if writes[place].value != version.value {
         return violation(
           "Nothing is invented", read, [place],
-          "\(version.name) as \(shown(version.value)); it was written as \(shown(writes[place].value))")
+          version.name,
+          "The read returned \(shown(version.value)) for that version, but it was written as "
+            + "\(shown(writes[place].value)).")
       }
       if writes[place].hasFailed {
         return violation(
-          "A failed write never happens", read, [place],
-          "\(version.name), and its client had been told that it failed, which means: never")
+          "A failed write never takes effect", read, [place],
+          version.name,
+          "That write was answered with \"failed\", so it must never take effect.")
       }
     }
     return nil
@@ -133,7 +137,9 @@ private struct KeyHistory {
   func repetition(in read: VersionHistory.Read) -> Violation? {
     var seen: Set<Int> = []
     guard let write = found(in: read).first(where: { !seen.insert($0).inserted }) else { return nil }
-    return violation("A write is one version", read, [write], "\(writes[write].name) twice")
+    return violation(
+      "One write creates one version", read, [write], writes[write].name,
+      "The result lists that version twice, but it must appear only once.")
   }
 
   /// A version beside another that supersedes it.
@@ -142,8 +148,10 @@ private struct KeyHistory {
     for older in found where !writes[older].isRepeated {
       guard let newer = found.first(where: { superseded[$0].contains(older) }) else { continue }
       return violation(
-        "A version goes when it is superseded", read, [older, newer],
-        "\(writes[older].name) beside \(writes[newer].name), whose client had read \(path(to: older, from: newer))"
+        "A superseded version is not a sibling", read, [older, newer],
+        list([writes[older].name, writes[newer].name]),
+        "They must not be siblings: \(writes[newer].name) supersedes \(writes[older].name), because its "
+          + "client had read \(path(to: older, from: newer))."
       )
     }
     return nil
@@ -154,8 +162,10 @@ private struct KeyHistory {
     for older in found(in: read) where !writes[older].isRepeated {
       guard let newer = due.first(where: { superseded[$0].contains(older) }) else { continue }
       return violation(
-        "No superseded version comes back", read, [older, newer],
-        "\(writes[older].name); \(acknowledgement(newer, read)), and its client had read \(path(to: older, from: newer))"
+        "Superseded versions do not reappear", read, [older, newer],
+        writes[older].name,
+        "That version must not be returned: \(acknowledgement(newer, read)) supersedes it, because its "
+          + "client had read \(path(to: older, from: newer))."
       )
     }
     return nil
@@ -180,17 +190,22 @@ private struct KeyHistory {
             || found.isEmpty && deletions.contains { !superseded[write].contains($0) }
         }
       if isExcused { continue }
-      let words = found.isEmpty ? "nothing" : list(found.map { writes[$0].name })
+      let missing = acknowledgement(write, read)
+      let words = found.isEmpty ? "no versions" : list(found.map { writes[$0].name })
       let reason =
         switch concurrency {
-        case .siblings where found.isEmpty: "and nobody who had read it has deleted it"
-        case .siblings: "and nobody who wrote \(words) had read it"
-        case .lastWriterWins where found.isEmpty: "and nobody has deleted it since"
-        case .lastWriterWins: "and its client had read \(words) before"
+        case .siblings where found.isEmpty:
+          "The result must include \(missing), because no client that had read it has deleted it."
+        case .siblings:
+          "The result must include \(missing), because no client that wrote \(words) had read it."
+        case .lastWriterWins where found.isEmpty:
+          "The result must include \(missing), because no client has deleted it since."
+        case .lastWriterWins:
+          "The result must include \(missing), which is newer because its client had read \(words)."
         }
       return violation(
-        "Acknowledged writes are read", read, [write],
-        "\(words); \(acknowledgement(write, read)), \(reason)")
+        "Reads see acknowledged writes", read, [write],
+        words, reason)
     }
     return nil
   }
@@ -199,10 +214,11 @@ private struct KeyHistory {
 
   private func acknowledgement(_ write: Int, _ read: VersionHistory.Read) -> String {
     let time = writes[write].acknowledgedMicroseconds ?? 0
-    let what = writes[write].value == nil ? "\(writes[write].name), a deletion," : writes[write].name
-    return
-      "\(what) had been acknowledged \(milliseconds(read.callMicroseconds - time)) before"
-      + (read.quorum.map { " (W = \(writes[write].quorum), R = \($0))" } ?? " (W = \(writes[write].quorum))")
+    let age = milliseconds(read.callMicroseconds - time)
+    let quorums = "W = \(writes[write].quorum)" + (read.quorum.map { ", R = \($0)" } ?? "")
+    return writes[write].value == nil
+      ? "the deletion \(writes[write].name) (acknowledged \(age) before the read; \(quorums))"
+      : "the write \(writes[write].name) (acknowledged \(age) before the read; \(quorums))"
   }
 
   /// How a write came to know of an earlier one: "c1.2", or "c2.1, whose client had read c1.2".
@@ -211,18 +227,18 @@ private struct KeyHistory {
     let seen = read.map(found) ?? []
     if seen.contains(older) { return writes[older].name }
     guard let next = seen.first(where: { superseded[$0].contains(older) }) else { return writes[older].name }
-    return "\(writes[next].name), which superseded \(writes[older].name)"
+    return "\(writes[next].name), which supersedes \(writes[older].name)"
   }
 
   private func shown(_ value: String?) -> String { value.map { "\"\($0)\"" } ?? "a deletion" }
 
   private func violation(
-    _ property: String, _ read: VersionHistory.Read, _ concerned: [Int], _ words: String
+    _ property: String, _ read: VersionHistory.Read, _ concerned: [Int], _ result: String, _ reason: String
   ) -> Violation {
     Violation(
       property: property, section: "Dynamo, 4.4",
       evidence:
-        "client \(read.client) read \(history.key) through \(name(read.node)) and was given \(words).",
+        "Client \(read.client) read \(history.key) through \(name(read.node)) and got \(result). \(reason)",
       nodes: [read.node], witnesses: concerned.map { writes[$0].witness } + [read.witness])
   }
 }

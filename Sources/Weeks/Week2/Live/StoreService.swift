@@ -59,7 +59,7 @@ public final class StoreService: LiveService {
       return request.method == .GET ? status(of: node, in: cluster) : .notAllowed("GET")
     }
     guard request.path.hasPrefix("/kv/"), let key = request.decoded(request.path.dropFirst(4)), !key.isEmpty
-    else { return .problem(.notFound, "there is /status and /kv/KEY, not \(request.path)") }
+    else { return .problem(.notFound, "unknown path \(request.path): use /status or /kv/KEY") }
     switch request.method {
     case .GET:
       guard let quorum = Self.quorum(request, "r") else { return Self.quorumProblem("r") }
@@ -67,12 +67,14 @@ public final class StoreService: LiveService {
     case .PUT, .DELETE:
       guard let quorum = Self.quorum(request, "w") else { return Self.quorumProblem("w") }
       guard let value = String(validating: request.body, as: UTF8.self) else {
-        return .problem(.badRequest, "a value is text in UTF-8")
+        return .problem(.badRequest, "the value must be UTF-8 text")
       }
       let passed = request.headers[Self.contextHeader].first
       guard let context = Self.context(passed), isRead(context.read, of: key) else {
         return .problem(
-          .badRequest, "\(Self.contextHeader) must be as an answer to a GET of this very key had it")
+          .badRequest,
+          "invalid \(Self.contextHeader) header: copy it unchanged from the response to a GET of the "
+            + "same key")
       }
       let client = request.headers[Self.clientHeader].first.flatMap { UInt16($0) }
       return await put(
@@ -90,7 +92,8 @@ public final class StoreService: LiveService {
     guard case .found(let versions, let context) = reply else {
       ledger.end(open, .failed)
       return .problem(
-        .serviceUnavailable, "too few replicas answered n\(node): ask again, or ask for fewer with ?r=1")
+        .serviceUnavailable, "too few replicas replied to n\(node): retry, or lower the read quorum with ?r=1"
+      )
     }
     ledger.end(open, .ok(.found(versions)))
     var response: WebResponse
@@ -126,11 +129,11 @@ public final class StoreService: LiveService {
     case .failed:
       ledger.end(open, .failed)
       return .problem(
-        .serviceUnavailable, "too few replicas are in reach: the write has not happened, and never will")
+        .serviceUnavailable, "too few replicas are reachable: the write failed and will never take effect")
     default:
       ledger.end(open, .unknown)
       return .problem(
-        .gatewayTimeout, "too few replicas have answered: the write may take effect, now or later")
+        .gatewayTimeout, "too few replicas replied: the write may or may not take effect, now or later")
     }
   }
 
@@ -148,7 +151,8 @@ public final class StoreService: LiveService {
   private static func quorumProblem(_ name: String) -> WebResponse {
     .problem(
       .badRequest,
-      "?\(name)= takes 1 to \(StoreBounds.replicas) replicas, &quorum= one of strict, sloppy and linearizable"
+      "?\(name)= must be a number of replicas from 1 to \(StoreBounds.replicas), and &quorum= must "
+        + "be strict, sloppy or linearizable"
     )
   }
 
@@ -174,7 +178,7 @@ public final class StoreService: LiveService {
   // MARK: What clients saw
 
   public func history(since startMicroseconds: Int) async -> HistorySummary {
-    await ledger.summary(since: startMicroseconds, holds: "no acknowledged write was lost so far")
+    await ledger.summary(since: startMicroseconds, holds: "no acknowledged write has been lost so far")
   }
 
   /// The promise of stage 2D; that of 2C, as long as the store has never returned siblings.

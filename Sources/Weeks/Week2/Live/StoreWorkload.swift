@@ -116,9 +116,9 @@ final class StoreWorkload: ChaosWorkload {
       for node in 1...nodes where !(await answers(key, at: node, through: &caller)) {
         return .violated(
           Violation(
-            property: "No progress: a quorum in reach", section: "Dynamo, 4.5",
+            property: "No progress: request fails despite a quorum", section: "Dynamo, 4.5",
             evidence:
-              "Every node runs, no link is hurt, and n\(node) does not answer a read of \(prefix)\(key)."))
+              "All nodes are up and all links work, but n\(node) does not answer a read of \(prefix)\(key)."))
       }
     }
     let checker = VersionedStore(

@@ -34,7 +34,7 @@ public enum CartRequest: WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0x50 else {
-      throw .malformed(what: "an unknown request to a cart", offset: reader.offset)
+      throw .malformed(what: "an unknown cart request", offset: reader.offset)
     }
     var versions: [Int] = []
     for _ in 0..<(try reader.count()) { versions.append(try reader.integer()) }
@@ -96,13 +96,13 @@ public struct CartProbe<Cart: ShoppingCart>: Node {
 
   private mutating func keep(_ cart: Cart) {
     do { versions.append(try WireCodec.encode(cart)) } catch {
-      fatalError("the cart could not be encoded: \(error)")
+      fatalError("could not encode the cart: \(error)")
     }
   }
 
   private func version(_ number: Int) -> Cart {
     do { return try WireCodec.decode(Cart.self, from: versions[number]) } catch {
-      fatalError("the cart could not be decoded from what it was encoded as: \(error)")
+      fatalError("could not decode the cart from its own encoding; check its Codable conformance: \(error)")
     }
   }
 }

@@ -122,7 +122,7 @@ public enum ClockRequest: WireValue {
       self = .compare(stamps)
     case 0x23: self = .merge(try reader.array(), try reader.array())
     case 0x3E: self = .describe(try reader.array())
-    default: throw .malformed(what: "an unknown request to a clock", offset: reader.offset)
+    default: throw .malformed(what: "an unknown clock request", offset: reader.offset)
     }
   }
 }
@@ -156,14 +156,14 @@ public enum ClockReply: WireValue {
       var orders: [CausalOrder] = []
       for byte in try reader.raw() {
         guard let order = CausalOrder(rawValue: byte) else {
-          throw .malformed(what: "an unknown order", offset: reader.offset)
+          throw .malformed(what: "an unknown causal order", offset: reader.offset)
         }
         orders.append(order)
       }
       self = .orders(orders)
     case 0x25: self = .merged(try reader.array())
     case 0x3F: self = .described(try reader.text())
-    default: throw .malformed(what: "an unknown answer of a clock", offset: reader.offset)
+    default: throw .malformed(what: "an unknown clock reply", offset: reader.offset)
     }
   }
 }
@@ -197,7 +197,7 @@ public struct StampedEvent: WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard let kind = Kind(rawValue: try reader.byte()) else {
-      throw .malformed(what: "an unknown event", offset: reader.offset)
+      throw .malformed(what: "an unknown kind of clock event", offset: reader.offset)
     }
     self.kind = kind
     wall = try reader.integer()

@@ -91,13 +91,15 @@ public struct ClockProbe<Clock: ProbedClock>: Node {
 
   private static func bytes(_ stamp: Clock.Stamp) -> [UInt8] {
     do { return try WireCodec.encode(stamp) } catch {
-      fatalError("the stamp \(stamp) cannot be sent: \(error)")
+      fatalError("could not encode the timestamp \(stamp): \(error)")
     }
   }
 
   private static func stamp(_ bytes: [UInt8]) -> Clock.Stamp {
     do { return try WireCodec.decode(Clock.Stamp.self, from: bytes) } catch {
-      fatalError("a \(Clock.Stamp.self) that was sent cannot be read again: \(error)")
+      fatalError(
+        "could not decode a \(Clock.Stamp.self) from its own encoding; check its Codable "
+          + "conformance: \(error)")
     }
   }
 }

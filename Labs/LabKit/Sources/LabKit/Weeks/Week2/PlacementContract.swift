@@ -131,7 +131,7 @@ public enum PlacementRequest: WireValue {
     case 0x32: self = .remove(NodeID(try reader.integer()))
     case 0x33: self = .owners(try KeyRange(from: &reader))
     case 0x34: self = .preferenceLists(try KeyRange(from: &reader), count: try reader.integer())
-    default: throw .malformed(what: "an unknown request to a placement", offset: reader.offset)
+    default: throw .malformed(what: "an unknown placement request", offset: reader.offset)
     }
   }
 }
@@ -178,7 +178,7 @@ public enum PlacementReply: WireValue {
         lists.append(list)
       }
       self = .preferenceLists(lists)
-    default: throw .malformed(what: "an unknown answer of a placement", offset: reader.offset)
+    default: throw .malformed(what: "an unknown placement reply", offset: reader.offset)
     }
   }
 }

@@ -60,7 +60,7 @@ public struct CausalContext: WireValue, Codable {
   /// A context that holds `content`, whatever that is.
   public init(_ content: some Encodable) {
     do { bytes = try WireCodec.encode(content) } catch {
-      fatalError("a context's content could not be encoded: \(error)")
+      fatalError("could not encode the content of a causal context: \(error)")
     }
   }
 
@@ -108,7 +108,7 @@ public enum Quorum: WireValue, Codable {
     case 0: self = .strict(try reader.integer())
     case 1: self = .sloppy(try reader.integer())
     case 2: self = .linearizable
-    default: throw .malformed(what: "an unknown quorum", offset: reader.offset)
+    default: throw .malformed(what: "an unknown kind of quorum", offset: reader.offset)
     }
   }
 }
@@ -200,7 +200,7 @@ public enum StoreRequest: WireValue, Codable {
         try Quorum(from: &reader))
     case 0x42: self = .locate(try reader.text())
     case 0x48: self = .view(try MembershipView(from: &reader))
-    default: throw .malformed(what: "an unknown request to a store", offset: reader.offset)
+    default: throw .malformed(what: "an unknown store request", offset: reader.offset)
     }
   }
 }
@@ -254,7 +254,7 @@ public enum StoreReply: WireValue, Codable {
     case 0x47:
       self = .replicas(try MembershipView.nodes(from: &reader))
     case 0x49: self = .settled(try reader.integer())
-    default: throw .malformed(what: "an unknown answer of a store", offset: reader.offset)
+    default: throw .malformed(what: "an unknown store reply", offset: reader.offset)
     }
   }
 }
