@@ -105,7 +105,7 @@ struct SessionGuaranteeTests {
   func impossible() throws {
     #expect(
       evidence(try check([], [read(1, 1, "x", 1)]))
-        == "read of a value that nobody wrote: T1 read x = 1, but nobody wrote 1.")
+        == "read of a value that nobody wrote: T1 read x = 1, but no transaction wrote 1.")
     #expect(
       evidence(try check([], [write(1, 1, "x", 1, .aborted), read(2, 1, "x", 1)]))
         == "G1a (aborted read): T2 read x = 1, but T1, which wrote it, aborted.")
