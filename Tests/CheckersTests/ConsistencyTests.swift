@@ -288,16 +288,16 @@ struct BankInvariantTests {
       ]) == .holds)
     #expect(
       evidence(bank.check([.init(operation: 1, balances: ["a": 3, "b": 6])]))
-        == "Operation 1 read a = 3 and b = 6, 9 together instead of 10.")
+        == "Operation 1 read a = 3 and b = 6. The total is 9 instead of 10.")
     #expect(
       evidence(bank.check([.init(operation: 1, balances: ["a": .max, "b": .max])]))
-        == "Operation 1 read balances too great to be added.")
+        == "Operation 1 read balances whose sum overflows.")
   }
 
   @Test("overdraws no account unless it may")
   func negative() {
     let reading = BankInvariant.Reading(operation: 1, balances: ["a": -1, "b": 11])
-    #expect(evidence(bank.check([reading])) == "Operation 1 read -1 in a, which may not be overdrawn.")
+    #expect(evidence(bank.check([reading])) == "Operation 1 read -1 in a, which must not be overdrawn.")
     #expect(BankInvariant(accounts: ["a", "b"], total: 10, allowsNegative: true).check([reading]) == .holds)
   }
 
@@ -307,7 +307,7 @@ struct BankInvariantTests {
       evidence(bank.check([.init(operation: 1, balances: ["a": 10])])) == "Operation 1 did not read b.")
     #expect(
       evidence(bank.check([.init(operation: 1, balances: ["a": 5, "b": 5, "c": 0])]))
-        == "Operation 1 read c, which is no account.")
+        == "Operation 1 read c, which is not an account.")
   }
 
   @Test("holds what its clients were told, once")
@@ -318,13 +318,14 @@ struct BankInvariantTests {
     #expect(ledger.check(.init(operation: 1, balances: ["a": 3, "b": 7])) == .holds)
     #expect(
       evidence(ledger.check(.init(operation: 1, balances: ["a": 1, "b": 9])))
-        == "By all that clients were told, a holds 1 instead of 3 and b holds 9 instead of 7.")
+        == "The balances do not match the replies that clients received: "
+        + "a holds 1 instead of 3 and b holds 9 instead of 7.")
     #expect(
       evidence(ledger.check(.init(operation: 1, balances: ["a": 3])))
-        == "By all that clients were told, b holds nothing instead of 7.")
+        == "The balances do not match the replies that clients received: b holds nothing instead of 7.")
     #expect(
       evidence(ledger.check(.init(operation: 1, balances: ["a": 1, "b": 9]), leavingOut: ["b"]))
-        == "By all that clients were told, a holds 1 instead of 3.")
+        == "The balances do not match the replies that clients received: a holds 1 instead of 3.")
     #expect(ledger.check(.init(operation: 1, balances: ["a": 3]), leavingOut: ["b"]) == .holds)
     let many = BankLedger(accounts: ["a", "b", "c", "d", "e"], initialBalance: 5)
     #expect(
