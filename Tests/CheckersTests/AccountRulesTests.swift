@@ -38,12 +38,12 @@ struct AccountRulesTests {
       var rules = rules
       return broken { try rules.noteAppended(id, account: account, cents: cents, time: 30) }
     }
-    #expect(append("c9", "ana", 1) == "Nothing is written that nobody asked for")
-    #expect(append("c3", "ben", -39_000) == "Nothing is written that nobody asked for")
-    #expect(append("c3", "ana", 39_000) == "Nothing is written that nobody asked for")
-    #expect(append("c3", "ana", nil) == "Nothing is written that nobody asked for")
-    #expect(append("c1", "ana", 300) == "A command is done once")
-    #expect(append("c3", "ana", -39_000) == "No account is below zero")
+    #expect(append("c9", "ana", 1) == "Every event matches a command")
+    #expect(append("c3", "ben", -39_000) == "Every event matches a command")
+    #expect(append("c3", "ana", 39_000) == "Every event matches a command")
+    #expect(append("c3", "ana", nil) == "Every event matches a command")
+    #expect(append("c1", "ana", 300) == "A command is applied at most once")
+    #expect(append("c3", "ana", -39_000) == "No balance is negative")
   }
 
   @Test(
@@ -51,14 +51,15 @@ struct AccountRulesTests {
   func commands() throws {
     let rules = try rules()
     #expect(property(rules.checkDone("c1", version: 2)) == nil)
-    #expect(property(rules.checkDone("c1", version: 1)) == "What is done is in the store")
-    #expect(property(rules.checkDone("c3", version: 4)) == "What is done is in the store")
+    #expect(property(rules.checkDone("c1", version: 1)) == "Acknowledged commands are in the store")
+    #expect(property(rules.checkDone("c3", version: 4)) == "Acknowledged commands are in the store")
     #expect(property(rules.checkInsufficient("c3", sinceVersion: 0)) == nil)
     #expect(property(rules.checkInsufficient("c3", sinceVersion: 2)) == nil)
     #expect(property(rules.checkInsufficient("c3", sinceVersion: 3)) == nil)
     #expect(
-      property(rules.checkInsufficient("c2", sinceVersion: 1)) == "What can be withdrawn is not refused")
-    #expect(property(rules.checkInsufficient("c2", sinceVersion: 3)) == "A command that is done stays done")
+      property(rules.checkInsufficient("c2", sinceVersion: 1)) == "A covered withdrawal is not refused")
+    #expect(
+      property(rules.checkInsufficient("c2", sinceVersion: 3)) == "A retry of an applied command succeeds")
   }
 
   @Test("a query is answered by some number of the first events, and by enough of them")
@@ -70,31 +71,31 @@ struct AccountRulesTests {
     for (version, cents) in [0, 50_000, 50_300, 38_300].enumerated() {
       #expect(balance(cents, version) == nil)
     }
-    #expect(balance(38_600, 3) == "A query is answered by the events")
-    #expect(balance(38_300, 4) == "A query is answered by the events")
-    #expect(balance(0, -1) == "A query is answered by the events")
-    #expect(balance(50_300, 2, wanted: 3) == "Who has written reads what it wrote")
-    #expect(balance(50_300, 2, known: 3) == "A node's answers do not go back")
+    #expect(balance(38_600, 3) == "Query results match the events")
+    #expect(balance(38_300, 4) == "Query results match the events")
+    #expect(balance(0, -1) == "Query results match the events")
+    #expect(balance(50_300, 2, wanted: 3) == "Read your writes")
+    #expect(balance(50_300, 2, known: 3) == "Monotonic reads on each node")
     #expect(property(rules.checkTotal(cents: 50_300, position: 2, known: 2)) == nil)
     #expect(
-      property(rules.checkTotal(cents: 50_300, position: 3, known: 0)) == "A query is answered by the events")
+      property(rules.checkTotal(cents: 50_300, position: 3, known: 0)) == "Query results match the events")
     #expect(
-      property(rules.checkTotal(cents: 0, position: 4, known: 0)) == "A query is answered by the events")
+      property(rules.checkTotal(cents: 0, position: 4, known: 0)) == "Query results match the events")
     #expect(
-      property(rules.checkTotal(cents: 50_300, position: 2, known: 3)) == "A node's answers do not go back")
+      property(rules.checkTotal(cents: 50_300, position: 2, known: 3)) == "Monotonic reads on each node")
   }
 
   @Test("one letter goes out for each large withdrawal of today, and for nothing else")
   func letters() throws {
     var rules = try rules()
-    #expect(property(rules.checkEnd()) == "Each large withdrawal has its letter")
+    #expect(property(rules.checkEnd()) == "Every large withdrawal gets a letter")
     for version in [0, 1, 2, 4, .min, .max] {
       #expect(
         broken { try rules.noteLetter(account: "ana", version: version) }
-          == "Letters go out for large withdrawals alone")
+          == "Letters only for large withdrawals")
     }
     try rules.noteLetter(account: "ana", version: 3)
     #expect(property(rules.checkEnd()) == nil)
-    #expect(broken { try rules.noteLetter(account: "ana", version: 3) } == "One letter a withdrawal")
+    #expect(broken { try rules.noteLetter(account: "ana", version: 3) } == "One letter per withdrawal")
   }
 }

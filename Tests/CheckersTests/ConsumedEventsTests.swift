@@ -27,12 +27,12 @@ struct ConsumedEventsTests {
   @Test(
     "a wrong total is told with the one mistake that would come to it",
     arguments: [
-      (4, "o1 had been counted twice"), (0, "o1 had never come"),
-      (5, "o2 had not been taken back"), (-1, "o2 had been taken back twice"),
+      (4, "o1 was counted twice"), (0, "o1 was skipped"),
+      (5, "o2 was not reversed"), (-1, "o2 was reversed twice"),
     ])
   func wrong(total: Int, reason: String) {
     let verdict = CountedEvents().check(counted, totals: ["book": total])
-    #expect(property(verdict) == "Every event counts once")
+    #expect(property(verdict) == "Every event is counted exactly once")
     #expect(evidence(verdict).contains(reason))
   }
 
@@ -40,7 +40,7 @@ struct ConsumedEventsTests {
   func unexplained() {
     #expect(
       evidence(CountedEvents().check(counted, totals: ["book": 40]))
-        == "The total of book is 40, and the events come to 2.")
+        == "The total of book is 40, but the events add up to 2.")
     #expect(property(CountedEvents().check(counted, totals: ["book": 2, "tea": 1])) != nil)
     #expect(property(CountedEvents().check(counted, totals: ["book": .min])) != nil)
   }
@@ -69,8 +69,8 @@ struct ConsumedEventsTests {
   func missing() {
     #expect(judge([], isComplete: false) == nil)
     #expect(judge([charge, second], isComplete: false) == nil)
-    #expect(judge([]) == "Every order is paid for, or paid back")
-    #expect(judge([charge, second]) == "Every order is paid for, or paid back")
+    #expect(judge([]) == "Every order is charged or refunded")
+    #expect(judge([charge, second]) == "Every order is charged or refunded")
   }
 
   @Test("what is wrong for good is found at once")
@@ -78,7 +78,7 @@ struct ConsumedEventsTests {
     func other(_ id: String, _ order: String, _ user: String, _ cents: Int) -> Transfer {
       Transfer(id: id, order: order, user: user, cents: cents)
     }
-    #expect(judge([charge, other("c1b", "o1", "ana", 500)], isComplete: false) == "One charge an order")
+    #expect(judge([charge, other("c1b", "o1", "ana", 500)], isComplete: false) == "One charge per order")
     #expect(judge([refund], isComplete: false) == "A refund follows its charge")
     #expect(
       judge([second, refund, other("r2b", "o2", "ben", -700)], isComplete: false)
@@ -87,9 +87,9 @@ struct ConsumedEventsTests {
       other("c", "o9", "ana", 500), other("c", "o1", "ben", 500), other("c", "o1", "ana", 400),
       other("c", "o1", "ana", .min),
     ] {
-      #expect(judge([wrong], isComplete: false) == "What is charged was ordered")
+      #expect(judge([wrong], isComplete: false) == "Every transfer matches an order")
     }
     #expect(
-      judge([charge, other("r1", "o1", "ana", -500)], isComplete: false) == "What is charged was ordered")
+      judge([charge, other("r1", "o1", "ana", -500)], isComplete: false) == "Every transfer matches an order")
   }
 }

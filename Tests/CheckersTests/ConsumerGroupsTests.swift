@@ -46,25 +46,25 @@ struct ConsumerGroupsTests {
   func shared() {
     var history = GroupHistory()
     history.joins = [join("a", 1, [0, 1], at: 0), join("b", 1, [1], at: 10)]
-    #expect(judge(history) == "A partition has one owner")
+    #expect(judge(history) == "Each partition is assigned to one member")
   }
 
   @Test("an assignment that changes within a generation is found")
   func changed() {
     var history = GroupHistory()
     history.joins = [join("a", 1, [0, 1], at: 0), join("a", 1, [0], at: 10)]
-    #expect(judge(history) == "One assignment a generation")
+    #expect(judge(history) == "One assignment per generation")
   }
 
   @Test("a generation that falls back is found, also in a refusal; at once, they may be told in any order")
   func generations() {
     var history = GroupHistory()
     history.joins = [join("a", 2, [0, 1], at: 0), join("b", 1, [], at: 10)]
-    #expect(judge(history) == "Generations rise")
+    #expect(judge(history) == "Generations never decrease")
     history.joins[1].call = 4
     #expect(judge(history) == nil)
     history.commits = [commit("b", 1, [:], at: 30, .refused(generation: 1))]
-    #expect(judge(history) == "Generations rise")
+    #expect(judge(history) == "Generations never decrease")
   }
 
   @Test("a commit of a generation that has ended is found")
@@ -72,7 +72,7 @@ struct ConsumerGroupsTests {
     var history = GroupHistory()
     history.joins = [join("a", 1, [0, 1], at: 0), join("b", 2, [1], at: 10)]
     history.commits = [commit("a", 1, [0: 1], at: 20)]
-    #expect(judge(history) == "An older generation commits nothing")
+    #expect(judge(history) == "Commits from old generations are rejected")
     history.commits[0].call = 14
     #expect(judge(history) == nil)
   }
@@ -82,7 +82,7 @@ struct ConsumerGroupsTests {
     var history = GroupHistory()
     history.joins = [join("a", 1, [0], at: 0)]
     history.commits = [commit("a", 1, [0: 1, 1: 1], at: 20)]
-    #expect(judge(history) == "A member commits what is its own")
+    #expect(judge(history) == "A member commits only its own partitions")
   }
 
   @Test("a committed offset that falls back, is lost, or was never asked for is found")
@@ -91,8 +91,9 @@ struct ConsumerGroupsTests {
     history.joins = [join("a", 1, [0, 1], at: 0)]
     history.commits = [commit("a", 1, [0: 4], at: 10), commit("a", 1, [0: 9], at: 20, .unknown)]
     for (offsets, expected) in [
-      ([0: 4], nil), ([0: 9], nil), ([0: 3], "Committed offsets stay"), ([:], "Committed offsets stay"),
-      ([0: 5], "Committed offsets stay"),
+      ([0: 4], nil), ([0: 9], nil), ([0: 3], "Committed offsets are durable"),
+      ([:], "Committed offsets are durable"),
+      ([0: 5], "Committed offsets are durable"),
     ] as [([Int: Int], String?)] {
       history.fetches = [GroupHistory.Fetch(call: 50, time: 55, offsets: offsets)]
       #expect(judge(history) == expected, "\(offsets)")

@@ -27,11 +27,11 @@ struct OutboxTests {
   func wrong() {
     let (placed, cancelled, other) = (("o1", "placed o1"), ("o1", "cancelled o1"), ("o2", "placed o2"))
     #expect(
-      judge([placed, cancelled, other, ("o3", "placed o3")]) == "Nothing is published that did not happen")
+      judge([placed, cancelled, other, ("o3", "placed o3")]) == "Only persisted changes are published")
     #expect(judge([placed, cancelled]) == "Every change is published")
     #expect(judge([placed, other]) == "Every change is published")
     #expect(judge([cancelled, other]) == "Every change is published")
-    #expect(judge([cancelled, placed, other]) == "Events of a key in order")
+    #expect(judge([cancelled, placed, other]) == "Events are published in order per key")
   }
 
   private typealias Request = IdempotentRequests.Request
@@ -57,13 +57,19 @@ struct OutboxTests {
   @Test(
     "each way to break that has its name",
     arguments: [
-      ("One effect a key", [("a", "tea", "1")], [("1", "a", "tea"), ("2", "a", "tea")]),
-      ("One effect a key", [("a", "tea", "1"), ("b", "tea", "1")], [("1", "a", "tea"), ("1", "b", "tea")]),
-      ("Nothing happens unasked", [("a", "tea", "1")], [("1", "a", "tea"), ("2", "b", "tea")]),
-      ("What is acknowledged lasts", [("a", "tea", "1")], []),
-      ("A key is its user's own", [("a", "tea", "1"), ("b", "tea", "1")], [("1", "a", "tea")]),
-      ("A key stands for one request", [("a", "tea", "1"), ("a", "book", "1")], [("1", "a", "tea")]),
-      ("A repeated request is the same", [("a", "tea", "1"), ("a", "tea", "")], [("1", "a", "tea")]),
+      ("One order per idempotency key", [("a", "tea", "1")], [("1", "a", "tea"), ("2", "a", "tea")]),
+      (
+        "One order per idempotency key", [("a", "tea", "1"), ("b", "tea", "1")],
+        [("1", "a", "tea"), ("1", "b", "tea")]
+      ),
+      ("Every order was requested", [("a", "tea", "1")], [("1", "a", "tea"), ("2", "b", "tea")]),
+      ("Acknowledged results are durable", [("a", "tea", "1")], []),
+      ("Idempotency keys are scoped per user", [("a", "tea", "1"), ("b", "tea", "1")], [("1", "a", "tea")]),
+      (
+        "A key reused for another request is rejected", [("a", "tea", "1"), ("a", "book", "1")],
+        [("1", "a", "tea")]
+      ),
+      ("A retry returns the same order", [("a", "tea", "1"), ("a", "tea", "")], [("1", "a", "tea")]),
     ] as [(String, [(String, String, String)], [(String, String, String)])])
   func broken(name: String, requests: [(String, String, String)], effects: [(String, String, String)]) {
     let asked = requests.enumerated().map { number, asked in

@@ -35,13 +35,13 @@ struct ParcelRulesTests {
   func order() throws {
     var rules = rules()
     try rules.noteTaken("p2", of: "ben")
-    #expect(broken { try rules.noteTaken("p3", of: "ana") } == "Parcels of a customer in order")
+    #expect(broken { try rules.noteTaken("p3", of: "ana") } == "Parcels are delivered in order per customer")
     try rules.noteTaken("p1", of: "ana")
     try rules.noteTaken("p3", of: "ana")
     #expect(rules.waiting(of: "ana") == 1)
     #expect(rules.takenCount == 3)
-    #expect(broken { try rules.noteTaken("p9", of: "ana") } == "Nothing is handed over that nobody sent")
-    #expect(broken { try rules.noteTaken("p1", of: "ana") } == "Parcels of a customer in order")
+    #expect(broken { try rules.noteTaken("p9", of: "ana") } == "Only parcels from the log are dispatched")
+    #expect(broken { try rules.noteTaken("p1", of: "ana") } == "Parcels are delivered in order per customer")
   }
 
   @Test("a parcel is rejected so often and no more, and so often again after a redrive")
@@ -50,7 +50,7 @@ struct ParcelRulesTests {
     for _ in 0..<3 { try rules.noteRejected("p1") }
     rules.redrive("ana")
     for _ in 0..<3 { try rules.noteRejected("p1") }
-    #expect(broken { try rules.noteRejected("p1") } == "No parcel is tried for ever")
+    #expect(broken { try rules.noteRejected("p1") } == "Retries are bounded")
     var patient = self.rules(mostAttempts: nil)
     for _ in 0..<100 { try patient.noteRejected("p1") }
   }
@@ -72,16 +72,16 @@ struct ParcelRulesTests {
     let taken = [("p1", "ana"), ("p2", "ben")]
     #expect(
       try judge(taken: [("p1", "ana")], letters: [("p3", "ana"), ("p4", "ana")])
-        == "What can be delivered is delivered")
-    #expect(try judge(taken: taken, letters: []) == "What cannot be delivered is a dead letter")
+        == "Deliverable parcels are delivered")
+    #expect(try judge(taken: taken, letters: []) == "Undeliverable parcels are dead-lettered")
     #expect(
-      try judge(taken: taken, letters: [("p3", "ana")]) == "What cannot be delivered is a dead letter")
+      try judge(taken: taken, letters: [("p3", "ana")]) == "Undeliverable parcels are dead-lettered")
     #expect(
       try judge(taken: taken, letters: [("p4", "ana"), ("p3", "ana")])
-        == "Dead letters of a customer in order")
+        == "Dead letters are in order per customer")
     #expect(
       try judge(taken: taken, letters: [("p2", "ben"), ("p3", "ana"), ("p4", "ana")])
-        == "What can be delivered is no dead letter")
+        == "Deliverable parcels are not dead-lettered")
   }
 
   @Test("a letter comes after enough rejections, and after all that was sent before it")
@@ -89,13 +89,13 @@ struct ParcelRulesTests {
     var rules = rules()
     try rules.noteTaken("p1", of: "ana")
     try rules.noteRejected("p3")
-    #expect(broken { try rules.noteLetter("p3", of: "ana") } == "What can be delivered is no dead letter")
+    #expect(broken { try rules.noteLetter("p3", of: "ana") } == "Deliverable parcels are not dead-lettered")
     rules = self.rules()
     for _ in 0..<2 { try rules.noteRejected("p1") }
     try rules.noteLetter("p1", of: "ana")
     try rules.noteLetter("p1", of: "ana")
-    #expect(broken { try rules.noteLetter("p4", of: "ana") } == "Dead letters of a customer in order")
-    #expect(broken { try rules.noteLetter("p9", of: "ana") } == "Nothing is handed over that nobody sent")
+    #expect(broken { try rules.noteLetter("p4", of: "ana") } == "Dead letters are in order per customer")
+    #expect(broken { try rules.noteLetter("p9", of: "ana") } == "Only parcels from the log are dispatched")
   }
 
   @Test("after a redrive letters of before may come late, and those that went out are missing")

@@ -44,10 +44,10 @@ struct PartitionedLogTests {
   }
 
   @Test("an offset that is given twice is found")
-  func twice() { #expect(judge(history([3, 3])) == "One record an offset") }
+  func twice() { #expect(judge(history([3, 3])) == "One record per offset") }
 
   @Test("an append that lands before one that was acknowledged before is found")
-  func order() { #expect(judge(history([3, 2])) == "Offsets rise") }
+  func order() { #expect(judge(history([3, 2])) == "Offsets increase") }
 
   @Test("appends at the same time may land in any order")
   func concurrent() {
@@ -80,7 +80,7 @@ struct PartitionedLogTests {
     ] {
       var history = history([0, 1])
       history.polls = [poll(found, limit: limit, next: next)]
-      #expect(judge(history) == "A poll goes forward")
+      #expect(judge(history) == "A poll returns records in offset order")
     }
   }
 
@@ -95,7 +95,7 @@ struct PartitionedLogTests {
   func stale() {
     var history = history([0, 1])
     history.polls = [poll([(0, "v0")], next: 1)]
-    #expect(judge(history) == "Acknowledged records are found")
+    #expect(judge(history) == "Acknowledged records are durable")
     history.polls = [poll([(0, "v0")], limit: 1, next: 1)]
     #expect(judge(history) == nil)
     history.polls = [poll([(0, "v0")], next: 1, at: 14)]
@@ -126,7 +126,7 @@ struct PartitionedLogTests {
     let rules = RetentionRules()
     #expect(
       property(rules.check(history, named: "orders", groups: ["billing": group]))
-        == "What a group has not read stays")
+        == "Retention keeps unconsumed records")
     group.commits = [GroupHistory.Commit(member: "m", generation: 1, offsets: [0: 2], call: 300)]
     #expect(rules.check(history, named: "orders", groups: ["billing": group]) == .holds)
   }
@@ -138,7 +138,7 @@ struct PartitionedLogTests {
     #expect(judge(history) == nil)
     #expect(
       property(PartitionedLog(mostRepeatsPercent: 10).check(history, named: "orders"))
-        == "An append is one record")
+        == "Few duplicate records without faults")
   }
 
   /// A log that keeps its promises, asked at random by clients at once.

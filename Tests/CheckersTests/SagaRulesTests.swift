@@ -52,17 +52,17 @@ struct SagaRulesTests {
   @Test(
     "each way to break that has its name",
     arguments: [
-      ("A step begins when the one before is done", 1, [(1, Effect.begun)]),
-      ("A step begins when the one before is done", 1, [(0, .undone), (1, .begun)]),
-      ("Undone in reverse order", 2, [(0, .undone)]),
-      ("Undone in reverse order", 1, [(1, .begun), (0, .undone)]),
-      ("After the pivot there is only forward", 4, [(2, .undone)]),
-      ("After the pivot there is only forward", 3, [(3, .begun), (3, .cannotBeUndone)]),
-      ("Nothing is undone that never began", 1, [(1, .blocked)]),
+      ("Saga steps run in order", 1, [(1, Effect.begun)]),
+      ("Saga steps run in order", 1, [(0, .undone), (1, .begun)]),
+      ("Compensations run in reverse order", 2, [(0, .undone)]),
+      ("Compensations run in reverse order", 1, [(1, .begun), (0, .undone)]),
+      ("No compensation after the pivot", 4, [(2, .undone)]),
+      ("No compensation after the pivot", 3, [(3, .begun), (3, .cannotBeUndone)]),
+      ("Only requested steps are compensated", 1, [(1, .blocked)]),
     ] as [(String, Int, [(Int, SagaRules.Effect)])])
   func broken(name: String, stepsDone: Int, effects: [(Int, SagaRules.Effect)]) {
     // Nothing at all was done where a step begins too early.
-    let before = name.hasPrefix("A step begins") && effects.count == 1 ? [] : done(0..<stepsDone)
+    let before = name.hasPrefix("Saga steps run") && effects.count == 1 ? [] : done(0..<stepsDone)
     #expect(judge(before + effects).0 == name)
   }
 
@@ -82,11 +82,14 @@ struct SagaRulesTests {
   @Test("half an order is no end, and nobody may be told so")
   func half() {
     let (_, rules) = judge(done(0..<2))
-    #expect(property(rules.checkEnd(of: "o1")) == "Wholly done or wholly undone")
-    #expect(property(rules.checkTold(completed: true, order: "o1")) == "What is told is so")
-    #expect(property(rules.checkTold(completed: false, order: "o1")) == "What is told is so")
+    #expect(property(rules.checkEnd(of: "o1")) == "A saga is all or nothing")
+    #expect(
+      property(rules.checkTold(completed: true, order: "o1")) == "The reported outcome matches the steps")
+    #expect(
+      property(rules.checkTold(completed: false, order: "o1")) == "The reported outcome matches the steps")
     #expect(rules.checkEnd(of: "o2") == .holds)
-    #expect(property(rules.checkTold(completed: true, order: "o2")) == "What is told is so")
+    #expect(
+      property(rules.checkTold(completed: true, order: "o2")) == "The reported outcome matches the steps")
     #expect(rules.checkTold(completed: false, order: "o2") == .holds)
   }
 }

@@ -144,9 +144,10 @@ final class AccountClients {
     // Some ask when an event is written, and once more when they read it.
     guard milliseconds - first > AccountBounds.freshMilliseconds else { return }
     throw Violation(
-      property: "What is made anew sends no letter again", section: "Fowler, Event Sourcing",
+      property: "A replay does not resend letters", section: "Fowler, Event Sourcing",
       evidence:
-        "\(news.sender) asks for the \(news.letter) again, \(milliseconds - first) ms after the post sent it and said so."
+        "\(news.sender) requested the \(news.letter) again, \(milliseconds - first) ms after the "
+        + "post office had mailed and acknowledged it."
     )
   }
 
@@ -287,7 +288,8 @@ final class AccountClients {
     return Violation(
       property: "No progress: a request is never answered", section: "contract",
       evidence:
-        "n\(node) was asked by client \(client) to \(wish.body.words) \(limit) ms ago, and has not answered.",
+        "n\(node) did not answer the request \"\(wish.body.words)\" from client \(client) within "
+        + "\(limit) ms.",
       nodes: [node - 1], kind: .progress)
   }
 
@@ -316,7 +318,8 @@ final class AccountClients {
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(asked.node) was asked to \(wish.body.words) and answered \(reply).",
+        evidence: "n\(asked.node) answered the request \"\(wish.body.words)\" with \(reply), which is not a "
+          + "valid reply to it.",
         nodes: [asked.node - 1])
     }
   }
@@ -340,10 +343,11 @@ final class AccountClients {
     let start = startedAtMilliseconds[asked.node] ?? 0
     guard isCalm, staleAnswer == nil, number < least, start <= freshMilliseconds(asked) else { return }
     staleAnswer = Violation(
-      property: "Queries are answered by what is new", section: "contract",
+      property: "Query results are fresh", section: "contract",
       evidence:
-        "n\(asked.node) answers for \(what) by \(unit) \(number). \(AccountBounds.freshMilliseconds) ms before it was asked, "
-        + "it was \(unit) \(least) already.", nodes: [asked.node - 1], kind: .progress)
+        "n\(asked.node) answered a query for \(what) with stale data, at \(unit) \(number). The "
+        + "store had reached \(unit) \(least) at least \(AccountBounds.freshMilliseconds) ms before "
+        + "the query.", nodes: [asked.node - 1], kind: .progress)
   }
 
   private func demand(_ verdict: Verdict, _ node: Int) throws { try run.demand(verdict, nodes: [node]) }
@@ -377,10 +381,11 @@ final class AccountClients {
       trial.nowMilliseconds - late.atMilliseconds > AccountBounds.rebuildMilliseconds
     else { return }
     throw Violation(
-      property: "A rebuild reads all events anew", section: "Fowler, Event Sourcing",
+      property: "A rebuild rereads all events", section: "Fowler, Event Sourcing",
       evidence:
-        "n\(late.node) was asked to rebuild \(AccountBounds.rebuildMilliseconds) ms ago, when there were "
-        + "\(late.position) events. From the first on it has asked the store for \(late.read) since.",
+        "n\(late.node) was asked to rebuild \(AccountBounds.rebuildMilliseconds) ms ago, when the "
+        + "store held \(late.position) events. Since then it has read only the first \(late.read) of "
+        + "them.",
       nodes: [late.node - 1], kind: .progress)
   }
 
@@ -435,7 +440,8 @@ final class AccountClients {
   private func misfit(_ node: Int, _ reply: AccountReply) -> Violation {
     Violation(
       property: "The answer fits the request", section: "contract",
-      evidence: "n\(node) was asked how much there is and answered \(reply).", nodes: [node - 1])
+      evidence: "n\(node) answered a balance query with \(reply), which is not a valid reply to it.",
+      nodes: [node - 1])
   }
 }
 
@@ -475,10 +481,11 @@ private struct ReadAgain {
     let before = given.boot == boot ? given.before : max(given.before, given.now)
     guard before - number > AccountBounds.mostReadAgain else { return }
     throw Violation(
-      property: "What was read is not read again", section: "Vernon 2013, appendix A",
+      property: "A restart rereads few events", section: "Vernon 2013, appendix A",
       evidence:
-        "n\(node) asks for the events of \(account ?? "all accounts") after \(number). Before it fell it was given those up to "
-        + "\(before); \(AccountBounds.mostReadAgain) of them at most may be asked for again.", kind: .budget)
+        "After a restart, a node may reread at most \(AccountBounds.mostReadAgain) events. n\(node) "
+        + "requested the events of \(account ?? "all accounts") after number \(number), but before its "
+        + "crash it had already read up to number \(before).", kind: .budget)
   }
 }
 
@@ -503,9 +510,9 @@ extension AccountRequest {
   /// What is asked for, after "asked to".
   fileprivate var words: String {
     switch self {
-    case .command(let command, let account, let id): "\(command) cents, \(account), as \(id)"
-    case .balance(let account, let version): "tell how much is in \(account), version \(version) at least"
-    case .total: "tell how much is in all accounts"
+    case .command(let command, let account, let id): "\(command) cents, account \(account), command \(id)"
+    case .balance(let account, let version): "get the balance of \(account) at version \(version) or later"
+    case .total: "get the total of all accounts"
     case .rebuild: "rebuild"
     }
   }

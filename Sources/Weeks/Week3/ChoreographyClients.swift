@@ -80,9 +80,10 @@ final class ChoreographyClients {
       // The participant of n5 is n2, and so on.
       guard node != ServiceRun.log, node != sender - Self.steps.count else { return }
       throw Violation(
-        property: "Each service does its own step", section: "contract",
+        property: "Each service performs only its own step", section: "contract",
         evidence:
-          "n\(sender) speaks to n\(node). It hears of others by the log, and does its step through n\(sender - Self.steps.count).",
+          "n\(sender) sent a message to n\(node). It may only talk to the log and to its own "
+          + "participant, n\(sender - Self.steps.count).",
         nodes: [sender - 1, node - 1])
     case .output(_, let body):
       if let effect = try? SagaEffect(wireBytes: body) {
@@ -117,8 +118,9 @@ final class ChoreographyClients {
     throw blaming(
       .shipping,
       Violation(
-        property: "Who cancels in time is sent nothing", section: "contract",
-        evidence: "The shipping of \(order.id) begins, \(passed) ms after its user cancelled it."))
+        property: "An order cancelled in time is not shipped", section: "contract",
+        evidence: "The shipping step of \(order.id) started \(passed) ms after the user cancelled the order.")
+    )
   }
 
   /// An order ends with its last step, or when its first one is cancelled. Who tells of that must be right.
@@ -259,10 +261,10 @@ final class ChoreographyClients {
   private func judgeOutcomes(from first: Int) throws {
     for order in orders[first...] where order.end == .cancelled && order.isWithoutTrouble {
       throw Violation(
-        property: "A saga without trouble is carried through", section: "contract",
+        property: "No saga is cancelled without a reason", section: "contract",
         evidence:
-          "\(order.id) is cancelled. Neither its user wanted that, nor did anybody refuse it\(words(order.slow)). "
-          + "What takes \(ChoreographyBounds.patienceMilliseconds) ms is waited for.",
+          "Order \(order.id) was cancelled, although its user did not cancel it and no participant refused it. "
+          + "Wait at least \(ChoreographyBounds.patienceMilliseconds) ms for each step." + words(order.slow),
         nodes: Self.services.map { $0 - 1 })
     }
   }
@@ -270,17 +272,19 @@ final class ChoreographyClients {
   private func words(_ slow: (step: SagaStep, milliseconds: Int)?) -> String {
     slow.map {
       $0.milliseconds == Self.neverMilliseconds
-        ? "; the \($0.step) never ends" : "; the \($0.step) takes \($0.milliseconds) ms"
+        ? " In this run, the \($0.step) step never finishes."
+        : " In this run, the \($0.step) step takes \($0.milliseconds) ms."
     } ?? ""
   }
 
   private func endless(_ order: Order, _ limit: Int) -> Violation {
     Violation(
       property: "No progress: a saga does not end", section: "contract",
-      evidence:
-        "The log tells neither that the shipping of \(order.id) is done nor that its payment is cancelled, \(limit) ms after "
-        + (isCalm ? "the last event" : "the last fault")
-        + ": \(rules.words(of: order.id))\(words(order.slow)).",
+      evidence: (isCalm
+        ? "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the last event."
+        : "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the last fault.")
+        + " The log must show that its shipping is done or that its payment is cancelled. "
+        + "State of its steps: \(rules.words(of: order.id))." + words(order.slow),
       nodes: Self.services.map { $0 - 1 }, kind: .progress)
   }
 }

@@ -197,7 +197,7 @@ final class ConsumerClients {
       for number in 0..<LogBounds.partitions {
         let reply: LogReply = try run.ask(
           LogRequest.retain(Partition(topic, number), last: 0), ServiceRun.log)
-        guard case .retained = reply else { throw LabError("the log answered \(reply)") }
+        guard case .retained = reply else { throw LabError("the log sent an unexpected reply: \(reply)") }
       }
     }
   }
@@ -217,7 +217,7 @@ final class ConsumerClients {
             switch OrderEvent(record) {
             case .placed(let order): orders[order.id] = order
             case .cancelled(let id), .returned(let id): over.insert(id)
-            case nil: throw LabError("the judge's own event is not read: \(record.value)")
+            case nil: throw LabError("the checker cannot parse its own event: \(record.value)")
             }
           }
         }
@@ -244,13 +244,16 @@ final class ConsumerClients {
     }
     for group in service.groups {
       let reply: LogReply = try run.ask(LogRequest.committed(group), ServiceRun.log)
-      guard case .offsets(let offsets) = reply else { throw LabError("the log answered \(reply)") }
+      guard case .offsets(let offsets) = reply else {
+        throw LabError("the log sent an unexpected reply: \(reply)")
+      }
       for (number, end) in (truth.ends[group.topic] ?? [:]).sorted(by: { $0.key < $1.key })
       where offsets[number] ?? 0 < end {
         state.uncommitted =
           state.uncommitted
-          ?? "\(group.topic)/\(number) holds records up to offset \(end - 1), and the group \(group.name) has "
-          + (offsets[number].map { "committed \($0)" } ?? "committed none of them")
+          ?? "\(group.topic)/\(number) holds records up to offset \(end - 1). "
+          + (offsets[number].map { "The committed offset of group \(group.name) is \($0)." }
+            ?? "Group \(group.name) has committed none of them.")
       }
     }
     return state
@@ -269,8 +272,8 @@ final class ConsumerClients {
     try judge(truth, state, isComplete: true)
     guard let uncommitted = state.uncommitted else { return }
     throw Violation(
-      property: "No progress: events are not committed", section: "contract",
-      evidence: "\(uncommitted), \(limit) ms after the last event.",
+      property: "No progress: offsets are not committed", section: "contract",
+      evidence: "The consumer still lags \(limit) ms after the last event. " + uncommitted,
       nodes: [service.node - 1], kind: .progress)
   }
 

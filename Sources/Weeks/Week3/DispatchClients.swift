@@ -80,10 +80,11 @@ final class DispatchClients {
     let inHand = read.values.reduce(0, +) - rules.takenCount
     guard inHand > DispatchBounds.mostInHand else { return }
     throw Violation(
-      property: "No more is taken in hand than can be held", section: "contract",
+      property: "Parcels in flight are bounded", section: "contract",
       evidence:
-        "n\(Self.service) has polled \(read.values.reduce(0, +)) parcels, and \(rules.takenCount) of them are taken: "
-        + "\(inHand) are in hand; \(DispatchBounds.mostInHand) may be.", kind: .budget)
+        "At most \(DispatchBounds.mostInHand) parcels may be in flight. n\(Self.service) has polled "
+        + "\(read.values.reduce(0, +)) parcels and the carrier has accepted \(rules.takenCount), so "
+        + "\(inHand) are in flight.", kind: .budget)
   }
 
   // MARK: Parcels
@@ -206,15 +207,16 @@ final class DispatchClients {
       guard case .heldBack(let count) = reply else {
         throw Violation(
           property: "The answer fits the request", section: "contract",
-          evidence: "n\(Self.service) was asked what it holds back of \(customer) and answered \(reply).",
+          evidence: "n\(Self.service) was asked how many parcels of \(customer) it holds back and answered "
+            + "\(reply), which is not a valid reply to that request.",
           nodes: [Self.service - 1])
       }
       guard count != rules.waiting(of: customer) else { continue }
       throw Violation(
-        property: "What is held back is known", section: "contract",
+        property: "The held-back count is correct", section: "contract",
         evidence:
-          "n\(Self.service) says that it holds back \(count) parcels of \(customer), in the calm; "
-          + "\(rules.waiting(of: customer)) have not gone out.", nodes: [Self.service - 1])
+          "In the fault-free period, n\(Self.service) reported \(count) held-back parcels of "
+          + "\(customer), but \(rules.waiting(of: customer)) are undelivered.", nodes: [Self.service - 1])
     }
   }
 }

@@ -2,135 +2,225 @@
 enum EventRuleBook {
   static let sentences: [String: String] = [
     // 3A
-    "One record an offset": "An offset is the place of one record, for ever.",
-    "Offsets rise":
-      "What is appended after an acknowledgement lies behind what was acknowledged, if it lies in the same partition.",
+    "One record per offset":
+      "An offset identifies one record permanently. It is never reused for another record, even "
+      + "after a crash.",
+    "Offsets increase":
+      "A record that is appended after another was acknowledged gets a higher offset, if both are "
+      + "in the same partition.",
     "A key stays in its partition":
-      "All records of a key lie in one partition, whichever node takes them and however often it has started.",
-    "Every process comes to one node":
-      "Which node keeps a key is the same by the word of every process, in every life: hashValue is not.",
-    "Partitions lie on all nodes": "Whichever node is down, the partitions of the others can be read.",
-    "An append is one record":
-      "Without a fault, hardly a record that is appended once lies in the log twice.",
-    "Nothing is invented": "A poll returns what somebody appended, as it was appended.",
-    "A poll goes forward":
-      "A poll returns records in the order of their offsets, no more than were asked for, and goes on behind the last.",
+      "All records with the same key go to one partition, whichever node receives them and also "
+      + "after restarts. This keeps them in order.",
+    "All nodes agree on the partition owner":
+      "Every process must compute the same owner for a key, also after a restart. Do not use "
+      + "hashValue, which differs between processes.",
+    "Partitions are spread across nodes":
+      "Partitions must be spread across the nodes, so that when any one node is down, the "
+      + "partitions of the others can still be read.",
+    "Few duplicate records without faults":
+      "Without faults, a record that is appended once should almost never appear twice. Retrying "
+      + "too early creates duplicates.",
+    "Nothing is invented":
+      "A poll returns only records that a producer appended, with their key and value unchanged.",
+    "A poll returns records in offset order":
+      "A poll returns at most the requested number of records, in offset order from the requested "
+      + "offset, and a next offset past the last one.",
     "No record is skipped":
-      "Whoever goes on where a poll told it to has been given every record before, but those that retention let go.",
-    "Acknowledged records are found":
-      "What was acknowledged, or read once, is there for every later poll until retention lets it go.",
-    "One assignment a generation": "Whenever a member's partitions change, a new generation begins.",
-    "A partition has one owner": "In a generation, each partition of the topic is one member's.",
-    "Partitions are shared out evenly": "No member has two partitions more than another.",
-    "A generation lasts":
-      "A generation ends when a member comes, leaves or is silent for too long; not before.",
-    "Generations rise": "A group's generation never falls back, whatever crashes.",
-    "An older generation commits nothing": "A commit from a generation that has ended is refused.",
-    "A member commits what is its own":
-      "A member commits the partitions that it has in the present generation, and no others.",
-    "Committed offsets stay": "What was committed stays committed, and no later commit lowers it.",
-    "What a group has not read stays":
-      "Retention spares every record that a group which has joined has not committed yet.",
-    "The last records stay, and no others":
-      "Retention keeps as many records as it was told to, and those that a group has yet to read; the others go.",
+      "A consumer that continues at the next offset of each poll receives every record, except "
+      + "those that retention deleted.",
+    "Acknowledged records are durable":
+      "Once a record has been acknowledged or read, every later poll can read it, until retention "
+      + "deletes it.",
+    "One assignment per generation":
+      "A member's partitions are fixed within a generation. Every rebalance must start a new "
+      + "generation.",
+    "Each partition is assigned to one member":
+      "In each generation, every partition of the topic is assigned to exactly one member of the "
+      + "consumer group.",
+    "Partitions are assigned evenly":
+      "The numbers of partitions assigned to any two members of a group differ by at most one.",
+    "No unnecessary rebalance":
+      "A new generation starts only when a member joins, leaves or times out. An existing member "
+      + "that rejoins in time does not start one.",
+    "Generations never decrease":
+      "A group's generation never decreases, even after a crash, so it must be persisted before it "
+      + "is reported.",
+    "Commits from old generations are rejected":
+      "A commit from an earlier generation must be rejected, because its partitions may now belong "
+      + "to another member.",
+    "A member commits only its own partitions":
+      "The log accepts a member's commits for the partitions assigned to it in the current "
+      + "generation, and rejects all others.",
+    "Committed offsets are durable":
+      "A committed offset survives crashes, and a later commit never lowers it.",
+    "Retention keeps unconsumed records":
+      "Once a consumer group has joined, retention must not delete any record that the group has "
+      + "not committed yet.",
+    "Retention keeps exactly the required records":
+      "Retention keeps the requested number of newest records and all that a group has not "
+      + "consumed yet. It deletes the rest.",
     // 3B
-    "Nothing is published that did not happen":
-      "An event is in the log only if the change that it tells of is on the service's disk.",
+    "Only persisted changes are published":
+      "An event may be published to the log only after the change that it describes is on the "
+      + "service's disk.",
     "Every change is published":
-      "Each change that is on the disk comes into the log, whatever crashed in between.",
-    "Events of a key in order":
-      "The events of one order come into the log in the order in which they happened.",
-    "The relay comes to rest":
-      "Without a fault few events come into the log twice; when all are there nothing is added, and a restart sends few again.",
-    "What nobody placed is not cancelled": "Who wants to cancel what is no order is told so.",
-    "One effect a key": "A user's key stands for one order, and each order has an id of its own.",
-    "Nothing happens unasked": "There are no orders but those that users asked for.",
-    "What is acknowledged lasts": "What a user was told is on the disk before the user is told.",
-    "A key is its user's own": "Two users may have keys that read alike: they are two keys.",
-    "A key stands for one request":
-      "Who asks for something else under a key that was used is refused, also while the first is being served.",
-    "A repeated request is the same": "Who asks for the same again, under the same key, gets the same order.",
-    "The catalogue's price": "An order costs its quantity times the price that the catalogue has told.",
+      "Every persisted change must reach the log, even after a crash. Persist the change and its "
+      + "outbox entry in one write.",
+    "Events are published in order per key":
+      "The events with the same order id must reach the log in the sequence in which they happened.",
+    "The relay publishes few duplicates":
+      "Without faults, the relay publishes few events twice, stops when the outbox is empty, and "
+      + "republishes few events after a restart.",
+    "Unknown orders cannot be cancelled":
+      "A request to cancel an order that was never placed must be answered with .noSuchOrder.",
+    "One order per idempotency key":
+      "A user's idempotency key creates at most one order, and every order has a unique id.",
+    "Every order was requested":
+      "The service holds only orders that a user requested, with the requested item and quantity.",
+    "Acknowledged results are durable":
+      "Persist a result before you reply with it, so that a crash cannot lose or change what a "
+      + "user was told.",
+    "Idempotency keys are scoped per user":
+      "Two users may choose the same idempotency key. Their requests are independent, so look a "
+      + "key up together with its user.",
+    "A key reused for another request is rejected":
+      "A different request with an idempotency key that is already used gets a conflict, even "
+      + "while the first request is still in flight.",
+    "A retry returns the same order":
+      "The same request with the same idempotency key is a retry, and must be answered with the "
+      + "same order.",
+    "Orders use the catalogue price":
+      "An order costs its quantity times the price that the catalogue returned.",
     // 3C
-    "Every event counts once":
-      "What is counted is what the events come to, each taken once, however often and in whichever order they come.",
-    "What is charged was ordered":
-      "Users pay what they ordered, at its price, and are paid back what was taken back.",
-    "One charge an order": "However often an order is told, its user pays for it once.",
-    "A refund follows its charge": "Users are paid back what they have paid: after that, and once.",
-    "Every order is paid for, or paid back":
-      "In the end each order is paid for; one that was cancelled or returned has cost nothing.",
-    "No progress: events are not committed":
-      "Where nothing fails, a group commits all that was appended: the offset behind the last record.",
+    "Every event is counted exactly once":
+      "The totals must reflect every event exactly once, even if events are redelivered or arrive "
+      + "out of order.",
+    "Every transfer matches an order":
+      "A user is charged only for an order that they placed, at its price, and is refunded only if "
+      + "it was cancelled or returned.",
+    "One charge per order":
+      "A user is charged once per order, even if its event is redelivered. Retry a transfer with "
+      + "the same id.",
+    "A refund follows its charge": "An order is refunded only after its charge was made, and at most once.",
+    "Every order is charged or refunded":
+      "Eventually every order is charged, except that a cancelled or returned order costs nothing: "
+      + "it is refunded or never charged.",
+    "No progress: offsets are not committed":
+      "Without faults, a consumer group catches up: in each partition it commits the offset after "
+      + "the last record.",
     // 3D
-    "One saga an order": "However often an order is started, it is carried out once, under one saga's id.",
-    "A step begins when the one before is done":
-      "Each step is asked for when the one before it has been done.",
-    "Undone in reverse order":
-      "A step is undone only when every later one is undone, blocked, or known not to be done.",
-    "After the pivot there is only forward":
-      "Whoever has asked for the shipping goes on asking; unless that fails, nothing is undone any more.",
-    "Nothing is undone that never began": "Nobody is asked to undo what nobody was asked to do.",
-    "Wholly done or wholly undone": "In the end all steps of an order are done, or none is left.",
-    "What is told is so":
-      "An order is completed when its last step is done, and cancelled when nothing is left of it.",
+    "One saga per order": "An order runs once, under one saga id, even if it is started several times.",
+    "Saga steps run in order":
+      "A step may be requested only after the preceding step is done.",
+    "Compensations run in reverse order":
+      "A step may be compensated only when every later step is compensated, blocked, or known not "
+      + "to be done.",
+    "No compensation after the pivot":
+      "Shipping is the pivot and cannot be undone. Once you have requested it, retry until it "
+      + "answers, and compensate only if it fails.",
+    "Only requested steps are compensated":
+      "Without faults, a participant must not be asked to compensate a step that it was never "
+      + "asked to perform.",
+    "A saga is all or nothing":
+      "When a saga ends, either all of its steps are done, or every step that was done has been "
+      + "compensated.",
+    "The reported outcome matches the steps":
+      "Report an order as completed only when its last step is done, and as cancelled only when no "
+      + "step is done or in progress.",
     "No progress: a saga does not end":
-      "In time every order is completed or cancelled, whoever is slow, and whoever fell.",
-    "A saga without trouble is carried through":
-      "An order that nobody refuses, and for which nobody takes too long, is completed.",
+      "Every order must be completed or cancelled within the bound, even if a participant is slow "
+      + "or a node crashed.",
+    "No saga is cancelled without a reason":
+      "An order must be completed if no participant refuses it, no step times out and its user "
+      + "does not cancel it.",
     // 3E
-    "Nothing is written that nobody asked for":
-      "An event in the store is what a command comes to, in the schema of today, under that command's id.",
-    "A command is done once":
-      "However often a command is sent, and to whichever node, one event comes of it.",
-    "No account is below zero": "Whoever decides to write an event knows all events before it.",
-    "What is done is in the store":
-      "A command is done when its event is in the store, at the version that is told.",
-    "A command that is done stays done": "Who asks again for what was done is told that it is.",
-    "What can be withdrawn is not refused": "Whoever refuses knows the account as it is, not as it was.",
-    "A query is answered by the events":
-      "A balance is what the account's events come to, up to the version that is told: each once, whatever its schema.",
-    "Who has written reads what it wrote":
-      "Who asks for a version at least is answered by it or a later one, by any node.",
-    "A node's answers do not go back":
-      "While a node runs it tells of no earlier version than before, also while it makes all anew.",
-    "Queries are answered by what is new": "Without a fault, what is written is soon part of the answers.",
-    "Letters go out for large withdrawals alone":
-      "A letter goes out for a withdrawal that was written today and is large, and for nothing else.",
-    "One letter a withdrawal":
-      "However often an event is read, and by whichever node, one letter of it goes out.",
-    "Each large withdrawal has its letter": "No letter is lost, whatever crashed between the event and it.",
-    "What is made anew sends no letter again":
-      "Reading events again is no reason to send what was sent: letters know how far they have come.",
-    "A rebuild reads all events anew": "What is thrown away is made of the events, from the first.",
-    "What was read is not read again":
-      "Snapshots and checkpoints are on the disk: after a restart few events are read that were read before.",
+    "Every event matches a command":
+      "Every new event in the store must be the result of a client's command, use the current "
+      + "schema and carry that command's id.",
+    "A command is applied at most once":
+      "A command produces at most one event, even if it is retried or sent to several nodes.",
+    "No balance is negative":
+      "A withdrawal must be checked against all earlier events of the account. Append with the "
+      + "expected version to detect a concurrent write.",
+    "Acknowledged commands are in the store":
+      "Reply that a command is done only when its event is in the store, and report the version of "
+      + "that event.",
+    "A retry of an applied command succeeds":
+      "A retry of a command that was already applied must be answered as done, even if the balance "
+      + "is now too low for it.",
+    "A covered withdrawal is not refused":
+      "Refuse a withdrawal only if the current balance is too low. Your copy may be stale, so read "
+      + "the latest events before you refuse.",
+    "Query results match the events":
+      "A balance must equal the sum of the account's events up to the reported version, each "
+      + "applied once, whatever its schema.",
+    "Read your writes":
+      "A query that asks for a minimum version must be answered with that version or a later one, "
+      + "on any node.",
+    "Monotonic reads on each node":
+      "Until it restarts, a node never reports an older version than it reported before, even "
+      + "while it rebuilds its projection.",
+    "Query results are fresh":
+      "Without faults, the projection must keep up with the store, so that a new event soon "
+      + "appears in query results.",
+    "Letters only for large withdrawals":
+      "A letter is mailed only for a large withdrawal in the current schema. The letters for "
+      + "events of schema 1 were mailed long ago.",
+    "One letter per withdrawal":
+      "A withdrawal gets one letter, even if its event is read several times or by several nodes. "
+      + "Derive the letter's id from the event.",
+    "Every large withdrawal gets a letter":
+      "Every large withdrawal must get its letter, even if a node crashes between appending the "
+      + "event and requesting the letter.",
+    "A replay does not resend letters":
+      "Replaying events must not repeat side effects. Track which letters were mailed separately "
+      + "from the projection.",
+    "A rebuild rereads all events":
+      "A rebuild must recompute the projection from all events in the store, starting at the first.",
+    "A restart rereads few events":
+      "Persist snapshots and checkpoints, so that after a restart a node rereads only a few of the "
+      + "events that it had already read.",
     // 3F
-    "Parcels of a customer in order":
-      "A customer's parcels go out in the order of the log: none before the one that comes before it.",
-    "Nothing is handed over that nobody sent": "The carrier is given what is in the log, and nothing else.",
-    "No parcel is tried for ever": "After a bounded number of attempts a parcel is given up.",
-    "What can be delivered is delivered":
-      "What the carrier takes is handed over in time, whatever becomes of other customers' parcels.",
-    "What cannot be delivered is a dead letter":
-      "A parcel that was given up, and all of its customer's behind it, come into the topic of dead letters.",
-    "What can be delivered is no dead letter":
-      "What is rejected once or twice is handed over again, and not given up.",
-    "Dead letters of a customer in order": "The dead letters of a customer are in the order of the parcels.",
-    "What is held back is known": "Dispatch says how many parcels it holds back, by what is on the disk.",
-    "No more is taken in hand than can be held":
-      "Who cannot keep up does not poll: what waits, waits in the log.",
+    "Parcels are delivered in order per customer":
+      "A customer's parcels must reach the carrier in log order. Send a parcel only after the "
+      + "carrier has accepted the previous one.",
+    "Only parcels from the log are dispatched":
+      "Only parcels that are in the log may go to the carrier or to the dead-letter queue.",
+    "Retries are bounded":
+      "After a bounded number of rejections, stop retrying a parcel and move it to the dead-letter "
+      + "queue.",
+    "Deliverable parcels are delivered":
+      "A parcel that the carrier would accept must be delivered in time. One customer's poison "
+      + "message must not block other customers.",
+    "Undeliverable parcels are dead-lettered":
+      "A parcel that has used up its retries goes to the dead-letter queue, followed by all later "
+      + "parcels of the same customer.",
+    "Deliverable parcels are not dead-lettered":
+      "A rejection may be transient, so a parcel that was rejected only once or twice must be "
+      + "retried, not dead-lettered.",
+    "Dead letters are in order per customer":
+      "A customer's parcels must appear in the dead-letter queue in the same order as in the log.",
+    "The held-back count is correct":
+      "The dispatch service must report how many parcels of a customer it holds back, also after a "
+      + "restart, so it must persist them.",
+    "Parcels in flight are bounded":
+      "Apply backpressure: when the carrier cannot keep up, stop polling, so that the backlog "
+      + "stays in the log and not in memory.",
     // 3G
-    "Each service does its own step":
-      "A service speaks to the log and to its own participant: what others do, and undo, is theirs.",
-    "Who cancels in time is sent nothing":
-      "No parcel leaves for an order that its user cancelled well before.",
+    "Each service performs only its own step":
+      "A service talks only to the log and to its own participant. The other services perform and "
+      + "compensate their own steps.",
+    "An order cancelled in time is not shipped":
+      "Shipping must not start for an order whose user cancelled it longer ago than the scenario's "
+      + "bound.",
     // Any of them
-    "The answer fits the request": "Each request is answered by what the contract has for it.",
-    "No progress: who knows is in reach":
-      "Where no node is down or cut off, every request succeeds in time.",
-    "No progress: requests do not succeed": "Without faults, requests succeed.",
+    "The answer fits the request":
+      "Every request must be answered with one of the replies that the contract defines for it.",
+    "No progress: a request is too slow or fails":
+      "When no node is down or partitioned away, every request must succeed within the bound.",
+    "No progress: requests do not succeed": "Without faults, requests must succeed.",
     "No progress: a request is never answered":
-      "A node that does not crash answers every request in time, if only, in 3A, that the outcome is unknown.",
+      "A node that does not crash must answer every request within the bound. In 3A, the answer "
+      + "may be that the outcome is unknown.",
   ]
 }

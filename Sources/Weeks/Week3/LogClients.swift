@@ -107,7 +107,8 @@ final class LogClients {
         throw Violation(
           property: "No progress: requests do not succeed", section: "contract",
           evidence:
-            "\(limit / 1_000) s without a fault, and only \(count - goal + acknowledged) of \(count) appends succeeded."
+            "Only \(count - goal + acknowledged) of \(count) appends succeeded in \(limit / 1_000) s "
+            + "without faults."
         )
       }
       try step(within: end - trial.nowMilliseconds)
@@ -218,10 +219,11 @@ final class LogClients {
     let elapsed = trial.nowMilliseconds - start
     if let reply, reply != .unknown, elapsed <= limit { return reply }
     throw Violation(
-      property: "No progress: who knows is in reach", section: "contract",
-      evidence: "\(words) "
-        + (reply == nil || reply == .unknown ? "did not succeed" : "was answered after \(elapsed) ms")
-        + "; all nodes are in reach, and it had \(limit) ms.", kind: .progress)
+      property: "No progress: a request is too slow or fails", section: "contract",
+      evidence: "All nodes are reachable, so a request must succeed within \(limit) ms. "
+        + (reply == nil || reply == .unknown
+          ? "The request (\(words)) did not succeed." : "The request (\(words)) took \(elapsed) ms."),
+      kind: .progress)
   }
 
   /// The answer, or nil if the node fell before it gave one.
@@ -236,8 +238,10 @@ final class LogClients {
 
   @discardableResult
   func append(_ topic: String, key: String, through node: Int) throws -> (Partition, offset: Int) {
-    let reply = try demand("An append through n\(node)") { openAppend(topic, key: key, node, nil) }
-    guard case .appended(let partition, let offset) = reply else { throw LabError("unfit: \(reply)") }
+    let reply = try demand("append through n\(node)") { openAppend(topic, key: key, node, nil) }
+    guard case .appended(let partition, let offset) = reply else {
+      throw LabError("unexpected reply: \(reply)")
+    }
     return (partition, offset)
   }
 
@@ -249,34 +253,37 @@ final class LogClients {
     try hear()
     guard answers.removeValue(forKey: request) == nil else { return }
     throw Violation(
-      property: "Every process comes to one node", section: "contract",
-      evidence: "n\(node) was asked to append a record of \(key), and there is no answer after "
-        + "\(LogBounds.placingMilliseconds) ms, though nothing is down. Do the nodes pass it on to each other?",
+      property: "All nodes agree on the partition owner", section: "contract",
+      evidence: "n\(node) did not answer an append with key \(key) within \(LogBounds.placingMilliseconds) "
+        + "ms, although no node is down. Check whether the nodes disagree on the owner and forward the "
+        + "request in a loop.",
       kind: .progress)
   }
 
   func poll(_ partition: Partition, from: Int, limit: Int = 1_000, through node: Int) throws -> (
     records: [LogRecord], next: Int
   ) {
-    let reply = try demand("A poll of \(partition) through n\(node)") {
+    let reply = try demand("poll of \(partition) through n\(node)") {
       openPoll(partition, from: from, limit: limit, node, nil)
     }
-    guard case .records(let records, let next) = reply else { throw LabError("unfit: \(reply)") }
+    guard case .records(let records, let next) = reply else { throw LabError("unexpected reply: \(reply)") }
     return (records, next)
   }
 
   func join(_ group: ConsumerGroup, _ member: String, through node: Int) throws -> (
     generation: Int, partitions: [Int]
   ) {
-    let reply = try demand("A join of \(member) through n\(node)") {
+    let reply = try demand("join of \(member) through n\(node)") {
       send(.join(group, member: member), .join(group, member: member), group.topic, node, nil)
     }
-    guard case .assigned(let generation, let partitions) = reply else { throw LabError("unfit: \(reply)") }
+    guard case .assigned(let generation, let partitions) = reply else {
+      throw LabError("unexpected reply: \(reply)")
+    }
     return (generation, partitions)
   }
 
   func leave(_ group: ConsumerGroup, _ member: String, through node: Int) throws {
-    try demand("A leave of \(member) through n\(node)") {
+    try demand("leave of \(member) through n\(node)") {
       send(.leave(group, member: member), .leave, group.topic, node, nil)
     }
   }
@@ -284,24 +291,24 @@ final class LogClients {
   func commit(
     _ group: ConsumerGroup, _ member: String, generation: Int, _ offsets: [Int: Int], through node: Int
   ) throws -> LogReply {
-    try demand("A commit of \(member) through n\(node)") {
+    try demand("commit of \(member) through n\(node)") {
       openCommit(group, member, generation, offsets, node, nil)
     }
   }
 
   func committed(_ group: ConsumerGroup, through node: Int) throws -> [Int: Int] {
-    let reply = try demand("The offsets of \(group) through n\(node)") {
+    let reply = try demand("offset fetch for \(group) through n\(node)") {
       send(.committed(group), .fetch(group), group.topic, node, nil)
     }
-    guard case .offsets(let offsets) = reply else { throw LabError("unfit: \(reply)") }
+    guard case .offsets(let offsets) = reply else { throw LabError("unexpected reply: \(reply)") }
     return offsets
   }
 
   func retain(_ partition: Partition, last: Int, through node: Int) throws -> Int {
-    let reply = try demand("A retention of \(partition) through n\(node)") {
+    let reply = try demand("retention of \(partition) through n\(node)") {
       openRetention(partition, last: last, node, nil)
     }
-    guard case .retained(let offset) = reply else { throw LabError("unfit: \(reply)") }
+    guard case .retained(let offset) = reply else { throw LabError("unexpected reply: \(reply)") }
     return offset
   }
 
@@ -380,8 +387,9 @@ final class LogClients {
           throw Violation(
             property: "No progress: a request is never answered", section: "contract",
             evidence:
-              "n\(asked.node) was asked \(LogBounds.answerMilliseconds) ms ago, has not crashed, and has not answered: "
-              + "not even that the outcome is unknown.", nodes: [asked.node - 1], kind: .progress)
+              "n\(asked.node) did not answer a request within \(LogBounds.answerMilliseconds) ms, although "
+              + "it did not crash. If the outcome is unknown, it must reply .unknown.",
+            nodes: [asked.node - 1], kind: .progress)
         }
       } else {
         open.append(asked)
@@ -431,7 +439,9 @@ final class LogClients {
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(asked.node) answered \(reply.words) to something else.", nodes: [asked.node - 1])
+        evidence:
+          "n\(asked.node) answered a request with \(reply.words), which is a reply to a different kind "
+          + "of request.", nodes: [asked.node - 1])
     }
   }
 

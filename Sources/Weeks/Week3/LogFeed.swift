@@ -60,7 +60,7 @@ final class LogFeed {
   func finish(withinMilliseconds limit: Int, also: () throws -> Void = {}) throws {
     let end = trial.nowMilliseconds + limit
     while !waiting.isEmpty {
-      guard trial.nowMilliseconds < end else { throw NotExercised("the log does not run") }
+      guard trial.nowMilliseconds < end else { throw NotExercised("the log is not running") }
       try step(milliseconds: 10, also: also)
     }
   }

@@ -153,8 +153,9 @@ final class OrderClients {
         throw Violation(
           property: "No progress: a request is never answered", section: "contract",
           evidence:
-            "n\(Self.service) was asked to \(open.body.words) \(OrderBounds.answerMilliseconds) ms ago, reaches the "
-            + "catalogue, has not crashed, and has not answered.", nodes: [Self.service - 1], kind: .progress)
+            "n\(Self.service) did not answer the request \"\(open.body.words)\" within "
+            + "\(OrderBounds.answerMilliseconds) ms, although it did not crash and could reach the "
+            + "catalogue.", nodes: [Self.service - 1], kind: .progress)
       }
     }
   }
@@ -174,20 +175,23 @@ final class OrderClients {
     case (.noSuchOrder, .cancel(let id)) where !ids.contains(id): return
     case (.cancelled, .cancel(let id)):
       throw Violation(
-        property: "What nobody placed is not cancelled", section: "contract",
+        property: "Unknown orders cannot be cancelled", section: "contract",
         evidence:
-          "n\(Self.service) was asked to cancel \(id), which is no order, and says that it is cancelled.",
+          "n\(Self.service) replied that it cancelled \(id), but no such order was placed.",
         nodes: [Self.service - 1])
     case (.noSuchOrder, .cancel(let id)):
       throw Violation(
-        property: "What is acknowledged lasts", section: "contract",
+        property: "Acknowledged results are durable", section: "contract",
         evidence:
-          "\(id) was placed, by the word of the service; asked to cancel it, it knows of no such order.",
+          "The service acknowledged order \(id), but later answered a request to cancel it with "
+          + ".noSuchOrder.",
         nodes: [Self.service - 1])
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(Self.service) was asked to \(open.body.words) and answered \(reply).",
+        evidence:
+          "n\(Self.service) answered the request \"\(open.body.words)\" with \(reply), which is not a "
+          + "valid reply to it.",
         nodes: [Self.service - 1])
     }
   }
@@ -198,9 +202,9 @@ final class OrderClients {
       guard case .done(let first) = other.answer, first != id else { continue }
       try trial.always {
         throw Violation(
-          property: "One effect a key", section: "Idempotency-Key",
+          property: "One order per idempotency key", section: "Idempotency-Key",
           evidence:
-            "\(request.name) stands for \(first) (\(other.body)), and now for \(id) (\(request.body)).",
+            "\(request.name) created two orders: \(first) (\(other.body)) and \(id) (\(request.body)).",
           nodes: [Self.service - 1])
       }
     }
@@ -214,7 +218,7 @@ final class OrderClients {
     defer { isClosing = false }
     let end = trial.nowMilliseconds + OrderBounds.publishMilliseconds
     while clients.contains(where: { $0.open != nil || $0.unanswered != nil }) {
-      guard trial.nowMilliseconds < end else { throw NotExercised("the service does not run") }
+      guard trial.nowMilliseconds < end else { throw NotExercised("the service is not running") }
       for client in clients.indices { begin(client) }
       try step(within: 50)
     }
@@ -255,40 +259,47 @@ final class OrderClients {
     let log = try readLog().joined().map(\.event)
     let events = Set(log).count
     try require(
-      log.count == before, "all \(events) events were in the log, and 3 s later there are more records")
+      log.count == before,
+      "All \(events) events were already in the log, but the relay appended more records in the "
+        + "next 3 s.")
     // A relay that asks again very soon sends many events twice, and not each of them.
     try require(
-      10 * (log.count - events) <= 9 * events, "without a fault, \(events) events make \(log.count) records")
+      10 * (log.count - events) <= 9 * events,
+      "In a run without faults, the relay published \(events) events as \(log.count) records.")
     trial.crash(Self.service)
     try run.raiseTheFallen()
     try trial.advance(milliseconds: 3_000)
     let added = try readLog().joined().count - log.count
     try require(
       2 * added <= events,
-      "all \(events) events were in the log; the service fell and started again, and sent \(added) of them once more"
+      "All \(events) events were already in the log, but after a crash and restart the service "
+        + "published \(added) of them again."
     )
   }
 
   private func require(_ condition: Bool, _ evidence: String) throws {
     guard !condition else { return }
     throw Violation(
-      property: "The relay comes to rest", section: "contract",
-      evidence: evidence.prefix(1).uppercased() + evidence.dropFirst() + ".", nodes: [Self.service - 1],
+      property: "The relay publishes few duplicates", section: "contract",
+      evidence: evidence, nodes: [Self.service - 1],
       kind: .budget)
   }
 
   private func judge(_ order: PlacedOrder, price: Int) throws {
     if order.cents != price * order.order.quantity || costs[order.id] ?? order.cents != order.cents {
       throw Violation(
-        property: "The catalogue's price", section: "contract",
-        evidence: "\(order.id), \(Self.words(order.order)), costs \(order.cents) cents by what is on the disk"
-          + (costs[order.id].map { ", \($0) by what the user was told," } ?? ",")
-          + " and \(price * order.order.quantity) by the catalogue.", nodes: [Self.service - 1])
+        property: "Orders use the catalogue price", section: "contract",
+        evidence:
+          "Order \(order.id) (\(Self.words(order.order))) costs \(price * order.order.quantity) cents at "
+          + "the catalogue price, and \(order.cents) cents on disk."
+          + (costs[order.id].map { " The reply to the user said \($0) cents." } ?? ""),
+        nodes: [Self.service - 1])
     }
     guard cancelled.contains(order.id), !order.isCancelled else { return }
     throw Violation(
-      property: "What is acknowledged lasts", section: "contract",
-      evidence: "A user was told that \(order.id) is cancelled; on the disk it is not.",
+      property: "Acknowledged results are durable", section: "contract",
+      evidence: "The service acknowledged the cancellation of \(order.id), but on disk the order is not "
+        + "cancelled.",
       nodes: [Self.service - 1])
   }
 
@@ -321,7 +332,8 @@ final class OrderClients {
     guard case .orders(let orders) = reply else {
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(Self.service) was asked for all orders and answered \(reply).",
+        evidence: "n\(Self.service) answered the request for all orders with \(reply), which is not a valid "
+          + "reply to it.",
         nodes: [Self.service - 1])
     }
     return orders
@@ -344,9 +356,9 @@ extension OrderRequest {
   fileprivate var words: String {
     switch self {
     case .place(let user, let key, let order):
-      "place \(order.quantity) \(order.item) for \(user), key \(key),"
+      "place \(order.quantity) \(order.item) for \(user), key \(key)"
     case .cancel(let id): "cancel \(id)"
-    case .orders: "say which orders there are"
+    case .orders: "list all orders"
     }
   }
 }

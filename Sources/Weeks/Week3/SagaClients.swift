@@ -182,8 +182,9 @@ final class SagaClients {
         throw Violation(
           property: "No progress: a request is never answered", section: "contract",
           evidence:
-            "n\(Self.service) was asked to \(question.body.words) \(SagaBounds.answerMilliseconds) ms ago, has not crashed, "
-            + "and has not answered.", nodes: [Self.service - 1], kind: .progress)
+            "n\(Self.service) did not answer the request \"\(question.body.words)\" within "
+            + "\(SagaBounds.answerMilliseconds) ms, although it did not crash.", nodes: [Self.service - 1],
+          kind: .progress)
       } else {
         questions.append(question)
       }
@@ -206,7 +207,9 @@ final class SagaClients {
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(Self.service) was asked to \(body.words) and answered \(reply).",
+        evidence:
+          "n\(Self.service) answered the request \"\(body.words)\" with \(reply), which is not a valid "
+          + "reply to it.",
         nodes: [Self.service - 1])
     }
   }
@@ -221,9 +224,10 @@ final class SagaClients {
       try run.demand(
         .violated(
           Violation(
-            property: "What is acknowledged lasts", section: "contract",
+            property: "Acknowledged results are durable", section: "contract",
             evidence:
-              "\(order.id) was started, by the word of n\(Self.service); now it knows of no such order."
+              "n\(Self.service) acknowledged the start of \(order.id), but later replied that there is no "
+              + "such order."
           )))
     default: return
     }
@@ -235,8 +239,8 @@ final class SagaClients {
     try run.demand(
       .violated(
         Violation(
-          property: "What is acknowledged lasts", section: "contract",
-          evidence: "\(order.id) was \(outcome), by the word of n\(Self.service); now it says: \(reply).")))
+          property: "Acknowledged results are durable", section: "contract",
+          evidence: "n\(Self.service) reported \(order.id) as \(outcome), but later as \(reply).")))
   }
 
   /// All have ended in time, each wholly or not at all.
@@ -252,10 +256,10 @@ final class SagaClients {
       guard order.slow.allSatisfy({ $0.key == .shipping || $0.value <= SagaBounds.patienceMilliseconds })
       else { continue }
       throw Violation(
-        property: "A saga without trouble is carried through", section: "contract",
+        property: "No saga is cancelled without a reason", section: "contract",
         evidence:
-          "\(order.id) is cancelled, and nobody refused it\(words(order.slow)). A step is waited for "
-          + "\(SagaBounds.patienceMilliseconds) ms.",
+          "Order \(order.id) was cancelled, although no participant refused it. "
+          + "Wait at least \(SagaBounds.patienceMilliseconds) ms for each step." + words(order.slow),
         nodes: [Self.service - 1])
     }
   }
@@ -284,16 +288,16 @@ final class SagaClients {
   }
 
   private func words(_ slow: [SagaStep: Int]) -> String {
-    slow.sorted { $0.key < $1.key }.map { "; the \($0.key) takes \($0.value) ms" }.joined()
+    slow.sorted { $0.key < $1.key }.map { " In this run, the \($0.key) step takes \($0.value) ms." }.joined()
   }
 
   private func endless(_ order: Order, _ limit: Int) -> Violation {
     Violation(
       property: "No progress: a saga does not end", section: "contract",
-      evidence:
-        "\(order.id) is neither completed nor cancelled, \(limit) ms after "
-        + (isCalm ? "the last order was started" : "the last fault")
-        + ": \(rules.words(of: order.id))\(words(order.slow)).",
+      evidence: (isCalm
+        ? "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the start of the last order."
+        : "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the last fault.")
+        + " State of its steps: \(rules.words(of: order.id))." + words(order.slow),
       nodes: [Self.service - 1], kind: .progress)
   }
 }
@@ -316,7 +320,7 @@ extension SagaRequest {
   fileprivate var words: String {
     switch self {
     case .start(let order): "start \(order)"
-    case .outcome(let order): "say how \(order) ended"
+    case .outcome(let order): "get the outcome of \(order)"
     }
   }
 }

@@ -7,33 +7,33 @@ enum ServiceWords {
   static func request(_ body: [UInt8]) -> String? {
     if let request = try? LogRequest(wireBytes: body) { return words(request) }
     if let request = try? OrderRequest(wireBytes: body) { return words(request) }
-    if (try? TotalsRequest(wireBytes: body)) != nil { return "what are the totals?" }
-    if (try? TransfersRequest(wireBytes: body)) != nil { return "which transfers were made?" }
+    if (try? TotalsRequest(wireBytes: body)) != nil { return "get the totals" }
+    if (try? TransfersRequest(wireBytes: body)) != nil { return "list all transfers" }
     if let request = try? SagaRequest(wireBytes: body) {
       return switch request {
       case .start(let order): "start \(order)"
-      case .outcome(let order): "how did \(order) end?"
+      case .outcome(let order): "get the outcome of \(order)"
       }
     }
     if let request = try? Arrangement(wireBytes: body) { return words(request) }
     if let request = try? DispatchRequest(wireBytes: body) {
       return switch request {
-      case .redrive(let customer): "hand over again what is \(customer)'s"
-      case .heldBack(let customer): "how many of \(customer)'s are held back?"
+      case .redrive(let customer): "redrive the parcels of \(customer)"
+      case .heldBack(let customer): "count the held-back parcels of \(customer)"
       }
     }
     if let request = try? CarrierRequest(wireBytes: body) {
       return switch request {
-      case .reject(let id, .max): "reject \(id) for good"
-      case .reject(let id, let times): times == 0 ? "take \(id)" : "reject \(id) \(times) times"
-      case .work(let milliseconds): "take \(milliseconds) ms for each"
+      case .reject(let id, .max): "always reject \(id)"
+      case .reject(let id, let times): times == 0 ? "accept \(id)" : "reject \(id) \(times) times"
+      case .work(let milliseconds): "take \(milliseconds) ms per parcel"
       }
     }
     if let request = try? AccountRequest(wireBytes: body) { return words(request) }
     if let request = try? EventStoreRequest(wireBytes: body) {
-      return "hold \(request.events.count) events of old"
+      return "preload \(request.events.count) old events"
     }
-    return (try? PriceRequest(wireBytes: body)).map { "what does a \($0.item) cost?" }
+    return (try? PriceRequest(wireBytes: body)).map { "get the price of \($0.item)" }
   }
 
   /// An answer; nil if it is none of these.
@@ -45,10 +45,10 @@ enum ServiceWords {
       return reply == .noSuchOrder ? "no such order" : "\(reply)"
     }
     if let reply = try? DispatchReply(wireBytes: body) {
-      return if case .heldBack(let count) = reply { "\(count)" } else { "it will be" }
+      return if case .heldBack(let count) = reply { "\(count)" } else { "accepted" }
     }
     if (try? Arranged(wireBytes: body)) != nil || (try? CarrierReply(wireBytes: body)) != nil {
-      return "so be it"
+      return "configured"
     }
     if let reply = try? AccountReply(wireBytes: body) { return words(reply) }
     return (try? OrderReply(wireBytes: body)).map(words)
@@ -59,7 +59,7 @@ enum ServiceWords {
     (try? SagaEffect(wireBytes: body))?.description ?? (try? CarrierEffect(wireBytes: body))?.description
       ?? (try? LogNews(wireBytes: body))?.description ?? (try? EventStoreNews(wireBytes: body))?.description
       ?? (try? PostNews(wireBytes: body))?.description
-      ?? (try? Transfer(wireBytes: body)).map { "\($0.id), \($0.cents) cents of \($0.user)" }
+      ?? (try? Transfer(wireBytes: body)).map { "\($0.id), \($0.cents) cents for \($0.user)" }
   }
 
   /// What each node claims about itself, by the names of the fields.
@@ -86,13 +86,14 @@ enum ServiceWords {
   private static func words(_ request: LogRequest) -> String {
     switch request {
     case .append(let topic, let key, let value): "append \"\(value)\" to \(topic), key \(key)"
-    case .poll(let partition, let offset, let limit): "poll \(partition) from \(offset), \(limit) at most"
+    case .poll(let partition, let offset, let limit):
+      "poll \(partition) from offset \(offset), limit \(limit)"
     case .join(let group, let member): "\(member) joins \(group)"
     case .leave(let group, let member): "\(member) leaves \(group)"
     case .commit(let group, let member, let generation, let offsets):
       "\(member) commits \(words(offsets)) for \(group), generation \(generation)"
-    case .committed(let group): "what has \(group) committed?"
-    case .retain(let partition, let count): "keep the last \(count) of \(partition)"
+    case .committed(let group): "get the committed offsets of \(group)"
+    case .retain(let partition, let count): "retain the last \(count) records of \(partition)"
     }
   }
 
@@ -101,15 +102,16 @@ enum ServiceWords {
     case .appended(let partition, let offset): "at offset \(offset) of \(partition)"
     case .records(let records, let next):
       (records.first.map { first in
-        "\(records.count) \(records.count == 1 ? "record" : "records") from offset \(first.offset)"
-      } ?? "nothing") + ", go on at \(next)"
+        records.count == 1
+          ? "1 record at offset \(first.offset)" : "\(records.count) records from offset \(first.offset)"
+      } ?? "no records") + ", next offset \(next)"
     case .assigned(let generation, let partitions):
       "generation \(generation), partitions \(partitions.isEmpty ? "none" : partitions.map(String.init).joined(separator: " "))"
     case .left: "left"
     case .committed: "committed"
-    case .refused(let generation): "refused: it is generation \(generation)"
+    case .refused(let generation): "refused: the current generation is \(generation)"
     case .offsets(let offsets): words(offsets)
-    case .retained(let offset): "begins at offset \(offset)"
+    case .retained(let offset): "the partition starts at offset \(offset)"
     case .unknown: "unknown"
     }
   }
@@ -117,10 +119,10 @@ enum ServiceWords {
   private static func words(_ arrangement: Arrangement) -> String {
     let manner = arrangement.manner
     let words =
-      (manner.refuses ? ["is refused"] : [])
+      (manner.refuses ? ["will be refused"] : [])
       + (manner.milliseconds > 0 ? ["takes \(manner.milliseconds) ms"] : [])
-      + (manner.timesPutOff > 0 ? ["says \"not now\" \(manner.timesPutOff) times"] : [])
-    return "\(arrangement.step) of \(arrangement.order) \(words.joined(separator: ", "))"
+      + (manner.timesPutOff > 0 ? ["replies \"not now\" \(manner.timesPutOff) times"] : [])
+    return "\(arrangement.step) step of \(arrangement.order): \(words.joined(separator: ", "))"
   }
 
   private static func words(totals: [String: Int]) -> String {
@@ -136,10 +138,10 @@ enum ServiceWords {
 
   private static func words(_ request: AccountRequest) -> String {
     switch request {
-    case .command(let command, let account, let id): "\(command), \(account), as \(id)"
-    case .balance(let account, 0): "how much is in \(account)?"
-    case .balance(let account, let version): "how much is in \(account), by version \(version) at least?"
-    case .total: "how much is there in all?"
+    case .command(let command, let account, let id): "\(command), account \(account), command \(id)"
+    case .balance(let account, 0): "get the balance of \(account)"
+    case .balance(let account, let version): "get the balance of \(account) at version \(version) or later"
+    case .total: "get the total of all accounts"
     case .rebuild: "rebuild"
     }
   }
@@ -147,10 +149,10 @@ enum ServiceWords {
   private static func words(_ reply: AccountReply) -> String {
     switch reply {
     case .done(let version): "done, version \(version)"
-    case .insufficient: "not enough"
-    case .balance(let cents, let version): "\(cents) at version \(version)"
-    case .total(let cents, let position): "\(cents) at position \(position)"
-    case .rebuilding: "it will be"
+    case .insufficient: "insufficient funds"
+    case .balance(let cents, let version): "\(cents) cents at version \(version)"
+    case .total(let cents, let position): "\(cents) cents at position \(position)"
+    case .rebuilding: "accepted"
     }
   }
 
@@ -159,7 +161,7 @@ enum ServiceWords {
     case .place(let user, let key, let order):
       "place \(order.quantity) \(order.item) for \(user), key \(key)"
     case .cancel(let id): "cancel \(id)"
-    case .orders: "which orders are there?"
+    case .orders: "list all orders"
     }
   }
 

@@ -6,12 +6,13 @@ import WeekSupport
 extension Stage {
   /// 3A: the log (Kreps, Narkhede and Rao, "Kafka", 2011).
   static let log = Stage(
-    "3A", "The log", needs: [], hours: 5,
+    "3A", "A partitioned log", needs: [], hours: 5,
     scenarios: [append, place, poll, spread, crash, groups, offsets, retain, chaos])
 
   private static let append = Scenario(
-    "3A.append", "any node appends; the records of a key lie in order", points: 2,
-    bound: "each request within \(LogBounds.successMilliseconds) ms; at most 10 % of the records twice",
+    "3A.append", "any node accepts appends; records stay in order per key", points: 2,
+    bound: "each request succeeds within \(LogBounds.successMilliseconds) ms; at most 10 % of records "
+      + "duplicated",
     program: "log",
     clusterSizes: [3]
   ) { trial in
@@ -26,8 +27,8 @@ extension Stage {
   }
 
   private static let place = Scenario(
-    "3A.place", "every process comes to the same partition and the same node", points: 1,
-    bound: "each append within \(LogBounds.placingMilliseconds) ms", seeds: 20, program: "log",
+    "3A.place", "every process computes the same partition and owner", points: 1,
+    bound: "each append answered within \(LogBounds.placingMilliseconds) ms", seeds: 20, program: "log",
     clusterSizes: [3], isScattered: true
   ) { trial in
     let clients = LogClients(trial)
@@ -43,7 +44,7 @@ extension Stage {
   }
 
   private static let poll = Scenario(
-    "3A.poll", "whoever reads on from where it was told skips nothing", points: 1, program: "log",
+    "3A.poll", "polling from the next offset skips no record", points: 1, program: "log",
     clusterSizes: [3]
   ) { trial in
     let clients = LogClients(trial, LogBehaviour(producers: 2, keys: 3))
@@ -62,8 +63,8 @@ extension Stage {
   }
 
   private static let spread = Scenario(
-    "3A.spread", "a node is down: its partitions rest, and others go on", points: 1,
-    bound: "what is down is told as unknown within \(LogBounds.answerMilliseconds) ms", seeds: 30,
+    "3A.spread", "one node is down; the other partitions stay available", points: 1,
+    bound: "reply `.unknown` within \(LogBounds.answerMilliseconds) ms if the owner is down", seeds: 30,
     program: "log", clusterSizes: [3]
   ) { trial in
     let clients = LogClients(trial, LogBehaviour(topics: ["orders", "payments", "stock"]))
@@ -81,7 +82,7 @@ extension Stage {
   }
 
   private static let crash = Scenario(
-    "3A.crash", "nodes fall between two effects, and lose nothing that was acknowledged", points: 2,
+    "3A.crash", "nodes crash between effects; acknowledged data survives", points: 2,
     program: "log", clusterSizes: [3]
   ) { trial in
     let clients = LogClients(trial, LogBehaviour(members: 2))
@@ -104,8 +105,8 @@ extension Stage {
   }
 
   private static let groups = Scenario(
-    "3A.groups", "members come, go and fall silent; each partition has one owner", points: 3,
-    bound: "a member is none after \(LogBounds.expiryMilliseconds) ms of silence", program: "log",
+    "3A.groups", "members join, leave and time out; the group rebalances", points: 3,
+    bound: "a member is removed after \(LogBounds.expiryMilliseconds) ms without rejoining", program: "log",
     clusterSizes: [3]
   ) { trial in
     let clients = LogClients(trial)
@@ -125,7 +126,7 @@ extension Stage {
   }
 
   private static let offsets = Scenario(
-    "3A.offsets", "commits last, never fall back, and are refused to a former member", points: 2,
+    "3A.offsets", "commits are durable and monotonic; stale ones are rejected", points: 2,
     program: "log", clusterSizes: [3]
   ) { trial in
     let clients = LogClients(
@@ -142,7 +143,7 @@ extension Stage {
   }
 
   private static let retain = Scenario(
-    "3A.retain", "old records go, but none that a group has not read", points: 2, program: "log",
+    "3A.retain", "retention deletes old records but keeps unconsumed ones", points: 2, program: "log",
     clusterSizes: [3]
   ) { trial in
     let clients = LogClients(trial, LogBehaviour(members: 1, retentionsPartsPerMillion: 100_000))
@@ -160,7 +161,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "3A.chaos", "nodes fall and links are cut while everyone works", points: 1, program: "log",
+    "3A.chaos", "crashes and network partitions under load", points: 1, program: "log",
     clusterSizes: [3]
   ) { trial in
     let clients = LogClients(
@@ -229,26 +230,26 @@ private struct Members {
           continue
         }
         throw Violation(
-          property: "A generation lasts", section: "Kafka, 3.2",
+          property: "No unnecessary rebalance", section: "Kafka, 3.2",
           evidence:
-            "Generation \(before.generation) of \(group) ended when \(member) joined again in time; nobody has come or "
-            + "gone.")
+            "Generation \(before.generation) of group \(group) ended when \(member) rejoined in time, "
+            + "although no member had joined or left.")
       }
     }
     let shares = present.map { assigned[$0]?.partitions ?? [] }
     let unowned = (0..<LogBounds.partitions).filter { !shares.joined().contains($0) }
     if let first = unowned.first {
       throw Violation(
-        property: "A partition has one owner", section: "Kafka, 3.2",
+        property: "Each partition is assigned to one member", section: "Kafka, 3.2",
         evidence:
-          "All members of \(group) have joined again, \(present.sorted().joined(separator: ", ")), and partition "
-          + "\(first) is nobody's.")
+          "All members of group \(group) have rejoined (\(present.sorted().joined(separator: ", "))), "
+          + "but partition \(first) is not assigned to any of them.")
     }
     let counts = shares.map(\.count)
     if let most = counts.max(), let least = counts.min(), most > least + 1 {
       throw Violation(
-        property: "Partitions are shared out evenly", section: "Kafka, 3.2",
-        evidence: "A member of \(group) has \(most) partitions, and another \(least).")
+        property: "Partitions are assigned evenly", section: "Kafka, 3.2",
+        evidence: "One member of group \(group) has \(most) partitions, but another has only \(least).")
     }
   }
 
@@ -274,10 +275,10 @@ private struct Members {
       through: anyNode)
     guard reply != .committed else { return }
     throw Violation(
-      property: "A member commits what is its own", section: "Kafka, 3.2",
+      property: "A member commits only its own partitions", section: "Kafka, 3.2",
       evidence:
-        "\(member) of \(group) has just joined, was assigned \(partitions) in generation \(generation), and was refused "
-        + "a commit of them.")
+        "Member \(member) of group \(group) had just been assigned partitions \(partitions) in "
+        + "generation \(generation), but its commit for them was rejected.")
   }
 }
 
@@ -305,9 +306,10 @@ extension LogClients {
       return
     }
     throw Violation(
-      property: "Partitions lie on all nodes", section: "Kafka, 3.2",
+      property: "Partitions are spread across nodes", section: "Kafka, 3.2",
       evidence:
-        "One node is down, and n\(node) cannot answer a poll of any of the \(asked.count) partitions.",
+        "Only one node is down, but n\(node) could not serve a poll of any of the \(asked.count) "
+        + "partitions.",
       kind: .progress)
   }
 
@@ -326,11 +328,11 @@ extension LogClients {
       let kept = max(last, unread.max() ?? 0)
       guard after != before.suffix(kept) || after.contains(where: { $0.offset < from }) else { continue }
       throw Violation(
-        property: "The last records stay, and no others", section: "contract",
+        property: "Retention keeps exactly the required records", section: "contract",
         evidence:
-          "The last \(last) records of \(partition) were to be kept, and a group has \(unread.max() ?? 0) to read. Of "
-          + "\(before.count) records \(after.count) are left"
-          + (after.first.map { ", from offset \($0.offset) on." } ?? "."))
+          "Retention had to keep the last \(last) records of \(partition) and the \(unread.max() ?? 0) "
+          + "that a group has not consumed. It kept \(after.count) of \(before.count) records."
+          + (after.first.map { " The first remaining offset is \($0.offset)." } ?? ""))
     }
   }
 
@@ -355,10 +357,11 @@ extension LogClients {
         let found = try poll(partition, from: offset, limit: 1, through: 1).records
         guard found.first?.offset != offset else { continue }
         throw Violation(
-          property: "What a group has not read stays", section: "contract",
+          property: "Retention keeps unconsumed records", section: "contract",
           evidence:
-            "A group joined, and then a record was appended at offset \(offset) of \(partition). The group has committed "
-            + "nothing, and the record is gone: a retention from before the group joined has come late.")
+            "A record was appended at offset \(offset) of \(partition) after a group had joined. The "
+            + "group has committed nothing, but the record is gone. A delayed retention request from "
+            + "before the join deleted it.")
       }
     }
   }

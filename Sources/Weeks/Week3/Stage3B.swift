@@ -6,13 +6,14 @@ import WeekSupport
 extension Stage {
   /// 3B: the outbox (Kleppmann, 2017, chapter 11).
   package static let outbox = Stage(
-    "3B", "No lost event: the outbox", needs: [], hours: 4,
+    "3B", "The transactional outbox", needs: [], hours: 4,
     scenarios: [calm, again, between, away, late, chaos])
 
   private static let calm = Scenario(
-    "3B.calm", "each order is placed and published, and then it is quiet", points: 3,
+    "3B.calm", "every order is placed and published; then the relay is idle", points: 3,
     bound:
-      "each answer within \(OrderBounds.answerMilliseconds) ms; each event in the log after \(OrderBounds.calmPublishMilliseconds) ms",
+      "each reply within \(OrderBounds.answerMilliseconds) ms; each event published within "
+      + "\(OrderBounds.calmPublishMilliseconds) ms",
     program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
@@ -23,8 +24,8 @@ extension Stage {
   }
 
   private static let again = Scenario(
-    "3B.again", "users ask again: while the first is served, after a crash, with something else", points: 4,
-    bound: "each answer within \(OrderBounds.answerMilliseconds) ms", program: "orders", clusterSizes: [1]
+    "3B.again", "keys are reused: in flight, after a crash, for another order", points: 4,
+    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial, clients: 4)
     clients.restMilliseconds = 0...4
@@ -51,8 +52,8 @@ extension Stage {
   }
 
   private static let between = Scenario(
-    "3B.between", "the service falls between any two effects", points: 4,
-    bound: "all events in the log \(OrderBounds.publishMilliseconds / 1_000) s after the last fault",
+    "3B.between", "the service crashes between any two effects", points: 4,
+    bound: "all events published within \(OrderBounds.publishMilliseconds / 1_000) s of the last fault",
     program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
@@ -68,8 +69,8 @@ extension Stage {
   }
 
   private static let away = Scenario(
-    "3B.away", "orders are taken while the log is down or cut off", points: 3,
-    bound: "each answer within \(OrderBounds.answerMilliseconds) ms", program: "orders", clusterSizes: [1]
+    "3B.away", "orders are accepted while the log is down or unreachable", points: 3,
+    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
     clients.restMilliseconds = 0...150
@@ -91,8 +92,8 @@ extension Stage {
   }
 
   private static let late = Scenario(
-    "3B.late", "messages to the log and its answers are lost, doubled and late", points: 3,
-    bound: "all events in the log \(OrderBounds.publishMilliseconds / 1_000) s after the last fault",
+    "3B.late", "messages to and from the log are lost, duplicated, delayed", points: 3,
+    bound: "all events published within \(OrderBounds.publishMilliseconds / 1_000) s of the last fault",
     program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
@@ -117,8 +118,8 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "3B.chaos", "everything at once", points: 3,
-    bound: "all events in the log \(OrderBounds.publishMilliseconds / 1_000) s after the last fault",
+    "3B.chaos", "all faults combined", points: 3,
+    bound: "all events published within \(OrderBounds.publishMilliseconds / 1_000) s of the last fault",
     program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)

@@ -5,16 +5,18 @@ import WeekSupport
 extension Stage {
   /// 3C: idempotent consumers (Helland, "Life beyond Distributed Transactions", CIDR 2007, section 4).
   package static let consumers = Stage(
-    "3C", "No double effect: idempotent consumers", needs: [], hours: 5,
+    "3C", "Idempotent consumers", needs: [], hours: 5,
     scenarios: [calm, twice, between, members, pay, unsure, chaos])
 
   private static let calmBound =
-    "all events counted and committed \(ConsumerBounds.calmMilliseconds) ms after the last"
+    "all events applied and committed within \(ConsumerBounds.calmMilliseconds) ms of the last "
+    + "event"
   private static let settleBound =
-    "all events counted and committed \(ConsumerBounds.settleMilliseconds / 1_000) s after the last fault"
+    "all events applied and committed within \(ConsumerBounds.settleMilliseconds / 1_000) s of "
+    + "the last fault"
 
   private static let calm = Scenario(
-    "3C.calm", "inventory sets aside what is ordered, and commits what it has read", points: 3,
+    "3C.calm", "inventory reserves ordered items and commits its offsets", points: 3,
     bound: calmBound, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
@@ -25,7 +27,7 @@ extension Stage {
   }
 
   private static let twice = Scenario(
-    "3C.twice", "events come again, long after, and the end of an order before its beginning", points: 3,
+    "3C.twice", "events are redelivered much later and arrive out of order", points: 3,
     bound: calmBound, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
@@ -38,7 +40,7 @@ extension Stage {
   }
 
   private static let between = Scenario(
-    "3C.between", "inventory falls between any two effects", points: 3, bound: settleBound,
+    "3C.between", "the inventory service crashes between any two effects", points: 3, bound: settleBound,
     program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
@@ -53,7 +55,7 @@ extension Stage {
   }
 
   private static let members = Scenario(
-    "3C.members", "another member takes partitions in mid-batch, does nothing, and is gone", points: 3,
+    "3C.members", "an idle member takes partitions mid-batch, then disappears", points: 3,
     bound: settleBound, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
@@ -69,7 +71,7 @@ extension Stage {
   }
 
   private static let pay = Scenario(
-    "3C.pay", "each order is charged once, and paid back once", points: 3, bound: calmBound,
+    "3C.pay", "each order is charged once and refunded at most once", points: 3, bound: calmBound,
     program: "payments", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
@@ -80,7 +82,7 @@ extension Stage {
   }
 
   private static let unsure = Scenario(
-    "3C.unsure", "what the provider is asked and answers is lost, doubled and late, and payments falls",
+    "3C.unsure", "provider messages lost, duplicated or late; service crashes",
     points: 3, bound: settleBound, program: "payments", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
@@ -115,7 +117,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "3C.chaos", "everything at once", points: 2, bound: settleBound, program: "payments", clusterSizes: [1]
+    "3C.chaos", "all faults combined", points: 2, bound: settleBound, program: "payments", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
     let (log, provider, service) = (ServiceRun.log, ConsumerClients.provider, clients.service.node)

@@ -5,16 +5,17 @@ import WeekSupport
 extension Stage {
   /// 3D: sagas (Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Richardson, "Microservices Patterns", 2018, chapter 4).
   static let saga = Stage(
-    "3D", "Wholly or not at all: the saga", needs: [], hours: 7,
+    "3D", "Sagas", needs: [], hours: 7,
     scenarios: [calm, refused, slow, between, late, lost, chaos])
 
   private static let decisionBound =
     "each order completed or cancelled within \(SagaBounds.decisionMilliseconds) ms"
   private static let settleBound =
-    "each order completed or cancelled \(SagaBounds.settleMilliseconds / 1_000) s after the last fault"
+    "each order completed or cancelled within \(SagaBounds.settleMilliseconds / 1_000) s of the "
+    + "last fault"
 
   private static let calm = Scenario(
-    "3D.calm", "every order is carried out, step by step", points: 3,
+    "3D.calm", "every order completes, one step at a time", points: 3,
     bound: "each order completed within \(SagaBounds.calmMilliseconds) ms", program: "saga",
     clusterSizes: [1]
   ) { trial in
@@ -26,7 +27,7 @@ extension Stage {
   }
 
   private static let refused = Scenario(
-    "3D.refused", "somebody refuses, and what was done is undone; some do not undo at once", points: 4,
+    "3D.refused", "a participant refuses; some compensations need retries", points: 4,
     bound: decisionBound, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: true)
@@ -38,9 +39,9 @@ extension Stage {
   }
 
   private static let slow = Scenario(
-    "3D.slow", "a step takes long, and is done when nobody waits for it any more", points: 4,
+    "3D.slow", "a slow step finishes after its timeout", points: 4,
     bound:
-      "a step is waited for \(SagaBounds.patienceMilliseconds) ms; \(decisionBound)", program: "saga",
+      "wait at least \(SagaBounds.patienceMilliseconds) ms for a step; \(decisionBound)", program: "saga",
     clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: true)
@@ -52,7 +53,7 @@ extension Stage {
   }
 
   private static let between = Scenario(
-    "3D.between", "the orchestrator falls between any two effects, and orders are started again", points: 3,
+    "3D.between", "the orchestrator crashes between effects; starts are retried", points: 3,
     bound: settleBound, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: false)
@@ -68,7 +69,7 @@ extension Stage {
   }
 
   private static let late = Scenario(
-    "3D.late", "what the orchestrator said before it fell comes late, when it has gone on already", points: 2,
+    "3D.late", "messages sent before an orchestrator crash arrive late", points: 2,
     bound: settleBound, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: false)
@@ -100,7 +101,7 @@ extension Stage {
   }
 
   private static let lost = Scenario(
-    "3D.lost", "messages are lost, doubled and late, and those who take part fall", points: 1,
+    "3D.lost", "messages are lost, duplicated or late; participants crash", points: 1,
     bound: settleBound, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: false)
@@ -118,7 +119,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "3D.chaos", "everything at once", points: 3, bound: settleBound, program: "saga", clusterSizes: [1]
+    "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: false)
     clients.trouble = .init(

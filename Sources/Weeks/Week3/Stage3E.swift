@@ -10,10 +10,11 @@ extension Stage {
 
   private static let calmBound = "each request answered within \(AccountBounds.answerMilliseconds) ms"
   private static let settleBound =
-    "all commands done and all letters out \(AccountBounds.settleMilliseconds / 1_000) s after the last fault"
+    "all commands answered and all letters mailed within "
+    + "\(AccountBounds.settleMilliseconds / 1_000) s of the last fault"
 
   private static let calm = Scenario(
-    "3E.calm", "clients deposit, withdraw, and read what they wrote, at two nodes", points: 2,
+    "3E.calm", "clients deposit, withdraw and read their writes on two nodes", points: 2,
     bound: calmBound, program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
@@ -23,7 +24,7 @@ extension Stage {
   }
 
   private static let conflict = Scenario(
-    "3E.conflict", "all clients want something of one account, at once", points: 2, bound: calmBound,
+    "3E.conflict", "all clients use the same account concurrently", points: 2, bound: calmBound,
     program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
@@ -35,7 +36,7 @@ extension Stage {
   }
 
   private static let old = Scenario(
-    "3E.old", "the store holds events of an old schema", points: 2, bound: calmBound,
+    "3E.old", "the store holds events in an old schema", points: 2, bound: calmBound,
     program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
@@ -47,9 +48,10 @@ extension Stage {
   }
 
   private static let long = Scenario(
-    "3E.long", "accounts have a long history, and nodes start again", points: 3,
+    "3E.long", "accounts have long histories, and nodes restart", points: 3,
     bound:
-      "\(calmBound); after a restart at most \(AccountBounds.mostReadAgain) events read again, of an account or of all",
+      "\(calmBound); after a restart, at most \(AccountBounds.mostReadAgain) events reread per "
+      + "account or from the stream of all events",
     program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
@@ -68,8 +70,8 @@ extension Stage {
   }
 
   private static let rebuild = Scenario(
-    "3E.rebuild", "what queries are answered from is made anew while events come", points: 2,
-    bound: "\(calmBound); all events read again within \(AccountBounds.rebuildMilliseconds) ms",
+    "3E.rebuild", "the projection is rebuilt while new events arrive", points: 2,
+    bound: "\(calmBound); all events reread within \(AccountBounds.rebuildMilliseconds) ms",
     program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
@@ -85,7 +87,7 @@ extension Stage {
   }
 
   private static let between = Scenario(
-    "3E.between", "nodes fall between any two effects", points: 2, bound: settleBound,
+    "3E.between", "nodes crash between any two effects", points: 2, bound: settleBound,
     program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: false)
@@ -119,7 +121,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "3E.chaos", "everything at once", points: 2, bound: settleBound, program: "accounts", clusterSizes: [2]
+    "3E.chaos", "all faults combined", points: 2, bound: settleBound, program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: false)
     let given = [AccountClients.store, AccountClients.post]

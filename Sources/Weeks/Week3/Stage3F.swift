@@ -5,14 +5,14 @@ import WeekSupport
 extension Stage {
   /// 3F: dead letters and backpressure (Hohpe and Woolf, "Enterprise Integration Patterns", 2003).
   static let deadLetters = Stage(
-    "3F", "When it goes wrong for good", needs: [], hours: 3,
+    "3F", "Dead letters and backpressure", needs: [], hours: 3,
     scenarios: [calm, poison, redrive, flood, chaos])
 
   private static let calmBound =
-    "each parcel taken, or a dead letter, within \(DispatchBounds.calmMilliseconds) ms"
+    "each parcel accepted or dead-lettered within \(DispatchBounds.calmMilliseconds) ms"
 
   private static let calm = Scenario(
-    "3F.calm", "parcels go out in the order of each customer; some are rejected once or twice", points: 2,
+    "3F.calm", "parcels stay in order per customer; some need retries", points: 2,
     bound: calmBound, program: "dispatch", clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isCalm: true)
@@ -22,8 +22,8 @@ extension Stage {
   }
 
   private static let poison = Scenario(
-    "3F.poison", "the carrier will never take some parcels; the others go out", points: 3,
-    bound: "\(calmBound); a parcel given up after \(DispatchBounds.mostAttempts) rejections",
+    "3F.poison", "the carrier always rejects some parcels; the rest go out", points: 3,
+    bound: "\(calmBound); at most \(DispatchBounds.mostAttempts) rejections per parcel",
     program: "dispatch", clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isCalm: true)
@@ -35,7 +35,7 @@ extension Stage {
   }
 
   private static let redrive = Scenario(
-    "3F.redrive", "the carrier takes what it refused, and an operator lets it be handed over again",
+    "3F.redrive", "an operator redrives parcels that the carrier now accepts",
     points: 2,
     bound: calmBound, program: "dispatch", clusterSizes: [1]
   ) { trial in
@@ -52,8 +52,8 @@ extension Stage {
   }
 
   private static let flood = Scenario(
-    "3F.flood", "more parcels come than the carrier can take", points: 1,
-    bound: "at most \(DispatchBounds.mostInHand) in hand", program: "dispatch", clusterSizes: [1]
+    "3F.flood", "parcels arrive faster than the carrier can accept them", points: 1,
+    bound: "at most \(DispatchBounds.mostInHand) parcels in flight", program: "dispatch", clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isCalm: true)
     clients.rejectedPercent = 0
@@ -70,9 +70,10 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "3F.chaos", "everything at once", points: 2,
+    "3F.chaos", "all faults combined", points: 2,
     bound:
-      "each parcel taken, or a dead letter, \(DispatchBounds.settleMilliseconds / 1_000) s after the last fault",
+      "each parcel accepted or dead-lettered within \(DispatchBounds.settleMilliseconds / 1_000) s "
+      + "of the last fault",
     program: "dispatch", clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isCalm: false)

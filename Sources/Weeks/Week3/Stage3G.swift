@@ -5,16 +5,17 @@ import WeekSupport
 extension Stage {
   /// 3G, a bonus: choreography (Richardson, "Microservices Patterns", 2018, 4.2.1).
   static let choreography = Stage(
-    "3G", "Nobody conducts: choreography", needs: [], hours: 3, isBonus: true,
+    "3G", "Choreography", needs: [], hours: 3, isBonus: true,
     scenarios: [calm, cancel, between, chaos])
 
   private static let decisionBound =
-    "each order at one of its two ends within \(ChoreographyBounds.decisionMilliseconds) ms"
+    "each order completed or cancelled within \(ChoreographyBounds.decisionMilliseconds) ms"
   private static let settleBound =
-    "each order at one of its two ends \(ChoreographyBounds.settleMilliseconds / 1_000) s after the last fault"
+    "each order completed or cancelled within \(ChoreographyBounds.settleMilliseconds / 1_000) s "
+    + "of the last fault"
 
   private static let calm = Scenario(
-    "3G.calm", "orders go from service to service; somebody refuses, and what was done is undone", points: 1,
+    "3G.calm", "orders pass between services; refusals trigger compensation", points: 1,
     bound: decisionBound, seeds: 40, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: true)
@@ -25,9 +26,10 @@ extension Stage {
   }
 
   private static let cancel = Scenario(
-    "3G.cancel", "users cancel at any time, and a step takes long, or never ends", points: 2,
+    "3G.cancel", "users cancel at any time; steps are slow or never finish", points: 2,
     bound:
-      "no parcel \(ChoreographyBounds.cancelMilliseconds) ms after the user cancelled; \(decisionBound)",
+      "no shipping starts more than \(ChoreographyBounds.cancelMilliseconds) ms after a "
+      + "cancellation; \(decisionBound)",
     seeds: 40, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: true)
@@ -39,7 +41,7 @@ extension Stage {
   }
 
   private static let between = Scenario(
-    "3G.between", "services fall between any two effects, and users lose patience", points: 1,
+    "3G.between", "services crash between any two effects while users cancel", points: 1,
     bound: settleBound, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: false)
@@ -58,7 +60,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "3G.chaos", "everything at once", points: 1, bound: settleBound, seeds: 30, program: "choreography",
+    "3G.chaos", "all faults combined", points: 1, bound: settleBound, seeds: 30, program: "choreography",
     clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: false)

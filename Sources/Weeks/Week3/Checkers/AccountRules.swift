@@ -77,19 +77,24 @@ public struct AccountRules: Sendable {
     let place = "\(account)/\(version(of: account) + 1)"
     guard let command = commands[id], command.account == account, let cents, command.cents == cents else {
       throw violation(
-        "Nothing is written that nobody asked for",
-        commands[id].map { "\(place) is written for \(words($0)), and is another event." }
-          ?? "\(place) is written for the command \"\(id)\", which nobody gave.")
+        "Every event matches a command",
+        commands[id].map {
+          "Event \(place) was appended for command \(words($0)), but it does not match that command."
+        }
+          ?? "Event \(place) was appended for command \"\(id)\", which no client sent.")
     }
     if let version = done[id] {
       throw violation(
-        "A command is done once", "\(place) is written for \(words(command)), as \(account)/\(version) was.")
+        "A command is applied at most once",
+        "Event \(place) was appended for command \(words(command)), which had already produced event "
+          + "\(account)/\(version).")
     }
     let balance = balance(of: account)
     guard balance + cents >= 0 else {
       throw violation(
-        "No account is below zero",
-        "\(place) is written for \(words(command)), and there are \(balance) cents in \(account).")
+        "No balance is negative",
+        "Event \(place) was appended for command \(words(command)), but \(account) holds only "
+          + "\(balance) cents.")
     }
     done[id] = version(of: account) + 1
     add(
@@ -110,18 +115,19 @@ public struct AccountRules: Sendable {
       events[version - 1].needsLetter
     else {
       throw violation(
-        "Letters go out for large withdrawals alone",
-        "A letter for \(account)/\(version) goes out"
+        "Letters only for large withdrawals",
+        "A letter was mailed for \(account)/\(version). "
           + (version > self.version(of: account) || version < 1
-            ? "; there is no such event."
+            ? "There is no such event."
             : accounts[account]?[version - 1].command == nil
-              ? ". The event is of schema 1, and its letter went out when it was written."
-              : ". The event changes the balance by \(accounts[account]?[version - 1].cents ?? 0) cents."),
+              ? "That event has schema 1, so its letter was already mailed when it was written."
+              : "That event changes the balance by \(accounts[account]?[version - 1].cents ?? 0) cents."),
         section: Self.replay)
     }
     guard letters.insert(Place(account: account, version: version)).inserted else {
       throw violation(
-        "One letter a withdrawal", "A second letter for \(account)/\(version) goes out, under another id.",
+        "One letter per withdrawal",
+        "A second letter for \(account)/\(version) was mailed, under a different letter id.",
         section: Self.replay)
     }
   }
@@ -133,9 +139,10 @@ public struct AccountRules: Sendable {
     guard done[id] != version else { return .holds }
     return .violated(
       violation(
-        "What is done is in the store",
-        "\(commands[id].map(words) ?? id) is done, it was told, with version \(version). "
-          + (done[id].map { "It gave the account version \($0)." } ?? "No event of it is in the store.")))
+        "Acknowledged commands are in the store",
+        "Command \(commands[id].map(words) ?? id) was acknowledged as done at version \(version). "
+          + (done[id].map { "In the store, its event has version \($0)." }
+            ?? "The store has no event for this command.")))
   }
 
   /// A command was answered: there is not enough. Since it was asked for, the account has had at least this version.
@@ -145,15 +152,17 @@ public struct AccountRules: Sendable {
     if let doneAt = done[id], doneAt <= version {
       return .violated(
         violation(
-          "A command that is done stays done",
-          "\(words(command)) is \(command.account)/\(doneAt) in the store; asked for again, it was refused."))
+          "A retry of an applied command succeeds",
+          "Command \(words(command)) is already in the store as event \(command.account)/\(doneAt), "
+            + "but a retry of it was refused."))
     }
     let least = (version...max(version, events.count)).map { $0 == 0 ? 0 : events[$0 - 1].balance }.min() ?? 0
     guard least + command.cents >= 0 else { return .holds }
     return .violated(
       violation(
-        "What can be withdrawn is not refused",
-        "\(words(command)) was refused. Since it was asked for, \(command.account) has never held less than \(least) cents."
+        "A covered withdrawal is not refused",
+        "Command \(words(command)) was refused, although \(command.account) has held at least "
+          + "\(least) cents ever since the command was sent."
       ))
   }
 
@@ -169,26 +178,29 @@ public struct AccountRules: Sendable {
     guard version >= 0, version <= events.count else {
       return .violated(
         violation(
-          "A query is answered by the events",
-          "\(account) has version \(version), it was told. There are \(events.count) events of it.",
+          "Query results match the events",
+          "A query reported version \(version) of \(account), but the account has \(events.count) "
+            + "events.",
           section: Self.projection))
     }
     let right = version == 0 ? 0 : events[version - 1].balance
     guard cents == right else {
       return .violated(
         violation(
-          "A query is answered by the events",
-          "\(account) holds \(cents) cents at version \(version), it was told. The events up to it come to \(right)"
-            + "\(guess(cents &- right, events.prefix(version))).", section: Self.projection))
+          "Query results match the events",
+          "A query reported \(cents) cents in \(account) at version \(version), but the events up to that "
+            + "version add up to \(right)." + guess(cents &- right, events.prefix(version)),
+          section: Self.projection))
     }
     guard version >= wanted else {
       return .violated(
         violation(
-          "Who has written reads what it wrote",
-          "\(account) was asked for by version \(wanted) at least, and the answer is of version \(version).",
+          "Read your writes",
+          "A query asked for \(account) at version \(wanted) or later, but the reply has version "
+            + "\(version).",
           section: Self.projection))
     }
-    guard version >= known else { return .violated(back("\(account) at version", version, known)) }
+    guard version >= known else { return .violated(back(account, "version", version, known)) }
     return .holds
   }
 
@@ -197,27 +209,29 @@ public struct AccountRules: Sendable {
     guard totals.indices.contains(position), totals[position] == cents else {
       return .violated(
         violation(
-          "A query is answered by the events",
-          "All accounts hold \(cents) cents by the events up to position \(position), it was told. "
+          "Query results match the events",
+          "A query reported a total of \(cents) cents for all accounts at position \(position). "
             + (totals.indices.contains(position)
-              ? "They come to \(totals[position])." : "There are \(self.position) events."),
+              ? "The events up to that position add up to \(totals[position])."
+              : "The store holds \(self.position) events."),
           section: Self.projection))
     }
-    guard position >= known else { return .violated(back("all accounts at position", position, known)) }
+    guard position >= known else { return .violated(back("all accounts", "position", position, known)) }
     return .holds
   }
 
-  private func back(_ what: String, _ now: Int, _ before: Int) -> Violation {
+  private func back(_ what: String, _ unit: String, _ now: Int, _ before: Int) -> Violation {
     violation(
-      "A node's answers do not go back", "It tells of \(what) \(now), and told of \(before) before.",
+      "Monotonic reads on each node",
+      "The node reported \(unit) \(now) for \(what) after it had already reported \(unit) \(before).",
       section: Self.projection)
   }
 
   /// What one mistake would come to this difference.
   private func guess(_ difference: Int, _ events: ArraySlice<Entry>) -> String {
     for (place, event) in events.enumerated().reversed() where event.cents != 0 {
-      if difference == event.cents { return ": as if version \(place + 1) had been taken twice" }
-      if difference == -event.cents { return ": as if version \(place + 1) had never come" }
+      if difference == event.cents { return " Check whether version \(place + 1) was applied twice." }
+      if difference == -event.cents { return " Check whether version \(place + 1) was skipped." }
     }
     return ""
   }
@@ -231,8 +245,9 @@ public struct AccountRules: Sendable {
       where event.needsLetter && !letters.contains(Place(account: account, version: place + 1)) {
         return .violated(
           violation(
-            "Each large withdrawal has its letter",
-            "\(account)/\(place + 1) is a withdrawal of \(-event.cents) cents, and no letter has gone out for it.",
+            "Every large withdrawal gets a letter",
+            "Event \(account)/\(place + 1) is a withdrawal of \(-event.cents) cents, but no letter was "
+              + "mailed for it.",
             section: Self.replay))
       }
     }

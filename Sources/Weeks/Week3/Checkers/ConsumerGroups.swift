@@ -32,26 +32,28 @@ public struct ConsumerGroups: Sendable {
     for join in joins {
       if let before = assigned[join.generation]?[join.member], before != join.partitions {
         throw Violation(
-          property: "One assignment a generation", section: "Kafka, 3.2",
+          property: "One assignment per generation", section: "Kafka, 3.2",
           evidence:
-            "In generation \(join.generation) of \(name), \(join.member) was assigned \(words(before)), and later "
-            + "\(words(join.partitions)): whatever changes begins a generation.")
+            "In generation \(join.generation) of group \(name), \(join.member) was first assigned "
+            + "partitions [\(words(before))] and later [\(words(join.partitions))]. A new assignment needs "
+            + "a new generation.")
       }
       assigned[join.generation, default: [:]][join.member] = join.partitions
       for partition in join.partitions {
         guard (0..<partitions).contains(partition) else {
           throw Violation(
-            property: "A partition has one owner", section: "Kafka, 3.2",
+            property: "Each partition is assigned to one member", section: "Kafka, 3.2",
             evidence:
-              "\(join.member) of \(name) was assigned partition \(partition); there are 0 to \(partitions - 1)."
+              "Member \(join.member) of group \(name) was assigned partition \(partition), but the topic "
+              + "has only partitions 0 to \(partitions - 1)."
           )
         }
         if let owner = owners[join.generation]?[partition], owner != join.member {
           throw Violation(
-            property: "A partition has one owner", section: "Kafka, 3.2",
+            property: "Each partition is assigned to one member", section: "Kafka, 3.2",
             evidence:
-              "In generation \(join.generation) of \(name), partition \(partition) was assigned to \(owner) and to "
-              + "\(join.member).")
+              "In generation \(join.generation) of group \(name), partition \(partition) was assigned to "
+              + "both \(owner) and \(join.member).")
         }
         owners[join.generation, default: [:]][partition] = join.member
       }
@@ -60,7 +62,7 @@ public struct ConsumerGroups: Sendable {
   }
 
   private func words(_ partitions: [Int]) -> String {
-    partitions.isEmpty ? "nothing" : partitions.map(String.init).joined(separator: ", ")
+    partitions.map(String.init).joined(separator: ", ")
   }
 
   /// What was said of the group's generation, in the order of the answers.
@@ -85,8 +87,9 @@ public struct ConsumerGroups: Sendable {
       }
       guard answer.generation < highest else { continue }
       throw Violation(
-        property: "Generations rise", section: "Kafka, 3.2",
-        evidence: "\(name) was in generation \(highest), and later in generation \(answer.generation) again.")
+        property: "Generations never decrease", section: "Kafka, 3.2",
+        evidence: "Group \(name) had reached generation \(highest), but a later reply reported generation "
+          + "\(answer.generation).")
     }
   }
 
@@ -103,25 +106,25 @@ public struct ConsumerGroups: Sendable {
       }
       if commit.generation < highest {
         throw Violation(
-          property: "An older generation commits nothing", section: "Kafka, 3.2",
+          property: "Commits from old generations are rejected", section: "Kafka, 3.2",
           evidence:
-            "\(commit.member) committed \(words(commit.offsets)) of \(name) in generation \(commit.generation), when "
-            + "the group was known to be in generation \(highest).")
+            "The log accepted a commit (\(words(commit.offsets))) from \(commit.member) in generation "
+            + "\(commit.generation), although group \(name) had already reached generation \(highest).")
       }
       let own = assigned[commit.generation]?[commit.member] ?? []
       if let foreign = commit.offsets.keys.sorted().first(where: { !own.contains($0) }) {
         throw Violation(
-          property: "A member commits what is its own", section: "Kafka, 3.2",
+          property: "A member commits only its own partitions", section: "Kafka, 3.2",
           evidence:
-            "\(commit.member) committed partition \(foreign) of \(name) in generation \(commit.generation), in which it "
-            + "had \(words(own)).")
+            "The log accepted a commit of partition \(foreign) from \(commit.member) of group \(name) in "
+            + "generation \(commit.generation), but that member was assigned partitions [\(words(own))].")
       }
     }
   }
 
   private func words(_ offsets: [Int: Int]) -> String {
     offsets.isEmpty
-      ? "nothing"
+      ? "no offsets"
       : offsets.sorted { $0.key < $1.key }.map { "offset \($0.value) of partition \($0.key)" }
         .joined(separator: ", ")
   }
@@ -148,15 +151,17 @@ public struct ConsumerGroups: Sendable {
         let found = fetch.offsets[partition] ?? 0
         if found < highest {
           throw Violation(
-            property: "Committed offsets stay", section: "Kafka, 3.2",
-            evidence: "\(name) had committed offset \(highest) of partition \(partition), and later "
-              + (fetch.offsets[partition] == nil ? "none was found." : "\(found) was found."))
+            property: "Committed offsets are durable", section: "Kafka, 3.2",
+            evidence: "Group \(name) had committed offset \(highest) of partition \(partition). "
+              + (fetch.offsets[partition] == nil
+                ? "A later fetch returned no offset." : "A later fetch returned offset \(found)."))
         }
         if found > 0, !asked.contains(where: { $0.offset == found && $0.call <= fetch.time }) {
           throw Violation(
-            property: "Committed offsets stay", section: "Kafka, 3.2",
+            property: "Committed offsets are durable", section: "Kafka, 3.2",
             evidence:
-              "\(name) was said to have committed offset \(found) of partition \(partition), which no member asked for."
+              "The log reported that group \(name) had committed offset \(found) of partition "
+              + "\(partition), but no member sent such a commit."
           )
         }
       }

@@ -32,8 +32,8 @@ public struct CountedEvents: Sendable {
       let reason = guess(total &- right, orders.filter { $0.name == name })
       return .violated(
         Violation(
-          property: "Every event counts once", section: "Helland 2007, 4",
-          evidence: "The total of \(name) is \(total), and the events come to \(right)\(reason ?? "")."))
+          property: "Every event is counted exactly once", section: "Helland 2007, 4",
+          evidence: "The total of \(name) is \(total), but the events add up to \(right)." + (reason ?? "")))
     }
     return .holds
   }
@@ -43,10 +43,11 @@ public struct CountedEvents: Sendable {
     for order in orders where difference.magnitude == order.amount.magnitude {
       let isMore = (difference > 0) == (order.amount > 0)
       return switch (isMore, order.isOver) {
-      case (true, false): ": as if \(order.id) had been counted twice"
-      case (false, false): ": as if \(order.id) had never come"
-      case (true, true): ": as if \(order.id) had not been taken back, or came again after that"
-      case (false, true): ": as if \(order.id) had been taken back twice"
+      case (true, false): " Check whether \(order.id) was counted twice."
+      case (false, false): " Check whether \(order.id) was skipped."
+      case (true, true):
+        " Check whether \(order.id) was not reversed, or was counted again after its reversal."
+      case (false, true): " Check whether \(order.id) was reversed twice."
       }
     }
     return nil

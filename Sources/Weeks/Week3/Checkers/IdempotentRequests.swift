@@ -63,18 +63,19 @@ public struct IdempotentRequests: Sendable {
     for effect in effects {
       if let other = byName.updateValue(effect, forKey: effect.name) {
         throw violation(
-          "One effect a key",
-          "\(effect.name) stands for \(other.id) (\(other.body)) and for \(effect.id) (\(effect.body)).")
+          "One order per idempotency key",
+          "\(effect.name) created two orders: \(other.id) (\(other.body)) and \(effect.id) "
+            + "(\(effect.body)).")
       }
       if let other = byID.updateValue(effect, forKey: effect.id) {
         throw violation(
-          "One effect a key",
-          "\(effect.id) is the name of what \(other.name) stands for, and of what \(effect.name) does.")
+          "One order per idempotency key",
+          "The order id \(effect.id) was used twice: for \(other.name) and for \(effect.name).")
       }
       guard requests.contains(where: { $0.name == effect.name && $0.body == effect.body }) else {
         throw violation(
-          "Nothing happens unasked",
-          "\(effect.id) is \(effect.body) for \(effect.name), which nobody asked for.")
+          "Every order was requested",
+          "Order \(effect.id) (\(effect.body)) exists for \(effect.name), but no user requested it.")
       }
     }
     return byID
@@ -83,19 +84,22 @@ public struct IdempotentRequests: Sendable {
   private func judge(_ request: Request, done effect: Effect?, _ id: String) throws(Violation) {
     guard let effect else {
       throw violation(
-        "What is acknowledged lasts",
-        "\(request.name) was told that \(request.body) is done, as \(id); it is not on the disk.")
+        "Acknowledged results are durable",
+        "The request with \(request.name) (\(request.body)) was acknowledged as order \(id), but "
+          + "that order is not on disk.")
     }
     guard effect.name == request.name else {
       throw violation(
-        "A key is its user's own",
-        "\(request.name) was told that \(request.body) is done, as \(id); that is what \(effect.name) asked for."
+        "Idempotency keys are scoped per user",
+        "The request with \(request.name) (\(request.body)) was acknowledged as order \(id), but "
+          + "that order belongs to \(effect.name)."
       )
     }
     guard effect.body == request.body else {
       throw violation(
-        "A key stands for one request",
-        "\(request.name) asked for \(request.body) and was answered by \(id), which is \(effect.body).")
+        "A key reused for another request is rejected",
+        "The request with \(request.name) asked for \(request.body), but it was answered with order "
+          + "\(id), which is for \(effect.body).")
     }
   }
 
@@ -105,8 +109,9 @@ public struct IdempotentRequests: Sendable {
     }
     guard !others else { return }
     throw violation(
-      "A repeated request is the same",
-      "\(request.name) asked for \(request.body) again and was refused; nothing else was ever asked under that key."
+      "A retry returns the same order",
+      "The request with \(request.name) (\(request.body)) was rejected as a conflict, although the "
+        + "key was never used for a different request."
     )
   }
 

@@ -45,15 +45,15 @@ public struct OrderPayments: Sendable {
     for transfer in transfers {
       guard let order = byID[transfer.order] else {
         return violation(
-          "What is charged was ordered",
-          "The transfer \"\(transfer.id)\" is for \(transfer.order), which nobody ordered.")
+          "Every transfer matches an order",
+          "Transfer \"\(transfer.id)\" is for order \(transfer.order), which does not exist.")
       }
       // A service may ask for any number: what has no opposite must not trap.
       guard order.user == transfer.user, transfer.cents.magnitude == order.cents.magnitude else {
         return violation(
-          "What is charged was ordered",
-          "\(order.id) costs \(order.user) \(order.cents) cents; the transfer \"\(transfer.id)\" moves \(transfer.cents) "
-            + "cents of \(transfer.user).")
+          "Every transfer matches an order",
+          "Order \(order.id) of \(order.user) costs \(order.cents) cents, but transfer "
+            + "\"\(transfer.id)\" moves \(transfer.cents) cents for \(transfer.user).")
       }
       paid[order.id, default: 0] += transfer.cents
       var made: String {
@@ -61,27 +61,31 @@ public struct OrderPayments: Sendable {
       }
       guard paid[order.id] != 2 * order.cents else {
         return violation(
-          "One charge an order",
-          "\(order.user) has paid twice for \(order.id), \(order.cents) cents: \(made).")
+          "One charge per order",
+          "\(order.user) was charged twice for order \(order.id) (\(order.cents) cents). Transfers: "
+            + "\(made).")
       }
       guard paid[order.id] != -order.cents else {
         return violation(
           "A refund follows its charge",
-          "\(order.user) was paid back for \(order.id) what was not paid, \(order.cents) cents: \(made).")
+          "\(order.user) was refunded \(order.cents) cents for order \(order.id) without a matching "
+            + "charge. Transfers: \(made).")
       }
       guard transfer.cents > 0 || order.isOver else {
         return violation(
-          "What is charged was ordered",
-          "\(order.user) was paid back for \(order.id), which was not taken back: \(made).")
+          "Every transfer matches an order",
+          "\(order.user) was refunded for order \(order.id), which was neither cancelled nor returned. "
+            + "Transfers: \(made).")
       }
     }
     guard isComplete else { return .holds }
     for order in orders where paid[order.id] ?? 0 != (order.isOver ? 0 : order.cents) {
       return violation(
-        "Every order is paid for, or paid back",
+        "Every order is charged or refunded",
         order.isOver
-          ? "\(order.id) was taken back, and \(order.user) was never paid back \(order.cents) cents."
-          : "\(order.user) never paid for \(order.id), \(order.cents) cents.")
+          ? "Order \(order.id) was cancelled or returned, but \(order.user) was never refunded its "
+            + "\(order.cents) cents."
+          : "\(order.user) was never charged for order \(order.id) (\(order.cents) cents).")
     }
     return .holds
   }

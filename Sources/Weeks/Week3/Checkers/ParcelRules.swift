@@ -36,12 +36,15 @@ public struct ParcelRules: Sendable {
     let next = taken[customer] ?? 0
     guard all.contains(id) else {
       throw violation(
-        "Nothing is handed over that nobody sent", "\(id) of \(customer) is taken; there is none.")
+        "Only parcels from the log are dispatched",
+        "The carrier accepted parcel \(id) of \(customer), but the log has no such parcel.")
     }
     guard next < all.count, all[next] == id else {
       throw violation(
-        "Parcels of a customer in order",
-        "\(id) of \(customer) is taken, and \(next < all.count ? all[next] : "it"), which comes before it, is not."
+        "Parcels are delivered in order per customer",
+        next < all.count
+          ? "The carrier accepted parcel \(id) of \(customer), but the next parcel in log order is \(all[next])."
+          : "The carrier accepted parcel \(id) of \(customer) a second time."
       )
     }
     taken[customer] = next + 1
@@ -52,8 +55,8 @@ public struct ParcelRules: Sendable {
     rejections[id, default: 0] += 1
     guard let mostAttempts, let count = rejections[id], count > mostAttempts else { return }
     throw violation(
-      "No parcel is tried for ever",
-      "\(id) was rejected \(count) times, and is handed over again and again.")
+      "Retries are bounded",
+      "Parcel \(id) was rejected \(count) times, which exceeds the retry limit.")
   }
 
   /// A parcel is a dead letter, for the first time or again.
@@ -61,7 +64,8 @@ public struct ParcelRules: Sendable {
     let all = parcels[customer] ?? []
     guard let place = all.firstIndex(of: id) else {
       throw violation(
-        "Nothing is handed over that nobody sent", "\(id) of \(customer) is a dead letter; there is none.")
+        "Only parcels from the log are dispatched",
+        "Parcel \(id) of \(customer) was dead-lettered, but the log has no such parcel.")
     }
     let known = letters[customer] ?? []
     guard !known.contains(id) else { return }
@@ -70,23 +74,26 @@ public struct ParcelRules: Sendable {
     if let last = known.last, let before = all.firstIndex(of: last) {
       guard place > before else {
         throw violation(
-          "Dead letters of a customer in order",
-          "\(id) of \(customer) is a dead letter after \(last), and was sent before it.")
+          "Dead letters are in order per customer",
+          "Parcel \(id) of \(customer) was dead-lettered after \(last), but it precedes that parcel in "
+            + "the log.")
       }
       // Whatever lies between the two has gone out, or has to be there first.
       guard let missing = all[(before + 1)..<place].first(where: { !hasGoneOut($0, of: customer) }) else {
         return
       }
       throw violation(
-        "Dead letters of a customer in order",
-        "\(id) of \(customer) is a dead letter before \(missing), which was sent before it.")
+        "Dead letters are in order per customer",
+        "Parcel \(id) of \(customer) was dead-lettered before \(missing), which precedes it in the "
+          + "log.")
     }
     let count = rejections[id] ?? 0
     guard count * (mayHearTwice ? 2 : 1) < leastAttempts, !redriven.contains(customer) else { return }
     throw violation(
-      "What can be delivered is no dead letter",
-      "\(id) of \(customer) is a dead letter after \(count) rejections, and nothing before it was given up; what is rejected "
-        + "fewer than \(leastAttempts) times is handed over again.")
+      "Deliverable parcels are not dead-lettered",
+      "Parcel \(id) of \(customer) was dead-lettered after only \(count) rejections, and no "
+        + "earlier parcel was blocking it. A parcel with fewer than \(leastAttempts) rejections must "
+        + "be retried.")
   }
 
   private func hasGoneOut(_ id: String, of customer: String) -> Bool {
@@ -118,33 +125,37 @@ public struct ParcelRules: Sendable {
       guard gone >= end else {
         return .violated(
           violation(
-            "What can be delivered is delivered",
-            "\(all[gone]) of \(customer) has not gone out, and the carrier would take it."))
+            "Deliverable parcels are delivered",
+            "Parcel \(all[gone]) of \(customer) was not delivered, although the carrier would accept it."))
       }
       let written = letters.filter { $0.customer == customer }.map(\.id)
       let held = all[end...]
       if let missing = held.first(where: { !written.contains($0) }) {
         return .violated(
           violation(
-            "What cannot be delivered is a dead letter",
+            "Undeliverable parcels are dead-lettered",
             missing == held.first
-              ? "The carrier will not take \(missing) of \(customer), and it is not among the dead letters."
-              : "\(missing) of \(customer) waits behind \(all[end]), and is not among the dead letters."))
+              ? "The carrier always rejects parcel \(missing) of \(customer), but it is not in the "
+                + "dead-letter queue."
+              : "Parcel \(missing) of \(customer) is blocked behind \(all[end]), but it is not in the "
+                + "dead-letter queue."))
       }
       if !redriven.contains(customer), let wrong = written.first(where: { !held.contains($0) }) {
         return .violated(
           violation(
-            "What can be delivered is no dead letter",
-            "\(wrong) of \(customer) is among the dead letters, and the carrier \(all[..<end].contains(wrong) ? "took it" : "knows of none")."
+            "Deliverable parcels are not dead-lettered",
+            all[..<end].contains(wrong)
+              ? "Parcel \(wrong) of \(customer) is in the dead-letter queue, but the carrier accepted it."
+              : "Parcel \(wrong) of \(customer) is in the dead-letter queue, but the log has no such parcel."
           ))
       }
       let order = held.compactMap { written.firstIndex(of: $0) }
       if order != order.sorted() {
         return .violated(
           violation(
-            "Dead letters of a customer in order",
-            "The dead letters of \(customer) are \(written.joined(separator: ", ")); they were sent as "
-              + "\(held.joined(separator: ", "))."))
+            "Dead letters are in order per customer",
+            "The dead letters of \(customer) are in the order \(written.joined(separator: ", ")), but "
+              + "their order in the log is \(held.joined(separator: ", "))."))
       }
     }
     return .holds

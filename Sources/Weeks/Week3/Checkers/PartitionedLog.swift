@@ -92,24 +92,27 @@ private struct Places {
       let place = Place(partition: poll.partition, offset: found.offset)
       guard found.offset >= poll.from, found.offset > last ?? .min else {
         throw Violation(
-          property: "A poll goes forward", section: "Kafka, 3.1",
-          evidence: "A poll of \(name)/\(poll.partition) from \(poll.from) on returned \(words(place))"
-            + (last.map { " after offset \($0)." } ?? "."))
+          property: "A poll returns records in offset order", section: "Kafka, 3.1",
+          evidence: "A poll of \(name)/\(poll.partition) from offset \(poll.from) returned \(words(place))."
+            + (last.map { " The record before it in the reply has offset \($0)." } ?? ""))
       }
       last = found.offset
       guard keys[found.value] == found.key else {
         throw Violation(
           property: "Nothing is invented", section: "contract",
-          evidence: "\(words(place)) holds \(found.value) of \(found.key), which nobody appended.")
+          evidence:
+            "A poll returned \(found.value) with key \(found.key) at \(words(place)), but no producer "
+            + "appended that record.")
       }
       try put(found.key, found.value, place, at: poll.time)
     }
     guard poll.found.count <= poll.limit, poll.next > last ?? .min, poll.next >= poll.from else {
       throw Violation(
-        property: "A poll goes forward", section: "Kafka, 3.1",
+        property: "A poll returns records in offset order", section: "Kafka, 3.1",
         evidence:
-          "A poll of \(name)/\(poll.partition) from \(poll.from) on, of \(poll.limit) records at most, returned "
-          + "\(poll.found.count)\(last.map { ", the last at offset \($0)," } ?? "") and says to go on at \(poll.next)."
+          "A poll of \(name)/\(poll.partition) from offset \(poll.from) with limit \(poll.limit) returned "
+          + "\(poll.found.count) records and the next offset \(poll.next)."
+          + (last.map { " The last record has offset \($0)." } ?? "")
       )
     }
   }
@@ -117,13 +120,14 @@ private struct Places {
   private mutating func put(_ key: String, _ value: String, _ place: Place, at time: Int) throws(Violation) {
     if let other = records[place], other.value != value {
       throw Violation(
-        property: "One record an offset", section: "Kafka, 3.1",
-        evidence: "\(words(place)) is that of \(other.value), and that of \(value).")
+        property: "One record per offset", section: "Kafka, 3.1",
+        evidence: "Two different records, \(other.value) and \(value), were reported at \(words(place)).")
     }
     if let partition = partitionOfKey[key], partition != place.partition {
       throw Violation(
         property: "A key stays in its partition", section: "Kafka, 3.1",
-        evidence: "\(key) has records in \(name)/\(partition), and \(value) in \(name)/\(place.partition).")
+        evidence: "Records with key \(key) are in \(name)/\(partition), but \(value) has the same key and is "
+          + "in \(name)/\(place.partition).")
     }
     partitionOfKey[key] = place.partition
     firstPlace[value] = min(firstPlace[value] ?? place, place)
@@ -138,10 +142,10 @@ private struct Places {
       let (value, twice) = places.min(by: { $0.value.min() ?? $0.value[0] < $1.value.min() ?? $1.value[0] })
     else { return }
     throw Violation(
-      property: "An append is one record", section: "contract",
-      evidence: "Without a fault, \(places.count) of "
-        + "\(firstPlace.count) records lie in \(name) more than once, among them \(value), at "
-        + "\(twice.sorted().map(words).joined(separator: " and at ")).",
+      property: "Few duplicate records without faults", section: "contract",
+      evidence: "In a run without faults, \(places.count) of \(firstPlace.count) records appear in \(name) "
+        + "more than once. For example, \(value) is at "
+        + "\(twice.sorted().map(words).joined(separator: ", ")).",
       kind: .budget)
   }
 
@@ -167,10 +171,10 @@ private struct Places {
         before.offset > first.offset
       else { continue }
       throw Violation(
-        property: "Offsets rise", section: "Kafka, 3.1",
+        property: "Offsets increase", section: "Kafka, 3.1",
         evidence:
-          "\(append.value) was appended after \(before.value) had been acknowledged at offset \(before.offset) of "
-          + "\(name)/\(first.partition), and lies before it, at offset \(first.offset).")
+          "\(append.value) was appended after \(before.value) had been acknowledged at offset "
+          + "\(before.offset) of \(name)/\(first.partition), but it got the lower offset \(first.offset).")
     }
   }
 
@@ -190,15 +194,15 @@ private struct Places {
         throw Violation(
           property: "No record is skipped", section: "Kafka, 3.1",
           evidence:
-            "A poll of \(name)/\(poll.partition) from \(poll.from) on says to go on at \(poll.next), and did not return "
-            + "\(record.value) at offset \(offset).")
+            "A poll of \(name)/\(poll.partition) from offset \(poll.from) returned the next offset "
+            + "\(poll.next), but skipped \(record.value) at offset \(offset).")
       }
       if poll.found.count < poll.limit, record.knownSince < poll.call {
         throw Violation(
-          property: "Acknowledged records are found", section: "Kafka, 3.1",
+          property: "Acknowledged records are durable", section: "Kafka, 3.1",
           evidence:
-            "\(record.value) was acknowledged or seen at \(words(place)), and a later poll from \(poll.from) on "
-            + "ends at \(poll.next).")
+            "\(record.value) had been acknowledged or read at \(words(place)), but a later poll from "
+            + "offset \(poll.from) stopped at offset \(poll.next) without it.")
       }
     }
   }

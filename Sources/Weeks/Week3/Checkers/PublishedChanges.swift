@@ -18,11 +18,11 @@ public struct PublishedChanges: Sendable {
       let position = next[key] ?? 0
       guard let place = expected.firstIndex(of: event) else {
         return violation(
-          "Nothing is published that did not happen",
-          "The log says \"\(event)\" (key \(key)); "
+          "Only persisted changes are published",
+          "The log contains \"\(event)\" (key \(key)). "
             + (expected.isEmpty
-              ? "the service knows of nothing of the kind."
-              : "the service knows of \(words(expected)) alone."))
+              ? "The service has no change with that key on disk."
+              : "For that key, the service has only \(words(expected)) on disk."))
       }
       // A relay that asks again publishes at least once.
       if place < position { continue }
@@ -30,19 +30,19 @@ public struct PublishedChanges: Sendable {
         guard published.contains(expected[position]) else {
           return violation(
             "Every change is published",
-            "\"\(expected[position])\" is on the service's disk, and never came into the log; \"\(event)\", which happened "
-              + "after it, did.")
+            "\"\(expected[position])\" is on the service's disk but was never published, although the "
+              + "later event \"\(event)\" was.")
         }
         return violation(
-          "Events of a key in order",
-          "The log says \"\(event)\" before \"\(expected[position])\", which happened first.")
+          "Events are published in order per key",
+          "The log has \"\(event)\" before \"\(expected[position])\", which happened first.")
       }
       next[key] = position + 1
     }
     for (key, expected) in changes.sorted(by: { $0.key < $1.key }) where next[key] ?? 0 < expected.count {
       return violation(
         "Every change is published",
-        "\"\(expected[next[key] ?? 0])\" is on the service's disk, and never came into the log.")
+        "\"\(expected[next[key] ?? 0])\" is on the service's disk but was never published to the log.")
     }
     return .holds
   }

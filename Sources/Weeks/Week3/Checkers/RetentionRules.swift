@@ -25,10 +25,13 @@ public struct RetentionRules: Sendable {
         else { continue }
         return .violated(
           Violation(
-            property: "What a group has not read stays", section: "contract",
+            property: "Retention keeps unconsumed records", section: "contract",
             evidence:
-              "\(place) was cut off before offset \(from), with the record at offset \(lost); the group \(group) has committed "
-              + (read > 0 ? "offset \(read)." : "none of it.")))
+              "Retention deleted the records of \(place) before offset \(from), including offset \(lost), "
+              + "which group \(group) has not consumed. "
+              + (read > 0
+                ? "The group's committed offset is \(read)."
+                : "The group has committed nothing in this partition.")))
       }
     }
     return .holds

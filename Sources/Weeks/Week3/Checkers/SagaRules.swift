@@ -50,8 +50,9 @@ public struct SagaRules: Sendable {
   public mutating func note(_ effect: Effect, step: Int, saga id: String, order: String) throws(Violation) {
     if let other = ids[order], other != id {
       throw violation(
-        "One saga an order",
-        "\(order) has two sagas: \(other) and \(id). The second one's \(steps[step]) begins.")
+        "One saga per order",
+        "Order \(order) has two sagas, \(other) and \(id). The second one reached its \(steps[step]) "
+          + "step.")
     }
     var saga = sagas[id] ?? Saga(order: order, steps: Array(repeating: nil, count: steps.count))
     switch effect {
@@ -65,14 +66,16 @@ public struct SagaRules: Sendable {
       try requireTheLaterOnes(step, saga)
       if effect == .blocked, isCalm, !saga.begun.contains(step) {
         throw violation(
-          "Nothing is undone that never began",
-          "The \(steps[step]) of \(order) is to be undone, and nobody had asked for it to be done.")
+          "Only requested steps are compensated",
+          "A compensation was requested for the \(steps[step]) step of \(order), but that step was "
+            + "never requested.")
       }
       saga.steps[step] = effect
     case .cannotBeUndone:
       throw violation(
-        "After the pivot there is only forward",
-        "The \(steps[step]) of \(order) is to be undone, which nobody can: it is asked for until it is done, or fails."
+        "No compensation after the pivot",
+        "A compensation was requested for the \(steps[step]) step of \(order), which cannot be "
+          + "compensated. Retry this step until it succeeds or fails."
       )
     }
     sagas[id] = saga
@@ -84,16 +87,18 @@ public struct SagaRules: Sendable {
   private func requireTheOneBefore(_ step: Int, _ saga: Saga) throws(Violation) {
     guard step > 0, saga.steps[step - 1] != .done else { return }
     throw violation(
-      "A step begins when the one before is done",
-      "The \(steps[step]) of \(saga.order) begins, and its \(steps[step - 1]) \(words(saga.steps[step - 1]))."
+      "Saga steps run in order",
+      "The \(steps[step]) step of \(saga.order) started while the preceding \(steps[step - 1]) "
+        + "step was not done (state: \(words(saga.steps[step - 1])))."
     )
   }
 
   private func requireTheLaterOnes(_ step: Int, _ saga: Saga) throws(Violation) {
     if step < pivot, saga.steps[pivot] == .done {
       throw violation(
-        "After the pivot there is only forward",
-        "The \(steps[step]) of \(saga.order) is undone after its \(steps[pivot]), which nobody can undo, was done."
+        "No compensation after the pivot",
+        "The \(steps[step]) step of \(saga.order) was compensated after the pivot, the "
+          + "\(steps[pivot]) step, was done. The pivot cannot be undone."
       )
     }
     for later in steps.indices.dropFirst(step + 1) {
@@ -101,9 +106,9 @@ public struct SagaRules: Sendable {
       case nil, .refused, .undone, .blocked, .cannotBeUndone: continue
       case .begun, .done:
         throw violation(
-          "Undone in reverse order",
-          "The \(steps[step]) of \(saga.order) is undone, and its \(steps[later]), which comes after, "
-            + "\(words(saga.steps[later])).")
+          "Compensations run in reverse order",
+          "The \(steps[step]) step of \(saga.order) was compensated before the later \(steps[later]) "
+            + "step (state: \(words(saga.steps[later]))).")
       }
     }
   }
@@ -124,8 +129,9 @@ public struct SagaRules: Sendable {
       guard !isRight else { continue }
       return .violated(
         violation(
-          "What is told is so",
-          "Somebody is told that \(order) is \(completed ? "completed" : "cancelled"), and its \(steps[step]) \(words(state))."
+          "The reported outcome matches the steps",
+          "Order \(order) was reported as \(completed ? "completed" : "cancelled"), which contradicts "
+            + "its \(steps[step]) step (state: \(words(state)))."
         ))
     }
     return .holds
@@ -142,8 +148,9 @@ public struct SagaRules: Sendable {
     else { return .holds }
     return .violated(
       violation(
-        "Wholly done or wholly undone",
-        "All has ended: the \(steps[done[0]]) of \(order) is done, and its \(steps[missing]) \(words(saga.steps[missing]))."
+        "A saga is all or nothing",
+        "At the end of the run, the \(steps[done[0]]) step of \(order) is done, but its "
+          + "\(steps[missing]) step is not (state: \(words(saga.steps[missing])))."
       ))
   }
 
@@ -153,20 +160,20 @@ public struct SagaRules: Sendable {
   /// How far an order has come.
   public func words(of order: String) -> String {
     guard let saga = saga(of: order), let last = saga.steps.lastIndex(where: { $0 != nil }) else {
-      return "none of its steps has begun"
+      return "no step has started"
     }
-    return steps[...last].indices.map { "its \(steps[$0]) \(words(saga.steps[$0]))" }.joined(separator: ", ")
+    return steps[...last].indices.map { "\(steps[$0]): \(words(saga.steps[$0]))" }.joined(separator: ", ")
   }
 
   private func words(_ effect: Effect?) -> String {
     switch effect {
-    case nil: "never began"
-    case .begun: "is being done"
-    case .done: "is done"
-    case .refused: "was refused"
-    case .undone: "is undone"
-    case .blocked: "was blocked before it was done"
-    case .cannotBeUndone: "cannot be undone"
+    case nil: "not started"
+    case .begun: "in progress"
+    case .done: "done"
+    case .refused: "refused"
+    case .undone: "compensated"
+    case .blocked: "blocked before it was done"
+    case .cannotBeUndone: "cannot be compensated"
     }
   }
 

@@ -29,7 +29,7 @@ public final class OrderShop: LiveService {
   public func change(from before: [Int], to now: [Int]) -> String? { nil }
 
   public func history(since startMicroseconds: Int) async -> HistorySummary {
-    await ledger.summary(since: startMicroseconds, holds: "lab chaos judges what becomes of orders")
+    await ledger.summary(since: startMicroseconds, holds: "use lab chaos to check the orders")
   }
 
   // MARK: Requests
@@ -75,16 +75,16 @@ public final class OrderShop: LiveService {
       return await orders(request, words.dropFirst(2).first, at: node, in: cluster)
     default:
       return .problem(
-        .notFound, "there is /status, /api/orders, /topics/orders/0 and /prices/book, not \(request.path)")
+        .notFound, "unknown path \(request.path): use /status, /api/orders, /topics/orders/0 or /prices/book")
     }
   }
 
   private func elsewhere(_ node: Int, _ name: String) -> WebResponse {
-    .redirect(to: node, "\(name) is n\(node)")
+    .redirect(to: node, "\(name) runs on n\(node)")
   }
 
   private func silence(_ node: Int) -> WebResponse {
-    .problem(.gatewayTimeout, "n\(node) says nothing: ask again, with the same key")
+    .problem(.gatewayTimeout, "n\(node) did not respond: retry with the same idempotency key")
   }
 
   private func orders(
@@ -113,8 +113,8 @@ public final class OrderShop: LiveService {
       let reply: OrderReply? = await cluster.ask(node, OrderRequest.cancel(id: id))
       ledger.end(open, reply == nil ? .unknown : .ok(reply == .cancelled ? "cancelled" : "no such order"))
       return reply == nil
-        ? silence(node) : reply == .cancelled ? .done : .problem(.notFound, "there is no order \(id)")
-    default: return .notAllowed("GET for all orders, PUT with a key, DELETE with an order's id")
+        ? silence(node) : reply == .cancelled ? .done : .problem(.notFound, "order \(id) does not exist")
+    default: return .notAllowed("GET to list orders, PUT with an idempotency key, DELETE with an order id")
     }
   }
 
@@ -133,7 +133,8 @@ public final class OrderShop: LiveService {
         .created)
     case .conflict:
       ledger.end(open, .ok("conflict"))
-      return .problem(.conflict, "\(wish.user)'s key \(key) stands for another order: take a new key")
+      return .problem(
+        .conflict, "\(wish.user) already used the key \(key) for a different order: use a new key")
     default:
       ledger.end(open, .unknown)
       return silence(node)
@@ -146,7 +147,8 @@ public final class OrderShop: LiveService {
     guard let number = Int(number), (0..<LogBounds.partitions).contains(number),
       let offset = Int(offset ?? "0")
     else {
-      return .problem(.badRequest, "partitions are 0 to \(LogBounds.partitions - 1), ?from= takes an offset")
+      return .problem(
+        .badRequest, "the partition must be 0 to \(LogBounds.partitions - 1), and ?from= must be an offset")
     }
     let request = LogRequest.poll(Partition(topic, number), from: offset, limit: 1_000)
     guard case .records(let records, _)? = await cluster.ask(Self.log, request) as LogReply? else {

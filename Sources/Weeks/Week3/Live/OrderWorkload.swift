@@ -74,7 +74,9 @@ final class OrderWorkload: ChaosWorkload {
       return .violated(
         Violation(
           property: "No progress: a request is never answered", section: "contract",
-          evidence: "Every node runs, no link is hurt, and the service does not say which orders there are."))
+          evidence:
+            "All nodes are running and no link has a fault, but the service did not return its list of "
+            + "orders."))
     }
     let effects = orders.filter { $0.key.hasPrefix("\(run)-") }.map {
       IdempotentRequests.Effect(
@@ -95,8 +97,8 @@ final class OrderWorkload: ChaosWorkload {
     if let id = byID.filter({ $0.value.count > 1 }).keys.min() {
       return .violated(
         Violation(
-          property: "An order is there once", section: "contract",
-          evidence: "The service says more than once that there is the order \(id)."))
+          property: "Each order is listed once", section: "contract",
+          evidence: "The service listed order \(id) more than once."))
     }
     let changes = byID.mapValues { $0.flatMap(Self.events(of:)) }
     let expected = changes.values.reduce(0) { $0 + $1.count }
@@ -117,7 +119,7 @@ final class OrderWorkload: ChaosWorkload {
       let now = Clock.uptimeMicroseconds
       if verdict == .holds || patience.isOver(progress: published, at: now) { return verdict }
       if now > nextWords {
-        tell("the log has \(published) events, and the outbox still publishes: \(expected) happened")
+        tell("waiting for the outbox: the log has \(published) events, and \(expected) are expected")
         nextWords = now + Self.wordsMicroseconds
       }
       try? await Task.sleep(for: .milliseconds(200))

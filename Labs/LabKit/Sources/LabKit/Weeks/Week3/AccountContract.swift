@@ -29,7 +29,7 @@ public enum AccountCommand: WireValue, CustomStringConvertible {
     switch try reader.byte() {
     case 0: self = .deposit(cents: try reader.integer())
     case 1: self = .withdraw(cents: try reader.integer())
-    default: throw .malformed(what: "an unknown command to an account", offset: reader.offset)
+    default: throw .malformed(what: "an unknown account command", offset: reader.offset)
     }
   }
 }
@@ -52,7 +52,7 @@ public struct EventRecord: WireValue, Codable, CustomStringConvertible {
     self.command = command
   }
 
-  public var description: String { "\(kind) \(amount)" + (schema == 2 ? "" : ", of schema \(schema)") }
+  public var description: String { "\(kind) \(amount)" + (schema == 2 ? "" : ", schema \(schema)") }
 
   public func write(to writer: inout WireWriter) {
     writer.integer(schema)
@@ -115,9 +115,10 @@ public enum StoreQuestion: WireValue, Codable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .append(let account, let version, let record):
-      "\(record) to \(account)" + (version.map { " after \($0)" } ?? "")
-    case .read(let account, let version): "\(account) after \(version)"
-    case .readAll(let position): "all after \(position)"
+      version.map { "\(record) for account \(account) after version \($0)" }
+        ?? "\(record) for account \(account)"
+    case .read(let account, let version): "\(account) after version \(version)"
+    case .readAll(let position): "all events after position \(position)"
     }
   }
 
@@ -147,7 +148,7 @@ public enum StoreQuestion: WireValue, Codable, CustomStringConvertible {
         account: account, expectedVersion: version < 0 ? nil : version, try EventRecord(from: &reader))
     case 1: self = .read(account: try reader.text(), afterVersion: try reader.integer())
     case 2: self = .readAll(afterPosition: try reader.integer())
-    default: throw .malformed(what: "an unknown question to a store", offset: reader.offset)
+    default: throw .malformed(what: "an unknown event store query", offset: reader.offset)
     }
   }
 }
@@ -164,7 +165,7 @@ public enum StoreAnswer: WireValue, Codable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .appended(let event): "\(event)"
-    case .conflict(let version): "version is \(version)"
+    case .conflict(let version): "current version is \(version)"
     case .events(let events):
       events.isEmpty
         ? "none" : events.count == 1 ? "\(events[0])" : "\(events[0]), and \(events.count - 1) more"
@@ -194,7 +195,7 @@ public enum StoreAnswer: WireValue, Codable, CustomStringConvertible {
       var events: [StoredEvent] = []
       for _ in 0..<(try reader.count()) { events.append(try StoredEvent(from: &reader)) }
       self = .events(events)
-    default: throw .malformed(what: "an unknown answer of a store", offset: reader.offset)
+    default: throw .malformed(what: "an unknown reply from the event store", offset: reader.offset)
     }
   }
 }
@@ -265,7 +266,7 @@ public enum AccountRequest: WireValue {
     case 0xF1: self = .balance(account: try reader.text(), atLeastVersion: try reader.integer())
     case 0xF2: self = .total
     case 0xF3: self = .rebuild
-    default: throw .malformed(what: "an unknown request to accounts", offset: reader.offset)
+    default: throw .malformed(what: "an unknown request to the account service", offset: reader.offset)
     }
   }
 }
@@ -308,7 +309,7 @@ public enum AccountReply: WireValue {
     case 0xFA: self = .balance(cents: try reader.integer(), version: try reader.integer())
     case 0xFB: self = .total(cents: try reader.integer(), position: try reader.integer())
     case 0xFC: self = .rebuilding
-    default: throw .malformed(what: "an unknown answer of accounts", offset: reader.offset)
+    default: throw .malformed(what: "an unknown reply from the account service", offset: reader.offset)
     }
   }
 }

@@ -71,7 +71,7 @@ public struct TotalsReply: WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0x88 else {
-      throw .malformed(what: "an unknown answer of a consumer", offset: reader.offset)
+      throw .malformed(what: "an unknown reply from a consumer", offset: reader.offset)
     }
     var totals: [String: Int] = [:]
     for _ in 0..<(try reader.count()) {

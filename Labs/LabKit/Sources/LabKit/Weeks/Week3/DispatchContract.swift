@@ -57,7 +57,7 @@ public enum DispatchRequest: WireValue {
     switch try reader.byte() {
     case 0xC0: self = .redrive(customer: try reader.text())
     case 0xC1: self = .heldBack(customer: try reader.text())
-    default: throw .malformed(what: "an unknown request to dispatch", offset: reader.offset)
+    default: throw .malformed(what: "an unknown request to the dispatch service", offset: reader.offset)
     }
   }
 }
@@ -82,7 +82,7 @@ public enum DispatchReply: WireValue {
     switch try reader.byte() {
     case 0xC8: self = .redriving
     case 0xC9: self = .heldBack(try reader.integer())
-    default: throw .malformed(what: "an unknown answer of dispatch", offset: reader.offset)
+    default: throw .malformed(what: "an unknown reply from the dispatch service", offset: reader.offset)
     }
   }
 }

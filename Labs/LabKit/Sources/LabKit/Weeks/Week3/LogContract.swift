@@ -143,7 +143,7 @@ public enum LogRequest: WireValue, Codable {
         offsets: try reader.offsets())
     case 0x55: self = .committed(try ConsumerGroup(from: &reader))
     case 0x56: self = .retain(try Partition(from: &reader), last: try reader.integer())
-    default: throw .malformed(what: "an unknown request to a log", offset: reader.offset)
+    default: throw .malformed(what: "an unknown request to the log", offset: reader.offset)
     }
   }
 }
@@ -220,7 +220,7 @@ public enum LogReply: WireValue, Codable {
     case 0x66: self = .offsets(try reader.offsets())
     case 0x67: self = .retained(from: try reader.integer())
     case 0x68: self = .unknown
-    default: throw .malformed(what: "an unknown answer of a log", offset: reader.offset)
+    default: throw .malformed(what: "an unknown reply from the log", offset: reader.offset)
     }
   }
 }

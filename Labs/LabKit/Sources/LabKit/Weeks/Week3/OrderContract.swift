@@ -136,7 +136,7 @@ public enum OrderRequest: WireValue {
     case 0x70: self = .place(user: try reader.text(), key: try reader.text(), try Order(from: &reader))
     case 0x71: self = .cancel(id: try reader.text())
     case 0x72: self = .orders
-    default: throw .malformed(what: "an unknown request to an order service", offset: reader.offset)
+    default: throw .malformed(what: "an unknown request to the order service", offset: reader.offset)
     }
   }
 }
@@ -179,7 +179,7 @@ public enum OrderReply: WireValue {
       var orders: [PlacedOrder] = []
       for _ in 0..<(try reader.count()) { orders.append(try PlacedOrder(from: &reader)) }
       self = .orders(orders)
-    default: throw .malformed(what: "an unknown answer of an order service", offset: reader.offset)
+    default: throw .malformed(what: "an unknown reply from the order service", offset: reader.offset)
     }
   }
 }

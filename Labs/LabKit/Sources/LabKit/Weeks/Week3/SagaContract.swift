@@ -47,7 +47,7 @@ public enum SagaStep: Int, WireValue, Codable, CaseIterable, Comparable, CustomS
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard let step = SagaStep(rawValue: Int(try reader.byte())) else {
-      throw .malformed(what: "an unknown step of a saga", offset: reader.offset)
+      throw .malformed(what: "an unknown saga step", offset: reader.offset)
     }
     self = step
   }
@@ -103,7 +103,7 @@ public enum SagaRequest: WireValue {
     switch try reader.byte() {
     case 0xA0: self = .start(order: try reader.text())
     case 0xA1: self = .outcome(order: try reader.text())
-    default: throw .malformed(what: "an unknown request to an orchestrator", offset: reader.offset)
+    default: throw .malformed(what: "an unknown request to the orchestrator", offset: reader.offset)
     }
   }
 }
@@ -125,7 +125,7 @@ public enum SagaReply: UInt8, WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard let reply = SagaReply(rawValue: try reader.byte()) else {
-      throw .malformed(what: "an unknown answer of an orchestrator", offset: reader.offset)
+      throw .malformed(what: "an unknown reply from the orchestrator", offset: reader.offset)
     }
     self = reply
   }

@@ -96,7 +96,7 @@ public enum CarrierRequest: WireValue {
     switch try reader.byte() {
     case 0xD0: self = .reject(id: try reader.text(), times: try reader.integer())
     case 0xD1: self = .work(milliseconds: try reader.integer())
-    default: throw .malformed(what: "an unknown request to a carrier", offset: reader.offset)
+    default: throw .malformed(what: "an unknown request to the carrier", offset: reader.offset)
     }
   }
 }
@@ -108,7 +108,7 @@ public struct CarrierReply: WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0xD8 else {
-      throw .malformed(what: "an unknown answer of a carrier", offset: reader.offset)
+      throw .malformed(what: "an unknown reply from the carrier", offset: reader.offset)
     }
   }
 }
@@ -125,7 +125,8 @@ public struct CarrierEffect: WireValue, CustomStringConvertible {
   }
 
   public var description: String {
-    "\(parcel.id) of \(parcel.customer) is \(isTaken ? "taken" : "rejected")"
+    isTaken
+      ? "\(parcel.id) of \(parcel.customer) is accepted" : "\(parcel.id) of \(parcel.customer) is rejected"
   }
 
   public func write(to writer: inout WireWriter) {
@@ -136,7 +137,7 @@ public struct CarrierEffect: WireValue, CustomStringConvertible {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0xD2 else {
-      throw .malformed(what: "an unknown announcement of a carrier", offset: reader.offset)
+      throw .malformed(what: "an unknown output of the carrier", offset: reader.offset)
     }
     parcel = try Parcel(from: &reader)
     isTaken = try reader.byte() != 0

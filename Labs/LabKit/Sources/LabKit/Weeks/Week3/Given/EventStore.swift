@@ -113,7 +113,7 @@ public struct EventStoreRequest: WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0xE8 else {
-      throw .malformed(what: "an unknown request to a store", offset: reader.offset)
+      throw .malformed(what: "an unknown request to the event store", offset: reader.offset)
     }
     var events: [Entry] = []
     for _ in 0..<(try reader.count()) {
@@ -133,11 +133,11 @@ public enum EventStoreNews: WireValue, CustomStringConvertible {
 
   public var description: String {
     switch self {
-    case .appended(let event, let node): "\(event), by \(node)"
+    case .appended(let event, let node): "\(event), appended by \(node)"
     case .read(let account, let version, let count, let node):
       "\(node) reads \(account)/\(version + 1) to \(version + count)"
     case .readAll(let position, let count, let node):
-      "\(node) reads all from \(position + 1) to \(position + count)"
+      "\(node) reads all events from position \(position + 1) to \(position + count)"
     }
   }
 
@@ -167,7 +167,7 @@ public enum EventStoreNews: WireValue, CustomStringConvertible {
     case 0xEB:
       self = .readAll(
         afterPosition: try reader.integer(), try reader.integer(), by: NodeID(try reader.integer()))
-    default: throw .malformed(what: "an unknown announcement of a store", offset: reader.offset)
+    default: throw .malformed(what: "an unknown output of the event store", offset: reader.offset)
     }
   }
 }

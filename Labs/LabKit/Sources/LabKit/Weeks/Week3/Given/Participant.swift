@@ -169,7 +169,7 @@ public struct Arranged: WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0xB8 else {
-      throw .malformed(what: "an unknown answer of a participant", offset: reader.offset)
+      throw .malformed(what: "an unknown reply from a participant", offset: reader.offset)
     }
   }
 }
@@ -201,11 +201,11 @@ public struct SagaEffect: WireValue, CustomStringConvertible {
   public var description: String {
     switch kind {
     case .begun: "\(action) begins"
-    case .done: "\(action) is done"
+    case .done: "\(action) is performed"
     case .refused: "\(action) is refused"
-    case .undone: "\(action) is undone"
+    case .undone: "\(action) is compensated"
     case .blocked: "\(action) is blocked"
-    case .cannotBeUndone: "\(action) cannot be undone"
+    case .cannotBeUndone: "\(action) cannot be compensated"
     }
   }
 
@@ -217,11 +217,11 @@ public struct SagaEffect: WireValue, CustomStringConvertible {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0xB1 else {
-      throw .malformed(what: "an unknown announcement of a participant", offset: reader.offset)
+      throw .malformed(what: "an unknown output of a participant", offset: reader.offset)
     }
     action = try SagaAction(from: &reader)
     guard let kind = Kind(rawValue: try reader.byte()) else {
-      throw .malformed(what: "an unknown effect of a step", offset: reader.offset)
+      throw .malformed(what: "an unknown outcome of a saga step", offset: reader.offset)
     }
     self.kind = kind
   }

@@ -45,7 +45,7 @@ public struct TransfersRequest: WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0x90 else {
-      throw .malformed(what: "an unknown request to a provider", offset: reader.offset)
+      throw .malformed(what: "an unknown request to the payment provider", offset: reader.offset)
     }
   }
 }
@@ -64,7 +64,7 @@ public struct TransfersReply: WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0x91 else {
-      throw .malformed(what: "an unknown answer of a provider", offset: reader.offset)
+      throw .malformed(what: "an unknown reply from the payment provider", offset: reader.offset)
     }
     var transfers: [Transfer] = []
     for _ in 0..<(try reader.count()) { transfers.append(try Transfer(from: &reader)) }

@@ -48,7 +48,7 @@ public struct PostNews: WireValue, CustomStringConvertible {
   }
 
   public var description: String {
-    isNew ? "\(letter) goes out" : "\(letter) is asked for again, by \(sender)"
+    isNew ? "\(letter) is mailed" : "\(sender) requests the \(letter) again"
   }
 
   public func write(to writer: inout WireWriter) {
@@ -60,7 +60,7 @@ public struct PostNews: WireValue, CustomStringConvertible {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0xEC else {
-      throw .malformed(what: "an unknown announcement of the post", offset: reader.offset)
+      throw .malformed(what: "an unknown output of the post office", offset: reader.offset)
     }
     letter = try Letter(from: &reader)
     isNew = try reader.byte() != 0

@@ -104,9 +104,9 @@ extension LogRequest {
   fileprivate var detail: String {
     switch self {
     case .append(_, _, let value): briefly(value)
-    case .poll(let partition, let offset, _): "\(partition) from \(offset)"
+    case .poll(let partition, let offset, _): "\(partition) from offset \(offset)"
     case .commit(let group, _, _, let offsets):
-      offsets.sorted { $0.key < $1.key }.map { "\(group.topic)/\($0.key) to \($0.value)" }
+      offsets.sorted { $0.key < $1.key }.map { "\(group.topic)/\($0.key) to offset \($0.value)" }
         .joined(separator: ", ")
     case .join(let group, let member), .leave(let group, let member): "\(member), \(group)"
     case .committed(let group): group.topic
@@ -133,7 +133,7 @@ extension LogReply {
 
   fileprivate var detail: String {
     switch self {
-    case .appended(let partition, let offset): "\(partition) at \(offset)"
+    case .appended(let partition, let offset): "\(partition) at offset \(offset)"
     case .records(let records, _):
       records.isEmpty
         ? "none"

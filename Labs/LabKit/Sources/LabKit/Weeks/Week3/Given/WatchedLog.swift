@@ -62,8 +62,8 @@ public enum LogNews: WireValue, CustomStringConvertible {
 
   public var description: String {
     switch self {
-    case .read(let partition, let next): "\(partition) is read up to \(next)"
-    case .appended(let record, let topic): "\(record.value) is in \(topic)"
+    case .read(let partition, let next): "\(partition) is polled up to offset \(next)"
+    case .appended(let record, let topic): "\(record.value) is appended to \(topic)"
     }
   }
 
@@ -84,7 +84,7 @@ public enum LogNews: WireValue, CustomStringConvertible {
     switch try reader.byte() {
     case 0xE0: self = .read(try Partition(from: &reader), next: try reader.integer())
     case 0xE1: self = .appended(try LogRecord(from: &reader), topic: try reader.text())
-    default: throw .malformed(what: "an unknown announcement of a log", offset: reader.offset)
+    default: throw .malformed(what: "an unknown output of the log", offset: reader.offset)
     }
   }
 }
