@@ -34,7 +34,7 @@ struct BreakerRulesTests {
   @Test("a closed breaker rejects nothing, and failures in a row open it")
   func failuresInARow() throws {
     #expect(broken(rules(), true, at: 0) == nil)
-    #expect(broken(rules(), false, at: 0) == "A closed breaker lets everything through")
+    #expect(broken(rules(), false, at: 0) == "A closed breaker admits every call")
     #expect(try isOpen([true, false, true], .inARow(2)) == false)
     #expect(try isOpen([true, false, true, true], .inARow(2)))
   }
@@ -53,10 +53,10 @@ struct BreakerRulesTests {
   func open() throws {
     let rules = try ended([true, true], rules())
     #expect(rules.endOfPause == 115)
-    #expect(broken(rules, true, at: 114) == "An open breaker lets nothing through")
+    #expect(broken(rules, true, at: 114) == "An open breaker rejects every call")
     #expect(broken(rules, false, at: 114) == nil)
     #expect(broken(rules, true, at: 115) == nil)
-    #expect(broken(rules, false, at: 115) == "A half-open breaker lets a probe through")
+    #expect(broken(rules, false, at: 115) == "A half-open breaker admits a probe")
   }
 
   @Test("one probe at a time, until enough have succeeded or one has failed")
@@ -66,13 +66,13 @@ struct BreakerRulesTests {
     #expect(broken(rules, true, at: 201) == "One probe at a time")
     #expect(broken(rules, false, at: 201) == nil)
     rules.ended("p1", isFailure: false, at: 210)
-    #expect(broken(rules, false, at: 211) == "A half-open breaker lets a probe through")
+    #expect(broken(rules, false, at: 211) == "A half-open breaker admits a probe")
     try rules.letThrough("p2", at: 211)
     var failed = rules
     failed.ended("p2", isFailure: true, at: 220)
     #expect(failed.endOfPause == 320)
     rules.ended("p2", isFailure: false, at: 220)
-    #expect(broken(rules, false, at: 221) == "A closed breaker lets everything through")
+    #expect(broken(rules, false, at: 221) == "A closed breaker admits every call")
     // Nothing is remembered of what opened it.
     try rules.letThrough("c8", at: 230)
     rules.ended("c8", isFailure: true, at: 231)
@@ -87,7 +87,7 @@ struct BreakerRulesTests {
     rules.ended("c3", isFailure: true, at: 50)
     #expect(rules.endOfPause == 110)
     rules.ended("c4", isFailure: false, at: 120)
-    #expect(broken(rules, false, at: 121) == "A half-open breaker lets a probe through")
+    #expect(broken(rules, false, at: 121) == "A half-open breaker admits a probe")
     try rules.letThrough("p1", at: 121)
     rules.ended("p1", isFailure: false, at: 130)
     rules.ended("c5", isFailure: true, at: 140)

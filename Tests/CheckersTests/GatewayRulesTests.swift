@@ -27,31 +27,31 @@ struct GatewayRulesTests {
     var rules = rules()
     for number in 2...500 { rules.asked(number, "p\(number)", for: "u1", at: 200) }
     let violation = #expect(throws: Violation.self) { try rules.requireAnswers(at: 1_000) }
-    #expect(violation?.evidence.hasPrefix("p1 was asked") == true)
+    #expect(violation?.evidence.hasPrefix("p1 must be served") == true)
   }
 
   @Test("fresh is what was answered after the page was asked for")
   func fresh() {
     #expect(broken(.fresh("b")) == nil)
-    #expect(broken(.fresh("a")) == "What is kept is marked")
+    #expect(broken(.fresh("a")) == "Cached data is marked as cached")
     #expect(broken(.kept("a")) == nil)
     #expect(broken(.missing) == nil)
   }
 
   @Test("a page shows what was answered, about this part of this user's page")
   func about() {
-    #expect(broken(.fresh("x")) == "What is damaged is not shown")
-    #expect(broken(.kept("x")) == "What is damaged is not shown")
+    #expect(broken(.fresh("x")) == "Corrupted data is never shown")
+    #expect(broken(.kept("x")) == "Corrupted data is never shown")
     for text in ["c", "d"] {
-      #expect(broken(.fresh(text)) == "A page is about its user")
-      #expect(broken(.kept(text)) == "A page is about its user")
+      #expect(broken(.fresh(text)) == "Sections match their user and part")
+      #expect(broken(.kept(text)) == "Sections match their user and part")
     }
   }
 
   @Test("what is kept grows too old")
   func age() {
     #expect(broken(.kept("a"), at: 1_120) == nil)
-    #expect(broken(.kept("a"), at: 1_121) == "What is kept is not shown for ever")
+    #expect(broken(.kept("a"), at: 1_121) == "Cached data expires")
   }
 
   @Test("a page comes in time, and is waited for until it is told")
@@ -62,7 +62,7 @@ struct GatewayRulesTests {
     }
     var rules = rules()
     #expect(late(rules, at: 720) == nil)
-    #expect(late(rules, at: 721) == "A page comes in time")
+    #expect(late(rules, at: 721) == "Pages are served within the time limit")
     try rules.told(1, [(part: "orders", .fresh("b"))], at: 300)
     #expect(late(rules, at: 10_000) == nil)
   }

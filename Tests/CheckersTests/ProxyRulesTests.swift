@@ -37,12 +37,12 @@ struct ProxyRulesTests {
       broken(rules) { try $0.arrived(name, at: time, timeLeft: timeLeft, repetition) }
     }
     #expect(arrives("c1", 999, .withKey("k")) == nil)
-    #expect(arrives("c9", 999, .withKey("k")) == "A call is passed on as it came")
-    #expect(arrives("c1", 999, .withKey("k2")) == "A call is passed on as it came")
-    #expect(arrives("c1", 999, .freely) == "A call is passed on as it came")
-    #expect(arrives("c1", 1_000, .withKey("k"), at: 50) == "The time left travels with the call")
-    #expect(arrives("c1", 900, .withKey("k")) == "The time left travels with the call")
-    #expect(arrives("c1", 0, .withKey("k"), at: 1_005) == "Nothing is asked when the time is over")
+    #expect(arrives("c9", 999, .withKey("k")) == "Calls are forwarded unchanged")
+    #expect(arrives("c1", 999, .withKey("k2")) == "Calls are forwarded unchanged")
+    #expect(arrives("c1", 999, .freely) == "Calls are forwarded unchanged")
+    #expect(arrives("c1", 1_000, .withKey("k"), at: 50) == "Deadlines are propagated")
+    #expect(arrives("c1", 900, .withKey("k")) == "Deadlines are propagated")
+    #expect(arrives("c1", 0, .withKey("k"), at: 1_005) == "No attempt starts after the deadline")
   }
 
   @Test("what must not be repeated is asked again only if it had not begun")
@@ -54,12 +54,12 @@ struct ProxyRulesTests {
       return broken(rules) { try $0.arrived("c1", at: 200, timeLeft: 805, repetition) }
     }
     #expect(try again(.never, after: .busy) == nil)
-    #expect(try again(.never, after: .failure) == "What may have happened is not repeated")
-    #expect(try again(.never, after: .silence) == "What may have happened is not repeated")
-    #expect(try again(.never, after: nil) == "What may have happened is not repeated")
+    #expect(try again(.never, after: .failure) == "Non-idempotent calls run at most once")
+    #expect(try again(.never, after: .silence) == "Non-idempotent calls run at most once")
+    #expect(try again(.never, after: nil) == "Non-idempotent calls run at most once")
     #expect(try again(.freely, after: .failure) == nil)
-    #expect(try again(.freely, after: .answer) == "What has ended is not asked again")
-    #expect(try again(.freely, after: .refusal) == "What has ended is not asked again")
+    #expect(try again(.freely, after: .answer) == "A finished call is not retried")
+    #expect(try again(.freely, after: .refusal) == "A finished call is not retried")
   }
 
   @Test("an answer that came when the attempt had been given up need not be used")
@@ -80,7 +80,7 @@ struct ProxyRulesTests {
     let third = { (rules: inout ProxyRules) in
       try rules.arrived("c1", at: 100, timeLeft: 905, .freely)
     }
-    #expect(broken(rules, third) == "A retry is paid for")
+    #expect(broken(rules, third) == "Retries stay within the retry budget")
     for number in 3...5 {
       try rules.asked(call("c\(number)", at: 60))
       try rules.told(.overloaded, of: "c\(number)", at: 60)
@@ -94,19 +94,19 @@ struct ProxyRulesTests {
     try rules.arrived("c1", at: 5, timeLeft: 999, .freely)
     #expect(
       broken(rules) { try $0.arrived("c2", at: 6, timeLeft: 999, .freely) }
-        == "No more attempts are under way than there are permits")
+        == "Attempts in flight never exceed the permits")
     try rules.asked(call("c3", at: 20))
     #expect(
-      broken(rules) { try $0.asked(call("c4", at: 40)) } == "No more wait than there are places")
+      broken(rules) { try $0.asked(call("c4", at: 40)) } == "The wait queue is bounded")
     try rules.told(.overloaded, of: "c3", at: 20)
     try rules.told(.givenUp, of: "c2", at: 1_000)
     try rules.asked(call("c5", at: 1_000))
     #expect(
       broken(rules) { try $0.told(.overloaded, of: "c5", at: 1_000) }
-        == "Nobody is turned away while there is room")
+        == "Calls are shed only when the queue is full")
     #expect(
       broken(rules) { try $0.told(.overloaded, of: "c1", at: 1_000) }
-        == "Nobody is turned away who was let in")
+        == "An accepted call is never shed")
   }
 
   @Test("a client is told what the service said, in time, and given up early only in trouble")
@@ -114,24 +114,24 @@ struct ProxyRulesTests {
     var rules = try rules()
     #expect(
       broken(rules) { try $0.told(.answered, of: "c1", at: 50) }
-        == "What the service said is what the client is told")
+        == "The reply matches the service's outcome")
     #expect(
-      broken(rules) { try $0.told(.givenUp, of: "c1", at: 50) } == "A call without trouble is answered")
+      broken(rules) { try $0.told(.givenUp, of: "c1", at: 50) } == "Calls to a healthy service succeed")
     #expect(broken(rules) { try $0.told(.givenUp, of: "c1", at: 1_000) } == nil)
     #expect(broken(rules) { try $0.requireEndings(at: 1_001) } == nil)
-    #expect(broken(rules) { try $0.requireEndings(at: 1_002) } == "A client is answered in time")
+    #expect(broken(rules) { try $0.requireEndings(at: 1_002) } == "Clients get a reply by the deadline")
     try rules.arrived("c1", at: 5, timeLeft: 999, .freely)
     #expect(
-      broken(rules) { try $0.told(.givenUp, of: "c1", at: 90) } == "A call without trouble is answered")
+      broken(rules) { try $0.told(.givenUp, of: "c1", at: 90) } == "Calls to a healthy service succeed")
     #expect(broken(rules) { try $0.told(.givenUp, of: "c1", at: 95) } == nil)
     rules.said(.answer, to: "c1", at: 6)
     #expect(
       broken(rules) { try $0.told(.givenUp, of: "c1", at: 1_000) }
-        == "What the service said is what the client is told")
+        == "The reply matches the service's outcome")
     try rules.told(.answered, of: "c1", at: 10)
     #expect(rules.ending(of: "c1") == .answered)
     #expect(
       broken(rules) { try $0.arrived("c1", at: 21, timeLeft: 983, .freely) }
-        == "What has ended is not asked again")
+        == "A finished call is not retried")
   }
 }

@@ -46,6 +46,6 @@ struct SuspicionHistoryTests {
     try numbers.give(2, to: "c2", by: 3, at: 2_000)
     let violation = #expect(throws: Violation.self) { try numbers.give(1, to: "c3", by: 4, at: 3_000) }
     #expect(violation?.nodes == [1, 3])
-    #expect(violation?.evidence.contains("n2 gave it to one and n4 to the other") == true)
+    #expect(violation?.evidence.contains("n2 and n4 each issued it") == true)
   }
 }

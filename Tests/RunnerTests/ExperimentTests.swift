@@ -125,10 +125,10 @@ struct ExperimentTests {
       return changed.problem(among: SystemPage.hidden) ?? "none"
     }
     let next = problem { $0.faults.append(Fault(.crash, "worker 1", atSecond: 10, forSeconds: 1)) }
-    #expect(next.contains("leave a second between"))
+    #expect(next.contains("Leave at least 1 s between"))
     let later = problem { $0.faults.append(Fault(.crash, "worker 1", atSecond: 11, forSeconds: 1)) }
     #expect(later == "none")
-    #expect(problem { $0.system = "que" }.contains("no system \"que\"; there is \"queue\""))
+    #expect(problem { $0.system = "que" }.contains("no system \"que\". Choose one of \"queue\""))
     #expect(problem { $0.faults[0].node = "a" }.contains("no node \"a\"; it has \"broker\""))
     #expect(problem { $0.hypothesis = [.atMost(0, "job lost")] }.contains("no metric \"job lost\""))
     #expect(problem { $0.abort = .atLeast(1, "failed") }.contains("no metric \"failed\""))

@@ -4,13 +4,21 @@ public struct Pool: Sendable {
   public struct Quantity: Sendable {
     /// With its unit: "ms for 99 % of the pages".
     public let name: String
+    /// What verdicts show. The name is a key in JSON reports, so it cannot be reworded.
+    public let title: String
     public let isToBeGreat: Bool
     /// Nil if there was nothing to measure.
     public let value: @Sendable (Tally) -> Int?
 
-    /// - Parameter isToBeGreat: whether bands ask for at least so much, instead of at most.
-    public init(_ name: String, isToBeGreat: Bool = false, value: @escaping @Sendable (Tally) -> Int?) {
+    /// - Parameters:
+    ///   - title: what verdicts show; the name by default.
+    ///   - isToBeGreat: whether bands ask for at least so much, instead of at most.
+    public init(
+      _ name: String, title: String? = nil, isToBeGreat: Bool = false,
+      value: @escaping @Sendable (Tally) -> Int?
+    ) {
       self.name = name
+      self.title = title ?? name
       self.isToBeGreat = isToBeGreat
       self.value = value
     }
@@ -80,13 +88,16 @@ public struct Pool: Sendable {
     let reasons = missed(by: verdict.values, in: bands[verdict.reached]).map { position, limit in
       let quantity = quantities[position]
       let value = verdict.values[position].map { "\($0)" } ?? "none"
-      return "\(quantity.name): \(value) instead of \(quantity.isToBeGreat ? "at least" : "at most") \(limit)"
+      let required = quantity.isToBeGreat ? "required: at least \(limit)" : "required: at most \(limit)"
+      return "\(quantity.title): \(value) (\(required))"
     }
-    let reached = verdict.reached == 0 ? "no band" : "band \(verdict.reached)"
+    let reached =
+      verdict.reached == 0
+      ? "reached none of the \(bands.count) bands, for \(verdict.points) of \(points) points."
+      : "reached band \(verdict.reached) of \(bands.count), for \(verdict.points) of \(points) points."
+    let next = "Not met for band \(verdict.reached + 1)"
     let remark = verdict.remarks.first.map { "\($0); " } ?? ""
-    return
-      "\(property): \(remark)\(reached) of \(bands.count) is reached, for \(verdict.points) of \(points) points. "
-      + "What band \(verdict.reached + 1) asks for is missed: \(reasons.joined(separator: "; "))."
+    return "\(property): \(remark)\(reached) \(next): \(reasons.joined(separator: "; "))."
   }
 
   /// All that the highest band asks for, as it was measured.
@@ -119,7 +130,8 @@ extension ScenarioResult {
     guard tallies.count >= pool.leastSeeds else {
       outcome = .notExercised
       message =
-        "\(tallies.count) seeds passed; the bands are judged over all seeds together, and over no fewer than \(pool.leastSeeds)"
+        "\(tallies.count) seeds passed, but the bands are scored over all seeds together and need at "
+        + "least \(pool.leastSeeds) seeds"
       return
     }
     let verdict = pool.judge(tallies.reduce(into: Tally()) { $0.merge($1) })

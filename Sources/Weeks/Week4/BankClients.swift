@@ -160,8 +160,9 @@ final class BankClients {
       try settle()
       guard let reply = reply(to: wish), reply != expected else { return }
       throw broken(
-        "Who is alone finds what was before",
-        "No other client asks for anything. \(name(number)) asked to \(operation), and was answered: \(reply). It should be: \(expected).",
+        "Sequential requests see all earlier writes",
+        "With no other request in flight, a reply must reflect all earlier requests. \(name(number)) "
+          + "asked to \(operation) and got \"\(reply)\", but the correct reply is \"\(expected)\".",
         number)
     }
   }
@@ -220,8 +221,9 @@ final class BankClients {
       let cents = pair.map { ledger.balance(of: "\($0)") }
       if cents[0] + cents[1] < 0 {
         throw broken(
-          "Linked accounts hold 0 together, or more",
-          "Two clients withdrew at once, and both were told that it was done. Now \(pair[0]) holds \(cents[0]), and \(pair[1]), which is linked, \(cents[1]).",
+          "Linked accounts never total below 0",
+          "Two concurrent withdrawals both succeeded. Now \(pair[0]) holds \(cents[0]) and its linked "
+            + "account \(pair[1]) holds \(cents[1]), so their total is below 0.",
           1)
       }
       // Whoever serves nobody is found here.
@@ -270,14 +272,16 @@ final class BankClients {
     guard reply.fits(wish.operation) else {
       throw broken(
         "The answer fits the request",
-        "\(name(number)) asked to \(wish.operation) and was answered: \(reply).", number)
+        "\(name(number)) asked to \(wish.operation) and got \"\(reply)\", which is not a valid reply "
+          + "to that request.", number)
     }
     if let first = wish.reply {
       if reply != first {
         try trial.always {
           throw broken(
-            "What is asked again happens once",
-            "\(name(number)) asked to \(wish.operation) and was answered: \(first). It asked again, and was answered: \(reply).",
+            "A retried request takes effect once",
+            "\(name(number)) asked to \(wish.operation) and got \"\(first)\". It retried the same "
+              + "request and got a different reply, \"\(reply)\".",
             number)
         }
       }
@@ -334,8 +338,9 @@ final class BankClients {
     }
     guard least >= cents else { return }
     throw broken(
-      "Who has enough is not refused",
-      "\(name(number)) asked for \(cents) cents of \(account) and was refused. \(account) has held \(least) or more ever since.",
+      "Only insufficient funds cause a refusal",
+      "\(name(number)) asked to transfer \(cents) cents from \(account) and was refused, although "
+        + "\(account) held at least \(least) cents throughout the request.",
       number)
   }
 
@@ -380,9 +385,9 @@ final class BankClients {
       case .violated(let strays) = ledger.check(reading, leavingOut: touched(since: wishes[place].call))
     {
       // Who knows which accounts went astray need not be told what the others hold.
-      let sum = "\(reading.balances.values.reduce(0, &+)) together instead of \(invariant.total)."
+      let sum = "The total is \(reading.balances.values.reduce(0, &+)) instead of \(invariant.total)."
       if violation.evidence.hasSuffix(sum) {
-        violation.evidence = "\(wishes[place].name) read all accounts: \(sum)"
+        violation.evidence = "\(wishes[place].name) read all accounts. \(sum)"
       }
       violation.evidence += " " + strays.evidence
     }
@@ -422,7 +427,7 @@ final class BankClients {
     }
     let history: TransactionHistory<ListStep>
     do { history = try TransactionHistory(transactions) } catch {
-      throw LabError("the clients left no history: \(error)")
+      throw LabError("the clients' transaction history is invalid: \(error)")
     }
     guard case .violated(let found) = ListAppendIsolation(level).check(history) else { return }
     // The checker numbers transactions; pictures show whose request it was.
@@ -449,8 +454,9 @@ final class BankClients {
     return Violation(
       property: "No progress: a request is never answered", section: "contract",
       evidence:
-        "\(name(number)) asked n\(client.node) to \(operation), and has no answer after \(trial.nowMilliseconds - client.askedAtMilliseconds) ms"
-        + (isCalm ? ", in the calm." : ". The last fault was \(BankBounds.settleMilliseconds) ms ago."),
+        "\(name(number)) asked n\(client.node) to \(operation) and has no reply after \(trial.nowMilliseconds - client.askedAtMilliseconds) ms."
+        + (isCalm
+          ? " No faults were injected." : " The last fault was \(BankBounds.settleMilliseconds) ms ago."),
       nodes: [client.node - 1], kind: .progress)
   }
 
@@ -507,8 +513,9 @@ final class BankClients {
       try trial.advance(milliseconds: 500)
     } while trial.nowMilliseconds < end
     throw broken(
-      "Who is alone finds what was before",
-      "No other client asks for anything. \(wishes[wish].name) asked to \(operation), again and again, and is told that it is aborted.",
+      "Sequential requests see all earlier writes",
+      "With no other request in flight, a read must eventually succeed. \(wishes[wish].name) asked "
+        + "to \(operation), but every attempt was aborted.",
       0)
   }
 
@@ -518,8 +525,9 @@ final class BankClients {
       let added = (notes[account] ?? []).sorted()
       guard found.sorted() != added else { continue }
       throw broken(
-        "Nothing is lost, and nothing happens twice",
-        "By all that clients were told, \(account) has the notes \(added), in some order. It has \(found).", 1
+        "Acknowledged writes apply exactly once",
+        "According to the replies that clients received, \(account) must have the notes \(added), in "
+          + "any order. It has \(found).", 1
       )
     }
   }
@@ -531,8 +539,8 @@ final class BankClients {
     }
     guard !replies.isEmpty else { return }
     try trial.measure(
-      "of 100 transfers done", replies.count { $0 == .done } * 100 / replies.count,
-      .atLeast(BankBounds.donePercent), property: "Transfers are done")
+      "successful transfers per 100", replies.count { $0 == .done } * 100 / replies.count,
+      .atLeast(BankBounds.donePercent), property: "Enough transfers succeed")
   }
 }
 

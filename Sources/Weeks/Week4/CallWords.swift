@@ -7,13 +7,13 @@ enum CallWords {
     if let request = try? CallerRequest(wireBytes: body) {
       return switch request {
       case .use(let settings): words(settings)
-      case .call(let service, let question): "ask n\(service.number) \(question)"
+      case .call(let service, let question): "call n\(service.number) with \(question)"
       }
     }
     if let request = try? ProxyRequest(wireBytes: body) {
       return switch request {
       case .use(let settings): words(settings)
-      case .call(let call): "\(call), by \(call.route.map { "n\($0.number)" }.joined(separator: ", "))"
+      case .call(let call): "\(call), route \(call.route.map { "n\($0.number)" }.joined(separator: ", "))"
       }
     }
     return (try? Manner(wireBytes: body)).map(words)
@@ -26,7 +26,7 @@ enum CallWords {
 
   /// An answer; nil if it is none of these.
   static func reply(_ body: [UInt8]) -> String? {
-    if (try? MannerNoted(wireBytes: body)) != nil { return "so be it" }
+    if (try? MannerNoted(wireBytes: body)) != nil { return "behavior set" }
     return (try? CallerReply(wireBytes: body))?.description
       ?? (try? ProxyReply(wireBytes: body))?.description
       ?? (try? Page(wireBytes: body))?.description
@@ -58,32 +58,33 @@ enum CallWords {
   private static func words(_ settings: BreakerSettings) -> String {
     let limit =
       switch settings.limit {
-      case .inARow(let count): "\(count) failures in a row"
+      case .inARow(let count): "opens when consecutive failures reach \(count)"
       case .share(let percent, let window, let least):
-        "\(percent) % failures of the last \(window), \(least) at least,"
+        "opens at \(percent)% failures in the last \(window) calls (minimum \(least) calls)"
       }
-    return "\(limit) open it for \(settings.openMilliseconds) ms, \(settings.probes) "
-      + "\(settings.probes == 1 ? "probe closes" : "probes close") it, timeout \(settings.timeoutMilliseconds) ms, "
-      + "slow after \(settings.slowMilliseconds) ms"
+    return "\(limit), stays open \(settings.openMilliseconds) ms, probes to close \(settings.probes), "
+      + "timeout \(settings.timeoutMilliseconds) ms, slow after \(settings.slowMilliseconds) ms"
   }
 
   private static func words(_ settings: ProxySettings) -> String {
-    "attempts of \(settings.attemptMilliseconds) ms, waits from \(settings.backoffMilliseconds) to "
-      + "\(settings.longestBackoffMilliseconds) ms, \(settings.retryReserve) retries and \(settings.retryPercent) % more, "
-      + "\(settings.permits) permits, \(settings.places) places"
+    "attempt timeout \(settings.attemptMilliseconds) ms, backoff \(settings.backoffMilliseconds) "
+      + "to \(settings.longestBackoffMilliseconds) ms, retry budget \(settings.retryReserve) plus "
+      + "\(settings.retryPercent)% of calls, \(settings.permits) permits, \(settings.places) queue "
+      + "slots"
   }
 
   private static func words(_ manner: Manner) -> String {
+    let calls = manner.question.isEmpty ? "all other calls" : manner.question
     let outcome =
       switch manner.outcome {
-      case .answers: "answer"
-      case .refuses: "refuse"
-      case .fails: "fail at"
-      case .isSilent: "say nothing to"
-      case .isBusy: "be too busy for"
+      case .answers: "answer \(calls)"
+      case .refuses: "refuse \(calls)"
+      case .fails: "fail \(calls)"
+      case .isSilent: "ignore \(calls)"
+      case .isBusy: "reply busy to \(calls)"
       }
-    return "\(outcome) \(manner.question.isEmpty ? "everything else" : manner.question)"
-      + (manner.milliseconds > 0 ? " after \(manner.milliseconds) ms" : "")
-      + (manner.ask > 1 ? ", from time \(manner.ask) on" : "")
+    return outcome
+      + (manner.milliseconds > 0 ? ", after \(manner.milliseconds) ms" : "")
+      + (manner.ask > 1 ? ", from attempt \(manner.ask) on" : "")
   }
 }

@@ -91,12 +91,13 @@ final class CallerClients {
       change = (request, settings)
       try trial.advance(milliseconds: 1)
       guard let reply = trial.replies[request] else {
-        throw broken("Answers come in time", "n3 was told which settings hold, and has not answered at once.")
+        throw broken("Calls end by their timeout", "n3 received new settings and did not reply immediately.")
       }
       guard try CallerReply(wireBytes: reply.body) == .inUse else {
         throw broken(
           "The answer fits the request",
-          "n3 was told which settings hold, and answered \(try CallerReply(wireBytes: reply.body)).")
+          "n3 must reply to new settings with `.inUse`, but its reply was: "
+            + "\(try CallerReply(wireBytes: reply.body)).")
       }
     }
   }
@@ -233,15 +234,17 @@ final class CallerClients {
     if let justRejected { throw reached(justRejected, service) }
     guard let request = inHand, let call = coming.removeValue(forKey: request) else {
       throw broken(
-        "A call is one question",
-        "n3 asked \(Self.names[service]) something at \(time / 1_000) ms, and no call that has just come is for that."
+        "One request per admitted call",
+        "n3 sent a request to \(Self.names[service]) at \(time / 1_000) ms, but no new call was "
+          + "waiting to be sent."
       )
     }
     inHand = nil
     guard call.service == service else {
       throw broken(
-        "A call is one question",
-        "n3 was to ask \(Self.names[call.service]) \(call.question), and asked \(Self.names[service]).")
+        "One request per admitted call",
+        "n3 had to send \(call.question) to \(Self.names[call.service]), but sent it to "
+          + "\(Self.names[service]).")
     }
     try demand { () throws(Violation) in try rules[service].letThrough(call.question, at: time) }
     calls[request] = Call(
@@ -258,8 +261,9 @@ final class CallerClients {
       inHand = nil
       guard reply == .rejected else {
         throw broken(
-          "What the service said is what the client is told",
-          "n3 answered \(call.question) at once with: \(reply). It had asked nobody.")
+          "The reply matches the service's outcome",
+          "n3 replied to \(call.question) without calling the service, so the reply must be "
+            + "`.rejected`. It was: \(reply).")
       }
       rejected.insert(call.question)
       justRejected = call.question
@@ -289,7 +293,7 @@ final class CallerClients {
 
   private func reached(_ question: String, _ service: Int) -> Violation {
     broken(
-      "A rejected call reaches nobody", "n3 rejected \(question), and \(Self.names[service]) is asked it.",
+      "A rejected call is never sent", "n3 rejected \(question), but also sent it to \(Self.names[service]).",
       Self.services[service])
   }
 
@@ -310,8 +314,9 @@ final class CallerClients {
     guard !isTrue else { return }
     let waited = (time - call.startedAt) / 1_000
     throw broken(
-      "What the service said is what the client is told",
-      "\(call.question) was answered with \(reply) after \(waited) ms of \(call.settings.timeoutMilliseconds), and \(words(of: call))."
+      "The reply matches the service's outcome",
+      "The reply to \(call.question) after \(waited) ms (timeout "
+        + "\(call.settings.timeoutMilliseconds) ms) was: \(reply). At that time, \(words(of: call))."
     )
   }
 
@@ -320,8 +325,9 @@ final class CallerClients {
     guard let request = inHand, let call = coming[request] else { return }
     inHand = nil
     throw broken(
-      "A call is let through or rejected at once",
-      "\(call.question) has reached n3, which neither asked \(Self.names[call.service]) nor rejected it.")
+      "Calls are admitted or rejected immediately",
+      "n3 received \(call.question), but neither sent it to \(Self.names[call.service]) nor "
+        + "rejected it in the same handler.")
   }
 
   /// Whatever is due must have ended.
@@ -330,16 +336,23 @@ final class CallerClients {
     let overdue = calls.values.filter { time > $0.dueAt + margin }
     guard let call = overdue.min(by: { $0.question < $1.question }) else { return }
     throw broken(
-      "Answers come in time",
-      "\(call.question) was let through at \(call.startedAt / 1_000) ms, \(words(of: call)), and its client has heard nothing by \(time / 1_000) ms. A call times out after \(call.settings.timeoutMilliseconds) ms."
+      "Calls end by their timeout",
+      "\(call.question) was admitted at \(call.startedAt / 1_000) ms with a timeout of "
+        + "\(call.settings.timeoutMilliseconds) ms, and its client had no reply by \(time / 1_000) ms. "
+        + "At that time, \(words(of: call))."
     )
   }
 
   /// What the service has said to a call.
   private func words(of call: Call) -> String {
     let service = Self.names[call.service]
-    return endings[call.question].map { "\(service) \(ServiceNews.ended(call.question, $0))" }
-      ?? "\(service) had said nothing"
+    return switch endings[call.question] {
+    case .answers: "\(service) had answered the call"
+    case .refuses: "\(service) had refused the call"
+    case .fails: "\(service) had replied with a failure"
+    case .isBusy: "\(service) had replied that it was busy"
+    case .isSilent, nil: "\(service) had not replied"
+    }
   }
 
   /// Waits until every call has ended.
@@ -357,7 +370,7 @@ final class CallerClients {
       throw NotExercised(least == 1 ? "no breaker opened" : "breakers opened fewer than \(least) times")
     }
     guard rules.reduce(0, { $0 + $1.lateOutcomes }) >= lateOutcomes else {
-      throw NotExercised("no call ended in a later state than the one that let it through")
+      throw NotExercised("no call ended after its breaker had changed state")
     }
   }
 

@@ -5,7 +5,7 @@ import WeekSupport
 /// The chart of stage 4F: how often a student's detector is wrong, and how soon it is right, beside every fixed timeout on the same
 /// beats.
 enum DetectorChart {
-  static let plan = ChartPlan("how often your failure detector is wrong, and how soon it is right") {
+  static let plan = ChartPlan("your failure detector's false suspicions and detection time") {
     runner in
     runner.observe("4F.chart", program: "supervisor") { trial in
       let watch = SilenceWatch(trial)
@@ -33,19 +33,24 @@ enum DetectorChart {
         upwards: Double(mistakes(ofTimeout: seconds * 1_000_000, watch, until: end)))
     }
     return Chart(
-      title: "4F Self-healing",
+      title: "4F Failure detection and failover",
       setting:
-        "One run of 4F.silence: \(names(watch.quick)) beat every \(HealingBounds.beatMilliseconds) ms, \(names(watch.slow)) every \(HealingBounds.turnMilliseconds.lowerBound / 1_000) to \(HealingBounds.turnMilliseconds.upperBound / 1_000) s. Then n\(watch.quick[0]) falls.",
+        "One run of 4F.silence. Heartbeats come from \(names(watch.quick)) every "
+        + "\(HealingBounds.beatMilliseconds) ms, and from \(names(watch.slow)) every "
+        + "\(HealingBounds.turnMilliseconds.lowerBound / 1_000) to "
+        + "\(HealingBounds.turnMilliseconds.upperBound / 1_000) s. Then n\(watch.quick[0]) crashes.",
       plots: [
         Chart.Plot(
-          title: "How soon, and how often wrong",
+          title: "Detection time and false suspicions",
           remark:
-            "Each fixed timeout is a point: a short one accuses those who beat seldom, a long one lets the fallen lie. None of them is in the box. What must a detector know to get there?",
+            "Each point is a fixed timeout. A short one suspects healthy instances with infrequent "
+            + "heartbeats, and a long one detects crashes late, so none is inside the box. What must a "
+            + "detector know to meet both bounds?",
           across: Chart.Axis(
             "seconds until n\(watch.quick[0]) was suspected", scale: Double(longestSeconds),
             bound: Double(HealingBounds.detectionMilliseconds) / 1_000),
           upwards: Chart.Axis(
-            "false suspicions in a minute", scale: max(others.map(\.upwards).max() ?? 0, own.upwards, 10),
+            "false suspicions per minute", scale: max(others.map(\.upwards).max() ?? 0, own.upwards, 10),
             bound: Double(HealingBounds.falseSuspicions)),
           others: others, own: own)
       ])

@@ -5,12 +5,13 @@ import Runner
 /// The chart of stage 4E: what the right builds do under a student's experiments. Of the others nothing is shown.
 enum ExperimentChart {
   static func plan(_ judge: ExperimentJudge) -> ChartPlan {
-    ChartPlan("what the right systems do while your experiments are at work") { runner in
+    ChartPlan("how the correct builds behave during your experiments") { runner in
       runner.observe("4E.chart", program: "experiments") { trial in
         let experiments = try judge.experiments(from: trial)
         return Chart(
-          title: "4E The experiment",
-          setting: "Each of your \(experiments.count) experiments, once, on the right build of its system.",
+          title: "4E Chaos experiments",
+          setting:
+            "One run of each of your \(experiments.count) experiments on the correct build of its system.",
           timelines: try experiments.map { try timeline($0, judge, seed: trial.seed) })
       }
     }
@@ -20,7 +21,7 @@ enum ExperimentChart {
     -> Chart.Timeline
   {
     guard let target = judge.targets.first(where: { $0.page.name == experiment.system }) else {
-      throw LabError("an experiment on no system was let through")
+      throw LabError("an experiment on an unknown system passed validation")
     }
     var report = try target.right.carryOut(experiment, seed: seed)
     // On a bad day there is nothing to see; another one is as good.
@@ -47,6 +48,6 @@ enum ExperimentChart {
     let end = fault.atSecond + fault.forSeconds
     return Chart.Span(
       start: Double(fault.atSecond), end: Double(end),
-      words: "\(fault.kind) of \(fault.node), from second \(fault.atSecond) to \(end)")
+      words: "\(fault.kind) fault on \(fault.node), from second \(fault.atSecond) to \(end)")
   }
 }

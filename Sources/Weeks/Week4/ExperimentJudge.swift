@@ -71,7 +71,7 @@ struct ExperimentJudge: Sendable {
     let operation = trial.request(request, to: 1)
     try trial.pass(milliseconds: 1_000, stopsOnReply: true)
     guard let body = trial.replies[operation]?.body else {
-      throw broken("An experiment can be carried out", "The program has not told its experiments.")
+      throw broken("Experiments are valid", "Your program did not reply to the request for its experiments.")
     }
     let experiments = try ExperimentReply(wireBytes: body).experiments
     try require(experiments)
@@ -83,22 +83,24 @@ struct ExperimentJudge: Sendable {
       let parts = experiment.steadyState.count + experiment.hypothesis.count + experiment.faults.count
       let problem =
         parts > Self.mostParts
-        ? "It has \(parts) conditions and faults; \(Self.mostParts) are more than anybody needs."
+        ? "It has \(parts) conditions and faults, but at most \(Self.mostParts) are allowed."
         : experiment.problem(among: targets.map(\.page))
       guard let problem else { continue }
-      throw broken("An experiment can be carried out", "\"\(experiment.name)\": \(problem)")
+      throw broken("Experiments are valid", "\"\(experiment.name)\": \(problem)")
     }
     if experiments.count > ExperimentBounds.experiments {
       throw broken(
-        "The experiments keep to the budget",
-        "There are \(experiments.count) experiments; \(ExperimentBounds.experiments) are allowed.")
+        "Experiments stay within the budget",
+        "There are \(experiments.count) experiments, but at most \(ExperimentBounds.experiments) are "
+          + "allowed.")
     }
     let cost = experiments.reduce(0) { $0 + $1.price }
     guard cost > ExperimentBounds.budget else { return }
     let dearest = experiments.max { $0.price < $1.price }
     throw broken(
-      "The experiments keep to the budget",
-      "They cost \(cost) together, and the budget is \(ExperimentBounds.budget). The dearest is \"\(dearest?.name ?? "")\", for \(dearest?.price ?? 0)."
+      "Experiments stay within the budget",
+      "The experiments cost \(cost) in total, but the budget is \(ExperimentBounds.budget). The "
+        + "most expensive is \"\(dearest?.name ?? "")\", which costs \(dearest?.price ?? 0)."
     )
   }
 
@@ -149,7 +151,8 @@ struct ExperimentJudge: Sendable {
   func remarks(_ tally: Tally) -> [String] {
     let alarms = alarms(tally)
     let head =
-      "exposed \(exposed(tally)) of \(buggyBuilds), \(alarms) \(alarms == 1 ? "alarm" : "alarms"), cost \(tally.words("cost") ?? "0")"
+      "exposed \(exposed(tally)) of \(buggyBuilds) buggy builds, false alarms \(alarms), cost "
+      + "\(tally.words("cost") ?? "0")"
     return [head]
       + (0..<count(tally)).compactMap { number in
         guard exposed(by: number, tally).isEmpty, let name = tally.words(Self.name(number)) else {
@@ -171,14 +174,14 @@ struct ExperimentJudge: Sendable {
 
   private func uselessness(of number: Int, _ tally: Tally) -> String {
     let number = number + 1
-    if let alarm = tally.words("alarm \(number)") { return "an alarm on the right build; \(alarm)" }
-    if let harm = tally.words("harm \(number)") { return "on the right build it \(harm)" }
+    if let alarm = tally.words("alarm \(number)") { return "false alarm on the correct build; \(alarm)" }
+    if let harm = tally.words("harm \(number)") { return "on the correct build, \(harm)" }
     if let words = tally.words("unsteady \(number)"),
       tally.count("unsteady \(number)") * 2 > tally.count("runs")
     {
-      return "on the right build it was \(words)"
+      return "on the correct build, \(words)"
     }
     return tally.count(Self.tooFar(number - 1)) > 0
-      ? "exposes nothing; it went too far where it should have been aborted" : "exposes nothing"
+      ? "exposes no bug; it caused too much damage before its abort condition stopped it" : "exposes no bug"
   }
 }

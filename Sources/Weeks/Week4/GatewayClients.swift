@@ -71,7 +71,7 @@ final class GatewayClients {
     switch record {
     case .requested(_, _, let request):
       guard let (name, user, _) = asked[request] else { return }
-      rules.asked(request, "\(name), the page of \(user),", for: user, at: time)
+      rules.asked(request, "\(name) (page of \(user))", for: user, at: time)
     case .replied(_, _, let request, true, let body):
       guard let askedAt = asked[request]?.at else { return }
       let page = try Page(wireBytes: body)

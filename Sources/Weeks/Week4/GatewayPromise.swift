@@ -13,21 +13,27 @@ struct GatewayPromise {
   /// What a gateway is judged by. The limits stand between designs: one that asks one after the other and hopes, one that asks
   /// another instance where one fails, one that lacks one of the patterns, and one that has them all.
   static let pool = Pool(
-    property: "The gateway keeps its promise", leastSeeds: 50,
+    property: "The gateway meets its service objectives", leastSeeds: 50,
     quantities: [
-      Pool.Quantity("whole pages, of 10,000", isToBeGreat: true) {
+      Pool.Quantity("whole pages, of 10,000", title: "complete pages per 10,000", isToBeGreat: true) {
         $0.share("whole pages", of: "pages")
       },
-      Pool.Quantity("fresh sections, of 10,000", isToBeGreat: true) {
+      Pool.Quantity("fresh sections, of 10,000", title: "fresh sections per 10,000", isToBeGreat: true) {
         $0.share("fresh sections", of: "sections")
       },
-      Pool.Quantity("ms for half of the pages") { milliseconds($0, permille: 500) },
-      Pool.Quantity("ms for 99 % of the pages") { milliseconds($0, permille: 990) },
-      Pool.Quantity("ms for 99.9 % of the pages") { milliseconds($0, permille: 999) },
-      Pool.Quantity("asks for 100 sections") {
+      Pool.Quantity("ms for half of the pages", title: "median page latency in ms") {
+        milliseconds($0, permille: 500)
+      },
+      Pool.Quantity("ms for 99 % of the pages", title: "p99 page latency in ms") {
+        milliseconds($0, permille: 990)
+      },
+      Pool.Quantity("ms for 99.9 % of the pages", title: "p99.9 page latency in ms") {
+        milliseconds($0, permille: 999)
+      },
+      Pool.Quantity("asks for 100 sections", title: "service requests per 100 sections") {
         $0.share("asks", of: "sections").map { ($0 + 99) / 100 }
       },
-      Pool.Quantity("ms until a part is fresh again, 95 %") {
+      Pool.Quantity("ms until a part is fresh again, 95 %", title: "p95 recovery time in ms") {
         $0.percentile("recovery", permille: 950)
       },
     ],

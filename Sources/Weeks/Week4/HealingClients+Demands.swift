@@ -11,7 +11,8 @@ extension HealingClients {
       guard hasPrimary else {
         throw broken(
           "No progress: a client gets no number",
-          "All instances have lived for \(HealingBounds.failoverMilliseconds) ms, and none is the primary.")
+          "All instances have been running for \(HealingBounds.failoverMilliseconds) ms, but none is "
+            + "the primary.")
       }
       try trial.advance(milliseconds: trial.choices.next(in: 2_000...4_000))
     }
@@ -27,13 +28,17 @@ extension HealingClients {
     try trial.always {
       guard try trial.advance(until: { suspicions.isSuspected(node) }, withinMilliseconds: limit + 10) else {
         throw broken(
-          "Who has fallen is suspected", "n\(node) fell \(limit) ms ago, and is not suspected.", node)
+          "Crashed instances are suspected in time",
+          "n\(node) crashed \(limit) ms ago, but the supervisor does not suspect it yet.", node)
       }
-      let habit = limit >= 10_000 ? "that beat seldom" : "that beat often"
+      let quantity =
+        limit >= 10_000
+        ? "ms to suspect an instance with infrequent heartbeats"
+        : "ms to suspect an instance with frequent heartbeats"
       try trial.measure(
-        "ms until an instance was suspected \(habit)",
+        quantity,
         (suspicions.detectionTime(of: node) ?? 0) / 1_000, .atMost(limit),
-        property: "Who has fallen is suspected")
+        property: "Crashed instances are suspected in time")
     }
   }
 
@@ -42,8 +47,9 @@ extension HealingClients {
     guard trial.isUp[node], suspicions.isSuspected(node) else { return }
     try trial.always {
       throw broken(
-        "Who lives again is trusted again",
-        "n\(node) has been back for \(HealingBounds.detectionMilliseconds) ms, and is still suspected.", node)
+        "Recovered instances are trusted again",
+        "n\(node) restarted \(HealingBounds.detectionMilliseconds) ms ago, but the supervisor still "
+          + "suspects it.", node)
     }
   }
 
@@ -93,13 +99,18 @@ extension HealingClients {
       let old = Self.instances.filter { status(of: $0).version < version }
       guard isDone else {
         throw broken(
-          "No progress: an upgrade does not end",
-          "All were to have version \(version) \(HealingBounds.upgradeSeconds) s ago. \(old.isEmpty ? "They do, and the operator is not told" : "n\(old[0]) does not have it")."
+          "No progress: an upgrade does not finish",
+          "The upgrade to version \(version) must finish within \(HealingBounds.upgradeSeconds) s. "
+            + (old.isEmpty
+              ? "All instances run that version, but the supervisor has not replied to the operator."
+              : "n\(old[0]) does not run that version yet.")
         )
       }
       guard let node = old.first else { return }
       throw broken(
-        "Who is told of an upgrade finds it", "The operator is told that all are upgraded. n\(node) is not.",
+        "An acknowledged upgrade is complete",
+        "The supervisor told the operator that the upgrade was complete, but n\(node) does not run "
+          + "the new version.",
         node)
     }
   }

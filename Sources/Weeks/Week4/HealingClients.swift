@@ -110,8 +110,9 @@ final class HealingClients {
       else { continue }
       if isPlanned, !isCrash, question.isTaken {
         throw broken(
-          "An upgrade fails nobody",
-          "n\(node) was told to go down while it had to answer \(question.client), who will never know what became of the request.",
+          "An upgrade drops no requests",
+          "The supervisor upgraded n\(node) while a request from \(question.client) was in flight "
+            + "there, so that client will never get a reply.",
           node)
       }
       // Where nobody has taken the request, an instance that is only away says so itself.
@@ -186,10 +187,11 @@ final class HealingClients {
     let leaders = leaders
     let why =
       leaders.isEmpty
-      ? "No instance is the primary" : "n\(leaders[leaders.count - 1]) is the primary, and does not answer"
+      ? "No instance is the primary" : "n\(leaders[leaders.count - 1]) is the primary, but does not reply"
     return broken(
       "No progress: a client gets no number",
-      "\(wish.name) has wanted a number for \((trial.nowMicroseconds - wish.since) / 1_000) ms. \(why).")
+      "\(wish.name) has been waiting for a number for "
+        + "\((trial.nowMicroseconds - wish.since) / 1_000) ms. \(why).")
   }
 
   func broken(_ property: String, _ evidence: String, _ nodes: Int...) -> Violation {

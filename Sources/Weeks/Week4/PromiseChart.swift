@@ -3,7 +3,7 @@ import Runner
 
 /// The chart of stage 4C: one run of 4C.promise from its beginning to its end, with the faults as spans.
 enum PromiseChart {
-  static let plan = ChartPlan("what becomes of your gateway's pages while the monkey is at work") { runner in
+  static let plan = ChartPlan("your gateway's pages while a chaos monkey injects faults") { runner in
     runner.observe("4C.chart", program: "gateway") { trial in
       var promise = GatewayPromise(trial)
       try promise.run()
@@ -29,20 +29,23 @@ enum PromiseChart {
       return Double(sections.count(where: isCounted) * 100) / Double(sections.count)
     }
     return Chart(
-      title: "4C The gateway keeps its promise",
+      title: "4C A resilient gateway",
       setting:
-        "One run of 4C.promise: \(pages.count) pages in \(seconds) s, while a monkey is at work on six instances.",
+        "One run of 4C.promise: \(pages.count) pages in \(seconds) s, while a chaos monkey injects "
+        + "faults into six instances.",
       timelines: [
         Chart.Timeline(
-          title: "What was broken, and what clients saw",
+          title: "Injected faults and what clients saw",
           remark:
-            "While one instance of a service is in trouble its clients should see hardly anything; while both are, what is kept, at once. How long does it take until all is fresh again?",
+            "While one instance of a service is faulty, clients should hardly notice. While both are, "
+            + "clients should get cached data without delay. How long does it take until all sections are "
+            + "fresh again?",
           seconds: seconds, lanes: lanes(promise.monkey) + [recoveries(promise)],
           curves: [
             curve("fresh sections, %", scale: 100, isLowBad: true) { percent($0, \.isFresh) },
             curve("missing sections, %", scale: 100) { percent($0) { $0 == .missing } },
-            curve("median page, ms", scale: 500) { Double(milliseconds($0)[$0.count / 2]) },
-            curve("slowest page, ms", scale: 500) { Double(milliseconds($0).last ?? 0) },
+            curve("median page latency, ms", scale: 500) { Double(milliseconds($0)[$0.count / 2]) },
+            curve("maximum page latency, ms", scale: 500) { Double(milliseconds($0).last ?? 0) },
           ])
       ])
   }
@@ -69,22 +72,22 @@ enum PromiseChart {
   /// From the moment at which a part could be had again until a page shows it.
   private static func recoveries(_ promise: GatewayPromise) -> Chart.Lane {
     Chart.Lane(
-      "well, and not yet fresh",
+      "recovered, not yet fresh",
       promise.recoveries.map { part, from, to in
         Chart.Span(
           start: Double(from) / 1_000, end: Double(to) / 1_000,
-          words: "\(part) can be had again, and comes after \(to - from) ms")
+          words: "\(part) has recovered, and is fresh again after \(to - from) ms")
       })
   }
 
   private static func words(_ fault: ChaosMonkey.Fault) -> String {
     switch fault {
-    case .kill: "is dead"
-    case .slow: "is slow"
-    case .cut: "is cut off"
-    case .damage: "is damaged on the way"
-    case .fail: "fails"
-    case .hush: "says nothing"
+    case .kill: "crashed"
+    case .slow: "slow"
+    case .cut: "partitioned"
+    case .damage: "corrupting replies"
+    case .fail: "failing"
+    case .hush: "not replying"
     }
   }
 }

@@ -51,13 +51,14 @@ final class ProxyClients {
         try trial.advance(milliseconds: 1)
         guard let reply = trial.replies[request] else {
           throw broken(
-            "A client is answered in time",
-            "n\(proxy) was told which settings hold, and has not answered at once.", proxy)
+            "Clients get a reply by the deadline",
+            "n\(proxy) received its settings and did not reply immediately.", proxy)
         }
         guard try ProxyReply(wireBytes: reply.body) == .inUse else {
           throw broken(
             "The answer fits the request",
-            "n\(proxy) was told which settings hold, and answered \(try ProxyReply(wireBytes: reply.body)).",
+            "n\(proxy) must reply to its settings with `.inUse`, but its reply was: "
+              + "\(try ProxyReply(wireBytes: reply.body)).",
             proxy)
         }
       }
@@ -129,8 +130,10 @@ final class ProxyClients {
         try trial.advance(milliseconds: 4_000)
         guard let name = names.first(where: { rules.ending(of: $0) != .answered }) else { continue }
         throw broken(
-          "Permits come back",
-          "Both services are well, and nothing else is under way; \(name), one of \(names.count) calls to \(Self.names[service]) at once, is not answered within 4000 ms: there are \(settings.permits) permits and \(settings.places) places.",
+          "Permits are always released",
+          "With both services healthy and nothing else in flight, \(settings.permits) permits and "
+            + "\(settings.places) queue slots must serve \(names.count) simultaneous calls to "
+            + "\(Self.names[service]). \(name) was not answered within 4000 ms. Look for a leaked permit.",
           Self.front)
       }
     }
@@ -161,8 +164,9 @@ final class ProxyClients {
     case .passed(let call):
       guard call.route.isEmpty else {
         throw broken(
-          "A call is passed on as it came",
-          "\(call.question) reaches its service with a route to go: it should end there.", Self.front)
+          "Calls are forwarded unchanged",
+          "\(call.question) reached its service with hops left in its route. The route must be empty "
+            + "at the service.", Self.front)
       }
       try demand { () throws(Violation) in
         try rules.arrived(
@@ -173,7 +177,9 @@ final class ProxyClients {
       rules.said(ProxyRules.Saying(outcome), to: question, at: time)
     case .asked(let question):
       throw broken(
-        "A call is passed on as it came", "A service is asked \(question) without the time that is left.",
+        "Calls are forwarded unchanged",
+        "A service received \(question) without its remaining time. Forward calls with `.pass`, not "
+          + "`.ask`.",
         Self.front)
     }
   }
@@ -181,7 +187,9 @@ final class ProxyClients {
   private func note(_ reply: ProxyReply, of call: ProxyRules.Call, _ node: Int, at time: Int) throws {
     guard let ending = ProxyRules.Ending(reply) else {
       throw broken(
-        "The answer fits the request", "n\(node) was to get an answer to \(call.name), and said: \(reply).",
+        "The answer fits the request",
+        "n\(node) replied to the call \(call.name) with \"\(reply)\", which is valid only as a reply "
+          + "to settings.",
         node)
     }
     if case .answered(let answer) = reply {
@@ -189,8 +197,9 @@ final class ProxyClients {
       let expected = Manner.answer(to: call.name, of: NodeID(service))
       guard answer == expected else {
         throw broken(
-          "What the service said is what the client is told",
-          "\(call.name) was answered with \"\(answer)\", and \(call.service) says \"\(expected)\".",
+          "The reply matches the service's outcome",
+          "The client got \"\(answer)\" for \(call.name), but the answer from \(call.service) is "
+            + "\"\(expected)\".",
           node)
       }
     }

@@ -63,15 +63,18 @@ final class SilenceWatch {
     if suspected.count > HealingBounds.falseSuspicions {
       let worst = Set(suspected).max { (times(suspected, $0), $1) < (times(suspected, $1), $0) } ?? 0
       let habit =
-        slow.contains(worst) ? "every \(seconds(HealingBounds.turnMilliseconds))" : "ten times a second"
+        slow.contains(worst)
+        ? seconds(HealingBounds.turnMilliseconds) : "\(HealingBounds.beatMilliseconds) ms"
       throw clients.broken(
-        "Who lives is not suspected",
-        "In a minute in which nobody fell, n\(worst) was suspected \(times(suspected, worst)) times. It beats \(habit), and the supervisor has had \(HealingBounds.learningSeconds) s to learn that.",
+        "Healthy instances are rarely suspected",
+        "In a minute without crashes, the supervisor suspected n\(worst) \(times(suspected, worst)) "
+          + "times. That instance sends a heartbeat every \(habit), and the supervisor had "
+          + "\(HealingBounds.learningSeconds) s to learn this.",
         worst)
     }
     try trial.measure(
-      "false suspicions in a minute", suspected.count, .atMost(HealingBounds.falseSuspicions),
-      property: "Who lives is not suspected")
+      "false suspicions per minute", suspected.count, .atMost(HealingBounds.falseSuspicions),
+      property: "Healthy instances are rarely suspected")
   }
 
   private func times(_ suspected: [Int], _ node: Int) -> Int { suspected.count { $0 == node } }

@@ -5,14 +5,14 @@ import WeekSupport
 extension Stage {
   /// 4A: a circuit breaker before each service (Nygard, "Release It!", 2nd edition, 2018, chapter 5).
   package static let breaker = Stage(
-    "4A", "Fail fast: the circuit breaker", needs: [], hours: 3,
+    "4A", "The circuit breaker", needs: [], hours: 3,
     scenarios: [trip, probe, late, share, clock, chaos])
 
   private static let notes = BreakerSettings()
 
   private static let trip = Scenario(
-    "4A.trip", "five failures in a row open it, and each service has its own", points: 2,
-    bound: "a rejection at once, and a timeout after \(notes.timeoutMilliseconds) ms", program: "breaker",
+    "4A.trip", "five consecutive failures open that service's breaker", points: 2,
+    bound: "reject immediately when open; time out after \(notes.timeoutMilliseconds) ms", program: "breaker",
     clusterSizes: [1]
   ) { trial in
     let clients = CallerClients(trial, notes)
@@ -23,8 +23,9 @@ extension Stage {
   }
 
   private static let probe = Scenario(
-    "4A.probe", "after 60 s one call goes through, and until it ends the others are rejected", points: 2,
-    bound: "open for \(notes.openMilliseconds / 1_000) s, then one probe at a time", program: "breaker",
+    "4A.probe", "after 60 s, one probe is admitted and other calls rejected", points: 2,
+    bound: "stay open for \(notes.openMilliseconds / 1_000) s, then admit one probe at a time",
+    program: "breaker",
     clusterSizes: [1]
   ) { trial in
     let clients = CallerClients(trial, BreakerSettings(probes: trial.choices.next(in: 1...3)))
@@ -36,8 +37,8 @@ extension Stage {
   }
 
   private static let late = Scenario(
-    "4A.late", "calls end when the breaker has opened, and when it has closed again", points: 2,
-    bound: "what ends in a later state counts for nothing", program: "breaker", clusterSizes: [1]
+    "4A.late", "calls end after the breaker has opened or closed again", points: 2,
+    bound: "ignore outcomes of calls admitted in an earlier state", program: "breaker", clusterSizes: [1]
   ) { trial in
     let clients = CallerClients(
       trial,
@@ -54,8 +55,8 @@ extension Stage {
   }
 
   private static let share = Scenario(
-    "4A.share", "a share of the last calls opens it, and a slow call counts as one that failed", points: 2,
-    bound: "as the settings say", program: "breaker", clusterSizes: [1]
+    "4A.share", "a failure rate opens the breaker; slow calls are failures", points: 2,
+    bound: "follow the configured thresholds and timeouts", program: "breaker", clusterSizes: [1]
   ) { trial in
     let clients = CallerClients(trial, settings(isShare: true, trial))
     clients.load = .init(failsPercent: (sick: 60, well: 15), slowPercent: 15, burst: 1...6)
@@ -66,7 +67,8 @@ extension Stage {
   }
 
   private static let clock = Scenario(
-    "4A.clock", "the wall clock jumps, forth and back", points: 1, bound: "by the monotonic clock",
+    "4A.clock", "the wall clock jumps forward and backward", points: 1,
+    bound: "measure time with the monotonic clock",
     program: "breaker", clusterSizes: [1]
   ) { trial in
     let clients = CallerClients(trial, BreakerSettings(slowMilliseconds: 200))
@@ -85,8 +87,8 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "4A.chaos", "settings that change, and messages that are lost, doubled and late", points: 1,
-    bound: "as the settings say", program: "breaker", clusterSizes: [1]
+    "4A.chaos", "settings change; messages are lost, duplicated and delayed", points: 1,
+    bound: "follow the configured thresholds and timeouts", program: "breaker", clusterSizes: [1]
   ) { trial in
     let isShare = trial.choices.chance(partsPerMillion: 500_000)
     let clients = CallerClients(trial, settings(isShare: isShare, trial))

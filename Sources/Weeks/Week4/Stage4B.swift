@@ -7,16 +7,16 @@ extension Stage {
   /// 4B: timeouts, retries and bulkheads (Nygard, "Release It!", 2nd edition, 2018, chapter 5; Beyer and others, "Site
   /// Reliability Engineering", 2016, chapters 21 and 22).
   package static let proxy = Stage(
-    "4B", "Trouble stays where it is: timeouts, retries, bulkheads", needs: [], hours: 5,
+    "4B", "Timeouts, retries and bulkheads", needs: [], hours: 5,
     scenarios: [deadline, retry, jitter, budget, bulkhead, chaos])
 
   private static let direct = [ProxyClients.front]
   private static let chain = [ProxyClients.front, ProxyClients.back]
 
   private static let deadline = Scenario(
-    "4B.deadline", "each client has its own time, and the services are told how much of it is left",
+    "4B.deadline", "each call has a deadline that is propagated to the service",
     points: 3,
-    bound: "an answer before the time is over, or word of it within \(ProxyBounds.marginMilliseconds) ms",
+    bound: "answer by the deadline, or give up within \(ProxyBounds.marginMilliseconds) ms after it",
     program: "proxy", clusterSizes: [2]
   ) { trial in
     var settings = ProxySettings(attemptMilliseconds: 10_000)
@@ -46,9 +46,9 @@ extension Stage {
   }
 
   private static let retry = Scenario(
-    "4B.retry", "one attempt in ten fails, and what may have happened is not always to be repeated",
+    "4B.retry", "one attempt in ten fails; not every call is safe to retry",
     points: 3,
-    bound: "\(ProxyBounds.answeredPercent) in 100 are answered of what can be had by trying again",
+    bound: "answer at least \(ProxyBounds.answeredPercent)% of the calls that can succeed with retries",
     program: "proxy", clusterSizes: [2]
   ) { trial in
     let settings = ProxySettings()
@@ -86,15 +86,16 @@ extension Stage {
       guard answered * 100 < attainable.count * ProxyBounds.answeredPercent else { return }
       let names = attainable.filter { clients.rules.ending(of: $0) != .answered }
       throw clients.broken(
-        "What can be had by trying again is had",
-        "Of \(attainable.count) calls that could be answered, by a retry at most, \(answered) were; not \(names.prefix(3).joined(separator: ", ")), for instance.",
+        "Retryable failures are retried",
+        "\(attainable.count) calls could have succeeded, with retries where needed, but only "
+          + "\(answered) did. Unanswered calls include \(names.prefix(3).joined(separator: ", ")).",
         ProxyClients.front)
     }
   }
 
   private static let jitter = Scenario(
-    "4B.jitter", "fifty calls fail at one instant, and fail again", points: 2,
-    bound: "any 100 ms hold at most \(ProxyBounds.busiestPercent) in 100 of the first retries",
+    "4B.jitter", "fifty calls fail at the same instant, then fail again", points: 2,
+    bound: "at most \(ProxyBounds.busiestPercent)% of first retries in any 100 ms window",
     program: "proxy", clusterSizes: [2], isShrunk: false
   ) { trial in
     let settings = ProxySettings(
@@ -114,22 +115,28 @@ extension Stage {
     let begun = clients.rules.arrivals(of: names, attempt: 1).filter { $0 < 500_000 }
     guard begun.count == names.count else {
       throw clients.broken(
-        "Whoever waits for a retry holds nothing",
-        "\(names.count) calls came at one instant and failed at once, and within 500 ms \(begun.count) of them have been tried. There are \(settings.permits) permits, and a call that waits for its retry should hold none.",
+        "A call in backoff holds no permit or slot",
+        "\(names.count) simultaneous calls each fail immediately, but only \(begun.count) were "
+          + "attempted within 500 ms. There are \(settings.permits) permits, and a call must not hold "
+          + "one while it waits for its retry.",
         ProxyClients.front)
     }
     let retries = clients.rules.arrivals(of: names, attempt: 2).sorted()
     guard retries.count == names.count else {
       throw clients.broken(
-        "What can be had by trying again is had",
-        "\(names.count) calls failed at one instant, and \(names.count - retries.count) of them were never tried again: there was time, and the reserve was for \(settings.retryReserve) retries.",
+        "Retryable failures are retried",
+        "\(names.count) calls failed at the same instant, and \(names.count - retries.count) of them "
+          + "were never retried, although they had time left and the reserve allowed "
+          + "\(settings.retryReserve) retries.",
         ProxyClients.front)
     }
     let busiest = retries.map { first in retries.count { (first..<first + 100_000).contains($0) } }.max() ?? 0
     guard busiest * 100 <= ProxyBounds.busiestPercent * retries.count else {
       throw clients.broken(
-        "Retries are spread",
-        "\(names.count) calls failed at one instant, and \(busiest) of their first retries came within 100 ms: each waits for a random time of up to \(settings.backoffMilliseconds) ms.",
+        "Retries are spread out by jitter",
+        "\(names.count) calls failed at the same instant, and \(busiest) of their first retries "
+          + "arrived within one 100 ms window. Each must wait a random time of up to "
+          + "\(settings.backoffMilliseconds) ms.",
         ProxyClients.front)
     }
     let (first, second) = (clients.rules.waits(beforeRetry: 1), clients.rules.waits(beforeRetry: 2))
@@ -137,22 +144,27 @@ extension Stage {
     let slack = 100_000
     guard let shortest = first.min(), shortest <= settings.backoffMilliseconds * 250 + slack else {
       throw clients.broken(
-        "Retries are spread",
-        "Of \(first.count) first retries the earliest came \((first.min() ?? 0) / 1_000) ms after its attempt had failed: each waits for a random time between 0 and \(settings.backoffMilliseconds) ms.",
+        "Retries are spread out by jitter",
+        "The shortest backoff among \(first.count) first retries was \((first.min() ?? 0) / 1_000) "
+          + "ms. Choose each backoff at random from the whole range, 0 to "
+          + "\(settings.backoffMilliseconds) ms.",
         ProxyClients.front)
     }
     guard let longest = first.max(), longest <= settings.backoffMilliseconds * 1_000 + slack else {
       throw clients.broken(
-        "Waits grow from one retry to the next",
-        "A first retry came \((first.max() ?? 0) / 1_000) ms after its attempt had failed: the longest wait is \(settings.backoffMilliseconds) ms.",
+        "Backoff grows exponentially",
+        "A first retry arrived \((first.max() ?? 0) / 1_000) ms after the failed attempt, but the "
+          + "first backoff must be at most \(settings.backoffMilliseconds) ms.",
         ProxyClients.front)
     }
     guard let longer = second.max(), longer > settings.backoffMilliseconds * 1_000 + slack,
       longer <= settings.longestBackoffMilliseconds * 1_000 + slack
     else {
       throw clients.broken(
-        "Waits grow from one retry to the next",
-        "Of \(second.count) second retries the last came \((second.max() ?? 0) / 1_000) ms after the attempt before it had failed: they wait for a random time of up to \(min(2 * settings.backoffMilliseconds, settings.longestBackoffMilliseconds)) ms.",
+        "Backoff grows exponentially",
+        "The longest backoff among \(second.count) second retries was \((second.max() ?? 0) / 1_000) "
+          + "ms. Choose the second backoff at random from 0 to "
+          + "\(min(2 * settings.backoffMilliseconds, settings.longestBackoffMilliseconds)) ms.",
         ProxyClients.front)
     }
     // A wait that is doubled as often as this fits no number: the longest wait is all there is to it.
@@ -164,15 +176,18 @@ extension Stage {
     try clients.settle(milliseconds: limit)
     guard clients.rules.ending(of: name) == .answered else {
       throw clients.broken(
-        "What can be had by trying again is had",
-        "\(name) failed \(failures) times and would have been answered then. It was not, though there were \(limit / 1_000) s for that, waits of at most \(hasty.longestBackoffMilliseconds) ms, and retries in reserve.",
+        "Retryable failures are retried",
+        "\(name) would have succeeded after \(failures) failed attempts. It was not answered, "
+          + "although it had \(limit / 1_000) s, a backoff of at most "
+          + "\(hasty.longestBackoffMilliseconds) ms and enough retry budget.",
         ProxyClients.back)
     }
   }
 
   private static let budget = Scenario(
-    "4B.budget", "a service is down altogether, behind two proxies, and comes back", points: 3,
-    bound: "\(ProxyBounds.attemptsPercent) attempts for 100 calls, through both proxies", program: "proxy",
+    "4B.budget", "a service behind two proxies goes down and recovers", points: 3,
+    bound: "at most \(ProxyBounds.attemptsPercent) attempts per 100 calls, through both proxies",
+    program: "proxy",
     clusterSizes: [2]
   ) { trial in
     let clients = ProxyClients(trial, ProxySettings())
@@ -196,7 +211,9 @@ extension Stage {
       guard attempts <= 200 * ProxyBounds.attemptsPercent / 100 else {
         throw clients.broken(
           "Retries do not multiply",
-          "In an outage users \(words(outage)), and was asked \(attempts) times for 200 calls, through two proxies: \(200 * ProxyBounds.attemptsPercent / 100) are the most.",
+          "During an outage, 200 calls through two proxies may cause at most "
+            + "\(200 * ProxyBounds.attemptsPercent / 100) attempts, but users received \(attempts). "
+            + "\(words(outage)).",
           ProxyClients.back)
       }
       clients.setMood(of: 0, .answers)
@@ -207,22 +224,24 @@ extension Stage {
       try clients.settle(milliseconds: 2_000)
       guard let name = names.first(where: { clients.rules.ending(of: $0) != .answered }) else { return }
       throw clients.broken(
-        "A call without trouble is answered", "users is well again, and \(name) is not answered.",
+        "Calls to a healthy service succeed",
+        "The users service has recovered, but \(name) was not answered.",
         ProxyClients.front)
     }
   }
 
   private static func words(_ outage: Manner.Outcome) -> String {
     switch outage {
-    case .isSilent: "said nothing"
-    case .isBusy: "was too busy for everything"
-    default: "failed at everything"
+    case .isSilent: "The service ignored every attempt"
+    case .isBusy: "The service replied busy to every attempt"
+    default: "The service failed every attempt"
     }
   }
 
   private static let bulkhead = Scenario(
-    "4B.bulkhead", "one service hangs, and the other is as quick as ever", points: 3,
-    bound: "\(ProxySettings().permits) attempts under way at each, \(ProxySettings().places) calls wait",
+    "4B.bulkhead", "one service hangs while the other stays fast", points: 3,
+    bound: "per service, at most \(ProxySettings().permits) attempts in flight and "
+      + "\(ProxySettings().places) calls queued",
     program: "proxy", clusterSizes: [2]
   ) { trial in
     let clients = ProxyClients(trial, ProxySettings(attemptMilliseconds: 1_000))
@@ -246,8 +265,10 @@ extension Stage {
           try trial.advance(milliseconds: 60)
           guard clients.rules.ending(of: well) != .answered else { return }
           throw clients.broken(
-            "One service's trouble is not another's",
-            "\(ProxyClients.names[1 - sick]) answers at once, and nobody else asks it: \(well) is not answered after 60 ms. \(ProxyClients.names[sick]) is in trouble.",
+            "Bulkheads isolate services",
+            "\(ProxyClients.names[1 - sick]) is idle and replies immediately, but \(well) was not "
+              + "answered within 60 ms. Check whether it waited behind calls to the faulty service, "
+              + "\(ProxyClients.names[sick]).",
             ProxyClients.front)
         }
       }
@@ -257,8 +278,8 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "4B.chaos", "everything at once, and messages that are lost and late", points: 1,
-    bound: "whatever was taken has its permit back in the end", program: "proxy", clusterSizes: [2]
+    "4B.chaos", "all faults combined, with lost and delayed messages", points: 1,
+    bound: "every permit is released by the end of the run", program: "proxy", clusterSizes: [2]
   ) { trial in
     var settings = ProxySettings(
       attemptMilliseconds: trial.choices.next(in: 50...600),

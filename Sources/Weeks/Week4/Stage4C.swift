@@ -7,12 +7,12 @@ extension Stage {
   /// 4C: the gateway keeps its promise (Nygard, "Release It!", 2nd edition, 2018, chapters 4 and 5; Dean and Barroso, "The Tail
   /// at Scale", Communications of the ACM, 2013).
   package static let gateway = Stage(
-    "4C", "The gateway keeps its promise", needs: [], hours: 6,
+    "4C", "A resilient gateway", needs: [], hours: 6,
     scenarios: [page, other, kept, promise], chart: PromiseChart.plan)
 
   private static let page = Scenario(
-    "4C.page", "the services are well, and take their time", points: 3,
-    bound: "a page takes as long as its slowest part", program: "gateway", clusterSizes: [1]
+    "4C.page", "all services are healthy, with varying latency", points: 3,
+    bound: "a page takes no longer than its slowest part", program: "gateway", clusterSizes: [1]
   ) { trial in
     let clients = GatewayClients(trial)
     try clients.start()
@@ -33,15 +33,19 @@ extension Stage {
           guard let told = clients.told[request] else { continue }
           if let part = PagePart.allCases.first(where: { !told.page[$0].isFresh }) {
             throw clients.broken(
-              "What can be had is fresh",
-              "All services are well, and a page shows as its \(part): \(told.page[part]).")
+              "Healthy services give fresh sections",
+              "All services are healthy, but the \(part) section of a page is not fresh: "
+                + "\(told.page[part]).")
           }
           // A gateway may look at its clock once a millisecond.
           let longest = (times.max() ?? 0) * 1_000 + GatewayClients.wayMicroseconds + 1_000
           guard told.at - told.askedAt > longest else { continue }
           throw clients.broken(
-            "Parts are asked for at one time",
-            "The services take \(list(times.map { "\($0)" })) ms, and messages at most \(GatewayClients.wayMicroseconds / 1_000) ms there and back. A page came after \((told.at - told.askedAt) / 1_000) ms: whoever asks for all parts at once waits for the slowest alone."
+            "Parts are fetched in parallel",
+            "The services take \(list(times.map { "\($0)" })) ms, and a round trip takes at most "
+              + "\(GatewayClients.wayMicroseconds / 1_000) ms, but a page took "
+              + "\((told.at - told.askedAt) / 1_000) ms. Request all parts at once, so that you wait only "
+              + "for the slowest."
           )
         }
       }
@@ -49,9 +53,10 @@ extension Stage {
   }
 
   private static let other = Scenario(
-    "4C.other", "one instance of each service is in trouble: dead, silent, slow, failing or damaged",
+    "4C.other", "one instance of each service is down, slow or faulty",
     points: 4,
-    bound: "\(GatewayBounds.freshPercent) in 100 sections are fresh", program: "gateway", clusterSizes: [1]
+    bound: "at least \(GatewayBounds.freshPercent)% of sections are fresh", program: "gateway",
+    clusterSizes: [1]
   ) { trial in
     let clients = GatewayClients(trial)
     try clients.start()
@@ -92,8 +97,10 @@ extension Stage {
     else { return }
     let well = part.instances.filter { $0.number != sick }
     throw clients.broken(
-      "Who is well is asked",
-      "One instance of each service was in trouble and the other one was not; \(fresh) of \(sections.count) sections were fresh. One page shows as its \(part): \(section); n\(sick) was in trouble then, and \(names(well)) was not."
+      "Requests fail over to the healthy instance",
+      "Each service had one healthy instance, but only \(fresh) of \(sections.count) sections were "
+        + "fresh. For example, while n\(sick) was faulty and \(names(well)) was healthy, the \(part) "
+        + "section of a page showed: \(section)."
     )
   }
 
@@ -111,9 +118,10 @@ extension Stage {
   }
 
   private static let kept = Scenario(
-    "4C.kept", "a service is down altogether, and comes back", points: 3,
+    "4C.kept", "both instances of a service go down and recover", points: 3,
     bound:
-      "what was answered last is shown, marked; \(GatewayBounds.restMilliseconds) ms after a service is well its part is fresh",
+      "show the latest piece, marked as cached; fresh again \(GatewayBounds.restMilliseconds) ms "
+      + "after recovery",
     program: "gateway", clusterSizes: [1]
   ) { trial in
     let clients = GatewayClients(trial)
@@ -174,8 +182,9 @@ extension Stage {
           let part = PagePart.allCases.first(where: { !told.page[$0].isFresh })
         else { return }
         throw clients.broken(
-          "Who is well again is asked again",
-          "All services have been well for more than \(GatewayBounds.restMilliseconds) ms, and four pages were asked for meanwhile; a page shows as its \(part): \(told.page[part])."
+          "A recovered instance is used again",
+          "All services have been healthy for more than \(GatewayBounds.restMilliseconds) ms and four "
+            + "more pages were requested, but the \(part) section is still not fresh: \(told.page[part])."
         )
       }
     }
@@ -188,8 +197,9 @@ extension Stage {
   ) throws {
     if let part = PagePart.allCases.first(where: { $0 != down && !told.page[$0].isFresh }) {
       throw clients.broken(
-        "One part's trouble is not another's",
-        "Nothing is to be had of \(down), and a page shows as its \(part): \(told.page[part]), which could be had."
+        "A failing part does not affect the others",
+        "Only the \(down) service is down, but the \(part) section of a page is not fresh either: "
+          + "\(told.page[part])."
       )
     }
     guard let shown else { return }
@@ -198,22 +208,24 @@ extension Stage {
     case .kept(let text):
       guard let time = clients.rules.time(of: text), time < shown.askedAt else { return }
       throw clients.broken(
-        "The newest piece is kept",
-        "Nothing is to be had of \(down). A page shows \"\(text)\", which is older than what the last page showed: \"\(shown.text)\"."
+        "The cache holds the newest piece",
+        "The \(down) service is down, and a page shows the cached \"\(text)\". An earlier page "
+          + "already showed a newer piece, \"\(shown.text)\"."
       )
     case .missing:
       let age = told.at - shown.askedAt
       guard age < (GatewayBounds.keptSeconds - 1) * 1_000_000 else { return }
       throw clients.broken(
-        "What was answered is kept",
-        "Nothing is to be had of \(down), and a page shows nothing: one that was asked for \(age / 1_000) ms before has shown \"\(shown.text)\"."
+        "Unavailable parts come from the cache",
+        "The \(down) service is down and its section is missing, although a page requested "
+          + "\(age / 1_000) ms earlier showed \"\(shown.text)\". That piece should be in the cache."
       )
     }
   }
 
   private static let promise = Scenario(
-    "4C.promise", "a monkey kills, slows, cuts off and damages instances", points: 10,
-    bound: "the bands below, over all seeds together", program: "gateway", clusterSizes: [1],
+    "4C.promise", "a chaos monkey injects random faults into the instances", points: 10,
+    bound: "scored in the bands below, over all seeds together", program: "gateway", clusterSizes: [1],
     isShrunk: false, pool: GatewayPromise.pool
   ) { trial in
     var promise = GatewayPromise(trial)

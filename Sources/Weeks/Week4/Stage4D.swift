@@ -7,15 +7,16 @@ extension Stage {
   /// 4D: the bank (Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery in Database Systems", 1987; Jepsen's
   /// workload "bank").
   static let bank = Stage(
-    "4D", "The bank loses no money", needs: [], hours: 10,
+    "4D", "Distributed transactions", needs: [], hours: 10,
     scenarios: [alone, transfers, funds, linked, between, gone, snapshot, serial, long])
 
   private static let settleBound =
-    "each request answered \(BankBounds.settleMilliseconds / 1_000) s after the last fault"
-  private static let answerBound = "each request answered within \(BankBounds.answerMilliseconds) ms"
+    "reply to every request within \(BankBounds.settleMilliseconds / 1_000) s after the last "
+    + "fault"
+  private static let answerBound = "reply to every request within \(BankBounds.answerMilliseconds) ms"
 
   private static let alone = Scenario(
-    "4D.alone", "one client after the other", points: 3, bound: answerBound, program: "bank",
+    "4D.alone", "clients send requests one at a time", points: 3, bound: answerBound, program: "bank",
     clusterSizes: [BankBounds.nodes]
   ) { trial in
     let clients = BankClients(trial, isCalm: true)
@@ -26,8 +27,8 @@ extension Stage {
   }
 
   private static let transfers = Scenario(
-    "4D.transfers", "money moves, and is counted meanwhile", points: 5,
-    bound: "\(BankBounds.donePercent) in 100 transfers are done; \(answerBound)", program: "bank",
+    "4D.transfers", "concurrent transfers and reads of all balances", points: 5,
+    bound: "at least \(BankBounds.donePercent)% of transfers succeed; \(answerBound)", program: "bank",
     clusterSizes: [BankBounds.nodes]
   ) { trial in
     let clients = BankClients(trial, clients: 5, isCalm: true)
@@ -40,7 +41,8 @@ extension Stage {
   }
 
   private static let funds = Scenario(
-    "4D.funds", "many want the same money", points: 3, bound: answerBound, program: "bank",
+    "4D.funds", "concurrent transfers compete for the same funds", points: 3, bound: answerBound,
+    program: "bank",
     clusterSizes: [BankBounds.nodes]
   ) { trial in
     let clients = BankClients(trial, isCalm: true)
@@ -55,7 +57,7 @@ extension Stage {
   }
 
   private static let linked = Scenario(
-    "4D.linked", "two withdrawals at once, covered by the same two accounts", points: 3, bound: answerBound,
+    "4D.linked", "two concurrent withdrawals from two linked accounts", points: 3, bound: answerBound,
     program: "bank", clusterSizes: [BankBounds.nodes]
   ) { trial in
     let clients = BankClients(trial, isCalm: true)
@@ -68,7 +70,7 @@ extension Stage {
   }
 
   private static let between = Scenario(
-    "4D.between", "nodes fall between any two effects", points: 4, bound: settleBound, program: "bank",
+    "4D.between", "nodes crash between any two effects", points: 4, bound: settleBound, program: "bank",
     clusterSizes: [BankBounds.nodes]
   ) { trial in
     let clients = BankClients(trial)
@@ -89,7 +91,7 @@ extension Stage {
   }
 
   private static let gone = Scenario(
-    "4D.gone", "a node falls as it answers, and is gone for long", points: 3, bound: settleBound,
+    "4D.gone", "a node crashes while replying and stays down for long", points: 3, bound: settleBound,
     program: "bank", clusterSizes: [BankBounds.nodes]
   ) { trial in
     let clients = BankClients(trial)
@@ -122,12 +124,12 @@ extension Stage {
   }
 
   private static let snapshot = Scenario(
-    "4D.snapshot", "transactions read and add notes, under faults: snapshot isolation", points: 3,
+    "4D.snapshot", "reads and appends under faults: snapshot isolation", points: 3,
     bound: settleBound, program: "bank", clusterSizes: [BankBounds.nodes]
   ) { trial in try transact(.snapshotIsolation, trial) }
 
   private static let serial = Scenario(
-    "4D.serial", "the same, and more is asked: serializability", points: 3, bound: settleBound,
+    "4D.serial", "reads and appends under faults: serializability", points: 3, bound: settleBound,
     program: "bank", clusterSizes: [BankBounds.nodes]
   ) { trial in try transact(.serializable, trial) }
 
@@ -151,7 +153,7 @@ extension Stage {
   }
 
   private static let long = Scenario(
-    "4D.long", "five minutes of transfers, counts and faults", points: 3, bound: settleBound, seeds: 10,
+    "4D.long", "five minutes of transfers, reads and faults", points: 3, bound: settleBound, seeds: 10,
     program: "bank", clusterSizes: [BankBounds.nodes], isShrunk: false
   ) { trial in
     let clients = BankClients(trial)

@@ -5,19 +5,21 @@ import Runner
 extension Stage {
   /// 4E: the experiment (Basiri et al., "Chaos Engineering", IEEE Software, 2016).
   static let experiment = Stage(
-    "4E", "The experiment", needs: [], hours: 5, scenarios: [practice, hidden],
+    "4E", "Chaos experiments", needs: [], hours: 5, scenarios: [practice, hidden],
     chart: ExperimentChart.plan(hiddenJudge))
 
   private static let practice = Scenario(
-    "4E.practice", "a counter, right and with its three known bugs", points: 5,
-    bound: "the bands below, over all seeds together", seeds: ExperimentJudge.seeds, program: "experiments",
+    "4E.practice", "a counter: one correct build and three known bugs", points: 5,
+    bound: "scored in the bands below, over all seeds together", seeds: ExperimentJudge.seeds,
+    program: "experiments",
     clusterSizes: [1], isShrunk: false,
     pool: pool(property: "The known bugs are exposed", practiceJudge, [(2, 1, 0), (2, 2, 0), (1, 3, 0)])
   ) { try practiceJudge.run($0) }
 
   private static let hidden = Scenario(
-    "4E.hidden", "four systems, right and with bugs that nobody tells", points: 20,
-    bound: "the bands below, over all seeds together", seeds: ExperimentJudge.seeds, program: "experiments",
+    "4E.hidden", "four systems: correct builds and builds with hidden bugs", points: 20,
+    bound: "scored in the bands below, over all seeds together", seeds: ExperimentJudge.seeds,
+    program: "experiments",
     clusterSizes: [1], isShrunk: false,
     pool: pool(
       property: "The hidden bugs are exposed", hiddenJudge,
@@ -43,8 +45,10 @@ extension Stage {
     Pool(
       property: property, leastSeeds: ExperimentJudge.seeds,
       quantities: [
-        Pool.Quantity("systems exposed", isToBeGreat: true) { judge.exposed($0) },
-        Pool.Quantity("alarms") { judge.alarms($0) },
+        Pool.Quantity("systems exposed", title: "buggy builds exposed", isToBeGreat: true) {
+          judge.exposed($0)
+        },
+        Pool.Quantity("alarms", title: "false alarms") { judge.alarms($0) },
       ],
       bands: bands.map { Pool.Band(points: $0.points, [$0.exposed, $0.alarms]) },
       remarks: { judge.remarks($0) })

@@ -7,14 +7,15 @@ extension Stage {
   /// 4F, a bonus: self-healing (Hayashibara and others, "The φ Accrual Failure Detector", 2004; Kleppmann, "Designing
   /// Data-Intensive Applications", 2017, chapter 8).
   static let selfHealing = Stage(
-    "4F", "Self-healing", needs: [], hours: 9, isBonus: true,
+    "4F", "Failure detection and failover", needs: [], hours: 9, isBonus: true,
     scenarios: [silence, again, failover, still, upgrade, chaos],
     chart: DetectorChart.plan)
 
   private static let silence = Scenario(
-    "4F.silence", "some beat often and some seldom, and who falls is found out", points: 4,
+    "4F.silence", "instances with different heartbeat rates crash", points: 4,
     bound:
-      "a fall is known after \(HealingBounds.detectionMilliseconds) ms, and \(HealingBounds.falseSuspicions) suspicions a minute are false",
+      "detect a crash within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s, with at "
+      + "most \(HealingBounds.falseSuspicions) false suspicions per minute",
     seeds: 20, program: "supervisor", clusterSizes: [1], isShrunk: false
   ) { trial in
     try trial.always {
@@ -28,8 +29,9 @@ extension Stage {
   }
 
   private static let again = Scenario(
-    "4F.again", "an instance falls, comes back, and falls again", points: 2,
-    bound: "a fall is known after \(HealingBounds.detectionMilliseconds) ms, and so is a return", seeds: 30,
+    "4F.again", "an instance crashes, restarts and crashes again", points: 2,
+    bound: "detect each crash and each restart within "
+      + "\(Double(HealingBounds.detectionMilliseconds) / 1_000) s", seeds: 30,
     program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
@@ -47,7 +49,7 @@ extension Stage {
   }
 
   private static let failover = Scenario(
-    "4F.failover", "the primary falls, and another goes on", points: 2, bound: failoverBound,
+    "4F.failover", "the primary crashes and another instance takes over", points: 2, bound: failoverBound,
     seeds: 50, program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
@@ -65,7 +67,7 @@ extension Stage {
   }
 
   private static let still = Scenario(
-    "4F.still", "the primary stands still or is cut off, and goes on when another leads", points: 3,
+    "4F.still", "a paused or partitioned primary returns after failover", points: 3,
     bound: failoverBound, program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
@@ -92,9 +94,10 @@ extension Stage {
   }
 
   private static let upgrade = Scenario(
-    "4F.upgrade", "all instances get a new version, one after the other, and no client notices", points: 3,
+    "4F.upgrade", "a rolling upgrade of all instances under client load", points: 3,
     bound:
-      "no request fails, or waits for \(HealingBounds.patienceMilliseconds) ms, and it ends within \(HealingBounds.upgradeSeconds) s",
+      "no request fails or waits more than \(HealingBounds.patienceMilliseconds) ms; finish within "
+      + "\(HealingBounds.upgradeSeconds) s",
     program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
@@ -116,8 +119,8 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "4F.chaos", "supervisor and instances fall between any two effects, and messages get lost", points: 1,
-    bound: "all is well again \(HealingBounds.upgradeSeconds) s after the last fault", seeds: 30,
+    "4F.chaos", "supervisor and instances crash, and messages are lost", points: 1,
+    bound: "recover fully within \(HealingBounds.upgradeSeconds) s after the last fault", seeds: 30,
     program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
@@ -141,5 +144,5 @@ extension Stage {
   }
 
   private static let failoverBound =
-    "a client has a number after \(HealingBounds.failoverMilliseconds) ms"
+    "every client gets a number within \(HealingBounds.failoverMilliseconds / 1_000) s"
 }

@@ -34,30 +34,30 @@ public struct BankInvariant: Sendable {
       let operation = "Operation \(reading.operation)"
       let read = Set(reading.balances.keys)
       if let missing = accounts.subtracting(read).min() {
-        return violation("\(operation) did not read \(missing)")
+        return violation("\(operation) did not read \(missing).")
       }
       if let stranger = read.subtracting(accounts).min() {
-        return violation("\(operation) read \(stranger), which is no account")
+        return violation("\(operation) read \(stranger), which is not an account.")
       }
       // A balance may be anything that a program sent: the sum must not overflow.
       var sum = 0
       for (account, balance) in reading.balances.sorted(by: { $0.key < $1.key }) {
         if balance < 0 && !allowsNegative {
-          return violation("\(operation) read \(balance) in \(account), which may not be overdrawn")
+          return violation("\(operation) read \(balance) in \(account), which must not be overdrawn.")
         }
         let (next, overflows) = sum.addingReportingOverflow(balance)
-        if overflows { return violation("\(operation) read balances too great to be added") }
+        if overflows { return violation("\(operation) read balances whose sum overflows.") }
         sum = next
       }
       if sum != total {
         let balances = reading.balances.sorted { $0.key < $1.key }.map { "\($0.key) = \($0.value)" }
-        return violation("\(operation) read \(list(balances)), \(sum) together instead of \(total)")
+        return violation("\(operation) read \(list(balances)). The total is \(sum) instead of \(total).")
       }
     }
     return .holds
   }
 
   private func violation(_ evidence: String) -> Verdict {
-    .violated(Violation(property: "Conservation of money", section: "Jepsen, bank", evidence: evidence + "."))
+    .violated(Violation(property: "Conservation of money", section: "Jepsen, bank", evidence: evidence))
   }
 }

@@ -30,7 +30,7 @@ public struct BankLedger: Sendable {
     if wrong.count > named { words.append("\(wrong.count - named) more are wrong") }
     return .violated(
       Violation(
-        property: "Nothing is lost, and nothing happens twice", section: "Jepsen, bank",
-        evidence: "By all that clients were told, \(list(words))."))
+        property: "Acknowledged writes apply exactly once", section: "Jepsen, bank",
+        evidence: "The balances do not match the replies that clients received: \(list(words))."))
   }
 }

@@ -65,14 +65,16 @@ public struct BreakerRules: Sendable {
     case .closed: break
     case .open(let since, let why):
       throw violation(
-        "An open breaker lets nothing through",
-        "\(call) was let through to \(service) at \(words(time)). Its breaker has been open since \(words(since)), because \(why), and stays so until \(words(since + openMicroseconds))."
+        "An open breaker rejects every call",
+        "\(call) was sent to \(service) at \(words(time)), but the breaker must be open from "
+          + "\(words(since)) until \(words(since + openMicroseconds)), because \(why)."
       )
     case .halfOpen(_, let succeeded, let probe?):
-      let name = probes == 1 ? "the probe" : "probe \(succeeded.count + 1) of \(probes) that must succeed"
+      let name = probes == 1 ? "the probe" : "probe \(succeeded.count + 1) of \(probes)"
       throw violation(
         "One probe at a time",
-        "\(call) was let through to \(service) at \(words(time)). Its breaker is half-open, and \(probe), \(name), has not ended."
+        "\(call) was sent to \(service) at \(words(time)), but the breaker is half-open and \(probe) "
+          + "(\(name)) is still in flight."
       )
     case .halfOpen(let since, let succeeded, nil):
       state = .halfOpen(since: since, succeeded: succeeded, probe: call)
@@ -89,16 +91,19 @@ public struct BreakerRules: Sendable {
     case .open, .halfOpen(_, _, _?): return
     case .closed(let outcomes):
       throw violation(
-        "A closed breaker lets everything through",
-        "\(call) to \(service) was rejected at \(words(time)). Its breaker is closed: \(words(outcomes)).")
+        "A closed breaker admits every call",
+        "\(call) to \(service) was rejected at \(words(time)), but the breaker must still be closed: "
+          + "\(words(outcomes)).")
     case .halfOpen(let since, let succeeded, nil):
       let words =
         succeeded.isEmpty
-        ? "and no probe is under way"
-        : "\(succeeded.joined(separator: ", ")) succeeded, of \(probes) probes that must, and none is under way"
+        ? "No probe is in flight"
+        : "Of the \(probes) required probes, only \(succeeded.joined(separator: ", ")) succeeded, and "
+          + "none is in flight"
       throw violation(
-        "A half-open breaker lets a probe through",
-        "\(call) to \(service) was rejected at \(self.words(time)). Its breaker has been half-open since \(self.words(since)), \(words)."
+        "A half-open breaker admits a probe",
+        "\(call) to \(service) was rejected at \(self.words(time)), but the breaker has been "
+          + "half-open since \(self.words(since)). \(words)."
       )
     }
   }
@@ -120,7 +125,7 @@ public struct BreakerRules: Sendable {
       state = .closed(outcomes)
       if let why = reasonToOpen(outcomes) { open(at: time, why) }
     case .open: return
-    case .halfOpen where isFailure: open(at: time, "\(call), the probe, failed")
+    case .halfOpen where isFailure: open(at: time, "the probe \(call) failed")
     case .halfOpen(let since, let succeeded, _) where succeeded.count + 1 < probes:
       state = .halfOpen(since: since, succeeded: succeeded + [call], probe: nil)
     case .halfOpen: change(to: .closed([]))
@@ -157,7 +162,7 @@ public struct BreakerRules: Sendable {
     switch limit {
     case .inARow(let count):
       guard failed.count >= count else { return nil }
-      return count == 1 ? "\(names(failed)) failed" : "\(names(failed)) failed in a row"
+      return count == 1 ? "the call \(names(failed)) failed" : "\(names(failed)) failed in a row"
     case .share(let percent, _, let least):
       guard outcomes.count >= least, failed.count * 100 >= percent * outcomes.count else { return nil }
       return "\(failed.count) of the last \(outcomes.count) calls failed"
@@ -171,10 +176,13 @@ public struct BreakerRules: Sendable {
     switch limit {
     case .inARow(let count):
       return
-        "\(failed.isEmpty ? "nothing" : names(failed)) failed since the last success, and it takes \(count) to open it"
+        failed.isEmpty
+        ? "no call has failed since the last success, and the threshold is \(count)"
+        : "only \(names(failed)) failed since the last success, and the threshold is \(count)"
     case .share(let percent, _, let least):
       let limit =
-        outcomes.count < least ? "\(least) are the least to judge by" : "it takes \(percent) in a hundred"
+        outcomes.count < least
+        ? "at least \(least) calls are needed to open it" : "the threshold is \(percent)%"
       return "\(failed.count) of the last \(outcomes.count) calls failed, and \(limit)"
     }
   }

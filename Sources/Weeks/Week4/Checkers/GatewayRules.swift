@@ -90,8 +90,9 @@ public struct GatewayRules: Sendable {
         let answer = try answer(text, part, request)
         guard answer.at >= request.at else {
           throw broken(
-            "What is kept is marked",
-            "\(request.name) shows \(part) as fresh that were answered \(milliseconds(request.at - answer.at)) before the page was asked for: \"\(text)\"."
+            "Cached data is marked as cached",
+            "\(request.name) marks its \(part) section as fresh, but the service returned \"\(text)\" "
+              + "\(milliseconds(request.at - answer.at)) before the page was requested."
           )
         }
         let subject = Subject(part: part, user: request.user)
@@ -101,8 +102,9 @@ public struct GatewayRules: Sendable {
         let answer = try answer(text, part, request)
         guard time - answer.at <= oldest + margin else {
           throw broken(
-            "What is kept is not shown for ever",
-            "\(request.name) shows \(part) that were answered \(milliseconds(time - answer.at)) ago; after \(milliseconds(oldest)) they may not be shown: \"\(text)\"."
+            "Cached data expires",
+            "\(request.name) shows a cached \(part) section that is \(milliseconds(time - answer.at)) "
+              + "old, but the maximum age is \(milliseconds(oldest)): \"\(text)\"."
           )
         }
       case .missing: continue
@@ -117,8 +119,9 @@ public struct GatewayRules: Sendable {
     let overdue = open.lazy.filter { time > $0.value.at + limit + margin }
     guard let late = overdue.min(by: { ($0.value.at, $0.key) < ($1.value.at, $1.key) })?.value else { return }
     throw broken(
-      "A page comes in time",
-      "\(late.name) was asked for \(milliseconds(time - late.at)) ago, and is not answered: it should be within \(milliseconds(limit))."
+      "Pages are served within the time limit",
+      "\(late.name) must be served within \(milliseconds(limit)), but has no reply after "
+        + "\(milliseconds(time - late.at))."
     )
   }
 
@@ -127,13 +130,15 @@ public struct GatewayRules: Sendable {
   private func answer(_ text: String, _ part: String, _ request: Request) throws(Violation) -> Answer {
     guard let answer = answers[text] else {
       throw broken(
-        "What is damaged is not shown",
-        "\(request.name) shows \"\(text)\" as its \(part), which no instance has answered.")
+        "Corrupted data is never shown",
+        "\(request.name) shows \"\(text)\" in its \(part) section, but no instance returned that "
+          + "text intact.")
     }
     guard answer.part == part, answer.user == request.user else {
       throw broken(
-        "A page is about its user",
-        "\(request.name) shows \"\(text)\" as its \(part): these are the \(answer.part) of \(answer.user).")
+        "Sections match their user and part",
+        "\(request.name) shows \"\(text)\" in its \(part) section, but that text is the "
+          + "\(answer.part) section of \(answer.user).")
     }
     return answer
   }

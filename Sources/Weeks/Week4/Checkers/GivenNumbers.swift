@@ -19,12 +19,13 @@ public struct GivenNumbers: Sendable {
     if let other = holders[number] {
       let givers =
         other.node == node
-        ? "n\(node) gave it twice"
-        : "n\(other.node) gave it to one and n\(node) to the other: both acted as the primary"
+        ? "n\(node) issued it twice"
+        : "n\(other.node) and n\(node) each issued it, so both acted as the primary"
       throw Violation(
-        property: "No number is given twice", section: "contract",
+        property: "No number is issued twice", section: "contract",
         evidence:
-          "\(other.client) was given number \(number) at \(other.at / 1_000) ms, and \(client) at \(time / 1_000) ms. \(givers).",
+          "\(other.client) got number \(number) at \(other.at / 1_000) ms, and \(client) got the same "
+          + "number at \(time / 1_000) ms. \(givers).",
         nodes: Set([other.node, node]).sorted().map { $0 - 1 })
     }
     holders[number] = Holder(client: client, node: node, at: time)

@@ -138,19 +138,21 @@ public struct ProxyRules: Sendable {
   ) throws(Violation) {
     guard var entry = entries[name] else {
       throw violation(
-        "A call is passed on as it came", "A service is asked \(name), and no client has asked that.")
+        "Calls are forwarded unchanged", "A service received \(name), but no client made that call.")
     }
     let call = entry.call
     guard repetition == call.repetition else {
       throw violation(
-        "A call is passed on as it came",
-        "\(name) came \(words(call.repetition)), and reaches \(call.service) \(words(repetition)).")
+        "Calls are forwarded unchanged",
+        "The client sent \(name) as \(words(call.repetition)), but it reached \(call.service) as "
+          + "\(words(repetition)).")
     }
     try requireTimeLeft(timeLeft, call, at: time)
     if let told = entry.told, areLinksOrdinary, time > told.at + call.proxies.count * delay {
       throw violation(
-        "What has ended is not asked again",
-        "\(name) was \(words(told.ending)) at \(milliseconds(told.at)), and \(call.service) is asked it at \(milliseconds(time))."
+        "A finished call is not retried",
+        "\(name) ended as \"\(words(told.ending))\" at \(milliseconds(told.at)), but \(call.service) "
+          + "received an attempt for it at \(milliseconds(time))."
       )
     }
     if !entry.attempts.isEmpty {
@@ -184,8 +186,8 @@ public struct ProxyRules: Sendable {
       let saying = ending == .answered ? Saying.answer : .refusal
       guard !entry.attempts.contains(where: { $0.said?.saying == saying }) else { return }
       throw violation(
-        "What the service said is what the client is told",
-        "\(name) was \(words(ending)), and \(call.service) has not said so.")
+        "The reply matches the service's outcome",
+        "\(name) ended as \"\(words(ending))\", but \(call.service) sent no such reply.")
     case .overloaded: try requireNoRoom(entry, at: time)
     case .givenUp:
       let isOver = time >= call.askedAt + call.limit
@@ -195,8 +197,9 @@ public struct ProxyRules: Sendable {
         at + (isOver ? way : 0) < time
       {
         throw violation(
-          "What the service said is what the client is told",
-          "\(name) was given up at \(milliseconds(time)), and \(call.service) had \(words(saying)) it at \(milliseconds(at))."
+          "The reply matches the service's outcome",
+          "The proxy gave up on \(name) at \(milliseconds(time)), although \(call.service) had sent "
+            + "\(words(saying)) at \(milliseconds(at))."
         )
       }
       // On a longer way trouble may be with a proxy, where nobody sees it.
@@ -204,8 +207,9 @@ public struct ProxyRules: Sendable {
         call.proxies.count == 1
       else { return }
       throw violation(
-        "A call without trouble is answered",
-        "\(name) was given up after \(milliseconds(time - call.askedAt)) of \(milliseconds(call.limit)), and no attempt had failed."
+        "Calls to a healthy service succeed",
+        "The proxy gave up on \(name) after \(milliseconds(time - call.askedAt)), although the call "
+          + "had \(milliseconds(call.limit)) and no attempt had failed."
       )
     }
   }
@@ -218,8 +222,9 @@ public struct ProxyRules: Sendable {
     let late = open.filter { name in entries[name].map { time > due($0.call) } ?? false }
     guard let name = late.min(), let call = entries[name]?.call else { return }
     throw violation(
-      "A client is answered in time",
-      "\(name) was asked at \(milliseconds(call.askedAt)) with \(milliseconds(call.limit)) to go, and its client has heard nothing by \(milliseconds(time))."
+      "Clients get a reply by the deadline",
+      "\(name) arrived at \(milliseconds(call.askedAt)) with \(milliseconds(call.limit)) left, but "
+        + "its client had no reply by \(milliseconds(time))."
     )
   }
 
@@ -250,16 +255,19 @@ public struct ProxyRules: Sendable {
     let left = call.askedAt + call.limit - time
     guard timeLeft > 0 else {
       throw violation(
-        "Nothing is asked when the time is over",
-        "\(call.name) had \(milliseconds(call.limit)) to go at \(milliseconds(call.askedAt)), and \(call.service) is asked it at \(milliseconds(time))."
+        "No attempt starts after the deadline",
+        "\(call.name) had \(milliseconds(call.limit)) left at \(milliseconds(call.askedAt)), but "
+          + "\(call.service) received an attempt with no time left at \(milliseconds(time))."
       )
     }
     let longest = left + call.proxies.count * delay + margin
     guard timeLeft < left - call.proxies.count * delay - margin || timeLeft > longest && areLinksOrdinary
     else { return }
     throw violation(
-      "The time left travels with the call",
-      "\(call.name) reaches \(call.service) with \(milliseconds(timeLeft)) to go; it had \(milliseconds(call.limit)) when it was asked, \(milliseconds(time - call.askedAt)) ago."
+      "Deadlines are propagated",
+      "\(call.name) reached \(call.service) with \(milliseconds(timeLeft)) left, but the client "
+        + "gave it \(milliseconds(call.limit)), and \(milliseconds(time - call.askedAt)) have passed "
+        + "since then."
     )
   }
 
@@ -268,10 +276,13 @@ public struct ProxyRules: Sendable {
     if call.repetition == .never,
       let attempt = entry.attempts.first(where: { $0.said?.saying != .busy })
     {
-      let words = attempt.said.map { "it has \(self.words($0.saying)) it" } ?? "it has said nothing yet"
+      let words =
+        attempt.said.map { "The earlier attempt got \(self.words($0.saying))" }
+        ?? "The earlier attempt has no reply yet"
       throw violation(
-        "What may have happened is not repeated",
-        "\(call.name) must not be repeated. \(call.service) was asked it at \(milliseconds(attempt.arrivedAt)), and is asked it again at \(milliseconds(time)): \(words)."
+        "Non-idempotent calls run at most once",
+        "\(call.name) must not be repeated, but \(call.service) received it at "
+          + "\(milliseconds(attempt.arrivedAt)) and again at \(milliseconds(time)). \(words)."
       )
     }
     let way = call.proxies.count * delay
@@ -281,8 +292,9 @@ public struct ProxyRules: Sendable {
         time > at + 2 * way
       else { continue }
       throw violation(
-        "What has ended is not asked again",
-        "\(call.service) has \(words(saying)) \(call.name) at \(milliseconds(at)), and is asked it again at \(milliseconds(time))."
+        "A finished call is not retried",
+        "\(call.service) sent \(words(saying)) for \(call.name) at \(milliseconds(at)), but received "
+          + "the call again at \(milliseconds(time))."
       )
     }
   }
@@ -294,8 +306,10 @@ public struct ProxyRules: Sendable {
     let (calls, retries) = (callCounts[proxy, default: 0], retryCounts[proxy, default: 0])
     guard retries * 100 > limits.retryReserve * 100 + limits.retryPercent * calls else { return }
     throw violation(
-      "A retry is paid for",
-      "\(retries) attempts were retries of n\(proxy), which has had \(calls) calls: a reserve of \(limits.retryReserve) and \(limits.retryPercent) for each hundred calls pay for \(limits.retryReserve + limits.retryPercent * calls / 100)."
+      "Retries stay within the retry budget",
+      "n\(proxy) sent \(retries) retries for \(calls) calls. Its budget (a reserve of "
+        + "\(limits.retryReserve), plus \(limits.retryPercent) per 100 calls) allows at most "
+        + "\(limits.retryReserve + limits.retryPercent * calls / 100)."
     )
   }
 
@@ -314,8 +328,10 @@ public struct ProxyRules: Sendable {
     }
     guard underWay.count > limits.permits else { return }
     throw violation(
-      "No more attempts are under way than there are permits",
-      "\(underWay.sorted().joined(separator: ", ")) are under way at \(call.service), by n\(call.proxies.last ?? 0), at \(milliseconds(time)): \(underWay.count), and there are \(limits.permits) permits."
+      "Attempts in flight never exceed the permits",
+      "n\(call.proxies.last ?? 0) has \(limits.permits) permits for \(call.service), but "
+        + "\(underWay.count) attempts were in flight at \(milliseconds(time)): "
+        + "\(underWay.sorted().joined(separator: ", "))."
     )
   }
 
@@ -331,16 +347,20 @@ public struct ProxyRules: Sendable {
     let call = entry.call
     guard time <= call.askedAt + margin, entry.attempts.isEmpty else {
       throw violation(
-        "Nobody is turned away who was let in",
-        "\(call.name) was told that there is no room after \(milliseconds(time - call.askedAt)), and \(call.service) had been asked it \(entry.attempts.count) times."
+        "An accepted call is never shed",
+        "\(call.name) was shed as overloaded after it had been accepted. By then "
+          + "\(milliseconds(time - call.askedAt)) had passed, and \(call.service) had received "
+          + "\(entry.attempts.count) of its attempts."
       )
     }
     guard call.proxies.count == 1 else { return }
     let held = held(call.proxies.first, call.service, before: time).count
     guard held < limits.permits + limits.places else { return }
     throw violation(
-      "Nobody is turned away while there is room",
-      "\(call.name) was turned away at \(milliseconds(time)), and n\(call.proxies.first ?? 0) had \(held) calls to \(call.service) in hand: there are \(limits.permits) permits and \(limits.places) places."
+      "Calls are shed only when the queue is full",
+      "\(call.name) was shed at \(milliseconds(time)), although n\(call.proxies.first ?? 0) held "
+        + "only \(held) calls to \(call.service) and has \(limits.permits) permits and "
+        + "\(limits.places) queue slots."
     )
   }
 
@@ -355,8 +375,9 @@ public struct ProxyRules: Sendable {
       }
       guard untroubled.count > limits.permits + limits.places else { continue }
       throw violation(
-        "No more wait than there are places",
-        "n\(proxy ?? 0) has \(untroubled.count) calls to \(service) in hand at \(milliseconds(time)): there are \(limits.permits) permits and \(limits.places) places."
+        "The wait queue is bounded",
+        "n\(proxy ?? 0) held \(untroubled.count) calls to \(service) at \(milliseconds(time)), but "
+          + "has only \(limits.permits) permits and \(limits.places) queue slots."
       )
     }
   }
@@ -370,19 +391,19 @@ public struct ProxyRules: Sendable {
 
   private func words(_ saying: Saying) -> String {
     switch saying {
-    case .answer: "answered"
-    case .refusal: "refused"
-    case .failure: "failed at"
-    case .busy: "been too busy for"
-    case .silence: "said nothing to"
+    case .answer: "an answer"
+    case .refusal: "a refusal"
+    case .failure: "a failure reply"
+    case .busy: "a busy reply"
+    case .silence: "no reply"
     }
   }
 
   private func words(_ repetition: Call.Repetition) -> String {
     switch repetition {
-    case .freely: "as one that may be repeated"
-    case .never: "as one that must not be repeated"
-    case .withKey(let key): "with the key \(key)"
+    case .freely: "a repeatable call"
+    case .never: "a non-repeatable call"
+    case .withKey(let key): "a call with key \(key)"
     }
   }
 
@@ -391,7 +412,7 @@ public struct ProxyRules: Sendable {
     case .answered: "answered"
     case .refused: "refused"
     case .givenUp: "given up"
-    case .overloaded: "turned away"
+    case .overloaded: "overloaded"
     }
   }
 

@@ -26,12 +26,12 @@ public final class GatewayService: LiveService {
     let resting = fieldNames.firstIndex(of: "resting") ?? 0
     guard before[resting] != now[resting] else { return nil }
     return now[resting] == 0
-      ? "asks every instance again"
-      : "leaves \(now[resting]) \(now[resting] == 1 ? "instance" : "instances") alone"
+      ? "is using all instances again"
+      : now[resting] == 1 ? "is skipping 1 instance" : "is skipping \(now[resting]) instances"
   }
 
   public func history(since startMicroseconds: Int) async -> HistorySummary {
-    await ledger.summary(since: startMicroseconds, holds: "lab chaos judges the answers")
+    await ledger.summary(since: startMicroseconds, holds: "run lab chaos to check the replies")
   }
 
   /// A part of a page, as JSON has it: `fresh`, `kept` or `missing`.
@@ -53,15 +53,15 @@ public final class GatewayService: LiveService {
     if request.path == "/status" { return status(of: node, in: cluster) }
     guard request.path.hasPrefix("/pages/"), let user = request.decoded(request.path.dropFirst(7)),
       !user.isEmpty
-    else { return .problem(.notFound, "there is /status and /pages/USER, not \(request.path)") }
+    else { return .problem(.notFound, "unknown path \(request.path); use /status or /pages/USER") }
     let gateway = cluster.plan.givenKinds.count + 1
     guard node >= gateway else {
-      return .redirect(to: gateway, "n\(node) has no pages: the gateway is n\(gateway)")
+      return .redirect(to: gateway, "n\(node) does not serve pages; the gateway is n\(gateway)")
     }
     let open = ledger.begin("page of \(user)", at: node)
     guard let page: Page = await cluster.ask(node, PageRequest(user: user)) else {
       ledger.end(open, .unknown)
-      return .problem(.gatewayTimeout, "the gateway says nothing")
+      return .problem(.gatewayTimeout, "the gateway did not reply")
     }
     ledger.end(open, .ok("\(page)"))
     return .json(Dictionary(uniqueKeysWithValues: PagePart.allCases.map { ("\($0)", Part(page[$0])) }))

@@ -42,8 +42,9 @@ final class GatewayWorkload: ChaosWorkload {
     latePages.withLock { $0.note(user, times: begin...Clock.uptimeMicroseconds) }
     for (name, part) in page where part.text.map({ !$0.hasPrefix("\(name) of \(user), no. ") }) ?? false {
       let violation = Violation(
-        property: "A page is its user's own", section: "contract",
-        evidence: "\(user) was shown as \(name): \(part.text ?? "").")
+        property: "Sections match their user and part", section: "contract",
+        evidence: "The page of \(user) shows data of another user or part in its \(name) section: "
+          + "\(part.text ?? "").")
       firstViolation.withLock { $0 = $0 ?? violation }
     }
     return page.values.allSatisfy { $0.state != "missing" }
@@ -64,6 +65,7 @@ final class GatewayWorkload: ChaosWorkload {
     return .violated(
       Violation(
         property: "No progress: parts stay missing", section: "contract",
-        evidence: "Every instance runs, no link is hurt, and pages still lack parts."))
+        evidence:
+          "All instances are running and the network has no faults, but pages still have missing parts."))
   }
 }

@@ -26,7 +26,7 @@ package struct LatePages: Sendable {
     }
     let took = (late.times.upperBound - late.times.lowerBound) / 1_000
     return Violation(
-      property: "A page comes in time", section: "contract",
-      evidence: "the page of \(late.user) took \(took) ms, and the gateway was not paused.")
+      property: "Pages are served within the time limit", section: "contract",
+      evidence: "The page of \(late.user) took \(took) ms, although the gateway was not paused.")
   }
 }

@@ -33,7 +33,7 @@ public enum NoteStep: Hashable, Codable, Sendable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .read(let account): "read \(account)"
-    case .append(let note, let account): "add \(note) to \(account)"
+    case .append(let note, let account): "append note \(note) to \(account)"
     }
   }
 }
@@ -52,7 +52,8 @@ public enum BankOperation: Hashable, Codable, Sendable, CustomStringConvertible 
   public var description: String {
     switch self {
     case .transfer(let cents, let from, let to): "move \(cents) from \(from) to \(to)"
-    case .withdrawLinked(let cents, let from, let linked): "pay \(cents) out of \(from), linked to \(linked)"
+    case .withdrawLinked(let cents, let from, let linked):
+      "withdraw \(cents) from \(from), linked to \(linked)"
     case .readAll: "read all accounts"
     case .transaction(let steps): steps.map { "\($0)" }.joined(separator: ", ")
     }
@@ -208,7 +209,7 @@ extension BankRequest {
         }
       }
       operation = .transaction(steps)
-    default: throw .malformed(what: "an unknown operation of a bank", offset: reader.offset)
+    default: throw .malformed(what: "an unknown bank operation", offset: reader.offset)
     }
   }
 }
@@ -239,7 +240,7 @@ extension BankReply {
       var notes: [[Int]] = []
       for _ in 0..<(try reader.count()) { notes.append(try Self.integers(from: &reader)) }
       self = .notes(notes)
-    default: throw .malformed(what: "an unknown answer of a bank", offset: reader.offset)
+    default: throw .malformed(what: "an unknown reply from a bank", offset: reader.offset)
     }
   }
 

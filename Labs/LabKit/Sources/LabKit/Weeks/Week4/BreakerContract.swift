@@ -50,7 +50,7 @@ public struct BreakerSettings: WireValue, Codable {
     case 1:
       limit = .share(
         percent: try reader.integer(), window: try reader.integer(), least: try reader.integer())
-    default: throw .malformed(what: "an unknown limit of a breaker", offset: reader.offset)
+    default: throw .malformed(what: "an unknown breaker threshold", offset: reader.offset)
     }
     openMilliseconds = try reader.integer()
     probes = try reader.integer()
@@ -107,7 +107,7 @@ public enum CallerReply: WireValue, CustomStringConvertible {
 
   public var description: String {
     switch self {
-    case .inUse: "in use"
+    case .inUse: "settings applied"
     case .answered(let answer): "\"\(answer)\""
     case .refused: "refused"
     case .failed: "failed"
@@ -137,7 +137,7 @@ public enum CallerReply: WireValue, CustomStringConvertible {
     case 0x15: self = .failed
     case 0x16: self = .timedOut
     case 0x17: self = .rejected
-    default: throw .malformed(what: "an unknown answer of a caller", offset: reader.offset)
+    default: throw .malformed(what: "an unknown reply from a caller", offset: reader.offset)
     }
   }
 }

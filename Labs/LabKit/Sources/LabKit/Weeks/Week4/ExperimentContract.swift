@@ -68,11 +68,12 @@ public struct Condition: Codable, Hashable, Sendable, CustomStringConvertible {
   }
 
   public var description: String {
-    let from = fromSecond.map { " from second \($0) on" } ?? ""
-    return switch bound {
-    case .atLeast(let least): "at least \(least) \(metric)\(from)"
-    case .atMost(let most): "at most \(most) \(metric)\(from)"
-    }
+    let limit =
+      switch bound {
+      case .atLeast(let least): "at least \(least) \(metric)"
+      case .atMost(let most): "at most \(most) \(metric)"
+      }
+    return fromSecond.map { "\(limit) from second \($0) on" } ?? limit
   }
 }
 
@@ -179,7 +180,7 @@ public struct ExperimentReply: WireValue {
   public init(from reader: inout WireReader) throws(WireError) {
     let (bytes, offset) = (try reader.array(), reader.offset)
     do { experiments = try WireCodec.decode([Experiment].self, from: bytes) } catch {
-      throw .malformed(what: "experiments that do not decode", offset: offset)
+      throw .malformed(what: "experiments that cannot be decoded", offset: offset)
     }
   }
 }

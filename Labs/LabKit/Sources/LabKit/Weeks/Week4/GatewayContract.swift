@@ -43,7 +43,7 @@ public struct Piece: Hashable, Codable, Sendable, CustomStringConvertible {
   /// Whether the text is what was sent.
   public var isIntact: Bool { digest == stableHash(text) }
 
-  public var description: String { isIntact ? text : "\(text), damaged" }
+  public var description: String { isIntact ? text : "\(text), corrupted" }
 }
 
 /// What a gateway and the instances of services send to each other.
@@ -105,7 +105,7 @@ public enum Section: Hashable, Codable, Sendable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .fresh(let text): text
-    case .kept(let text): "\(text) (kept)"
+    case .kept(let text): "\(text) (cached)"
     case .missing: "nothing"
     }
   }
@@ -161,7 +161,7 @@ public struct Page: WireValue, CustomStringConvertible {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0x2D else {
-      throw .malformed(what: "an unknown answer of a gateway", offset: reader.offset)
+      throw .malformed(what: "an unknown reply from a gateway", offset: reader.offset)
     }
     self.init()
     for part in PagePart.allCases {

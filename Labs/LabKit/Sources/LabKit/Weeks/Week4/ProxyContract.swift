@@ -32,7 +32,7 @@ public struct ProxyCall: WireValue, Codable, CustomStringConvertible {
     return switch repetition {
     case .freely: "\(question), \(milliseconds) ms left"
     case .withKey(let key): "\(question), \(milliseconds) ms left, key \(key)"
-    case .never: "\(question), \(milliseconds) ms left, not to be repeated"
+    case .never: "\(question), \(milliseconds) ms left, not repeatable"
     }
   }
 
@@ -60,7 +60,7 @@ public struct ProxyCall: WireValue, Codable, CustomStringConvertible {
     case 0: repetition = .freely
     case 1: repetition = .withKey(try reader.text())
     case 2: repetition = .never
-    default: throw .malformed(what: "an unknown repetition", offset: reader.offset)
+    default: throw .malformed(what: "an unknown repetition mode", offset: reader.offset)
     }
   }
 }
@@ -157,7 +157,7 @@ public enum ProxyReply: WireValue, CustomStringConvertible {
 
   public var description: String {
     switch self {
-    case .inUse: "in use"
+    case .inUse: "settings applied"
     case .answered(let answer): "\"\(answer)\""
     case .refused: "refused"
     case .givenUp: "given up"
@@ -184,7 +184,7 @@ public enum ProxyReply: WireValue, CustomStringConvertible {
     case 0x2A: self = .refused
     case 0x2B: self = .givenUp
     case 0x2C: self = .overloaded
-    default: throw .malformed(what: "an unknown answer of a proxy", offset: reader.offset)
+    default: throw .malformed(what: "an unknown reply from a proxy", offset: reader.offset)
     }
   }
 }

@@ -21,8 +21,8 @@ public struct InstanceState: Hashable, Codable, Sendable, CustomStringConvertibl
   }
 
   public var description: String {
-    "life \(life), version \(version)" + (epoch.map { ", primary of epoch \($0)" } ?? "")
-      + (open > 0 ? ", \(open) open" : "")
+    "incarnation \(life), version \(version)" + (epoch.map { ", primary in epoch \($0)" } ?? "")
+      + (open > 0 ? ", \(open) in flight" : "")
   }
 }
 
@@ -186,7 +186,7 @@ extension Upgraded {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0x93 else {
-      throw .malformed(what: "an unknown answer of a supervisor", offset: reader.offset)
+      throw .malformed(what: "an unknown reply from a supervisor", offset: reader.offset)
     }
   }
 }
@@ -207,7 +207,7 @@ extension Suspicion {
     switch try reader.byte() {
     case 0x94: self = .suspected(NodeID(try reader.integer()))
     case 0x95: self = .trusted(NodeID(try reader.integer()))
-    default: throw .malformed(what: "unknown news of a supervisor", offset: reader.offset)
+    default: throw .malformed(what: "an unknown output from a supervisor", offset: reader.offset)
     }
   }
 }

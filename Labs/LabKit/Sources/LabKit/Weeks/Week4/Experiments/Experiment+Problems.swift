@@ -2,11 +2,15 @@ extension Experiment {
   /// Why it cannot be carried out, in a sentence that names what is wrong; nil if it can.
   public func problem(among pages: [SystemPage]) -> String? {
     guard let page = pages.first(where: { $0.name == system }) else {
-      return "There is no system \"\(system)\"; there is \(Self.names(pages.map(\.name)))."
+      return "There is no system \"\(system)\". Choose one of \(Self.names(pages.map(\.name)))."
     }
-    if steadyState.isEmpty { return "It has no steady state: nobody would know whether the fault did it." }
-    if hypothesis.isEmpty { return "It has no hypothesis: whatever happens, nothing is learnt." }
-    if faults.isEmpty { return "It has no fault." }
+    if steadyState.isEmpty {
+      return "It has no steady state. Add one, so that you can tell whether the fault caused a change."
+    }
+    if hypothesis.isEmpty {
+      return "It has no hypothesis. Add a condition that you expect to hold despite the fault."
+    }
+    if faults.isEmpty { return "It has no fault. Add at least one." }
     return (steadyState + hypothesis + [abort]).lazy.compactMap { $0.problem(on: page) }.first
       ?? faults.lazy.compactMap { $0.problem(on: page) }.first ?? tooMany
   }
@@ -17,12 +21,12 @@ extension Experiment {
     for second in 0..<ExperimentBounds.lengthSeconds {
       let hit = Set(faults.filter { $0.isActive(inSecond: second) }.map(\.node))
       if hit.count > 1 {
-        let what = "In second \(second) it hits \(Self.names(hit.sorted())) at one time"
-        return "\(what); the blast radius is one node, and no page promises anything beyond."
+        return "In second \(second), faults hit \(Self.names(hit.sorted())) at the same time. "
+          + "Limit the blast radius to one node, because the systems guarantee nothing beyond that."
       }
       if let node = hit.first, let last = before.first, node != last {
-        let what = "In second \(second) it hits \"\(node)\", and \"\(last)\" was in trouble until then"
-        return "\(what): leave a second between two nodes."
+        return "In second \(second), a fault hits \"\(node)\" just as a fault on \"\(last)\" ends. "
+          + "Leave at least 1 s between faults on different nodes."
       }
       before = hit
     }
@@ -40,7 +44,8 @@ extension Condition {
     }
     guard let fromSecond, !(0..<ExperimentBounds.lengthSeconds).contains(fromSecond) else { return nil }
     return
-      "\"\(self)\" says nothing: an experiment lasts from second 0 to \(ExperimentBounds.lengthSeconds)."
+      "The condition \"\(self)\" starts outside the experiment, which runs from second 0 to "
+      + "\(ExperimentBounds.lengthSeconds)."
   }
 }
 
@@ -49,11 +54,12 @@ extension Fault {
     if !page.nodes.contains(node) {
       return "\"\(page.name)\" has no node \"\(node)\"; it has \(Experiment.names(page.nodes))."
     }
-    let fault = "The \(kind) of \"\(node)\""
+    let fault = "The \(kind) fault on \"\(node)\""
     let (first, last) = (ExperimentBounds.firstFaultSecond, ExperimentBounds.lengthSeconds)
-    if forSeconds < 0 { return "\(fault) lasts \(forSeconds) s; no fault has a negative length." }
+    if forSeconds < 0 { return "\(fault) lasts \(forSeconds) s, but a duration must not be negative." }
     if atSecond < first {
-      return "\(fault) begins in second \(atSecond); until second \(first) the steady state is looked at."
+      return "\(fault) begins in second \(atSecond). Start it in second \(first) or later, because the "
+        + "steady state is measured until then."
     }
     // Compared so that no sum overflows.
     guard atSecond > last || forSeconds > last - atSecond else { return nil }

@@ -19,7 +19,7 @@ public struct ExperimentReport: Hashable, Sendable, CustomStringConvertible {
     public let second: Int
     public let value: Int
 
-    public var description: String { "\(condition): \(value) in second \(second)" }
+    public var description: String { "\(condition): measured \(value) in second \(second)" }
   }
 
   public let outcome: Outcome
@@ -55,9 +55,9 @@ extension ExperimentReport.Outcome: CustomStringConvertible {
     case .held: "the hypothesis held"
     case .refuted(let finding): "refuted: \(finding)"
     case .aborted(let finding): "aborted: \(finding)"
-    case .notSteady(let finding): "not begun, for the steady state did not hold: \(finding)"
+    case .notSteady(let finding): "not started, because the steady state did not hold: \(finding)"
     case .wentTooFar(let second):
-      "went too far: by second \(second) more than \(ExperimentBounds.harm) requests had failed"
+      "too much damage: more than \(ExperimentBounds.harm) requests had failed by second \(second)"
     }
   }
 }

@@ -45,7 +45,7 @@ public struct Metric: Hashable, Sendable {
   /// The name, and of what time it speaks: "jobs done, a second".
   public var title: String {
     switch reading {
-    case .perSecond: "\(name), a second"
+    case .perSecond: "\(name), per second"
     case .soFar: "\(name), so far"
     case .now: name
     }

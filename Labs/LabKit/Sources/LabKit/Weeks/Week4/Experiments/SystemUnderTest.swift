@@ -31,7 +31,7 @@ public struct ExperimentError: Error, Hashable, Sendable, CustomStringConvertibl
   public let experiment: String
   public let problem: String
 
-  public var description: String { "\"\(experiment)\" cannot be carried out. \(problem)" }
+  public var description: String { "\"\(experiment)\" cannot be run. \(problem)" }
 }
 
 /// A system in the midst of a run, whatever its nodes say to each other.
@@ -50,7 +50,7 @@ private struct WorldOfNodes<Message: NodeMessage>: RunningSystem {
 
   func advance(toSecond second: Int) throws {
     let end = try world.advance(until: second * 1_000_000)
-    precondition(end == .time, "a system that experiments are made on answers itself for ever")
+    precondition(end == .time, "a system under test is stuck in an endless exchange of messages")
     // Nobody reads it.
     _ = world.takeTrace()
   }

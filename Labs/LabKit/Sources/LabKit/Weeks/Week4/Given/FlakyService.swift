@@ -138,7 +138,7 @@ public struct MannerNoted: WireValue {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0x19 else {
-      throw .malformed(what: "an unknown answer of a service", offset: reader.offset)
+      throw .malformed(what: "an unknown reply from a service", offset: reader.offset)
     }
   }
 }
@@ -152,13 +152,13 @@ public enum ServiceNews: WireValue, CustomStringConvertible {
 
   public var description: String {
     switch self {
-    case .asked(let question): "asked \(question)"
-    case .passed(let call): "asked \(call)"
+    case .asked(let question): "receives \(question)"
+    case .passed(let call): "receives \(call)"
     case .ended(let question, .answers): "answers \(question)"
     case .ended(let question, .refuses): "refuses \(question)"
-    case .ended(let question, .fails): "fails at \(question)"
-    case .ended(let question, .isSilent): "says nothing to \(question)"
-    case .ended(let question, .isBusy): "is too busy for \(question)"
+    case .ended(let question, .fails): "fails \(question)"
+    case .ended(let question, .isSilent): "ignores \(question)"
+    case .ended(let question, .isBusy): "replies busy to \(question)"
     }
   }
 
@@ -187,7 +187,7 @@ public enum ServiceNews: WireValue, CustomStringConvertible {
         throw .malformed(what: "an unknown outcome", offset: reader.offset)
       }
       self = .ended(question, outcome)
-    default: throw .malformed(what: "unknown news of a service", offset: reader.offset)
+    default: throw .malformed(what: "an unknown output from a service", offset: reader.offset)
     }
   }
 }

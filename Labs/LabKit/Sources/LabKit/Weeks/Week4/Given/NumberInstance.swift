@@ -160,7 +160,7 @@ public enum NumberReply: WireValue, CustomStringConvertible {
     switch try reader.byte() {
     case 0x97: self = .number(try reader.integer())
     case 0x98: self = .elsewhere
-    default: throw .malformed(what: "an unknown answer of an instance", offset: reader.offset)
+    default: throw .malformed(what: "an unknown reply from an instance", offset: reader.offset)
     }
   }
 }

@@ -90,11 +90,12 @@ public struct InstanceMood: WireValue, CustomStringConvertible {
       switch outcome {
       case .answers: "answer"
       case .fails: "fail"
-      case .isSilent: "say nothing"
-      case .damages: "be damaged on the way"
+      case .isSilent: "do not reply"
+      case .damages: "send corrupted replies"
       }
-    let lag = lagPermille > 0 ? "; \(lagPermille) of 1000 after \(lagMilliseconds) ms" : ""
-    return "\(what), after \(takesMilliseconds.lowerBound) to \(takesMilliseconds.upperBound) ms\(lag)"
+    let lag = lagPermille > 0 ? "; \(lagPermille) in 1000 take \(lagMilliseconds) ms" : ""
+    let delay = "delay \(takesMilliseconds.lowerBound) to \(takesMilliseconds.upperBound) ms"
+    return "\(what), \(delay)\(lag)"
   }
 
   public func write(to writer: inout WireWriter) {
@@ -132,7 +133,7 @@ public struct ServedPiece: WireValue, CustomStringConvertible {
     self.text = text
   }
 
-  public var description: String { "answers \(text)" }
+  public var description: String { "serves \(text)" }
 
   public func write(to writer: inout WireWriter) {
     writer.byte(0x2F)
@@ -143,7 +144,7 @@ public struct ServedPiece: WireValue, CustomStringConvertible {
 
   public init(from reader: inout WireReader) throws(WireError) {
     guard try reader.byte() == 0x2F else {
-      throw .malformed(what: "unknown news of an instance", offset: reader.offset)
+      throw .malformed(what: "an unknown output from an instance", offset: reader.offset)
     }
     guard let part = PagePart(rawValue: try reader.byte()) else {
       throw .malformed(what: "an unknown part of a page", offset: reader.offset)
