@@ -56,12 +56,13 @@ package struct OpenGradebook {
     if found.count == 1 { return found[0] }
     guard found.isEmpty else {
       throw UsageError(
-        "\"\(word)\" may be any of: \(found.map(\.id).joined(separator: ", ")). Name the identifier")
+        "\"\(word)\" matches several students: \(found.map(\.id).joined(separator: ", ")). Use the "
+          + "student's id")
     }
     let near = NearestName.of(word, among: students.flatMap { [$0.id, $0.name] }.filter { !$0.isEmpty })
     throw UsageError(
       "there is no student \"\(word)\" in \(gradebook.file)."
-        + (near.map { " Did you mean: \($0)" } ?? " Those there are: lab gradebook\(option)"))
+        + (near.map { " Did you mean: \($0)" } ?? " To list them: lab gradebook\(option)"))
   }
 
   /// The moment that the instructor typed, in the course's time zone.

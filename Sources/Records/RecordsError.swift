@@ -11,13 +11,16 @@ public enum RecordsError: Error, Sendable, Equatable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .damaged(let file):
-      "the records in \(file) are damaged and were left as they are. Move the file away to begin new ones."
+      "the records in \(file) are damaged and were left unchanged. Move the file elsewhere to "
+        + "start new records."
     case .readOnly(let file):
-      "the records in \(file) cannot be written. Make the file and its folder writable for you."
+      "the records in \(file) cannot be written. Make the file and its folder writable by your "
+        + "user."
     case .newer(let file):
-      "the records in \(file) were made by a newer lab and were left as they are. Install the newer lab."
+      "the records in \(file) were created by a newer lab and were left unchanged. Install the "
+        + "newer lab."
     case .busy(let file):
-      "the records in \(file) are held by another program. End it, or try again."
+      "the records in \(file) are locked by another program. Close that program, or try again."
     case .unreachable(let file, let reason):
       "the records in \(file) cannot be opened: \(reason)"
     }

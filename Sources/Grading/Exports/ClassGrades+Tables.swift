@@ -47,8 +47,9 @@ extension ClassGrades {
       .filter { $0.otherIDs[.canvas] == nil && !$0.name.isEmpty }.map(\.label).sorted()
     if !namesakes.isEmpty {
       warnings.append(
-        "These share a name and have no Canvas id, so Canvas confuses them unless it knows their SIS IDs: "
-          + "\(namesakes.abbreviated()). Add Canvas's gradebook export: lab gradebook roster FILE")
+        "These students share a name and have no Canvas id, so Canvas confuses them unless it knows "
+          + "their SIS IDs: \(namesakes.abbreviated()). Add Canvas's gradebook export: lab gradebook "
+          + "roster FILE")
     }
     return ExportedFile(text: table.text, warnings: warnings)
   }
@@ -65,7 +66,8 @@ extension ClassGrades {
     return ExportedFile(
       text: table.text,
       warnings: unknownWarnings()
-        + aboveMostWarning("Moodle takes no grade above the most of its item, and may refuse all."))
+        + aboveMostWarning(
+          "Moodle does not accept grades above the item's maximum, and may reject the whole import."))
   }
 
   func aboveMostWarning(_ consequence: String) -> [String] {
@@ -75,8 +77,8 @@ extension ClassGrades {
     return count == 0
       ? []
       : [
-        "\(count) \(count == 1 ? "grade has" : "grades have") more than all points, by a bonus. \(consequence) "
-          + "Raise the most there, or set \"bonus: no\"."
+        "\(count) \(count == 1 ? "grade has" : "grades have") more than full points because of a "
+          + "bonus. \(consequence) Raise the maximum grade there, or set \"bonus: no\"."
       ]
   }
 

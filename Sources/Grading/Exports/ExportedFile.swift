@@ -26,7 +26,7 @@ extension ClassGrades {
       }
       let reasons: [(WeekGrade.State, String)] = [
         (.held, "held (see lab gradebook held)"), (.waiting, "not graded yet"),
-        (.labError, "not graded because of an error in lab"), (.notSubmitted, "nothing handed in yet"),
+        (.labError, "not graded because of an error in lab"), (.notSubmitted, "nothing submitted yet"),
       ]
       for (state, reason) in reasons {
         let students = unknown.filter { $0.weeks[index].state == state }.map(\.student.id)

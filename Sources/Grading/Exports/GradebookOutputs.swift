@@ -28,7 +28,7 @@ package struct GradebookOutputs {
       throw UsageError(
         "--export: there is no format \"\(word)\"."
           + (near.map { " Did you mean: \($0)" }
-            ?? " There is: \(Format.allCases.map(\.rawValue).joined(separator: ", "))"))
+            ?? " Available: \(Format.allCases.map(\.rawValue).joined(separator: ", "))"))
     }
     guard let file else {
       throw UsageError(
@@ -36,7 +36,7 @@ package struct GradebookOutputs {
           + "grades.\(format == .json ? "json" : "csv")")
     }
     guard worksheet == nil || format == .moodle else {
-      throw UsageError("--worksheet belongs to --export moodle")
+      throw UsageError("--worksheet requires --export moodle")
     }
     let grades = try grades()
     let exported: ExportedFile
@@ -55,7 +55,9 @@ package struct GradebookOutputs {
     case .gradescope, .autolab:
       return try exportEach(format, grades, to: file, student: student)
     }
-    guard student == nil else { throw UsageError("--student belongs to --export gradescope and autolab") }
+    guard student == nil else {
+      throw UsageError("--student requires --export gradescope or --export autolab")
+    }
     try write(Data(exported.text.utf8), to: file)
     for warning in exported.warnings { Screen.warn(warning) }
     try done("\(grades.rows.count) students are in \(file).", format.rawValue)
@@ -84,9 +86,9 @@ package struct GradebookOutputs {
     for feedback in graded {
       try write(data(feedback), to: "\(file)/\(feedback.student.id.asFileName).json")
     }
-    for warning in grades.unknownWarnings("Those students have no file.") { Screen.warn(warning) }
+    for warning in grades.unknownWarnings("No file was written for those students.") { Screen.warn(warning) }
     if format == .autolab { warnAboutAutolab(graded) }
-    try done("\(graded.count) results are in \(file), a file a student.", format.rawValue)
+    try done("\(graded.count) results are in \(file), one file per student.", format.rawValue)
   }
 
   private func warnAboutAutolab(_ exported: [StudentFeedback]) {
@@ -110,7 +112,7 @@ package struct GradebookOutputs {
       ScenarioStatistics(grades, week: $0.week, scores: try open.gradebook.countingScores(week: $0.week))
     }
     try write(Data(ClassPage(grades, statistics: statistics).html().utf8), to: file)
-    Screen.say("see:    \(file), in a browser. It holds names and grades: keep it to yourself.")
+    Screen.say("see:    \(file), in a browser. It contains names and grades, so keep it private.")
   }
 
   package func plagiarismFolder(_ path: String) throws {
@@ -131,7 +133,8 @@ package struct GradebookOutputs {
     Screen.say("Pack it, and upload the archive as the assignment's autograder:")
     Screen.say("  (cd \(path.asShellWord) && zip -qr ../\(week.week)-autograder.zip .)")
     Screen.say(
-      "It holds the class's seeds: give it to nobody else, and make it anew after lab grade --release.")
+      "It contains the class's seeds, so keep it private. Export it again after lab grade "
+        + "--release.")
   }
 
   // MARK: Parts
@@ -151,14 +154,16 @@ package struct GradebookOutputs {
   }
 
   func neededWeek(_ option: String) throws -> CourseWeek {
-    guard let week else { throw UsageError("\(option) is for one week: add --week \(open.exampleWeek)") }
+    guard let week else {
+      throw UsageError("\(option) applies to a single week: add --week \(open.exampleWeek)")
+    }
     return week
   }
 
   func makeFolder(_ path: String) throws {
     try protected.check(path)
     do { try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true) } catch {
-      throw UsageError("cannot make the folder \(path): \(error.localizedDescription)")
+      throw UsageError("cannot create the folder \(path): \(error.localizedDescription)")
     }
   }
 

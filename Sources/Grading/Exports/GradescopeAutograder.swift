@@ -25,7 +25,7 @@ public struct GradescopeAutograder {
   public func write(_ settings: CourseSettings, key: SeedKey, from checkout: URL) throws {
     let files = FileManager.default
     guard ((try? files.contentsOfDirectory(atPath: folder.path)) ?? []).isEmpty else {
-      throw GradebookError.refused("\(folder.path) is not empty. Name a folder that is not there yet.")
+      throw GradebookError.refused("\(folder.path) is not empty. Name a folder that does not exist yet.")
     }
     do {
       for part in ["Package.swift", "Package.resolved", "Sources", "Labs", "Tests"] {

@@ -63,7 +63,7 @@ public struct MoodleWorksheet {
     }
     var warnings =
       grades.unknownWarnings()
-      + grades.aboveMostWarning("Moodle passes over grades above the most of the assignment.")
+      + grades.aboveMostWarning("Moodle skips grades above the assignment's maximum.")
     if !strangers.isEmpty {
       warnings.append(
         "Rows that match no student, or several, are left as they were: \(strangers.abbreviated(to: 20))")

@@ -20,7 +20,7 @@ public struct PlagiarismFolder {
   ) throws -> Int {
     let there = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     guard there.isEmpty else {
-      throw GradebookError.refused("\(folder.path) is not empty. Name a folder that is not there yet.")
+      throw GradebookError.refused("\(folder.path) is not empty. Name a folder that does not exist yet.")
     }
     var count = 0
     for row in grades.rows {
@@ -48,7 +48,7 @@ public struct PlagiarismFolder {
       // Paths were checked when the submission was read, and are checked again before they become files.
       let parts = path.split(separator: "/", omittingEmptySubsequences: false)
       guard parts.allSatisfy({ !["", ".", ".."].contains($0) }) else {
-        throw GradebookError.refused("the gradebook holds a file whose path is no path: \(path)")
+        throw GradebookError.refused("the gradebook contains a file with an invalid path: \(path)")
       }
       let target = folder.appendingPathComponent(path)
       do {

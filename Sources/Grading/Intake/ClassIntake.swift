@@ -104,7 +104,7 @@ public struct ClassIntake {
         return
       }
       for owned in attachments {
-        hold(owned, "it is not a folder or an archive, and the student handed in nothing else")
+        hold(owned, "it is not a folder or an archive, and the student submitted nothing else")
       }
       return
     }
@@ -156,7 +156,7 @@ public struct ClassIntake {
       time.source == .canvasOnTime
       ? clock.ownTime(of: newest.file).source == .canvasLate : time.date < newestTime.date
     guard isNeeded, !time.source.isUncertain, isBefore, case .success(let sources) = open(older.file) else {
-      return skip(older.file, "\(older.student.id) handed in \(newest.file.source) later", of: older)
+      return skip(older.file, "\(older.student.id) submitted \(newest.file.source) later", of: older)
     }
     try record(older, sources, at: time)
   }
@@ -222,7 +222,7 @@ public struct ClassIntake {
     if candidates.isEmpty, file.name.platform == nil, case .failure(let refusal) = open(file),
       refusal.isMissingSources
     {
-      return skip(file, "it fits no student and has none of the week's code")
+      return skip(file, "it matches no student and has none of the week's code")
     }
     let students = candidates.map(\.id).filter { !removed.contains($0) }
     holds.append(
@@ -287,7 +287,8 @@ public struct ClassIntake {
     let missing = students.filter { !recorder.hasSubmission(from: $0.id) && !pending.contains($0.id) }
     if !missing.isEmpty {
       report.remarks.append(
-        "nothing from \(missing.count.counted("student")): \(missing.map(\.label).abbreviated(to: 20))")
+        "no submission from \(missing.count.counted("student")): "
+          + "\(missing.map(\.label).abbreviated(to: 20))")
     }
     report.rows.sort { ($0.path, $0.students.first ?? "") < ($1.path, $1.students.first ?? "") }
   }

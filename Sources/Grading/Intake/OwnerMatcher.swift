@@ -45,7 +45,9 @@ struct OwnerMatcher {
 
   private func ownerByID(_ file: FoundFile) -> Ownership? {
     if let assignment = assignment(of: file) {
-      guard !assignment.students.isEmpty else { return .ignored(reason: "it was assigned to nobody") }
+      guard !assignment.students.isEmpty else {
+        return .ignored(reason: "it was not assigned to any student")
+      }
       return .known(assignment.students.map { directory.students(.id, $0).first ?? Student(id: $0) }, .hand)
     }
     if let submitters = file.gradescope?.students, !submitters.isEmpty { return owners(among: submitters) }
@@ -88,7 +90,9 @@ struct OwnerMatcher {
     if students.count > 1, !allowsTeams || mentions.byNumber.count > 1 {
       let advice =
         allowsTeams
-        ? "" : ", and the course does not allow teams (\"teams: yes\" in \(SettingsFile.name) does)"
+        ? ""
+        : ", and the course does not allow teams (to allow them, set \"teams: yes\" in "
+          + "\(SettingsFile.name))"
       return .uncertain(reason: "its name has the ids of several students\(advice)", candidates: students)
     }
     if let unknown = mentions.unknownID, allowsTeams, unknown.count == students[0].id.count, !unknown.isDate {
@@ -126,7 +130,8 @@ struct OwnerMatcher {
       guard team.count > 1, team.contains(student) else { return .known([student], basis) }
       return .uncertain(
         reason:
-          "it is a group's file, and the course does not allow teams (\"teams: yes\" in \(SettingsFile.name) does)",
+          "it is a group's file, and the course does not allow teams (to allow them, set \"teams: "
+          + "yes\" in \(SettingsFile.name))",
         candidates: team)
     }
     let mentioned = NameMentions(in: ownName, directory).byID
@@ -185,10 +190,11 @@ struct OwnerMatcher {
   private func owner(named: [Student], team: [Student], like: [Student]) -> Ownership {
     if let student = named.only { return .known([student], .name) }
     guard named.isEmpty else {
-      return .uncertain(reason: "its name is ambiguous: it fits several students", candidates: named)
+      return .uncertain(reason: "its name is ambiguous: it matches several students", candidates: named)
     }
     if allowsTeams, Set(team.map(\.team)).count == 1 { return .known(team.uniqued(), .team) }
-    return .uncertain(reason: "no student on the roster fits its name", candidates: (team + like).uniqued())
+    return .uncertain(
+      reason: "no student on the roster matches its name", candidates: (team + like).uniqued())
   }
 
   // MARK: Files together
@@ -209,7 +215,7 @@ struct OwnerMatcher {
     return zip(owners, claims).map { owner, claim in
       guard let claim, accounts[claim.student.id, default: []].count > 1 else { return owner }
       return .uncertain(
-        reason: "its name is ambiguous: files from several accounts fit one student",
+        reason: "its name is ambiguous: files from several accounts match one student",
         candidates: [claim.student])
     }
   }

@@ -72,7 +72,7 @@ public struct ClassPage {
   private func scenarios(_ statistics: ScenarioStatistics) -> String {
     let failing = statistics.lines.filter { $0.failed > 0 }.sorted { $0.failed > $1.failed }
     guard !statistics.lines.isEmpty else { return "" }
-    guard !failing.isEmpty else { return "<p>Every scenario was passed by all.</p>" }
+    guard !failing.isEmpty else { return "<p>All graded students passed every scenario.</p>" }
     let rows = failing.map { line in
       let ends = line.others.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map {
         "\(Outcome(rawValue: $0.key)?.words ?? $0.key) \($0.value.count)"
@@ -84,8 +84,8 @@ public struct ClassPage {
           + (line.failed > 12 ? " …" : ""),
       ]
     }
-    return "<h3>What was not passed, the most frequent first</h3>"
-      + GradingPage.table(["not passed", "of", "scenario", "how", "by whom"], rows, numbers: [0, 1])
+    return "<h3>Failed scenarios, most frequent first</h3>"
+      + GradingPage.table(["failed", "of", "scenario", "how", "students"], rows, numbers: [0, 1])
   }
 
   // MARK: Everybody
@@ -99,7 +99,7 @@ public struct ClassPage {
       ["student", "name", "section"] + grades.weeks.map { "\($0.week) of \($0.maxPoints)" } + ["total"]
     return """
       <section>
-      <h2>Everybody</h2>
+      <h2>All students</h2>
       \(GradingPage.table(header, rows, numbers: Set(3..<(4 + grades.weeks.count))))
       </section>
       """

@@ -33,7 +33,7 @@ public struct PointSpread: Sendable, Equatable {
   public func summary(missing: Int) -> String {
     var words = ["\(count) graded"]
     if let median { words.append("median \(Decimals.text(hundredths: median))") }
-    if missing > 0 { words.append("\(missing) handed in nothing") }
+    if missing > 0 { words.append("\(missing) not submitted") }
     return words.joined(separator: ", ") + "."
   }
 }

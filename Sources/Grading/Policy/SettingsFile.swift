@@ -32,12 +32,13 @@ public struct SettingsFile: Sendable {
     } else if let text = try gradebook.latestSettings(), !text.isEmpty {
       self.text = text
       settings = try CourseSettings(text, file: "the settings in \(gradebook.file)", weeks: known)
-      remark = "There is no \(path): the settings hold that were last graded with."
+      remark = "There is no \(path), so the settings from the last grading run apply."
     } else {
       text = ""
       settings = CourseSettings()
       remark =
-        "There is no \(path), so no due dates. Begin one with: lab gradebook --settings > \(path.asShellWord)"
+        "There is no \(path), so there are no due dates. Create it with: lab gradebook --settings > "
+        + "\(path.asShellWord)"
     }
   }
 }

@@ -20,7 +20,7 @@ struct SettingsReader {
 
   func suggestion(_ word: String, among known: [String]) -> String {
     NearestName.of(word, among: known).map { ". Did you mean: \($0)" }
-      ?? ". There is: \(known.joined(separator: ", "))"
+      ?? ". Available: \(known.joined(separator: ", "))"
   }
 
   // MARK: Structure
@@ -33,11 +33,11 @@ struct SettingsReader {
         throw self.error(mark.line, "this is not valid YAML: \(advice(forLine: mark.line) ?? problem)")
       case .duplicatedKeysInMapping(let duplicates, _):
         throw self.error(
-          nil, "a key stands there twice: \(duplicates.map { "\($0)" }.joined(separator: ", "))")
-      default: throw self.error(nil, "this is no YAML: \(error)")
+          nil, "a key appears twice: \(duplicates.map { "\($0)" }.joined(separator: ", "))")
+      default: throw self.error(nil, "this is not valid YAML: \(error)")
       }
     } catch {
-      throw self.error(nil, "this is no YAML: \(error)")
+      throw self.error(nil, "this is not valid YAML: \(error)")
     }
   }
 
@@ -78,9 +78,9 @@ struct SettingsReader {
     }
     var pairs: [(String, Int?, Node)] = []
     for (key, value) in mapping {
-      guard let name = key.scalar?.string else { throw error(key.mark?.line, "this is no key") }
+      guard let name = key.scalar?.string else { throw error(key.mark?.line, "this is not a valid key") }
       guard !pairs.contains(where: { $0.0 == name }) else {
-        throw error(key.mark?.line, "\"\(name)\" stands here a second time")
+        throw error(key.mark?.line, "\"\(name)\" appears twice")
       }
       pairs.append((name, key.mark?.line, value))
     }
@@ -96,7 +96,9 @@ struct SettingsReader {
         if let key = CourseSettings.Key(rawValue: name), CourseSettings.Key.ofWeekAlone.contains(key) {
           throw error(line, "\"\(name)\" belongs in a week, under \"weeks:\"")
         }
-        let place = CourseSettings.Key(rawValue: name) == nil ? "there is no key" : "here can be no key"
+        let place =
+          CourseSettings.Key(rawValue: name) == nil
+          ? "there is no key" : "this section does not allow the key"
         throw error(line, "\(place) \"\(name)\"" + suggestion(name, among: known.map(\.rawValue)))
       }
       entries.append(Entry(key: key, line: line, value: value))
@@ -125,7 +127,7 @@ struct SettingsReader {
 
   func text(_ entry: Entry) throws(SettingsError) -> String {
     guard let text = entry.value.scalar?.string, !text.isEmpty else {
-      throw error(entry.line, "\"\(entry.key.rawValue)\" needs a value in its line")
+      throw error(entry.line, "\"\(entry.key.rawValue)\" needs a value on the same line")
     }
     return text
   }
@@ -138,7 +140,8 @@ struct SettingsReader {
     guard let number = Int(text) ?? days, range.contains(number) else {
       throw error(
         entry.line,
-        "\"\(entry.key.rawValue)\" is a whole number from \(range.lowerBound) to \(range.upperBound), not \"\(text)\""
+        "\"\(entry.key.rawValue)\" must be a whole number from \(range.lowerBound) to "
+          + "\(range.upperBound), not \"\(text)\""
       )
     }
     return number
@@ -155,7 +158,8 @@ struct SettingsReader {
       hundredths <= 10_000
     else {
       throw error(
-        entry.line, "\"\(entry.key)\" is a percentage from 0 to 100, such as 10 or 2.5%, not \"\(text)\"")
+        entry.line, "\"\(entry.key)\" must be a percentage from 0 to 100, such as 10 or 2.5%, not \"\(text)\""
+      )
     }
     guard match.2 != nil || !(1..<100).contains(hundredths) else {
       throw error(
@@ -172,7 +176,7 @@ struct SettingsReader {
     let text = try text(entry)
     guard let choice = Choice(rawValue: text.lowercased()) else {
       let known = Choice.allCases.map(\.rawValue).joined(separator: ", ")
-      throw error(entry.line, "\"\(entry.key.rawValue)\" is one of \(known), not \"\(text)\"")
+      throw error(entry.line, "\"\(entry.key.rawValue)\" must be one of \(known), not \"\(text)\"")
     }
     return choice
   }
@@ -181,7 +185,7 @@ struct SettingsReader {
     switch try text(entry).lowercased() {
     case "true", "yes", "on", "y", "예": true
     case "false", "no", "off", "n", "아니요", "아니오": false
-    case let text: throw error(entry.line, "\"\(entry.key.rawValue)\" is yes or no, not \"\(text)\"")
+    case let text: throw error(entry.line, "\"\(entry.key.rawValue)\" must be yes or no, not \"\(text)\"")
     }
   }
 
@@ -189,7 +193,7 @@ struct SettingsReader {
     let text = try text(entry)
     guard let seconds = TypedDuration.seconds(text) else {
       throw error(
-        entry.line, "\"\(entry.key.rawValue)\" is a time such as 30 min, 2 h or 3 days, not \"\(text)\"")
+        entry.line, "\"\(entry.key.rawValue)\" must be a time such as 30 min, 2 h or 3 days, not \"\(text)\"")
     }
     return seconds
   }

@@ -38,7 +38,7 @@ public struct Roster: Sendable, Equatable {
       hasTimes = table.isMoodleWorksheet && table.timeHeader != nil
       remarks = table.remarks
       let ignored = table.ignoredHeaders + (hasTimes ? [] : [table.timeHeader].compactMap { $0 })
-      if !ignored.isEmpty { remarks.append("columns that are ignored: \(ignored.abbreviated(to: 20))") }
+      if !ignored.isEmpty { remarks.append("ignored columns: \(ignored.abbreviated(to: 20))") }
       remarks = remarks.map { "\(name): \($0)" }
     } catch { throw Trouble(error, in: name) }
   }
@@ -57,16 +57,17 @@ public struct Roster: Sendable, Equatable {
       guard let path = try? EntryName(Array(id.utf8)), path.parts == [id], path.passedOver == nil,
         id.utf8.count <= 150
       else {
-        throw Table.Problem(line: entry.line, reason: "the id \"\(id.prefix(60))\" cannot be a file's name")
+        throw Table.Problem(
+          line: entry.line, reason: "the id \"\(id.prefix(60))\" cannot be used as a file name")
       }
       if let before = earlier.updateValue(entry, forKey: EntryName.folded(id)) {
         // A student in two sections has two rows.
         if before.student.name == student.name, before.student.email == student.email { continue }
-        throw Table.Problem(line: entry.line, reason: "the id \(id) is in line \(before.line) already")
+        throw Table.Problem(line: entry.line, reason: "the id \(id) already appears in line \(before.line)")
       }
       students.append(student)
     }
-    guard !students.isEmpty else { throw Table.Problem(line: nil, reason: "there is no student in it") }
+    guard !students.isEmpty else { throw Table.Problem(line: nil, reason: "it lists no students") }
     return students
   }
 
@@ -110,8 +111,8 @@ public struct Roster: Sendable, Equatable {
     if !renamed.isEmpty { lines.append("\(name): names that changed: \(renamed.abbreviated())") }
     if !stillRemoved.isEmpty {
       lines.append(
-        "\(name): removed earlier, and still not in the class: \(stillRemoved.abbreviated()). "
-          + "To take one back: lab gradebook remove STUDENT --undo --reason \"…\"")
+        "\(name): removed earlier, and still not in the class: \(stillRemoved.abbreviated()). To "
+          + "restore a student: lab gradebook remove STUDENT --undo --reason \"…\"")
     }
     return lines
   }

@@ -22,7 +22,8 @@ public struct SubmissionTimes: Sendable {
         throw Table.Problem(
           line: nil,
           reason:
-            "there is no column of times. Name it \"submitted\", \"제출 시각\" or \"Last modified (submission)\"")
+            "there is no column with submission times. Name it \"submitted\", \"제출 시각\" or \"Last "
+            + "modified (submission)\"")
       }
       source = table.isMoodleWorksheet ? .moodle : .table
       rows = try table.entries.map { (entry) throws(Table.Problem) in

@@ -55,11 +55,12 @@ public struct ClassGrader {
 
   private func trouble(with worker: Worker) -> String? {
     switch worker.process.wait() {
-    case .exited(let code): code == 0 ? nil : "its grader left with \(code)"
+    case .exited(let code): code == 0 ? nil : "its grader exited with status \(code)"
     case .signaled(let signal):
       worker.end < .now
-        ? "its grader had not ended after \(patience.components.seconds / 60) minutes, and was stopped"
-        : "its grader was ended by signal \(signal)"
+        ? "its grader did not finish within \(patience.components.seconds / 60) minutes, and was "
+          + "stopped"
+        : "its grader was killed by signal \(signal)"
     }
   }
 }

@@ -43,7 +43,7 @@ public struct GradingBench: Sendable {
       at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o755])
     // Its name can be foretold, and what lies in it is run.
     guard Self.lastUse(ofOwn: folder) != nil else {
-      throw LabError("\(folder.path) belongs to somebody else. Remove it, and grade again")
+      throw LabError("\(folder.path) belongs to another user. Remove it, and grade again")
     }
     try alone {
       removeLeftovers()

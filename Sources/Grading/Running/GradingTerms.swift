@@ -41,7 +41,7 @@ public struct GradingTerms: Sendable {
         suiteVersion: try Self.suiteVersion.get() + (searchesAllSeeds ? Self.searchMark : ""),
         isSandboxed: isSandboxed),
       sandbox: isSandboxed
-        ? "bubblewrap, with a filter of system calls"
+        ? "bubblewrap, with a system call filter"
         : (try? StudentUser.current()).map { "none, as user \($0.name)" } ?? "none",
       labVersion: CourseVersion.lab, labKitVersion: "\(CourseVersion.labKit)",
       stages: suite.stages.map {

@@ -25,7 +25,8 @@ package struct GradebookScreen {
   package func showClass() throws {
     guard !grades.rows.isEmpty else {
       return Screen.say(
-        "There is nobody in this gradebook yet. Type: lab grade submissions/ --week \(open.exampleWeek)\(option)"
+        "This gradebook has no students yet. Run: lab grade submissions/ --week "
+          + "\(open.exampleWeek)\(option)"
       )
     }
     let points = 9
@@ -71,8 +72,8 @@ package struct GradebookScreen {
           errors > 0 ? "\(errors) ended with an error in lab" : nil,
         ].compactMap { $0 }
         lines.append(
-          "\(week.week): \(words.joined(separator: ", ")). "
-            + "Type: lab grade submissions/ --week \(week.week)\(option)")
+          "\(week.week): \(words.joined(separator: ", ")). Run: lab grade submissions/ --week "
+            + "\(week.week)\(option)")
       }
     }
     for rejudging in try open.gradebook.openRejudgings() {
@@ -82,8 +83,8 @@ package struct GradebookScreen {
     }
     if lines.isEmpty {
       lines.append(
-        "Next: lab gradebook\(option) STUDENT tells every reason, "
-          + "--week \(open.exampleWeek) what was not passed, --help the rest.")
+        "Next: lab gradebook\(option) STUDENT explains a student's grade, --week \(open.exampleWeek) "
+          + "lists failed scenarios, and --help shows all commands.")
     }
     Screen.say()
     for line in lines { Screen.say(line) }
@@ -98,7 +99,7 @@ package struct GradebookScreen {
     sayWeek(index)
     guard !statistics.lines.isEmpty else {
       return Screen.say(
-        "Nothing is graded in \(week.week). Type: lab grade submissions/ --week \(week.week)\(option)")
+        "Nothing is graded in \(week.week). Run: lab grade submissions/ --week \(week.week)\(option)")
     }
     let failing = statistics.lines.filter { $0.failed > 0 }
     Screen.say()
@@ -112,15 +113,16 @@ package struct GradebookScreen {
     if !statistics.unjudged.isEmpty {
       Screen.say(
         Screen.harmlessLine(
-          "Without a scenario to judge: \(statistics.unjudged.joined(separator: " "))", columns: columns * 3))
+          "No scenario results for: \(statistics.unjudged.joined(separator: " "))", columns: columns * 3))
     }
     let first = failing.max { $0.failed < $1.failed }
     Screen.say()
     Screen.say(
       first.map {
-        "Not passed, the most frequent first. Who, and why: lab gradebook \($0.scenario)\(option)"
+        "Failed scenarios, most frequent first. See who failed and why: lab gradebook "
+          + "\($0.scenario)\(option)"
       }
-        ?? "Every scenario was passed by all who were graded.")
+        ?? "All graded students passed every scenario.")
   }
 
   package func showScenario(_ name: String, in week: CourseWeek) throws {
@@ -129,9 +131,9 @@ package struct GradebookScreen {
     guard let scenario = known.first(where: { $0.lowercased() == name.lowercased() }) else {
       let near = NearestName.of(name, among: known.sorted())
       throw UsageError(
-        "nobody was graded with a scenario \"\(name)\"."
+        "no student has a result for the scenario \"\(name)\"."
           + (near.map { " Did you mean: lab gradebook \($0)\(option)" }
-            ?? " Those there are: lab gradebook --week \(week.week)\(option)"))
+            ?? " To list them: lab gradebook --week \(week.week)\(option)"))
     }
     var passed = 0
     var lines: [String] = []

@@ -20,9 +20,9 @@ public struct EntryPoint: Sendable, Equatable, CustomStringConvertible {
 
   public var description: String {
     switch kind {
-    case .attribute: "\(file):\(line): @main. Take the attribute away"
+    case .attribute: "\(file):\(line): @main. Remove the attribute"
     case .topLevelCode:
-      "\(file):\(line): top-level code, which a main.swift holds. Give the file another name"
+      "\(file):\(line): a main.swift file is compiled as top-level code. Rename the file"
     }
   }
 

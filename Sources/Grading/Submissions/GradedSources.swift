@@ -79,10 +79,10 @@ public struct DroppedFile: Sendable, Equatable {
     public var description: String {
       switch self {
       case .manifest: "the course's own package manifest is used"
-      case .tests: "tests are yours alone"
+      case .tests: "your own tests are not graded"
       case .entryPoint: "the course's own program is used"
       case .otherTarget: "not in a module of the week"
-      case .notSwift: "no Swift code"
+      case .notSwift: "not Swift code"
       case .outsideWeek: "not in the week's folder"
       case .notRegular(let kind): "\(kind.words)"
       }

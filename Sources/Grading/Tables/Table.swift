@@ -40,7 +40,8 @@ struct Table {
     }
     guard !file.starts(with: [0xD0, 0xCF, 0x11, 0xE0]) else {
       throw Problem(
-        line: nil, reason: "it is an .xls file or has a password. Save it as .xlsx or CSV, without one")
+        line: nil, reason: "it is an .xls file or has a password. Save it as .xlsx or CSV, without a password"
+      )
     }
     let decoded = try DecodedText(file)
     guard decoded.text.first(where: { !$0.isWhitespace }) != "<" else {

@@ -52,7 +52,7 @@ public struct AttemptFile: Sendable, Equatable, Codable {
     }
     guard let version = try? JSONDecoder().decode(Version.self, from: data) else {
       throw GradebookError.refused(
-        "\(name) is no file of an attempt, or is damaged; grade its submission again.")
+        "\(name) is not an attempt file, or is damaged; grade its submission again.")
     }
     guard version.schema <= Self.schema else {
       throw GradebookError.refused("\(name) was written by a newer lab. Install the newer lab.")

@@ -47,7 +47,7 @@ extension Gradebook {
         let sql = "SELECT EXISTS (SELECT 1 FROM rejudging WHERE id = ?)"
         guard try Bool.fetchOne(database, sql: sql, arguments: [rejudging]) == true else {
           throw GradebookError.refused(
-            "\(file.name) belongs to a rejudging that this gradebook does not know.")
+            "\(file.name) belongs to a rejudging that is not in this gradebook.")
         }
       }
       var students: Set<String> = []

@@ -45,7 +45,8 @@ extension Gradebook {
   private func end(_ rejudging: Rejudging, isApplied: Bool, reason: String) throws {
     try write { database in
       guard try Self.openRejudgings(in: database).contains(where: { $0.id == rejudging.id }) else {
-        throw GradebookError.refused("the rejudging \(rejudging.id.prefix(8)) was applied or dropped before.")
+        throw GradebookError.refused(
+          "the rejudging \(rejudging.id.prefix(8)) was already applied or dropped.")
       }
       let change = try log(
         isApplied ? .applied : .dropped, week: rejudging.week, "rejudging \(rejudging.id.prefix(8))",

@@ -93,7 +93,7 @@ public struct Gradebook: Sendable {
     let tables = try Int.fetchOne(
       database, sql: "SELECT COUNT(*) FROM sqlite_master WHERE tbl_name <> 'grdb_migrations'")
     guard try tables == 0 || database.viewExists("countingAttempt") else {
-      throw GradebookError.refused("\(file) is a database, but no gradebook. Name another file.")
+      throw GradebookError.refused("\(file) is a database, but not a gradebook. Name another file.")
     }
   }
 
@@ -124,7 +124,7 @@ public struct Gradebook: Sendable {
     try read { database in
       let words = try String.fetchAll(database, sql: "PRAGMA integrity_check")
       let orphans = try Row.fetchAll(database, sql: "PRAGMA foreign_key_check").map {
-        "a row of \($0[0] as String) refers to one of \($0[2] as String) that is not there"
+        "a row of \($0[0] as String) refers to a missing row of \($0[2] as String)"
       }
       return (words == ["ok"] ? [] : words) + orphans
     }

@@ -15,20 +15,21 @@ public enum GradebookError: Error, Sendable, Equatable, CustomStringConvertible 
   public var description: String {
     switch self {
     case .missing(let file):
-      "there is no gradebook \(file). Stand in the folder that has it, or name it with --gradebook; "
-        + "lab grade makes one."
+      "there is no gradebook \(file). Change to the folder that contains it, or pass its path with "
+        + "--gradebook; lab grade creates one."
     case .damaged(let file):
-      "the gradebook \(file) is damaged, or is none, and was left as it is. Put a copy of it in its place; "
-        + "what it still holds can be saved with: sqlite3 FILE .recover"
+      "the gradebook \(file) is damaged or is not a gradebook, and was left unchanged. Restore it "
+        + "from a backup, or recover its remaining data with: sqlite3 FILE .recover"
     case .readOnly(let file):
-      "the gradebook \(file) cannot be written. Make the file and its folder writable for you."
+      "the gradebook \(file) cannot be written. Make the file and its folder writable by your user."
     case .newer(let file):
-      "the gradebook \(file) was made by a newer lab and was left as it is. Install the newer lab."
+      "the gradebook \(file) was created by a newer lab and was left unchanged. Install the newer "
+        + "lab."
     case .busy(let file):
-      "the gradebook \(file) is held by another program. End it, or try again."
+      "the gradebook \(file) is locked by another program. Close that program, or try again."
     case .full(let file):
-      "there is no room to write the gradebook \(file). What was recorded before is safe; "
-        + "make room on its disk and type the same command again."
+      "there is not enough disk space to write the gradebook \(file). What was recorded before is "
+        + "safe; free some space and run the same command again."
     case .unreachable(let file, let reason):
       "the gradebook \(file) cannot be used: \(reason)"
     case .refused(let words): words

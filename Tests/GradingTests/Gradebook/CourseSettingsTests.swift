@@ -59,7 +59,7 @@ struct CourseSettingsTests {
       ("weeks:\n  week1:\n    du: 2026-10-05", 3, "Did you mean: due"),
       ("weeks:\n  week1:\n    due: 2026-02-30", 3, "2026-10-05 23:59"),
       ("weeks:\n  wek1:\n    due: 2026-02-20", 2, "Did you mean: week1"),
-      ("weeks:\n  week1:\n    free_days: 3", 3, "here can be no key"),
+      ("weeks:\n  week1:\n    free_days: 3", 3, "this section does not allow the key"),
       ("due: 2026-10-05", 1, "under \"weeks:\""),
       ("\n\ntime_zone: Asia/Soul", 3, "Asia/Seoul"),
       ("hard_stop: 7", 1, "3 days"), ("grace: soon", 1, "30 min"), ("percent_a_day: 101", 1, "0 to 100"),

@@ -58,7 +58,7 @@ struct TypedSettingsTests {
       "2026-12-20T23:59+09:00", "03/04/2027",
       ":7: due: \"03/04/2027\" is ambiguous: it can mean March 4 or 3 April"
     ),
-    ("2026-12-20T23:59+09:00", "12/20 23:59", "no year"), ("Asia/Seoul", "CST", "is ambiguous"),
+    ("2026-12-20T23:59+09:00", "12/20 23:59", "four-digit year"), ("Asia/Seoul", "CST", "is ambiguous"),
     ("day: 10", "day: 0.1", "Write 10% or 0.1%"),
     ("Raft lab", "Lab 1: Raft", "Write: title: \"Lab 1: Raft\""),
   ])

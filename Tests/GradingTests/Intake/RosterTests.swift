@@ -78,7 +78,7 @@ struct RosterTests {
     #expect(
       roster.remarks == [
         "r: it is not UTF-8, and was read as Windows-1252 (Western European)",
-        "r: columns that are ignored: Major",
+        "r: ignored columns: Major",
       ])
   }
 
@@ -108,10 +108,10 @@ struct RosterTests {
     ("id,name,email,section\n1,Kim, Haneul,h@example.edu,A\n", "r:2: there are 5 cells under 4 headers"),
     ("id,name,email,section\n1,Kim, Haneul,h@example.edu,\n", "r:2: there are 5 cells under 4 headers"),
     ("", "r:1: no row names the columns"), ("1,Anna\n", "the first row has: 1, Anna"),
-    ("id,name\n", "there is no student in it"),
-    ("id,name\nab,a\n\nAB,b\n", "r:4: the id AB is in line 2 already"),
+    ("id,name\n", "it lists no students"),
+    ("id,name\nab,a\n\nAB,b\n", "r:4: the id AB already appears in line 2"),
     ("id,name\n,a\n", "r:2: there is no id"),
-    ("id,name\n../x,a\n", "cannot be a file's name"), ("<html><table>", "it is HTML"),
+    ("id,name\n../x,a\n", "cannot be used as a file name"), ("<html><table>", "it is HTML"),
     ("id,name\n1,\"a\nb\"\n2,\"c\n", "r:4: a quote is opened and never closed"),
   ])
   func `An error names the line and the cause`(text: String, message: String) {

@@ -12,6 +12,6 @@ struct ClassGraderTests {
     try grader.run(["600", "0", "0.1", "never"]) { told[$0] = $1 ?? "well" }
     #expect(told["600"]?.contains("was stopped") == true)
     #expect(told["0"] == "well" && told["0.1"] == "well")
-    #expect(told["never"] == "its grader left with 1")
+    #expect(told["never"] == "its grader exited with status 1")
   }
 }

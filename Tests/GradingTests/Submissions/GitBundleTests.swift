@@ -77,8 +77,8 @@ struct GitBundleTests {
   func incomplete() throws {
     #expect(
       throws: SubmissionRefusal.unsupported(
-        "is a bundle of the latest changes alone",
-        instead: "Make it with: git bundle create submission.bundle HEAD")
+        "is an incremental bundle without the full history",
+        instead: "Create it with: git bundle create submission.bundle HEAD")
     ) {
       try read("echo x > x; git add .; git commit -qm x; git bundle create -q a.bundle HEAD~1..HEAD")
     }

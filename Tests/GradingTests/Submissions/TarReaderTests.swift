@@ -124,7 +124,7 @@ struct TarReaderTests {
     let archive = HandMadeArchive.tar([Self.ordinary, Entry("b", "bb")])
     #expect(throws: SubmissionRefusal.self) { try read(Array(archive.prefix(length))) }
     let packed = Array(gzipped(archive))
-    #expect(throws: SubmissionRefusal.damaged("it ends in the middle")) { try read(packed.dropLast(5)) }
+    #expect(throws: SubmissionRefusal.damaged("it is truncated")) { try read(packed.dropLast(5)) }
   }
 
   @Test("a wrong checksum is refused, tar's and gzip's")
@@ -135,7 +135,7 @@ struct TarReaderTests {
     #expect(throws: SubmissionRefusal.damaged("a checksum in it is wrong")) { try read(archive) }
     var wrong = packed
     wrong[wrong.count - 6] ^= 1
-    #expect(throws: SubmissionRefusal.damaged("its compressed data or their checksum is wrong")) {
+    #expect(throws: SubmissionRefusal.damaged("its compressed data or checksum is corrupt")) {
       try read(wrong)
     }
   }
@@ -145,7 +145,7 @@ struct TarReaderTests {
     #expect(throws: SubmissionRefusal.tooLarge(most: 20_000_000)) {
       try read(HandMadeArchive.tar([Entry("a", "x", toldSize: 8_000_000_000)]))
     }
-    #expect(throws: SubmissionRefusal.damaged("it ends in the middle")) {
+    #expect(throws: SubmissionRefusal.damaged("it is truncated")) {
       try read(HandMadeArchive.tar([Entry("a", "x", toldSize: 10_000)]))
     }
   }

@@ -62,15 +62,15 @@ struct ZipReaderTests {
 
     var refusal: SubmissionRefusal {
       switch self {
-      case .localSize, .name: .damaged("it says two different things of week1/Sources/Raft/Raft.swift")
-      case .bothSizesSmaller: .damaged("a file in it is larger than it says")
+      case .localSize, .name: .damaged("it has conflicting headers for week1/Sources/Raft/Raft.swift")
+      case .bothSizesSmaller: .damaged("a file in it is larger than its declared size")
       case .bothSizesLarger: .damaged("a size in it is wrong")
       case .hugeSize: .tooLarge(most: 20_000_000)
       case .checksum: .damaged("the checksum of week1/Sources/Raft/Raft.swift is wrong")
       case .encrypted: .unsupported("is encrypted", instead: "Pack it without a password")
       case .zip64: .damaged("a size in it is missing")
       case .method:
-        .unsupported("is compressed in a rare way (method 14)", instead: "Pack it as an ordinary zip")
+        .unsupported("uses an unsupported compression method (14)", instead: "Pack it as an ordinary zip")
       }
     }
   }

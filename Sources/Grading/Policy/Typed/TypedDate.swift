@@ -111,7 +111,7 @@ public enum TypedDate {
     guard let yearIndex = numbers.firstIndex(where: { $0.count == 4 }), let year = Int(numbers[yearIndex])
     else {
       guard numbers.count + (month == nil ? 0 : 1) >= 2 else { throw notDate }
-      throw TypingProblem("has no year of four digits. Write it like this: 2026-10-05 23:59")
+      throw TypingProblem("needs a four-digit year. Write it like this: 2026-10-05 23:59")
     }
     numbers.remove(at: yearIndex)
     let others = numbers.compactMap { $0.count <= 2 ? Int($0) : nil }

@@ -29,7 +29,7 @@ struct GitBundle {
     // An empty line ends the header.
     guard let end = header.indices.dropFirst().first(where: { header[$0] == 10 && header[$0 - 1] == 10 })
     else {
-      throw .damaged("it ends in the middle")
+      throw .damaged("it is truncated")
     }
     packStart = end + 1
     commit = try Self.commit(inHeader: String(decoding: header[..<end], as: UTF8.self))
@@ -44,8 +44,8 @@ struct GitBundle {
       if line.hasPrefix("@") { continue }
       guard !line.hasPrefix("-") else {
         throw .unsupported(
-          "is a bundle of the latest changes alone",
-          instead: "Make it with: git bundle create submission.bundle HEAD")
+          "is an incremental bundle without the full history",
+          instead: "Create it with: git bundle create submission.bundle HEAD")
       }
       let words = line.split(separator: " ", maxSplits: 1)
       guard words.count == 2, words[0].allSatisfy({ $0.isHexDigit }), [40, 64].contains(words[0].count) else {
@@ -57,8 +57,8 @@ struct GitBundle {
     let named = heads["HEAD"] ?? heads["refs/heads/main"] ?? heads["refs/heads/master"]
     guard let commit = named ?? (branches.count == 1 ? branches.values.first : nil) else {
       throw .unsupported(
-        "is a bundle that does not say which branch counts",
-        instead: "Make it with: git bundle create submission.bundle HEAD")
+        "is a bundle that does not say which branch to grade",
+        instead: "Create it with: git bundle create submission.bundle HEAD")
     }
     return commit
   }
@@ -76,7 +76,7 @@ struct GitBundle {
       tool = try BoundedTool(
         in: folder, isSandboxed: isSandboxed, processorSeconds: limits.bundleSeconds,
         fileBytes: 2 * limits.bundleBytes)
-    } catch { throw .unreadable(reason: "no folder for git can be made in \(folder.path)") }
+    } catch { throw .unreadable(reason: "a working folder for git cannot be created in \(folder.path)") }
     let repository = tool.path + "/repository"
     let end = SuspendingClock.now + .seconds(4 * limits.bundleSeconds)
     let format = commit.count == 64 ? ["--object-format=sha256"] : []
@@ -126,7 +126,7 @@ struct GitBundle {
           guard entries.count <= limits.entries else { throw .tooManyEntries(most: limits.entries) }
         }
         line += piece.element
-        guard line.count <= Self.mostHeaderBytes else { throw .damaged("a name in it is endless") }
+        guard line.count <= Self.mostHeaderBytes else { throw .damaged("a name in it is too long") }
       }
     }
   }
@@ -156,7 +156,7 @@ struct GitBundle {
     else { throw .damaged("\(entry.name.path) is not in it") }
     var content = [UInt8](repeating: 0, count: entry.size + 1)
     guard try stream.fill(&content, count: content.count) == content.count else {
-      throw .damaged("it ends in the middle")
+      throw .damaged("it is truncated")
     }
     guard isKept else { return }
     try intake.append(content.dropLast())
@@ -200,7 +200,8 @@ struct GitBundle {
     switch git.end(isDone: true) {
     case 0: break
     case 127:
-      throw .unreadable(reason: "git and prlimit are needed for it. Install the packages git and util-linux")
+      throw .unreadable(
+        reason: "git and prlimit are needed to read it. Install the packages git and util-linux")
     default: throw .damaged("git cannot read it")
     }
   }
@@ -220,6 +221,6 @@ private final class TimedStream: ByteStream {
     while SuspendingClock.now < end {
       if stream.file.isReadable(withinMilliseconds: 100) { return try stream.read(into: &buffer, part) }
     }
-    throw .unreadable(reason: "git took too long for it")
+    throw .unreadable(reason: "git took too long to read it")
   }
 }

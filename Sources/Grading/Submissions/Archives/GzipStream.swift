@@ -21,7 +21,7 @@ final class GzipStream: ByteStream {
         filled = try source.read(into: &input, input.indices)
         taken = 0
         if filled == 0 {
-          guard isBetweenMembers else { throw .damaged("it ends in the middle") }
+          guard isBetweenMembers else { throw .damaged("it is truncated") }
           return 0
         }
       }
@@ -33,7 +33,7 @@ final class GzipStream: ByteStream {
         isBetweenMembers = false
       }
       guard let step = inflater.inflate(input, taken..<filled, into: &buffer, part) else {
-        throw .damaged("its compressed data or their checksum is wrong")
+        throw .damaged("its compressed data or checksum is corrupt")
       }
       taken += step.taken
       packedBytes += step.taken

@@ -27,7 +27,7 @@ final class Inflater {
     state.initialize(to: z_stream())
     let status = inflateInit2_(state, format.rawValue, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
     // It fails for want of memory alone, or where another zlib is installed than the one built against.
-    precondition(status == Z_OK, "zlib does not start: \(status)")
+    precondition(status == Z_OK, "zlib failed to initialize: \(status)")
   }
 
   deinit {

@@ -22,7 +22,7 @@ struct TarReader {
   /// False at the end of the archive.
   private mutating func readEntry(into intake: inout SubmissionIntake) throws(SubmissionRefusal) -> Bool {
     guard try stream.fill(&block, count: block.count) == block.count else {
-      throw .damaged("it ends in the middle")
+      throw .damaged("it is truncated")
     }
     if block.allSatisfy({ $0 == 0 }) { return false }
     try checkHeader()
@@ -38,7 +38,8 @@ struct TarReader {
       // Where a link leads, and what is said of all files, does not matter here.
       try skip(size)
     case UInt8(ascii: "S"), UInt8(ascii: "M"):
-      throw .unsupported("has a file in pieces", instead: "Pack it without --sparse and --multi-volume")
+      throw .unsupported(
+        "contains a sparse or multi-volume file", instead: "Pack it without --sparse and --multi-volume")
     default:
       let name = try EntryName(longName ?? ustarName())
       longName = nil
@@ -81,7 +82,7 @@ struct TarReader {
     while left > 0 {
       // Whole blocks, so that the next header begins where the next read does.
       let wanted = min(buffer.count, (left + 511) / 512 * 512)
-      guard try stream.fill(&buffer, count: wanted) == wanted else { throw .damaged("it ends in the middle") }
+      guard try stream.fill(&buffer, count: wanted) == wanted else { throw .damaged("it is truncated") }
       try body(buffer.prefix(min(left, wanted)))
       left -= min(left, wanted)
     }
@@ -114,7 +115,7 @@ struct TarReader {
     var result = 0
     if bytes.first == 0x80 {
       for byte in bytes.dropFirst() {
-        guard result < 1 << 54 else { throw .damaged("a size in it is impossible") }
+        guard result < 1 << 54 else { throw .damaged("a size in it is invalid") }
         result = result << 8 | Int(byte)
       }
       return result
@@ -123,7 +124,7 @@ struct TarReader {
     for byte in bytes.drop(while: { $0 == UInt8(ascii: " ") }) {
       guard byte != 0 && byte != UInt8(ascii: " ") else { break }
       guard (UInt8(ascii: "0")...UInt8(ascii: "7")).contains(byte) else {
-        throw .damaged("a size in it is no number")
+        throw .damaged("a size in it is not a number")
       }
       result = result << 3 | Int(byte - UInt8(ascii: "0"))
     }
@@ -153,11 +154,11 @@ struct TarReader {
       case "path": longName = Array(value)
       case "size":
         guard let size = Int(String(decoding: value, as: UTF8.self)), (0..<1 << 54).contains(size) else {
-          throw .damaged("a size in it is impossible")
+          throw .damaged("a size in it is invalid")
         }
         longSize = size
       case let key where key.hasPrefix("GNU.sparse"):
-        throw .unsupported("has a file in pieces", instead: "Pack it without --sparse")
+        throw .unsupported("contains a sparse or multi-volume file", instead: "Pack it without --sparse")
       default: break
       }
     }

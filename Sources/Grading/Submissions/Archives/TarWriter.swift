@@ -56,7 +56,7 @@ package func gzipped(_ bytes: [UInt8]) -> Data {
   var state = z_stream()
   let status = deflateInit2_(
     &state, 9, Z_DEFLATED, 31, 8, Z_DEFAULT_STRATEGY, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
-  precondition(status == Z_OK, "zlib does not start: \(status)")
+  precondition(status == Z_OK, "zlib failed to initialize: \(status)")
   defer { deflateEnd(&state) }
   var input = bytes
   var output = Data(count: Int(deflateBound(&state, UInt(bytes.count))))
@@ -68,7 +68,7 @@ package func gzipped(_ bytes: [UInt8]) -> Data {
       state.avail_out = UInt32(output.count)
       // The bound says that there is room for all of it.
       let status = deflate(&state, Z_FINISH)
-      precondition(status == Z_STREAM_END, "zlib does not end: \(status)")
+      precondition(status == Z_STREAM_END, "zlib failed to finish compressing: \(status)")
       return output.count - Int(state.avail_out)
     }
   }

@@ -42,7 +42,7 @@ struct ZipReader {
     let end = try endOfDirectory()
     let (count, length, start) = (end.count, end.length, end.start)
     guard end.isSingleFile else {
-      throw .unsupported("is a part of a zip in several files", instead: "Pack it as one")
+      throw .unsupported("is one part of a split zip archive", instead: "Pack it as a single zip file")
     }
     guard count <= most else { throw .tooManyEntries(most: most) }
     guard start + length == end.offset, length <= Self.mostDirectoryBytes else {
@@ -100,7 +100,7 @@ struct ZipReader {
         isSingleFile: tail.number(at: place + 4, bytes: 4) == 0
           && tail.number(at: place + 8, bytes: 2) == count)
     }
-    throw .damaged("it ends in the middle")
+    throw .damaged("it is truncated")
   }
 
   private func zip64End(at offset: Int) throws(SubmissionRefusal) -> DirectoryEnd {
@@ -127,10 +127,10 @@ struct ZipReader {
       throw .unsupported("is encrypted", instead: "Pack it without a password")
     }
     guard try intake.begin(name, kind, size: entry.size) else { return }
-    guard !name.namesFolder else { throw .damaged("\(name.path) is a file and a folder") }
+    guard !name.namesFolder else { throw .damaged("\(name.path) is both a file and a folder") }
     guard entry.method == 0 || entry.method == 8 else {
       throw .unsupported(
-        "is compressed in a rare way (method \(entry.method))", instead: "Pack it as an ordinary zip")
+        "uses an unsupported compression method (\(entry.method))", instead: "Pack it as an ordinary zip")
     }
     try intake.limits.check(unpacked: entry.size, from: entry.packedSize)
     // What cannot be made smaller grows by a few bytes; all of it is read at once.
@@ -168,7 +168,7 @@ struct ZipReader {
     let isSame = numbers.allSatisfy { own, expected in own == expected || (entry.hasDescriptor && own == 0) }
     guard isSame, ownName == entry.name, header.number(at: 8, bytes: 2) == entry.method,
       (header.number(at: 6, bytes: 2) ^ entry.flags) & 1 == 0
-    else { throw .damaged("it says two different things of \(name.path)") }
+    else { throw .damaged("it has conflicting headers for \(name.path)") }
     return start..<start + entry.packedSize
   }
 
@@ -195,15 +195,15 @@ struct ZipReader {
     var checksum: UInt = 0
     while true {
       guard let step = inflater.inflate(input, taken..<input.count, into: &output, output.indices) else {
-        throw .damaged("its compressed data are wrong")
+        throw .damaged("its compressed data is corrupt")
       }
       taken += step.taken
       given += step.given
-      guard given <= entry.size else { throw .damaged("a file in it is larger than it says") }
+      guard given <= entry.size else { throw .damaged("a file in it is larger than its declared size") }
       try intake.append(output[..<step.given])
       checksum = crc32(checksum, output, UInt32(step.given))
       if step.isAtEnd { break }
-      guard step.taken > 0 || step.given > 0 else { throw .damaged("a file in it ends in the middle") }
+      guard step.taken > 0 || step.given > 0 else { throw .damaged("a file in it is truncated") }
     }
     guard given == entry.size, taken == input.count else { throw .damaged("a size in it is wrong") }
     return Int(checksum)
@@ -224,7 +224,7 @@ struct ZipReader {
     /// An eight-byte number, small enough that sums of such numbers cannot overflow.
     func longNumber(at place: Int) throws(SubmissionRefusal) -> Int {
       let value = number(at: place, bytes: 8)
-      guard (0..<1 << 54).contains(value) else { throw .damaged("a size in it is impossible") }
+      guard (0..<1 << 54).contains(value) else { throw .damaged("a size in it is invalid") }
       return value
     }
 
@@ -247,14 +247,14 @@ struct ZipReader {
   }
 
   private func bytes(_ range: Range<Int>) throws(SubmissionRefusal) -> Fields {
-    guard range.upperBound <= size else { throw .damaged("it ends in the middle") }
+    guard range.upperBound <= size else { throw .damaged("it is truncated") }
     var bytes = [UInt8](repeating: 0, count: range.count)
     var filled = 0
     while filled < bytes.count {
       let count = try SubmissionRefusal.reading {
         try file.read(into: &bytes, filled..<range.count, at: range.lowerBound + filled)
       }
-      guard count > 0 else { throw .damaged("it ends in the middle") }
+      guard count > 0 else { throw .damaged("it is truncated") }
       filled += count
     }
     return Fields(bytes: bytes, offset: range.lowerBound)

@@ -31,28 +31,30 @@ struct EntryName {
     // What follows a hidden part is never shown or written, so it may hold any character.
     let visible = text.split(separator: "/").prefix { $0 == "." || !Self.isHidden($0) }
     guard visible.joined().unicodeScalars.allSatisfy({ !$0.isTreacherous }) else {
-      throw refuse("control characters are not taken in names")
+      throw refuse("control characters are not allowed in names")
     }
     // Dropbox and others write an entry "/" for the archive's own folder.
-    guard text == "/" || !text.hasPrefix("/") else { throw refuse("it leads out of the submission's folder") }
-    guard !text.contains("\\") else { throw refuse("backslashes are not taken in names") }
+    guard text == "/" || !text.hasPrefix("/") else {
+      throw refuse("it points outside the submission's folder")
+    }
+    guard !text.contains("\\") else { throw refuse("backslashes are not allowed in names") }
     parts = text.split(separator: "/").filter { $0 != "." }.map(String.init)
     namesFolder = text.hasSuffix("/")
-    guard !parts.contains("..") else { throw refuse("it leads out of the submission's folder") }
+    guard !parts.contains("..") else { throw refuse("it points outside the submission's folder") }
     if let first = parts.first, first.count == 2, first.hasSuffix(":") {
-      throw refuse("it leads out of the submission's folder")
+      throw refuse("it points outside the submission's folder")
     }
   }
 
   /// Throws if the name is too long to be written to a disk, or lies too deep.
   func checkLength() throws(SubmissionRefusal) {
     guard parts.count <= Self.mostParts else {
-      throw .unsafeName(String(path.prefix(60)) + "…", reason: "its folders are nested too deep")
+      throw .unsafeName(String(path.prefix(60)) + "…", reason: "its folders are nested too deeply")
     }
     guard path.utf8.count <= Self.mostPathBytes, parts.allSatisfy({ $0.utf8.count <= Self.mostPartBytes })
     else {
       throw .unsafeName(
-        String(path.prefix(60)) + "…", reason: "names of up to \(Self.mostPartBytes) bytes are taken")
+        String(path.prefix(60)) + "…", reason: "a name can have at most \(Self.mostPartBytes) bytes")
     }
   }
 

@@ -29,7 +29,7 @@ struct FolderReader {
         try read(entry, at: name.path + "/", into: &intake)
       } else {
         guard let opened = try? entry.status(), EntryKind(mode: opened.mode) == .file else {
-          throw .unreadable(reason: "\(name.path) changes while it is read")
+          throw .unreadable(reason: "\(name.path) changed while it was being read")
         }
         try readFile(entry, into: &intake)
       }

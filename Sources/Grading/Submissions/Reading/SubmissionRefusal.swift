@@ -48,35 +48,37 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, CustomStringConvertib
     switch self {
     case .unreadable(let reason): "cannot be read: \(reason)"
     case .unknownFormat(let format):
-      "is \(format ?? "no archive"); a folder, .tar.gz, .tar, .zip or a git bundle is taken"
+      "is \(format ?? "not an archive"); submit a folder, .tar.gz, .tar, .zip or a git bundle"
     case .damaged(let what): "is damaged: \(what). Pack it again"
     case .unsupported(let what, let instead): "\(what). \(instead)"
-    case .tooManyFiles(let most): "holds more than \(most.grouped) files. Hand in the sources alone"
-    case .tooManyEntries(let most): "has more than \(most.grouped) entries. Hand in the sources alone"
-    case .tooLarge(let most): "holds more than \(most.megabytes). Hand in the sources alone"
+    case .tooManyFiles(let most): "contains more than \(most.grouped) files. Submit only the source files"
+    case .tooManyEntries(let most): "has more than \(most.grouped) entries. Submit only the source files"
+    case .tooLarge(let most): "contains more than \(most.megabytes). Submit only the source files"
     case .unpacksTooLarge(let most):
-      "unpacks to more than \(most.megabytes). Hand in the sources alone, without .build"
+      "unpacks to more than \(most.megabytes). Submit only the source files, without .build"
     case .compressedTooMuch(let most):
-      "unpacks to more than \(most) times its size, which no source code does"
+      "unpacks to more than \(most) times its size, which is too much for source code"
     case .unsafeName(let name, let reason): "has a file named \"\(name)\": \(reason)"
     case .sameName(let first, let second):
       first == second && first.utf8.elementsEqual(second.utf8)
         ? "has \"\(first)\" twice"
-        : "has \"\(first)\" and \"\(second)\", which are one file on some systems. Rename one"
+        : "has \"\(first)\" and \"\(second)\", which are the same file on some file systems. Rename one"
     case .notRegular(let path, let kind):
-      "has \(kind.words) where a source file is expected: \(path). Put the file itself there"
+      "has \(kind.words) where a source file is expected: \(path). Replace it with a regular file"
     case .noSources(let expected, let archive):
       "has no Swift file in \(expected.joined(separator: " or ")). "
-        + (archive.map { "It holds an archive, \($0): hand in that one itself" }
-          ?? "Hand in the week's folder, or what lab submit packs")
+        + (archive.map { "It contains the archive \($0). Submit that archive directly" }
+          ?? "Submit the week's folder, or the archive that lab submit creates")
     case .severalCopies(let folders):
-      "\(Self.severalCopiesMark) \(folders.count) times: \(folders.joined(separator: ", ")). Leave the one that counts"
+      "\(Self.severalCopiesMark) \(folders.count) times: \(folders.joined(separator: ", ")). Keep "
+        + "only the copy to be graded"
     case .entryPoints(let places):
-      "has code that would be a program of its own, where a module of the week's is expected:\n"
+      "defines a program entry point, which is not allowed in the week's modules:\n"
         + places.map { "  \($0)" }.joined(separator: "\n")
     case .otherWeek(let week, let expected): "is a submission for \(week), not for \(expected)"
-    case .tooManyArchives(let most): "holds more than \(most) archives. Hand in only the one from lab submit"
-    case .inArchive(let name, let refusal): "holds \(name), which \(refusal)"
+    case .tooManyArchives(let most):
+      "contains more than \(most) archives. Submit only the one from lab submit"
+    case .inArchive(let name, let refusal): "contains \(name), which \(refusal)"
     }
   }
 }
@@ -93,7 +95,7 @@ public enum EntryKind: Sendable, Equatable {
     case .hardLink: "a hard link"
     case .device: "a device"
     case .pipe: "a named pipe"
-    case .other: "something that is no file"
+    case .other: "a special file"
     }
   }
 }
