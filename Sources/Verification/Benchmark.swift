@@ -15,22 +15,23 @@ package enum Benchmark {
 
     let operations = runs * commands
     Screen.say(
-      "5 nodes, 20 commands a second, logs of 0 to \(commands) entries, "
-        + "\(Self.ratio(together.persists, operations)) persists a command; optimised build")
+      "5 nodes, 20 commands per second, logs of 0 to \(commands) entries, "
+        + "\(Self.ratio(together.persists, operations)) persists per command; optimised build")
     let both = together.programProcessorSeconds + together.labProcessorSeconds
     Self.row(
       "engine", together.calls, per: together.programProcessorSeconds,
-      "handler calls a second of the program's processor time, full trace, \(together.calls) calls")
+      "handler calls per second of the program's processor time, full trace, \(together.calls) "
+        + "calls")
     Self.row(
       "lab test", together.calls, per: both,
-      "calls a second of both processes' processor time, every property judged; "
-        + "\(Int(Double(together.virtualMilliseconds) / 1_000 / both)) virtual seconds a second")
+      "calls per second of both processes' processor time, every property checked; "
+        + "\(Int(Double(together.virtualMilliseconds) / 1_000 / both)) virtual seconds per second")
     Self.row(
-      "apart", apart.calls, per: apart.wallSeconds, "calls a second of wall time, \(apart.calls) calls")
+      "apart", apart.calls, per: apart.wallSeconds, "calls per second of wall time, \(apart.calls) calls")
     Self.row(
       "echo", apart.echoes, per: apart.echoSeconds,
-      "exchanges a second of wall time, frames of \(apart.frameBytes / max(1, apart.frames)) bytes, "
-        + "by turns with the runs apart")
+      "round trips per second of wall time, frames of \(apart.frameBytes / max(1, apart.frames)) "
+        + "bytes, interleaved with the process-per-node runs")
     let wall = Double(apart.calls) / apart.wallSeconds / (Double(apart.echoes) / apart.echoSeconds)
     let processor =
       Double(apart.calls) / (apart.programProcessorSeconds + apart.labProcessorSeconds)

@@ -17,11 +17,12 @@ enum Canary {
       "0", "Canary", needs: [], hours: 0,
       scenarios: [
         Scenario(
-          "0.canary", "fails whatever the nodes do", points: 1, seeds: 2, program: program, clusterSizes: [3]
+          "0.canary", "always fails, to test that failures are reported", points: 1, seeds: 2,
+          program: program, clusterSizes: [3]
         ) { trial in
           trial.boot(trial.nodes)
           try trial.advance(milliseconds: 100)
-          throw Violation(property: property, section: "none", evidence: "it is there to fail")
+          throw Violation(property: property, section: "none", evidence: "this scenario fails on purpose")
         }
       ])
   }
@@ -52,13 +53,15 @@ enum Canary {
     try recorder.finish(&report)
 
     func require(_ holds: Bool, _ what: String) throws {
-      guard holds else { throw LabError("the canary lives: its failure did not reach \(what)") }
+      guard holds else {
+        throw LabError("the canary scenario always fails, but its failure did not reach \(what)")
+      }
     }
     try require(report.outcome == .failed && report.points == 0, "the verdict")
     try require(lines.count == 1 && lines[0].contains("✘"), "the screen")
     try require(report.outcome.exitCode == 1, "the exit code")
     let store = try ProgressStore(file: course.database)
-    try require(store.latestFailure()?.message.hasPrefix(property) == true, "the records of failures")
-    try require(store.recentRuns(limit: 1).first?.outcome == Outcome.failed.rawValue, "the records of runs")
+    try require(store.latestFailure()?.message.hasPrefix(property) == true, "the failure records")
+    try require(store.recentRuns(limit: 1).first?.outcome == Outcome.failed.rawValue, "the run records")
   }
 }

@@ -29,8 +29,9 @@ extension Verifier {
     let wall = Int((ContinuousClock.now - started) / .milliseconds(1))
     let total = rows.reduce(0) { $0 + $1.runs }
     Screen.say(
-      "\n\(total) runs of \(scenarios.count) scenarios, each in fresh processes, in \(Screen.seconds(wall)); "
-        + "left out: \(DeterminismSurvey.withoutFusedMultiplyAdd)")
+      "\n\(total) runs of \(scenarios.count) scenarios, each in fresh processes, in "
+        + "\(Screen.seconds(wall)); disabled for the runs without FMA: "
+        + "\(DeterminismSurvey.withoutFusedMultiplyAdd)")
     if rows.contains(where: { !$0.differing.isEmpty }) { throw VerificationFailure() }
   }
 }

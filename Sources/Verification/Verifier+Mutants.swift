@@ -39,10 +39,12 @@ extension Verifier {
       Screen.say(
         columns.map { Screen.pad($0, $1) }.joined(separator: " ") + " "
           + Self.property(found.catches.first?.result.message)
-          + (found.keepsPicture ? "" : "   ITS PICTURE IS OUT OF DATE"))
+          + (found.keepsPicture ? "" : "   ITS DIAGRAM IS OUT OF DATE"))
     }
     if stalePictures > 0 {
-      Screen.say("\n\(stalePictures) pictures are out of date: lab verify \(suite.week) --pictures --write")
+      Screen.say(
+        "\n\(stalePictures) diagrams are out of date. Update them with: lab verify \(suite.week) "
+          + "--pictures --write")
     }
     Screen.say(survivors == 0 ? "\nevery mutant is caught" : "\n\(survivors) mutants survive")
     if survivors + stalePictures > 0 { throw VerificationFailure() }
@@ -54,7 +56,7 @@ extension Verifier {
     guard let expected = try UnifiedPatch(file: patch).expectedCatcher else { return scenarios }
     let first = scenarios.filter { $0.id == expected }
     guard !first.isEmpty else {
-      throw LabError("\(patch.path) expects \(expected) to catch it, which is no scenario of its stages")
+      throw LabError("\(patch.path) expects \(expected) to catch it, but its stages have no such scenario")
     }
     return first + scenarios.filter { $0.id != expected }
   }
@@ -87,8 +89,9 @@ extension Verifier {
     let again = runner.replay(result.scenario, seed: seed, recorded: result.outcome)
     guard again.outcome != result.outcome || again.message != result.message else { return }
     throw LabError(
-      "\(result.scenario.id), seed \(Screen.seed(seed)): \(result.message ?? result.outcome.words)\n"
-        + "When the run is recorded it ends otherwise: \(again.message ?? again.outcome.words)")
+      "\(result.scenario.id), seed \(Screen.seed(seed)): "
+        + "\(result.message ?? result.outcome.words)\nReplaying the run with recording gives a "
+        + "different result: \(again.message ?? again.outcome.words)")
   }
 
   private static func medianAndMost(_ values: [Int], _ words: (Int) -> String) -> String {

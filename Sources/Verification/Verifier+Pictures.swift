@@ -22,14 +22,15 @@ extension Verifier {
       }
       guard write else {
         stale += 1
-        Screen.say("✘ \(name): " + (present == nil ? "has no picture" : "is another run now"))
+        Screen.say(
+          "✘ \(name): " + (present == nil ? "has no diagram" : "the diagram no longer matches the run"))
         continue
       }
       // The same run is kept as long as it shows the mistake.
-      let isKept = now != nil && now?.picture.facts.property == present?.trace.picture.facts.property
+      let isKept = now != nil && propertyID(now) == propertyID(present?.trace)
       guard let drawn = try isKept ? now : drawn(patch, stage, suite, runner) else {
         stale += 1
-        Screen.say("✘ \(name): no run of \(stage.id) breaks a promise")
+        Screen.say("✘ \(name): no run of \(stage.id) violates a property")
         continue
       }
       let week = try SolutionCourse.repository().appendingPathComponent("Labs/\(suite.folder)")
@@ -49,8 +50,11 @@ extension Verifier {
       let present = try MistakePicture.all(of: suite.stage(named: mistake.stage), in: suite)
         .first(where: { $0.number == mistake.number })
     else { return true }
-    return try redrawn(present.trace, suite, runner)?.picture.facts.property
-      == present.trace.picture.facts.property
+    return try propertyID(redrawn(present.trace, suite, runner)) == propertyID(present.trace)
+  }
+
+  private func propertyID(_ trace: FailureTrace?) -> String? {
+    trace.map { PropertyNames.of(week: $0.picture.facts.week).id(of: $0.picture.facts.property) }
   }
 
   /// The same run as it goes now; nil if there is no such scenario.

@@ -18,7 +18,8 @@ extension Verifier {
       guard let caught = try firstCatch(scenarios, runner)?.result else { return .unshrunk("survives") }
       guard let seed = caught.failingSeed else {
         return .unshrunk(
-          "\(Screen.pad(caught.scenario.id, 15)) fails over all seeds together: nothing to shrink")
+          "\(Screen.pad(caught.scenario.id, 15)) fails on the total over all seeds: no single run to "
+            + "shrink")
       }
       return try shrinking.withLock { try shrink(caught, seed, runner, suite) }
     } tell: { (patch, found: Shrinking) in
@@ -32,9 +33,9 @@ extension Verifier {
     }
     Screen.say()
     sayMedian("all", shares)
-    sayMedian("those with a fault", shares.filter { $0.run.after.eventsSinceFault > 0 })
+    sayMedian("runs with a fault", shares.filter { $0.run.after.eventsSinceFault > 0 })
     // What is demanded after certain faults is broken only in a run that has them, and waits for so long.
-    sayMedian("broken promises that always hold", shares.filter(\.run.result.isUnconditional))
+    sayMedian("invariant violations", shares.filter(\.run.result.isUnconditional))
   }
 
   private func shrink(_ caught: ScenarioResult, _ seed: UInt64, _ runner: SuiteRunner, _ suite: Suite) throws
@@ -83,8 +84,10 @@ extension Verifier {
     func median(_ values: [Int]) -> Int { values.sorted()[(values.count - 1) / 2] }
     Screen.say(
       "median of \(name), \(shares.count): \(median(shares.map(\.run.before.events))) events → "
-        + "\(median(shares.map(\.run.after.events))), \(median(shares.map(\.run.after.eventsSinceFault))) from the first "
-        + "fault on, \(median(shares.map(\.drawn))) drawn at first, in \(Screen.seconds(median(shares.map(\.milliseconds))))"
+        + "\(median(shares.map(\.run.after.events))), "
+        + "\(median(shares.map(\.run.after.eventsSinceFault))) since the first fault, "
+        + "\(median(shares.map(\.drawn))) in the initial diagram, in "
+        + "\(Screen.seconds(median(shares.map(\.milliseconds))))"
     )
   }
 

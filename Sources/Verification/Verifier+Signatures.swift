@@ -11,9 +11,9 @@ extension Verifier {
     var bugs = try PlantedBugs(in: folder)
     let missing = try bugs.missing(of: all)
     guard write, !missing.isEmpty else {
-      Screen.say("\(all.count - missing.count) of \(all.count) planted bugs have their signatures")
+      Screen.say("\(all.count - missing.count) of \(all.count) mutants have a failure signature")
       guard !missing.isEmpty else { return }
-      Screen.say("Find out how the others fail: lab verify \(suite.week) --signatures --write")
+      Screen.say("Record the missing signatures with: lab verify \(suite.week) --signatures --write")
       throw VerificationFailure()
     }
     if only == nil && shard == nil { bugs.keep(only: all) }

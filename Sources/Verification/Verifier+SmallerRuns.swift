@@ -8,7 +8,8 @@ extension Verifier {
   package func verifySmallerRuns(_ suite: Suite, _ base: UInt64) throws {
     let scenarios = try scenarios(for: nil, suite).filter(\.isShrunk)
     guard !scenarios.isEmpty else {
-      throw UsageError("no smaller run is looked for in \(scenarioNames.joined(separator: " "))")
+      throw UsageError(
+        "there is nothing to check: runs of \(scenarioNames.joined(separator: " ")) are never shrunk")
     }
     let program = try SwiftBuild(suite, in: SolutionCourse.make(suite), .release).build()
     let runner = SuiteRunner(program: program, baseSeed: base)
@@ -28,7 +29,7 @@ extension Verifier {
         Screen.say("✘ \(scenario.id), seed \(Screen.seed(seed)): \(result.message ?? "")")
       }
     }
-    Screen.say("\(failures) of \(count) smaller runs blame the solution")
+    Screen.say("\(failures) of \(count) shrunk runs fail on the solution")
     if failures > 0 { throw VerificationFailure() }
   }
 }

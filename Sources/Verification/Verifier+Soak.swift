@@ -25,7 +25,8 @@ extension Verifier {
     }
     guard !results.isEmpty else {
       throw UsageError(
-        "none of these designs is for \(scenarioNames.joined(separator: " ")): each patch names its stages")
+        "none of these variants covers \(scenarioNames.joined(separator: " ")): each patch lists the "
+          + "stages that it applies to")
     }
     let passed = results.count { $0.outcome == .passed }
     Screen.say("\n\(passed) of \(results.count) passed, in \(results.reduce(0) { $0 + $1.seedsRun }) runs")

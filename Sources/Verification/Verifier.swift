@@ -57,10 +57,11 @@ package struct Verifier {
     let found = try Course.sourceFiles(in: place).filter { $0.hasSuffix(".patch") }
     let named = found.filter { only.map($0.contains) ?? true }
     if let only, named.isEmpty {
-      throw LabError("no patch in \(place.path) has \"\(only)\" in its name; --only takes a part of one")
+      throw LabError(
+        "no patch in \(place.path) has \"\(only)\" in its name; --only takes part of a patch's name")
     }
     let chosen = shard?.part(of: named) ?? named
-    guard !chosen.isEmpty else { throw LabError("there are no such patches in \(place.path)") }
+    guard !chosen.isEmpty else { throw LabError("there are no matching patches in \(place.path)") }
     return chosen.map { place.appendingPathComponent($0) }
   }
 
@@ -70,7 +71,7 @@ package struct Verifier {
     guard let patch, let stages = try UnifiedPatch(file: patch).stages else { return asked }
     return try stages.flatMap { id in
       guard let stage = suite.stages.first(where: { $0.id == id }) else {
-        throw LabError("\(patch.path) is for stage \(id), and \(suite.week) has none of that name")
+        throw LabError("\(patch.path) is for stage \(id), but \(suite.week) has no such stage")
       }
       return stage.scenarios.filter { asked.map(\.id).contains($0.id) }
     }

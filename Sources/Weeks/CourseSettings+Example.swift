@@ -4,44 +4,44 @@ extension CourseSettings {
   /// Every key with what it means. Values are those that hold where a file says nothing, but for names and dates.
   // swift-format-ignore
   public static let example = """
-    # Settings of a course, for lab grade and lab gradebook. Keep this file as course.yaml
-    # beside gradebook.sqlite, and put in your own names, time zone and dates. A key that is left
-    # out has the value that stands here.
+    # Course settings for lab grade and lab gradebook. Save this file as course.yaml next to
+    # gradebook.sqlite, and fill in your own names, time zone and dates. Apart from those, the
+    # values shown here are the defaults.
 
     course: Distributed Systems     # the name on reports
-    time_zone: Europe/Berlin        # that of all dates here; UTC if left out
+    time_zone: Europe/Berlin        # the time zone of all dates in this file; UTC by default
 
-    # What follows holds in every week. Any of it may stand in a week, too, and holds there.
+    # These settings apply to every week. To override one for a week, repeat it under that week.
 
-    grace: 0                        # time after the due date in which nothing is lost: 15 min, 2 h
-    percent_a_day: 0                # part of the earned points that each late day costs once begun
-    hard_stop: never                # time after the due date when nothing counts any more: 7 days
+    grace: 0                        # time after the due date without a penalty: 15 min, 2 h
+    percent_a_day: 0                # percent of the earned points lost per started late day
+    hard_stop: never                # submissions later than this do not count, such as 7 days
     counts: latest                  # which of several submissions counts: latest, or best
-    bonus: yes                      # whether bonus points are added to the others
-    feedback: property              # what students are told of hidden runs: nothing (the points of
-                                    # each stage), property (which scenario broke which property),
-                                    # or full (all that the grader says)
-    pictures: yes                   # whether they get pictures of their own failing runs, once
-                                    # lab grade --release shows these; if not, seeds alone
+    bonus: yes                      # whether bonus points are added to the total
+    feedback: property              # what students see of hidden runs: nothing (only the points
+                                    # per stage), property (which scenario violated which
+                                    # property), or full (the grader's complete messages)
+    pictures: yes                   # whether students get diagrams of their failing runs after
+                                    # lab grade --release; with no, they get only the seeds
     teams: no                       # whether one submission may count for several students
     # seeds: 5                      # seeds per scenario, for a quick trial; leave it out to grade
                                     # with as many seeds as lab test runs
 
-    free_days: 0                    # late days that each student has over the whole course before
-                                    # any cost points; they are spent by themselves, week by week
+    free_days: 0                    # penalty-free late days per student for the whole course;
+                                    # they are used automatically, week by week
 
     weeks:
       week1:
-        due: 2026-10-05 23:59       # that minute is not late; without a due date nothing is
+        due: 2026-10-05 23:59       # this minute is still on time; no due date means never late
       week2:
         due: 2026-10-19 23:59
-        title: Key-value store      # its name in exports: that of the assignment there. In Canvas
-                                    # with its number, as Canvas writes it: Key-value store (4711)
+        title: Key-value store      # the assignment's name in exports. For Canvas, include its
+                                    # number as Canvas writes it: Key-value store (4711)
       week3:
         due: 2026-11-02 23:59
       week4:
         due: 2026-11-16 23:59
-        hard_stop: 3 days           # this week's own rule
+        hard_stop: 3 days           # overrides the course-wide setting for this week
 
     """
 }

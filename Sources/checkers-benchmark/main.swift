@@ -55,7 +55,7 @@ func measureRecorded(in folder: URL, rounds: Int) throws {
       files[index].times.append(time)
       for group in [String(files[index].name.prefix { $0 != "/" }), "all"] { sums[group, default: 0] += time }
       if word(verdict) != files[index].verdict {
-        print("wrong: \(files[index].name) is \(files[index].verdict)")
+        print("wrong: \(files[index].name) should be \(files[index].verdict)")
       }
     }
     for (group, sum) in sums { totals[group, default: []].append(sum) }

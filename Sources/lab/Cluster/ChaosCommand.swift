@@ -8,38 +8,40 @@ import Weeks
 struct ChaosCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "chaos",
-    abstract: "Let a monkey hurt your live cluster while clients use it, and judge what they saw.",
+    abstract: "Inject random faults into your live cluster under load, then check the client history.",
     discussion: """
-      It hurts the cluster that runs at --port (lab cluster up), or starts one for the time. The same seed gives the same \
-      faults at the same times.
+      Uses the cluster that is running at --port (see lab cluster up), or starts a temporary one. The same \
+      seed injects the same faults at the same times.
       """)
 
   @OptionGroup var options: ClusterOptions
-  @Option(help: ArgumentHelp("The time from one fault to the next.", valueName: "time")) var interval =
+  @Option(help: ArgumentHelp("The time between faults.", valueName: "time")) var interval =
     SoakTime(duration: .seconds(10))
   @Option(
-    help: "Which share of the faults kills a process; the others pause one, cut some off, or slow one down.")
+    help: "The fraction of faults that kill a process. The others pause a node, partition the network "
+      + "or slow a node down.")
   var killProbability = 0.3
-  @Option(help: "The nodes that may be hit, such as n1,n3; all of them if none is named.") var targetServices:
+  @Option(help: "The nodes to inject faults into, such as n1,n3. By default, all nodes.") var targetServices:
     String?
-  @Option(help: ArgumentHelp("How long, such as 90s or 10m.", valueName: "time")) var duration = SoakTime(
-    duration: .seconds(60))
-  @Option(help: "The seed of the faults, hexadecimal.") var seed: String?
-  @Option(help: "How many clients use the cluster.") var clients = 8
+  @Option(help: ArgumentHelp("How long to run, such as 90s or 10m.", valueName: "time")) var duration =
+    SoakTime(
+      duration: .seconds(60))
+  @Option(help: "The seed for the fault schedule, in hexadecimal.") var seed: String?
+  @Option(help: "The number of concurrent clients.") var clients = 8
 
   func validate() throws {
     guard (0...1).contains(killProbability) else {
-      throw ValidationError("--kill-probability takes a share from 0 to 1, not \(killProbability)")
+      throw ValidationError("--kill-probability takes a number from 0 to 1, not \(killProbability)")
     }
     guard (1...64).contains(clients) else {
       throw ValidationError("--clients takes a number from 1 to 64, not \(clients)")
     }
     // In less there is no room for a fault.
     guard interval.duration >= .seconds(1), duration.duration > interval.duration else {
-      throw ValidationError("--interval takes a time from 1s on, and --duration a longer one")
+      throw ValidationError("--interval must be at least 1s, and --duration must be longer than --interval")
     }
     guard targetServices?.split(separator: ",").isEmpty != true else {
-      throw ValidationError("--target-services takes nodes, such as n1,n3")
+      throw ValidationError("--target-services takes a list of nodes, such as n1,n3")
     }
   }
 
@@ -51,7 +53,8 @@ struct ChaosCommand: ParsableCommand {
     let state = try remote.state()
     if let week = options.week, try Lab.suite(week).week != state.week {
       throw UsageError(
-        "the cluster at port \(options.port) is one of \(state.week). End it with: lab cluster down --port \(options.port), or choose others with --port"
+        "the cluster at port \(options.port) is running \(state.week). Stop it with: lab cluster "
+          + "down --port \(options.port), or choose another port with --port"
       )
     }
     let nodes = state.nodes
@@ -86,7 +89,7 @@ struct ChaosCommand: ParsableCommand {
       }
       guard !found.isEmpty else {
         let known = Set(nodes.map(\.name) + nodes.map(\.kind)).sorted().joined(separator: ", ")
-        throw UsageError("--target-services: there is no \"\(name)\". There are: \(known)")
+        throw UsageError("--target-services: there is no node or service \"\(name)\". Choose from: \(known)")
       }
       return found.map(\.id)
     }

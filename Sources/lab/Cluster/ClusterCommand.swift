@@ -5,12 +5,13 @@ import Reports
 
 struct ClusterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "cluster", abstract: "Run your nodes as real processes, in real time, and hurt them.",
+    commandName: "cluster", abstract: "Run your nodes as real processes, in real time, and inject faults.",
     discussion: """
-      Begin with:  lab cluster up week1
+      Start with:  lab cluster up week1
 
-      Every node has a port, at which it can be asked with curl; the first one has a page to see and hurt the cluster. \
-      The other commands find the cluster that runs; --port says which, if there are several.
+      Each node has a port that you can query with curl. The first port also serves a page where you can \
+      watch the cluster and inject faults. The other subcommands find the running cluster automatically; \
+      if several are running, choose one with --port.
       """,
     subcommands: [
       ClusterUpCommand.self, StatusOrder.self, PartitionOrder.self, HealOrder.self, KillOrder.self,
@@ -21,14 +22,14 @@ struct ClusterCommand: ParsableCommand {
 
 /// Which cluster an order is for.
 struct ClusterChoice: ParsableArguments {
-  @Option(help: "The cluster's first port, if several run.") var port: Int?
+  @Option(help: "The cluster's first port. Needed if several clusters are running.") var port: Int?
 
   func order(_ request: ControlRequest) throws { Screen.say(try ClusterRemote(port: port).order(request)) }
 }
 
 struct StatusOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "status", abstract: "Show every node: its process, its port, what it claims.")
+    commandName: "status", abstract: "Show each node's process, port and reported state.")
   @OptionGroup var choice: ClusterChoice
   @Flag(help: "Print the state as JSON.") var json = false
 
@@ -45,8 +46,8 @@ struct StatusOrder: ParsableCommand {
 
 struct PartitionOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "partition", abstract: "Cut nodes off from each other: \"1,2|3,4,5\".")
-  @Argument(help: "The groups, with a bar between them. Each node is in one.") var groups: String
+    commandName: "partition", abstract: "Partition the network into groups, such as \"1,2|3,4,5\".")
+  @Argument(help: "The groups, separated by |. Each node must be in exactly one group.") var groups: String
   @OptionGroup var choice: ClusterChoice
 
   func run() throws {
@@ -54,7 +55,7 @@ struct PartitionOrder: ParsableCommand {
       try group.split(separator: ",").map { word in
         let name = word.trimmingCharacters(in: .whitespaces)
         guard let number = NodeNumber(argument: name) else {
-          throw UsageError("\"\(name)\" is no node. Write the groups as in \"1,2|3,4,5\"")
+          throw UsageError("\"\(name)\" is not a node. Write the groups like this: \"1,2|3,4,5\"")
         }
         return number.value
       }
@@ -65,14 +66,14 @@ struct PartitionOrder: ParsableCommand {
 
 struct HealOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "heal", abstract: "Make every link whole again, and as fast as at first.")
+    commandName: "heal", abstract: "Remove all partitions, message loss and added delays.")
   @OptionGroup var choice: ClusterChoice
   func run() throws { try choice.order(.heal) }
 }
 
 struct KillOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "kill", abstract: "End a node's process at once, as kill -9 does.")
+    commandName: "kill", abstract: "Kill a node's process immediately, like kill -9.")
   @Argument(help: "The node, such as 3.") var node: NodeNumber
   @OptionGroup var choice: ClusterChoice
   func run() throws { try choice.order(.kill(node.value)) }
@@ -80,7 +81,7 @@ struct KillOrder: ParsableCommand {
 
 struct RestartOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "restart", abstract: "Start a node's process again; it finds what it had persisted.")
+    commandName: "restart", abstract: "Restart a node's process with the state that it persisted.")
   @Argument(help: "The node, such as 3.") var node: NodeNumber
   @OptionGroup var choice: ClusterChoice
   func run() throws { try choice.order(.restart(node.value)) }
@@ -88,7 +89,7 @@ struct RestartOrder: ParsableCommand {
 
 struct PauseOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "pause", abstract: "Stop a node's process until it is resumed.")
+    commandName: "pause", abstract: "Pause a node's process until you resume it.")
   @Argument(help: "The node, such as 3.") var node: NodeNumber
   @OptionGroup var choice: ClusterChoice
   func run() throws { try choice.order(.pause(node.value)) }
@@ -96,7 +97,8 @@ struct PauseOrder: ParsableCommand {
 
 struct ResumeOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "resume", abstract: "Let a paused node go on, with all that has come meanwhile.")
+    commandName: "resume",
+    abstract: "Resume a paused node. It then receives the messages that arrived during the pause.")
   @Argument(help: "The node, such as 3.") var node: NodeNumber
   @OptionGroup var choice: ClusterChoice
   func run() throws { try choice.order(.resume(node.value)) }
@@ -104,9 +106,9 @@ struct ResumeOrder: ParsableCommand {
 
 struct SlowOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "slow", abstract: "Let messages from and to a node take longer.")
+    commandName: "slow", abstract: "Delay the messages to and from a node.")
   @Argument(help: "The node, such as 3.") var node: NodeNumber
-  @Option(help: ArgumentHelp("How much longer, such as 200ms; 0ms for no longer.", valueName: "time"))
+  @Option(help: ArgumentHelp("The extra delay, such as 200ms. 0ms removes it.", valueName: "time"))
   var delay: Milliseconds
   @OptionGroup var choice: ClusterChoice
   func run() throws { try choice.order(.slow(node.value, delayMilliseconds: delay.value)) }
@@ -114,23 +116,23 @@ struct SlowOrder: ParsableCommand {
 
 struct DropOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "drop", abstract: "Lose some of the messages between two nodes.")
+    commandName: "drop", abstract: "Drop some of the messages between two nodes.")
   @Argument(help: "The two nodes, such as 1-2.") var link: String
-  @Option(help: "Which share is lost: 0.3 is three of ten.") var rate: Double
+  @Option(help: "The fraction of messages to drop: 0.3 is 30%.") var rate: Double
   @OptionGroup var choice: ClusterChoice
 
   func run() throws {
     let ends = link.split(separator: "-").compactMap { NodeNumber(argument: String($0)) }
-    guard ends.count == 2 else { throw UsageError("\"\(link)\" is no link. Write it as in 1-2") }
-    guard (0...1).contains(rate) else { throw UsageError("--rate takes a share from 0 to 1, not \(rate)") }
+    guard ends.count == 2 else { throw UsageError("\"\(link)\" is not a link. Name two nodes, such as 1-2") }
+    guard (0...1).contains(rate) else { throw UsageError("--rate takes a number from 0 to 1, not \(rate)") }
     try choice.order(.drop(ends[0].value, ends[1].value, lossPercent: Int((rate * 100).rounded())))
   }
 }
 
 struct LogsOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "logs", abstract: "Show what has happened, or what one node has printed.")
-  @Argument(help: "A node, such as 3; the whole cluster if none is named.") var node: NodeNumber?
+    commandName: "logs", abstract: "Show the cluster's events, or one node's events and output.")
+  @Argument(help: "A node, such as 3. By default, the whole cluster.") var node: NodeNumber?
   @OptionGroup var choice: ClusterChoice
 
   func run() throws {
@@ -147,7 +149,7 @@ struct LogsOrder: ParsableCommand {
 
 struct DownOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "down", abstract: "End the cluster and all its processes.")
+    commandName: "down", abstract: "Stop the cluster and all its processes.")
   @OptionGroup var choice: ClusterChoice
   func run() throws { try choice.order(.down) }
 }

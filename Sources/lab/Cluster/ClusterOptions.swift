@@ -8,12 +8,11 @@ import Weeks
 
 /// Which cluster to start.
 struct ClusterOptions: ParsableArguments {
-  @Argument(help: "The week, such as week1; if none is named, the one whose folder this is.") var week:
-    String?
-  @Option(help: "How many nodes run your program; as many as the week is made for, if you do not say.")
+  @Argument(help: "The week, such as week1. By default, the week of the current folder.") var week: String?
+  @Option(help: "The number of nodes that run your program. The default depends on the week.")
   var nodes: Int?
-  @Option(help: "The first node's port; the others have those after it.") var port = 8080
-  @Option(help: "The address at which others may ask. Anybody who reaches it can use your nodes.") var host =
+  @Option(help: "The first node's port. The other nodes use the following ports.") var port = 8080
+  @Option(help: "The address to listen on. Anyone who can reach it can use your nodes.") var host =
     "127.0.0.1"
   @Flag(help: "Run the reference solution instead of your code.") var solution = false
 
@@ -30,7 +29,7 @@ struct ClusterOptions: ParsableArguments {
   func start() throws -> RunningCluster {
     let (course, suite) = try place()
     guard let service = Week.all.first(where: { $0.name == suite.week })?.makeService() else {
-      throw UsageError("there is no live cluster of \(suite.week)")
+      throw UsageError("\(suite.week) has no live cluster")
     }
     let progress = ProgressLine()
     progress.begin("building \(suite.week)")

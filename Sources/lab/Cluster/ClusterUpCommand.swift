@@ -7,11 +7,11 @@ import Runner
 
 struct ClusterUpCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "up", abstract: "Build your week and start its nodes, each as a process of its own.",
-    discussion: "Each time the nodes begin with empty disks. Ctrl-C ends them, or: lab cluster down")
+    commandName: "up", abstract: "Build your code for a week and start each node in its own process.",
+    discussion: "The nodes start with empty disks every time. Stop them with Ctrl-C or: lab cluster down")
 
   @OptionGroup var options: ClusterOptions
-  @Flag(help: "Come back as soon as the cluster runs, and leave it running.") var detach = false
+  @Flag(help: "Return once the cluster is up, and leave it running in the background.") var detach = false
 
   func run() throws {
     if detach { return try startAlone() }
@@ -26,10 +26,10 @@ struct ClusterUpCommand: ParsableCommand {
     let nodes = plan.configuration.nodes
     let place =
       nodes == 1 ? "one node, at port \(port)" : "\(nodes) nodes, at ports \(port) to \(port + nodes - 1)"
-    Screen.say("\(plan.week) runs on \(place). See and hurt it:")
+    Screen.say("\(plan.week) is running on \(place). Watch it and inject faults at:")
     Screen.say("\n  http://localhost:\(port)/\n")
     for example in plan.service.examples(port: port) { Screen.say("  " + example) }
-    Screen.say("\nCtrl-C ends it.\n")
+    Screen.say("\nPress Ctrl-C to stop it.\n")
   }
 
   /// Prints what happens until somebody ends the cluster.
@@ -50,11 +50,12 @@ struct ClusterUpCommand: ParsableCommand {
     // It would be taken for the new one.
     guard (try? ClusterRemote(port: port)) == nil else {
       throw UsageError(
-        "a cluster of yours runs at port \(port). End it with: lab cluster down --port \(port), or choose others with --port"
+        "you already have a cluster at port \(port). Stop it with: lab cluster down --port \(port), "
+          + "or choose another port with --port"
       )
     }
     guard let program = Bundle.main.executablePath else {
-      throw LabError("lab does not find its own program")
+      throw LabError("lab cannot find its own executable")
     }
     let log = try ControlSocket.log(port: port)
     _ = FileManager.default.createFile(atPath: log.path, contents: nil)
@@ -65,13 +66,13 @@ struct ClusterUpCommand: ParsableCommand {
     Interrupt.catchAll()
     let process = try Subprocess(words, output: output.fileDescriptor, errors: output.fileDescriptor)
     try output.close()
-    Screen.note("building and starting it; what it says is in \(log.path)")
+    Screen.note("building and starting the cluster; its output is in \(log.path)")
     while process.ending == nil {
       if let remote = try? ClusterRemote(port: port), let state = try? remote.state(),
         state.nodes.allSatisfy({ $0.process != "down" || $0.trouble != nil })
       {
         for line in ClusterScreen.lines(of: state) { Screen.say(line) }
-        return Screen.say("\nSee it: http://localhost:\(port)/   End it: lab cluster down --port \(port)")
+        return Screen.say("\nWatch it: http://localhost:\(port)/   Stop it: lab cluster down --port \(port)")
       }
       Thread.sleep(forTimeInterval: 0.05)
     }

@@ -4,14 +4,15 @@ import Weeks
 
 struct BenchCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "bench", abstract: "Print how fast week 1's solution runs, together and apart.")
+    commandName: "bench",
+    abstract: "Measure how fast week 1's solution runs, in one process and with one process per node.")
 
-  @Option(help: "Runs of 11 virtual seconds, together.") var runs = 300
-  @Option(help: "Runs of 11 virtual seconds, apart.") var apartRuns = 15
+  @Option(help: "The number of runs (11 virtual seconds each) with all nodes in one process.") var runs = 300
+  @Option(help: "The number of runs (11 virtual seconds each) with one process per node.") var apartRuns = 15
 
   func validate() throws {
     guard runs > 0, apartRuns > 0 else {
-      throw ValidationError("--runs and --apart-runs take numbers from 1 on")
+      throw ValidationError("--runs and --apart-runs must be at least 1")
     }
   }
 

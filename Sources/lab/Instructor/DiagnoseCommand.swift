@@ -8,19 +8,20 @@ import Runner
 struct DiagnoseCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "diagnose",
-    abstract: "Say which known bug a submission fails like, for whoever helps its student.",
+    abstract: "Find the known bugs that fail like a submission, to help you advise its student.",
     discussion: """
-      lab diagnose ada --week week1        a student of the gradebook
-      lab diagnose ada.zip --week week1    a submission that is not graded: it is built and run first
+      lab diagnose ada --week week1        a student in the gradebook
+      lab diagnose ada.zip --week week1    an ungraded submission (runs it first)
 
-      Compares which scenarios fail, and how, with the bugs that the course plants in its own solution. Points are never \
-      touched by it. Needs an instructor's installation, or a checkout of the course's repository.
+      Compares which scenarios fail, and how, with the course's mutants: copies of the solution with one \
+      deliberate bug each. It never changes points. Needs an instructor's installation, or a checkout of \
+      the course's repository.
       """)
 
   @Argument(help: "A student, or a folder or archive.") var submission: String
   @Option(help: "The week.") var week: String
   @OptionGroup var options: GradebookOptions
-  @Flag(help: "Run a submission that is not graded without a sandbox. Only for code that you trust.")
+  @Flag(help: "Run an ungraded submission without a sandbox. Use this only for code that you trust.")
   var unsandboxed = false
 
   func run() throws {
@@ -29,31 +30,39 @@ struct DiagnoseCommand: ParsableCommand {
     let bugs = try PlantedBugs(in: patches)
     guard !bugs.bugs.isEmpty else {
       throw UsageError(
-        "it is not known yet how \(suite.week)'s planted bugs fail: lab verify \(suite.week) --signatures --write"
+        "the mutants of \(suite.week) have no failure signatures yet. Record them with: lab verify "
+          + "\(suite.week) --signatures --write"
       )
     }
     let isFiles = FileManager.default.fileExists(atPath: submission)
     if !isFiles, submission.contains("/") {
-      throw UsageError("there is no folder or archive \(submission); a student is named without a slash")
+      throw UsageError(
+        "there is no folder or archive \(submission). If you meant a student, give an id or name "
+          + "without a slash")
     }
     let signature = isFiles ? try signatureOfFiles(suite) : try signatureOfStudent(suite)
     let count = signature.failures.count
     guard count > 0 else {
-      return Screen.say("Nothing that is written fails, so there is no bug to look for.")
+      return Screen.say("No implemented stage fails, so there is no bug to look for.")
     }
-    Screen.say("\(count) \(count == 1 ? "scenario fails" : "scenarios fail"). In the same ways fail:\n")
+    Screen.say(
+      "\(count) \(count == 1 ? "scenario fails" : "scenarios fail"). Mutants that fail in the same "
+        + "way:\n")
     let found = bugs.likest(signature).prefix(5)
     for likeness in found { Screen.say(Self.lines(likeness)) }
     if found.isEmpty {
-      Screen.say("  none of the \(bugs.bugs.count) bugs that are known")
+      Screen.say("  none of the \(bugs.bugs.count) known mutants")
     } else {
       Screen.say(
-        "\nA place to begin looking, and no proof. The bugs are patches of the solution in \(patches.path)")
+        "\nThese matches are a starting point, not proof. The mutants are patches to the solution in "
+          + "\(patches.path)")
     }
     let all = try Course.sourceFiles(in: patches).filter { $0.hasSuffix(".patch") }
     let missing = try bugs.missing(of: all.map(patches.appendingPathComponent)).count
     guard missing > 0 else { return }
-    Screen.note("\(missing) planted bugs are not compared yet: lab verify \(suite.week) --signatures --write")
+    Screen.note(
+      "\(missing) mutants were skipped because they have no failure signature. Record them with: "
+        + "lab verify \(suite.week) --signatures --write")
   }
 
   private static func lines(_ likeness: PlantedBugs.Likeness) -> String {
@@ -71,7 +80,7 @@ struct DiagnoseCommand: ParsableCommand {
     let student = try open.student(submission)
     let grade = try open.grades().row(of: student.id)?.weeks.first { $0.week == suite.week }
     guard let digest = grade?.submission?.digest, grade?.result != nil else {
-      throw UsageError("\(student.id) has nothing graded in \(suite.week)")
+      throw UsageError("\(student.id) has no graded submission in \(suite.week)")
     }
     return FailureSignature(try open.gradebook.countingScores(week: suite.week)[digest] ?? [])
   }
@@ -82,7 +91,7 @@ struct DiagnoseCommand: ParsableCommand {
     do { sources = try opener.sources(at: submission) } catch {
       throw UsageError("\(submission) \(error)")
     }
-    Screen.note("building and running it; this takes a minute or two …")
+    Screen.note("building and running the submission; this takes a minute or two …")
     let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
     try bench.prepare()
     return try bench.withProgram(of: sources.files) { program in

@@ -75,7 +75,7 @@ extension GradeCommand {
     guard intake.received.isEmpty else { return }
     Screen.complain(
       intake.rows.isEmpty
-        ? "no submission was found: there should be a folder or an archive for each student, named after them"
+        ? "no submission was found: expected one folder or archive per student, named after the student"
         : "nothing can be graded")
     throw ExitCodes.nothingRun
   }

@@ -31,38 +31,40 @@ extension GradeCommand {
         week: suite.week, reason: early ?? "\(suite.week) is over, and its failing runs are shown")
     }
     guard !students.isEmpty else {
-      return Screen.say("Nobody waits for failing runs of \(suite.week).")
+      return Screen.say("There are no failing runs left to release in \(suite.week).")
     }
     try make(students, suite, open)
-    Screen.say("\nHand them out: lab gradebook --feedback FOLDER --week \(suite.week)\(gradebookOption)")
-    Screen.say("What is handed in from now on is graded with other seeds.")
+    Screen.say(
+      "\nWrite the feedback pages with: lab gradebook --feedback FOLDER --week "
+        + "\(suite.week)\(gradebookOption)")
+    Screen.say("Later submissions will be graded with new seeds.")
   }
 
   private func requireEnd(of week: String, _ grades: [WeekGrade], _ open: OpenGradebook) throws {
     guard let last = grades.compactMap(\.lastMoment).max() else {
       throw UsageError(
         """
-        \(week) has no due date, so nobody knows when it is over. Set one in \(SettingsFile.name), or say why it is: \
-        --early "…"
+        \(week) has no due date, so lab cannot tell whether it has ended. Set one in \(SettingsFile.name), \
+        or give a reason to release the runs now: --early "…"
         """)
     }
     guard last < Date() else {
       throw UsageError(
         """
-        \(week) can be handed in until \(TimeWords.text(last, in: open.settings.settings.timeZone)), and failing runs give \
-        hidden scenarios away. To show them now all the same, say why: --early "…"
+        \(week) accepts submissions until \(TimeWords.text(last, in: open.settings.settings.timeZone)), \
+        and failing runs reveal hidden scenarios. To release them now anyway, give a reason: --early "…"
         """)
     }
   }
 
   private func make(_ students: [String: [String]], _ suite: Suite, _ open: OpenGradebook) throws {
     let progress = ProgressLine()
-    progress.begin("building the course's own files, once")
+    progress.begin("building the course's shared files (only once)")
     try GradingBench.shared(for: suite, isSandboxed: !unsandboxed).prepare()
     Interrupt.catchAll(leavingWith: ExitCodes.resumable.rawValue)
     Interrupt.beforeEnding {
       progress.erase()
-      Screen.note("\ninterrupted; the same command goes on where it was")
+      Screen.note("\ninterrupted; run the same command again to continue")
     }
     let attempts = students.sorted { $0.value[0] < $1.value[0] }.map(\.key)
     // A submission that fails in everything takes less than an hour.
@@ -71,7 +73,7 @@ extension GradeCommand {
     }
     var ended = 0
     var troubles = 0
-    progress.begin("running again what failed", total: attempts.count)
+    progress.begin("rerunning the failed scenarios", total: attempts.count)
     try makers.run(attempts) { attempt, trouble in
       ended += 1
       if trouble != nil { troubles += 1 }
@@ -79,16 +81,17 @@ extension GradeCommand {
       progress.erase()
       for student in students[attempt] ?? [] {
         let words = count.map { "\($0) failing \($0 == 1 ? "run" : "runs")" }
-        let error = "\(Screen.paint("error in lab", .red)), \(trouble ?? "they were not made")"
+        let error = "\(Screen.paint("error in lab", .red)), \(trouble ?? "the runs were not generated")"
         Screen.say("\(Screen.pad(student, 16)) \(words ?? error)")
       }
-      if ended < attempts.count { progress.begin("running again what failed", total: attempts.count) }
+      if ended < attempts.count { progress.begin("rerunning the failed scenarios", total: attempts.count) }
       progress.advance(to: ended)
     }
     progress.erase()
     guard troubles == 0 else {
       Screen.complain(
-        "the runs of \(troubles) could not be made for errors in lab. The same command tries again")
+        "the failing runs of \(troubles.counted("submission")) could not be generated because of "
+          + "errors in lab. Run the same command again to retry")
       throw ExitCodes.errorInLab
     }
   }

@@ -9,7 +9,7 @@ import Runner
 struct GradeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "grade",
-    abstract: "Grade submissions: folders, archives or git bundles, one a student.",
+    abstract: "Grade submissions: one folder, archive or git bundle per student.",
     discussion: """
       lab grade submissions/ --week week1 --roster class.csv --dry-run
       lab grade submissions/ --week week1 --roster class.csv
@@ -18,73 +18,83 @@ struct GradeCommand: ParsableCommand {
       lab grade --merge results/ --week week1
       lab grade --release --week week1
 
-      Each submission is built and run in a sandbox, with seeds that nobody knows. Points go into the gradebook, and \
-      `lab gradebook` shows them. Interrupted, the same command goes on where it was.
+      Each submission is built and run in a sandbox, with secret seeds. Points are recorded in the \
+      gradebook, and `lab gradebook` shows them. If grading is interrupted, run the same command again to \
+      continue.
 
-      A file whose owner, time or content is uncertain is held: it is listed with the command that resolves it, and its \
-      student's grade stays empty. The exit code is 4 if there is nothing to grade.
+      A file whose owner, time or content is uncertain is held: it is listed with the command that \
+      resolves it, and its student's grade stays empty. The exit code is 4 if there is nothing to grade.
       """)
 
-  @Argument(help: "Submissions, or folders that hold them.") var paths: [String] = []
-  @Option(help: "The week that they are for.") var week: String
+  @Argument(help: "Submissions, or folders that contain them.") var paths: [String] = []
+  @Option(help: "The week to grade.") var week: String
   @Option(
     help: ArgumentHelp(
       "Students to add to the class: a CSV or xlsx table with ids and names. May be repeated.",
       valueName: "table"))
   var roster: [String] = []
-  @Option(help: ArgumentHelp("Where grades are kept; made if there is none.", valueName: "file"))
+  @Option(help: ArgumentHelp("The gradebook file. It is created if it does not exist.", valueName: "file"))
   var gradebook = OpenGradebook.usualFile
   @Option(
     help: ArgumentHelp(
-      "When these were handed in, where the platform does not say: 2026-10-05 23:00.", valueName: "time"))
+      "The submission time to use if the platform gives none, such as 2026-10-05 23:00.", valueName: "time"))
   var received: String?
   @Option(
     help: ArgumentHelp(
-      "When each student handed in: Moodle's grading worksheet, or a table with ids and times.",
+      "Each student's submission time: Moodle's grading worksheet, or a table with ids and times.",
       valueName: "table"))
   var times: String?
-  @Flag(help: "Take modification times as submission times, even if they look like those of a download.")
+  @Flag(help: "Use file modification times as submission times, even if they look like download times.")
   var fileTimes = false
   @Flag(help: "Show each file's student and time. Nothing is built or recorded.") var dryRun = false
-  @Option(help: "How many are graded at once; one a core if left out.") var jobs: Int?
+  @Option(help: "The number of submissions to grade in parallel. By default, one per core.") var jobs: Int?
   @Option(help: "Run only this many seeds per scenario. By default, as many as lab test runs.")
   var seeds: Int?
   @Option(
     help: ArgumentHelp(
-      "Grade all of them again, for this reason. Points change when `lab gradebook rejudging` applies it.",
+      "Regrade all submissions and log this reason. Points change only after `lab gradebook rejudging "
+        + "--apply`.",
       valueName: "reason"))
   var rejudge: String?
-  @Option(help: ArgumentHelp("Grade one part of several: the third of sixteen is 3/16.", valueName: "part"))
+  @Option(
+    help: ArgumentHelp("Grade one shard of the submissions: 3/16 is the third of sixteen.", valueName: "part")
+  )
   var shard: Shard?
-  @Option(help: ArgumentHelp("Write each result into this folder as well, for --merge.", valueName: "folder"))
+  @Option(help: ArgumentHelp("Also write each result into this folder, for --merge.", valueName: "folder"))
   var results: String?
-  @Option(help: ArgumentHelp("Bring in what other machines have graded.", valueName: "folder"))
+  @Option(
+    help: ArgumentHelp("Import the results that other machines wrote with --results.", valueName: "folder"))
   var merge: String?
   @Flag(
     help:
-      "Once the week is over: let students see their own failing runs, and grade later ones with new seeds.")
+      "After the week ends, let students see their own failing runs. Later submissions are graded "
+      + "with new seeds.")
   var release = false
   @Option(
-    help: ArgumentHelp("With --release: do it before the week is over, for this reason.", valueName: "reason")
+    help: ArgumentHelp(
+      "With --release: release the runs before the week ends and log this reason.", valueName: "reason")
   )
   var early: String?
-  @Flag(help: "Print one JSON document of all results instead of lines.") var json = false
-  @Flag(help: "Run without a sandbox; every result says so. Only for code that you trust.")
+  @Flag(help: "Print all results as one JSON document.") var json = false
+  @Flag(
+    help: "Run without a sandbox, and mark every result as unsandboxed. Use this only for code that "
+      + "you trust.")
   var unsandboxed = false
 
   static let ordinarySeeds = 20
 
   func validate() throws {
-    if let jobs, jobs < 1 { throw ValidationError("--jobs takes a number from 1 on, not \(jobs)") }
-    if let seeds, seeds < 1 { throw ValidationError("--seeds takes a number from 1 on, not \(seeds)") }
+    if let jobs, jobs < 1 { throw ValidationError("--jobs must be at least 1, not \(jobs)") }
+    if let seeds, seeds < 1 { throw ValidationError("--seeds must be at least 1, not \(seeds)") }
     if dryRun && (release || json || merge != nil || paths.isEmpty) {
       throw ValidationError(
         "--dry-run needs submissions, and cannot be combined with --release, --merge or --json")
     }
-    if early != nil && !release { throw ValidationError("--early belongs to --release") }
+    if early != nil && !release { throw ValidationError("--early needs --release") }
     if release && !(paths.isEmpty && merge == nil && rejudge == nil) {
       throw ValidationError(
-        "--release goes by what is in the gradebook: lab grade --release --week \(week)\(gradebookOption)")
+        "--release uses the results in the gradebook, so it takes no submissions, --merge or "
+          + "--rejudge. Run: lab grade --release --week \(week)\(gradebookOption)")
     }
     if paths.isEmpty && merge == nil && !release {
       throw ValidationError("Name the submissions: lab grade submissions/ --week \(week)\(gradebookOption)")
@@ -95,7 +105,7 @@ struct GradeCommand: ParsableCommand {
     let suite = try Lab.suite(week)
     for path in paths where !FileManager.default.fileExists(atPath: path) {
       throw UsageError(
-        "there is no file or folder \"\(path)\". Name a folder that holds submissions, or submissions themselves"
+        "there is no file or folder \"\(path)\". Name the submissions, or a folder that contains them"
       )
     }
     if dryRun { return try showIntake(of: suite) }
@@ -143,7 +153,7 @@ struct GradeCommand: ParsableCommand {
   ) throws {
     let suite = terms.suite
     let progress = ProgressLine()
-    progress.begin("building the course's own files, once")
+    progress.begin("building the course's shared files (only once)")
     try GradingBench.shared(for: suite, isSandboxed: !unsandboxed).prepare()
     let patience = Duration.seconds(SubmissionGrader.Limits(seeds: terms.seeds).graderSeconds)
     let grader = ClassGrader(jobs: workers(for: digests.count), patience: patience) { digest in
@@ -154,7 +164,7 @@ struct GradeCommand: ParsableCommand {
     Interrupt.catchAll(leavingWith: ExitCodes.resumable.rawValue)
     Interrupt.beforeEnding {
       progress.erase()
-      Screen.note("\ninterrupted; the same command goes on where it was")
+      Screen.note("\ninterrupted; run the same command again to continue")
     }
     let submissions = Dictionary(grouping: intake.received, by: \.digest)
     let rejudging = try open.gradebook.openRejudgings().first { $0.id == terms.rejudging }
@@ -180,7 +190,9 @@ struct GradeCommand: ParsableCommand {
     }
     progress.erase()
     guard troubles == 0 else {
-      Screen.complain("\(troubles) could not be graded for errors in lab. The same command tries them again")
+      Screen.complain(
+        "\(troubles.counted("submission")) could not be graded because of errors in lab. Run the "
+          + "same command again to retry")
       throw ExitCodes.errorInLab
     }
   }
@@ -202,9 +214,9 @@ struct GradeCommand: ParsableCommand {
       throw UsageError(
         """
         \(error).
-        Without a sandbox, students' code could do here whatever you can.
+        Without a sandbox, students' code would run with all of your permissions on this machine.
         \(SandboxRemedy.advice(for: error))
-        --unsandboxed grades all the same, and every result says so.
+        To grade anyway, use --unsandboxed. Every result is then marked as unsandboxed.
         """)
     }
   }

@@ -6,21 +6,21 @@ import Reports
 
 struct GradebookAdjustCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "adjust", abstract: "Give or take points by hand.",
-    discussion: "Adjustments add up. One is taken back by its opposite: -3 by 3.")
+    commandName: "adjust", abstract: "Add or subtract points manually.",
+    discussion: "Adjustments add up. To undo one, add its opposite: 3 undoes -3.")
 
   @OptionGroup var options: GradebookOptions
   @Argument(help: "The student.") var student: String
   @Argument(help: "The week, such as week1.") var week: String
-  @Argument(help: "How many points more, or less: 2, -3, -0.5.") var points: String
-  @Option(help: "Why, for the student and for whoever asks in a year.") var reason: String?
+  @Argument(help: "The points to add or subtract, such as 2, -3 or -0.5.") var points: String
+  @Option(help: "The reason, which is shown to the student and kept in the log.") var reason: String?
 
   func run() throws {
     let open = try options.open()
     let student = try open.student(student)
     let week = try open.week(week)
     guard let hundredths = Decimals.hundredths(points), hundredths != 0 else {
-      throw UsageError("\"\(points)\" is no number of points. Type one such as 2, -3 or -0.5")
+      throw UsageError("\"\(points)\" is not a valid number of points. Use a number such as 2, -3 or -0.5")
     }
     let reason = try GradebookReason.needed(reason)
     try GradebookReason.tellingChange(open, student, week) {
@@ -31,18 +31,19 @@ struct GradebookAdjustCommand: ParsableCommand {
 
 struct GradebookExtendCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "extend", abstract: "Give a student a due date of their own.",
+    commandName: "extend", abstract: "Extend a student's due date.",
     discussion: """
-      The hard stop moves with it. The newest extension holds; "none" gives back the due date of the class. \
-      An extension never makes a deadline earlier, and one that is given as a duration moves with the class's due date.
+      The hard stop moves with the due date. The newest extension applies, and "none" restores the \
+      class's due date. An extension never makes a deadline earlier. An extension given as a duration \
+      moves with the class's due date.
       """)
 
   @OptionGroup var options: GradebookOptions
   @Argument(help: "The student.") var student: String
   @Argument(help: "The week, such as week1.") var week: String
-  @Argument(help: "How much longer than the class, such as \"2 days\", or until when: 2026-10-09 23:59.")
+  @Argument(help: "A duration, such as \"2 days\", or a new due date, such as 2026-10-09 23:59.")
   var time: [String]
-  @Option(help: "Why, for whoever asks in a year.") var reason: String?
+  @Option(help: "The reason, which is kept in the log.") var reason: String?
 
   func run() throws {
     let open = try options.open()
@@ -89,12 +90,12 @@ struct GradebookExtendCommand: ParsableCommand {
 
 struct GradebookLogCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "log", abstract: "Show who changed what, when and why, the newest last.")
+    commandName: "log", abstract: "Show who changed what, when and why, oldest first.")
 
   @OptionGroup var options: GradebookOptions
-  @Argument(help: "One student alone.") var student: String?
-  @Option(help: "One week alone.") var week: String?
-  @Option(help: "How many changes, counted from the newest.") var limit = 50
+  @Argument(help: "Only this student.") var student: String?
+  @Option(help: "Only this week.") var week: String?
+  @Option(help: "The number of recent changes to show.") var limit = 50
 
   func run() throws {
     let open = try options.read()
@@ -111,7 +112,7 @@ struct GradebookLogCommand: ParsableCommand {
       Screen.say(Screen.harmless(line).replacing("\n", with: " "))
     }
     if changes.isEmpty { Screen.say("Nothing has changed yet.") }
-    if changes.count == limit { Screen.note("Older ones: --limit \(limit * 10)") }
+    if changes.count == limit { Screen.note("To see older changes: --limit \(limit * 10)") }
   }
 }
 
@@ -119,7 +120,7 @@ enum GradebookReason {
   /// Changes without a reason cannot be explained a year later.
   static func needed(_ reason: String?) throws -> String {
     guard let reason = reason?.trimmingCharacters(in: .whitespacesAndNewlines), !reason.isEmpty else {
-      throw UsageError("say why, in a few words: --reason \"…\"")
+      throw UsageError("give a short reason: --reason \"…\"")
     }
     return reason
   }

@@ -7,21 +7,21 @@ import Runner
 
 struct GradebookCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "gradebook", abstract: "Show grades and the reasons for them, change them, hand them on.",
+    commandName: "gradebook", abstract: "Show, explain, change and export grades.",
     discussion: """
-      lab gradebook                        the class
-      lab gradebook --week week1           what was not passed in a week, how often
-      lab gradebook 1C.votes               who did not pass a scenario, and why
-      lab gradebook STUDENT                every attempt, and every reason
+      lab gradebook                        the whole class
+      lab gradebook --week week1           a week's failed scenarios, with counts
+      lab gradebook 1C.votes               who failed a scenario, and why
+      lab gradebook STUDENT                a student's attempts and points, explained
       lab gradebook --export canvas FILE   grades for Canvas; or moodle, gradescope,
                                            autolab, nbgrader, csv, json
-      lab gradebook --report FILE          the class on a page for a browser
+      lab gradebook --report FILE          a class report as an HTML page
       lab gradebook --feedback FOLDER      a page for each student
-      lab gradebook --jplag FOLDER --week week1    submissions to compare
-      lab gradebook --settings             course.yaml, with what every key means
+      lab gradebook --jplag FOLDER --week week1    submissions for JPlag to compare
+      lab gradebook --settings             an example course.yaml with comments
 
-      Points are computed from what was recorded and from course.yaml beside the gradebook. Nothing in the gradebook \
-      is ever overwritten; every change is in its log.
+      Points are computed from the recorded results and from course.yaml, next to the gradebook. Nothing \
+      in the gradebook is ever overwritten, and every change is logged.
       """,
     subcommands: [
       GradebookShowCommand.self, GradebookAdjustCommand.self, GradebookExtendCommand.self,
@@ -42,7 +42,7 @@ struct GradebookCommand: ParsableCommand {
 
 /// Where the gradebook is, and what is in it.
 struct GradebookOptions: ParsableArguments {
-  @Option(name: .customLong("gradebook"), help: "The gradebook's file.") var file = OpenGradebook.usualFile
+  @Option(name: .customLong("gradebook"), help: "The gradebook file.") var file = OpenGradebook.usualFile
 
   func open() throws -> OpenGradebook {
     guard FileManager.default.fileExists(atPath: file) else { throw GradebookError.missing(file: file) }

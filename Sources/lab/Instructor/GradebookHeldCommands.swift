@@ -24,24 +24,25 @@ struct GradebookHeldCommand: ParsableCommand {
 
 struct GradebookAssignCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "assign", abstract: "Say whose a file is.",
+    commandName: "assign", abstract: "Assign a submitted file to its student or team.",
     discussion: """
       lab gradebook assign submissions/final.zip 20260001 --week week1
       lab gradebook assign submissions/team7.zip 20260001 20260002 --week week1
       lab gradebook assign submissions/stranger.zip none --week week1
 
-      The gradebook remembers this, also when the file is downloaded again. If the file was graded for another student, \
-      it no longer counts for that student.
+      The gradebook remembers the assignment, even if you download the file again. If the file was graded \
+      for another student, it no longer counts for that student.
       """)
 
   @OptionGroup var options: GradebookOptions
   @Argument(help: "The submission's file or folder.") var file: String
   @Argument(help: "Its owners, or \"none\" to ignore it.") var students: [String]
-  @Option(help: "The week that it is for.") var week: String
+  @Option(help: "The week of the submission.") var week: String
   @Option(
-    help: ArgumentHelp("The folder or archive in it to grade, if it has several copies.", valueName: "copy"))
+    help: ArgumentHelp(
+      "The folder or archive to grade, if the submission contains several copies.", valueName: "copy"))
   var folder: String?
-  @Option(help: "Why, for the log.") var reason = ""
+  @Option(help: "The reason, which is kept in the log.") var reason = ""
 
   func run() throws {
     let open = try options.open()
@@ -62,12 +63,12 @@ struct GradebookAcceptCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "accept",
     abstract: "Accept that a student's held file cannot be read, and give no points for it.",
-    discussion: "An earlier submission that could be read counts instead.")
+    discussion: "If the student has an earlier readable submission, it counts instead.")
 
   @OptionGroup var options: GradebookOptions
   @Argument(help: "The student.") var student: String
   @Argument(help: "The week, such as week1.") var week: String
-  @Option(help: "Why, for the log.") var reason: String?
+  @Option(help: "The reason, which is kept in the log.") var reason: String?
 
   func run() throws {
     let open = try options.open()
@@ -76,7 +77,8 @@ struct GradebookAcceptCommand: ParsableCommand {
     try GradebookReason.tellingChange(open, student, week) {
       if try open.gradebook.acceptHolds(student: student.id, week: week.week, reason: reason) == 0 {
         Screen.note(
-          "No file of \(student.id) is held for its content. What is held: lab gradebook held\(open.option)")
+          "No file of \(student.id) is held because of its content. List the held files with: lab "
+            + "gradebook held\(open.option)")
       }
     }
   }
@@ -84,19 +86,20 @@ struct GradebookAcceptCommand: ParsableCommand {
 
 struct GradebookTimeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "time", abstract: "Set or correct when a student handed in.",
-    discussion: "The earlier time stays in the log. No later lab grade changes this time.")
+    commandName: "time", abstract: "Set or correct a student's submission time.",
+    discussion: "The previous time stays in the log. Running lab grade again does not change the time that "
+      + "you set.")
 
   @OptionGroup var options: GradebookOptions
   @Argument(help: "The student.") var student: String
   @Argument(help: "The week, such as week1.") var week: String
-  @Argument(help: "When it came in: 2026-10-05 23:00.") var time: [String]
+  @Argument(help: "The submission time, such as 2026-10-05 23:00.") var time: [String]
   @Option(
     help:
       "The start of a submission's digest, as lab gradebook STUDENT shows it. By default, the newest submission."
   )
   var digest: String?
-  @Option(help: "Why, for the log.") var reason: String?
+  @Option(help: "The reason, which is kept in the log.") var reason: String?
 
   func run() throws {
     let open = try options.open()

@@ -5,27 +5,28 @@ import Reports
 
 struct GradebookRejudgingCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "rejudging", abstract: "Show what a rejudging would change, then apply or drop it.",
-    discussion: "Points stay as they are until it is applied. Dropped, it stays on record.")
+    commandName: "rejudging", abstract: "Preview a regrade (lab grade --rejudge), then apply or drop it.",
+    discussion: "Points do not change until you apply the regrade. A dropped regrade stays on record.")
 
   @OptionGroup var options: GradebookOptions
-  @Option(help: "One week alone, if several are being rejudged.") var week: String?
-  @Flag(help: "Let the new points hold, for all at once.") var apply = false
-  @Flag(help: "Leave all points as they are.") var drop = false
-  @Option(help: "Why it is applied or dropped.") var reason: String?
+  @Option(help: "The week, if several weeks have a pending regrade.") var week: String?
+  @Flag(help: "Apply the new points to all students at once.") var apply = false
+  @Flag(help: "Discard the regrade and keep the current points.") var drop = false
+  @Option(help: "The reason for applying or dropping the regrade.") var reason: String?
 
   func run() throws {
     let open = try apply || drop ? options.open() : options.read()
     let week = try week.map { try open.week($0).week }
     let found = try open.gradebook.openRejudgings().filter { week == nil || $0.week == week }
     guard let rejudging = found.first else {
-      throw UsageError("nothing is being rejudged\(week.map { " in \($0)" } ?? "")")
+      throw UsageError("there is no pending regrade\(week.map { " in \($0)" } ?? "")")
     }
     guard found.count == 1 else {
       throw UsageError(
-        "several weeks are being rejudged: add --week \(found.map(\.week).joined(separator: " or "))")
+        "several weeks have a pending regrade: add --week "
+          + "\(found.map(\.week).joined(separator: " or "))")
     }
-    guard !(apply && drop) else { throw UsageError("--apply or --drop, one of them") }
+    guard !(apply && drop) else { throw UsageError("use either --apply or --drop, not both") }
     if apply || drop {
       let reason = try GradebookReason.needed(reason)
       if apply {
@@ -33,13 +34,14 @@ struct GradebookRejudgingCommand: ParsableCommand {
       } else {
         try open.gradebook.drop(rejudging, reason: reason)
       }
-      return Screen.say(apply ? "The new points hold now." : "All points are as they were.")
+      return Screen.say(
+        apply ? "The new points have been applied." : "The regrade was dropped. No points changed.")
     }
     try show(rejudging, open)
   }
 
   private func show(_ rejudging: Rejudging, _ open: OpenGradebook) throws {
-    Screen.say("\(rejudging.week), rejudged by \(rejudging.who): \(rejudging.reason)")
+    Screen.say("\(rejudging.week), regraded by \(rejudging.who): \(rejudging.reason)")
     let before = try open.grades()
     let after = try open.grades(assuming: rejudging)
     var changed = 0

@@ -8,7 +8,8 @@ struct GradebookRosterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "roster", abstract: "Add rosters to the class, and list its students with all their ids.",
     discussion:
-      "Rosters add up: a student who is missing from one stays in the class until lab gradebook remove.")
+      "Rosters are cumulative: a student who is missing from a later roster stays in the class "
+      + "until you run lab gradebook remove.")
 
   @OptionGroup var options: GradebookOptions
   @Argument(help: "CSV or xlsx tables, such as the exports of Canvas, Moodle or GitHub Classroom.")
@@ -24,13 +25,14 @@ struct GradebookRosterCommand: ParsableCommand {
 
 struct GradebookRemoveCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "remove", abstract: "Take a student out of the class and its exports.",
-    discussion: "The student's records stay. A roster does not bring the student back; --undo does.")
+    commandName: "remove", abstract: "Remove a student from the class and its exports.",
+    discussion: "The student's records are kept. Importing a roster does not restore the student; use --undo "
+      + "for that.")
 
   @OptionGroup var options: GradebookOptions
   @Argument(help: "The student.") var student: String
-  @Flag(help: "Take a removed student back into the class.") var undo = false
-  @Option(help: "Why, for the log.") var reason: String?
+  @Flag(help: "Restore a removed student.") var undo = false
+  @Option(help: "The reason, which is kept in the log.") var reason: String?
 
   func run() throws {
     let open = try options.open()

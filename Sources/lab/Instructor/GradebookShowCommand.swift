@@ -13,32 +13,35 @@ struct GradebookShowCommand: ParsableCommand {
 
   @OptionGroup var options: GradebookOptions
   @Argument(help: "A student or a scenario; with --export, the file to write.") var name: String?
-  @Option(help: "One week alone, such as week1.") var week: String?
+  @Option(help: "Only this week, such as week1.") var week: String?
   @Option(
     help: ArgumentHelp(
       "Write grades for another system: canvas, moodle, gradescope, autolab, nbgrader, csv or json.",
       valueName: "format"))
   var export: String?
-  @Option(help: "With --export gradescope or autolab: one student alone, and FILE is no folder then.")
+  @Option(
+    help: "With --export gradescope or autolab: export only this student, to a single file instead of "
+      + "a folder.")
   var student: String?
   @Option(
-    help: "With --export moodle: the worksheet that was downloaded from an assignment, to be filled in.")
+    help: "With --export moodle: the assignment's downloaded grading worksheet, to fill in.")
   var worksheet: String?
-  @Option(help: ArgumentHelp("Write the class on a page for a browser.", valueName: "file")) var report:
-    String?
+  @Option(help: ArgumentHelp("Write a class report as an HTML page.", valueName: "file")) var report: String?
   @Option(help: ArgumentHelp("Write a page for each student, as HTML and Markdown.", valueName: "folder"))
   var feedback: String?
+  @Option(help: "With --feedback: the language of the pages, en or ko.") var language: String?
   @Option(help: ArgumentHelp("Write a week's submissions for JPlag to compare.", valueName: "folder"))
   var jplag: String?
   @Option(
     help: ArgumentHelp(
-      "Write a week's autograder for Gradescope: zip what is in the folder, and upload it there.",
+      "Write a week's autograder for Gradescope. Zip the folder's contents and upload the zip file.",
       valueName: "folder"))
   var gradescopeAutograder: String?
-  @Flag(help: "Print an example of course.yaml, with what every key means.") var settings = false
+  @Flag(help: "Print an example course.yaml that explains every key.") var settings = false
 
   func run() throws {
     if settings { return Screen.say(CourseSettings.example.trimmingCharacters(in: .newlines)) }
+    if language != nil, feedback == nil { throw UsageError("--language needs --feedback") }
     // Who lets Gradescope grade may have no gradebook yet.
     let open =
       try gradescopeAutograder == nil ? options.read() : OpenGradebook(Gradebook(file: options.file))
@@ -47,10 +50,11 @@ struct GradebookShowCommand: ParsableCommand {
     if let export { return try outputs.export(export, to: name, student: student, worksheet: worksheet) }
     guard student == nil, worksheet == nil else {
       throw UsageError(
-        "--student and --worksheet belong to --export. To see a student: lab gradebook\(open.option) STUDENT")
+        "--student and --worksheet need --export. To see a student: lab gradebook\(open.option) "
+          + "STUDENT")
     }
     if let report { return try outputs.report(to: report) }
-    if let feedback { return try outputs.feedback(into: feedback) }
+    if let feedback { return try outputs.feedback(into: feedback, in: Lab.language(language) ?? .english) }
     if let gradescopeAutograder { return try outputs.gradescopeAutograder(gradescopeAutograder) }
     if let jplag { return try outputs.plagiarismFolder(jplag) }
     let grades = try open.grades()

@@ -8,8 +8,9 @@ struct PackageCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "package", abstract: "Write the archive that students install lab from.",
     discussion: """
-      The archive has lab, its libraries, the starters, the manual, shell completions and licence notices. It has no \
-      solutions, mutants or variants. Its SHA-256 checksum is written beside it. See: lab read install
+      The archive contains lab, its libraries, the starter code, the manual, shell completions and licence \
+      notices. It contains no solutions, mutants or variants. Its SHA-256 checksum is written next to it. \
+      See: lab read install
       """)
 
   @Option(

@@ -7,7 +7,8 @@ import Runner
 /// Makes the failing runs of one graded submission for its student: `lab grade --release` starts this for each.
 struct ReleaseOneCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "release-one", abstract: "Make the failing runs of one graded submission for its student.",
+    commandName: "release-one",
+    abstract: "Generate the failing runs of one graded submission for its student.",
     shouldDisplay: false)
 
   @Argument var attempt: String

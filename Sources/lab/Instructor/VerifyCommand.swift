@@ -6,37 +6,45 @@ import Verification
 
 struct VerifyCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "verify", abstract: "The course checks itself: solutions pass, planted bugs are caught.",
+    commandName: "verify",
+    abstract: "Test the course itself: solutions must pass and mutants must be caught.",
     discussion: "Needs an instructor's installation, or a checkout of the course's repository.")
 
   @Argument(help: "The week.") var week = "week1"
-  @Flag(help: "Run the planted bugs: each must be caught.") var mutants = false
-  @Flag(help: "Run the correct other designs: each must pass.") var variants = false
-  @Flag(help: "Run the same seeds together, apart and without FMA, 1,000 times or --runs.") var determinism =
+  @Flag(help: "Run the mutants (the solution with one deliberate bug). Each must be caught.") var mutants =
     false
-  @Flag(help: "Shrink a failing run of each planted bug and print how far.") var shrinking = false
-  @Flag(help: "Leave steps out of the solution's runs, as shrinking does: none of these runs may blame it.")
+  @Flag(help: "Run the variants (alternative correct designs). Each must pass.") var variants = false
+  @Flag(
+    help: "Check that a seed gives the same trace in one process, with one process per node, and "
+      + "without fused multiply-add (FMA). Uses 1,000 runs unless you set --runs.") var determinism =
+    false
+  @Flag(help: "Shrink a failing run of each mutant and print the sizes before and after.") var shrinking =
+    false
+  @Flag(help: "Check that the solution passes shrunk runs, in which random steps are left out.")
   var smallerRuns = false
-  @Flag(help: "Compare the pictures behind the handouts' mistakes with what the planted bugs do now.")
+  @Flag(help: "Check that the diagrams of the handouts' common mistakes still match the mutants' runs.")
   var pictures = false
-  @Flag(help: "Say of which planted bugs it is not known how they fail; lab diagnose goes by that.")
+  @Flag(help: "Check that every mutant has a failure signature, which lab diagnose needs.")
   var signatures = false
-  @Flag(help: "With --pictures and --signatures: make those anew that are out of date or missing.")
+  @Flag(help: "With --pictures or --signatures: regenerate those that are missing or out of date.")
   var write = false
-  @Flag(help: "Print every bound beside the worst that a correct design needed.") var margins = false
-  @Flag(help: "Run 10,000 seeds a scenario, or --seeds: the solution, or with --variants the other designs.")
+  @Flag(help: "Print each bound next to the worst value measured for the solution and the variants.")
+  var margins = false
+  @Flag(
+    help: "Run the solution (or, with --variants, the variants) on 10,000 seeds per scenario, unless "
+      + "you set --seeds.")
   var soak = false
-  @Option(help: "Runs of each mutant, from different base seeds.") var runs = 1
-  @Option(help: "How many seeds each scenario runs; fewer where one run takes long.") var seeds: Int?
-  @Option(help: "The base seed, hexadecimal.") var seed: String?
-  @Option(help: "Only the patches whose names hold this.") var only: String?
+  @Option(help: "The number of runs per mutant, each with a different base seed.") var runs = 1
+  @Option(help: "The number of seeds per scenario. Slow scenarios run fewer.") var seeds: Int?
+  @Option(help: "The base seed, in hexadecimal.") var seed: String?
+  @Option(help: "Only the patches whose names contain this text.") var only: String?
   @Option(
     name: .customLong("scenarios"), parsing: .upToNextOption,
     help: ArgumentHelp("With --soak or --smaller-runs: only these stages and scenarios.", valueName: "name")
   ) var scenarioNames: [String] = []
-  @Option(help: ArgumentHelp("Only one part of the patches: the third of four is 3/4.", valueName: "part"))
+  @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
   var shard: Shard?
-  @Flag(help: "Give each node a process of its own.") var apart = false
+  @Flag(help: "Run each node in its own process.") var apart = false
 
   /// Whether more is asked for than that the solution or the other designs pass.
   private var hasOtherCheck: Bool {
@@ -51,18 +59,19 @@ struct VerifyCommand: ParsableCommand {
   func validate() throws {
     if soak, hasOtherCheck {
       throw ValidationError(
-        "--soak runs the solution, or --variants. Type the other check as a command of its own")
+        "--soak can be combined only with --variants. Run the other check as a separate command")
     }
     if only != nil || shard != nil, !usesPatches {
       throw ValidationError(
-        "--only and --shard choose among patches: type --mutants or --variants too. Stages are chosen with --scenarios"
+        "--only and --shard select patches, so add --mutants or --variants. To select stages, use "
+          + "--scenarios"
       )
     }
     if !scenarioNames.isEmpty, !heedsScenarios {
-      throw ValidationError("--scenarios goes with --soak, or with --smaller-runs alone")
+      throw ValidationError("--scenarios needs --soak, or --smaller-runs without other checks")
     }
-    if runs < 1 { throw ValidationError("--runs takes a number from 1 on, not \(runs)") }
-    if let seeds, seeds < 1 { throw ValidationError("--seeds takes a number from 1 on, not \(seeds)") }
+    if runs < 1 { throw ValidationError("--runs must be at least 1, not \(runs)") }
+    if let seeds, seeds < 1 { throw ValidationError("--seeds must be at least 1, not \(seeds)") }
   }
 
   func run() throws {
@@ -90,7 +99,7 @@ struct VerifyCommand: ParsableCommand {
 
 struct DemoCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "demo", abstract: "From nothing to a verdict: Week 1's solution through its suite.")
+    commandName: "demo", abstract: "Build week 1's solution and run its test suite.")
 
   func run() throws {
     let base = UInt64.random(in: .min ... .max)

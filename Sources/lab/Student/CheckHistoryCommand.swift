@@ -7,35 +7,36 @@ import Reports
 struct CheckHistoryCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check-history",
-    abstract: "Say which promises a store kept in recorded histories.",
+    abstract: "Check recorded histories against a consistency guarantee.",
     discussion: """
-      A line a file: its name, a tab, and Ok, Illegal or Undecided. What contradicts goes to standard error, and which \
-      weaker promises were kept. Leaves with 0 if all are Ok, 1 if one is Illegal, 5 if one is undecided and none \
-      Illegal, 64 if one is no history.
+      Prints one line per file: its name, a tab, and Ok, Illegal or Undecided. Each violation, and the \
+      weaker guarantees that still hold, go to standard error. The exit code is 0 if all files are Ok, 1 \
+      if any is Illegal, 5 if any is Undecided and none is Illegal, and 64 if any is not a valid history.
 
-      The promises, the strongest first:
+      The guarantees, strongest first:
 
       linearizable      Each operation takes effect between its call and return.
-      sequential        One order explains all, and keeps each client's own.
+      sequential        Results fit one total order that keeps each client's order.
       convergent        Causal, and all clients agree on one order of writes.
-      causal            Who sees a write sees what its client had seen and done.
+      causal            A client that sees a write also sees what it depends on.
       read-your-writes  Clients see what they wrote, or something newer.
-      monotonic-reads   No client reads something older than before.
+      monotonic-reads   A client never reads an older value than it read before.
 
-      Formats: etcd, Jepsen's log of a register; kv, a map a line in EDN; json, see lab read history-format. The \
-      first two tell no time, so that a microsecond stands for a line.
+      Formats: etcd (Jepsen's log of a register), kv (one EDN map per line) and json (see lab read \
+      history-format). The first two have no timestamps, so each line counts as one microsecond.
       """)
 
-  @Argument(help: ArgumentHelp("Files, each with a history.", valueName: "file")) var files: [String]
-  @Option(help: "What the object does.") var model: HistoryModel
-  @Option(help: "What the store should have promised.") var consistency = Consistency.linearizable
+  @Argument(help: ArgumentHelp("The history files, one history per file.", valueName: "file")) var files:
+    [String]
+  @Option(help: "The kind of object that the clients used.") var model: HistoryModel
+  @Option(help: "The guarantee to check.") var consistency = Consistency.linearizable
   @Option(
     help: """
-      How the files are written; if left out, json for a name that ends so, otherwise etcd for a register and kv for \
-      a store.
+      The file format. By default, json for .json and .jsonl files; otherwise etcd for a register, kv for \
+      a key-value store and json for the other models.
       """)
   var format: HistoryFormat?
-  @Flag(help: "Add a tab and how many nanoseconds the checking alone took.") var time = false
+  @Flag(help: "Append a tab and the checking time in nanoseconds, excluding parsing.") var time = false
 
   func run() throws {
     var verdicts: [Verdict] = []
@@ -58,7 +59,7 @@ struct CheckHistoryCommand: ParsableCommand {
       guard case .violated = verdict else { continue }
       let kept = history.kept(after: consistency).map(\.rawValue)
       if !kept.isEmpty {
-        Screen.note(Screen.harmless("\(file): weaker promises that were kept: \(list(kept))"))
+        Screen.note(Screen.harmless("\(file): weaker guarantees that hold: \(list(kept))"))
       }
     }
     if isAnyUnreadable { throw ExitCodes.usage }
@@ -68,10 +69,11 @@ struct CheckHistoryCommand: ParsableCommand {
 
   private func read(_ file: String) throws -> RecordedHistory {
     guard let data = FileManager.default.contents(atPath: file) else {
-      throw UsageError("cannot read \(file): there is no such file, or it may not be read")
+      throw UsageError(
+        "cannot read \(file): the file does not exist, or you do not have permission to read it")
     }
     guard let text = String(bytes: data, encoding: .utf8) else {
-      throw UsageError("cannot read \(file): it is not a text in UTF-8")
+      throw UsageError("cannot read \(file): it is not UTF-8 text")
     }
     return try RecordedHistory(text, named: file, format: format ?? likelyFormat(of: file), model: model)
   }
