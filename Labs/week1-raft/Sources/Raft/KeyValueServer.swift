@@ -2,7 +2,7 @@ import LabKit
 
 /// A linearizable key-value service on top of your Raft (stage 1E).
 ///
-/// The Raft node is a part of this one: `run` hands it an event and deals with what comes of it.
+/// This node contains your Raft node. `run` passes an event to it and handles its outputs and replies.
 public struct KeyValueServer: KeyValueNode {
   var raft: Raft
   var store = KeyValueStore()
@@ -27,15 +27,15 @@ public struct KeyValueServer: KeyValueNode {
     run(&context) { $0.timerFired(timer, &$1) }
   }
 
-  /// A client asks for something. `request.command` is the request as a command for the log.
+  /// Handles a client request. `request.command` converts the request to a command for the log.
   public mutating func handle(
     _ request: KeyValueRequest, replyTo token: Token, _ context: inout Context<Self>
   ) {
     notImplemented()
   }
 
-  /// Runs one of Raft's handlers. What Raft sends, persists and sets is passed on by itself; what it announced and
-  /// answered is for you to deal with. Pass on what it announced, too, with `context.output`: the tests watch it.
+  /// Runs one of Raft's handlers. Its messages, disk writes and timers are passed on automatically, but you
+  /// must handle its replies and outputs. Pass each output on with `context.output`: the checkers read them.
   mutating func run(
     _ context: inout Context<Self>, _ handler: (inout Raft, inout Context<Raft>) -> Void
   ) {

@@ -1,15 +1,17 @@
 import LabKit
 
-/// What Raft nodes say to each other (Figure 2 of the paper). The type is yours: rename, split or extend it.
+/// The RPCs of Figure 2 of the paper, each as a request and a reply. You may rename, split or extend this
+/// type. In stage 1D you add InstallSnapshot (Figure 13).
 public enum Message: NodeMessage {
-  /// A candidate asks for a vote (5.2).
+  /// RequestVote: a candidate asks for a vote (5.2).
   case voteRequest(term: Int, lastLogIndex: Int, lastLogTerm: Int)
-  /// The answer to a vote request.
+  /// The reply to RequestVote. `isGranted` is the paper's `voteGranted`.
   case voteReply(term: Int, isGranted: Bool)
-  /// The leader replicates entries; without entries it is a heartbeat (5.2, 5.3).
+  /// AppendEntries: the leader replicates entries, or sends none as a heartbeat (5.2, 5.3).
+  /// `previousIndex` and `previousTerm` are the paper's `prevLogIndex` and `prevLogTerm`.
   case appendRequest(
     term: Int, previousIndex: Int, previousTerm: Int, entries: [LogEntry], leaderCommit: Int)
-  /// The answer to an append request.
+  /// The reply to AppendEntries. On success, `matchIndex` is the last index that the request proved to match.
   case appendReply(term: Int, isSuccess: Bool, matchIndex: Int)
 
   public var kind: String {

@@ -5,21 +5,21 @@ extension TimerName {
   static let heartbeat: TimerName = "heartbeat"
 }
 
-/// A Raft node (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", extended version).
+/// A Raft node (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", extended).
 ///
-/// Fill in the functions that say `notImplemented()`. For stage 1A these are `start`, `timerFired`, the two about votes,
-/// and as much of the two about replication as a heartbeat and its answer need.
+/// Fill in the functions that call `notImplemented()`. Stage 1A needs `start`, `timerFired`, the two
+/// RequestVote handlers, and enough of the two AppendEntries handlers for heartbeats and their replies.
 public struct Raft: RaftNode {
   let id: NodeID
-  /// Everyone else.
+  /// All other nodes of the cluster.
   let peers: [NodeID]
 
-  // State on all nodes that must survive a crash (Figure 2).
+  // Persistent state on all nodes: it must survive a crash (Figure 2).
   var currentTerm = 0
   var votedFor: NodeID?
   var log: [LogEntry] = []
 
-  // State on all nodes that need not.
+  // Volatile state on all nodes: it is reset on a restart, and you do not have to persist it (Figure 2).
   var role = RaftStatus.Role.follower
   var leader: NodeID?
   var commitIndex = 0
@@ -30,7 +30,7 @@ public struct Raft: RaftNode {
     peers = members.filter { $0 != id }
   }
 
-  /// The node of stage 1F. If it is to do more than the others, give it a switch here.
+  /// Creates the node for stage 1F. To enable a feature such as pre-vote only in 1F, set an option here.
   public static func elastic(id: NodeID, members: [NodeID]) -> Raft { Raft(id: id, members: members) }
 
   public var status: RaftStatus {
@@ -39,7 +39,7 @@ public struct Raft: RaftNode {
       lastIndex: log.count)
   }
 
-  /// The paper counts log entries from 1.
+  /// The term and digest of the entry at `index`. Log indices start at 1, as in the paper.
   public func entry(at index: Int) -> EntryMark? {
     guard log.indices.contains(index - 1) else { return nil }
     return EntryMark(term: log[index - 1].term, digest: log[index - 1].command?.id ?? 0)
@@ -47,13 +47,13 @@ public struct Raft: RaftNode {
 
   // MARK: Events
 
-  /// The process has started, for the first time or after a crash. Take back what was persisted, term and vote from stage 1A
-  /// on, the log from 1C on, and wait for a leader.
+  /// Called on the first start and after every crash. Restore the persisted state (the term and vote from
+  /// stage 1A on, the log from 1C on), and set the election timer.
   public mutating func start(from disk: Disk, _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  /// A timer that you set has run out.
+  /// Called when a timer that you set fires.
   public mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
     notImplemented()
   }
@@ -79,19 +79,19 @@ public struct Raft: RaftNode {
     notImplemented()
   }
 
-  /// The state machine's state after `index` is `snapshot`: keep that, and forget the log up to there (stage 1D).
+  /// `snapshot` is the state machine's state at `index`. Store it and discard the log up to there (stage 1D).
   public mutating func compact(upTo index: Int, snapshot: [UInt8], _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  /// Whoever runs the cluster wants it changed (stage 1F).
+  /// An administrator requests a membership change or a leadership transfer (stage 1F).
   public mutating func administer(
     _ request: AdminRequest, replyTo token: Token, _ context: inout Context<Self>
   ) {
     notImplemented()
   }
 
-  // MARK: Votes (5.2, 5.4.1)
+  // MARK: RequestVote (5.2, 5.4.1)
 
   mutating func receiveVoteRequest(
     from candidate: NodeID, term: Int, lastLogIndex: Int, lastLogTerm: Int, _ context: inout Context<Self>
@@ -105,7 +105,7 @@ public struct Raft: RaftNode {
     notImplemented()
   }
 
-  // MARK: Replication (5.3)
+  // MARK: AppendEntries (5.3)
 
   mutating func receiveAppendRequest(
     from leader: NodeID, term: Int, previousIndex: Int, previousTerm: Int, entries: [LogEntry],

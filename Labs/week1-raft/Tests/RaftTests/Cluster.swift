@@ -1,12 +1,12 @@
 import LabKit
 import Raft
 
-/// Your nodes in a simulated world. One seed gives one run.
+/// Your nodes in the simulator. The same seed always produces the same run.
 struct Cluster {
   let world: World<Message>
   let nodes: ClosedRange<Int>
 
-  /// Starts `count` nodes at one instant.
+  /// Starts `count` nodes at the same instant.
   init(_ count: Int, seed: UInt64) throws {
     world = World(Raft.self, count: count, seed: seed)
     nodes = 1...count
@@ -15,10 +15,10 @@ struct Cluster {
 
   func boot(_ node: Int) throws { try world.perform(.boot(node: node)) }
 
-  /// What the node knew is gone; what it persisted stays.
+  /// Crashes the node. It loses its memory and keeps what it persisted.
   func crash(_ node: Int) throws { try world.perform(.crash(node: node)) }
 
-  /// Lets every message take as long as you say.
+  /// Sets the range of message delays on every link.
   func setDelays(milliseconds range: ClosedRange<Int>) throws {
     let profile = LinkProfile(delayMicroseconds: range.lowerBound * 1_000...range.upperBound * 1_000)
     for from in nodes {
@@ -36,10 +36,10 @@ struct Cluster {
         body: RaftRequest.propose(command).wireBytes))
   }
 
-  /// The node as it is now, or nil if it is down: look into your own fields.
+  /// The node's current value, so that you can inspect your own fields, or nil if it is down.
   func node(_ node: Int) -> Raft? { world.node(NodeID(node)) }
 
-  /// What the node shows, or nil if it is down.
+  /// The node's status, or nil if it is down.
   func status(_ node: Int) -> RaftStatus? { self.node(node)?.status }
 
   var leaders: [Int] { nodes.filter { status($0)?.role == .leader } }

@@ -2,8 +2,8 @@ import LabKit
 import Raft
 import Testing
 
-// A test a rule, to begin with; add your own. They run your nodes in the same simulated world that `lab test` uses, so
-// that a breakpoint in a handler works. What you have not written yet stops the run and is named.
+// A few tests to start with; add your own. They use the same simulator as `lab test`, but in one process, so
+// a breakpoint in a handler works. A function that you have not written yet stops the run and is reported.
 //
 //     swift test --filter Stage1A
 
@@ -27,7 +27,7 @@ extension FirstSteps {
         let term: Int
       }
       let cluster = try Cluster(5, seed: seed)
-      // Messages take as long as an election timeout: several candidates ask in one term.
+      // Messages take as long as an election timeout: several candidates compete in one term.
       try cluster.setDelays(milliseconds: 1...200)
       var votes: [Promise: NodeID] = [:]
       for _ in 0..<3_000 {
@@ -45,7 +45,7 @@ extension FirstSteps {
 
   @Suite("1B")
   struct Stage1B {
-    @Test("a command that the leader takes in is committed by all")
+    @Test("a command that the leader accepts is committed on every node")
     func replication() throws {
       let cluster = try Cluster(3, seed: 1)
       try cluster.advance(milliseconds: 2_000)
@@ -59,7 +59,7 @@ extension FirstSteps {
 
   @Suite("1C")
   struct Stage1C {
-    @Test("a node that crashes and starts again keeps its term and its vote")
+    @Test("a node that crashes and restarts keeps its term and its vote")
     func restart() throws {
       let cluster = try Cluster(3, seed: 1)
       try cluster.advance(milliseconds: 2_000)
