@@ -81,10 +81,10 @@ async function poll() {
 
 function noteSilence(isSilentNow) {
   if (isSilentNow) {
-    write(find("headline"), "No answer; trying again …");
+    write(find("headline"), "No response; retrying …");
     find("header").className = "bad";
   }
-  if (isSilent !== isSilentNow) speak(isSilentNow ? "No answer; trying again." : "The cluster answers again.");
+  if (isSilent !== isSilentNow) speak(isSilentNow ? "No response; retrying." : "The cluster is responding again.");
   isSilent = isSilentNow;
   find("stage").classList.toggle("silent", isSilent);
 }
@@ -113,7 +113,7 @@ async function startAgain() {
   find("events").replaceChildren();
   lately.clear();
   contexts.clear();
-  tell("Another cluster answers now.");
+  tell("Connected to a new cluster.");
   await poll();
 }
 
@@ -126,7 +126,7 @@ async function control(change) {
     const { text, error } = await answer.json();
     tell(text ?? error, !answer.ok);
   } catch {
-    tell("No answer: nobody knows whether that was done.", true);
+    tell("No response. The action may or may not have taken effect.", true);
   }
   await poll();
 }
@@ -147,7 +147,7 @@ function speak(text) {
   speaking ||= setTimeout(() => {
     speaking = 0;
     const [more, said] = [unsaid.length - 4, unsaid.splice(0).slice(-4)];
-    find("spoken").textContent = said.join(". ") + (more > 0 ? `. And ${more} before.` : "");
+    find("spoken").textContent = said.join(". ") + (more > 0 ? `. Earlier events not read out: ${more}.` : "");
   }, 1200);
 }
 
@@ -176,24 +176,24 @@ function look(node) {
 
 function headline() {
   const count = state.nodes.length, running = state.nodes.filter(node => node.process === "running").length;
-  if (!hasRoles()) return running === count ? [`All ${count} nodes run`, "good"] : [`${running} of ${count} nodes run`, "warned"];
+  if (!hasRoles()) return running === count ? [`All ${count} nodes are running`, "good"] : [`${running} of ${count} nodes are running`, "warned"];
   const leader = claimants()[0];
-  if (leader && reach(leader.id) >= majority()) return [`${leader.name} leads term ${leader.fields.term}`, "good"];
+  if (leader && reach(leader.id) >= majority()) return [`${leader.name} is the leader of term ${leader.fields.term}`, "good"];
   const canElect = groups().some(group => group.filter(isRunning).length >= majority());
-  if (canElect) return ["No leader: an election is on its way", "warned"];
-  return [`No leader: it takes ${majority()} of ${count} nodes that reach each other`, "bad"];
+  if (canElect) return ["No leader: waiting for an election", "warned"];
+  return [`No leader: an election needs ${majority()} of ${count} nodes that can reach each other`, "bad"];
 }
 
 function remarks() {
   const found = [];
   const among = process => state.nodes.filter(node => node.process === process).map(node => node.id);
   const [down, paused] = [among("down"), among("paused")];
-  if (state.history.verdict === "violated") found.push(["bad", "✘ the clients saw a promise broken"]);
-  if (state.groups.length > 1) found.push(["bad", "cut: " + written(state.groups)]);
+  if (state.history.verdict === "violated") found.push(["bad", "✘ the client history violates a guarantee"]);
+  if (state.groups.length > 1) found.push(["bad", "partition: " + written(state.groups)]);
   if (down.length) found.push(["bad", `${listed(down)} ${down.length > 1 ? "are" : "is"} down`]);
   if (paused.length) found.push(["", `${listed(paused)} ${paused.length > 1 ? "are" : "is"} paused`]);
   for (const node of claimants().filter(node => look(node)[0] === "stale")) {
-    found.push(["", `${node.name} believes that it leads term ${node.fields.term}, and can commit nothing`]);
+    found.push(["", `${node.name} still acts as the leader of term ${node.fields.term}, but cannot commit`]);
   }
   return found;
 }
@@ -256,7 +256,7 @@ function drawNetwork() {
     mark(cut.firstChild, { x1: x, x2: x, y1: 22, y2: height });
     mark(cut.lastChild, { x, y: 14 });
   });
-  const hint = !drag?.hasMoved ? "" : aimed ? `n${drag.id} with ${listed(aimed.group.filter(id => id !== drag.id)) || "nobody"}` : `n${drag.id} alone`;
+  const hint = !drag?.hasMoved ? "" : aimed ? `n${drag.id} with ${listed(aimed.group.filter(id => id !== drag.id)) || "no other node"}` : `n${drag.id} alone`;
   each(layers.words, hint ? [hint] : [], () => "hint", () => make("text", { class: "drop" }), text => {
     mark(text, { x: Math.min(Math.max(drag.x, 80), width - 80), y: Math.max(drag.y - radius - 12, 16) });
     write(text, hint);
@@ -409,7 +409,7 @@ function drawMessage(pen, scale, { from, to, fate, sign }, progress) {
 function showLegend() {
   const signs = [...kinds].slice(0, 12).sort(([, a], [, b]) => a.place - b.place || a.isHollow - b.isHollow)
     .map(([kind, sign]) => [clipped(kind, 24), sign]);
-  signs.push(["did not arrive", { shape: crossed, color: "--broken", isHollow: true }]);
+  signs.push(["not delivered", { shape: crossed, color: "--broken", isHollow: true }]);
   each(find("legend"), signs, ([kind]) => kind, ([kind, { shape, color, isHollow }]) => make("li", {},
     make("svg", { viewBox: "-8 -8 16 16", "aria-hidden": "true" },
       make("path", { d: shape, fill: isHollow ? "none" : `var(${color})`, stroke: `var(${color})`, "stroke-width": 2 })),
@@ -513,7 +513,7 @@ function updateRow(row, node) {
   write(log, last == null ? Object.entries(node.fields).map(([name, value]) => `${name} ${value}`).join(", ") : `${commit} of ${last}`);
   label(kill, isDown ? "Restart" : "Kill", node);
   label(pause, isPaused ? "Resume" : "Pause", node);
-  label(move, "⇄", node, state.groups.length > 1 ? `move ${node.name} to the other side` : `cut ${node.name} off`);
+  label(move, "⇄", node, state.groups.length > 1 ? `Move ${node.name} to the other side` : `Isolate ${node.name}`);
   pause.disabled = isDown;
 }
 
@@ -563,8 +563,8 @@ async function ask(event) {
   const action = document.activeElement === form.elements.value ? "put" : event.submitter.value;
   const number = ++asks, begun = performance.now();
   const answer = text => { if (number === asks) find("answer").replaceChildren(...text); };
-  if (/^\.\.?$/.test(key)) return answer(["A browser cannot ask for a key of dots alone. curl --path-as-is can."]);
-  answer([`Asking n${node} …`]);
+  if (/^\.\.?$/.test(key)) return answer(["A browser cannot request the key “.” or “..”. Use curl --path-as-is."]);
+  answer([`Sending to n${node} …`]);
   const headers = { "X-Lab-Token": token };
   if (action !== "get" && contexts.has(key)) headers["X-Lab-Context"] = contexts.get(key);
   try {
@@ -576,10 +576,10 @@ async function ask(event) {
     if (context) contexts.set(key, context);
     const text = await response.text(), took = performance.now() - begun;
     const last = Number(response.url.match(/\/_lab\/nodes\/(\d+)\//)?.[1] ?? node);
-    const way = last === node ? "" : `n${node} does not lead and sent you on to n${last}. `;
+    const way = last === node ? "" : `n${node} is not the leader and redirected the request to n${last}. `;
     answer([way, make("b", {}, `n${last}: `), ...explain(action, response.status, text, last), ` (${took.toFixed(0)} ms)`]);
   } catch {
-    answer([`No answer from n${node}. ${action === "get" ? "" : "It may have taken effect or not: read before you repeat it."}`]);
+    answer([`No reply from n${node}. ${action === "get" ? "" : "The write may or may not have taken effect. Read the key before you retry."}`]);
   }
   poll();
 }
@@ -587,17 +587,17 @@ async function ask(event) {
 function explain(action, status, text, node) {
   if (status === 200) return ["“", make("bdi", {}, clipped(text, 2000)), "”"];
   if (status === 204) return [state.writeConfirmation];
-  if (status === 404) return ["there is no such key."];
+  if (status === 404) return ["key not found."];
   if (status === 300) {
     const siblings = JSON.parse(text).siblings.flatMap(value => ["“", make("bdi", {}, clipped(value, 600)), "” "]);
-    return ["siblings, of writes that had not read each other: ", ...siblings, "Your next write takes the place of them all."];
+    return ["siblings from concurrent writes: ", ...siblings, "Your next write replaces all of them."];
   }
-  if (status === 503 && hasRoles()) return ["it does not lead, and knows no leader. Nothing was done: ask again, or a node on a side with a majority."];
+  if (status === 503 && hasRoles()) return ["this node is not the leader and knows of no leader. The request had no effect. Retry, or use a node on the majority side."];
   if (status === 504) {
-    return ["it took the request in and cannot tell what became of it. ", action === "get" ? "Ask again."
-      : "It may take effect or not, even later: read before you repeat it" + (action === "append" ? ", or it is appended twice." : ".")];
+    return ["the node accepted the request, but the outcome is unknown. ", action === "get" ? "Try again."
+      : "The write may have taken effect, or may do so later. Read the key before you retry" + (action === "append" ? ", or the value may be appended twice." : ".")];
   }
-  if (!isRunning(node)) return [`it is ${nodeOf(node)?.process ?? "gone"}: nobody answers there.`];
+  if (!isRunning(node)) return [`the node is ${nodeOf(node)?.process ?? "gone"} and cannot reply.`];
   let error = text;
   try { error = JSON.parse(text).error ?? text; } catch { /* then it is the text */ }
   return [`status ${status}: `, make("bdi", {}, clipped(error, 600))];
@@ -622,7 +622,7 @@ function showHistory({ operations, open, verdict, text, recent }) {
   const signature = [state.run, operations, open, verdict, text].join();
   if (signature === shownHistory) return;
   shownHistory = signature;
-  if (verdict === "violated" && find("verdict").className !== verdict) speak("The clients saw a promise broken: " + text);
+  if (verdict === "violated" && find("verdict").className !== verdict) speak("The client history violates a guarantee: " + text);
   write(find("verdict"), verdicts[verdict] ?? verdict);
   find("verdict").className = verdict;
   write(find("judgement"), clipped(text, 2000));
@@ -644,7 +644,7 @@ function showTable() {
   if (!state) return;
   each(document.querySelector("#nodes tbody"), state.nodes, node => node.id, createRow, updateRow);
   each(find("troubles"), state.nodes.filter(node => node.trouble), node => node.id, () => make("li"),
-    (item, node) => write(item, `${node.name} ended by itself: ${clipped(node.trouble, 1000)}`));
+    (item, node) => write(item, `${node.name} exited unexpectedly: ${clipped(node.trouble, 1000)}`));
 }
 
 function showHeader() {
@@ -655,7 +655,7 @@ function showHeader() {
   if (state.history.verdict === "violated") find("header").className = "bad";
   each(find("remarks"), found, ([, text]) => text, ([kind, text]) => make("li", { class: kind }, text), () => {});
   write(find("title"), clipped(state.title));
-  write(find("place"), ` · ${state.week} · ${state.nodes.length} nodes · ${state.messagesASecond} messages a second`);
+  write(find("place"), ` · ${state.week} · ${state.nodes.length} nodes · ${state.messagesASecond} messages per second`);
 }
 
 function showTools() {
@@ -668,7 +668,7 @@ function showTools() {
   find("store").hidden = !state.pageOperations.length;
   document.querySelector("#request [value=append]").hidden = !state.pageOperations.includes("append");
   write(find("term-heading"), hasRoles() ? "Term" : "");
-  write(find("log-heading"), hasRoles() ? "Committed" : "It says");
+  write(find("log-heading"), hasRoles() ? "Committed" : "Reported state");
   write(find("links"), allPairs().filter(pair => harmOf(...pair)).map(([a, b]) => `n${a}–n${b}: ${harmOf(a, b)}`).join("; "));
   for (const select of document.querySelectorAll("select")) {
     if (select.options.length === ids.length) continue;

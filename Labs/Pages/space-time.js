@@ -11,6 +11,15 @@ const nodeCount = facts.nodeCount;
 const find = id => document.getElementById(id);
 const canvas = find("diagram"), pen = canvas.getContext("2d");
 
+// Translates a text and fills in {0}, {1} and so on. SpaceTimeDiagram.swift finds the texts by scanning this file, so
+// the first argument must be one double-quoted literal without escapes.
+const translations = new Map(Object.entries(JSON.parse(find("messages").textContent)));
+function t(text, ...values) {
+  return (translations.get(text) ?? text).replace(/\{(\d+)\}/g, (placeholder, index) => values[index] ?? placeholder);
+}
+// The data has the property's name in English; the heading has it in the page's language.
+const propertyName = document.querySelector("h1 .broken").nextSibling.textContent.trim();
+
 // ---- What each event did
 
 const sentBy = events.map(() => []);
@@ -44,52 +53,60 @@ const causeOf = event => {
 };
 const isWarned = event => event.notes.length > 0 || event.effects.some(effect => effect.note);
 
+const roleNames = new Map([["follower", t("follower")], ["candidate", t("candidate")], ["leader", t("leader")]]);
+
 function headline(event) {
   switch (event.kind) {
   case "receive": return "← " + event.label + " n" + event.from;
-  case "lost": return "lost: " + event.label + " n" + event.from;
-  case "timer": return "timer " + event.label;
+  case "lost": return t("lost: {0} from n{1}", event.label, event.from);
+  case "timer": return t("timer {0} fires", event.label);
   case "request": return event.label;
-  case "start": return event.boot > 1 ? "starts again" : "starts";
-  case "crash": return "crashes";
-  case "pause": return "is paused";
-  case "resume": return "goes on";
-  default: return "goes on";
+  case "start": return event.boot > 1 ? t("restarts") : t("starts");
+  case "crash": return t("crashes");
+  case "pause": return t("is paused");
+  case "resume": return t("resumes");
+  default: return t("handler continues");
   }
 }
 
-function summary(event) {
+// The short form is for narrow screens, where the badge beside the line shows the term.
+function summary(event, isShort) {
   const parts = [];
   const change = field => event.changes.find(change => change.field === field);
   const role = change("role"), term = change("term"), vote = change("vote");
-  if (event.kind === "start") {
-    return event.notes.length
-      ? "⚠ " + [term, vote, change("last")].filter(Boolean).map(change => (change.field === "last" ? "log" : change.field)
-        + " " + change.before + " → " + change.after).join(" · ") : "";
-  }
-  if (role) parts.push(role.after + (term ? ", term " + term.after : ""));
-  else if (term) parts.push("term " + term.before + " → " + term.after);
-  if (vote && vote.after !== "none") parts.push("votes " + vote.after);
   const last = change("last"), commit = change("commit"), members = change("members");
-  if (last) parts.push("log to " + last.after + (Number(last.after) < Number(last.before) ? ", was " + last.before : ""));
-  else if (event.logChange) parts.push("log rewritten");
-  else if ((role && role.after !== "follower" || vote && vote.after !== "none") && logAfter[event.id]) {
-    parts.push(Number(logAfter[event.id]) === 0 ? "its log is empty" : "its log ends at " + logAfter[event.id]);
+  const decreased = change => Number(change.after) < Number(change.before);
+  if (event.kind === "start") {
+    if (!event.notes.length) return "";
+    if (term) parts.push(t("term {0} → {1}", term.before, term.after));
+    if (vote) parts.push(t("vote {0} → {1}", vote.before, vote.after));
+    if (last) parts.push(t("last index {0} → {1}", last.before, last.after));
+    return "⚠ " + parts.join(" · ");
   }
-  if (commit) parts.push("commit " + commit.after + (Number(commit.after) < Number(commit.before) ? ", was " + commit.before : ""));
-  if (members) parts.push("members " + members.after);
-  if (event.effects.some(effect => effect.note)) parts.push("⚠ not persisted");
-  else if (event.notes.length) parts.push("⚠ cut short");
+  if (role) {
+    const name = roleNames.get(role.after) ?? role.after;
+    parts.push(term && !isShort ? t("{0}, term {1}", name, term.after) : name);
+  } else if (term) parts.push(t("term {0} → {1}", term.before, term.after));
+  if (vote && vote.after !== "none") parts.push(t("votes for {0}", vote.after));
+  if (last) parts.push(decreased(last) ? t("last index {0} → {1}", last.before, last.after) : t("last index {0}", last.after));
+  else if (event.logChange) parts.push(t("log rewritten"));
+  else if ((role && role.after !== "follower" || vote && vote.after !== "none") && logAfter[event.id]) {
+    parts.push(Number(logAfter[event.id]) === 0 ? t("log is empty") : t("log ends at {0}", logAfter[event.id]));
+  }
+  if (commit) {
+    parts.push(decreased(commit) ? t("commit index {0} → {1}", commit.before, commit.after) : t("commit index {0}", commit.after));
+  }
+  if (members) parts.push(t("members: {0}", members.after));
+  if (event.effects.some(effect => effect.note)) parts.push("⚠ " + (isShort ? t("unsaved") : t("not persisted")));
+  else if (event.notes.length) parts.push("⚠ " + t("handler incomplete"));
   const operation = operationOf.get(event.id);
-  if (operation && operation.replies.includes(event.id) && (operation.isConcerned || event.kind === "request" && !operation.result.startsWith("accepted"))) {
-    parts.push("answers " + operation.result);
+  // If a request was appended to the log, the last index already shows that it was accepted.
+  if (operation && operation.replies.includes(event.id) && (operation.isConcerned || event.kind === "request" && !last)) {
+    parts.push(t("replies: {0}", operation.result));
   }
   return parts.join(" · ");
 }
-const headlines = events.map(headline), summaries = events.map(summary);
-// Where there is little room; the badge beside the line tells role and term.
-const shortened = words => words.replace(/, term \d+/, "").replace("candidate", "runs").replace("leader", "leads")
-  .replace("follower", "steps down").replace("not persisted", "unsaved");
+const headlines = events.map(headline), summaries = events.map(event => summary(event, false));
 const haystacks = events.map(event => [event.words, event.label || "", event.kind,
   ...event.effects.map(effect => effect.words)].join(" ").toLowerCase());
 
@@ -172,8 +189,10 @@ function layOut() {
     }
   }
   layOutOperations();
-  find("count").textContent = shown.length + " of " + (events.length + picture.eventsLeftOut) + " events"
-    + (picture.eventsLeftOut ? " (the first " + picture.eventsLeftOut + " are not in this file)" : "");
+  const total = events.length + picture.eventsLeftOut;
+  find("count").textContent = picture.eventsLeftOut
+    ? t("{0} of {1} events (the first {2} are not in this file)", shown.length, total, picture.eventsLeftOut)
+    : t("{0} of {1} events", shown.length, total);
   if (isPhone.matches) {
     const tall = Math.max(260, Math.min(window.innerHeight * 0.62, height + headHeight));
     canvas.parentElement.style.height = tall + "px";
@@ -322,7 +341,7 @@ const nodeSpans = [];
 for (const fault of picture.faults) {
   if (fault.kind === "crashed" || fault.kind === "paused" || fault.kind === "clock") {
     nodeSpans.push({ node: fault.node, from: fault.startEvent, to: fault.endEvent, kind: fault.kind,
-      words: fault.kind === "crashed" ? "down" : fault.kind === "paused" ? "paused" : fault.words.replace(/^n\d+: its /, "") });
+      words: fault.kind === "crashed" ? t("down") : fault.kind === "paused" ? t("paused") : fault.words.replace(/^n\d+: /, "") });
   }
 }
 {
@@ -346,7 +365,7 @@ for (const fault of picture.faults) {
         else if (back) only.push("←n" + other);
       }
       const count = both.length + only.length;
-      const words = !count ? "" : both.length === nodeCount - 1 ? "✂ all" : "✂ " + [...both, ...only].join(" ");
+      const words = !count ? "" : both.length === nodeCount - 1 ? "✂ " + t("all nodes") : "✂ " + [...both, ...only].join(" ");
       const known = open.get(node);
       if (known && known.words === words) continue;
       if (known) { known.to = at; open.delete(node); }
@@ -607,7 +626,7 @@ function drawOperations() {
     pen.fillStyle = colours.ink;
     pen.font = (isConcerned ? "700 " : "") + "11px system-ui, sans-serif";
     pen.fillText(fit("c" + bar.operation.client + " " + bar.operation.words, wide - 9), x + 4, at);
-    pen.fillText(fit(isOpen ? "no answer" : "→ " + bar.operation.result, wide - 9), x + 4, at + 13);
+    pen.fillText(fit(isOpen ? t("no reply") : "→ " + bar.operation.result, wide - 9), x + 4, at + 13);
     pen.restore();
   }
 }
@@ -618,7 +637,7 @@ function drawEvents() {
   if (!shown.length) {
     pen.font = "14px system-ui, sans-serif";
     pen.fillStyle = colours.muted;
-    pen.fillText("No event fits the filter.", gutter(), headHeight + 30);
+    pen.fillText(t("No event matches the filter."), gutter(), headHeight + 30);
     return;
   }
   let first = 0, end = shown.length;
@@ -731,7 +750,7 @@ function drawLabels(rows) {
     const event = events[id], column = columns.get(event.node);
     if (!column) continue;
     const y = screenY(yOf(id));
-    const below = isNarrow ? shortened(summaries[id]) : summaries[id];
+    const below = isNarrow ? summary(event, true) : summaries[id];
     // Each row has one event, so that its words may reach over the other columns; not so in true time.
     if (!isFree(state.trueTime ? event.node : 0, y - 8, y + (below ? 20 : 8))) continue;
     drawn += 1;
@@ -770,8 +789,9 @@ function drawViolationLine() {
   pen.stroke();
   pen.setLineDash([]);
   pen.font = "700 12px system-ui, sans-serif";
-  const words = facts.property.startsWith("No progress") ? " up to here" : ": broken here";
-  haloed("✘ " + facts.property + words, gutter(), y + 35, colours.broken, width - gutter() - 20);
+  const words = facts.property.startsWith("No progress")
+    ? t("{0} (up to here)", propertyName) : t("{0}: violated here", propertyName);
+  haloed("✘ " + words, gutter(), y + 35, colours.broken, width - gutter() - 20);
 }
 
 function drawHead() {
@@ -792,10 +812,10 @@ function drawHead() {
   }
   pen.font = "12px system-ui, sans-serif";
   pen.fillStyle = colours.muted;
-  pen.fillText(isNarrow ? "ms" : "time ↓", 8, headHeight / 2);
+  pen.fillText(isNarrow ? "ms" : t("time ↓"), 8, headHeight / 2);
   if (laneCount) {
     const wide = laneCount * laneWidth();
-    pen.fillText(fit("clients", wide), width - overviewWidth - wide, headHeight / 2);
+    pen.fillText(fit(t("clients"), wide), width - overviewWidth - wide, headHeight / 2);
   }
 }
 function drawOverview() {
@@ -837,39 +857,40 @@ function jumpButton(id, words) {
   return button;
 }
 function wayOf(message) {
-  const parts = ["sent at " + milliseconds(message.sentMicroseconds)];
-  if (message.fate === "lost") parts.push("lost at once");
-  if (message.fate === "duplicated") parts.push("duplicated by the network");
+  const parts = [t("sent at {0}", milliseconds(message.sentMicroseconds))];
+  if (message.fate === "lost") parts.push(t("lost when sent"));
+  if (message.fate === "duplicated") parts.push(t("duplicated by the network"));
   for (const id of message.arrivals) {
     const time = events[id].timeMicroseconds;
-    parts.push("arrived at " + milliseconds(time) + ", after " + milliseconds(time - message.sentMicroseconds));
+    parts.push(t("arrived at {0}, after {1}", milliseconds(time), milliseconds(time - message.sentMicroseconds)));
   }
-  for (const id of message.losses) parts.push("lost on arrival at " + milliseconds(events[id].timeMicroseconds));
-  if (message.inFlight > 0) parts.push(message.inFlight > 1 ? "both copies still on the way at the end" : "still on the way at the end");
-  if (message.isDelayed) parts.push("delayed");
+  for (const id of message.losses) parts.push(t("lost on arrival at {0}", milliseconds(events[id].timeMicroseconds)));
+  if (message.inFlight > 0) parts.push(message.inFlight > 1 ? t("both copies still in flight at the end") : t("still in flight at the end"));
+  if (message.isDelayed) parts.push(t("delayed"));
   return parts.join("; ");
 }
 function describe(event) {
   const parts = [];
   parts.push(element("h2", milliseconds(event.timeMicroseconds) + " · " + event.words));
   if (event.id === violation.event) {
-    const note = element("p", "✘ With this event the property is broken.");
+    const note = element("p", "✘ " + t("The property is violated at this event."));
     note.className = "missing";
     parts.push(note);
-  } else if (!past.has(event.id)) parts.push(element("p", "Not among the causes of what broke."));
+  } else if (!past.has(event.id)) parts.push(element("p", t("This event is not a cause of the violation.")));
   for (const words of event.notes) {
     const note = element("p", "⚠ " + words);
     note.className = "missing";
     parts.push(note);
   }
-  if (event.message != null) parts.push(element("p", "The message: " + wayOf(messages[event.message]) + "."));
+  if (event.message != null) parts.push(element("p", t("Message: {0}.", wayOf(messages[event.message]))));
   const operation = operationOf.get(event.id);
   if (operation) {
-    parts.push(element("p", "Client " + operation.client + ": " + operation.words + " → "
-      + (operation.result ?? "no answer") + (operation.isConcerned ? "; the evidence is about it" : "")));
+    const values = [operation.client, operation.words, operation.result ?? t("no reply")];
+    parts.push(element("p", operation.isConcerned
+      ? t("Client {0}: {1} → {2} (involved in the violation)", ...values) : t("Client {0}: {1} → {2}", ...values)));
   }
   if (!["lost", "crash", "pause", "resume"].includes(event.kind)) {
-    parts.push(element("h3", "What the handler did, in order"));
+    parts.push(element("h3", t("Handler effects, in order")));
     const list = element("ol");
     for (const effect of event.effects) {
       const item = element("li", effect.words);
@@ -880,8 +901,8 @@ function describe(event) {
       }
       list.append(item);
     }
-    parts.push(event.effects.length ? list : element("p", "nothing"));
-    parts.push(element("h3", "What changed"));
+    parts.push(event.effects.length ? list : element("p", t("No effects.")));
+    parts.push(element("h3", t("State changes")));
     if (event.changes.length || event.logChange) {
       const table = element("table");
       for (const change of event.changes) {
@@ -890,30 +911,30 @@ function describe(event) {
       if (event.logChange) {
         const cell = element("td", event.logChange);
         cell.colSpan = 2;
-        table.append(element("tr", "", element("td", "log"), cell));
+        table.append(element("tr", "", element("td", t("log")), cell));
       }
       parts.push(table);
-    } else parts.push(element("p", "nothing that the node shows"));
+    } else parts.push(element("p", t("The state that the node reports did not change.")));
   }
   const links = element("p");
   const before = previousOnNode[event.id], sender = event.message == null ? null : messages[event.message].sentEvent;
-  if (sender != null) links.append(jumpButton(sender, "↖ sent by n" + events[sender].node), " ");
-  if (event.continues != null) links.append(jumpButton(event.continues, "↑ its handler"), " ");
-  if (before != null) links.append(jumpButton(before, "↑ before on n" + event.node), " ");
+  if (sender != null) links.append(jumpButton(sender, "↖ " + t("sent by n{0}", events[sender].node)), " ");
+  if (event.continues != null) links.append(jumpButton(event.continues, "↑ " + t("start of the handler")), " ");
+  if (before != null) links.append(jumpButton(before, "↑ " + t("previous event on n{0}", event.node)), " ");
   for (const message of sentBy[event.id].slice(0, 9)) {
-    for (const id of message.arrivals) links.append(jumpButton(id, "↘ " + message.label + " at n" + message.to), " ");
+    for (const id of message.arrivals) links.append(jumpButton(id, "↘ " + t("{0} arrives at n{1}", message.label, message.to)), " ");
   }
-  if (links.childNodes.length) parts.push(element("h3", "Go to"), links);
+  if (links.childNodes.length) parts.push(element("h3", t("Go to")), links);
   return parts;
 }
 function describeMessage(message) {
-  return [element("h2", message.label + " from n" + message.from + " to n" + message.to), element("p", wayOf(message) + ".")];
+  return [element("h2", t("{0} from n{1} to n{2}", message.label, message.from, message.to)), element("p", wayOf(message) + ".")];
 }
 function showDetails() {
   const details = find("details");
   if (state.hoveredMessage) return details.replaceChildren(...describeMessage(state.hoveredMessage));
   const event = events[state.hovered ?? state.selected];
-  details.replaceChildren(...(event ? describe(event) : [element("h2", "No event")]));
+  details.replaceChildren(...(event ? describe(event) : [element("h2", t("No event"))]));
 }
 
 // ---- Moving
@@ -1165,7 +1186,7 @@ function buildRows(count) {
       }
     });
     const changed = event.changes.map(change => change.field + " " + change.before + " → " + change.after);
-    if (event.logChange) changed.push("log: " + event.logChange);
+    if (event.logChange) changed.push(t("log") + ": " + event.logChange);
     const what = element("td", (event.id === violation.event ? "✘ " : "") + event.words);
     for (const words of event.notes) {
       const note = element("span", "⚠ " + words);
@@ -1180,7 +1201,7 @@ function buildRows(count) {
   }
   rows.append(part);
   more.hidden = built >= shown.length;
-  more.textContent = "More events (" + (shown.length - built) + " left)";
+  more.textContent = t("More events ({0} left)", shown.length - built);
   markRow();
 }
 let markedRow = null;
@@ -1209,37 +1230,39 @@ function sign(words, paint) {
 const stroke = (name, wide, dash) => ({ stroke: "var(--" + name + ")", "stroke-width": wide, fill: "none", "stroke-dasharray": dash || "none" });
 const head = name => ["path", { d: "M42 4 L50 9 L42 14", ...stroke(name, 1.8) }];
 const ink = { fill: "var(--ink)" };
-sign("a message", [["path", { d: "M4 9 H50", ...stroke("ordinary", 1.8) }], head("ordinary")]);
-sign("delayed: took longer than 10 ms", [["path", { d: "M4 9 H50", ...stroke("delayed", 1.8, "10 5") }], head("delayed"),
+sign(t("message"), [["path", { d: "M4 9 H50", ...stroke("ordinary", 1.8) }], head("ordinary")]);
+sign(t("delayed: took longer than 10 ms"), [["path", { d: "M4 9 H50", ...stroke("delayed", 1.8, "10 5") }], head("delayed"),
   ["path", { d: "M20 4 H28 L20 14 H28 Z", fill: "var(--delayed)" }]]);
-sign("duplicated: arrives twice", [["path", { d: "M4 7 H48 M4 11 H48", ...stroke("duplicated", 1.6) }], head("duplicated")]);
-sign("lost", [["path", { d: "M4 9 H40", ...stroke("lost", 1.8, "2 4") }], ["path", { d: "M35 4 L45 14 M45 4 L35 14", ...stroke("lost", 2) }]]);
-sign("still on its way at the end", [["path", { d: "M4 9 H34", ...stroke("flight", 1.8, "5 4") }],
+sign(t("duplicated: arrives twice"), [["path", { d: "M4 7 H48 M4 11 H48", ...stroke("duplicated", 1.6) }], head("duplicated")]);
+sign(t("lost"), [["path", { d: "M4 9 H40", ...stroke("lost", 1.8, "2 4") }], ["path", { d: "M35 4 L45 14 M45 4 L35 14", ...stroke("lost", 2) }]]);
+sign(t("still in flight at the end"), [["path", { d: "M4 9 H34", ...stroke("flight", 1.8, "5 4") }],
   ["circle", { cx: 40, cy: 9, r: 5, ...stroke("flight", 1.8) }]]);
-sign("● receives  ◆ timer  ■ request", [["circle", { cx: 9, cy: 9, r: 4.5, ...ink }], ["path", { d: "M28 3 L34 9 L28 15 L22 9 Z", ...ink }],
+sign(t("● message received ◆ timer fired ■ client request"), [["circle", { cx: 9, cy: 9, r: 4.5, ...ink }], ["path", { d: "M28 3 L34 9 L28 15 L22 9 Z", ...ink }],
   ["rect", { x: 42, y: 4, width: 10, height: 10, ...ink }]]);
-sign("crashes; starts", [["path", { d: "M5 3 L17 15 M17 3 L5 15", ...stroke("broken", 3.5) }], ["path", { d: "M36 4 H48 L42 15 Z", ...ink }]]);
+sign(t("crash; start"), [["path", { d: "M5 3 L17 15 M17 3 L5 15", ...stroke("broken", 3.5) }], ["path", { d: "M36 4 H48 L42 15 Z", ...ink }]]);
 if (picture.roles.length) {
-  sign("F follower, with its term", [["path", { d: "M4 9 H52", ...stroke("follower", 1.8) }]]);
-  sign("C candidate", [["path", { d: "M4 9 H52", ...stroke("candidate", 4, "7 4") }]]);
-  sign("L leader", [["path", { d: "M4 9 H52", ...stroke("leader", 9), opacity: 0.55 }], ["path", { d: "M4 9 H52", ...stroke("leader", 9, "2 6") }]]);
+  sign(t("F: follower, with its term"), [["path", { d: "M4 9 H52", ...stroke("follower", 1.8) }]]);
+  sign(t("C: candidate"), [["path", { d: "M4 9 H52", ...stroke("candidate", 4, "7 4") }]]);
+  sign(t("L: leader"), [["path", { d: "M4 9 H52", ...stroke("leader", 9), opacity: 0.55 }], ["path", { d: "M4 9 H52", ...stroke("leader", 9, "2 6") }]]);
 }
-sign("shaded: down, paused (hatched), or ✂ cut off from those nodes", [["rect", { x: 4, y: 2, width: 48, height: 14, fill: "var(--band)", opacity: 0.25 }],
+sign(t("shaded: down, paused (hatched), or ✂ partitioned from the listed nodes"), [["rect", { x: 4, y: 2, width: 48, height: 14, fill: "var(--band)", opacity: 0.25 }],
   ["path", { d: "M6 16 L20 2 M20 16 L34 2 M34 16 L48 2", ...stroke("band", 1.2) }]]);
-sign("beside the times: links are slow, or lossy", [["path", { d: "M16 1 V17", ...stroke("delayed", 2.5, "6 3") }],
+sign(t("next to the time axis: slow links; lossy links"), [["path", { d: "M16 1 V17", ...stroke("delayed", 2.5, "6 3") }],
   ["path", { d: "M36 1 V17", ...stroke("lost", 2.5, "2 3") }]]);
-sign("the property broke with this event", [["circle", { cx: 28, cy: 9, r: 7, ...stroke("broken", 2.5) }], ["circle", { cx: 28, cy: 9, r: 3.5, ...ink }]]);
-sign("the event described here", [["circle", { cx: 28, cy: 9, r: 7, ...stroke("accent", 2.5) }], ["circle", { cx: 28, cy: 9, r: 3.5, ...ink }]]);
+sign(t("the event that violates the property"), [["circle", { cx: 28, cy: 9, r: 7, ...stroke("broken", 2.5) }], ["circle", { cx: 28, cy: 9, r: 3.5, ...ink }]]);
+sign(t("the selected event"), [["circle", { cx: 28, cy: 9, r: 7, ...stroke("accent", 2.5) }], ["circle", { cx: 28, cy: 9, r: 3.5, ...ink }]]);
 
 function linkWords(links) {
   const pairs = links.slice(0, 12).map(link => "n" + link.from + " → n" + link.to);
-  if (links.length === nodeCount * (nodeCount - 1)) return "all links";
-  return pairs.join(", ") + (links.length > 12 ? " and " + (links.length - 12) + " more" : "");
+  if (links.length === nodeCount * (nodeCount - 1)) return t("all links");
+  return links.length > 12 ? t("{0} and {1} more links", pairs.join(", "), links.length - 12) : pairs.join(", ");
 }
 for (const fault of picture.faults.slice(0, 400)) {
-  const end = fault.endMicroseconds == null ? "to the end" : "to " + milliseconds(fault.endMicroseconds);
+  const start = milliseconds(fault.startMicroseconds);
+  const period = fault.endMicroseconds == null
+    ? t("{0} until the end", start) : start + " – " + milliseconds(fault.endMicroseconds);
   const what = fault.links.length ? linkWords(fault.links) + ": " + fault.words : fault.words;
-  find("faults").append(element("li", milliseconds(fault.startMicroseconds) + " " + end + ": " + what));
+  find("faults").append(element("li", period + ": " + what));
 }
 find("broken").hidden = !picture.faults.length;
 if (isPhone.matches) find("legend").open = false;

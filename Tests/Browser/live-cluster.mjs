@@ -69,7 +69,7 @@ async function checkByMouse(width) {
 
   const box = await page.evaluate(`(({ x, y, height }) => [x + 4, y + height / 2])(document.getElementById("stage").getBoundingClientRect())`);
   await drag(`.node[data-node="${first}"] .disc`, box);
-  await untilText("the leader is dragged away", "#remarks", /cut: /);
+  await untilText("the leader is dragged away", "#remarks", /partition: /);
   const second = await until("the others elect a leader",
     `(node => node && node !== ${first} && node)(Number(document.querySelector("#nodes tr.leader")?.dataset.node))`);
   await picture(`cut-${width}`);
@@ -79,10 +79,10 @@ async function checkByMouse(width) {
   await untilText("the new leader writes", "#answer", /done/);
   const other = [1, 2, 3, 4, 5].find(node => node !== first && node !== second);
   await ask(other, "get", "colour");
-  await untilText("a follower sends the reader on", "#answer", new RegExp(`n${other} does not lead.*n${second}: “${value}”`));
+  await untilText("a follower sends the reader on", "#answer", new RegExp(`n${other} is not the leader.*n${second}: “${value}”`));
 
   await click("#heal");
-  await untilText("the network is whole", "#remarks", /^((?!cut|believes).)*$/);
+  await untilText("the network is whole", "#remarks", /^((?!partition|still acts).)*$/);
   await untilText("the old leader follows", row(first, ".state"), /follower/);
 
   const last = await leader();
@@ -102,9 +102,9 @@ async function checkByKeyboard() {
   const node = await leader();
   await page.evaluate(`document.querySelector('.node[data-node="${node}"]').focus()`);
   await page.press("ArrowRight");
-  await untilText("→ cuts a node off", "#remarks", new RegExp(`cut: .* \\| ${node}(?!,)`));
+  await untilText("→ cuts a node off", "#remarks", new RegExp(`partition: .* \\| ${node}(?!,)`));
   await page.press("ArrowLeft");
-  await untilText("← joins it again", "#remarks", /^((?!cut).)*$/);
+  await untilText("← joins it again", "#remarks", /^((?!partition).)*$/);
   await page.press("p");
   await untilText("p pauses it", row(node, ".state"), /paused/);
   await page.press("p");
@@ -113,7 +113,7 @@ async function checkByKeyboard() {
   await untilText("k kills it", row(node, ".state"), /down/);
   await page.press("r");
   await untilText("r restarts it", row(node, ".state"), /follower/);
-  await untilText("it is said aloud", "#spoken", /starts again|started|restarted|leads/);
+  await untilText("it is said aloud", "#spoken", /restarts|started|restarted|becomes leader|is the leader/);
 }
 
 /// What a student writes is text, however it looks.
