@@ -1,8 +1,8 @@
 import LabKit
 
-/// What the nodes of the log say to each other. The type is yours: rename, split or extend it.
+/// The messages between brokers. You may rename, split or extend this type.
 public enum LogMessage: NodeMessage {
-  /// A client's request, which is yours to carry out. The answer comes back under the same number.
+  /// A client request, forwarded to the broker that must execute it. The reply carries the same call id.
   case passOn(LogRequest, call: Int)
   case answer(LogReply, call: Int)
 

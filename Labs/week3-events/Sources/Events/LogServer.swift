@@ -1,15 +1,15 @@
 import LabKit
 
 extension TimerName {
-  /// Time to ask again those who have not answered.
+  /// Time to retry unanswered calls.
   static let retry: TimerName = "retry"
 }
 
-/// A node of a partitioned log (Kreps, Narkhede and Rao, "Kafka", 2011). Each partition lies on one node. Any node takes any
-/// request, and passes on what is not its own. Stage 3A.
+/// A broker of a partitioned log (Kreps, Narkhede and Rao, "Kafka", 2011). Each partition is stored on one
+/// broker. Any broker accepts any request, and forwards it to the owner if necessary. Stage 3A.
 public struct LogServer: LogNode {
   let id: NodeID
-  /// All nodes of the log, this one among them.
+  /// All brokers, including this one.
   let members: [NodeID]
 
   public init(id: NodeID, members: [NodeID]) {
@@ -17,46 +17,47 @@ public struct LogServer: LogNode {
     self.members = members.sorted()
   }
 
-  /// It is shown in pictures, and nothing is judged by it.
+  /// Shown in diagrams; not checked.
   public var status: LogStatus { LogStatus(records: 0) }
 
-  // MARK: Who keeps what
+  // MARK: Ownership
 
-  /// The partition that a key's records lie in: the same by the word of every node, also after a restart.
+  /// The partition for a key. Every broker must compute the same one, also after a restart.
   static func partition(of key: String, in topic: String) -> Partition {
     notImplemented()
   }
 
-  /// The node that a partition lies on: the same by the word of every node.
+  /// The partition owner: the broker that stores the partition. Every broker must compute the same one.
   func keeper(of partition: Partition) -> NodeID {
     notImplemented()
   }
 
-  /// The node that looks after a group: who its members are, and what they have committed, which retention must know.
+  /// The group coordinator: the broker that stores a group's members and committed offsets. Retention needs
+  /// those offsets.
   func keeper(of group: ConsumerGroup) -> NodeID {
     notImplemented()
   }
 
   // MARK: Events
 
-  /// The process has started: what was persisted is on `disk`.
+  /// The process has started. `disk` holds what was persisted earlier.
   public mutating func start(from disk: Disk, _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  /// A client asks. Answer, if this node is the one that knows; else pass it on.
+  /// Handles a client request: execute it if this broker is responsible for it, and otherwise forward it.
   public mutating func handle(
     _ request: LogRequest, replyTo token: Token, _ context: inout Context<Self>
   ) {
     notImplemented()
   }
 
-  /// Another node passes a request on, or answers one.
+  /// Another broker has forwarded a request, or replied to one.
   public mutating func receive(_ message: LogMessage, from sender: NodeID, _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  /// A timer has run out. One that is set again while it runs is moved.
+  /// A timer has fired. Setting a running timer again resets it.
   public mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
     notImplemented()
   }

@@ -2,17 +2,17 @@ import LabKit
 
 /// An order service that loses no event. Stage 3B.
 ///
-/// It asks `.catalogue` what things cost, keeps its orders on its own disk, and tells `.log` of every change. Both are nodes
-/// that the course provides, and answer by message.
+/// It gets prices from `.catalogue`, stores orders on its own disk, and publishes every change to `.log`.
+/// Both are provided nodes and reply by message.
 public struct OrderService: OrderNode {
   public init(id: NodeID, members: [NodeID]) {}
 
-  /// It is shown in pictures, and nothing is judged by it.
+  /// Shown in diagrams; not checked.
   public var status: OrderStatus { OrderStatus(orders: 0) }
 
   // MARK: Events
 
-  /// The process has started: what was persisted is on `disk`.
+  /// The process has started. `disk` holds what was persisted earlier.
   public mutating func start(from disk: Disk, _ context: inout Context<Self>) {
     notImplemented()
   }
@@ -38,39 +38,39 @@ public struct OrderService: OrderNode {
     }
   }
 
-  /// A timer has run out. One that is set again while it runs is moved.
+  /// A timer has fired. Setting a running timer again resets it.
   public mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  // MARK: What clients ask
+  // MARK: Client requests
 
-  /// A user wants to buy something, or has heard nothing and asks again: under the same key, that is the same order. Ask the
-  /// catalogue for the price; the order is placed when it is known, and answered when it is on the disk.
+  /// Places an order. A retry with the same user and key is the same order. Request the price from the
+  /// catalogue, and reply once the order is on disk.
   mutating func place(
     _ order: Order, for user: String, key: String, replyTo token: Token, _ context: inout Context<Self>
   ) {
     notImplemented()
   }
 
-  /// A user does not want an order any more.
+  /// Cancels an order.
   mutating func cancel(_ id: String, replyTo token: Token, _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  /// All orders that were placed.
+  /// Replies with all orders that were placed.
   func listOrders(replyTo token: Token, _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  // MARK: What other nodes say
+  // MARK: Messages from other nodes
 
-  /// The catalogue says what one piece costs.
+  /// The catalogue has replied with the unit price.
   mutating func receivePrice(_ cents: Int, call: Int, _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  /// The log answers what it was asked.
+  /// The log has replied to this call.
   mutating func receiveAnswer(_ reply: LogReply, call: Int, _ context: inout Context<Self>) {
     notImplemented()
   }

@@ -2,7 +2,7 @@ import Events
 import LabKit
 import Testing
 
-/// Stage 3E, as far as you can see it: the suite of `lab test` knows more.
+/// Basic tests for stage 3E. `lab test` checks much more.
 @Suite(.serialized) struct AccountFirstSteps {
   @Test func anAccountHoldsWhatItsEventsComeTo() throws {
     let cluster = try AccountCluster()

@@ -2,7 +2,7 @@ import Events
 import LabKit
 import Testing
 
-/// Stage 3C, as far as you can see it: the suite of `lab test` knows more.
+/// Basic tests for stage 3C. `lab test` checks much more.
 @Suite(.serialized) struct ConsumerFirstSteps {
   /// Two lamps for ana, 600 cents.
   private let o1 = PlacedOrder(

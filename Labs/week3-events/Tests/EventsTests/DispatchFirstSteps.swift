@@ -2,7 +2,7 @@ import Events
 import LabKit
 import Testing
 
-/// Stage 3F, as far as you can see it: the suite of `lab test` knows more.
+/// Basic tests for stage 3F. `lab test` checks much more.
 @Suite(.serialized) struct DispatchFirstSteps {
   private func dispatch() throws -> ServiceCluster<DispatchService> { try ServiceCluster(as: "dispatch") }
 
@@ -70,7 +70,7 @@ import Testing
     try cluster.advance(milliseconds: 2_000)
     #expect(cluster.inHand > 0)
     #expect(cluster.inHand <= DispatchBounds.mostInHand)
-    // It is late. That is no rejection.
+    // A slow reply is not a rejection.
     #expect(try cluster.deadLetters() == [])
   }
 }

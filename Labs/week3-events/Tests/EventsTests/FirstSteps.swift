@@ -2,7 +2,7 @@ import Events
 import LabKit
 import Testing
 
-/// Stage 3A, as far as you can see it: the suite of `lab test` knows more.
+/// Basic tests for stage 3A. `lab test` checks much more.
 @Suite(.serialized) struct LogFirstSteps {
   @Test func whatIsAppendedIsFoundThroughEveryNode() throws {
     let cluster = try LogCluster()

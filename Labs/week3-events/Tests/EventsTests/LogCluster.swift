@@ -2,14 +2,14 @@ import Events
 import LabKit
 import Testing
 
-/// Your log in a simulated world. One seed gives one run.
+/// Your log in the simulator. The same seed always gives the same run.
 final class LogCluster {
   let world: World<LogMessage>
   let nodes = 1...3
   private var requests = 0
   private var reader = TraceReader()
 
-  /// Starts three nodes at one instant.
+  /// Starts three nodes at the same time.
   init(seed: UInt64 = 1) throws {
     world = World(LogServer.self, count: 3, seed: seed)
     for node in nodes { try boot(node) }
@@ -17,15 +17,15 @@ final class LogCluster {
 
   func boot(_ node: Int) throws { try world.perform(.boot(node: node)) }
 
-  /// What the node knew is gone; what it persisted stays.
+  /// Crashes a node: it loses its memory and keeps its disk.
   func crash(_ node: Int) throws { try world.perform(.crash(node: node)) }
 
-  /// The node as it is now, or nil if it is down: look into your own fields.
+  /// The node's current state, for inspecting your fields; nil if it is down.
   func node(_ node: Int) -> LogServer? { world.node(NodeID(node)) }
 
   func advance(milliseconds: Int) throws { _ = try world.advance(until: world.now + milliseconds * 1_000) }
 
-  /// Asks a node, and returns its answer; nil if it gives none within three seconds.
+  /// Sends a request to a node and returns the reply; nil if there is none within three seconds.
   func ask(_ request: LogRequest, _ node: Int) throws -> LogReply? {
     requests += 1
     try world.perform(
@@ -48,7 +48,7 @@ final class LogCluster {
     return found
   }
 
-  /// Appends a record, and returns its place; nil if there was no such answer.
+  /// Appends a record and returns its partition and offset; nil if it was not acknowledged.
   func append(_ value: String, key: String, through node: Int) throws -> (Partition, offset: Int)? {
     guard
       case .appended(let partition, let offset)? = try ask(
@@ -57,7 +57,7 @@ final class LogCluster {
     return (partition, offset)
   }
 
-  /// The values in a partition from an offset on; nil if there was no such answer.
+  /// The values in a partition, starting at an offset; nil if the poll did not succeed.
   func values(of partition: Partition, from offset: Int = 0, through node: Int) throws -> [String]? {
     guard case .records(let records, _)? = try ask(.poll(partition, from: offset, limit: 100), node)
     else { return nil }

@@ -2,7 +2,7 @@ import Events
 import LabKit
 import Testing
 
-/// Stage 3B, as far as you can see it: the suite of `lab test` knows more.
+/// Basic tests for stage 3B. `lab test` checks much more.
 @Suite(.serialized) struct OrderFirstSteps {
   private let book = Order(item: "book", quantity: 1)
   private let lamps = Order(item: "lamp", quantity: 2)

@@ -2,7 +2,7 @@ import Events
 import LabKit
 import Testing
 
-/// Stage 3D, as far as you can see it: the suite of `lab test` knows more.
+/// Basic tests for stage 3D. `lab test` checks much more.
 @Suite(.serialized) struct SagaFirstSteps {
   @Test func anOrderIsCarriedOutStepByStep() throws {
     let cluster = try SagaCluster()

@@ -2,19 +2,19 @@ import Events
 import LabKit
 import Testing
 
-/// A service of yours in a simulated world, beside the nodes that the course provides for it. One seed gives one run.
+/// One of your services in the simulator, with its provided nodes. The same seed always gives the same run.
 final class ServiceCluster<Service: Node> where Service.Message == ServiceMessage {
   let world: World<ServiceMessage>
   let log = NodeID.log.number
-  /// Your service's node, the first one behind those of the course.
+  /// The number of your service's node, the first after the provided nodes.
   let service: Int
-  /// What the course's nodes have told whoever watches, in this order.
+  /// The outputs of the provided nodes, in order.
   private(set) var announcements: [[UInt8]] = []
   private var replies: [Int: [UInt8]] = [:]
   private var requests = 0
   private var reader = TraceReader()
 
-  /// Starts all nodes at one instant. The program is the service's name for the course, which says what stands beside it.
+  /// Starts all nodes at the same time. `program` names the service and selects the provided nodes.
   init(as program: String, count: Int = 1, seed: UInt64 = 1) throws {
     world = World(service: Service.self, as: program, count: count, seed: seed)
     service = GivenNodes.beside(program).count + 1
@@ -23,10 +23,10 @@ final class ServiceCluster<Service: Node> where Service.Message == ServiceMessag
 
   func boot(_ node: Int) throws { try world.perform(.boot(node: node)) }
 
-  /// What the node knew is gone; what it persisted stays.
+  /// Crashes a node: it loses its memory and keeps its disk.
   func crash(_ node: Int) throws { try world.perform(.crash(node: node)) }
 
-  /// Your service as it is now, or nil if it is down: look into your own fields.
+  /// Your service's current state, for inspecting your fields; nil if it is down.
   var state: Service? { world.node(NodeID(service)) }
 
   func advance(milliseconds: Int) throws {
@@ -34,10 +34,10 @@ final class ServiceCluster<Service: Node> where Service.Message == ServiceMessag
     try watch()
   }
 
-  /// Asks your service, and returns its answer; nil if it gives none in time.
+  /// Sends a request to your service and returns the reply; nil on a timeout.
   func ask(_ request: Service.Request) throws -> Service.Reply? { try ask(request, service) }
 
-  /// Asks any node, and returns its answer; nil if it gives none in time.
+  /// Sends a request to any node and returns the reply; nil on a timeout.
   func ask<Reply: WireValue>(_ request: some WireValue, _ node: Int) throws -> Reply? {
     requests += 1
     try world.perform(
@@ -63,7 +63,7 @@ final class ServiceCluster<Service: Node> where Service.Message == ServiceMessag
     }
   }
 
-  /// What is in the log of a topic, partition by partition.
+  /// The records of a topic, by partition.
   func records(of topic: String) throws -> [[LogRecord]] {
     try (0..<LogBounds.partitions).map { number in
       let poll = LogRequest.poll(Partition(topic, number), from: 0, limit: 1_000)
@@ -80,19 +80,19 @@ typealias OrderCluster = ServiceCluster<OrderService>
 extension OrderCluster {
   convenience init() throws { try self.init(as: "orders") }
 
-  /// Places an order, and returns its id; nil if there was no such answer.
+  /// Places an order and returns its id; nil if it was not placed.
   func place(_ order: Order, for user: String, key: String) throws -> String? {
     guard case .placed(let id, _)? = try ask(.place(user: user, key: key, order)) else { return nil }
     return id
   }
 
-  /// All orders by the word of your service; nil if there was no such answer.
+  /// All orders that your service reports; nil if it does not reply with a list.
   func orders() throws -> [PlacedOrder]? {
     guard case .orders(let orders)? = try ask(.orders) else { return nil }
     return orders
   }
 
-  /// What is in the log, partition by partition.
+  /// The published events, partition by partition.
   func published() throws -> [String] { try records(of: OrderEvent.topic).joined().map(\.value) }
 }
 
@@ -109,10 +109,10 @@ extension ServiceCluster where Service: ConsumerNode {
     try advance(milliseconds: ConsumerBounds.calmMilliseconds)
   }
 
-  /// The totals by the word of your service, without those that are 0; nil if there was no such answer.
+  /// The nonzero totals that your service reports; nil if it does not reply.
   func totals() throws -> [String: Int]? { try ask(TotalsRequest())?.totals.filter { $0.value != 0 } }
 
-  /// How many records of its topic a group has yet to commit; nil if the log gave no such answer.
+  /// The consumer lag: the number of records that a group has not committed; nil if the log does not reply.
   func uncommitted(by group: ConsumerGroup) throws -> Int? {
     guard case .offsets(let offsets)? = try ask(LogRequest.committed(group), log) as LogReply?
     else { return nil }
@@ -121,7 +121,7 @@ extension ServiceCluster where Service: ConsumerNode {
     }
   }
 
-  /// What the provider has moved, in this order.
+  /// The amounts that the provider has transferred, in order.
   func transfers() throws -> [Int] {
     let reply: TransfersReply? = try ask(TransfersRequest(), NodeID.provider.number)
     return reply?.transfers.map(\.cents) ?? []
@@ -136,10 +136,10 @@ extension AccountCluster {
   /// The two nodes of your service.
   var both: [Int] { [service, service + 1] }
 
-  /// Two nodes of your service, beside the event store and the post.
+  /// Two nodes of your service, with the event store and the post office.
   convenience init() throws { try self.init(as: "accounts", count: 2) }
 
-  /// The store holds these events of schema 1 already: so many whole dollars each.
+  /// Preloads the store with schema 1 events for these amounts in whole dollars.
   func hold(_ dollars: Int..., of account: String) throws {
     let entries = dollars.map {
       EventStoreRequest.Entry(
@@ -148,14 +148,14 @@ extension AccountCluster {
     let _: Arranged? = try ask(EventStoreRequest(events: entries), NodeID.eventStore.number)
   }
 
-  /// The version that a command gives the account; nil if it was not done.
+  /// Sends a command and returns the account's resulting version; nil if it was not executed.
   func command(_ command: AccountCommand, _ account: String, id: String, at node: Int? = nil) throws -> Int? {
     let request = AccountRequest.command(command, account: account, id: id)
     guard case .done(let version)? = try ask(request, node ?? service) as AccountReply? else { return nil }
     return version
   }
 
-  /// The balance in cents by a node's word; nil if there was no such answer.
+  /// The balance in cents that a node reports; nil if it does not reply with one.
   func balance(of account: String, atLeast version: Int = 0, at node: Int? = nil) throws -> Int? {
     let request = AccountRequest.balance(account: account, atLeastVersion: version)
     guard case .balance(let cents, _)? = try ask(request, node ?? service) as AccountReply? else {
@@ -164,10 +164,10 @@ extension AccountCluster {
     return cents
   }
 
-  /// What was written to the store and read of it, in this order.
+  /// The store's writes and reads, in order.
   var news: [EventStoreNews] { announcements.compactMap { try? EventStoreNews(wireBytes: $0) } }
 
-  /// Which letters went out, by account and version, in this order.
+  /// The letters that were sent, as account/version, in order.
   var letters: [String] {
     announcements.compactMap { try? PostNews(wireBytes: $0) }.filter(\.isNew)
       .map { "\($0.letter.account)/\($0.letter.version)" }
@@ -190,23 +190,23 @@ extension ServiceCluster where Service: DispatchNode {
     }
   }
 
-  /// The carrier rejects a parcel so often; `Int.max` is for good.
+  /// Makes the carrier reject a parcel this many times; `Int.max` means always.
   func carrierRejects(_ id: String, times: Int) throws {
     let _: CarrierReply? = try ask(CarrierRequest.reject(id: id, times: times), NodeID.carrier.number)
   }
 
-  /// The carrier takes so long for each parcel, one after the other.
+  /// Makes the carrier take this long per parcel, one parcel at a time.
   func carrierWorks(milliseconds: Int) throws {
     let _: CarrierReply? = try ask(CarrierRequest.work(milliseconds: milliseconds), NodeID.carrier.number)
   }
 
-  /// How many parcels are held back by the word of your service; nil if there was no such answer.
+  /// The number of held-back parcels that your service reports; nil if it does not reply with one.
   func heldBack(of customer: String) throws -> Int? {
     guard case .heldBack(let count)? = try ask(.heldBack(customer: customer)) else { return nil }
     return count
   }
 
-  /// What the carrier took and rejected, in this order.
+  /// The carrier's acceptances and rejections, in order.
   var effects: [CarrierEffect] { announcements.compactMap { try? CarrierEffect(wireBytes: $0) } }
 
   func taken(of customer: String) -> [String] {
@@ -215,14 +215,14 @@ extension ServiceCluster where Service: DispatchNode {
 
   func rejections(of id: String) -> Int { effects.count { !$0.isTaken && $0.parcel.id == id } }
 
-  /// The dead letters in the order of the log, each where it lies first: one that was appended again may lie there twice.
+  /// The dead letters in log order, without the duplicates that retried appends cause.
   func deadLetters() throws -> [String] {
     try records(of: Parcel.deadLetters).joined().map(\.value).reduce(into: []) { letters, id in
       if !letters.contains(id) { letters.append(id) }
     }
   }
 
-  /// How many parcels your service has polled, and the carrier has not taken.
+  /// The number of parcels in flight: polled by your service, but not accepted by the carrier.
   var inHand: Int {
     var read: [Partition: Int] = [:]
     for announcement in announcements {

@@ -2,7 +2,7 @@ import Events
 import LabKit
 import Testing
 
-/// Stage 3G, as far as you can see it: the suite of `lab test` knows more.
+/// Basic tests for stage 3G. `lab test` checks much more.
 @Suite(.serialized) struct StepFirstSteps {
   @Test func anOrderGoesFromServiceToService() throws {
     let cluster = try StepCluster()
