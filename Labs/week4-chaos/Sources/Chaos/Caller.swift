@@ -1,20 +1,20 @@
 import LabKit
 
-/// Calls services for its clients, each through a circuit breaker of its own. Stage 4A.
+/// Calls services on behalf of clients, with one circuit breaker per service. Stage 4A.
 ///
-/// The services are nodes that the course provides.
+/// The services are provided nodes.
 public struct Caller: CallerNode {
   var settings = BreakerSettings()
 
   public init(id: NodeID, members: [NodeID]) {}
 
-  /// It is shown in pictures, and nothing is judged by it.
+  /// Shown in diagrams; never checked.
   public var status: CallerStatus { CallerStatus() }
 
-  /// The process has started. Breakers live in memory: there is nothing to read.
+  /// Called on every start and restart. Breakers are kept in memory, so there is nothing to load.
   public mutating func start(from disk: Disk, _ context: inout Context<Self>) {}
 
-  /// A client asks for something.
+  /// Handles a client's request.
   public mutating func handle(
     _ request: CallerRequest, replyTo token: Token, _ context: inout Context<Self>
   ) {
@@ -35,24 +35,24 @@ public struct Caller: CallerNode {
     }
   }
 
-  /// A timer has run out. One that is set again while it runs is moved.
+  /// Called when a timer fires. Setting a running timer again reschedules it.
   public mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  /// From now on these settings hold, and every breaker begins anew.
+  /// Applies new settings and resets every breaker.
   mutating func use(_ settings: BreakerSettings, replyTo token: Token, _ context: inout Context<Self>) {
     notImplemented()
   }
 
-  /// A client wants a service asked.
+  /// Calls a service for a client, or rejects the call.
   mutating func call(
     _ service: NodeID, _ question: String, replyTo token: Token, _ context: inout Context<Self>
   ) {
     notImplemented()
   }
 
-  /// What a call has come to. It may have come to something before: messages are doubled, and answers come late.
+  /// Ends a call. It may already have ended, because responses can be duplicated or arrive late.
   mutating func end(_ call: Int, _ reply: CallerReply, _ context: inout Context<Self>) {
     notImplemented()
   }

@@ -1,8 +1,8 @@
 import LabKit
 
-/// Keeps calls from a service that fails. Stage 4A.
+/// Blocks calls to a failing service. Stage 4A.
 ///
-/// All of it is yours: change what it holds, what its functions take and what they are called. Nothing but `Caller` uses it.
+/// Only `Caller` uses this type, so you can change its fields and functions freely.
 struct CircuitBreaker: Hashable {
   enum State: Hashable {
     case closed, open, halfOpen
@@ -10,7 +10,7 @@ struct CircuitBreaker: Hashable {
 
   let settings: BreakerSettings
   var state = State.closed
-  /// When it opened last.
+  /// When the breaker last opened.
   var openSince = Duration.zero
   /// How many calls have failed since the last success.
   var failures = 0
@@ -22,7 +22,7 @@ struct CircuitBreaker: Hashable {
     notImplemented()
   }
 
-  /// Takes note of how a call ended that was let through.
+  /// Records the outcome of a call that was let through.
   mutating func note(isFailure: Bool, at now: Duration) {
     notImplemented()
   }

@@ -1,32 +1,32 @@
 import LabKit
 
-/// Gets answers for its clients, and keeps the trouble of one service from the others. Stage 4B.
+/// Forwards calls to services, and keeps one service's failure from affecting the others. Stage 4B.
 ///
-/// The services are nodes that the course provides. Between client and service there may be several proxies of yours.
+/// The services are provided nodes. A call can pass through several of your proxies.
 public struct Proxy: ProxyNode {
   public init(id: NodeID, members: [NodeID]) {}
 
-  /// It is shown in pictures, and nothing is judged by it.
+  /// Shown in diagrams; never checked.
   public var status: ProxyStatus { ProxyStatus() }
 
-  /// The process has started. All that a proxy knows is in memory: there is nothing to read.
+  /// Called when the process starts. All state is kept in memory, so there is nothing to load.
   public mutating func start(from disk: Disk, _ context: inout Context<Self>) {}
 
-  /// A client asks for something.
+  /// Handles a client's request.
   public mutating func handle(
     _ request: ProxyRequest, replyTo token: Token, _ context: inout Context<Self>
   ) {
     notImplemented()
   }
 
-  /// Another proxy asks for something, or whoever was asked has said something.
+  /// Handles a call from another proxy, or a response to one of this proxy's attempts.
   public mutating func receive(
     _ message: CallMessage, from sender: NodeID, _ context: inout Context<Self>
   ) {
     notImplemented()
   }
 
-  /// A timer has run out. One that is set again while it runs is moved.
+  /// Called when a timer fires. Setting a running timer again reschedules it.
   public mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
     notImplemented()
   }

@@ -2,14 +2,14 @@ import Chaos
 import LabKit
 import Testing
 
-/// Your bank in a simulated world. One seed gives one run.
+/// Runs your bank in the simulator. The seed determines the run.
 final class BankCluster {
   let world: World<BankMessage>
   private var replies: [Int: BankReply] = [:]
   private var requests = 0
   private var reader = TraceReader()
 
-  /// Starts all nodes at one instant.
+  /// Starts all nodes at the same instant.
   init(seed: UInt64 = 1) throws {
     world = World(Bank.self, count: BankBounds.nodes, seed: seed)
     for node in 1...BankBounds.nodes { try world.perform(.boot(node: node)) }
@@ -23,7 +23,7 @@ final class BankCluster {
     }
   }
 
-  /// Hands a request to a node, and returns the number under which `reply` knows it.
+  /// Sends a request to a node, and returns a number to pass to `reply(to:)`.
   func begin(_ request: BankRequest, at node: Int) throws -> Int {
     requests += 1
     try world.perform(
@@ -33,10 +33,10 @@ final class BankCluster {
     return requests
   }
 
-  /// What the client of a request was told; nil if it has heard nothing yet.
+  /// The reply to a request; nil if there is none yet.
   func reply(to request: Int) -> BankReply? { replies[request] }
 
-  /// Lets a client that is alone ask for something. It is a new request, whatever the client asked for before.
+  /// Sends a new request from a single client, and waits for the reply.
   func ask(_ operation: BankOperation, at node: Int = 1) throws -> BankReply? {
     let request = try begin(BankRequest(client: 1, number: requests + 1, operation), at: node)
     for _ in 0..<BankBounds.answerMilliseconds / 20 where replies[request] == nil {
@@ -45,7 +45,7 @@ final class BankCluster {
     return replies[request]
   }
 
-  /// What each account holds, a1 first.
+  /// The balance of each account, starting with a1.
   func balances() throws -> [Int]? {
     guard case .balances(let balances) = try ask(.readAll, at: 5) else { return nil }
     return balances

@@ -2,7 +2,7 @@ import Chaos
 import LabKit
 import Testing
 
-/// Stage 4D, as far as you can see it: the suite of `lab test` knows more.
+/// Local tests for stage 4D. `lab test` checks much more.
 @Suite(.serialized) struct BankFirstSteps {
   let a1 = AccountID(1)
   let a2 = AccountID(2)

@@ -2,7 +2,7 @@ import Chaos
 import LabKit
 import Testing
 
-/// Stage 4A, as far as you can see it: the suite of `lab test` knows more.
+/// Local tests for stage 4A. `lab test` checks much more.
 @Suite(.serialized) struct BreakerFirstSteps {
   @Test func whatTheServiceSaysIsPassedOn() throws {
     let cluster = try CallerCluster()

@@ -2,21 +2,21 @@ import Chaos
 import LabKit
 import Testing
 
-/// Nodes of yours in a simulated world, beside the services that the course provides. One seed gives one run.
+/// Runs your nodes and the provided services in the simulator. The seed determines the run.
 final class CallCluster<Service: Node> where Service.Message == CallMessage {
   let world: World<CallMessage>
   let users = 1
   let orders = 2
-  /// Your node that clients ask, and the one behind it in stage 4B.
+  /// The node that clients call, and the second proxy in stage 4B.
   let front = 3
   let back = 4
-  /// What the services have told whoever watches, in this order.
+  /// The events that the services have reported, in order.
   private(set) var news: [ServiceNews] = []
   private var replies: [Int: Service.Reply] = [:]
   private var requests = 0
   private var reader = TraceReader()
 
-  /// Starts all nodes at one instant. The program is the node's name for the course, which says what stands beside it.
+  /// Starts all nodes at the same instant. `program` selects the provided nodes that run with yours.
   init(as program: String, count: Int = 1, seed: UInt64) throws {
     world = World(service: Service.self, as: program, count: count, seed: seed)
     for node in 1..<front + count { try world.perform(.boot(node: node)) }
@@ -34,7 +34,7 @@ final class CallCluster<Service: Node> where Service.Message == CallMessage {
     }
   }
 
-  /// Hands a request to a node, and returns the number under which `reply` knows it.
+  /// Sends a request to a node, and returns a number to pass to `reply(to:)`.
   func hand(_ request: some WireValue, to node: Int) throws -> Int {
     requests += 1
     try world.perform(
@@ -43,16 +43,16 @@ final class CallCluster<Service: Node> where Service.Message == CallMessage {
     return requests
   }
 
-  /// What the client of a request was told; nil if it has heard nothing yet.
+  /// The reply to a request; nil if there is none yet.
   func reply(to request: Int) -> Service.Reply? { replies[request] }
 
-  /// Waits until the client of a request is told something; nil if it is not in time.
+  /// Waits for the reply to a request; nil if it does not arrive in time.
   func reply(to request: Int, withinMilliseconds limit: Int) throws -> Service.Reply? {
     for _ in 0...limit where reply(to: request) == nil { try advance(milliseconds: 1) }
     return reply(to: request)
   }
 
-  /// A service deals with a question like this: the first time that it is asked, the second time, and so on.
+  /// Sets how a service responds to a question on the first attempt, the second attempt, and so on.
   func arrange(_ question: String, _ outcomes: Manner.Outcome..., at service: Int = 1, milliseconds: Int = 0)
     throws
   {
@@ -63,7 +63,7 @@ final class CallCluster<Service: Node> where Service.Message == CallMessage {
     try advance(milliseconds: 1)
   }
 
-  /// How often a service was asked this.
+  /// How many times the services received this question.
   func timesAsked(_ question: String) -> Int {
     news.count { news in
       switch news {
@@ -86,7 +86,7 @@ extension CallerCluster {
     #expect(try reply(to: request, withinMilliseconds: 1) == .inUse)
   }
 
-  /// Calls a service that deals with this question so, and returns the number under which `reply` knows the call.
+  /// Starts a call with the given outcome, and returns a number to pass to `reply(to:)`.
   func begin(
     _ question: String, _ outcome: Manner.Outcome = .answers, at service: Int = 1, milliseconds: Int = 0
   ) throws -> Int {
@@ -96,7 +96,7 @@ extension CallerCluster {
     return request
   }
 
-  /// Calls a service, and waits for how the call ends; nil if it does not within ten seconds.
+  /// Calls a service and waits for the reply; nil if there is none within ten seconds.
   func call(
     _ question: String, _ outcome: Manner.Outcome = .answers, at service: Int = 1, milliseconds: Int = 0
   ) throws -> CallerReply? {
@@ -104,7 +104,7 @@ extension CallerCluster {
       to: begin(question, outcome, at: service, milliseconds: milliseconds), withinMilliseconds: 10_000)
   }
 
-  /// Lets calls to a service fail, one after the other.
+  /// Makes `count` consecutive calls to a service fail.
   func fail(_ count: Int, at service: Int = 1) throws {
     for _ in 0..<count {
       #expect(try call("failure \(news.count)", .fails, at: service) == .failed)
@@ -131,12 +131,12 @@ extension ProxyCluster {
     }
   }
 
-  /// What reached the services, in this order.
+  /// The calls that reached the services, in order.
   var passed: [ProxyCall] {
     news.compactMap { if case .passed(let call) = $0 { call } else { nil } }
   }
 
-  /// Asks for an answer, and returns the number under which `reply` knows the call.
+  /// Starts a call, and returns a number to pass to `reply(to:)`.
   func begin(
     _ question: String, _ repetition: ProxyCall.Repetition = .freely, of service: Int = 1,
     throughBoth: Bool = false, within milliseconds: Int = 5_000
@@ -148,7 +148,7 @@ extension ProxyCluster {
     return try hand(ProxyRequest.call(call), to: front)
   }
 
-  /// Asks for an answer, and waits until the time is over; nil if the client was told nothing.
+  /// Starts a call and waits until its deadline; nil if there is no reply.
   func call(
     _ question: String, _ repetition: ProxyCall.Repetition = .freely, of service: Int = 1,
     throughBoth: Bool = false, within milliseconds: Int = 5_000

@@ -2,7 +2,7 @@ import Chaos
 import LabKit
 import Testing
 
-/// Stage 4E, as far as you can see it: `lab test` carries out your experiments on systems that you do not know.
+/// Local tests for stage 4E. `lab test` also runs your experiments on the hidden systems.
 @Suite(.serialized) struct ExperimentFirstSteps {
   @Test(arguments: PracticeSystem.Bug.allCases)
   func aKnownBugIsExposed(_ bug: PracticeSystem.Bug) throws {

@@ -2,17 +2,17 @@ import Chaos
 import LabKit
 import Testing
 
-/// Your gateway in a simulated world, beside the instances that the course provides. One seed gives one run.
+/// Runs your gateway and the provided instances in the simulator. The seed determines the run.
 final class GatewayCluster {
   let world: World<PageMessage>
   let gateway = 7
-  /// What the instances have answered, in this order.
+  /// The answers that the instances have sent, in order.
   private(set) var served: [ServedPiece] = []
   private var pages: [Int: (page: Page, at: Int)] = [:]
   private var requests = 0
   private var reader = TraceReader()
 
-  /// Starts all nodes at one instant.
+  /// Starts all nodes at the same instant.
   init(seed: UInt64 = 1) throws {
     world = World(service: Gateway.self, as: "gateway", seed: seed)
     for node in 1...gateway { try world.perform(.boot(node: node)) }
@@ -38,19 +38,19 @@ final class GatewayCluster {
     return requests
   }
 
-  /// From now on these instances are like this.
+  /// Sets how these instances behave from now on.
   func setMood(of instances: [NodeID], _ mood: InstanceMood) throws {
     for instance in instances { _ = try hand(mood, to: instance.number) }
     try advance(milliseconds: 1)
   }
 
-  /// Asks for a page, and returns the number under which `page` knows it.
+  /// Requests a page, and returns a number to pass to `page(of:)`.
   func begin(_ user: String) throws -> Int { try hand(PageRequest(user: user), to: gateway) }
 
-  /// What the client of a request was told; nil if it has heard nothing yet.
+  /// The reply to a request; nil if there is none yet.
   func page(of request: Int) -> Page? { pages[request]?.page }
 
-  /// Asks for a page, and waits as long as a client does.
+  /// Requests a page and waits until the client's deadline.
   func ask(_ user: String) throws -> (page: Page, milliseconds: Int)? {
     let (request, start) = (try begin(user), world.now)
     try advance(milliseconds: GatewayBounds.limitMilliseconds)
@@ -59,7 +59,7 @@ final class GatewayCluster {
 }
 
 extension Page {
-  /// The parts that an instance has answered to this very request, as the gateway says.
+  /// The parts that the gateway marked as fresh.
   var freshParts: [PagePart] {
     PagePart.allCases.filter { if case .fresh = self[$0] { true } else { false } }
   }

@@ -2,7 +2,7 @@ import Chaos
 import LabKit
 import Testing
 
-/// Stage 4C, as far as you can see it: the suite of `lab test` knows more.
+/// Local tests for stage 4C. `lab test` checks much more.
 @Suite(.serialized) struct GatewayFirstSteps {
   @Test func aPageJoinsWhatThreeServicesSay() throws {
     let cluster = try GatewayCluster()

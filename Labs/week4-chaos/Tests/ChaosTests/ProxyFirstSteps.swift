@@ -2,7 +2,7 @@ import Chaos
 import LabKit
 import Testing
 
-/// Stage 4B, as far as you can see it: the suite of `lab test` knows more.
+/// Local tests for stage 4B. `lab test` checks much more.
 @Suite(.serialized) struct ProxyFirstSteps {
   @Test func whatTheServiceSaysIsPassedOn() throws {
     let cluster = try ProxyCluster()
@@ -18,7 +18,7 @@ import Testing
     try cluster.arrange("q1", .answers, milliseconds: 250)
     _ = try cluster.begin("q1", throughBoth: true)
     try cluster.advance(milliseconds: 1)
-    // It waits for the permit of the first.
+    // The second call waits for the first call's permit.
     #expect(try cluster.call("q2", throughBoth: true, within: 1_000) == .answered("q2 of n1"))
     let left = try #require(cluster.passed.last?.timeLeft)
     #expect(left < .milliseconds(760) && left > .milliseconds(690))

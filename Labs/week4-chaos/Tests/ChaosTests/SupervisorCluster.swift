@@ -2,22 +2,22 @@ import Chaos
 import LabKit
 import Testing
 
-/// Your supervisor in a simulated world, beside the instances and the store that the course provides. One seed gives one run.
+/// Runs your supervisor, the provided instances and the store in the simulator. The seed determines the run.
 final class SupervisorCluster {
   let world: World<HealingMessage>
   let supervisor = 5
   /// The instances that your supervisor suspects.
   private(set) var suspected: Set<Int> = []
-  /// The numbers that clients were given, in this order.
+  /// The numbers issued to clients, in order.
   private(set) var numbers: [Int] = []
-  /// How many clients an instance has answered, if only that they should ask another one.
+  /// How many replies the instances have sent, including `.elsewhere`.
   private(set) var answers = 0
   private(set) var isUpgraded = false
   private var statuses: [Int: InstanceStatus] = [:]
   private var requests = 0
   private var reader = TraceReader()
 
-  /// Starts all nodes at one instant.
+  /// Starts all nodes at the same instant.
   init(seed: UInt64 = 1) throws {
     world = World(service: Supervisor.self, as: "supervisor", seed: seed)
     for node in 1...supervisor { try world.perform(.boot(node: node)) }
@@ -43,7 +43,7 @@ final class SupervisorCluster {
     }
   }
 
-  /// The instance that leads in the latest epoch; nil if none does.
+  /// The primary with the highest epoch; nil if there is no primary.
   var primary: Int? { statuses.filter { $0.value.epoch > 0 }.max { $0.value.epoch < $1.value.epoch }?.key }
 
   var versions: [Int] { statuses.sorted { $0.key < $1.key }.map(\.value.version) }
@@ -55,12 +55,12 @@ final class SupervisorCluster {
         node: node, client: 1, operation: requests, atMicroseconds: world.now, body: request.wireBytes))
   }
 
-  /// Lets some clients ask an instance for a number each.
+  /// Sends `clients` requests for a number to an instance.
   func ask(_ instance: Int, clients: Int = 1) throws {
     for _ in 0..<clients { try hand(NumberRequest(), to: instance) }
   }
 
-  /// Wants all instances to have a version.
+  /// Asks the supervisor to upgrade all instances.
   func upgrade(to version: Int) throws { try hand(UpgradeRequest(to: version), to: supervisor) }
 
   func crash(_ node: Int) throws {
@@ -68,7 +68,7 @@ final class SupervisorCluster {
     statuses[node] = nil
   }
 
-  /// Lets an instance that shares its machine have its turn: it beats once, and stands still again.
+  /// Briefly resumes an instance that shares a host: it sends one heartbeat and is paused again.
   func giveTurn(to instance: Int) throws {
     try world.perform(.resume(node: instance))
     try advance(milliseconds: 10)

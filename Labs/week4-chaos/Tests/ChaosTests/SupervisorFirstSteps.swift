@@ -2,7 +2,7 @@ import Chaos
 import LabKit
 import Testing
 
-/// Stage 4F, as far as you can see it: the suite of `lab test` knows more.
+/// Local tests for stage 4F. `lab test` checks much more.
 @Suite(.serialized) struct SupervisorFirstSteps {
   @Test func whoFallsIsSuspectedAndTrustedAgain() throws {
     let cluster = try SupervisorCluster()
@@ -42,7 +42,7 @@ import Testing
     let cluster = try SupervisorCluster()
     try cluster.advance(milliseconds: 5_000)
     let first = try #require(cluster.primary)
-    // It stands still, with two clients who wait, and knows nothing of what happens meanwhile.
+    // Pause the primary with two requests waiting. It does not notice the failover.
     try cluster.world.perform(.pause(node: first))
     try cluster.ask(first, clients: 2)
     try cluster.advance(milliseconds: HealingBounds.failoverMilliseconds)
