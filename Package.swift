@@ -71,6 +71,7 @@ let package = Package(
     .target(
       name: "LabKit", path: "Labs/LabKit/Sources/LabKit",
       swiftSettings: optimised + [.unsafeFlags(["-Xfrontend", "-gline-tables-only"])]),
+    .target(name: "Localization", dependencies: ["CourseFiles"], swiftSettings: optimised),
     .target(name: "Checkers", swiftSettings: judging),
     .target(name: "Histories", dependencies: ["Checkers"], swiftSettings: optimised),
     .target(
@@ -108,7 +109,7 @@ let package = Package(
     .target(
       name: "Reports",
       dependencies: [
-        "Checkers", "CourseFiles", "Platform", "Runner", "Records",
+        "Checkers", "CourseFiles", "Localization", "Platform", "Runner", "Records",
         "LabKit",
       ],
       swiftSettings: unoptimised),
@@ -122,7 +123,7 @@ let package = Package(
       sources: ["CourseFiles.swift"],
       resources: [
         .copy("LabKit"), .copy("week1-raft"), .copy("week2-store"), .copy("week3-events"),
-        .copy("week4-chaos"), .copy("Manual"), .copy("Pages"),
+        .copy("week4-chaos"), .copy("Manual"), .copy("Messages"), .copy("Pages"),
       ]),
     // All tests are linked into one program, and this with them.
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),

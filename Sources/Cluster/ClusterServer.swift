@@ -63,7 +63,8 @@ public final class ClusterServer: Sendable {
     var open: [WebListener] = []
     do { open.append(try listen(at: host)) } catch {
       throw ControlRefusal(
-        "port \(port) cannot be had (\(error)): end what uses it, or choose others with --port")
+        "cannot listen on port \(port) (\(error)): stop what uses it, or choose other ports with "
+          + "--port")
     }
     // Who sits at this machine asks "localhost", and so does lab chaos. Where all addresses are wanted, that one is open.
     if host != "127.0.0.1", let own = try? listen(at: "127.0.0.1") { open.append(own) }

@@ -23,8 +23,8 @@ private struct Untold: Error {
   var operation: Int?
 
   var reason: String {
-    "It was not found to be linearizable. Weaker promises can be told only of a register or a key-value store whose "
-      + "clients just read and write, and write no value to a key twice"
+    "It was not found to be linearizable. Weaker guarantees can be checked only for a register "
+      + "or a key-value store whose clients just read and write, and write no value to a key twice"
       + (operation.map { "; operation \($0) does otherwise." } ?? ".")
   }
 }

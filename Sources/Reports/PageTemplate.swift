@@ -9,12 +9,13 @@ public enum PageTemplate {
   /// What is inserted is not searched for placeholders, so users' text stays text. The caller escapes it.
   public static func fill(_ template: String, with values: [String: String]) throws -> String {
     let parts = try text(of: template).components(separatedBy: "{{")
-    return try parts.dropFirst().reduce(parts[0]) { page, part in
+    let page = try parts.dropFirst().reduce(parts[0]) { page, part in
       guard let end = part.range(of: "}}") else { throw LabError("\(template) has a {{ without }}") }
       let name = String(part[..<end.lowerBound])
       return try page + (values[name] ?? text(of: name).trimmingCharacters(in: .newlines))
         + part[end.upperBound...]
     }
+    return Language.translator.map { PageTranslation(translator: $0).page(page) } ?? page
   }
 
   /// The content of one file.

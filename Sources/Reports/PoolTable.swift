@@ -8,7 +8,7 @@ public struct PoolTable: Sendable {
   public init?(_ result: ScenarioResult) {
     guard let pool = result.scenario.pool, let verdict = result.pooled else { return nil }
     var rows = [
-      ["over \(result.seedsRun) seeds together", "yours"] + pool.bands.indices.map { "band \($0 + 1)" }
+      ["over all \(result.seedsRun) seeds", "yours"] + pool.bands.indices.map { "band \($0 + 1)" }
     ]
     for (position, quantity) in pool.quantities.enumerated() {
       let value = verdict.values[position]
@@ -18,14 +18,15 @@ public struct PoolTable: Sendable {
           return "\(quantity.isToBeGreat ? "≥" : "≤") \(limit) \(mark)"
         } ?? ""
       }
-      rows.append([quantity.name, value.map { "\($0)" } ?? "none"] + limits)
+      rows.append([quantity.title, value.map { "\($0)" } ?? "none"] + limits)
     }
     rows.append(
       ["points", "\(verdict.points)"]
         + pool.bands.indices.map { "\(pool.bands[$0].points) \($0 < verdict.reached ? "✔" : "✘")" })
+    rows = rows.map { $0.map(\.localized) }
     let widths = (rows.first ?? []).indices.map { column in rows.map { $0[column].displayColumns }.max() ?? 0
     }
-    let remarks = verdict.remarks.map { "      " + $0 }
+    let remarks = verdict.remarks.map { "      " + $0.localized }
     lines =
       remarks + (remarks.isEmpty ? [] : [""])
       + rows.map { row in

@@ -1,4 +1,5 @@
 import Foundation
+@_exported import Localization
 import Platform
 
 /// The two streams that a person sees: data on standard output, progress and complaints on standard error.
@@ -34,7 +35,13 @@ public enum Screen {
 
   // MARK: Writing
 
+  /// Writes a line in the user's language.
   public static func say(_ line: String = "", on stream: Stream = .output) {
+    say(verbatim: line.localized, on: stream)
+  }
+
+  /// Writes a line that must not be translated, such as the compiler's.
+  public static func say(verbatim line: String, on stream: Stream = .output) {
     // A reader that has gone, as in `lab test | head`, must not end a run that is being recorded.
     try? write(line + "\n", to: stream)
   }
@@ -46,13 +53,13 @@ public enum Screen {
   public static func say(_ lines: [StoryLine], on stream: Stream = .output) {
     for line in lines {
       let text = harmless(line.text).replacing("\n", with: " ")
-      say(line.colour.map { paint(text, $0, on: stream) } ?? text, on: stream)
+      say(verbatim: line.colour.map { paint(verbatim: text, $0, on: stream) } ?? text, on: stream)
     }
   }
 
   public static func note(_ line: String) { say(line, on: .error) }
 
-  public static func complain(_ line: String) { note("lab: " + line) }
+  public static func complain(_ line: String) { say(verbatim: "lab: " + line.localized, on: .error) }
 
   /// Writes everything, or throws what the system said.
   public static func write(_ text: String, to stream: Stream) throws(WriteFailure) {
@@ -70,6 +77,10 @@ public enum Screen {
   // MARK: Words
 
   public static func paint(_ text: String, _ colour: Colour, on stream: Stream = .output) -> String {
+    paint(verbatim: text.localized, colour, on: stream)
+  }
+
+  private static func paint(verbatim text: String, _ colour: Colour, on stream: Stream) -> String {
     hasColour(on: stream) ? "\u{1B}[\(colour.rawValue)m\(text)\u{1B}[0m" : text
   }
 
@@ -91,13 +102,15 @@ public enum Screen {
     let ordinary = "\(points) of \(most) points"
     if mostBonus == 0 { return ordinary }
     return most == 0
-      ? "\(bonus) of \(mostBonus) bonus points" : ordinary + " and \(bonus) of \(mostBonus) bonus points"
+      ? "\(bonus) of \(mostBonus) bonus points"
+      : "\(points) of \(most) points and \(bonus) of \(mostBonus) bonus points"
   }
 
   public static func seed(_ seed: UInt64) -> String { "0x" + String(seed, radix: 16) }
 
   public static func pad(_ text: String, _ width: Int) -> String {
-    text + String(repeating: " ", count: max(0, width - text.displayColumns))
+    let text = text.localized
+    return text + String(repeating: " ", count: max(0, width - text.displayColumns))
   }
 
   public static func seconds(_ milliseconds: Int) -> String {

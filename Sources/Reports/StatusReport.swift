@@ -58,9 +58,9 @@ public struct StatusReport: Sendable {
     }.map { level, next, missing in
       "Level \(level.number) of \(levels.count), \(level.title)."
         + (next.map {
-          " Level \($0.number), \($0.title), asks for: \(missing.map(\.id).joined(separator: ", "))."
+          " Level \($0.number), \($0.title), requires: \(missing.map(\.id).joined(separator: ", "))."
         } ?? "")
-        + " What that means: lab read maturity"
+        + " What the levels mean: lab read maturity"
     }
   }
 }
@@ -73,23 +73,24 @@ extension StatusReport {
       let hours = week.suite.stages.filter { !$0.isBonus }.reduce(0) { $0 + $1.hours }
       let spent = week.stages.reduce(0) { $0 + $1.spentMilliseconds }
       lines.append(
-        Screen.paint("\(week.suite.week) \(week.suite.title)", .bold)
+        Screen.paint("\(week.suite.week) \(week.suite.title.localized)", .bold)
           + ", "
           + Screen.points(
-            week.points, of: week.suite.maxPoints, bonus: week.bonusPoints, of: week.suite.maxBonusPoints)
-          + ", \(Self.duration(spent)) of about \(hours) h")
-      let width = week.stages.map(\.stage.title.displayColumns).max() ?? 0
+            week.points, of: week.suite.maxPoints, bonus: week.bonusPoints, of: week.suite.maxBonusPoints
+          ).localized
+          + ", \(Self.duration(spent)) of about \(hours) h".localized)
+      let width = week.stages.map(\.stage.title.localized.displayColumns).max() ?? 0
       lines += week.stages.map { Self.line($0, titleColumns: width) }
     }
     if weeks.contains(where: { $0.stages.contains { $0.spentMilliseconds > 0 } }) {
       lines.append(
-        Screen.paint("  Time: from each run to the next, pauses of 30 minutes and more left out.", .grey))
+        Screen.paint("  Time is measured between runs, without breaks of 30 minutes or more.", .grey))
     }
     for week in weeks {
       lines += ["", week.next?.invitation ?? "Every stage of \(week.suite.week) is done."]
     }
     if let level { lines += ["", level] }
-    if !recent.isEmpty { lines += ["", "Last runs"] + recent.map(Self.line) }
+    if !recent.isEmpty { lines += ["", "Recent runs"] + recent.map(Self.line) }
     return lines
   }
 
@@ -103,16 +104,16 @@ extension StatusReport {
       }
     let state =
       switch status.latest {
-      case nil: "not begun"
-      case .passed: isDone ? "passed" : "passed in part"
-      case let outcome?: isDone ? "\(outcome.words) since" : outcome.words
+      case nil: "not started"
+      case .passed: isDone ? "passed" : "partly passed"
+      case let outcome?: isDone ? "now \(outcome.words)" : outcome.words
       }
     let attempts = status.attempts == 0 ? "" : status.attempts == 1 ? "1 run" : "\(status.attempts) runs"
     let spent = status.spentMilliseconds == 0 ? "–" : duration(status.spentMilliseconds)
     return
       "  \(mark) \(Screen.pad(status.stage.id, 3)) \(Screen.pad(status.stage.title, titleColumns)) "
       + "\(Screen.pad("\(status.points)/\(status.stage.maxPoints)", 6)) \(Screen.pad(state, 16)) "
-      + "\(Screen.pad(attempts, 9)) \(spent) of about \(status.stage.hours) h"
+      + "\(Screen.pad(attempts, 9)) \("\(spent) of about \(status.stage.hours) h".localized)"
   }
 
   private static func line(_ run: RunSummary) -> String {
@@ -133,6 +134,6 @@ extension StatusReport {
 extension Stage {
   /// Sends a student to the stage that comes next.
   public var invitation: String {
-    "Next: \(id) \(title)\(isBonus ? ", a bonus" : ""). Read it with: lab read \(id)   Test it with: lab test \(id)"
+    "Next: \(id) \(title.localized)\(isBonus ? ", a bonus".localized : ""). Read it with: lab read \(id)   Test it with: lab test \(id)"
   }
 }

@@ -11,16 +11,18 @@ public struct TestScreen: Sendable {
 
   public func show(_ event: SuiteEvent) {
     switch event {
-    case .stageBegan(let stage): say("\n" + paint("\(stage.id) \(stage.title)", .bold))
+    case .stageBegan(let stage): say("\n" + paint("\(stage.id) \(stage.title.localized)", .bold))
     case .stageSkipped(let stage, let missing):
-      say("\n\(stage.id) \(stage.title): skipped, for \(missing) comes first")
+      say("\n\(stage.id) \(stage.title): skipped, because \(missing) must pass first")
     case .bonusNotBegun(let stage):
-      say("\n\(stage.id) \(stage.title): a bonus, not begun; lab test \(stage.id) tests what there is of it")
+      say(
+        "\n\(stage.id) \(stage.title): a bonus, not started; lab test \(stage.id) tests what you "
+          + "have so far")
     case .restSkipped(_, let count, let missing):
       let rest = count == 1 ? "1 more scenario waits" : "\(count) more scenarios wait"
-      say("  … " + paint("\(rest) for what \(missing.id) asks for", .grey))
+      say("  … " + paint("\(rest) for the function that \(missing.id) needs", .grey))
     case .scenarioBegan(let scenario, let seeds):
-      progress.begin("  … \(scenario.id)  \(scenario.title)", total: seeds)
+      progress.begin("  … \(scenario.id)  \(scenario.title.localized)", total: seeds)
     case .scenarioEnded(_, let result):
       say(line(for: result))
       for line in PoolTable(result)?.lines ?? [] { say(line) }
@@ -34,11 +36,13 @@ public struct TestScreen: Sendable {
       progress.begin("  … round \(round + 1)  \(scenario.id)", total: scenario.seeds)
     case .found(_, let result):
       let seed = result.failingSeed.map(Screen.seed) ?? "-"
-      say("\(paint("found", .red)) \(result.scenario.id) \(result.outcome.words), seed \(seed)")
+      say(
+        "\(paint("found", .red)) \(result.scenario.id) \(result.outcome.words.localized), \("seed \(seed)".localized)"
+      )
       say("  " + Screen.harmless(result.message ?? ""))
     case .scenarioEnded(let stage, let result):
       if result.scenario.id == stage.scenarios.first?.id {
-        say("\n" + paint("\(stage.id) \(stage.title)", .bold))
+        say("\n" + paint("\(stage.id) \(stage.title.localized)", .bold))
       }
       say(line(for: result, share: ", \(result.seedsFailed) of \(result.seedsRun) seeds"))
     }
@@ -57,7 +61,7 @@ public struct TestScreen: Sendable {
       }
     let rate =
       "\(result.seedsRun) seeds, \(result.virtualMilliseconds / 1_000) virtual s in \(Screen.seconds(result.wallMilliseconds))"
-    let end = result.outcome == .passed ? rate : result.outcome.words + share
+    let end = (result.outcome == .passed ? rate : result.outcome.words + share).localized
     let points = "\(result.points)/\(result.scenario.points)"
     let before = "  \(mark) \(Screen.pad(result.scenario.id, 14)) \(Screen.pad(points, 5)) "
     // A narrow terminal gets a shorter title rather than a broken line.
@@ -70,7 +74,7 @@ public struct TestScreen: Sendable {
   /// The end: every failure once more, the first with its evidence and what to do about it; then points and next step.
   public func finish(_ report: RunReport, next: String) {
     let others = report.failures.dropFirst()
-    if !others.isEmpty { say("\n" + paint("Also", .bold)) }
+    if !others.isEmpty { say("\n" + paint("Other failures", .bold)) }
     for failure in others {
       let result = failure.result
       let what =
@@ -109,11 +113,11 @@ public struct TestScreen: Sendable {
   /// The compiler's errors.
   public func show(buildErrors errors: [String]) {
     say(paint("did not build", .red))
-    for error in errors { say(Screen.harmless(error)) }
+    for error in errors { Screen.say(verbatim: Screen.harmless(error), on: stream) }
   }
 
   /// Something noticed that costs no points.
-  public func warn(_ text: String) { say(paint("!", .yellow) + " " + Screen.harmless(text)) }
+  public func warn(_ text: String) { say(paint("!", .yellow) + " " + Screen.harmless(text).localized) }
 
   public func say(_ line: String) {
     progress.erase()

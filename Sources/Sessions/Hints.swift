@@ -16,29 +16,33 @@ package enum Hints {
     } else if let next = try StatusReport(store, suites: [suite]).weeks.first?.next {
       stage = next
     } else {
-      return ["Every stage of \(suite.week) is done. A stage's hints: lab hint \(suite.stages[0].id) --again"]
+      return [
+        "Every stage of \(suite.week) is done. A stage's hints: lab hint \(suite.stages[0].id) --again"
+          .localized
+      ]
     }
     let hints = try Handout(suite, course.language).hints(stage)
     guard !hints.isEmpty else {
-      return ["There are no hints on \(stage.id). Its part of the handout: lab read \(stage.id)"]
+      return ["There are no hints on \(stage.id). Its part of the handout: lab read \(stage.id)".localized]
     }
     let seen = min(hints.count, try store.hintsShown(week: suite.week, stage: stage.id))
     if again {
       guard seen > 0 else {
-        return ["You have not seen a hint on \(stage.id). The first one: lab hint \(stage.id)"]
+        return ["You have not seen a hint on \(stage.id). The first one: lab hint \(stage.id)".localized]
       }
       return (0..<seen).flatMap { text(hints, $0, stage) + [""] }.dropLast()
     }
     guard seen < hints.count else {
       return [
         "You have seen all \(hints.count) hints on \(stage.id). Once more: lab hint \(stage.id) --again",
-        "What helps now: lab replay, and a breakpoint in a test of your own.",
-      ]
+        "Next, try lab replay, or a breakpoint in a test of your own.",
+      ].map(\.localized)
     }
     try store.recordHints(seen + 1, week: suite.week, stage: stage.id)
     let left = hints.count - seen - 1
     return text(hints, seen, stage)
-      + ["", left == 0 ? "That was the last hint on \(stage.id)." : "\(left) more: lab hint \(stage.id)"]
+      + ["", left == 0 ? "That was the last hint on \(stage.id)." : "\(left) more: lab hint \(stage.id)"].map(
+        \.localized)
   }
 
   private static func text(_ hints: [Hint], _ index: Int, _ stage: Stage) -> [String] {

@@ -40,6 +40,13 @@ extension Lab {
       "there is no week \"\(word)\".\(near.map { " Did you mean \($0)?" } ?? "") There is: \(weeks)")
   }
 
+  /// The course folder that the user is in. From here on, messages are in its language.
+  static func openCourse() throws -> Course {
+    let course = try Course.containing(currentFolder)
+    Language.select(course.language.rawValue)
+    return course
+  }
+
   /// The weeks that were started in a course.
   static func startedSuites(in course: Course) -> [Suite] {
     Suites.all.filter { FileManager.default.fileExists(atPath: course.folder(of: $0).path) }
@@ -82,7 +89,7 @@ extension Lab {
     guard let text else { return nil }
     let digits = text.lowercased().hasPrefix("0x") ? String(text.dropFirst(2)) : text
     guard let seed = UInt64(digits, radix: 16) else {
-      throw UsageError("--seed: \"\(text)\" is no seed; a seed is a number of up to 16 hexadecimal digits")
+      throw UsageError("--seed: \"\(text)\" is not a seed; a seed is a number of up to 16 hexadecimal digits")
     }
     return seed
   }

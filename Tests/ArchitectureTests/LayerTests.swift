@@ -7,7 +7,7 @@ struct LayerTests {
   private static let layers: [[String]] = [
     ["lab", "checkers-benchmark"], ["Weeks", "Verification", "Distribution"],
     ["Grading", "Cluster", "Sessions"], ["Reports"],
-    ["Runner", "Histories"], ["Checkers", "Records", "CourseFiles"], ["Platform"],
+    ["Runner", "Histories", "Localization"], ["Checkers", "Records", "CourseFiles"], ["Platform"],
     ["LabKit", "CZlib", "LinuxCalls"],
   ]
   private static let labKit = "Labs/LabKit/Sources/LabKit"

@@ -25,6 +25,17 @@ struct SourceFile {
     }
   }
 
+  static func text(of path: String) throws -> String {
+    try String(contentsOf: repository.appendingPathComponent(path), encoding: .utf8)
+  }
+
+  /// The files of one kind below a folder of the repository, or the path itself if it is such a file.
+  static func paths(in path: String, endingWith suffix: String) throws -> [String] {
+    if path.hasSuffix(suffix) { return [path] }
+    return try FileManager.default.subpathsOfDirectory(atPath: repository.appendingPathComponent(path).path)
+      .filter { $0.hasSuffix(suffix) && !$0.contains(".build") }.sorted().map { path + "/" + $0 }
+  }
+
   /// The Swift and JavaScript files below a folder of the repository.
   static func all(in folder: String) throws -> [SourceFile] {
     let root = repository.appendingPathComponent(folder)

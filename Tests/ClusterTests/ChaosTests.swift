@@ -16,14 +16,14 @@ struct ChaosTests {
     let (begin, end) = (10 * limit, 14 * limit)
     pages.note("late", times: begin...end)
     let violation = try #require(pages.violation(gatewayPauses: []))
-    #expect(violation.evidence.contains("the page of late took \(4 * GatewayBounds.limitMilliseconds) ms"))
+    #expect(violation.evidence.contains("The page of late took \(4 * GatewayBounds.limitMilliseconds) ms"))
     #expect(pages.violation(gatewayPauses: [0...begin - 1, end + 1...end + limit]) != nil)
     #expect(pages.violation(gatewayPauses: [begin + 1...end - 1]) == nil)
 
     // One that is excused does not hide the next.
     pages.note("later", times: 20 * limit...23 * limit)
     #expect(
-      pages.violation(gatewayPauses: [begin...end])?.evidence.contains("the page of later") == true)
+      pages.violation(gatewayPauses: [begin...end])?.evidence.contains("The page of later") == true)
   }
 
   @Test("a key that was read a thousand times gives its place to a fresh one, and the others stay")

@@ -41,7 +41,7 @@ struct ChartCommandTests {
     let course = try course()
     let said = try LabProcess.run("chart", "2b", in: course)
     #expect(said.status == 0, "\(said.errors)")
-    #expect(said.output.hasPrefix("2B Placement"))
+    #expect(said.output.hasPrefix("2B Consistent hashing"))
     #expect(said.output.contains("your ring") && said.output.contains("█"))
     #expect(said.output.contains("see:    .lab/charts/2B.html, in a browser"))
     #expect(!said.output.contains("\u{1B}"))
@@ -90,6 +90,8 @@ struct ChartCommandTests {
   func list() throws {
     let said = try LabProcess.run("chart", in: Self.files.temporaryDirectory)
     #expect(said.status == 0)
-    #expect(said.output.contains("lab chart 2B  Placement: your ring beside ranges and a directory"))
+    #expect(
+      said.output.contains("lab chart 2B  Consistent hashing: your ring compared with ranges and a directory")
+    )
   }
 }

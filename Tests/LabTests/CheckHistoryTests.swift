@@ -62,7 +62,7 @@ struct CheckHistoryTests {
     let command = ["check-history", "a.jsonl", "--model", "kv"]
     let strict = try LabProcess(command, in: folder).wait()
     #expect(strict.status == 1 && strict.output == "a.jsonl\tIllegal\n")
-    #expect(strict.errors.hasSuffix("a.jsonl: weaker promises that were kept: monotonic-reads\n"))
+    #expect(strict.errors.hasSuffix("a.jsonl: weaker guarantees that hold: monotonic-reads\n"))
     let kept = try LabProcess(command + ["--consistency", "monotonic-reads"], in: folder).wait()
     #expect(kept.status == 0 && kept.output == "a.jsonl\tOk\n")
     let broken = try LabProcess(command + ["--consistency", "read-your-writes"], in: folder).wait()

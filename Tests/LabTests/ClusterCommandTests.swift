@@ -139,7 +139,7 @@ struct ClusterCommandTests {
     try FileManager.default.removeItem(at: course.appendingPathComponent(".lab/bin"))
     let port = Self.ports()
     let process = try LabProcess(["cluster", "up", "week1", "--port", "\(port)", "--detach"], in: course)
-    #expect(LabProcess.waitUntil { process.errorsSoFar.contains("building and starting it") })
+    #expect(LabProcess.waitUntil { process.errorsSoFar.contains("building and starting the cluster") })
     #expect(LabProcess.waitUntil { Self.processes(toldOf: port).count > 1 })
     process.signal(SIGINT)
     #expect(process.wait().status == 130)
@@ -192,9 +192,9 @@ struct ClusterCommandTests {
       (["partition", "1,2|3,4"], "no group has node 5"),
       (["partition", "1,2|2,3,4,5"], "node 2 is in two groups"),
       (["partition", "1,2,3,4,5"], "a partition has two groups or more"),
-      (["partition", "a|b"], "\"a\" is no node"),
+      (["partition", "a|b"], "\"a\" is not a node"),
       (["drop", "1-1", "--rate", "0.5"], "a link is between two nodes"),
-      (["drop", "1-2", "--rate", "3"], "--rate takes a share from 0 to 1"),
+      (["drop", "1-2", "--rate", "3"], "--rate takes a number from 0 to 1"),
     ]
     for (words, complaint) in orders {
       let result = try LabProcess(["cluster"] + words + ["--port", "\(cluster.port)"], in: cluster.course)
@@ -207,7 +207,7 @@ struct ClusterCommandTests {
     #expect(cluster.state?.groups == [])
     let other = try LabProcess.run("chaos", "week2", "--port", "\(cluster.port)", in: cluster.course)
     #expect(other.status == 64)
-    #expect(other.errors.contains("is one of week1"), "\(other.errors)")
+    #expect(other.errors.contains("is running week1"), "\(other.errors)")
     let second = try LabProcess.run(
       "cluster", "up", "week1", "--port", "\(cluster.port + 2)", in: cluster.course)
     #expect(second.status == 64)

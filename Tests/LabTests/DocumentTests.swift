@@ -51,7 +51,7 @@ struct DocumentTests {
     // The broken code elects without a majority, and a run that shows it is smaller than the one that was found.
     let shrunk = document.top["shrunk"] as? [String: Any]
     #expect((shrunk != nil) == (code == .broken))
-    if let shrunk { #expect(Set(shrunk.keys) == documented["A smaller run"]) }
+    if let shrunk { #expect(Set(shrunk.keys) == documented["A shrunk run"]) }
     #expect(document.top["schema"] as? Int == 1)
     #expect(document.top["maxPoints"] as? Int == Suites.week1.maxPoints)
     #expect(

@@ -40,7 +40,7 @@ struct GradeCommandTests {
     #expect(try grade("--unsandboxed").wait().errors.contains("there is no file or folder \"submissions\""))
     try FileManager.default.createDirectory(
       at: folder.appendingPathComponent("submissions"), withIntermediateDirectories: true)
-    #expect(try grade("--unsandboxed").wait().errors.contains("a folder or an archive for each student"))
+    #expect(try grade("--unsandboxed").wait().errors.contains("one folder or archive per student"))
   }
 
   @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
@@ -111,7 +111,7 @@ struct GradeCommandTests {
     let release = ["grade", "--release", "--week", "week1"]
     let early = try LabProcess(release, in: folder).wait()
     #expect(early.status == 64)
-    #expect(early.errors.contains("can be handed in until 2100-01-01 23:59"))
+    #expect(early.errors.contains("accepts submissions until 2100-01-01 23:59"))
     let book = try Gradebook(reading: folder.appendingPathComponent("gradebook.sqlite").path)
     let key = try book.seedKey(week: "week1")
     try Data("weeks:\n  week1:\n    due: 2020-01-01\n".utf8).write(to: settings)

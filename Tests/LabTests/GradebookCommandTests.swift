@@ -98,10 +98,10 @@ struct GradebookCommandTests {
       (["--export", "canvs", "x"], "Did you mean: canvas"), (["--export", "csv"], "name the file to write"),
       (["--export", "gradescope", "x"], "--week week1"),
       (["1A.elct"], "Did you mean: lab gradebook 1A.elect"),
-      (["adjust", "s1", "week1", "many", "--reason", "x"], "no number of points"),
+      (["adjust", "s1", "week1", "many", "--reason", "x"], "not a valid number of points"),
       (["extend", "s1", "week1", "soon", "--reason", "x"], "2 days"),
       (["extend", "s1", "week1", "2 days", "--reason", "x"], "no due date"),
-      (["rejudging"], "nothing is being rejudged"),
+      (["rejudging"], "there is no pending regrade"),
     ])
   func wrong(arguments: [String], answer: String) throws {
     let folder = try folder()

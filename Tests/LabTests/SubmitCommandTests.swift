@@ -48,7 +48,8 @@ struct SubmitCommandTests {
     let said = try LabProcess.run("submit", in: folder)
     #expect(said.status == 0, "\(said.errors)")
     #expect(said.output.contains("  Sources/Raft/Raft.swift"))
-    #expect(said.output.contains("Stays out\n  Tests/RaftTests/Mine.swift  tests are yours alone\n\n"))
+    #expect(
+      said.output.contains("Stays out\n  Tests/RaftTests/Mine.swift  your own tests are not graded\n\n"))
     let archive = folder.appendingPathComponent("week1-submission.tar.gz")
     #expect(said.output.contains("Hand in this file: \(archive.path)"))
     let bytes = try Data(contentsOf: archive)

@@ -25,7 +25,8 @@ struct UsageTests {
       (["replay", "--at", "3"], "type --debug too"),
       (["replay", "--debug", "--step"], "one of them at a time"),
       (["chart", "2Z"], "There is: 2B (your ring"), (["chart", "2B"], "lab start week1"),
-      (["chaos", "--duration", "10s"], "a longer one"), (["chaos", "--target-services", ","], "n1,n3"),
+      (["chaos", "--duration", "10s"], "must be longer than --interval"),
+      (["chaos", "--target-services", ","], "n1,n3"),
     ])
   func wrong(arguments: [String], answer: String) throws {
     let folder = try emptyFolder()

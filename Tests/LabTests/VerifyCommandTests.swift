@@ -22,12 +22,12 @@ struct VerifyCommandTests {
   @Test(
     "a choice that would be passed over, or that leaves nothing to run, is refused",
     arguments: [
-      ("--soak --only 1C", "Stages are chosen with --scenarios"),
-      ("--shard 1/2", "type --mutants or --variants too"),
-      ("--mutants --scenarios 1C", "goes with --soak"),
-      ("--smaller-runs --signatures --scenarios 1C", "goes with --soak"),
+      ("--soak --only 1C", "To select stages, use --scenarios"),
+      ("--shard 1/2", "add --mutants or --variants"),
+      ("--mutants --scenarios 1C", "needs --soak"),
+      ("--smaller-runs --signatures --scenarios 1C", "needs --soak"),
       ("--soak --scenarios 1C.chrun", "Did you mean 1C.churn?"),
-      ("--soak --variants --only reads-at --scenarios 1A", "none of these designs is for 1A"),
+      ("--soak --variants --only reads-at --scenarios 1A", "none of these variants covers 1A"),
     ])
   func refused(arguments: String, answer: String) throws {
     let said = try verify(arguments)

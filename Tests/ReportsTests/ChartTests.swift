@@ -206,8 +206,8 @@ struct ChartTests {
   func held() throws {
     #expect(try cells(0, "n1") == ["1,000", "500", "1,000"])
     #expect(try cells(0, "n10") == ["1,000", "1,999", "1,000"])
-    #expect(try cells(0, "fullest") == ["100 % of the mean", "200 % of the mean", "100 % of the mean"])
-    #expect(try cells(0, "newest") == ["10 % on one node", "100 % on one node", "10 % on one node"])
+    #expect(try cells(0, "fullest node") == ["100 % of the mean", "200 % of the mean", "100 % of the mean"])
+    #expect(try cells(0, "newest keys") == ["10 % on one node", "100 % on one node", "10 % on one node"])
   }
 
   @Test("what moves is told apart from what had to, and modulo moves nearly everything")
@@ -243,8 +243,9 @@ struct ChartTests {
     let chart = TradeOffChart.chart([("R = 2, W = 2", figures), ("linearizable", nil)])
     #expect(
       chart.panels.map { $0.rows[0].cells.map(\.words) } == [
-        ["12 ms", "no answer"], ["100 %", "50 %"], ["3 of 400", "1 of 400"],
+        ["12 ms", "no answer"], ["100 %", "50 %"], ["3 of 400 reads", "1 of 400 reads"],
       ])
-    #expect(chart.panels.allSatisfy { $0.rows[1].cells.map(\.words) == ["not yet", "not yet"] })
+    #expect(
+      chart.panels.allSatisfy { $0.rows[1].cells.map(\.words) == ["not implemented", "not implemented"] })
   }
 }

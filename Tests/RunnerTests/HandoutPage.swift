@@ -11,7 +11,7 @@ struct HandoutPage: CustomStringConvertible {
   var text: String { lines.joined(separator: "\n") }
   var description: String { file.lastPathComponent }
 
-  private static let labs = URL(fileURLWithPath: #filePath)
+  static let labs = URL(fileURLWithPath: #filePath)
     .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
     .appendingPathComponent("Labs")
 
@@ -99,17 +99,6 @@ struct HandoutPage: CustomStringConvertible {
       wasTable = line.hasPrefix("|")
     }
     return rows
-  }
-
-  /// Puts rows in the place of those of the one table under a heading, and writes the page.
-  func replaceRows(under heading: String, with rows: [[String]]) throws {
-    guard let start = lines.firstIndex(of: "## \(heading)"),
-      let rule = lines[start...].firstIndex(where: { $0.hasPrefix("| ---") })
-    else { return }
-    let end = lines[rule...].firstIndex { !$0.hasPrefix("|") } ?? lines.endIndex
-    var changed = lines
-    changed.replaceSubrange((rule + 1)..<end, with: rows.map { "| \($0.joined(separator: " | ")) |" })
-    try changed.joined(separator: "\n").write(to: file, atomically: true, encoding: .utf8)
   }
 }
 

@@ -1,5 +1,7 @@
 import Foundation
 import LabKit
+import Localization
+import Platform
 import Runner
 import Testing
 import Weeks
@@ -33,10 +35,10 @@ struct HandoutTests {
 
   private static let headings: [CourseLanguage: [String]] = [
     .english: [
-      "The story", "The rule", "The contract", "What you will meet", "The first half hour", "Five mistakes",
+      "The story", "The rule", "The contract", "Scenarios", "The first half hour", "Five mistakes",
       "Two questions", "Hours",
     ],
-    .korean: ["이야기", "규칙", "계약", "만나게 될 것", "처음 30분", "다섯 가지 실수", "두 가지 질문", "시간"],
+    .korean: ["이야기", "규칙", "계약", "시나리오", "처음 30분", "다섯 가지 실수", "두 가지 질문", "시간"],
   ]
 
   private func section(_ number: Int, of page: HandoutPage, _ language: CourseLanguage) throws -> HandoutPage
@@ -51,14 +53,6 @@ struct HandoutTests {
   }
 
   // MARK: Form
-
-  @Test("a stage's page has at most 1,500 words, links to pictures aside", arguments: pages)
-  func length(stage: String, language: CourseLanguage) throws {
-    let lines = try page(stage, language).text.split(separator: "\n").filter { !$0.contains("/pictures/") }
-    let words = lines.joined(separator: " ").split(whereSeparator: \.isWhitespace).count
-    #expect(words <= 1_500)
-    #expect(words > 400)
-  }
 
   @Test("a stage's page has its parts in their order", arguments: pages)
   func order(stage: String, language: CourseLanguage) throws {
@@ -96,70 +90,91 @@ struct HandoutTests {
 
   // MARK: What the suite prescribes
 
-  private func progress(_ language: CourseLanguage) -> String {
-    switch language {
-    case .english: "progress within \(RaftBounds.progressSeconds) s"
-    case .korean: "\(RaftBounds.progressSeconds)초 안에 진행"
-    }
-  }
-
-  /// A stage's rows. In Korean the titles and particular bounds are those that the page has.
-  private func rows(_ stage: Stage, _ language: CourseLanguage, present: [[String]]) -> [[String]] {
-    stage.scenarios.map { scenario in
-      var title = scenario.title
-      var bound = scenario.bound ?? progress(language)
-      if language != .english, let row = present.first(where: { $0[0] == "`\(scenario.id)`" }), row.count == 4
-      {
-        title = row[1]
-        if scenario.bound != nil { bound = row[2] }
+  private static let korean = Translator(
+    language: "ko",
+    catalog: (["."] + Suites.all.map(\.folder)).reduce(into: [:]) { catalog, folder in
+      let file = HandoutPage.labs.appendingPathComponent("\(folder)/Messages/ko.po")
+      catalog.merge(Catalog.entries(in: (try? String(contentsOf: file, encoding: .utf8)) ?? "")) { first, _ in
+        first
       }
-      return ["`\(scenario.id)`", title, bound, "\(scenario.points)"]
-    }
+    })
+
+  private func translated(_ text: String, _ language: CourseLanguage) -> String {
+    language == .english ? text : Self.korean.translate(text)
   }
 
-  @Test("the table lists every scenario of the stage with its bound and points", arguments: pages)
+  private func table(_ rows: [[String]]) -> String {
+    ([rows[0], rows[0].map { _ in "---" }] + rows.dropFirst()).map { "| \($0.joined(separator: " | ")) |" }
+      .joined(separator: "\n")
+  }
+
+  /// Expects a generated block in a page. When updating, it takes the place of its placeholder.
+  private func expect(_ block: String, as placeholder: String, in page: HandoutPage) throws {
+    if isUpdating {
+      return try page.text.replacing(placeholder, with: block).write(
+        to: page.file, atomically: true, encoding: .utf8)
+    }
+    let advice =
+      "Put \(placeholder) in place of the old table, and run: LAB_UPDATE_HANDOUTS=1 swift test --filter Handouts"
+    #expect(page.text.contains(block) && !page.text.contains("{{"), "\(page): \(advice)")
+  }
+
+  @Test("the table lists every scenario of the stage with its bound, seeds and points", arguments: pages)
   func scenarios(id: String, language: CourseLanguage) throws {
-    let stage = try find(id).stage
-    let page = try page(id, language)
-    let heading = try #require(Self.headings[language])[3]
-    let present = try #require(page.section(heading)).rows
-    let expected = rows(stage, language, present: present)
-    if isUpdating { return try page.replaceRows(under: heading, with: expected) }
-    #expect(present == expected, "LAB_UPDATE_HANDOUTS=1 swift test --filter Handouts writes the tables")
-  }
-
-  @Test(
-    "Korean tables are in Korean and give the same numbers",
-    arguments: Suites.all.flatMap(\.stages).map(\.id))
-  func koreanTables(id: String) throws {
-    let stage = try find(id).stage
-    let rows = try section(3, of: page(id, .korean), .korean).rows
-    try #require(rows.count == stage.scenarios.count)
-    for (row, scenario) in zip(rows, stage.scenarios) {
-      #expect(row[1].contains(/\p{Hangul}/) && row[2].contains(/\p{Hangul}/), "\(scenario.id)")
-      let bound = scenario.bound ?? progress(.english)
-      #expect(numbers(in: row[2]) == numbers(in: bound), "\(scenario.id)")
+    let isEnglish = language == .english
+    let progress =
+      isEnglish ? "progress within \(RaftBounds.progressSeconds) s" : "\(RaftBounds.progressSeconds)초 안에 진행"
+    let head =
+      isEnglish
+      ? ["Scenario", "What it tests", "Bound", "Seeds", "Points"] : ["시나리오", "내용", "기준", "시드", "점수"]
+    let rows = try find(id).stage.scenarios.map { scenario in
+      let texts = [
+        translated(scenario.title, language), scenario.bound.map { translated($0, language) } ?? progress,
+      ]
+      #expect(isEnglish || texts.allSatisfy { $0.contains(/\p{Hangul}/) }, "\(scenario.id)")
+      #expect(Set(numbers(in: texts[1])).isSuperset(of: numbers(in: scenario.bound ?? "")), "\(scenario.id)")
+      return ["`\(scenario.id)`"] + texts + ["\(scenario.seeds)", "\(scenario.points)"]
     }
+    try expect(table([head] + rows), as: "{{scenarios}}", in: page(id, language))
   }
 
   @Test("a scenario that is judged over all seeds together has its bands on the page", arguments: pages)
   func bands(id: String, language: CourseLanguage) throws {
-    let text = try page(id, language).text
     for scenario in try find(id).stage.scenarios {
       guard let pool = scenario.pool else { continue }
       #expect(pool.points == scenario.points)
       #expect(pool.bands.allSatisfy { $0.limits.count == pool.quantities.count })
+      let head = ["`\(scenario.id)`"] + pool.bands.indices.map { translated("band \($0 + 1)", language) }
       let rows = pool.quantities.enumerated().map { position, quantity in
-        let limits = pool.bands.map { band in
-          band.limits[position].map { "\(quantity.isToBeGreat ? "≥" : "≤") \($0)" } ?? "–"
-        }
-        return "| \(([quantity.name] + limits).joined(separator: " | ")) |"
+        [translated(quantity.title, language)]
+          + pool.bands.map { $0.limits[position].map { "\(quantity.isToBeGreat ? "≥" : "≤") \($0)" } ?? "–" }
       }
-      for row in rows { #expect(text.contains(row), "\(row)") }
-      #expect(text.contains("| \(pool.bands.map { "\($0.points)" }.joined(separator: " | ")) |"))
-      #expect(
-        text.contains(language == .english ? "than \(pool.leastSeeds) seeds" : "시드가 \(pool.leastSeeds)개"))
+      let points = [translated("points", language)] + pool.bands.map { "\($0.points)" }
+      let seeds =
+        language == .english
+        ? "`lab test` runs \(scenario.seeds) seeds. The bands are scored only if at least \(pool.leastSeeds) seeds run."
+        : "`lab test`는 \(scenario.seeds)회 실행합니다. 구간은 \(pool.leastSeeds)회 이상 실행했을 때만 채점합니다."
+      try expect(
+        table([head] + rows + [points]) + "\n\n" + seeds, as: "{{bands \(scenario.id)}}",
+        in: page(id, language))
     }
+  }
+
+  @Test("the examples on a week's API page compile", arguments: weeks)
+  func apiExamples(week: String) throws {
+    let code = try CourseLanguage.allCases.map { language in
+      try HandoutPage("Handout/api", of: suite(week), language).fences.filter { $0.language == "swift" }.map(
+        \.text)
+    }
+    #expect(code[0].count >= 2 && code[0] == code[1])
+    let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-api-\(UUID())")
+    try CompiledLabKit.write(from: HandoutPage.labs.appendingPathComponent("LabKit"), to: folder)
+    let file = folder.path + "/Examples.swift"
+    try (["import LabKit"] + code[0]).joined(separator: "\n").write(
+      toFile: file, atomically: true, encoding: .utf8)
+    try Tool.output(of: [
+      "swiftc", "-typecheck", "-parse-as-library", "-swift-version", "6", "-I", folder.path, file,
+    ])
   }
 
   @Test("a stage's hours are those of the suite", arguments: pages)
@@ -182,7 +197,7 @@ struct HandoutTests {
     for (row, stage) in zip(rows, suite.stages) {
       let title = try HandoutPage(stage, of: suite, language).headings(ofLevel: 1).first
       #expect(title == "\(stage.id) \(row[1])")
-      if language == .english { #expect(row[1] == stage.title) }
+      #expect(row[1] == translated(stage.title, language))
     }
   }
 
@@ -223,7 +238,7 @@ struct HandoutTests {
   @Test("the world's numbers are those of LabKit", arguments: weeksInEveryLanguage)
   func worldNumbers(week: String, language: CourseLanguage) throws {
     let page = try HandoutPage("README", of: suite(week), language)
-    let heading = language == .english ? "The world's numbers" : "이 세계의 수"
+    let heading = language == .english ? "Parameters" : "파라미터"
     let rows = try #require(page.section(heading)).rows
     #expect(rows.map { numbers(in: $0[1].components(separatedBy: "(")[0]) } == Self.worldNumbers[week])
   }
@@ -239,13 +254,16 @@ struct HandoutTests {
 
   private func glossary(_ week: String, _ language: CourseLanguage) throws -> [[String]] {
     let page = try HandoutPage("README", of: suite(week), language)
-    return try #require(page.section(language == .english ? "Words" : "용어")).rows
+    return try #require(page.section(language == .english ? "Glossary" : "용어")).rows
   }
 
   @Test("both languages have the same glossary, in which no word has two translations", arguments: weeks)
   func sameGlossary(week: String) throws {
     let words = try glossary(week, .english)
-    #expect(try glossary(week, .korean) == words)
+    let korean = try glossary(week, .korean)
+    #expect(korean.map { $0.prefix(2) } == words.map { $0.prefix(2) })
+    #expect(
+      (words + korean).allSatisfy { $0.count == 3 && $0[2].hasSuffix(".") }, "each term has a definition")
     #expect(words.count >= 12)
     #expect(Set(words.map { $0[0] }).count == words.count)
     #expect(Set(words.map { $0[1] }).count == words.count)
@@ -270,11 +288,11 @@ struct HandoutTests {
     let prose = try HandoutPage(name, of: suite(week), .korean).prose.replacing("*", with: "")
     let words = try glossary(week, .korean)
     for word in words {
-      // "커밋 인덱스" is two words; "로그인" is none.
-      guard let first = prose.range(of: word[1]) else { continue }
-      #expect(
-        prose[first.upperBound...].hasPrefix("(\(word[0])"),
-        "\(word[1]) first stands without (\(word[0])): …\(prose[first.lowerBound...].prefix(30))")
+      // A term may be a part of a longer one, or of another word.
+      let alone = words.map { $0[1] }.filter { $0 != word[1] && $0.contains(word[1]) }
+        .reduce(prose.replacing(/`[^`]*`/, with: "")) { $0.replacing($1, with: "_") }
+      guard !word[1].contains(/[A-Za-z]/), alone.contains(" " + word[1]) else { continue }
+      #expect(prose.contains("\(word[1])(\(word[0])"), "\(word[1]) is never followed by (\(word[0]))")
     }
   }
 

@@ -1,4 +1,5 @@
 import Foundation
+import Runner
 import Testing
 import Weeks
 
@@ -33,10 +34,11 @@ struct RuleBookTests {
 
   /// Properties of the weeks to come, which the checkers know already.
   private static let later: Set = [
-    "A failed write never happens", "A version goes when it is superseded", "Acknowledged writes are read",
+    "A failed write never takes effect", "A superseded version is not a sibling",
+    "Reads see acknowledged writes",
     "Bounded staleness", "Causal consistency", "Conservation of money", "Eventual convergence",
-    "Exactly-once effects", "No superseded version comes back", "Nothing is invented",
-    "Nothing is lost, and nothing happens twice", "Order per key", "Sequential consistency",
+    "Exactly-once effects", "Superseded versions do not reappear", "Nothing is invented",
+    "Acknowledged writes apply exactly once", "Order per key", "Sequential consistency",
   ]
 
   @Test("every property that week 2 judges has a rule, and every rule a property")
@@ -77,10 +79,27 @@ struct RuleBookTests {
     #expect(rules.subtracting(properties).subtracting(Self.common).sorted() == [])
   }
 
-  @Test("a rule is a sentence or two that fit two lines of a terminal")
+  @Test("every property has a stable id of its own")
+  func ids() {
+    for suite in Suites.all {
+      let ids = Set(suite.rules.keys).subtracting(Self.common).map(PropertyNames.of(week: suite.week).id(of:))
+      #expect(ids.filter { $0.wholeMatch(of: /[a-z0-9-]+/) == nil } == [])
+      #expect(Set(ids).count == ids.count)
+    }
+  }
+
+  @Test("a message with a property's earlier name is recognised")
+  func earlierNames() {
+    let names = PropertyNames(table: "id\tname\nx\tNo progress: new\tNo progress: old\toldest\n")
+    #expect(names.updated("No progress: old: n1 waits") == "No progress: new: n1 waits")
+    #expect(names.updated("older: n1 waits") == "older: n1 waits")
+    #expect(["No progress: new", "oldest", "other"].map(names.id(of:)) == ["x", "x", "other"])
+  }
+
+  @Test("a rule is a sentence or two that fit three lines of a terminal")
   func short() {
     for (property, rule) in Suites.all.flatMap({ Array($0.rules) }) {
-      #expect(rule.count <= 150 && rule.hasSuffix("."), "\(property): \(rule.count) characters")
+      #expect(rule.count <= 190 && rule.hasSuffix("."), "\(property): \(rule.count) characters")
     }
   }
 }

@@ -13,6 +13,7 @@ struct ScatteredTests {
     #expect(runner.run(try student.scenario("2B.order"), seeds: 5).outcome == .passed)
     let apart = runner.run(try student.scenario("2B.processes"), seeds: 5)
     #expect(apart.outcome == .failed)
-    #expect(apart.message?.hasPrefix("Every process places alike") == true, "\(apart.message ?? "")")
+    #expect(
+      apart.message?.hasPrefix("Every process computes the same placement") == true, "\(apart.message ?? "")")
   }
 }

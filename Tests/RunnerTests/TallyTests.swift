@@ -83,7 +83,8 @@ struct PoolTests {
     #expect(result([10, 10]).outcome == .passed && result([10, 10]).points == 6)
     #expect(result([10, 9]).outcome == .failed && result([10, 9]).points == 3)
     #expect(
-      result([10, 9]).failingSeed == nil && result([10, 9]).message?.hasPrefix("It is quick: band 2") == true)
+      result([10, 9]).failingSeed == nil
+        && result([10, 9]).message?.hasPrefix("It is quick: reached band 2") == true)
     #expect(
       result([10, 9]).brokenProperty == "failed It is quick" && result([10, 10]).brokenProperty == nil)
     #expect(result([100]).outcome == .notExercised && result([100]).points == 0)
@@ -93,11 +94,11 @@ struct PoolTests {
   func messages() {
     #expect(
       Self.pool.message(for: verdict(answers: 30, time: 21))
-        == "It is quick: band 2 of 3 is reached, for 3 of 6 points. What band 3 asks for is missed: median: 21 instead of at most 20."
+        == "It is quick: reached band 2 of 3, for 3 of 6 points. Not met for band 3: median: 21 (required: at most 20)."
     )
     #expect(
       Self.pool.message(for: verdict(answers: 5, time: nil))
-        == "It is quick: no band of 3 is reached, for 0 of 6 points. What band 1 asks for is missed: answers: 5 instead of at least 10."
+        == "It is quick: reached none of the 3 bands, for 0 of 6 points. Not met for band 1: answers: 5 (required: at least 10)."
     )
     #expect(Self.pool.message(for: verdict(answers: 20, time: 20)) == nil)
   }

@@ -161,6 +161,6 @@ private struct SessionOrder {
     let client = history.transactions[to].client
     return
       "client \(client) had read \(versions.shown(Int32(step))), which \(history.name(from)) wrote, when it called "
-      + history.name(to)
+      + "\(history.name(to))"
   }
 }

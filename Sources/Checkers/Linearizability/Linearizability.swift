@@ -86,7 +86,7 @@ public struct Linearizability<Model: SequentialModel>: Sendable {
   private func reason(_ bound: String, _ open: ArraySlice<ObjectHistory<Model>>) -> String {
     let names = open.compactMap(\.name).map { "\"\($0)\"" }
     let subject = names.isEmpty ? "the history" : names.count == 1 ? "key \(names[0])" : "keys \(list(names))"
-    return "The \(bound) ran out before \(subject) could be judged."
+    return "The \(bound) ran out before \(subject) could be checked."
   }
 
   /// The search that any model can be judged by.

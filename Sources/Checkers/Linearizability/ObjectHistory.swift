@@ -23,8 +23,11 @@ struct ObjectHistory<Model: SequentialModel> {
       evidence += ", the last of them \(last)"
     }
     evidence += end.orders.isEmpty ? "" : "; the value is then \(possibleStates(after: end.orders))"
-    evidence += end.returned.count > 1 ? ". No such order can" : ". That cannot"
-    evidence += " be followed by \(describe(operations[end.culprit]))."
+    let culprit = describe(operations[end.culprit])
+    evidence += ". "
+    evidence +=
+      end.returned.count > 1
+      ? "No such order can be followed by \(culprit)." : "That cannot be followed by \(culprit)."
     if !end.open.isEmpty {
       let shown = end.open.prefix(Self.openToShow).map { describe(operations[$0]) }
       let others = end.open.count - shown.count

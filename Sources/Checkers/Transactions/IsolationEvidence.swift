@@ -49,7 +49,7 @@ struct IsolationEvidence<Step: TransactionStep> {
         (
           .realTime,
           "T\(first.id) had returned at \(milliseconds(first.return ?? 0)) when T\(second.id) was called at "
-            + milliseconds(second.call)
+            + "\(milliseconds(second.call))"
         )
       case .writeWrite, .inferred, .causal: (.writeWrite, reason(kind, from, to, step))
       case .writeRead: (.writeRead, reason(kind, from, to, step))

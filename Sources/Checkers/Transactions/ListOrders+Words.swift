@@ -46,7 +46,7 @@ extension ListOrders {
 
   mutating func reportUnwritten(_ read: Int32, _ value: Int) {
     report(.unwrittenRead, [owner(read)]) {
-      "\($0.reader(read)) read \($0.shown(read)), but nobody appended \(value)"
+      "\($0.reader(read)) read \($0.shown(read)), but no transaction appended \(value)"
     }
   }
 
@@ -84,7 +84,7 @@ extension ListOrders {
         + "by \(earlier)"
     case .writeWrite:
       return "\(later) appended \(value(number)) to \(key) after \(earlier) had appended "
-        + ownAppends(of: from, to: history.stepKey[step])
+        + "\(ownAppends(of: from, to: history.stepKey[step]))"
     case .inferred, .causal:
       return inferredReason(kind, earlier, later, step: step)
     case .session, .realTime, .link: return ""

@@ -82,7 +82,8 @@ struct RegisterVersions {
     if let value {
       guard let write = history.writes[Int32(key), value] else {
         report(.unwrittenRead, [place]) {
-          "\($0.reader(number)) read \($0.shown(number)), but nobody wrote \($0.history.name(ofValue: value))"
+          "\($0.reader(number)) read \($0.shown(number)), but no transaction wrote "
+            + "\($0.history.name(ofValue: value))"
         }
         return nil
       }
@@ -112,7 +113,7 @@ struct RegisterVersions {
     if last != read.version {
       report(.intermediateRead, [place, writer]) {
         "\($0.reader(read.step)) read \($0.shown(read.step)), but \($0.reader(last)), which wrote it, then wrote "
-          + $0.shown(last)
+          + "\($0.shown(last))"
       }
     }
   }
@@ -286,11 +287,11 @@ extension RegisterVersions {
     case .inferred:
       return
         "\(reader(Int32(step))) saw a write of \(earlier), which wrote \(write(from)), and yet read \(read) of "
-        + later
+        + "\(later)"
     case .causal:
       return
         "\(reader(Int32(step))) came after \(earlier), which wrote \(write(from)), and yet read \(read) of "
-        + later
+        + "\(later)"
     case .writeWrite, .session, .realTime, .link: return ""
     }
   }

@@ -78,20 +78,20 @@ public struct ChaosRun: Sendable {
     // What somebody else has hurt would be taken for the nodes' own fault.
     let left = try await remote.currentState()
     if !left.groups.isEmpty || !left.links.isEmpty {
-      tellNow("the monkey heals links that it had not hurt")
+      tellNow("the monkey heals links that were faulty before it began")
       await order(.heal)
     }
     for node in left.nodes where node.process == "paused" {
-      tellNow("the monkey finds \(node.name) paused, and lets it go on")
+      tellNow("the monkey finds \(node.name) paused, and resumes it")
       await order(.resume(node.id))
     }
     // A node that has ended by itself is part of the finding, and must not hide the rest of it.
     for node in left.nodes where node.process == "down" {
-      tellNow("the monkey finds \(node.name) down: \(node.trouble ?? "nobody knows why")")
+      tellNow("the monkey finds \(node.name) down: \(node.trouble ?? "cause unknown")")
       await order(.restart(node.id))
     }
     let calls = await log.calls
-    tellNow("the clients are done, and what they saw is judged")
+    tellNow("the clients are done; checking their history")
     let verdict =
       calls.contains(where: \.isAnswered)
       ? await workload.judge(pauses: pauses, tell: tellNow)

@@ -8,7 +8,7 @@ extension LiveCluster {
       return noted("cut into \(Self.words(groups))")
     case .heal:
       network.withLock { $0.heal() }
-      return noted("every link is whole again")
+      return noted("every link is restored")
     case .kill(let number):
       let node = try node(number)
       guard node.state.process != .down else { throw ControlRefusal("n\(number) is down already") }
@@ -16,13 +16,13 @@ extension LiveCluster {
       return "n\(number) is killed"
     case .restart(let number):
       try node(number).mailbox.put(.start)
-      return "n\(number) starts again"
+      return "n\(number) restarts"
     case .pause(let number):
       try node(number, that: .running, or: "runs").mailbox.put(.pause)
       return "n\(number) is paused"
     case .resume(let number):
       try node(number, that: .paused, or: "is paused").mailbox.put(.resume)
-      return "n\(number) goes on"
+      return "n\(number) resumes"
     case .slow(let number, let delay):
       _ = try node(number)
       guard (0...60_000).contains(delay) else {
@@ -40,7 +40,7 @@ extension LiveCluster {
         throw ControlRefusal("a link is between two nodes, not from n\(from) to itself")
       }
       guard (0...100).contains(percent) else {
-        throw ControlRefusal("so many of 100 messages are lost: 0 to 100, not \(percent)")
+        throw ControlRefusal("the loss is a percentage from 0 to 100, not \(percent)")
       }
       network.withLock { $0.hurt(from, to) { $0.lossPercent = percent } }
       return noted("\(percent) of 100 messages between n\(from) and n\(to) are lost")

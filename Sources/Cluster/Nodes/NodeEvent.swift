@@ -58,7 +58,7 @@ struct NodeResult {
   init(frame: ArraySlice<UInt8>, fields: inout [Int]) throws(WireError) {
     var reader = WireReader(frame)
     guard try reader.byte() == HostAnswer.result.rawValue else {
-      throw .malformed(what: "an answer that is no result", offset: 0)
+      throw .malformed(what: "a reply that is not a result", offset: 0)
     }
     var messages: [(kind: String, body: [UInt8])] = []
     for _ in 0..<(try reader.count()) { messages.append((try reader.text(), try reader.array())) }

@@ -121,7 +121,7 @@ struct NodeWorker: ~Copyable {
     Signal.resume.send(to: process.pid)
     node.mailbox.halt(false)
     node.update { $0.process = .running }
-    cluster.nodeChanged(node, to: "goes on")
+    cluster.nodeChanged(node, to: "resumes")
   }
 
   /// Somebody else may have killed it.

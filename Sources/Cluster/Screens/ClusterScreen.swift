@@ -64,7 +64,7 @@ package enum ClusterScreen {
         + latencies.joined(separator: ", "),
     ]
     switch report.verdict {
-    case .holds: lines.append(Screen.paint("What the clients saw keeps the promise", .green))
+    case .holds: lines.append(Screen.paint("The client history passed the check", .green))
     case .violated(let violation):
       lines.append(Screen.paint(Screen.harmlessLine("\(violation)", columns: 600), .red))
     case .undecided(let reason): lines.append("Undecided: \(reason)")

@@ -124,7 +124,7 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
       }
       return HistorySummary(
         operations: count, open: state.open.count, verdict: word,
-        text: count < mostOperations ? text : text + ". Later ones are not looked at", recent: recent)
+        text: count < mostOperations ? text : text + ". Later ones are not checked", recent: recent)
     }
   }
 
@@ -134,7 +134,7 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
     let answer: String? =
       switch operation.outcome {
       case .ok: words.answer
-      case .failed: "not taken in"
+      case .failed: "not accepted"
       case .unknown: operation.return == nil ? nil : "unknown"
       }
     return HistorySummary.Entry(

@@ -79,7 +79,7 @@ public struct WebResponse: Sendable {
   }
 
   package static func notAllowed(_ methods: String) -> WebResponse {
-    var response = problem(.methodNotAllowed, "this can be asked with \(methods)")
+    var response = problem(.methodNotAllowed, "the allowed methods are \(methods)")
     response.headers.add(name: "Allow", value: methods)
     return response
   }

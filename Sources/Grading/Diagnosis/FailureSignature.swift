@@ -65,6 +65,15 @@ public struct FailureSignature: Codable, Sendable, Equatable {
       ways: [Self.way(outcome: outcome, message: message)], failed: max(1, failed), run: max(1, run))
   }
 
+  /// The signature with the properties' stable ids instead of their names.
+  func identified(by names: PropertyNames) -> FailureSignature {
+    var signature = self
+    for (scenario, failure) in failures {
+      signature.failures[scenario]?.ways = failure.ways.map(names.id(of:)).sorted()
+    }
+    return signature
+  }
+
   private static let mostRuns = 8
   private static let mostFailures = 2
 

@@ -33,15 +33,20 @@ public struct PlantedBugs: Codable, Sendable, Equatable {
   /// In the order of their names.
   public private(set) var bugs: [Bug] = []
 
+  private var names = PropertyNames()
+
+  private enum CodingKeys: CodingKey { case schema, bugs }
+
   public init() {}
 
   /// Reads the file in a folder of patches; nothing is known if there is none.
   public init(in folder: URL) throws {
     let file = folder.appendingPathComponent(Self.fileName)
+    defer { names = PropertyNames.of(week: folder.lastPathComponent) }
     guard let data = try? Data(contentsOf: file) else { return }
     do { self = try JSONDecoder().decode(Self.self, from: data) } catch {
       throw LabError(
-        "\(file.path) is damaged. Remove it, and make it anew: "
+        "\(file.path) is damaged. Remove it, and write it again: "
           + "lab verify \(folder.lastPathComponent) --signatures --write")
     }
   }
@@ -56,6 +61,8 @@ public struct PlantedBugs: Codable, Sendable, Equatable {
   }
 
   public mutating func put(_ bug: Bug) {
+    var bug = bug
+    bug.signature = bug.signature.identified(by: names)
     bugs.removeAll { $0.name == bug.name }
     bugs.insert(bug, at: bugs.firstIndex { $0.name > bug.name } ?? bugs.endIndex)
   }
@@ -87,9 +94,11 @@ public struct PlantedBugs: Codable, Sendable, Equatable {
 
   /// The bugs that fail most like something, the likest first.
   public func likest(_ signature: FailureSignature) -> [Likeness] {
-    bugs.map { bug in
+    let signature = signature.identified(by: names)
+    return bugs.map { (bug: Bug) -> Likeness in
+      let known = bug.signature.identified(by: names)
       let common = signature.failures.count { scenario, failure in
-        bug.signature.failures[scenario].map { !Set($0.ways).isDisjoint(with: failure.ways) } ?? false
+        known.failures[scenario].map { !Set($0.ways).isDisjoint(with: failure.ways) } ?? false
       }
       let besides = bug.signature.failures.filter { scenario, failure in
         signature.failures[scenario] == nil && 2 * failure.failed > failure.run

@@ -1,12 +1,14 @@
 import Foundation
 import Records
 import Reports
+import Runner
 
 extension GradebookOutputs {
   /// Writes a page for each student and week, and beside it the pictures of the failing runs that were released.
-  package func feedback(into folder: String) throws {
+  package func feedback(into folder: String, in language: CourseLanguage = .english) throws {
     let grades = try grades()
     try makeFolder(folder)
+    Language.select(language.rawValue)
     var pages = 0
     var pictures = 0
     for week in grades.weeks {
@@ -32,7 +34,8 @@ extension GradebookOutputs {
         pages += 1
       }
     }
-    let drawn = pictures > 0 ? " Beside them are \(pictures) pictures of failing runs." : ""
+    Language.select(CourseLanguage.english.rawValue)
+    let drawn = pictures > 0 ? " Beside them are \(pictures) diagrams of failing runs." : ""
     try done("\(pages) pages are in \(folder), each as HTML and as Markdown.\(drawn)", "feedback")
   }
 

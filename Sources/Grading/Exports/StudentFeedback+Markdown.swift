@@ -1,33 +1,36 @@
 import Records
+import Reports
 
 extension StudentFeedback {
   /// The page as Markdown.
   public func markdown() -> String {
-    let title = "\(week.week) \(week.title)"
+    let title = "\(week.week) \(week.title.localized)"
     var lines = [
-      "# \(Self.plain(title)): \(summary)", "", Self.plain("\(course), \(studentWords)"),
+      "# \(Self.plain(title)): \(summary.localized)", "", Self.plain("\(course), \(studentWords)"),
     ]
     if let received, let submission = grade.submission {
-      lines += ["", "Submitted \(received), digest `\(submission.digest.prefix(12))`."]
+      lines += ["", "Submitted \(received), digest `\(submission.digest.prefix(12))`.".localized]
     }
     if let message {
-      lines += ["", "\(messageTitle):", "", Self.block(message)]
+      lines += ["", "\(messageTitle.localized):", "", Self.block(message)]
     }
     if !grade.parts.isEmpty {
-      lines += ["", "| points | of | for |", "| ---: | ---: | --- |"]
+      lines += ["", "| points | of | for |".localized, "| ---: | ---: | --- |"]
       lines += grade.parts.map { part in
         let most = part.maxHundredths.map { Decimals.text(hundredths: $0) } ?? ""
-        return "| \(Decimals.text(hundredths: part.hundredths)) | \(most) | \(Self.cell(part.words)) |"
+        return
+          "| \(Decimals.text(hundredths: part.hundredths)) | \(most) | \(Self.cell(part.words.localized)) |"
       }
     }
-    lines += grade.notes.isEmpty ? [] : [""] + grade.notes.map { "- \(Self.plain($0))" }
+    lines += grade.notes.isEmpty ? [] : [""] + grade.notes.map { "- \(Self.plain($0.localized))" }
     for stage in grade.result?.stages ?? [] {
       guard let scenarios = scenarios[stage.id], !scenarios.isEmpty else { continue }
-      lines += ["", "## \(Self.plain("\(stage.id) \(stage.title)"))", ""]
+      lines += ["", "## \(Self.plain("\(stage.id) \(stage.title.localized)"))", ""]
       lines += scenarios.map { scenario in
-        let words = scenario.words.map { "  \n  " + Self.plain($0.replacing("\n", with: " ")) } ?? ""
+        let words =
+          scenario.words.map { "  \n  " + Self.plain($0.localized.replacing("\n", with: " ")) } ?? ""
         return "- \(scenario.isPassed ? "✔" : "✘") \(scenario.points)/\(scenario.maxPoints) "
-          + "\(Self.plain("\(scenario.id) \(scenario.title)"))\(words)\(scenario.run.map(Self.lines) ?? "")"
+          + "\(Self.plain("\(scenario.id) \(scenario.title.localized)"))\(words)\(scenario.run.map(Self.lines) ?? "")"
       }
     }
     return lines.joined(separator: "\n") + "\n"
@@ -35,8 +38,9 @@ extension StudentFeedback {
 
   private static func lines(_ run: FailingRun) -> String {
     let lines = [
-      plain(run.words.replacing("\n", with: " ")), run.command.map { "See it happen: `\($0)`" },
-      run.pageAddress.map { "[The run, drawn](\($0))" },
+      plain(run.words.localized.replacing("\n", with: " ")),
+      run.command.map { "Reproduce it: `\($0)`".localized },
+      run.pageAddress.map { "[\("Diagram of the run".localized)](\($0))" },
     ]
     return lines.compactMap { $0.map { "  \n  " + $0 } }.joined()
   }

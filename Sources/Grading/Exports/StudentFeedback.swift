@@ -73,17 +73,20 @@ public struct StudentFeedback: Sendable, Equatable {
         Scenario(
           id: score.scenario, title: score.title, isPassed: isPassed, points: score.points,
           maxPoints: score.maxPoints,
-          words: isPassed ? nil : Self.words(of: score, feedback, rules: week.rules),
+          words: isPassed ? nil : Self.words(of: score, feedback, week: week),
           run: runs[score.scenario]))
     }
   }
 
   /// A property by its name and its rule, which the handout has; never the evidence, unless everything may be told.
   private static func words(
-    of score: ScenarioRecord, _ feedback: Feedback, rules: [String: String]
+    of score: ScenarioRecord, _ feedback: Feedback, week: CourseWeek
   ) -> String {
+    let rules = week.rules
     let outcome = Outcome(rawValue: score.outcome)?.words ?? score.outcome
-    guard let message = score.message, !message.isEmpty else { return outcome }
+    guard let message = score.message.map(PropertyNames.of(week: week.week).updated), !message.isEmpty else {
+      return outcome
+    }
     if feedback == .full { return message }
     guard score.outcome == "failed" else { return outcome }
     let known = rules.keys.filter { message.hasPrefix($0 + ":") }.max { $0.count < $1.count }

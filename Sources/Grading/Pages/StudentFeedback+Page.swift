@@ -31,13 +31,14 @@ extension StudentFeedback {
       guard let scenarios = scenarios[stage.id], !scenarios.isEmpty else { continue }
       body.append(
         """
-        <section><h2>\(PageText.markup("\(stage.id) \(stage.title)"))</h2>
+        <section><h2>\(PageText.markup("\(stage.id) \(stage.title.localized)"))</h2>
         <ul>
         \(scenarios.map(Self.item).joined(separator: "\n"))
         </ul></section>
         """)
     }
-    return try GradingPage.html(title: "\(week.week) \(week.title): \(summary)", setting: setting, body: body)
+    return try GradingPage.html(
+      title: "\(week.week) \(week.title.localized): \(summary.localized)", setting: setting, body: body)
   }
 
   private static func item(_ scenario: Scenario) -> String {
@@ -46,12 +47,12 @@ extension StudentFeedback {
       ? "<span class=\"passed\">✔ passed</span>" : "<span class=\"failed\">✘ not passed</span>"
     let words = scenario.words.map { "<span class=\"why\">\(PageText.markup($0))</span>" } ?? ""
     return "<li>\(mark) \(scenario.points)/\(scenario.maxPoints) "
-      + "\(PageText.markup("\(scenario.id) \(scenario.title)"))\(words)\(scenario.run.map(markup) ?? "")</li>"
+      + "\(PageText.markup("\(scenario.id) \(scenario.title.localized)"))\(words)\(scenario.run.map(markup) ?? "")</li>"
   }
 
   private static func markup(_ run: FailingRun) -> String {
-    let command = run.command.map { "See it happen: <code>\(PageText.markup($0))</code>" }
-    let page = run.pageAddress.map { "<a href=\"\($0)\">The run, drawn</a>" }
+    let command = run.command.map { "Reproduce it: <code>\(PageText.markup($0))</code>" }
+    let page = run.pageAddress.map { "<a href=\"\($0)\">Diagram of the run</a>" }
     let lines = [PageText.markup(run.words), command, page].compactMap { $0 }
     return "<span class=\"run\">\(lines.joined(separator: "<br>"))</span>"
   }

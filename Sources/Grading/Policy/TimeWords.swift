@@ -36,7 +36,8 @@ public enum TimeWords {
   /// "3 days 4 h", "25 min": the two largest units, rounded down.
   public static func duration(seconds: Int) -> String {
     let (days, hours, minutes) = (seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60)
-    if days > 0 { return "\(days) \(days == 1 ? "day" : "days")" + (hours > 0 ? " \(hours) h" : "") }
+    let whole = days == 1 ? "1 day" : "\(days) days"
+    if days > 0 { return hours > 0 ? "\(whole) \(hours) h" : whole }
     if hours > 0 { return "\(hours) h" + (minutes > 0 ? " \(minutes) min" : "") }
     return minutes > 0 ? "\(minutes) min" : "\(seconds) s"
   }

@@ -56,7 +56,8 @@ public struct FailingRuns {
       runner.baseSeed = SuiteRunner.seed(number, base: seed)
       let result = runner.run(scenario, seeds: 1)
       guard result.outcome.rawValue == score.outcome,
-        Self.property(result.message) == Self.property(score.message)
+        Self.property(result.message)
+          == Self.property(score.message.map(PropertyNames.of(week: bench.suite.week).updated))
       else { continue }
       if let shrunk = Shrinker(runner, scenario, seed: runner.baseSeed, for: .seconds(2)).shrink() {
         return try release(shrunk.result, scenario, runner.baseSeed, shrunk.alterations)

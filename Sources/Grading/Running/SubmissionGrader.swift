@@ -67,7 +67,7 @@ public struct SubmissionGrader {
         if !errors.isEmpty { throw LabError(errors.joined(separator: "\n")) }
       }
     } catch let failure as BuildFailure {
-      let errors = failure.errors.isEmpty ? ["the compiler said nothing"] : failure.errors
+      let errors = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
       try end(
         .didNotBuild, errors.prefix(20).joined(separator: "\n"), built: SuspendingClock.now - started)
     }

@@ -157,7 +157,7 @@ public final class ChildProcess {
       usleep(1_000)
     }
     terminate()
-    return .badFrame("nothing more, for it closed its pipe to lab")
+    return .badFrame("nothing more, because it closed its pipe to lab")
   }
 
   private func ended(_ status: Int32) -> Ending {

@@ -8,14 +8,14 @@ public enum ForbiddenKind: String, Sendable, Codable, CaseIterable {
   public var reason: String {
     switch self {
     case .randomness: "a run could not be repeated from its seed"
-    case .clock: "a node lives in virtual time, which the real clock knows nothing of"
+    case .clock: "a node runs in virtual time, which is unrelated to the real clock"
     case .file: "what a node keeps must go through its disk, which lab can crash"
     case .network: "messages must go through the network that lab controls"
     case .concurrency: "a handler must be done when it returns, in the same order every time"
     case .sharedState: "state outside the node survives its crash, and may be shared between nodes"
     case .environment: "a node must behave the same on every machine"
     case .process: "a node that ends its process, or starts another, ends the run"
-    case .interposition: "it would run in the place of others' code, or before any handler"
+    case .interposition: "it would replace other code, or run before any handler"
     }
   }
 

@@ -7,7 +7,7 @@ public struct ObjectFileError: Error, Sendable, Equatable, CustomStringConvertib
   /// What is wrong with it.
   public var reason: String
 
-  public var description: String { "\(file) is no object file that lab can read: \(reason)" }
+  public var description: String { "\(file) is not an object file that lab can read: \(reason)" }
 }
 
 /// What an ELF object file of Swift code has to do with the program around it.

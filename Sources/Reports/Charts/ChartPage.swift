@@ -49,9 +49,9 @@ public enum ChartPage {
     let rows = panel.rows.compactMap { row in
       row.cells.indices.contains(column) ? (title: row.title, cell: row.cells[column]) : nil
     }
-    let left = 16 + characterWidth * min(20, rows.map(\.title.displayColumns).max() ?? 0)
+    let left = 16 + characterWidth * min(20, rows.map(\.title.localized.displayColumns).max() ?? 0)
     let bars = rows.filter { !$0.cell.parts.isEmpty }
-    let right = 14 + characterWidth * (bars.map(\.cell.words.displayColumns).max() ?? 0)
+    let right = 14 + characterWidth * (bars.map(\.cell.words.localized.displayColumns).max() ?? 0)
     let scale = panel.scale(ofColumn: column)
     let unit = scale > 0 ? Double(width - left - right) / scale : 0
     let height = rows.count * rowHeight + 4

@@ -21,7 +21,7 @@ public enum ChartScreen {
 
   private static func lines(_ panel: Chart.Panel, columns: Int) -> [StoryLine] {
     let layout = Layout(panel, columns: columns)
-    let key = zip([full, shaded], panel.parts).map { "\($0) \($1)" }.joined(separator: "   ")
+    let key = zip([full, shaded], panel.parts).map { "\($0) \($1.localized)" }.joined(separator: "   ")
     return [StoryLine(panel.title.shortened(toColumns: columns), .bold)]
       + StoryLine.wrapped(panel.remark, columns: columns, atMost: 3)
       + StoryLine.wrapped(key, columns: columns, atMost: 2, .grey)
@@ -36,7 +36,7 @@ public enum ChartScreen {
 
     init(_ panel: Chart.Panel, columns: Int) {
       self.panel = panel
-      titleColumns = min(24, panel.rows.map(\.title.displayColumns).max() ?? 0)
+      titleColumns = min(24, panel.rows.map(\.title.localized.displayColumns).max() ?? 0)
       let room = columns - gap - titleColumns
       cellColumns = max(8, room / max(1, panel.columns.count) - gap)
     }
@@ -51,15 +51,16 @@ public enum ChartScreen {
           let figureColumns = figureColumns(ofColumn: column)
           let scale = panel.scale(ofColumn: column)
           let bar = Bar(cell.parts, of: scale, columns: max(1, cellColumns - figureColumns - 1)).text
-          let figure = String(repeating: " ", count: max(0, figureColumns - cell.words.displayColumns))
-          return bar + " " + figure + cell.words
+          let figure = String(
+            repeating: " ", count: max(0, figureColumns - cell.words.localized.displayColumns))
+          return bar + " " + figure + cell.words.localized
         })
     }
 
     /// The figures of a column's bars stand one below the other.
     private func figureColumns(ofColumn column: Int) -> Int {
       let cells = panel.rows.compactMap { $0.cells.indices.contains(column) ? $0.cells[column] : nil }
-      return cells.filter { !$0.parts.isEmpty }.map(\.words.displayColumns).max() ?? 0
+      return cells.filter { !$0.parts.isEmpty }.map(\.words.localized.displayColumns).max() ?? 0
     }
 
     private func cut(_ text: String) -> String { text.shortened(toColumns: cellColumns) }

@@ -27,7 +27,8 @@ enum PlotScreen {
     return [StoryLine(plot.title.shortened(toColumns: columns), .bold)]
       + StoryLine.wrapped(plot.remark, columns: columns, atMost: 4)
       + StoryLine.wrapped(
-        "█ \(plot.own.words)   o \(plot.others.first?.words ?? "") to \(plot.others.last?.words ?? "")   ░ allowed",
+        "█ \(plot.own.words)   o from \(plot.others.first?.words ?? "") to "
+          + "\(plot.others.last?.words ?? "")   ░ allowed",
         columns: columns, atMost: 2, .grey)
       + [StoryLine("  \(plot.upwards.title)")] + grid
       + [StoryLine("       \(axis.joined())".trimmedAtEnd), StoryLine("       \(plot.across.title)")]

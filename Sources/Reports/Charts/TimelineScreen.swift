@@ -6,7 +6,7 @@ enum TimelineScreen {
 
   static func lines(_ timeline: Chart.Timeline, columns: Int) -> [StoryLine] {
     let titles = timeline.lanes.map(\.title) + timeline.curves.map(\.title)
-    let titleColumns = min(26, titles.map(\.displayColumns).max() ?? 0)
+    let titleColumns = min(26, titles.map(\.localized.displayColumns).max() ?? 0)
     // A column for a second, or for several.
     let room = max(10, columns - titleColumns - 4)
     let secondsPerColumn = max(1, (timeline.seconds + room - 1) / room)

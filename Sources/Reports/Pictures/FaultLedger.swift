@@ -39,7 +39,9 @@ struct FaultLedger {
     case .setClock(let node, let drift, let offset):
       var parts: [String] = []
       if drift != 0 {
-        parts.append("its clock runs \(abs(drift) / 10_000) % too \(drift > 0 ? "fast" : "slow")")
+        parts.append(
+          drift > 0
+            ? "its clock runs \(drift / 10_000) % too fast" : "its clock runs \(-drift / 10_000) % too slow")
       }
       if offset != 0 { parts.append("its wall clock is \(offset / 1_000) ms off") }
       set(
@@ -105,7 +107,8 @@ extension LinkProfile {
   fileprivate var slowness: String? {
     if delayMicroseconds.upperBound > RunPicture.ordinaryDelayMicroseconds {
       return
-        "slow: \(delayMicroseconds.lowerBound / 1_000) to \(delayMicroseconds.upperBound / 1_000) ms a message"
+        "slow: \(delayMicroseconds.lowerBound / 1_000) to \(delayMicroseconds.upperBound / 1_000) ms "
+        + "per message"
     }
     guard tailPartsPerMillion > 0 else { return nil }
     return "\(tailPartsPerMillion / 10_000) % of messages take up to \(tailMicroseconds / 1_000) ms"

@@ -17,11 +17,12 @@ enum HistoryDiagram {
     let shown = operations(of: contradiction)
     guard !shown.isEmpty else { return "" }
     let hidden = contradiction.operations.count - shown.count
-    let key = contradiction.key.map { " of key \"\($0)\"" } ?? ""
+    let title =
+      contradiction.key.map { "The history of key \"\($0)\": no order fits" } ?? "The history: no order fits"
     let before = hidden > 0 ? "<p class=\"place\">\(hidden) earlier operations are left out.</p>" : ""
     return """
       <section class="history" aria-label="The history">
-      <details open><summary>\(PageText.markup("The history\(key): no order fits"))</summary>
+      <details open><summary>\(PageText.markup(title))</summary>
       \(before)
       <div class="scroll" tabindex="0" role="group" aria-label="Operations by client, in time">\(drawing(contradiction, shown))</div>
       \(twin(contradiction, shown))
@@ -93,7 +94,8 @@ enum HistoryDiagram {
 
   private static func summary(_ contradiction: Contradiction) -> String {
     let culprit = contradiction.operations.first { $0.id == contradiction.culprit }
-    return "Operations by client; \(culprit?.words ?? "one of them") fits after no order of the others"
+    return "Operations by client. No order of the others can be followed by "
+      + "\(culprit?.words ?? "one of them")"
   }
 
   // MARK: The same in words
@@ -105,7 +107,7 @@ enum HistoryDiagram {
     let first = contradiction.order.count - known.count + 1
     let items = known.map { operation in
       let state = operation.stateAfter.map { "; then the value is \($0)" } ?? ""
-      return "<li>\(PageText.markup("\(operation.words) by client \(operation.client)\(state)"))</li>"
+      return "<li>\(PageText.markup("\(operation.words) by client \(operation.client)" + state))</li>"
     }
     let culprit = names[contradiction.culprit].map { operation in
       "<li class=\"no\">✘ \(PageText.markup("\(operation.words) by client \(operation.client) fits neither here nor anywhere before"))</li>"
@@ -150,7 +152,7 @@ enum HistoryDiagram {
       var position = 0
       for instant in instants {
         for operation in operations where Self.end(operation) == instant {
-          let words = min(Self.mostWords, operation.words.displayColumns + 10) * characterWidth + 42
+          let words = min(Self.mostWords, operation.words.localized.displayColumns + 10) * characterWidth + 42
           position = max(position, (positions[Self.call(operation)] ?? 0) + words)
         }
         positions[instant] = position

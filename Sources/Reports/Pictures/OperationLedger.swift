@@ -47,7 +47,7 @@ struct OperationLedger {
   mutating func answer(
     _ facts: RunFacts, _ operation: Int, _ body: [UInt8], isAccepted: Bool, event: Int?
   ) -> String {
-    let words = facts.descriptions.reply(body, in: facts.program) ?? "an answer"
+    let words = facts.descriptions.reply(body, in: facts.program) ?? "a reply"
     if isAccepted, let event, let place = places[operation] {
       operations[place].replies.append(event)
       operations[place].result = words

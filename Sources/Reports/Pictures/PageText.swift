@@ -22,7 +22,7 @@ package enum PageText {
   /// A sentence as it stands between tags, with what it has between backticks set as code. If one of them has no partner,
   /// all stay as they are.
   static func prose(_ text: String) -> String {
-    let escaped = markup(text)
+    let escaped = markup(text.localized)
     let parts = escaped.split(separator: "`", omittingEmptySubsequences: false)
     guard !parts.count.isMultiple(of: 2) else { return escaped }
     return parts.enumerated().map { $0.isMultiple(of: 2) ? "\($1)" : "<code>\($1)</code>" }.joined()
@@ -41,7 +41,7 @@ package enum PageText {
         result.append(scalar)
       }
     }
-    let marker = count > longestText ? "… (\(count - longestText) characters more)" : ""
+    let marker = count > longestText ? "… (\(count - longestText) more characters)" : ""
     return String(result) + marker
   }
 
@@ -72,7 +72,7 @@ package enum PageText {
       }
       if scalar == "\"" {
         if count > longestText {
-          result.append(contentsOf: "… (\(count - longestText) characters more)".utf8)
+          result.append(contentsOf: "… (\(count - longestText) more characters)".utf8)
         }
         isText = false
         result.append(UInt8(ascii: "\""))

@@ -17,6 +17,8 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public private(set) var givenNodes: [String]?
   /// The property that broke, or in a word how the run ended.
   public var property: String
+  /// The property's stable id; nil if the run ended otherwise, or was recorded before there were ids.
+  public var propertyId: String?
   /// Where the property is stated.
   public var section: String?
   /// What sort of promise was broken; nil if the run ended otherwise.
@@ -50,7 +52,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
 
   private enum CodingKeys: String, CodingKey {
     case week, scenario, title, seed, nodeCount, program, property, section, rule, evidence, concernedNodes,
-      contradiction, givenNodes
+      contradiction, givenNodes, propertyId
   }
 
   public init(
@@ -92,6 +94,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
       descriptions: suite.descriptions)
     kind = violation?.kind
     rule = suite.rules[property]
+    propertyId = violation.map { PropertyNames.of(week: suite.week).id(of: $0.property) }
     contradiction = violation?.contradiction
     witnesses = violation?.witnesses ?? []
     endMicroseconds = result.virtualMilliseconds * 1_000

@@ -119,7 +119,7 @@ private struct Artist {
       faults.end(.crashed, node: node, at: place)
       begin(.start, node, runsHandler: true) {
         $0.boot = boot
-        $0.words = boot == 1 ? "n\(node) starts" : "n\(node) starts again, boot \(boot)"
+        $0.words = boot == 1 ? "n\(node) starts" : "n\(node) restarts, boot \(boot)"
       }
       // A status that is as it was before is not told again.
       followRole(node, nodes[node].status, nodes[node].status)
@@ -145,7 +145,7 @@ private struct Artist {
     case .timerFired(let node, let timer):
       begin(.timer, node, runsHandler: true) {
         $0.label = timer
-        $0.words = "n\(node): the timer \(timer) runs out"
+        $0.words = "n\(node): timer \(timer) fires"
       }
     case .requested(let node, let client, let operation):
       let asked = operations.ask(
@@ -163,12 +163,12 @@ private struct Artist {
       begin(.pause, node) { $0.words = "n\(node) is paused" }
     case .resumed(let node):
       faults.end(.paused, node: node, at: place)
-      begin(.resume, node) { $0.words = "n\(node) goes on" }
+      begin(.resume, node) { $0.words = "n\(node) resumes" }
     case .continued(let node):
       let handler = nodes[node].handler
       begin(.continued, node) {
         $0.continues = handler
-        $0.words = "n\(node) goes on with what its handler asked for"
+        $0.words = "n\(node) applies the rest of its handler's effects"
       }
       nodes[node].continued = isKept && handler != nil ? picture.events.count - 1 : nil
       current = node
@@ -194,7 +194,7 @@ private struct Artist {
     case .replied(_, _, let operation, let isAccepted, let body): reply(operation, body, isAccepted)
     case .output(_, let body):
       let words = descriptions.output(body) ?? "something"
-      add(Effect(kind: .output, words: "announce " + words, note: missing("announcement")))
+      add(Effect(kind: .output, words: "output \(words)", note: missing("output")))
     case .source(let file, let line): source = "\(file):\(line)"
     case .weighed, .diskWeighed: break
     }
@@ -265,15 +265,15 @@ private struct Artist {
     if isCutShort {
       let effects = nodes[node].handler.map { picture.events[$0].effects } ?? []
       let done = effects.compactMap(\.brief)
-      let place = done.isEmpty ? "before its first effect" : "after: " + done.joined(separator: ", ")
-      change(nodes[node].handler) { $0.notes.append("A crash cut this handler short \(place)") }
+      let place = done.isEmpty ? "before its first effect" : "after: \(done.joined(separator: ", "))"
+      change(nodes[node].handler) { $0.notes.append("A crash interrupted this handler \(place)") }
     }
     nodes[node].handler = nil
     endRole(node)
     faults.end(.paused, node: node, at: place)
     faults.begin(.crashed, node: node, words: "n\(node) is down", at: place)
     begin(.crash, node) {
-      $0.words = "n\(node) crashes\(isCutShort ? ", between two effects of its handler" : "")"
+      $0.words = isCutShort ? "n\(node) crashes, between two effects of its handler" : "n\(node) crashes"
     }
   }
 
@@ -330,8 +330,8 @@ private struct Artist {
   private mutating func reply(_ operation: Int, _ body: [UInt8], _ isAccepted: Bool) {
     let answer = operations.answer(
       picture.facts, operation, body, isAccepted: isAccepted, event: nodes[current].handler)
-    let end = isAccepted ? "" : ", which nobody waits for"
-    add(Effect(kind: .reply, words: "reply to request \(operation): \(answer)\(end)", note: missing("reply")))
+    let end = isAccepted ? "" : ", which no client is waiting for"
+    add(Effect(kind: .reply, words: "reply to request \(operation): \(answer)" + end, note: missing("reply")))
   }
 
   // MARK: What nodes show
@@ -356,7 +356,7 @@ private struct Artist {
         let lost = changes.filter { ["term", "vote", "last"].contains($0.field) }
         for change in lost {
           self.change(handler) {
-            let field = change.field == "last" ? "the last index" : "the \(change.field)"
+            let field = ["last": "the last index", "term": "the term"][change.field] ?? "the vote"
             $0.notes.append("Before the crash, \(field) was \(change.before); now it is \(change.after).")
           }
         }
@@ -428,7 +428,7 @@ extension RunPicture.Effect {
     switch kind {
     case .persist, .send: "\(kind) \(label ?? "")"
     case .reply: "reply"
-    case .output: "announce"
+    case .output: "output"
     case .setTimer, .cancelTimer: nil
     }
   }

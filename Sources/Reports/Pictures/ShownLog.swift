@@ -10,10 +10,10 @@ package struct ShownLog {
     // A program may say that its log begins anywhere: no such number must trap.
     if marks.isEmpty || start < first || !(0...marks.count).contains(start &- first) {
       // Only a snapshot explains a gap, or a log that begins elsewhere.
-      let lost = marks.isEmpty ? "" : "gives up \(Self.range(first, marks.count)); "
+      let lost = marks.isEmpty ? "" : "discards \(Self.range(first, marks.count)); "
       first = start
       marks = new
-      return lost + (new.isEmpty ? "holds no entry" : "holds " + Self.words(start, new))
+      return lost + (new.isEmpty ? "holds no entry" : "holds \(Self.words(start, new))")
     }
     let kept = start - first
     let old = Array(marks[kept...])
@@ -22,8 +22,8 @@ package struct ShownLog {
     let (removed, added) = (old.count - same, Array(new.dropFirst(same)))
     let place = start &+ same
     var parts: [String] = []
-    if removed > 0 { parts.append("drops " + Self.words(place, Array(old.dropFirst(same)))) }
-    if !added.isEmpty { parts.append("appends " + Self.words(place, added)) }
+    if removed > 0 { parts.append("drops \(Self.words(place, Array(old.dropFirst(same))))") }
+    if !added.isEmpty { parts.append("appends \(Self.words(place, added))") }
     return parts.isEmpty ? "unchanged" : parts.joined(separator: "; ")
   }
 

@@ -6,11 +6,11 @@ public enum SpaceTimeDiagram {
   public static func html(_ picture: RunPicture) throws -> String {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-    let data = PageText.data(json: try encoder.encode(picture))
+    let data = PageText.data(json: try encoder.encode(picture.localized))
     let facts = picture.facts
     let title = PageText.markup("\(facts.property) – \(facts.scenario)")
     let place =
-      "\(facts.title) · \(facts.nodeCount) \(facts.nodeCount == 1 ? "node" : "nodes") · seed \(facts.seed)"
+      "\(facts.title) · \(facts.nodeCount == 1 ? "1 node" : "\(facts.nodeCount) nodes") · seed \(facts.seed)"
     return try PageTemplate.fill(
       "space-time.html",
       with: [
@@ -21,6 +21,17 @@ public enum SpaceTimeDiagram {
         "evidence": PageText.markup(facts.evidence),
         "rule": facts.rule.map { "<p class=\"rule\"><b>The rule</b> \(PageText.prose($0))</p>" } ?? "",
         "history": facts.contradiction.map(HistoryDiagram.section) ?? "", "data": data,
+        "messages": PageText.data(json: try encoder.encode(scriptMessages())),
       ])
+  }
+
+  /// The translations of the script's own texts, which it marks as `t("…")`.
+  private static func scriptMessages() throws -> [String: String] {
+    guard let translator = Language.translator else { return [:] }
+    let keys = try PageTemplate.text(of: "space-time.js").components(separatedBy: "t(\"").dropFirst()
+      .map { String($0.prefix { $0 != "\"" }) }
+    return Dictionary(keys.compactMap { key in translator.catalog[key].map { (key, $0) } }) { first, _ in
+      first
+    }
   }
 }

@@ -8,16 +8,16 @@ struct EventPage {
     lines += StoryLine.wrapped(event.words, columns: columns, indent: "  ", atMost: 3, colour(event))
     if let origin = origin(of: event) { lines.append(row(origin)) }
     for fault in picture.faults where fault.startEvent <= event.id && fault.endEvent ?? .max > event.id {
-      lines.append(.row("  broken now: " + fault.story, nil, columns: columns, .yellow))
+      lines.append(.row("  active fault: " + fault.story, nil, columns: columns, .yellow))
     }
     for change in event.changes {
       lines.append(row("  \(Screen.pad(change.field, 9)) \(change.before) → \(change.after)"))
     }
     if let logChange = event.logChange { lines.append(row("  log       \(logChange)")) }
     if event.effects.isEmpty {
-      if event.kind != .lost && event.kind != .crash { lines.append(row("  and asks for nothing")) }
+      if event.kind != .lost && event.kind != .crash { lines.append(row("  no effects")) }
     } else {
-      lines.append(row("  and asks for, in this order:"))
+      lines.append(row("  effects, in order:"))
     }
     for effect in event.effects {
       lines.append(.row("    " + effect.words + fate(of: effect), effect.place, columns: columns))
@@ -34,11 +34,11 @@ struct EventPage {
       "event \(event.id + 1) of \(picture.events.count)", Milliseconds.words(event.timeMicroseconds),
     ]
     if picture.violation.event == event.id {
-      parts.append("✘ HERE IT BROKE: \(picture.facts.property)")
+      parts.append("✘ VIOLATED HERE: \(picture.facts.property)")
     } else if let place = picture.violation.decisive.firstIndex(of: event.id) {
       parts.append("decisive, \(place + 1) of \(picture.violation.decisive.count)")
     } else if picture.violation.past.contains(event.id) {
-      parts.append("led to it")
+      parts.append("led to the violation")
     }
     return parts.joined(separator: " · ")
   }
@@ -51,10 +51,11 @@ struct EventPage {
   private func origin(of event: RunPicture.Event) -> String? {
     guard let number = event.message else { return nil }
     let message = picture.messages[number]
-    let sender = message.sentEvent.map { " in event \($0 + 1)" } ?? ", before what is shown"
+    let sender =
+      message.sentEvent.map { "by n\(message.from) in event \($0 + 1)" }
+      ?? "by n\(message.from), before what is shown"
     let way = event.timeMicroseconds - message.sentMicroseconds
-    let late = message.isDelayed ? ", late" : ""
-    return "  sent \(Milliseconds.words(way)) before\(late), by n\(message.from)\(sender)"
+    return "  sent \(Milliseconds.words(way)) before" + (message.isDelayed ? ", late, " : ", ") + sender
   }
 
   /// What became of a message that was sent.
@@ -62,8 +63,8 @@ struct EventPage {
     guard let number = effect.message else { return "" }
     let message = picture.messages[number]
     let arrivals = message.arrivals.map { "event \($0 + 1)" }
-    let losses = message.losses.map { "is lost on the way, event \($0 + 1)" }
-    let flight = message.inFlight > 0 ? ["under way at the end"] : []
+    let losses = message.losses.map { "lost in transit, event \($0 + 1)" }
+    let flight = message.inFlight > 0 ? ["still in flight at the end"] : []
     let ends = arrivals + losses + flight
     return ends.isEmpty ? "" : " → " + ends.joined(separator: ", ")
   }

@@ -107,21 +107,21 @@ struct NodeStates: Sendable {
       // Spare nodes are no members at first.
       let members = (state.status["members"] ?? "").split(separator: " ").count { Int($0.dropFirst()) != nil }
       let electorate = members > 0 ? members : nodeCount
-      parts.append("\(votes) voted for it, \(electorate / 2 + 1) must")
+      parts.append("\(votes) voted for it, \(electorate / 2 + 1) needed")
     } else if let leader = state.status["leader"], leader != "none", leader != "n\(node)" {
       parts.append("follows \(leader)")
     }
     let (commit, last) = (state.status["commit"], state.status["last"])
     if commit != nil || isRaft && last != nil {
-      parts.append("commit \(commit ?? "0")" + (last.map { " of \($0)" } ?? ""))
+      parts.append(last.map { "commit \(commit ?? "0") of \($0)" } ?? "commit \(commit ?? "0")")
     }
     let timers = state.timers.sorted { ($0.value, $0.key) < ($1.value, $1.key) }
-    if timers.isEmpty, !isInHandler, isRaft || state.usesTimers { parts.append("NO timer runs") }
+    if timers.isEmpty, !isInHandler, isRaft || state.usesTimers { parts.append("NO timer is set") }
     parts += timers.prefix(2).map { "\($0.key) in \(max(0, ($0.value - endMicroseconds) / 1_000)) ms" }
     parts.append(
       state.heard.map {
-        "heard n\($0.from ?? 0) \((endMicroseconds - $0.timeMicroseconds) / 1_000) ms ago"
-      } ?? "heard nobody")
+        "heard from n\($0.from ?? 0) \((endMicroseconds - $0.timeMicroseconds) / 1_000) ms ago"
+      } ?? "received no message")
     return parts.joined(separator: " · ")
   }
 }

@@ -34,15 +34,17 @@ public struct RunWalk: Sendable {
         ? picture.violation.decisive.first { $0 > position && picture.events[$0].node == node }
         : picture.events[(position + 1)...].first { $0.node == node }?.id
       return move(
-        to: later, orSay: "n\(node) has no later \(isDecisiveOnly ? "decisive " : "")event", columns)
+        to: later,
+        orSay: isDecisiveOnly ? "n\(node) has no later decisive event" : "n\(node) has no later event",
+        columns)
     case .nextDecisive:
       return move(
         to: picture.violation.decisive.first { $0 > position }, orSay: "no later event is decisive", columns)
     case .previousDecisive:
       return move(
         to: picture.violation.decisive.last { $0 < position }, orSay: "no earlier event is decisive", columns)
-    case .violation: return move(to: picture.violation.event, orSay: "nothing broke in this run", columns)
-    case .firstFault: return move(to: firstFault, orSay: "nothing is made to fail in this run", columns)
+    case .violation: return move(to: picture.violation.event, orSay: "this run has no violation", columns)
+    case .firstFault: return move(to: firstFault, orSay: "this run has no injected fault", columns)
     case .event(let number):
       return move(
         to: number - 1, orSay: "there is no event \(number): they are 1 to \(picture.events.count)", columns)
@@ -50,7 +52,7 @@ public struct RunWalk: Sendable {
       return move(
         to: firstEvent(from: microseconds),
         orSay: "nothing happens that late: the last event is at "
-          + Milliseconds.words(picture.events.last?.timeMicroseconds ?? 0), columns)
+          + "\(Milliseconds.words(picture.events.last?.timeMicroseconds ?? 0))", columns)
     case .find(let text):
       lastSearch = text.isEmpty ? lastSearch : text
       return move(to: nextEvent(with: lastSearch), orSay: "no other event has \"\(lastSearch)\"", columns)
@@ -65,7 +67,7 @@ public struct RunWalk: Sendable {
       ]
     case .pending: return pendingLines(columns)
     case .branch, .leaveBranch:
-      return [StoryLine("this run cannot go another way here", .yellow)]
+      return [StoryLine("this run cannot branch here", .yellow)]
     case .help: return WalkCommand.helpLines.map { StoryLine($0) }
     case .quit: return []
     }
@@ -99,7 +101,7 @@ public struct RunWalk: Sendable {
     let deliveries = messages.map { message in
       let next = (message.arrivals + message.losses).filter { $0 > position }.min()
       let end =
-        next.map { "at " + Milliseconds.words(picture.events[$0].timeMicroseconds) } ?? "not before the end"
+        next.map { "at \(Milliseconds.words(picture.events[$0].timeMicroseconds))" } ?? "not before the end"
       return Pending(
         turn: .deliver(LinkMessage(from: message.from, to: message.to, number: message.number)),
         words: "\(message.label) from n\(message.from) reaches n\(message.to) (here: \(end))")
@@ -110,7 +112,7 @@ public struct RunWalk: Sendable {
         Pending(
           turn: .ring(node: node, timer: name),
           words:
-            "n\(node): the timer \(name) runs out (here: due at \(Milliseconds.words(due, isShort: true)))")
+            "n\(node): timer \(name) fires (here: due at \(Milliseconds.words(due, isShort: true)))")
       }
     }
     return deliveries + rings
@@ -120,8 +122,12 @@ public struct RunWalk: Sendable {
 
   private func pendingLines(_ columns: Int) -> [StoryLine] {
     let pending = pending
-    guard !pending.isEmpty else { return [StoryLine("nothing is under way, and no timer runs", .yellow)] }
-    var lines = [StoryLine("After this event, any of these may come first; x NUMBER lets it:", .bold)]
+    guard !pending.isEmpty else {
+      return [StoryLine("no message is in flight, and no timer is set", .yellow)]
+    }
+    var lines = [
+      StoryLine("After this event, any of these can happen next. Choose one with x NUMBER:", .bold)
+    ]
     for (number, choice) in pending.prefix(Self.mostPendingLines).enumerated() {
       lines.append(.row("  \(Screen.pad("\(number + 1)", 3)) \(choice.words)", nil, columns: columns))
     }
@@ -210,8 +216,9 @@ public struct RunWalk: Sendable {
     func age(_ message: RunPicture.Message) -> Int { (now - message.sentMicroseconds) / 1_000 }
     let (first, last) = (messages[0], messages[messages.count - 1])
     return messages.count == 1
-      ? "\(first.label) from n\(first.from) is under way, sent \(age(first)) ms ago"
-      : "\(messages.count) × \(first.label) from n\(first.from) are under way, sent \(age(first)) to \(age(last)) ms ago"
+      ? "\(first.label) from n\(first.from) is in flight, sent \(age(first)) ms ago"
+      : "\(messages.count) × \(first.label) from n\(first.from) are in flight, sent \(age(first)) to "
+        + "\(age(last)) ms ago"
   }
 
   private func isUnderWay(_ message: RunPicture.Message) -> Bool {

@@ -89,9 +89,9 @@ public enum WalkCommand: Sendable, Hashable {
     "1 … 9            the next event of a node  o       decisive events only",
     "f                the first fault           v       the violation",
     "g NUMBER         go to an event            /TEXT   find a text; / finds it again",
-    "g 1203 ms        go to a time              s NODE  all that a node shows",
+    "g 1203 ms        go to a time              s NODE  a node's state",
     "p                what may happen next      x NUMBER  let that come first",
     "u                leave the branch          ?       this help",
-    "q                leave",
+    "q                quit",
   ]
 }

@@ -62,7 +62,7 @@ struct DecisiveEvents {
     }
     let told = chosen.sorted { place(of: $0) < place(of: $1) }.flatMap { lines(of: $0, chosen) }
     return hasBrokenLater
-      ? told + [StoryLine(time(picture.endMicroseconds) + "by now it is broken ✘", .red)] : told
+      ? told + [StoryLine(time(picture.endMicroseconds) + "violated by this time ✘", .red)] : told
   }
 
   /// Whether the property did not break with an event, but when time went by without one.

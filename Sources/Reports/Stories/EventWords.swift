@@ -19,7 +19,7 @@ extension RunPicture.Event {
     func change(_ field: String) -> RunPicture.Change? { changes.first { $0.field == field } }
     let term = change("term")?.after
     if let role = change("role")?.after {
-      parts.append((role == "leader" ? "leads" : "is a \(role)") + (term.map { " of term \($0)" } ?? ""))
+      parts.append(term.map { "becomes \(role) in term \($0)" } ?? "becomes \(role)")
     } else if let term {
       parts.append("term \(term)")
     }
@@ -83,11 +83,12 @@ extension RunPicture.FaultSpan {
     }
     if nodes.count > 2, alone.count == nodes.count { return "every node is cut off from every other" }
     if nodes.count > 2, !alone.isEmpty {
-      return alone.map { "n\($0)" }.joined(separator: " and ") + " cut off from the others"
+      return "\(alone.map { "n\($0)" }.joined(separator: " and ")) cut off from the others"
     }
     let sides = Self.sides(nodes, links)
     if sides.count == 2, links.count == 2 * sides[0].count * sides[1].count {
-      return sides.map { $0.map { "n\($0)" }.joined(separator: " ") }.joined(separator: " cut off from ")
+      let names = sides.map { $0.map { "n\($0)" }.joined(separator: " ") }
+      return "\(names[0]) cut off from \(names[1])"
     }
     return "cut: \(Self.names(links))"
   }

@@ -57,21 +57,23 @@ public struct FailureStory: Sendable {
 
   private func head(columns: Int) -> [StoryLine] {
     guard let facts = picture?.facts, outcome == .failed else {
-      return [StoryLine("\(scenario) \(outcome.words)", .red)]
+      return [StoryLine("\(scenario) \(outcome.words.localized)", .red)]
     }
     let section = facts.section.map { " (\($0))" } ?? ""
     var lines = [
-      StoryLine("\(scenario) failed: \(facts.property)\(section)".shortened(toColumns: columns), .red)
+      StoryLine(
+        "\(scenario) failed: \(facts.property.localized)\(section.localized)".shortened(toColumns: columns),
+        .red)
     ]
     lines += StoryLine.wrapped(facts.evidence, columns: columns, atMost: 4)
     if let rule = facts.rule {
-      lines += StoryLine.wrapped("The rule: " + rule, columns: columns, indent: "  ", atMost: 2, .bold)
+      lines += StoryLine.wrapped("The rule: " + rule, columns: columns, indent: "  ", atMost: 3, .bold)
     }
     if let given = facts.givenNodes {
-      let names = given.enumerated().map { "n\($0 + 1) \($1)" }.joined(separator: ", ")
+      let names = given.enumerated().map { "n\($0 + 1) \($1.localized)" }.joined(separator: ", ")
       let own = (1...facts.nodeCount).dropFirst(given.count).map { "n\($0)" }.joined(separator: " ")
       lines += StoryLine.wrapped(
-        "Given: \(names). Yours: \(own)", columns: columns, indent: "  ", atMost: 2, .grey)
+        "Provided: \(names). Yours: \(own)", columns: columns, indent: "  ", atMost: 2, .grey)
     }
     return lines
   }
@@ -136,7 +138,7 @@ public struct FailureStory: Sendable {
       parts.append(
         sizes.after.events < sizes.before.events
           ? "shrunk from \(sizes.before.events) to \(sizes.after.words)"
-          : "\(sizes.after.words) (no smaller run found)")
+          : "\(sizes.after.words) (could not be shrunk)")
     } else if let size {
       parts.append(size.words)
     } else if nodeCount > 0 {
@@ -149,7 +151,7 @@ public struct FailureStory: Sendable {
     if let again { lines.append(StoryLine("again:  \(again)")) }
     if let failure { lines += looks(failure) }
     if let pictureFile { lines.append(StoryLine("see:    \(pictureFile), in a browser")) }
-    if let historyFile { lines.append(StoryLine("judge:  lab check-history --model kv \(historyFile)")) }
+    if let historyFile { lines.append(StoryLine("check:  lab check-history --model kv \(historyFile)")) }
     return lines
   }
 

@@ -19,24 +19,24 @@ struct MessageLedger {
     var lines = [
       StoryLine(
         picture.facts.kind == .endless
-          ? "The first \(messages.count) messages, until it shows:"
+          ? "The first \(messages.count) messages, up to where the loop begins:"
           : "All \(messages.count) messages until then:", .bold)
     ]
     lines += row("by name", kinds)
     lines += row("by link", links)
-    lines += row("sent when", reasons)
+    lines += row("sent on", reasons)
     if !again.isEmpty {
       let count = again.reduce(0) { $0 + $1.count }
-      lines += row("sent again before any answer came: \(count), when", again)
+      lines += row("\(count) resent before any reply, on", again)
     }
     return Array(lines.prefix(limit))
   }
 
   private func row(_ title: String, _ counts: [(name: String, count: Int)]) -> [StoryLine] {
-    let shown = counts.prefix(4).map { "\($0.name) \($0.count)" }.joined(separator: ", ")
+    let shown = counts.prefix(4).map { "\($0.name.localized) \($0.count)" }.joined(separator: ", ")
     let end = counts.count > 4 ? ", …" : ""
     return StoryLine.wrapped(
-      "  " + title + ": " + shown + end, columns: columns, indent: "    ", atMost: 2)
+      "  " + title.localized + ": " + shown + end, columns: columns, indent: "    ", atMost: 2)
   }
 
   private func counts(_ names: [String]) -> [(name: String, count: Int)] {
@@ -47,7 +47,7 @@ struct MessageLedger {
 
   /// What the handler that sent it was for.
   private func reason(of message: RunPicture.Message) -> String {
-    guard let sender = message.sentEvent else { return "before this picture" }
+    guard let sender = message.sentEvent else { return "before the first event shown" }
     return name(picture.events[sender])
   }
 
@@ -55,8 +55,8 @@ struct MessageLedger {
     switch event.kind {
     case .timer: return "timer \(event.label ?? "")"
     case .receive: return "\(event.label ?? "") received"
-    case .request: return "a client asks"
-    case .start: return "a start"
+    case .request: return "client request"
+    case .start: return "node start"
     default: return "\(event.kind)"
     }
   }

@@ -45,7 +45,7 @@ struct RepeatedRound {
 
   func lines(columns: Int, atMost limit: Int) -> [StoryLine] {
     var lines = [
-      StoryLine("Again and again, \(count) times in \(Screen.seconds(milliseconds)):", .bold),
+      StoryLine("Repeated \(count) times in \(Screen.seconds(milliseconds)):", .bold),
       StoryLine.row("  " + timer.words, timer.place, columns: columns),
     ]
     let steps = received(isLost: false) + received(isLost: true)

@@ -20,16 +20,16 @@ public struct RunComparison: Sendable {
   /// What is missing in the run that keeps the promise: "n2 is down, at 131 ms".
   public var difference: String {
     if let message, let sent = sent(message) {
-      let fate = sent.fate == .lost ? "the loss" : sent.fate == .duplicated ? "the second copy" : "the delay"
+      let fate = sent.fate == .lost ? "the loss" : sent.fate == .duplicated ? "the duplicate" : "the delay"
       return
         "\(fate) of \(sent.label) from n\(message.from) to n\(message.to), sent at "
-        + Milliseconds.words(sent.sentMicroseconds)
+        + "\(Milliseconds.words(sent.sentMicroseconds))"
     }
     let others = Set(passing.faults.map(Key.init))
     guard let fault = failing.faults.first(where: { !others.contains(Key($0)) }) else {
       return "one of the faults"
     }
-    return "this, at \(Milliseconds.words(fault.startMicroseconds)): \(fault.story)"
+    return "this fault, at \(Milliseconds.words(fault.startMicroseconds)): \(fault.story)"
   }
 
   private struct Key: Hashable {
@@ -54,18 +54,18 @@ public struct RunComparison: Sendable {
   /// - Parameter columns: how wide a line may be.
   public func lines(columns: Int) -> [StoryLine] {
     var lines = StoryLine.wrapped(
-      "The nearest run that keeps the promise is the same without \(difference).", columns: columns,
+      "The nearest passing run is the same without \(difference).", columns: columns,
       atMost: 3, .bold)
     let (left, right) = (told(failing), told(passing))
     let common = zip(left, right).prefix { $0.key == $1.key }.count
     if common > 0 {
       let last = left[common - 1]
-      lines += StoryLine.wrapped("Up to here both are alike: " + last.brief, columns: columns, atMost: 2)
+      lines += StoryLine.wrapped("Both runs are the same up to: " + last.brief, columns: columns, atMost: 2)
     }
     lines.append(StoryLine())
     let rows = Self.rows(Array(left[common...].prefix(60)), Array(right[common...].prefix(60)))
     let sides = SideBySide(columns: columns)
-    if let sides { lines.append(sides.row("fails", "keeps the promise", .grey)) }
+    if let sides { lines.append(sides.row("fails", "passes", .grey)) }
     var (told, room) = (0, Self.mostLines)
     for row in rows {
       let text = self.lines(of: row, sides, columns: columns)
@@ -75,7 +75,8 @@ public struct RunComparison: Sendable {
     }
     if rows.count > told { lines.append(StoryLine("  … and \(rows.count - told) more", .grey)) }
     lines += StoryLine.wrapped(
-      "✘ " + failing.facts.property + ": " + failing.facts.evidence, columns: columns, indent: "  ",
+      "✘ " + failing.facts.property.localized + ": " + failing.facts.evidence.localized, columns: columns,
+      indent: "  ",
       atMost: 2, .red)
     return lines
   }

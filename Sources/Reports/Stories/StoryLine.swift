@@ -3,7 +3,12 @@ public struct StoryLine: Sendable, Hashable {
   public var text: String
   public var colour: Screen.Colour?
 
+  /// Creates a line in the user's language.
   public init(_ text: String = "", _ colour: Screen.Colour? = nil) {
+    self.init(verbatim: text.localized, colour)
+  }
+
+  private init(verbatim text: String, _ colour: Screen.Colour?) {
     self.text = text
     self.colour = colour
   }
@@ -14,8 +19,9 @@ public struct StoryLine: Sendable, Hashable {
   static func wrapped(
     _ text: String, columns: Int, indent: String = "", atMost limit: Int, _ colour: Screen.Colour? = nil
   ) -> [StoryLine] {
+    let text = text.localized
     if text.displayColumns <= columns, !text.contains("\n") {
-      return text.isEmpty ? [] : [StoryLine(text, colour)]
+      return text.isEmpty ? [] : [StoryLine(verbatim: text, colour)]
     }
     var lines: [String] = []
     var line = String(text.prefix { $0 == " " })
@@ -38,9 +44,9 @@ public struct StoryLine: Sendable, Hashable {
     if !isFresh { lines.append(line) }
     if lines.count > limit {
       lines = Array(lines.prefix(limit))
-      lines[limit - 1] = (lines[limit - 1] + " …").shortened(toColumns: columns)
+      lines[limit - 1] = (lines[limit - 1] + " …").cut(toColumns: columns)
     }
-    return lines.map { StoryLine($0.shortened(toColumns: columns), colour) }
+    return lines.map { StoryLine(verbatim: $0.cut(toColumns: columns), colour) }
   }
 
   /// Two texts in one line, the second at its end; only the first where the line is too short for both.
@@ -52,14 +58,18 @@ public struct StoryLine: Sendable, Hashable {
     _ left: String, _ right: String?, columns: Int, _ colour: Screen.Colour? = nil, brief: String? = nil,
     mark: String = ""
   ) -> StoryLine {
+    let left = left.localized
     func text(in room: Int) -> String {
       let room = room - mark.displayColumns
-      return (left.displayColumns <= room ? left : brief ?? left).shortened(toColumns: room) + mark
+      return (left.displayColumns <= room ? left : brief?.localized ?? left).cut(toColumns: room) + mark
     }
     let room = columns - (right ?? "").displayColumns - 2
     guard let right, !right.isEmpty, room >= min(36, (left + mark).displayColumns) else {
-      return StoryLine(text(in: columns), colour)
+      return StoryLine(verbatim: text(in: columns), colour)
     }
-    return StoryLine(Screen.pad(text(in: room), room) + "  " + right, colour)
+    let shown = text(in: room)
+    return StoryLine(
+      verbatim: shown + String(repeating: " ", count: max(0, room - shown.displayColumns) + 2) + right, colour
+    )
   }
 }

@@ -18,7 +18,7 @@ struct WaitingNodes {
     let asked = picture.operations.filter(\.isConcerned).suffix(2).flatMap(told) + lastHeard
     let broken = self.broken
     let room = max(1, limit - round.count - asked.count - 1 - broken.count)
-    var lines = asked + [StoryLine("At the end each node waits:", .bold)]
+    var lines = asked + [StoryLine("What each node is waiting for at the end:", .bold)]
     for node in shown.prefix(room >= shown.count ? shown.count : room - 1).sorted() {
       lines.append(.row("  n\(node)  " + states.words(node), nil, columns: columns))
     }
@@ -30,13 +30,13 @@ struct WaitingNodes {
   /// What is broken still, or was broken last.
   private var broken: [StoryLine] {
     let still = picture.faults.filter { $0.endMicroseconds == nil && $0.kind != .crashed }.map(\.story)
-    var words = "  still broken: " + still.joined(separator: "; ")
+    var words = "  faults still active: " + still.joined(separator: "; ")
     if still.isEmpty {
       let ended = picture.faults.compactMap { fault in fault.endMicroseconds.map { (fault: fault, end: $0) } }
       guard let last = ended.max(by: { $0.end < $1.end }) else { return [] }
       words =
-        "  broken before: \(last.fault.story), from \(Milliseconds.words(last.fault.startMicroseconds)) to "
-        + Milliseconds.words(last.end)
+        "  last fault: \(last.fault.story), from \(Milliseconds.words(last.fault.startMicroseconds)) to "
+        + "\(Milliseconds.words(last.end))"
     }
     return [.row(words, nil, columns: columns, .yellow)]
   }
@@ -51,7 +51,7 @@ struct WaitingNodes {
         columns: columns)
       return [line] + (said.map { [.row("      " + $0.words, $0.place, columns: columns)] } ?? [])
     }
-    return lines.isEmpty ? [] : [StoryLine("What was heard of it last:", .bold)] + lines
+    return lines.isEmpty ? [] : [StoryLine("The last events that mention it:", .bold)] + lines
   }
 
   /// What the evidence says was asked for, and the answer.

@@ -55,13 +55,13 @@ public struct SandboxedBuild: Sendable {
         throw failure(log.errors)
       case .tookTooLong(let seconds):
         throw failure(["the compiler had not finished after \(seconds) s of processor time"])
-      case .tookTooMuchMemory(let bytes): throw failure(["the compiler took \(bytes >> 20) MiB of memory"])
+      case .tookTooMuchMemory(let bytes): throw failure(["the compiler used \(bytes >> 20) MiB of memory"])
       }
     }
     let program = products.appendingPathComponent(suite.product)
     // What lies there was written by nobody's friend: no link leads out.
     guard try program.resourceValues(forKeys: [.isRegularFileKey]).isRegularFile == true else {
-      throw failure(["the build made no \(suite.product)"])
+      throw failure(["the build did not produce \(suite.product)"])
     }
     let uses = try ForbiddenSymbols.uses(
       inObjectsAt: compilation.objects.map(products.appendingPathComponent))

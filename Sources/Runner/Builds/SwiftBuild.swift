@@ -13,7 +13,7 @@ public struct BuildFailure: Error, Sendable, CustomStringConvertible {
   public var whereToLook: String? { logFile.map { "The whole log is in \($0)" } }
 
   public var description: String {
-    let lines = errors.isEmpty ? ["the build failed without an error message of the compiler"] : errors
+    let lines = errors.isEmpty ? ["the build failed without an error message from the compiler"] : errors
     return (lines + [whereToLook].compactMap(\.self)).joined(separator: "\n")
   }
 }
@@ -67,7 +67,7 @@ public struct SwiftBuild: Sendable {
       if let program = try buildOnce(waiting: waiting) { return program }
     }
     throw LabError(
-      "\(suite.week)/ changes all the time while it is built. Save it, and type the command again.")
+      "\(suite.week)/ keeps changing during the build. Save your files, and run the command again.")
   }
 
   /// Nil if the sources have changed meanwhile.

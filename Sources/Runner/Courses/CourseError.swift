@@ -19,7 +19,7 @@ public enum CourseError: Error, Sendable, Equatable, CustomStringConvertible {
     switch self {
     case .notACourse(let folder):
       """
-      this is no course folder, and none of the folders above it is: \(folder)
+      this is not a course folder, and none of the folders above it is: \(folder)
       Go to your course folder, or make one here with: lab start \(CourseFiles.firstWeek)
       """
     case .ownSources(let folder):

@@ -7,7 +7,7 @@ struct Starter {
   let files: [(name: String, source: URL)]
 
   /// Hints stay with `lab`, which shows them one at a time, and pictures, which it draws.
-  private static let kept = ["Hints/", "Pictures/"]
+  private static let kept = ["Hints/", "Pictures/", "Messages/"]
 
   /// - Parameter courseFiles: where the course's files lie, if not beside this program.
   init(_ suite: Suite, in courseFiles: URL? = nil) throws {

@@ -70,8 +70,8 @@ public struct IsolationCheck: Sendable {
       let parting = parting(once, "first", twice, "second", of: scenario)
       return .nonDeterministic(
         """
-        Two runs of this seed differ, although nothing in their world does. Does a node read the clock, or \
-        random numbers of the system's? The context has both.
+        Two runs of this seed differ, although their inputs are the same. Does a node read the system's clock or \
+        random numbers? Use the context's instead.
         \(words(parting, once, twice))
         """, parting: parting)
     }
@@ -81,11 +81,11 @@ public struct IsolationCheck: Sendable {
       .first { $0.digest != apart.digest }
     let together = ordinary == .together ? once : run(scenario, seed, .together, recording: .trace)
     if scattered == nil, together.digest != apart.digest {
-      let parting = parting(together, "one process", apart, "a process each", of: scenario)
+      let parting = parting(together, "one process", apart, "process per node", of: scenario)
       return .nonDeterministic(
         """
-        The nodes share something: in one process they do not do what they do in a process each. Keep all that \
-        a node knows in stored properties of its own, without globals, locks and shared classes.
+        The nodes share state: they behave differently in one process than in a process each. Keep all of a node's \
+        state in its own stored properties, without globals, locks or shared classes.
         \(words(parting, together, apart))
         """, parting: parting)
     }
@@ -93,8 +93,8 @@ public struct IsolationCheck: Sendable {
     guard let scattered else { return nil }
     return .hashOrder(
       """
-      The order of a set or dictionary decides what a node does; it is another one in every process. Sort before \
-      you go through it.
+      A node's behaviour depends on the order of a set or dictionary, which differs in every process. Sort it before \
+      you iterate.
       \(words(parting(apart, "one order", scattered, "another", of: scenario), apart, scattered))
       """)
   }
@@ -132,7 +132,7 @@ public struct IsolationCheck: Sendable {
     _ parting: TraceDivergence?, _ first: SuiteRunner.SeedResult, _ second: SuiteRunner.SeedResult
   ) -> String {
     parting?.description
-      ?? "Their traces are the same; their ends are not: \(end(first)); \(end(second))"
+      ?? "Their traces are the same, but their results differ: \(end(first)); \(end(second))"
   }
 
   private func end(_ result: SuiteRunner.SeedResult) -> String { result.message ?? result.outcome.words }

@@ -51,6 +51,6 @@ public struct TraceDivergence: Sendable, Hashable, CustomStringConvertible {
 
   /// When they part, and what was handled then.
   public var place: String {
-    handler.map { "They part at \($0.time), after: \($0.text)" } ?? "They part at once."
+    handler.map { "They diverge at \($0.time), after: \($0.text)" } ?? "They diverge at the first event."
   }
 }

@@ -60,14 +60,14 @@ public enum TraceText {
     switch record {
     case .started(let node, let boot): ("n\(node) starts, boot \(boot)", true)
     case .crashed(let node, let isCutShort):
-      ("n\(node) crashes\(isCutShort ? ", between two effects" : "")", true)
+      (isCutShort ? "n\(node) crashes, between two effects" : "n\(node) crashes", true)
     case .delivered(let node, let from, let kind, _): ("n\(node) ← \(kind) from n\(from)", true)
     case .lost(let node, let from, let kind, _): ("n\(node) × \(kind) from n\(from) is lost", true)
     case .timerFired(let node, let timer): ("n\(node) timer \(timer)", true)
     case .requested(let node, _, let operation): ("n\(node) ← request \(operation)", true)
     case .paused(let node): ("n\(node) is paused", true)
-    case .resumed(let node): ("n\(node) goes on", true)
-    case .continued(let node): ("n\(node) goes on with what it asked for", true)
+    case .resumed(let node): ("n\(node) resumes", true)
+    case .continued(let node): ("n\(node) applies the rest of its effects", true)
     case .faultChanged, .weighed, .diskWeighed, .source: nil
     case .sent(let to, let kind, let fate): ("send \(kind) → n\(to)\(fate == 1 ? " (lost)" : "")", false)
     case .timerSet(let timer, let delay):

@@ -7,7 +7,8 @@ import LabKit
 struct MessageStorm {
   static let property = "Messages come to an end"
   static let rule =
-    "An answer that brings nothing new is no reason to send again: who waits for more sets a timer."
+    "Do not send again just because a reply arrived with nothing new: that loops without end. "
+    + "Set a timer to retry."
 
   /// How far a run had come.
   struct Place {
@@ -45,7 +46,8 @@ struct MessageStorm {
     return Violation(
       property: property, section: "contract",
       evidence:
-        "Over \(AdvanceEnd.handlersOfStorm / 1_000),000 handlers ran within a second of virtual time, and it would have gone on; \(messages).",
+        "Over \(AdvanceEnd.handlersOfStorm / 1_000),000 handlers ran within a second of virtual "
+        + "time, with no end in sight; \(messages).",
       kind: .endless)
   }
 }

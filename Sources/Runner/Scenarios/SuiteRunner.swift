@@ -202,7 +202,7 @@ public struct SuiteRunner: Sendable {
       return result(trouble.outcome, trouble.message)
     } catch let error as WireError {
       pool.discard()
-      return result(.exited, "the program sent what is no trace: \(error)")
+      return result(.exited, "the program sent an invalid trace: \(error)")
     } catch {
       pool.discard()
       return result(.labError, "\(error)")

@@ -41,7 +41,7 @@ extension SuiteSession {
       case .nonDeterministic(let message, let parting):
         result.outcome = .nonDeterministic
         result.parting = parting
-        result.message = message + "\nWhat broke the first time: \(result.message ?? "")"
+        result.message = message + "\nThe first run's failure: \(result.message ?? "")"
       case .hashOrder(let message): result.remark = message
       case nil: break
       }

@@ -13,12 +13,10 @@ public struct RunSize: Hashable, Sendable {
 
   /// "12 events on 3 nodes, 2 faults, 4 requests"
   public var words: String {
-    "\(count(events, "event")) on \(count(nodes, "node")), \(count(faults, "fault")), "
-      + count(requests, "request")
-  }
-
-  private func count(_ number: Int, _ thing: String) -> String {
-    "\(number) \(thing)\(number == 1 ? "" : "s")"
+    let events = events == 1 ? "1 event" : "\(events) events"
+    let nodes = nodes == 1 ? "1 node" : "\(nodes) nodes"
+    let faults = faults == 1 ? "1 fault" : "\(faults) faults"
+    return "\(events) on \(nodes), " + faults + ", " + (requests == 1 ? "1 request" : "\(requests) requests")
   }
 
   /// The size of a run in which nothing has happened.

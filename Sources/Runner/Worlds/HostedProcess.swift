@@ -42,7 +42,7 @@ public final class HostedProcess {
     var reader = WireReader(try receive())
     guard try reader.byte() == HostAnswer.hello.rawValue else {
       throw ProgramTrouble(
-        outcome: .exited, message: "the program did not greet lab; leave main.swift as it is")
+        outcome: .exited, message: "the program did not connect to lab; leave main.swift as it is")
     }
     let version = try reader.integer()
     guard version == hostProtocolVersion else {
@@ -94,7 +94,7 @@ public final class HostedProcess {
       var reader = WireReader(frame)
       _ = try reader.byte()
       throw ProgramTrouble(
-        outcome: .labError, message: "the program could not carry on: \(try reader.text())")
+        outcome: .labError, message: "the program could not continue: \(try reader.text())")
     default: return frame
     }
   }
@@ -109,12 +109,12 @@ public final class HostedProcess {
     case .ended(.signaled(Signal.kill.number)):
       return ProgramTrouble(
         outcome: .crashed,
-        message: "somebody, or the system for want of memory, killed the process (signal 9)")
+        message: "the process was killed (signal 9), perhaps because the system ran out of memory")
     case .ended(.signaled(let signal)):
       let report = CrashReport(printed: process.printedText, signal: signal)
       return ProgramTrouble(outcome: .crashed, message: "the node trapped \(place): \(report)")
     case .ended(.exited(let code)):
-      return ProgramTrouble(outcome: .exited, message: "the program left with code \(code) \(place)")
+      return ProgramTrouble(outcome: .exited, message: "the program exited with code \(code) \(place)")
     case .hung:
       return ProgramTrouble(
         outcome: .hung, message: "no return after 2 s of processor time \(place): an endless loop?")
@@ -135,7 +135,7 @@ public final class HostedProcess {
     case .silent:
       return ProgramTrouble(outcome: .labError, message: "no answer, although the program hardly ran")
     case .badFrame(let what):
-      return ProgramTrouble(outcome: .exited, message: "the program sent what is no answer: \(what)")
+      return ProgramTrouble(outcome: .exited, message: "the program sent an invalid reply: \(what)")
     }
   }
 

@@ -17,7 +17,7 @@ public final class RunBudget {
   /// - Throws: A `ProgramTrouble` if the run has taken too much.
   func spend(bytes: Int) throws {
     if let deadline, SuspendingClock.now > deadline {
-      throw ProgramTrouble(outcome: .exhausted, message: "time: the submission has used all that it may")
+      throw ProgramTrouble(outcome: .exhausted, message: "time: the submission has used up its time limit")
     }
     unseenBytes += bytes
     guard unseenBytes > 32 << 20 else { return }
@@ -26,6 +26,6 @@ public final class RunBudget {
     guard resident > residentBytes else { return }
     throw ProgramTrouble(
       outcome: .exhausted,
-      message: "messages: \(resident >> 20) MiB of them are on their way or were answered")
+      message: "messages: \(resident >> 20) MiB are in flight or were replies")
   }
 }

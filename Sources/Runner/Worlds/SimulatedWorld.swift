@@ -81,7 +81,7 @@ public final class TogetherWorld: SimulatedWorld {
       var reader = WireReader(frame)
       guard try reader.byte() == HostAnswer.batch.rawValue else {
         throw ProgramTrouble(
-          outcome: .exited, message: "the program answered with something that is no batch")
+          outcome: .exited, message: "the program's reply is not a batch of events")
       }
       let isLast = try reader.byte() == 1
       isIdle = isLast

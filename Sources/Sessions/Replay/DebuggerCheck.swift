@@ -16,7 +16,7 @@ package enum DebuggerCheck {
       return "Put the bin folder of the Swift toolchain on the PATH: it has lldb."
     }
     return
-      "Install Python \(library.output.1)'s library (libpython\(library.output.1)), or the Swift toolchain "
-      + "that is made for this very system. Without it, lab replay --step walks through a run."
+      "Install Python \(library.output.1)'s library (libpython\(library.output.1)), or the Swift "
+      + "toolchain built for this system. lab replay --step works without it."
   }
 }

@@ -26,7 +26,7 @@ package struct RecordedFailure {
     scenario = found
     seed = record.seed
     outcome = Outcome(rawValue: record.outcome) ?? .failed
-    message = shrunk?.message ?? record.message
+    message = PropertyNames.of(week: week.week).updated(shrunk?.message ?? record.message)
     alterations = shrunk?.alterations ?? .none
     isShrunk = alterations != .none
   }
@@ -39,7 +39,7 @@ package struct RecordedFailure {
   ///
   /// - Parameter result: what the run came to now.
   package func verdict(_ result: SuiteRunner.SeedResult) -> String {
-    let name = "failure \(number), \(scenario.id)" + (isShrunk ? ", shrunk" : "") + ": "
+    let name = "failure \(number), \(scenario.id)".localized + (isShrunk ? ", shrunk".localized : "") + ": "
     if result.outcome == .passed {
       return name + Screen.paint("passes now", .green) + (scenario.isScattered ? Self.aboutScattering : "")
     }
@@ -49,12 +49,12 @@ package struct RecordedFailure {
     if isSame {
       return name + Screen.paint(outcome == .notExercised ? "still not exercised" : "still fails", .red)
     }
-    return name + Screen.paint("fails differently", .yellow) + "\nbefore: "
+    return name + Screen.paint("fails differently", .yellow) + "\nbefore: ".localized
       + Screen.harmlessLine(message, columns: 100)
   }
 
   private static var aboutScattering: String {
-    ", \(SuiteRunner.triesOfScattered) times\n"
-      + "Its nodes run in processes of their own, whose sets have another order each time: no two runs are alike."
+    ", \(SuiteRunner.triesOfScattered) times\nIts nodes run in separate processes, where sets "
+      + "have a different order each time, so no two runs are the same."
   }
 }

@@ -63,9 +63,9 @@ package struct Replay {
     _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
     _ picture: RunPicture?
   ) throws {
-    guard let picture else { throw UsageError("--step: the run is too long to walk through") }
+    guard let picture else { throw UsageError("--step: the run is too long to step through") }
     guard let walk = RunWalk(picture) else {
-      throw UsageError("nothing happened in this run: there is nothing to walk through")
+      throw UsageError("nothing happened in this run, so there is nothing to step through")
     }
     var steps = ReplayWalk(failure: failure, runner: runner, trace: result.trace, walk: walk)
     steps.loop()
@@ -76,13 +76,14 @@ package struct Replay {
     _ picture: RunPicture?
   ) throws {
     guard let picture, result.outcome == .failed else {
-      throw UsageError("--compare: only a run that breaks a promise has a nearest one that keeps it")
+      throw UsageError("--compare needs a run that violates a property")
     }
     let search = NearestPass(runner, failure.scenario, seed: failure.seed, failure.alterations)
     Screen.say()
     guard let nearest = search.find(result) else {
       return Screen.say(
-        "No fault can be left out of this run so that the promise holds: the code breaks it by itself.")
+        "There is no passing run to compare with: this run still fails when any single fault is "
+          + "removed.")
     }
     let passing = try RunPicture(
       trace: nearest.result.trace,

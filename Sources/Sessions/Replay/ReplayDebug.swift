@@ -27,8 +27,8 @@ struct ReplayDebug {
   func prepare(_ result: SuiteRunner.SeedResult, _ picture: RunPicture, event: Int?) throws -> [String] {
     guard let frames = result.framesSent else {
       throw UsageError(
-        "--debug: \(scenario.id) runs each node in a process of its own, and what breaks there need not break in one "
-          + "process. Use --step")
+        "--debug: \(scenario.id) runs each node in its own process, and its failure may not occur in "
+          + "a single process. Use --step")
     }
     let stop = try handlerEvent(picture, event)
     let handler = try stop.map { try picture.handlerNumber(ofEvent: $0.id, trace: result.trace) } ?? 0
@@ -68,7 +68,7 @@ struct ReplayDebug {
       "    \(shown(URL(fileURLWithPath: program)))",
     ]
     if stop != nil { lines.append("A breakpoint on the function labBreak stops just before that handler.") }
-    lines.append("After an edit, type this command again: it builds, and writes the files anew.")
+    lines.append("After an edit, run this command again: it rebuilds your code and rewrites the files.")
     let debugger = DebuggerCheck.start()
     if !debugger.runs {
       lines += [

@@ -35,7 +35,7 @@ struct ReplayWalk {
       return
     }
     Screen.note(
-      "n next · b back · d decisive · s state · v violation · p pending · ? all the keys · q leave")
+      "n next · b back · d decisive · s state · v violation · p pending · ? all the keys · q quit")
     while true {
       guard let line = Self.line(from: keys) else { continue }
       guard perform(line, columns) else { return }
@@ -45,7 +45,7 @@ struct ReplayWalk {
   /// False when it is time to leave.
   private mutating func perform(_ line: String, _ columns: Int) -> Bool {
     guard let command = WalkCommand(line: line) else {
-      Screen.say(Screen.paint("\"\(Screen.harmless(line))\" is no command; ? lists them", .yellow))
+      Screen.say(Screen.paint("\"\(Screen.harmless(line))\" is not a command; ? lists them", .yellow))
       return true
     }
     switch command {

@@ -45,7 +45,7 @@ package struct TestRun {
       Interrupt.stopHereIfPending()
       var report = recorder.report(of: [])
       report.outcome = .didNotBuild
-      report.buildErrors = failure.errors.isEmpty ? ["the compiler said nothing"] : failure.errors
+      report.buildErrors = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
       try recorder.finish(&report)
       screen.show(buildErrors: report.buildErrors)
       if let place = failure.whereToLook { screen.say("\n\(place)") }
@@ -73,7 +73,7 @@ package struct TestRun {
   ) throws {
     guard let failure = report.failures.first, let seed = failure.result.seedToShow else { return }
     let scenario = failure.result.scenario
-    screen.progress.begin("looking for a smaller run of \(scenario.id)")
+    screen.progress.begin("shrinking the failing run of \(scenario.id)")
     defer { screen.progress.erase() }
     var run: SuiteRunner.SeedResult
     if failure.result.outcome.isEndOfProgram || failure.result.outcome == .notExercised {
@@ -103,7 +103,7 @@ package struct TestRun {
       report.picture = picture
       report.pictureFile = try pictures.keep(picture, run, alterations, failure: number)
     } catch {
-      screen.warn("the failure could not be kept or drawn: \(error.localizedDescription)")
+      screen.warn("the failure could not be saved or drawn: \(error.localizedDescription)")
     }
   }
 

@@ -44,7 +44,7 @@ package struct Watch {
   private func wait(since digest: String, _ report: RunReport) throws -> Wish {
     let keys = Keys()
     let points = report.outcome == .didNotBuild ? "did not build" : report.pointsInWords
-    let choices = keys == nil ? "" : " · r again · a all · f failing · h hint · q leave"
+    let choices = keys == nil ? "" : " · r again · a all · f failing · h hint · q quit"
     let line = "\(points) · watching \(run.suite.week)/\(choices)"
     if Screen.moves { screen.progress.begin(line) } else { Screen.note(line) }
     defer { screen.progress.erase() }

@@ -42,7 +42,8 @@ package final class ServiceRun {
       throw Violation(
         property: "No progress: a request is never answered", section: "contract",
         evidence:
-          "n\(node) has been asked \(answerMilliseconds) ms ago, in the calm, and has not answered.",
+          "n\(node) must answer within \(answerMilliseconds) ms when there are no faults, but it did "
+          + "not.",
         nodes: [node - 1], kind: .progress)
     }
     return try Reply(wireBytes: reply.body)

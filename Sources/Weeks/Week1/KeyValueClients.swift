@@ -366,7 +366,7 @@ final class KeyValueClients {
     case .value, .done, .swapped:
       guard let output = answer.output(of: operations[known.place].input) else {
         throw Violation(
-          property: "The reply type matches the request", section: "contract",
+          property: "The answer fits the request", section: "contract",
           evidence:
             "n\(known.node) replied \(answer) to \(describe(known.place)), which is the wrong type of "
             + "reply for that operation.", nodes: [known.node - 1])

@@ -116,7 +116,7 @@ enum RaftRuleBook {
     "A rejected request has no effect":
       "`.notLeader` guarantees that the request will never take effect. If a write was already "
       + "appended or forwarded, reply `.unknown` instead.",
-    "The reply type matches the request":
+    "The answer fits the request":
       "Reply to a get with `.value`, to a compare-and-set with `.swapped`, and to a put, append or "
       + "delete with `.done`.",
     "Every proposal gets a reply":

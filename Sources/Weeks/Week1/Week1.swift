@@ -15,5 +15,5 @@ extension Suites {
     stages: [
       .leaderElection, .logReplication, .persistence, .logCompaction, .keyValueService,
       .administration,
-    ], rules: RaftRuleBook.sentences, descriptions: RaftDescriptions())
+    ], rules: RaftRuleBook.sentences, essays: ["api"], descriptions: RaftDescriptions())
 }

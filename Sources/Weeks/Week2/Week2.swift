@@ -13,5 +13,5 @@ extension Suites {
     week: "week2", folder: "week2-store", title: "Key-value store", product: "week2-node",
     modules: ["Store"],
     stages: [.timeAndOrder, .placement, .replication, .versions, .healing, .growing, .tradeOffs],
-    rules: StoreRuleBook.sentences, descriptions: StoreDescriptions())
+    rules: StoreRuleBook.sentences, essays: ["api"], descriptions: StoreDescriptions())
 }

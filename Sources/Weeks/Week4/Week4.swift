@@ -13,5 +13,5 @@ extension Suites {
   public static let week4 = Suite(
     week: "week4", folder: "week4-chaos", title: "Chaos", product: "week4-node", modules: ["Chaos"],
     stages: [.breaker, .proxy, .gateway, .bank, .experiment, .selfHealing], rules: ChaosRuleBook.sentences,
-    essays: ["cap", "maturity"], descriptions: CallDescriptions())
+    essays: ["api", "cap", "maturity"], descriptions: CallDescriptions())
 }

@@ -7,13 +7,13 @@ import Weeks
 
 struct ChartCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "chart", abstract: "Draw figures of your code beside others.",
+    commandName: "chart", abstract: "Chart your code's measurements beside alternatives.",
     discussion: """
-      A chart is no test: it gives no points, and nothing is recorded. It comes on the terminal, and as a page in \
+      A chart is not a test: it gives no points, and nothing is recorded. It appears on the terminal, and as a page in \
       .lab/charts.
       """)
 
-  @Argument(help: "A stage that has a chart, such as 2B; the charts there are if none is named.") var stage:
+  @Argument(help: "A stage that has a chart, such as 2B. Without one, the charts are listed.") var stage:
     String?
   @Option(help: "Another hash function, or other choices: a hexadecimal number.") var seed = "1"
 
@@ -21,7 +21,7 @@ struct ChartCommand: ParsableCommand {
     guard let typed = stage else { return Self.list() }
     let (suite, stage, plan) = try Self.chart(typed)
     guard let seed = try Lab.parse(seed: seed) else { return }
-    let course = try Course.containing(Lab.currentFolder)
+    let course = try Lab.openCourse()
     _ = try Lab.suite(in: course, named: suite.week)
     Interrupt.catchAll()
     switch try draw(plan, suite, course, seed: seed) {
@@ -33,7 +33,7 @@ struct ChartCommand: ParsableCommand {
       story.nodeCount = 0
       let columns = Screen.storyColumns()
       Screen.say(story.lines(columns: columns))
-      Screen.say("\nNext: the chart comes once the code works. Type: lab test \(stage.id)")
+      Screen.say("\nNext: the chart needs working code. Type: lab test \(stage.id)")
       throw ExitCodes.code(for: outcome)
     }
   }
@@ -77,7 +77,7 @@ struct ChartCommand: ParsableCommand {
 
   private static func list() {
     for (_, stage, plan) in all {
-      Screen.say("lab chart \(Screen.pad(stage.id, 3)) \(stage.title): \(plan.summary)")
+      Screen.say("lab chart \(Screen.pad(stage.id, 3)) \(stage.title.localized): \(plan.summary.localized)")
     }
   }
 

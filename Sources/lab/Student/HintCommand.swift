@@ -7,16 +7,17 @@ import Sessions
 struct HintCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "hint", abstract: "Give one more hint on a stage.",
-    discussion: "Hints go from a nudge to the place itself. Which ones you have seen is remembered.")
+    discussion: "Hints get more specific, from a nudge to the exact place. lab remembers which ones you have "
+      + "seen.")
 
-  @Argument(help: "The stage, such as 1A; the first that is not done if none is named.") var stage: String?
+  @Argument(help: "The stage, such as 1A. By default, the first unfinished one.") var stage: String?
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
-  @Flag(help: "Show the hints again that you have seen.") var again = false
+  @Flag(help: "Show the hints that you have already seen.") var again = false
 
   func run() throws {
-    let course = try Course.containing(Lab.currentFolder)
+    let course = try Lab.openCourse()
     let named = week == nil ? stage.flatMap(Lab.suite(withStage:)) : nil
     let suite = try named ?? Lab.suite(in: course, named: week)
-    for line in try Hints.lines(stage, suite, course, again: again) { Screen.say(line) }
+    for line in try Hints.lines(stage, suite, course, again: again) { Screen.say(verbatim: line) }
   }
 }

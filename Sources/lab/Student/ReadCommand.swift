@@ -11,7 +11,7 @@ struct ReadCommand: ParsableCommand {
 
   @Argument(
     help:
-      "A stage (1A), an essay (cap) or a page of the manual (manual lists them). By default, the week's handout."
+      "A stage (1A), another page of the week (api, cap) or a page of the manual (manual lists them). By default, the week's handout."
   )
   var stage: String?
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
@@ -29,14 +29,15 @@ struct ReadCommand: ParsableCommand {
     let essay = suite.essays.first { $0 == page }
     let isWeek = named == nil && essay == nil
     let text = try named.map(handout.part) ?? essay.map(handout.essay) ?? handout.week()
+    Language.select(language.rawValue)
     if let course { try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures")) }
     var lines = lines(of: text)
     if isWeek {
-      lines += ["", "A stage's part: \(suite.stages.map { "lab read \($0.id)" }.joined(separator: ", "))"]
+      lines += ["", "Stages: \(suite.stages.map { "lab read \($0.id)" }.joined(separator: ", "))".localized]
       if !suite.essays.isEmpty {
-        lines += ["An essay: \(suite.essays.map { "lab read \($0)" }.joined(separator: ", "))"]
+        lines += ["More pages: \(suite.essays.map { "lab read \($0)" }.joined(separator: ", "))".localized]
       }
-      lines += ["The manual: lab read \(Manual.index)"]
+      lines += ["The manual: lab read \(Manual.index)".localized]
     }
     try show(lines)
   }
@@ -50,7 +51,11 @@ struct ReadCommand: ParsableCommand {
     guard let page else {
       return try course.map { try Lab.suite(in: $0, named: week) } ?? Lab.suite(week ?? Suites.all[0].week)
     }
-    let suites = try week.map { [try Lab.suite($0)] } ?? Suites.all
+    var suites = try week.map { [try Lab.suite($0)] } ?? Suites.all
+    // Every week has an API page: the current week's is meant.
+    if week == nil, let current = course.flatMap({ try? Lab.suite(in: $0, named: nil) }) {
+      suites = [current] + suites.filter { $0.week != current.week }
+    }
     func pages(of suite: Suite) -> [String] { [suite.week] + suite.stages.map(\.id) + suite.essays }
     if let found = suites.first(where: { pages(of: $0).contains { $0.lowercased() == page } }) {
       return found

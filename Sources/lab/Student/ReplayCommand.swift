@@ -8,32 +8,34 @@ import Sessions
 
 struct ReplayCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "replay", abstract: "Run a recorded failure again, and tell and draw what happens now.")
+    commandName: "replay",
+    abstract: "Run a recorded failure again with your current code, and show what happens.")
 
   @Argument(
     help:
-      "The failure's number, or a scenario for its latest; the first of the newest run if none is given.")
+      "The failure's number, or a scenario for its latest failure. By default, the first failure "
+      + "of the latest run.")
   var failure: String?
-  @Flag(help: "Run it as it was found, and not the smaller run that fails in the same way.") var whole = false
-  @Flag(help: "Walk through the run, event by event: ? lists the keys.") var step = false
-  @Flag(help: "Say how to run it in a debugger, in one process, up to the handler where it broke.")
+  @Flag(help: "Replay the original run instead of the shrunk one.") var whole = false
+  @Flag(help: "Step through the run, event by event; ? lists the keys.") var step = false
+  @Flag(help: "Show how to stop a debugger in the handler where the property was violated.")
   var debug = false
   @Option(help: "With --debug: stop at this event, as --step counts them.") var at: Int?
-  @Option(help: "Print so many of the run's last events as well, as they were recorded.") var events: Int?
+  @Option(help: "Also print this many of the run's last events, as they were recorded.") var events: Int?
 
-  @Flag(help: "Show it beside the nearest run that does not fail: the same choices less one fault.")
+  @Flag(help: "Show it beside the nearest passing run, which has one fault less.")
   var compare = false
 
   func validate() throws {
-    if at != nil, !debug { throw ValidationError("--at: it says where --debug stops; type --debug too") }
+    if at != nil, !debug { throw ValidationError("--at needs --debug: it sets where the debugger stops") }
     if [step, debug, compare].count(where: { $0 }) > 1 {
-      throw ValidationError("--step, --debug, --compare: one of them at a time")
+      throw ValidationError("use only one of --step, --debug and --compare")
     }
     if let events, events < 1 { throw ValidationError("--events takes a number from 1 on, not \(events)") }
   }
 
   func run() throws {
-    let course = try Course.containing(Lab.currentFolder)
+    let course = try Lab.openCourse()
     let store = try ProgressStore(file: course.database)
     let record = try record(in: store)
     let failure = try RecordedFailure(record, in: Lab.suite(record.week), isWhole: whole)
@@ -53,12 +55,13 @@ struct ReplayCommand: ParsableCommand {
     if let number = Int64(failure) {
       if let record = try store.failure(number) { return record }
       throw UsageError(
-        "there is no failure \(number). Those that are kept: ls .lab/failures, in the course folder")
+        "there is no failure \(number). The saved ones are in .lab/failures, in the course folder")
     }
     if let latest = try store.latestFailure(of: failure) { return latest }
     // A name that no scenario has is told with those that are like it.
     if let suite = Lab.suite(withStage: failure) { _ = try suite.selection([failure]) }
     throw UsageError(
-      "no failure of \(failure) is recorded. Those that are kept: ls .lab/failures, in the course folder")
+      "no failure of \(failure) is recorded. The saved ones are in .lab/failures, in the course "
+        + "folder")
   }
 }

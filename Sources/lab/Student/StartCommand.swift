@@ -9,11 +9,11 @@ import Weeks
 struct StartCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "start", abstract: "Unpack a week's handout, code and tests into this folder.",
-    discussion: "A file that is there already is never changed.")
+    discussion: "Existing files are never changed.")
 
   @Argument(help: "The week, such as week1.") var week: String?
-  @Option(help: "The language of handout and hints: en or ko.") var language: String?
-  @Flag(help: "Write what the course has changed since beside your files, and list it.") var update = false
+  @Option(help: "The language of handouts, hints and messages: en or ko.") var language: String?
+  @Flag(help: "Write the course's updated files beside yours, and list them.") var update = false
   @Flag(help: "Also write .devcontainer/, a container with Swift and lab for macOS and Windows.")
   var devcontainer = false
 
@@ -25,8 +25,10 @@ struct StartCommand: ParsableCommand {
       throw UsageError("which week? Type: lab start \(Suites.all[0].week)\n\(weeks)")
     }
     let suite = try Lab.suite(week)
-    for line in try Course.start(suite, in: Lab.currentFolder, language: language) { Screen.say(line) }
-    let course = try Course.containing(Lab.currentFolder)
+    if let language { Language.select(language.rawValue) }
+    let report = try Course.start(suite, in: Lab.currentFolder, language: language)
+    let course = try Lab.openCourse()
+    for line in report { Screen.say(line) }
     try ProgressStore(file: course.database).recordBegun(week: suite.week)
     try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures"))
     try writeDevContainer(in: course)
@@ -40,14 +42,14 @@ struct StartCommand: ParsableCommand {
   }
 
   private func updateWeek() throws {
-    let course = try Course.containing(Lab.currentFolder)
+    let course = try Lab.openCourse()
     let suite = try Lab.suite(in: course, named: week)
     for line in try course.bringUpToDate() { Screen.say(line) }
     try writeDevContainer(in: course)
     let changes = try course.update(suite)
-    if changes.isEmpty { return Screen.say("\(suite.week)/ is what this lab hands out; nothing is new") }
+    if changes.isEmpty { return Screen.say("\(suite.week)/ is up to date; nothing is new") }
     for change in changes { Screen.show(change) }
-    Screen.say("\nYour files are as they were. Take over what you like.")
+    Screen.say("\nYour files are unchanged. Copy any updates that you want.")
   }
 }
 
@@ -57,8 +59,8 @@ extension Screen {
     case .added: say("new      \(change.place)")
     case .changed:
       say("changed  \(change.name): the new one is \(change.place)")
-      for line in change.lines.prefix(20) { say("    " + harmless(line)) }
-      if change.lines.count > 20 { say("    and \(change.lines.count - 20) lines more") }
+      for line in change.lines.prefix(20) { say(verbatim: "    " + harmless(line)) }
+      if change.lines.count > 20 { say("    and \(change.lines.count - 20) more lines") }
     }
   }
 }

@@ -9,12 +9,12 @@ struct StatusCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "status", abstract: "Show points, attempts and time, and what comes next.",
     discussion: """
-      Your time is reckoned from each run to the next; pauses of 30 minutes and more are left out. It stands beside \
-      the time that the course reckons with.
+      Your time is measured between runs, without breaks of 30 minutes or more. It is shown beside the course's \
+      estimate.
       """)
 
   func run() throws {
-    let course = try Course.containing(Lab.currentFolder)
+    let course = try Lab.openCourse()
     let started = Lab.startedSuites(in: course)
     guard !started.isEmpty else {
       throw CourseError.notStarted(week: Suites.all[0].week, folder: course.folder.path)

@@ -18,7 +18,7 @@ struct SubmitCommand: ParsableCommand {
   @Flag(help: "Read the archive back and build it as the grader will.") var check = false
 
   func run() throws {
-    let course = try Course.containing(Lab.currentFolder)
+    let course = try Lab.openCourse()
     if week == nil { try requireOneWeek(in: course) }
     let suite = try Lab.suite(in: course, named: week)
     let folder = course.folder(of: suite)

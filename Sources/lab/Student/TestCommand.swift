@@ -9,25 +9,25 @@ import Sessions
 struct TestCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "test",
-    abstract: "Build your code, break its world in many ways, show what went wrong first.")
+    abstract: "Build your code, run it under injected faults, and show the first failure.")
 
-  @Argument(help: "Stages or scenarios, such as 1A or 1A.elect; all of them if none is named.") var names:
+  @Argument(help: "Stages or scenarios, such as 1A or 1A.elect. By default, all of them.") var names:
     [String] = []
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
   @Option(help: "The first seed, hexadecimal. With --seeds 1, exactly this run.") var seed: String?
-  @Option(help: "How many seeds each scenario runs; fewer where one run takes long, unless you name it.")
+  @Option(help: "How many seeds each scenario runs. Slow scenarios run fewer, unless you name them.")
   var seeds: Int?
   @Option(
     name: .customLong("for"),
     help: ArgumentHelp(
-      "Go on drawing seeds for this long, in a release build: 90s, 10m, 2h.", valueName: "time"))
+      "Keep running new seeds for this long, in a release build: 90s, 10m, 2h.", valueName: "time"))
   var soak: SoakTime?
   @Option(
     help: ArgumentHelp(
-      "How long to look for a smaller run of the first failure; 0s for not at all.", valueName: "time"))
+      "How long to spend shrinking the first failure; 0s skips it.", valueName: "time"))
   var shrinkFor: SoakTime = SoakTime(duration: .seconds(5))
   @Flag(help: "Run again whenever a source file changes.") var watch = false
-  @Flag(help: "Run every stage, also those whose forerunner fails.") var all = false
+  @Flag(help: "Run every stage, even if a prerequisite stage fails.") var all = false
   @Flag(help: "Give each node a process of its own.") var apart = false
   @Flag(help: "Print one JSON document on standard output; all else goes to standard error.") var json = false
   @Option(help: ArgumentHelp("Write a report in JUnit's XML.", valueName: "file")) var junit: String?
@@ -35,15 +35,17 @@ struct TestCommand: ParsableCommand {
   func validate() throws {
     if let seeds, seeds < 1 { throw ValidationError("--seeds takes a number from 1 on, not \(seeds)") }
     if let soak, soak.duration == .zero { throw ValidationError("--for takes a time from 1s on") }
-    if soak != nil && seeds != nil { throw ValidationError("--for goes by time: leave --seeds out") }
+    if soak != nil && seeds != nil {
+      throw ValidationError("--for runs seeds until the time is up: leave --seeds out")
+    }
     if watch && soak != nil { throw ValidationError("--watch and --for do not go together") }
     if watch && (json || junit != nil) {
-      throw ValidationError("--watch is for a person: leave --json and --junit out")
+      throw ValidationError("--watch is interactive: leave --json and --junit out")
     }
   }
 
   func run() throws {
-    let course = try Course.containing(Lab.currentFolder)
+    let course = try Lab.openCourse()
     let suite = try Lab.suite(in: course, named: week ?? weekAmongNames)
     // `lab test week1` is the whole week, stage by stage as ever.
     let names = names.filter { ![suite.week, suite.week + "/"].contains($0.lowercased()) }
@@ -53,7 +55,7 @@ struct TestCommand: ParsableCommand {
     let screen = TestScreen(on: json ? .error : .output)
     Interrupt.beforeEnding {
       screen.progress.erase()
-      Screen.note("\ninterrupted; the records keep the scenarios that had ended")
+      Screen.note("\ninterrupted; the results of finished scenarios are saved")
     }
     var run = TestRun(course: course, suite: suite)
     run.names = names

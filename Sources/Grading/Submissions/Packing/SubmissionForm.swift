@@ -25,7 +25,8 @@ public struct SubmissionForm: Sendable, Equatable {
     /// - Parameter isAnswered: Whether there is an answer already, for the student to look over.
     fileprivate func explanation(_ language: CourseLanguage, isAnswered: Bool) -> String {
       switch (self, language) {
-      case (.hours, .english) where isAnswered: "That is what lab reckons from your runs. Correct it."
+      case (.hours, .english) where isAnswered:
+        "This is an estimate from your test runs. Correct it if it is wrong."
       case (.hours, .korean) where isAnswered: "lab이 실행 기록으로 어림한 시간입니다. 실제와 다르면 고칩니다."
       case (.collaborators, .english): "Whom did you discuss your solution with? \"Nobody\" is an answer."
       case (.tools, .english):

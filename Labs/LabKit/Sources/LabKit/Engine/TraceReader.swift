@@ -84,7 +84,7 @@ public struct TraceReader: Sendable {
     case .weighed: return .weighed(to: try node(&reader), bytes: try reader.integer())
     case .diskWeighed: return .diskWeighed(node: try node(&reader), bytes: try reader.integer())
     case .source: return .source(file: try name(&reader), line: try reader.integer())
-    case .name: throw .malformed(what: "a name in the place of a record", offset: reader.offset)
+    case .name: throw .malformed(what: "a name instead of a record", offset: reader.offset)
     }
   }
 

@@ -104,7 +104,7 @@ final class RemoteNode {
   private func read(_ frame: ArraySlice<UInt8>, into result: inout HandlerResult) throws {
     var reader = WireReader(frame)
     guard try reader.byte() == HostAnswer.result.rawValue else {
-      throw WireError.malformed(what: "an answer that is no result", offset: 0)
+      throw WireError.malformed(what: "a reply that is not a result", offset: 0)
     }
     for _ in 0..<(try reader.count()) {
       let message = EncodedMessage(kind: try reader.text(), bytes: try reader.array())

@@ -67,7 +67,7 @@ enum RecordedRun {
       let (calls, time) = (server.world?.calls ?? 0, (server.world?.now ?? 0) / 1_000)
       print("lab: the run ends here, after \(calls) handlers, at \(time) ms of virtual time")
     } catch {
-      fail("\(file): \(error). Type `lab replay --debug` again: it writes the file anew")
+      fail("\(file): \(error). Run `lab replay --debug` again to rewrite the file")
     }
     exit(0)
   }

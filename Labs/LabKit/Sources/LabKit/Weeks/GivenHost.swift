@@ -5,13 +5,13 @@ extension NodeHost {
   public static func runGiven(_ number: Int, beside program: String) -> Never {
     let given = GivenNodes.beside(program)
     guard given.indices.contains(number - 1) else {
-      fatalError("no node \(number) is given beside \(program)")
+      fatalError("\(program) has no provided node \(number)")
     }
     let hosted = given[number - 1].hosted
     run(
       NodeProgram(
         program, givenNodes: given.count,
-        makeWorld: { _ in fatalError("a given node has no world of its own") },
+        makeWorld: { _ in fatalError("a provided node cannot run a world of its own") },
         makeNode: { id, members in hosted(id, members) }))
   }
 }
