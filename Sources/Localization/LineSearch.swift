@@ -8,6 +8,8 @@ struct LineSearch {
     var text: String
     /// Whether the part still has a phrase in English.
     var hasEnglish: Bool
+    /// Whether one entry explains the part so well that no other way needs to be tried.
+    var isCertain = false
   }
 
   private struct Part: Hashable {
@@ -51,13 +53,14 @@ struct LineSearch {
     if let known = covers[part] { return known }
     let english = text(part.range)
     if let exact = catalog[english], part.allowsWeakEntries || line[part.range].contains(32) {
-      return Cover(score: 4 * part.range.count - 1, text: exact, hasEnglish: false)
+      return Cover(score: 4 * part.range.count - 1, text: exact, hasEnglish: false, isCertain: true)
     }
     var best = Cover(score: 0, text: english, hasEnglish: hasPhrase(in: part.range))
     stepsLeft -= 1
     guard stepsLeft > 0, line[part.range].contains(where: \.isLetter) else { return best }
-    for other in matches(of: part) + trimmed(part) + splits(of: part) where other.score > best.score {
-      best = other
+    for other in matches(of: part) where other.score > best.score { best = other }
+    if !best.isCertain {
+      for other in trimmed(part) + splits(of: part) where other.score > best.score { best = other }
     }
     covers[part] = best
     return best
@@ -81,48 +84,75 @@ struct LineSearch {
       let inner = part.range.lowerBound + first.count..<part.range.upperBound - last.count
       for ranges in placements(of: template.literals.dropFirst().dropLast(), in: inner)
       where !ranges.contains(part.range) {
-        guard ranges.allSatisfy(hasBalancedBrackets) else { continue }
-        let values = ranges.map { cover(Part(range: $0, allowsWeakEntries: true)) }
-        let hasEnglish = values.contains(where: \.hasEnglish)
-        if template.isWeak && (hasEnglish || ranges.contains(where: hasSeparator)) { continue }
-        // A value rarely spans what would otherwise be two messages.
-        let penalty = ranges.count(where: hasSeparator) * 12
-        found.append(
-          Cover(
-            score: values.reduce(4 * template.weight - 1 - penalty) { $0 + $1.score },
-            text: template.filled(with: zip(ranges, values).map { (text($0), $1.text) }),
-            hasEnglish: hasEnglish))
+        if let match = match(template, ranges) { found.append(match) }
       }
     }
     return found
   }
 
+  /// An entry with its values at these places; nil if they cannot be its values.
+  private mutating func match(_ template: Template, _ ranges: [Range<Int>]) -> Cover? {
+    var match = Cover(
+      score: 4 * template.weight - 1, text: "", hasEnglish: false, isCertain: !template.isWeak)
+    var values: [(raw: String, translated: String)] = []
+    for (index, range) in ranges.enumerated() {
+      // In "n{0}", the value is a number.
+      let isName =
+        template.literals[index].split(separator: 32).last?.count == 1
+        && template.literals[index].last?.isLetter == true
+      guard hasBalancedBrackets(range), !(isName && line[range].contains(32)) else { return nil }
+      let isRaw = template.rawValues.contains(index)
+      let value =
+        isRaw
+        ? Cover(score: 0, text: "", hasEnglish: false) : cover(Part(range: range, allowsWeakEntries: true))
+      // A value rarely spans what would otherwise be two messages.
+      let spans = !value.isCertain && hasSeparator(range, isRaw: isRaw)
+      if template.isWeak && (spans || value.hasEnglish) { return nil }
+      match.score += value.score - (spans ? 12 : 0) - (template.isWeak ? value.score / 8 : 0)
+      match.hasEnglish = match.hasEnglish || value.hasEnglish
+      if spans || value.hasEnglish { match.isCertain = false }
+      values.append((text(range), value.text))
+    }
+    match.text = template.filled(with: values)
+    return match
+  }
+
   /// The first few ways in which the inner literals divide a range into values.
   private func placements(of literals: ArraySlice<[UInt8]>, in range: Range<Int>) -> [[Range<Int>]] {
     guard let literal = literals.first else { return [[range]] }
-    var all: [[Range<Int>]] = []
-    var (start, tries) = (range.lowerBound, 0)
-    while tries < 6, all.count < 12, start <= range.upperBound,
-      let found = literal.isEmpty ? range.upperBound : line.index(of: literal, in: start..<range.upperBound)
-    {
-      all += placements(of: literals.dropFirst(), in: found + literal.count..<range.upperBound).map {
-        [range.lowerBound..<found] + $0
-      }
-      (start, tries) = (found + 1, tries + 1)
+    // Between two adjacent values, any word may be the first of the second.
+    let cuts = (range.lowerBound...range.upperBound).lazy.filter { [line] cut in
+      cut + literal.count <= range.upperBound && line.has(literal, at: cut)
+        && (!literal.isEmpty || cut == range.upperBound || !line[cut].isLetterOrDigit)
     }
-    return all
+    return cuts.prefix(10).flatMap { cut in
+      placements(of: literals.dropFirst(), in: cut + literal.count..<range.upperBound).prefix(8)
+        .map { [range.lowerBound..<cut] + $0 }
+    }
   }
 
   private func hasBalancedBrackets(_ range: Range<Int>) -> Bool {
     line[range].count { $0 == UInt8(ascii: "(") } == line[range].count { $0 == UInt8(ascii: ")") }
   }
 
-  private func hasSeparator(_ range: Range<Int>) -> Bool {
-    Self.strongSeparators.contains { line.index(of: $0, in: range) != nil }
-  }
-
-  private static let strongSeparators: [[UInt8]] = [". ", "; ", ": ", " → ", "  ", " · "].map {
-    Array($0.utf8)
+  /// Whether a new message may begin in the range, outside parentheses. A comma before a name only continues a list.
+  private func hasSeparator(_ range: Range<Int>, isRaw: Bool) -> Bool {
+    var depth = 0
+    for index in range.dropLast() {
+      depth += line[index] == UInt8(ascii: "(") ? 1 : line[index] == UInt8(ascii: ")") ? -1 : 0
+      guard depth == 0, line[index + 1] == 32 else { continue }
+      switch Unicode.Scalar(line[index]) {
+      case ".", ";", ":", " ": return true
+      // The last bytes of "→" and "·".
+      case "\u{92}", "\u{B7}":
+        if index > range.lowerBound, line[index - 1] == 0x86 || line[index - 1] == 0xC2 { return true }
+      case ",":
+        let word = line[index + 2..<range.upperBound].prefix { $0.isLetterOrDigit }
+        if !isRaw && (word.allSatisfy(\.isLetter) || word.first?.isLetter == false) { return true }
+      default: break
+      }
+    }
+    return false
   }
 
   // MARK: Punctuation

@@ -8,7 +8,10 @@ struct Template: Sendable {
   let weight: Int
   /// Whether it has so few words that it could match text that is not ours.
   let isWeak: Bool
+  /// The placeholders whose values are not translated.
+  let rawValues: Set<Int>
   private let translation: String
+  private let pairs: BytePairs
 
   init(english: String, translation: String) {
     var literals: [[UInt8]] = []
@@ -19,12 +22,15 @@ struct Template: Sendable {
     }
     self.literals = literals + [Array(rest)]
     self.translation = translation
+    rawValues = Set(literals.indices.filter { translation.utf8.firstRange(of: "{\($0):raw}".utf8) != nil })
+    pairs = BytePairs(self.literals)
     weight = self.literals.reduce(0) { $0 + $1.count }
     isWeak = self.literals.reduce(0) { $0 + $1.split { !$0.isLetter }.count { $0.count > 1 } } < 2
   }
 
   /// Whether the literals occur in the text in order, which any match in a part of it requires.
-  func mayMatch(in text: [UInt8]) -> Bool {
+  func mayMatch(in text: [UInt8], with textPairs: BytePairs) -> Bool {
+    guard pairs.isSubset(of: textPairs) else { return false }
     var start = 0
     for literal in literals {
       guard let found = text.index(of: literal, in: start..<text.count) else { return false }
@@ -46,7 +52,24 @@ struct Template: Sendable {
   }
 }
 
+/// A Bloom filter of the pairs of adjacent bytes in some texts. It rules out most entries without a search.
+struct BytePairs: Sendable {
+  private var bits: SIMD8<UInt64> = .zero
+
+  init(_ texts: [[UInt8]]) {
+    for text in texts {
+      for (first, second) in zip(text, text.dropFirst()) {
+        let bit = (Int(first) * 37 + Int(second)) % 512
+        bits[bit / 64] |= 1 << UInt64(bit % 64)
+      }
+    }
+  }
+
+  func isSubset(of other: BytePairs) -> Bool { bits & other.bits == bits }
+}
+
 extension UInt8 {
+  var isLetterOrDigit: Bool { isLetter || (48...57).contains(self) }
   var isLetter: Bool { (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(self | 0x20) }
 }
 

@@ -31,7 +31,9 @@ package final class Translator: Sendable {
       if let known = cache.withLock({ $0[line] }) { return known }
       let bytes = Array(line.utf8)
       guard bytes.count <= Self.maxLineBytes, bytes.contains(where: \.isLetter) else { return String(line) }
-      var search = LineSearch(bytes, catalog: catalog, templates: templates.filter { $0.mayMatch(in: bytes) })
+      let pairs = BytePairs([bytes])
+      var search = LineSearch(
+        bytes, catalog: catalog, templates: templates.filter { $0.mayMatch(in: bytes, with: pairs) })
       let translation = search.translation()
       cache.withLock { $0[line] = translation }
       return translation

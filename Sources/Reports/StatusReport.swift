@@ -134,6 +134,6 @@ extension StatusReport {
 extension Stage {
   /// Sends a student to the stage that comes next.
   public var invitation: String {
-    "Next: \(id) \(title.localized)\(isBonus ? ", a bonus".localized : ""). Read it with: lab read \(id)   Test it with: lab test \(id)"
+    "Next: \(id) \(title)\(isBonus ? ", a bonus" : ""). Read it with: lab read \(id)   Test it with: lab test \(id)"
   }
 }

@@ -181,7 +181,7 @@ struct LinearizabilityTests {
     let undecided = try check(operations, budget: 50_000)
     #expect(
       undecided
-        == .undecided(reason: "The budget of 50000 steps ran out before key \"hard\" could be judged."))
+        == .undecided(reason: "The budget of 50000 steps ran out before key \"hard\" could be checked."))
     operations.append(call(101, 101, 0, 10, .get("easy"), .ok(.value("?"))))
     guard case .violated(let violation) = try check(operations, budget: 50_000) else {
       Issue.record(); return

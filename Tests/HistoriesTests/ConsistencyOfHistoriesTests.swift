@@ -74,7 +74,7 @@ struct ConsistencyOfHistoriesTests {
     let failed: Call = (1, .put("x", "1"), .failed)
     #expect(
       evidence(try history([failed, get(2, "x", "1")]).check(.causal))?
-        .contains("T1 read x = \"1\", but nobody wrote \"1\"") == true)
+        .contains("T1 read x = \"1\", but no transaction wrote \"1\"") == true)
     let unknown: Call = (1, .put("x", "1"), .unknown)
     #expect(try history([unknown, get(2, "x", "1"), get(3, "x", nil)]).check(.sequential) == .holds)
   }

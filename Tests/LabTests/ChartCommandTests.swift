@@ -51,7 +51,7 @@ struct ChartCommandTests {
     #expect(try LabProcess.run("chart", "2B", in: course).output == said.output)
     // Another hash function, other figures; and a chart is no run.
     #expect(try LabProcess.run("chart", "2B", "--seed", "2", in: course).output != said.output)
-    #expect(try LabProcess.run("status", in: course).output.contains("Last runs") == false)
+    #expect(try LabProcess.run("status", in: course).output.contains("Recent runs") == false)
     // It is the code in the folder that is drawn.
     let uneven = try self.course(replacing: "pointsPerWeight = 256", with: "pointsPerWeight = 1")
     let other = try LabProcess.run("chart", "2B", in: uneven)

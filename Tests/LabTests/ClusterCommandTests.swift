@@ -211,7 +211,7 @@ struct ClusterCommandTests {
     let second = try LabProcess.run(
       "cluster", "up", "week1", "--port", "\(cluster.port + 2)", in: cluster.course)
     #expect(second.status == 64)
-    #expect(second.errors.contains("port \(cluster.port + 2) cannot be had"))
+    #expect(second.errors.contains("cannot listen on port \(cluster.port + 2)"))
     #expect(second.errors.contains("--port"))
   }
 
@@ -237,7 +237,7 @@ struct ClusterCommandTests {
       "chaos", "week1", "--port", "\(port)", "--duration", "9s", "--interval", "3s", "--seed", "5", in: course
     )
     #expect(result.status == 0, "\(result.output)\(result.errors)")
-    #expect(result.output.contains("What the clients saw keeps the promise"))
+    #expect(result.output.contains("The client history passed the check"))
     #expect(result.output.components(separatedBy: "the monkey").count == 3)
   }
 }

@@ -11,10 +11,13 @@ struct KoreanTests {
     "with", "it", "by",
   ]
 
+  /// What nodes send and name is their own: quoted values, and a message's detail after its kind.
+  private static var data: Regex<Substring> { /"[^"]*"|&quot;.*?&quot;|[a-zA-Z] \([^)]*\)?/ }
+
   /// The lines with two English words in a row, one of which only prose has.
   private func english(in text: String) -> [Substring] {
     text.split(separator: "\n").filter { line in
-      let words = line.lowercased().split(separator: " ")
+      let words = line.replacing(Self.data, with: " ").lowercased().split(separator: " ")
       return zip(words, words.dropFirst()).contains { first, second in
         (first + second).utf8.allSatisfy { (97...122).contains($0) }
           && (Self.functionWords.contains(first) || Self.functionWords.contains(second))
@@ -27,12 +30,20 @@ struct KoreanTests {
     let pieces = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "<script")
     let markup = pieces[0].components(separatedBy: "</style>").last ?? ""
     let data = pieces.filter { $0.contains("id=\"picture\"") }.joined()
-    let descriptions = ["\"words\":\"", "\"note\":\"", "\"notes\":[\"", "\"logChange\":\""].flatMap {
-      data.components(separatedBy: $0).dropFirst().map { String($0.prefix { $0 != "\"" }) }
+    func values(of key: String) -> [String] {
+      data.replacingOccurrences(of: "\\\"", with: "&quot;").components(separatedBy: key).dropFirst().map {
+        String($0.prefix { $0 != "\"" })
+      }
     }
+    // The names of messages and timers are code.
+    let labels = Set(values(of: "\"label\":\"")).filter {
+      $0.contains(" ") && $0.allSatisfy(\.isASCII) && $0.count < 30
+    }
+    let descriptions = ["\"words\":\"", "\"note\":\"", "\"notes\":[\"", "\"logChange\":\""].flatMap(
+      values(of:))
     return
       (markup.components(separatedBy: "<").map { String($0.drop { $0 != ">" }.dropFirst()) }
-      + Set(descriptions))
+      + Set(descriptions).map { labels.reduce($0) { $0.replacingOccurrences(of: $1, with: "x") } })
       .joined(separator: "\n")
   }
 

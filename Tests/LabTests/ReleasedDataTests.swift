@@ -40,6 +40,16 @@ struct ReleasedDataTests {
     #expect(try Gradebook(reading: file.path).faults() == [])
   }
 
+  @Test func `Its feedback has the properties' current names, also in Korean`() throws {
+    let folder = try Self.instructorFolder()
+    for (language, expected) in [("en", "One vote per term: "), ("ko", "| 점수 | 만점 | 항목 |")] {
+      let said = try LabProcess.run("gradebook", "--feedback", language, "--language", language, in: folder)
+      #expect(said.status == 0, "\(said.errors)")
+      #expect(
+        try InstalledLab.shell("grep -rlF '\(expected)' \(language)", in: folder).output.contains(".md"))
+    }
+  }
+
   @Test(.tags(.slow), .enabled(if: runsSlowTests))
   func `The course folder opens, and its failure still replays`() throws {
     let folder = try Self.instructorFolder().appendingPathComponent("course")

@@ -64,8 +64,8 @@ struct TestCommandTests {
     #expect(walk.output.contains("event ") && walk.output.contains(": still fails\n"))
     let compared = try LabProcess.run("replay", "--compare", in: course)
     #expect(
-      compared.output.contains("The nearest run that keeps the promise")
-        || compared.output.contains("No fault can be left out of this run"))
+      compared.output.contains("The nearest passing run")
+        || compared.output.contains("There is no passing run to compare with"))
     #expect(try LabProcess.run("replay", "--compare", "--step", in: course).status == 64)
     let debug = try LabProcess.run("replay", "--debug", in: course)
     #expect(debug.status == 1)
@@ -101,7 +101,7 @@ struct TestCommandTests {
     let said = try LabProcess.run("test", "1E.stale", "--seed", "1", "--shrink-for", "1s", in: course)
     #expect(said.output.contains("1E.stale failed: Linearizability"))
     let command = try #require(
-      said.output.firstMatch(of: /judge: +lab (check-history --model kv \S+\.jsonl)\n/))
+      said.output.firstMatch(of: /check: +lab (check-history --model kv \S+\.jsonl)\n/))
     let judged = try LabProcess(command.output.1.split(separator: " ").map(String.init), in: course).wait()
     #expect(judged.status == 1)
     #expect(judged.output.hasSuffix("\tIllegal\n"))
@@ -123,7 +123,7 @@ struct TestCommandTests {
     let said = try LabProcess.run("test", in: try PreparedCourse.copy(.starter))
     #expect(said.status == 1)
     #expect(said.output.contains("not implemented yet: start(from:_:), Sources/Raft/Raft.swift:"))
-    #expect(said.output.contains("1B Log replication: skipped, for 1A comes first"))
+    #expect(said.output.contains("1B Log replication: skipped, because 1A must pass first"))
     #expect(said.output.contains("0 of \(Suites.week1.maxPoints) points"))
   }
 

@@ -23,7 +23,7 @@ struct UsageTests {
       (["read", "xxxx"], "There are: week1, 1A, 1B"), (["read", "9Z", "--week", "week4"], "4A"),
       (["read", "maturty"], "Did you mean: lab read maturity"),
       (["replay", "--at", "3"], "type --debug too"),
-      (["replay", "--debug", "--step"], "one of them at a time"),
+      (["replay", "--debug", "--step"], "use only one of"),
       (["chart", "2Z"], "There is: 2B (your ring"), (["chart", "2B"], "lab start week1"),
       (["chaos", "--duration", "10s"], "must be longer than --interval"),
       (["chaos", "--target-services", ","], "n1,n3"),
@@ -44,7 +44,7 @@ struct UsageTests {
       (["test", "--week", "week7"], "There is: week1"), (["test", "--seed", "xyz"], "hexadecimal"),
       (["test", "--junit", "/no/such/folder/file"], "no folder /no/such/folder"),
       (["replay", "7"], "no failure 7"), (["replay", "1A.elct"], "Did you mean 1A.elect?"),
-      (["hint", "9A"], "It has:"), (["test", "--watch", "--json"], "for a person"),
+      (["hint", "9A"], "It has:"), (["test", "--watch", "--json"], "is interactive"),
       (["chart", "2B"], "lab start week2"), (["chart", "2B", "--seed", "xyz"], "hexadecimal"),
     ])
   func wrongInCourse(arguments: [String], answer: String) throws {
@@ -53,7 +53,7 @@ struct UsageTests {
     #expect(said.status == 64)
     #expect(said.errors.contains(answer), "\(said.errors)")
     #expect(said.output.isEmpty)
-    #expect(try LabProcess.run("status", in: course).output.contains("Last runs") == false)
+    #expect(try LabProcess.run("status", in: course).output.contains("Recent runs") == false)
   }
 
   @Test(

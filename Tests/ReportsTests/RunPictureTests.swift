@@ -36,7 +36,7 @@ struct RunPictureTests {
   func past() throws {
     let picture = try picture()
     let led: Set = [
-      "n1 starts", "n2 starts", "n1: the timer go runs out", "n2 receives ask from n1",
+      "n1 starts", "n2 starts", "n1: timer go fires", "n2 receives ask from n1",
       "n1 receives answer from n2",
     ]
     #expect(words(picture, picture.violation.past) == led)
@@ -50,7 +50,7 @@ struct RunPictureTests {
     let picture = try picture(concerned: [3])
     #expect(
       words(picture, picture.violation.past) == [
-        "n1 starts", "n3 starts", "n1: the timer go runs out", "n3 receives ask from n1",
+        "n1 starts", "n3 starts", "n1: timer go fires", "n3 receives ask from n1",
       ])
   }
 
@@ -64,7 +64,7 @@ struct RunPictureTests {
       if case .status(1, let fields) = record, fields[0] == 1 { last = count }
     }
     let picture = try RunPicture(trace: trace, about: facts(records: last))
-    #expect(picture.events.last?.words == "n1: the timer go runs out")
+    #expect(picture.events.last?.words == "n1: timer go fires")
     #expect(
       picture.events.last?.effects.map(\.words) == ["send ask to n2", "persist term", "send ask to n3"])
   }

@@ -38,8 +38,8 @@ struct RunWalkTests {
   @Test("an event is shown with what it changed, what it asked for and what is missing")
   func event() throws {
     var walk = try walk()
-    let shown = try type("g 1", "/go runs out", in: &walk)
-    #expect(shown.contains("n1: the timer go runs out"))
+    let shown = try type("g 1", "/go fires", in: &walk)
+    #expect(shown.contains("n1: timer go fires"))
     #expect(shown.contains("term      0 → 1"))
     #expect(shown.contains("send ask to n2 → event"))
     #expect(shown.contains("PictureWorld.swift:"))
@@ -49,7 +49,7 @@ struct RunWalkTests {
   @Test("jumps to the violation, to decisive events and to a node's next event")
   func jumps() throws {
     var walk = try walk()
-    #expect(try type("v", in: &walk).contains("✘ HERE IT BROKE: Election safety"))
+    #expect(try type("v", in: &walk).contains("✘ VIOLATED HERE: Election safety"))
     #expect(walk.position == walk.picture.violation.event)
     #expect(try type("D", in: &walk).contains("decisive"))
     #expect(try type("g 1", "3", in: &walk).contains("n3"))
@@ -59,9 +59,11 @@ struct RunWalkTests {
   @Test("a node's state is that of the present event, not of the end")
   func state() throws {
     var walk = try walk()
-    #expect(try type("g 1", "s 1", in: &walk).hasPrefix("n1  follower of term 0 · go in 5 ms · heard nobody"))
+    #expect(
+      try type("g 1", "s 1", in: &walk).hasPrefix("n1  follower of term 0 · go in 5 ms · received no message")
+    )
     #expect(try type("v", "s n1", in: &walk).contains("leader of term 1"))
-    #expect(try type("/go runs out", "g 4", "s 2", in: &walk).contains("ask from n1 is under way"))
+    #expect(try type("/go fires", "g 4", "s 2", in: &walk).contains("ask from n1 is in flight"))
   }
 
   @Test("faults that hold are shown, and the first is found")
@@ -69,9 +71,9 @@ struct RunWalkTests {
     var walk = try walk([(6, .crash(node: 3))])
     #expect(try type("f", in: &walk).contains("n3 crashes"))
     var whole = try self.walk()
-    #expect(try type("f", in: &whole) == "nothing is made to fail in this run")
+    #expect(try type("f", in: &whole) == "this run has no injected fault")
     var cut = try self.walk([(6, .cut(from: 1, to: 3, true))])
-    #expect(try type("v", in: &cut).contains("broken now: cut: n1 → n3"))
+    #expect(try type("v", in: &cut).contains("active fault: cut: n1 → n3"))
   }
 
   @Test("what cannot be found or read is said, and nothing moves")
@@ -86,12 +88,12 @@ struct RunWalkTests {
     }
   }
 
-  @Test("what else may happen is listed by number: messages under way, then timers")
+  @Test("what else may happen is listed by number: messages in flight, then timers")
   func pending() throws {
     var walk = try walk()
-    #expect(try type("g 1", "p", in: &walk).contains("1   n1: the timer go runs out (here: due at 5 ms)"))
+    #expect(try type("g 1", "p", in: &walk).contains("1   n1: timer go fires (here: due at 5 ms)"))
     #expect(walk.pending.map(\.turn) == [.ring(node: 1, timer: "go")])
-    _ = try type("/go runs out", in: &walk)
+    _ = try type("/go fires", in: &walk)
     let message = LinkMessage(from: 1, to: 2, number: 1)
     #expect(walk.pending.first?.turn == .deliver(message))
     #expect(try type("p", in: &walk).contains("ask from n1 reaches n2 (here: at "))
@@ -201,9 +203,9 @@ struct RunWalkTests {
     for field in ["role       follower", "term       0", "vote       none"] { #expect(shown.contains(field)) }
     // n1 does not save its term: the question to n2 is sent once more after a restart.
     var twice = try self.walk([(5, .pause(node: 2)), (6, .crash(node: 1)), (7, .boot(node: 1))])
-    let timer = "go runs out"
+    let timer = "go fires"
     let waiting = try type("g 1", "/\(timer)", "/", "s 2", in: &twice)
-    #expect(waiting.contains("2 × ask from n1 are under way, sent "))
+    #expect(waiting.contains("2 × ask from n1 are in flight, sent "))
   }
 
   // MARK: Handlers

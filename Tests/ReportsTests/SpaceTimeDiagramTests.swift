@@ -70,7 +70,7 @@ struct SpaceTimeDiagramTests {
     let page = try page(String(repeating: "<é", count: 50_000))
     #expect(page.utf8.count < 250_000)
     let label = try #require(try picture(in: page).messages.first?.label)
-    #expect(label.hasPrefix("<é<é") && label.hasSuffix("… (98000 characters more)"))
+    #expect(label.hasPrefix("<é<é") && label.hasSuffix("… (98000 more characters)"))
     #expect(label.count < 2_100)
   }
 

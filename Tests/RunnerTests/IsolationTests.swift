@@ -32,7 +32,7 @@ struct IsolationTests {
   /// That the message shows an event, and what each of two runs did then.
   private func expectParting(_ result: ScenarioResult, _ first: String, _ second: String) {
     let lines = result.message?.split(separator: "\n").map(String.init) ?? []
-    #expect(lines.contains { $0.hasPrefix("They part at ") && $0.contains(" ms, after: n") }, "\(lines)")
+    #expect(lines.contains { $0.hasPrefix("They diverge at ") && $0.contains(" ms, after: n") }, "\(lines)")
     #expect(lines.contains { $0.hasPrefix("  \(first):") }, "\(lines)")
     #expect(lines.contains { $0.hasPrefix("  \(second):") }, "\(lines)")
     #expect(result.failingSeed != nil)
@@ -104,7 +104,7 @@ struct IsolationTests {
       timeout: "150 + count.withLock { $0 += 37; return $0 % 151 }", importing: ["Synchronization"],
       declaring: "let count = Mutex(0)")
     #expect(result.outcome == .nonDeterministic)
-    #expect(result.message?.hasPrefix("The nodes share something") == true)
+    #expect(result.message?.hasPrefix("The nodes share state") == true)
     expectParting(result, "one process", "a process each")
     #expect(uses.map(\.kind) == [.sharedState])
   }
@@ -142,8 +142,8 @@ struct IsolationTests {
     #expect(result.outcome == .passed)
     #expect(result.points == result.scenario.points)
     let remark = try #require(result.remark)
-    #expect(remark.contains("Sort before you go through it"))
-    #expect(remark.contains("They part at "))
+    #expect(remark.contains("Sort it before you iterate"))
+    #expect(remark.contains("They diverge at "))
     #expect(remark.contains("timer election"))
   }
 

@@ -1,5 +1,7 @@
 import Foundation
+import Platform
 import Runner
+import Synchronization
 
 /// The picture behind one of the five mistakes of a stage's handout: a failing run of code that makes it.
 ///
@@ -40,14 +42,31 @@ public struct MistakePicture: Sendable {
     }
   }
 
-  /// Draws a week's pictures as pages in a folder, those that are as they should be left alone.
+  /// Draws a week's pictures as pages in a folder, unless this program has drawn them there in this language.
   public static func draw(_ suite: Suite, into folder: URL) throws {
-    for picture in try suite.stages.flatMap({ try all(of: $0, in: suite) }) {
-      let file = folder.appendingPathComponent(picture.page)
-      let page = Data(try SpaceTimeDiagram.html(picture.trace.picture).utf8)
-      if let present = try? Data(contentsOf: file), present == page { continue }
-      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-      try page.write(to: file, options: .atomic)
+    let files = FileManager.default
+    let stampFile = folder.appendingPathComponent(".\(suite.week)-drawn")
+    let built = try FileStatus(atPath: CurrentProcess.executable.path).modified
+    let drawer = "\(Language.translator?.language ?? "en") \(built)"
+    let stamp = ((try? String(contentsOf: stampFile, encoding: .utf8)) ?? "").split(separator: "\n")
+    if stamp.first == drawer[...],
+      stamp.dropFirst().allSatisfy({ files.fileExists(atPath: "\(folder.path)/\($0)") })
+    {
+      return
     }
+    let pictures = try suite.stages.flatMap { try all(of: $0, in: suite) }
+    guard !pictures.isEmpty else { return }
+    try files.createDirectory(at: folder, withIntermediateDirectories: true)
+    let pages = Mutex<[String: Result<String, any Error>]>([:])
+    DispatchQueue.concurrentPerform(iterations: pictures.count) { index in
+      let page = Result { try SpaceTimeDiagram.html(pictures[index].trace.picture) }
+      pages.withLock { $0[pictures[index].page] = page }
+    }
+    for (name, html) in pages.withLock({ $0 }) {
+      let (file, page) = (folder.appendingPathComponent(name), Data(try html.get().utf8))
+      if (try? Data(contentsOf: file)) != page { try page.write(to: file, options: .atomic) }
+    }
+    try Data(([drawer] + pictures.map(\.page)).joined(separator: "\n").utf8).write(
+      to: stampFile, options: .atomic)
   }
 }

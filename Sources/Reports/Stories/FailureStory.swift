@@ -62,7 +62,8 @@ public struct FailureStory: Sendable {
     let section = facts.section.map { " (\($0))" } ?? ""
     var lines = [
       StoryLine(
-        "\(scenario) failed: \(facts.property.localized)\(section.localized)".shortened(toColumns: columns),
+        "\(scenario) \(outcome.words.localized): \(facts.property.localized)\(section.localized)".shortened(
+          toColumns: columns),
         .red)
     ]
     lines += StoryLine.wrapped(facts.evidence, columns: columns, atMost: 4)

@@ -18,8 +18,9 @@ struct ChaosCommand: ParsableCommand {
   @Option(help: ArgumentHelp("The time between faults.", valueName: "time")) var interval =
     SoakTime(duration: .seconds(10))
   @Option(
-    help: "The fraction of faults that kill a process. The others pause a node, partition the network "
-      + "or slow a node down.")
+    help: ArgumentHelp(
+      "The fraction of faults that kill a process. The others pause a node, partition the network "
+        + "or slow a node down."))
   var killProbability = 0.3
   @Option(help: "The nodes to inject faults into, such as n1,n3. By default, all nodes.") var targetServices:
     String?

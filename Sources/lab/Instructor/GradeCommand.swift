@@ -66,9 +66,9 @@ struct GradeCommand: ParsableCommand {
     help: ArgumentHelp("Import the results that other machines wrote with --results.", valueName: "folder"))
   var merge: String?
   @Flag(
-    help:
+    help: ArgumentHelp(
       "After the week ends, let students see their own failing runs. Later submissions are graded "
-      + "with new seeds.")
+        + "with new seeds."))
   var release = false
   @Option(
     help: ArgumentHelp(
@@ -77,8 +77,9 @@ struct GradeCommand: ParsableCommand {
   var early: String?
   @Flag(help: "Print all results as one JSON document.") var json = false
   @Flag(
-    help: "Run without a sandbox, and mark every result as unsandboxed. Use this only for code that "
-      + "you trust.")
+    help: ArgumentHelp(
+      "Run without a sandbox, and mark every result as unsandboxed. Use this only for code that "
+        + "you trust."))
   var unsandboxed = false
 
   static let ordinarySeeds = 20

@@ -20,8 +20,9 @@ struct GradebookShowCommand: ParsableCommand {
       valueName: "format"))
   var export: String?
   @Option(
-    help: "With --export gradescope or autolab: export only this student, to a single file instead of "
-      + "a folder.")
+    help: ArgumentHelp(
+      "With --export gradescope or autolab: export only this student, to a single file instead of "
+        + "a folder."))
   var student: String?
   @Option(
     help: "With --export moodle: the assignment's downloaded grading worksheet, to fill in.")

@@ -15,8 +15,9 @@ struct VerifyCommand: ParsableCommand {
     false
   @Flag(help: "Run the variants (alternative correct designs). Each must pass.") var variants = false
   @Flag(
-    help: "Check that a seed gives the same trace in one process, with one process per node, and "
-      + "without fused multiply-add (FMA). Uses 1,000 runs unless you set --runs.") var determinism =
+    help: ArgumentHelp(
+      "Check that a seed gives the same trace in one process, with one process per node, and "
+        + "without fused multiply-add (FMA). Uses 1,000 runs unless you set --runs.")) var determinism =
     false
   @Flag(help: "Shrink a failing run of each mutant and print the sizes before and after.") var shrinking =
     false
@@ -31,8 +32,9 @@ struct VerifyCommand: ParsableCommand {
   @Flag(help: "Print each bound next to the worst value measured for the solution and the variants.")
   var margins = false
   @Flag(
-    help: "Run the solution (or, with --variants, the variants) on 10,000 seeds per scenario, unless "
-      + "you set --seeds.")
+    help: ArgumentHelp(
+      "Run the solution (or, with --variants, the variants) on 10,000 seeds per scenario, unless "
+        + "you set --seeds."))
   var soak = false
   @Option(help: "The number of runs per mutant, each with a different base seed.") var runs = 1
   @Option(help: "The number of seeds per scenario. Slow scenarios run fewer.") var seeds: Int?

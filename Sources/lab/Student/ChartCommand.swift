@@ -18,6 +18,8 @@ struct ChartCommand: ParsableCommand {
   @Option(help: "Another hash function, or other choices: a hexadecimal number.") var seed = "1"
 
   func run() throws {
+    // The list of charts needs no course folder, but uses its language.
+    _ = try? Lab.openCourse()
     guard let typed = stage else { return Self.list() }
     let (suite, stage, plan) = try Self.chart(typed)
     guard let seed = try Lab.parse(seed: seed) else { return }

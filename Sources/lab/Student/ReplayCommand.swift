@@ -12,9 +12,9 @@ struct ReplayCommand: ParsableCommand {
     abstract: "Run a recorded failure again with your current code, and show what happens.")
 
   @Argument(
-    help:
+    help: ArgumentHelp(
       "The failure's number, or a scenario for its latest failure. By default, the first failure "
-      + "of the latest run.")
+        + "of the latest run."))
   var failure: String?
   @Flag(help: "Replay the original run instead of the shrunk one.") var whole = false
   @Flag(help: "Step through the run, event by event; ? lists the keys.") var step = false
