@@ -8,6 +8,7 @@ enum KoreanParticle {
 
   /// The text with the right form of the particle that it begins with, if it has one.
   static func resolved(_ text: Substring, after word: String) -> String {
+    if text.first == "\"" { return "\"" + resolved(text.dropFirst(), after: word) }
     guard let form = forms.first(where: { text.hasPrefix($0.written) }),
       let last = word.unicodeScalars.last(where: { $0.properties.isAlphabetic || ("0"..."9").contains($0) })
     else { return String(text) }

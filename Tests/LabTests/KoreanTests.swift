@@ -29,7 +29,9 @@ struct KoreanTests {
   private func shown(inPage file: URL) throws -> String {
     let pieces = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "<script")
     let markup = pieces[0].components(separatedBy: "</style>").last ?? ""
-    let data = pieces.filter { $0.contains("id=\"picture\"") }.joined()
+    // The script shows nothing of `facts`, which is in the markup already.
+    let parts = pieces.filter { $0.contains("id=\"picture\"") }.joined().components(separatedBy: "\"facts\":")
+    let data = parts[0] + (parts.last?.components(separatedBy: "\"faults\":").last ?? "")
     func values(of key: String) -> [String] {
       data.replacingOccurrences(of: "\\\"", with: "&quot;").components(separatedBy: key).dropFirst().map {
         String($0.prefix { $0 != "\"" })

@@ -22,7 +22,7 @@ struct UsageTests {
       (["test", "--for", "10"], "90s, 10m"),
       (["read", "xxxx"], "There are: week1, 1A, 1B"), (["read", "9Z", "--week", "week4"], "4A"),
       (["read", "maturty"], "Did you mean: lab read maturity"),
-      (["replay", "--at", "3"], "type --debug too"),
+      (["replay", "--at", "3"], "--at needs --debug"),
       (["replay", "--debug", "--step"], "use only one of"),
       (["chart", "2Z"], "There is: 2B (your ring"), (["chart", "2B"], "lab start week1"),
       (["chaos", "--duration", "10s"], "must be longer than --interval"),

@@ -164,7 +164,7 @@ struct FailureStoryTests {
     let text = story.lines(columns: 90).map(\.text).joined(separator: "\n")
     #expect(text.contains("\(events) events on"), "\(text)")
     #expect(text.contains(words), "\(text)")
-    #expect(text.contains("shrunk") == (events < 11), "\(text)")
+    #expect(text.contains("shrunk from") == (events < 11), "\(text)")
   }
 
   @Test("no screen is longer or wider than it may be", arguments: [40, 80, 110])

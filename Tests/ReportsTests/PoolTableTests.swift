@@ -29,16 +29,16 @@ struct PoolTableTests {
     tally.note("time", 77)
     #expect(
       lines(tally) == [
-        "      over 100 seeds together  yours  band 1  band 2",
-        "      answers                     30  ≥ 10 ✔  ≥ 20 ✔",
-        "      median, ms                  77          ≤ 50 ✘",
-        "      points                       1     1 ✔     2 ✘",
+        "      over all 100 seeds  yours  band 1  band 2",
+        "      answers                30  ≥ 10 ✔  ≥ 20 ✔",
+        "      median, ms             77          ≤ 50 ✘",
+        "      points                  1     1 ✔     2 ✘",
       ])
   }
 
   @Test("what could not be measured is told")
   func nothing() {
-    #expect(lines(Tally())?[2] == "      median, ms                none          ≤ 50 ✘")
+    #expect(lines(Tally())?[2] == "      median, ms           none          ≤ 50 ✘")
     #expect(lines(nil) == nil)
   }
 }

@@ -19,7 +19,7 @@ struct MessageLedger {
     var lines = [
       StoryLine(
         picture.facts.kind == .endless
-          ? "The first \(messages.count) messages, up to where the loop begins:"
+          ? "The first \(messages.count) messages:"
           : "All \(messages.count) messages until then:", .bold)
     ]
     lines += row("by name", kinds)
