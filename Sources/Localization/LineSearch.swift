@@ -104,7 +104,8 @@ struct LineSearch {
       let isRaw = template.rawValues.contains(index)
       let value =
         isRaw
-        ? Cover(score: 0, text: "", hasEnglish: false) : cover(Part(range: range, allowsWeakEntries: true))
+        ? Cover(score: 4 * detailLength(in: range), text: "", hasEnglish: false)
+        : cover(Part(range: range, allowsWeakEntries: true))
       // A value rarely spans what would otherwise be two messages.
       let spans = !value.isCertain && hasSeparator(range, isRaw: isRaw)
       if template.isWeak && (spans || value.hasEnglish) { return nil }
@@ -129,6 +130,11 @@ struct LineSearch {
       placements(of: literals.dropFirst(), in: cut + literal.count..<range.upperBound).prefix(8)
         .map { [range.lowerBound..<cut] + $0 }
     }
+  }
+
+  /// The length of a message's detail in parentheses. It counts as covered, so that no entry competes for the words in it.
+  private func detailLength(in range: Range<Int>) -> Int {
+    line[range].last == UInt8(ascii: ")") ? line[range].drop { $0 != UInt8(ascii: "(") }.count : 0
   }
 
   private func hasBalancedBrackets(_ range: Range<Int>) -> Bool {

@@ -15,6 +15,12 @@ struct TranslatorTests {
         msgid "It lost \"{0}\"."
         msgstr "\"{0:raw}\"을(를) 잃었습니다."
 
+        msgid "send {0} to n{1}"
+        msgstr "n{1}에 {0:raw} 전송"
+
+        msgid "{0} to {1}"
+        msgstr "{0}~{1}"
+
         msgid "leader"
         msgstr "리더"
 
@@ -25,6 +31,7 @@ struct TranslatorTests {
   @Test(arguments: [
     ("n1 voted for n3.", "n1이 n3으로 투표했습니다."), ("n2 voted for leader.", "n2가 리더로 투표했습니다."),
     ("  n2 voted for n1. It lost \"leader\".", "  n2가 n1로 투표했습니다. \"leader\"를 잃었습니다."),
+    ("send ask (term 1, term 2, leader) to n2, leader", "n2에 ask (term 1, term 2, leader) 전송, 리더"),
     ("leader, term 3\nterm 4", "리더, 텀 3\n텀 4"),
     ("term limits are not ours", "term limits are not ours"), ("리더 (leader, term 1)", "리더 (leader, term 1)"),
   ])
