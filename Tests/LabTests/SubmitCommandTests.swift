@@ -18,12 +18,12 @@ struct SubmitCommandTests {
     let folder = try startedCourse("--language", "ko")
     let first = try LabProcess.run("submit", in: folder)
     #expect(first.status == 64)
-    #expect(first.errors.contains("Fill in week1/SUBMISSION.md"))
+    #expect(first.errors.contains("week1/SUBMISSION.md 파일을 작성"))
     let form = folder.appendingPathComponent("week1/SUBMISSION.md")
     #expect(try String(contentsOf: form, encoding: .utf8).contains("## 함께한 사람"))
     let second = try LabProcess.run("submit", in: folder)
     #expect(second.status == 64)
-    #expect(second.errors.contains("no answer below \"함께한 사람\", \"사용한 도구\""), "\(second.errors)")
+    #expect(second.errors.contains("SUBMISSION.md의 \"함께한 사람\", \"사용한 도구\""), "\(second.errors)")
     #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted() == [".lab", "week1"])
   }
 
@@ -67,7 +67,7 @@ struct SubmitCommandTests {
       to: week.appendingPathComponent("Sources/Raft/main.swift"), atomically: true, encoding: .utf8)
     let said = try LabProcess.run("submit", in: folder)
     #expect(said.status == 64)
-    #expect(said.errors.contains("Sources/Raft/main.swift:2: top-level code"), "\(said.errors)")
+    #expect(said.errors.contains("Sources/Raft/main.swift:2: a main.swift file is"), "\(said.errors)")
   }
 
   @Test(

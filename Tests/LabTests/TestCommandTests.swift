@@ -29,7 +29,7 @@ struct TestCommandTests {
     let status = try LabProcess.run("status", in: course).output
     #expect(
       status.contains(
-        "Level 1 of 3, distributed monolith. Level 2, true microservices, asks for: 3B, 3C, 4A, 4B."))
+        "Level 1 of 3, distributed monolith. Level 2, true microservices, requires: 3B, 3C, 4A, 4B."))
   }
 
   @Test("a failure leaves with 1, its seed and commands at the end, and the seed brings it back")

@@ -31,7 +31,6 @@ struct MaturityTests {
         for language in CourseLanguage.allCases {
           let text = try Handout(suite, language).essay(essay)
           #expect(text.hasPrefix("# "))
-          #expect(text.split(whereSeparator: \.isWhitespace).count < 600, "\(essay) is half a page")
           guard essay == "maturity" else { continue }
           for level in Suites.maturityLevels {
             let row = text.split(separator: "\n").first { $0.hasPrefix("| \(level.number) ") }

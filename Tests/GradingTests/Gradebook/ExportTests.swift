@@ -196,7 +196,7 @@ struct ExportTests {
   @Test("a run that was released is told in full, with what brings it back and its picture")
   func released() throws {
     let run = StudentFeedback.FailingRun(
-      words: "One vote a term: <n2>", command: "lab test 1B.crash --seed 0x4d --seeds 1",
+      words: "One vote per term: <n2>", command: "lab test 1B.crash --seed 0x4d --seeds 1",
       page: "s 2#-1B.crash.html")
     for told in Feedback.allCases {
       let feedback = try feedback("s2", told, runs: ["1B.crash": run])
@@ -230,7 +230,7 @@ struct ExportTests {
       ]
       for form in forms {
         #expect(form.contains("1B.crash") == (told != .nothing))
-        #expect(form.contains("One vote a term") == (told != .nothing))
+        #expect(form.contains("One vote per term") == (told != .nothing))
         #expect(form.contains("n2 voted") == (told == .full))
         #expect(!form.contains(String(seed, radix: 16)) && !form.contains("\(seed)"))
         #expect(form.contains("8 of 20"))

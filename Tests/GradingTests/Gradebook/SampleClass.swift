@@ -7,7 +7,7 @@ enum SampleClass {
   static let weeks = [
     CourseWeek(
       week: "week1", title: "Raft", maxPoints: 20,
-      rules: ["One vote a term": "A node votes for one candidate a term."]),
+      rules: ["One vote per term": "A node votes for one candidate a term."]),
     CourseWeek(week: "week2", title: "Store", maxPoints: 100),
   ]
   static let students = [
