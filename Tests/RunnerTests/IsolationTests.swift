@@ -105,7 +105,7 @@ struct IsolationTests {
       declaring: "let count = Mutex(0)")
     #expect(result.outcome == .nonDeterministic)
     #expect(result.message?.hasPrefix("The nodes share state") == true)
-    expectParting(result, "one process", "a process each")
+    expectParting(result, "one process", "process per node")
     #expect(uses.map(\.kind) == [.sharedState])
   }
 
@@ -128,7 +128,7 @@ struct IsolationTests {
       in: "Raft+Election.swift")
     let (result, uses) = try verdict(of: student)
     #expect(result.outcome == .nonDeterministic)
-    expectParting(result, "one process", "a process each")
+    expectParting(result, "one process", "process per node")
     #expect(uses.isEmpty)
   }
 
