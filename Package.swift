@@ -168,7 +168,7 @@ let package = Package(
       exclude: ["Screens"], swiftSettings: unoptimised),
     .testTarget(
       name: "RunnerTests",
-      dependencies: ["Checkers", "Runner", "Weeks", "LabKit"],
+      dependencies: ["Checkers", "Reports", "Runner", "Sessions", "Weeks", "LabKit"], exclude: ["Cases"],
       swiftSettings: unoptimised),
   ],
   swiftLanguageModes: [.v6]

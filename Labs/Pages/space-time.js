@@ -108,7 +108,7 @@ function summary(event, isShort) {
 }
 const headlines = events.map(headline), summaries = events.map(event => summary(event, false));
 const haystacks = events.map(event => [event.words, event.label || "", event.kind,
-  ...event.effects.map(effect => effect.words)].join(" ").toLowerCase());
+  ...event.effects.map(effect => effect.words), ...event.prints ?? []].join(" ").toLowerCase());
 
 // ---- What is shown
 
@@ -869,6 +869,7 @@ function wayOf(message) {
   if (message.isDelayed) parts.push(t("delayed"));
   return parts.join("; ");
 }
+const contents = nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames });
 function describe(event) {
   const parts = [];
   parts.push(element("h2", milliseconds(event.timeMicroseconds) + " · " + event.words));
@@ -882,7 +883,12 @@ function describe(event) {
     note.className = "missing";
     parts.push(note);
   }
-  if (event.message != null) parts.push(element("p", t("Message: {0}.", wayOf(messages[event.message]))));
+  parts.push(...contents.logs(event));
+  if (event.message != null) {
+    const message = messages[event.message];
+    parts.push(element("p", t("Message: {0}.", wayOf(message))));
+    if (message.contents && !event.words.includes(message.contents)) parts.push(element("pre", message.contents));
+  }
   const operation = operationOf.get(event.id);
   if (operation) {
     const values = [operation.client, operation.words, operation.result ?? t("no reply")];
@@ -894,6 +900,8 @@ function describe(event) {
     const list = element("ol");
     for (const effect of event.effects) {
       const item = element("li", effect.words);
+      const callers = (effect.callers ?? []).slice(0, 4).map(caller => caller.split("/").pop());
+      if (callers.length) item.append(" ", Object.assign(element("span", callers.join(" ← ")), { className: "hint" }));
       if (effect.note) {
         const note = element("span", "⚠ " + effect.note);
         note.className = "missing";
@@ -915,6 +923,7 @@ function describe(event) {
       }
       parts.push(table);
     } else parts.push(element("p", t("The state that the node reports did not change.")));
+    parts.push(...contents.handler(event));
   }
   const links = element("p");
   const before = previousOnNode[event.id], sender = event.message == null ? null : messages[event.message].sentEvent;
@@ -925,10 +934,11 @@ function describe(event) {
     for (const id of message.arrivals) links.append(jumpButton(id, "↘ " + t("{0} arrives at n{1}", message.label, message.to)), " ");
   }
   if (links.childNodes.length) parts.push(element("h3", t("Go to")), links);
-  return parts;
+  return [...parts, ...contents.history(event), ...contents.state(event)];
 }
 function describeMessage(message) {
-  return [element("h2", t("{0} from n{1} to n{2}", message.label, message.from, message.to)), element("p", wayOf(message) + ".")];
+  return [element("h2", t("{0} from n{1} to n{2}", message.label, message.from, message.to)), element("p", wayOf(message) + "."),
+    ...(message.contents ? [element("pre", message.contents)] : [])];
 }
 function showDetails() {
   const details = find("details");
@@ -1193,6 +1203,7 @@ function buildRows(count) {
       note.className = "missing";
       what.append(note);
     }
+    if (event.prints) what.append(element("pre", event.prints.join("\n")));
     const row = element("tr", "", element("td", "", time), element("td", "n" + event.node), what, did,
       element("td", changed.join("; ")));
     if (event.id === violation.event) row.className = "violation";

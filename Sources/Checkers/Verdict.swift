@@ -42,11 +42,13 @@ public struct Violation: Error, Sendable, Equatable {
   public var witnesses: [Witness]
   /// The part of a history that no order can explain, where a history was judged.
   public var contradiction: Contradiction?
+  /// The rule that was broken, if the checker knows a more specific one than the property's.
+  public var rule: String?
 
   /// - Parameter kind: by the property's name if nil: "No progress: …" is one of progress, all others of safety.
   public init(
     property: String, section: String, evidence: String, nodes: [Int] = [], witnesses: [Witness] = [],
-    kind: Kind? = nil, contradiction: Contradiction? = nil
+    kind: Kind? = nil, contradiction: Contradiction? = nil, rule: String? = nil
   ) {
     self.kind = kind ?? (property.hasPrefix("No progress") ? .progress : .safety)
     self.property = property
@@ -55,6 +57,7 @@ public struct Violation: Error, Sendable, Equatable {
     self.nodes = nodes
     self.witnesses = witnesses
     self.contradiction = contradiction
+    self.rule = rule
   }
 }
 

@@ -186,9 +186,9 @@ public struct Markdown {
       return word.pieces.isEmpty ? words : words + [word]
     }
 
-    /// A link as its text and the file, which is named as seen from the course folder.
+    /// A link as its text and the file, which is named as seen from the course folder, or as it stands after `./`.
     private static func withPlainLinks(_ text: String) -> String {
-      text.replacing(/\[([^\]]+)\]\((?:\.\.\/)*([^)]+)\)/) { "\($0.output.1): `\($0.output.2)`" }
+      text.replacing(/\[([^\]]+)\]\((?:\.\/|(?:\.\.\/)*)([^)]+)\)/) { "\($0.output.1): `\($0.output.2)`" }
     }
 
     /// A mark opens if text follows at once, and the mark comes again.

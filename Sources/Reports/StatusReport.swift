@@ -17,44 +17,52 @@ public struct StatusReport: Sendable {
 
   public struct StageStatus: Sendable {
     public let stage: Stage
-    /// The most that any single run gave.
+    /// The sum of its scenarios' latest verdicts.
     public let points: Int
     public let attempts: Int
-    /// None if the stage was never run.
+    /// What its scenarios' verdicts come to; nil if none has one.
     public let latest: Outcome?
+    /// Whether a verdict is about other sources than the current ones.
+    public let isOutdated: Bool
     public let spentMilliseconds: Int
   }
 
   public let weeks: [Week]
   public let recent: [RunSummary]
-  /// The level that is reached over all weeks, in words; nil if nobody asked.
+  /// The level that is reached over all weeks, in words; nil until a week is started that the second level needs.
   public let level: String?
 
   /// Reads the records of some weeks.
   ///
-  /// - Parameter levels: what is made of all weeks of `course` together, if it is to be told.
+  /// - Parameters:
+  ///   - levels: what is made of all these weeks together, if it is to be told.
+  ///   - sourceDigests: those of the current sources, by week.
   public init(
     _ store: ProgressStore, suites: [Suite], recentRuns: Int = 5, levels: [MaturityLevel] = [],
-    of course: [Suite] = []
+    sourceDigests: [String: String] = [:]
   ) throws {
     weeks = try suites.map { suite in
       let progress = try store.progress(week: suite.week)
+      let histories = Dictionary(grouping: try store.scenarioHistories(week: suite.week), by: \.scenario)
       let spent = try store.workingMilliseconds(
         week: suite.week, stages: suite.stages.map { ($0.id, $0.maxPoints) })
       return Week(
         suite: suite,
         stages: suite.stages.map { stage in
           let seen = progress.stages.first { $0.stage == stage.id }
+          let verdicts = stage.scenarios.compactMap { ScenarioStatus($0, histories: histories[$0.id] ?? []) }
           return StageStatus(
-            stage: stage, points: min(seen?.bestPoints ?? 0, stage.maxPoints), attempts: seen?.attempts ?? 0,
-            latest: seen.flatMap { Outcome(rawValue: $0.latestOutcome) },
+            stage: stage, points: verdicts.reduce(0) { $0 + $1.points }, attempts: seen?.attempts ?? 0,
+            latest: verdicts.isEmpty ? nil : Outcome.combined(verdicts.map(\.outcome)),
+            isOutdated: verdicts.contains { $0.sourceDigest != sourceDigests[suite.week] ?? $0.sourceDigest },
             spentMilliseconds: spent[stage.id] ?? 0)
         })
     }
     recent = try store.recentRuns(limit: recentRuns)
-    let stages = try course.flatMap { try store.progress(week: $0.week).stages }
-    level = MaturityLevel.reached(levels) { stage in
-      stages.first { $0.stage == stage.id }?.bestPoints ?? 0
+    let stages = weeks.flatMap(\.stages)
+    let needed = Set(levels.first { !$0.stages.isEmpty }?.stages.map(\.id) ?? [])
+    level = MaturityLevel.reached(stages.contains { needed.contains($0.stage.id) } ? levels : []) { stage in
+      stages.first { $0.stage.id == stage.id }?.points ?? 0
     }.map { level, next, missing in
       "Level \(level.number) of \(levels.count), \(level.title)."
         + (next.map {
@@ -82,6 +90,10 @@ extension StatusReport {
       let width = week.stages.map(\.stage.title.localized.displayColumns).max() ?? 0
       lines += week.stages.map { Self.line($0, titleColumns: width) }
     }
+    if weeks.contains(where: { $0.stages.contains(where: \.isOutdated) }) {
+      lines.append(
+        Screen.paint("  * Your code or lab has changed since then. lab test runs it again.", .grey))
+    }
     if weeks.contains(where: { $0.stages.contains { $0.spentMilliseconds > 0 } }) {
       lines.append(
         Screen.paint("  Time is measured between runs, without breaks of 30 minutes or more.", .grey))
@@ -104,15 +116,15 @@ extension StatusReport {
       }
     let state =
       switch status.latest {
-      case nil: "not started"
+      case nil: status.attempts == 0 ? "not started" : "too few seeds"
       case .passed: isDone ? "passed" : "partly passed"
-      case let outcome?: isDone ? "now \(outcome.words)" : outcome.words
+      case let outcome?: outcome.words
       }
     let attempts = status.attempts == 0 ? "" : status.attempts == 1 ? "1 run" : "\(status.attempts) runs"
     let spent = status.spentMilliseconds == 0 ? "–" : duration(status.spentMilliseconds)
     return
       "  \(mark) \(Screen.pad(status.stage.id, 3)) \(Screen.pad(status.stage.title, titleColumns)) "
-      + "\(Screen.pad("\(status.points)/\(status.stage.maxPoints)", 6)) \(Screen.pad(state, 16)) "
+      + "\(Screen.pad("\(status.points)/\(status.stage.maxPoints)", 6)) \(Screen.pad(state.localized + (status.isOutdated ? " *" : ""), 17)) "
       + "\(Screen.pad(attempts, 9)) \("\(spent) of about \(status.stage.hours) h".localized)"
   }
 

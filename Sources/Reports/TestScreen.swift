@@ -6,6 +6,8 @@ public struct TestScreen: Sendable {
   /// Where the lines go: standard error when standard output is kept for a document.
   public let stream: Screen.Stream
   public let progress = ProgressLine()
+  /// The week's folder as seen from the current one, with a final slash; empty inside it.
+  public var weekFolder = ""
 
   public init(on stream: Screen.Stream = .output) { self.stream = stream }
 
@@ -71,10 +73,35 @@ public struct TestScreen: Sendable {
     return before + "\(title) " + paint(end, .grey)
   }
 
-  /// The end: every failure once more, the first with its evidence and what to do about it; then points and next step.
-  public func finish(_ report: RunReport, next: String) {
-    let others = report.failures.dropFirst()
-    if !others.isEmpty { say("\n" + paint("Other failures", .bold)) }
+  /// Says how to see the prints of a run that passed, if it had any.
+  public func pointOutPrints(of report: RunReport) {
+    let results = report.stages.flatMap(\.result.scenarios)
+    guard report.outcome == .passed, let scenario = results.first(where: \.hasPrinted)?.scenario else {
+      return
+    }
+    say(
+      "\n"
+        + paint(
+          "A passing run hides what your code prints. To see it: lab test \(scenario.id) --prints", .grey))
+  }
+
+  /// The end: the failures once more, then the points and the next step.
+  ///
+  /// - Parameter explained: The failure whose screen was shown during the run. A terminal gets it again if it may have scrolled away.
+  public func finish(_ report: RunReport, explained: FailureStory? = nil, next: String) {
+    let first = report.failures.first
+    let last = report.stages.flatMap(\.scenarios).last { $0.result.outcome != .skipped }
+    var story = first.map { FailureStory($0.result) }
+    story?.failure = first?.failure
+    story?.weekFolder = weekFolder
+    let isInSight = explained?.scenario == last?.result.scenario.id
+    if let explained, explained.scenario == story?.scenario {
+      story = Screen.isTerminal(stream) && !isInSight ? explained : nil
+    }
+    let others = report.failures.dropFirst(story == nil && !isInSight ? 0 : 1)
+    if !others.isEmpty {
+      say("\n" + paint(others.count == report.failures.count ? "Failures" : "Other failures", .bold))
+    }
     for failure in others {
       let result = failure.result
       let what =
@@ -84,40 +111,36 @@ public struct TestScreen: Sendable {
         "  \(Screen.pad(result.scenario.id, 14)) \(Screen.pad(what.shortened(toColumns: 44), 44)) \(look)"
           .trimmedAtEnd)
     }
-    if let first = report.failures.first { explain(first, report) }
+    if let story { show(story) }
     let colour: Screen.Colour = report.outcome == .passed ? .green : .red
     let points = paint(report.pointsInWords, colour)
     say("\n\(points) in \(Screen.seconds(report.wallMilliseconds)), seed \(Screen.seed(report.seed))")
     say(next)
   }
 
-  private func explain(_ failure: ScenarioReport, _ report: RunReport) {
-    let result = failure.result
-    let message = report.shrunk?.result.message ?? report.explanation ?? result.message ?? ""
-    var story = FailureStory(scenario: result.scenario.id, outcome: result.outcome, message: message)
-    story.picture = report.picture
-    story.parting = result.parting
-    story.share = report.failingShare
-    story.sizes = report.shrunk.map { ($0.before, $0.after) }
-    story.nodeCount = result.nodeCount
-    story.again = failure.commandAgain
-    story.failure = failure.failure
-    story.pictureFile = report.pictureFile
-    story.historyFile = report.historyFile
-    say("")
-    let columns = Screen.storyColumns(on: stream)
+  /// A failure's screen.
+  public func show(_ story: FailureStory) {
+    show([StoryLine()] + story.lines(columns: Screen.storyColumns(on: stream)))
+  }
+
+  /// Lines that are ready to be read.
+  public func show(_ lines: [StoryLine]) {
     progress.erase()
-    Screen.say(story.lines(columns: columns), on: stream)
+    Screen.say(lines, on: stream)
   }
 
   /// The compiler's errors.
   public func show(buildErrors errors: [String]) {
     say(paint("did not build", .red))
-    for error in errors { Screen.say(verbatim: Screen.harmless(error), on: stream) }
+    for error in errors {
+      Screen.say(verbatim: Screen.harmless(error).locatingSources(in: weekFolder), on: stream)
+    }
   }
 
   /// Something noticed that costs no points.
-  public func warn(_ text: String) { say(paint("!", .yellow) + " " + Screen.harmless(text).localized) }
+  public func warn(_ text: String) {
+    say(paint("!", .yellow) + " " + Screen.harmless(text).localized.locatingSources(in: weekFolder))
+  }
 
   public func say(_ line: String) {
     progress.erase()

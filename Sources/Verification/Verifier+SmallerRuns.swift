@@ -50,5 +50,6 @@ extension Alterations {
     }
     if stream.chance(partsPerMillion: 500_000) { extraordinary = [] }
     judgesEarly = stream.chance(partsPerMillion: 200_000)
+    skipsFinalWork = stream.chance(partsPerMillion: 500_000)
   }
 }

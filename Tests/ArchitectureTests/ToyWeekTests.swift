@@ -89,7 +89,9 @@ struct ToyWeekTests {
 
     let failing = try TestRun(course: course, suite: suite).perform(on: TestScreen())
     #expect(failing.outcome == .failed, "\(failing.buildErrors)")
-    let picture = try #require(failing.picture)
+    let first = try #require(failing.failures.first)
+    let file = ".lab/failures/\(first.failure ?? 0)-\(first.result.scenario.id).json"
+    let picture = try FailureTrace(json: Data(contentsOf: course.folder.appendingPathComponent(file))).picture
     #expect(picture.facts.rule == "A node's count survives a crash.")
     #expect(picture.events.flatMap(\.changes).map(\.field).contains("bootCount"))
 

@@ -60,9 +60,10 @@ struct TranslationTests {
 
   @Test func `Every text of the failure page has a Korean translation`() throws {
     let catalog = try catalog(in: "Labs")
-    let script = try SourceFile.text(of: "Labs/Pages/space-time.js").matches(of: /\bt\("([^"]+)"/).map {
-      String($0.1)
-    }
+    let script = try ["space-time", "node-contents"].map { try SourceFile.text(of: "Labs/Pages/\($0).js") }
+      .joined().matches(of: /\bt\("([^"]+)"/).map {
+        String($0.1)
+      }
     #expect(script.count > 30)
     #expect(script.filter { catalog[$0] == nil } == [])
   }

@@ -19,6 +19,13 @@ struct VerifyCommandTests {
     #expect(said.output.hasSuffix("2 of 2 passed, in 6 runs\n"))
   }
 
+  @Test("the screens of mutants are checked for the event in which the patched code ran")
+  func screens() throws {
+    let said = try verify("week1 --screens --only commits-earlier-term --seed 1")
+    #expect(
+      said.output.contains("the screen shows the cause for 1 of 1 mutants"), "\(said.output)\(said.errors)")
+  }
+
   @Test(
     "a choice that would be passed over, or that leaves nothing to run, is refused",
     arguments: [

@@ -145,6 +145,7 @@ struct IsolationTests {
     #expect(remark.contains("Sort it before you iterate"))
     #expect(remark.contains("They diverge at "))
     #expect(remark.contains("timer election"))
+    #expect(remark.contains(/comes from Sources\/Raft\/Raft\+Election\.swift:\d+/), "\(remark)")
   }
 
   @Test("a program that remembers earlier runs is non-deterministic")

@@ -54,10 +54,10 @@ struct StudentProgramTests {
     #expect(result.points == 0)
   }
 
-  @Test("a flood on standard output is exhausted")
+  @Test("a flood on standard error is exhausted")
   func flood() throws {
     let result = try verdict(
-      heartbeat: "for _ in 0..<400_000 { print(\"passed passed passed passed passed passed passed passed\") }"
+      heartbeat: "for _ in 0..<400 { write(2, String(repeating: \"x\", count: 60_000), 60_000) }"
     )
     #expect(result.outcome == .exhausted)
     #expect(result.message?.hasPrefix("output") == true)

@@ -80,11 +80,12 @@ struct NodeWorker: ~Copyable {
   private func makeProcess() throws -> HostedProcess {
     let plan = cluster.plan
     guard plan.kind(of: node.number) != ClusterPlan.member else {
-      return try HostedProcess(program: plan.program)
+      return try HostedProcess(program: plan.program, scrutiny: .logging)
     }
     return try HostedProcess(
       program: CurrentProcess.programPath,
-      variables: GivenProgram.variables(node: node.number, beside: plan.configuration.program))
+      variables: GivenProgram.variables(node: node.number, beside: plan.configuration.program),
+      scrutiny: .logging)
   }
 
   /// Ends the process, if there is one. With an error, it has ended by itself or has to.

@@ -21,6 +21,8 @@ public final class ChildProcess {
     case ended(Ending)
     /// One handler has used this much processor time without returning.
     case hung
+    /// One handler returned, but only after more processor time than it may use.
+    case slow(milliseconds: Int)
     /// One handler waits for something, and has used no processor time meanwhile.
     case waiting
     case memoryExhausted(bytes: Int)
@@ -32,6 +34,10 @@ public final class ChildProcess {
 
   public struct Limits: Sendable {
     public var handlerCPUMilliseconds = 2_000
+    /// How much longer a handler over that limit may run, to tell a slow one from an endless one.
+    public var graceMilliseconds = 0
+    /// Whether a handler over the limit is aborted instead of killed, so that the runtime prints its stack.
+    public var printsStackWhenHung = false
     /// How long a handler may lie asleep. A machine that is merely busy leaves it runnable, which does not count.
     public var sleepMilliseconds = 5_000
     public var residentBytes = 1 << 30
@@ -45,6 +51,7 @@ public final class ChildProcess {
   private let input: Int32
   private let output: Int32
   private let printed: Int32
+  private let capture: PrintCapture?
   private let note: UnsafeMutablePointer<UInt64>
   /// Where a program that forks for every boot is told to; nil for one that does not.
   private let forkServer: ForkControl?
@@ -67,6 +74,8 @@ public final class ChildProcess {
   private var residentAtCallBytes = 0
   private var cpuSeenMilliseconds = 0
   private var asleepMilliseconds = 0
+  /// The processor time of a handler that is in its grace period.
+  private var overdueMilliseconds: Int?
 
   /// - Parameters:
   ///   - launcher: words before the program's own, such as a debugger's.
@@ -74,10 +83,13 @@ public final class ChildProcess {
   ///   - forks: whether the program forks for every boot of a node.
   public init(
     executable: String, environment: [String: String], limits: Limits = Limits(),
-    under launcher: [String] = [], in sandbox: Sandbox? = nil, forks: Bool = false
+    under launcher: [String] = [], in sandbox: Sandbox? = nil, forks: Bool = false,
+    prints destination: PrintDestination = .withErrors
   ) throws {
     signal(SIGPIPE, SIG_IGN)
     self.limits = limits
+    let capture = try PrintCapture(destination)
+    self.capture = capture
     let control = forks ? try ForkControl() : nil
     forkServer = control
     let filter = try sandbox?.makeFilter()
@@ -106,7 +118,7 @@ public final class ChildProcess {
       let inside = try sandbox?.launcher(filter: Int32(2 + descriptors.count)) ?? []
       pid = try ProcessStart.start(
         launcher + inside + [executable], environment: environment.merging(["LAB_HOSTED": "1"]) { $1 },
-        printingTo: prints.write, descriptors: descriptors)
+        printingTo: capture?.descriptor ?? prints.write, descriptors: descriptors, errors: prints.write)
     } catch {
       for descriptor in [toChild.write, fromChild.read, prints.read] { close(descriptor) }
       munmap(page, 4096)
@@ -126,6 +138,12 @@ public final class ChildProcess {
   public var lastCall: (node: Int, call: Int)? {
     forkServer == nil ? (Int(truncatingIfNeeded: note[1]), Int(truncatingIfNeeded: note[0])) : nil
   }
+
+  /// Whether the program has written to its standard output.
+  public var hasPrinted: Bool { note[2] != 0 }
+
+  /// What the handler that did not return had printed, if prints are captured.
+  public var capturedPrints: (bytes: [UInt8], isTruncated: Bool) { capture?.contents ?? ([], false) }
 
   /// Kills the process and waits for its end.
   @discardableResult public func terminate() -> Ending {
@@ -211,6 +229,7 @@ public final class ChildProcess {
   /// It lies where it was read. Let go of it before you ask for the next one, or all that lies there is copied.
   public func receive() throws(Trouble) -> ArraySlice<UInt8> {
     try fill(atLeast: 4)
+    if let overdueMilliseconds { throw .slow(milliseconds: overdueMilliseconds) }
     let length = (0..<4).reduce(0) { $0 | Int(inbox[taken + $1]) << (8 * $1) }
     guard length <= 64 << 20 else { throw .badFrame("a frame of \(length) bytes") }
     taken += 4
@@ -299,11 +318,17 @@ public final class ChildProcess {
     // Without a page, a handler runs between a frame to the program and one from it.
     let calls = forkServer == nil ? note[0] : UInt64(traffic.frames)
     if calls != callsSeen {
+      if let overdueMilliseconds { throw .slow(milliseconds: overdueMilliseconds) }
       callsSeen = calls
       cpuAtCallMilliseconds = used
       residentAtCallBytes = resident
       asleepMilliseconds = 0
     } else if used - cpuAtCallMilliseconds > limits.handlerCPUMilliseconds {
+      guard used - cpuAtCallMilliseconds > limits.handlerCPUMilliseconds + limits.graceMilliseconds else {
+        overdueMilliseconds = used - cpuAtCallMilliseconds
+        return
+      }
+      if limits.printsStackWhenHung { collectStack() }
       terminate()
       // Where fresh memory is slow to come, an endless hunger for it meets this limit first.
       if resident - residentAtCallBytes > limits.residentBytes / 4 { throw .memoryExhausted(bytes: resident) }
@@ -311,6 +336,15 @@ public final class ChildProcess {
     } else if asleepMilliseconds > limits.sleepMilliseconds {
       terminate()
       throw .waiting
+    }
+  }
+
+  /// Has the runtime print the stack. The process survives an abort that comes from outside, so its end is no sign.
+  private func collectStack() {
+    kill(pid, SIGABRT)
+    for _ in 0..<2_000 where endingIfEnded() == nil && !printedText.contains("Backtrace took") {
+      usleep(10_000)
+      drainPrinted()
     }
   }
 

@@ -39,6 +39,8 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public var recordCount: Int?
   /// What the clients asked for, by the number of the request.
   public var requestBodies: [Int: [UInt8]] = [:]
+  /// When the checkers themselves changed the network.
+  public var probeMicroseconds: [Int] = []
   /// How the week's values are shown. It is not stored: a finished picture has its words already.
   var descriptions: any TraceDescriptions { described.descriptions }
   private var described = Described(descriptions: PlainDescriptions())
@@ -93,7 +95,8 @@ public struct RunFacts: Codable, Sendable, Hashable {
       recordCount: violation == nil ? nil : result.recordsSeen, requestBodies: result.requestBodies,
       descriptions: suite.descriptions)
     kind = violation?.kind
-    rule = suite.rules[property]
+    rule = violation?.rule ?? suite.rules[property]
+    probeMicroseconds = result.probeMicroseconds
     propertyId = violation.map { PropertyNames.of(week: suite.week).id(of: $0.property) }
     contradiction = violation?.contradiction
     witnesses = violation?.witnesses ?? []

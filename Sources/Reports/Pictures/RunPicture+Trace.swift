@@ -9,13 +9,20 @@ extension RunPicture {
   ///
   /// - Parameter mostEvents: of a longer run, so many events before its end are shown.
   /// - Throws: A `WireError` if the trace is damaged.
-  public init(trace: [UInt8], about facts: RunFacts, mostEvents: Int = 12_000) throws {
+  public init(trace: [UInt8], about facts: RunFacts, inspection: Inspection? = nil, mostEvents: Int = 12_000)
+    throws
+  {
     let limit = facts.recordCount ?? .max
     var count = 0
     try Self.read(trace, limit: limit) { _, record in if record.isPictured { count += 1 } }
     var artist = Artist(facts, skipping: max(0, count - max(1, mostEvents)))
     try Self.read(trace, limit: limit) { artist.draw($1, at: $0) }
     self = artist.finished()
+    if facts.kind == .budget { traffic = try Traffic.totals(of: trace, limit: limit) }
+    if let inspection { attach(inspection) }
+    findViolation()
+    findSubjects()
+    findCauses()
   }
 
   /// Reads so many records and those that tell what the last handler did: a property breaks with what a node shows, which
@@ -71,6 +78,8 @@ private struct Artist {
   private struct Node {
     var status = SIMD8<Int64>.zero
     var log = ShownLog()
+    var terms = RunPicture.LogEdit(first: 1, terms: [])
+    var handlersLeftOut = 0
     var hasStatus = false
     var isUp = false
     /// The latest event that ran a handler.
@@ -178,7 +187,9 @@ private struct Artist {
     case .log(let node, let first, let marks):
       nodes[node].unsaved.append("log")
       let words = nodes[node].log.change(from: first, marks)
-      change(nodes[node].handler) { $0.logChange = words }
+      let edit = RunPicture.LogEdit(first: first, terms: marks.map(\.term))
+      nodes[node].terms.apply(edit)
+      change(nodes[node].handler) { ($0.logChange, $0.logEdit) = (words, edit) }
     case .sent(let to, let kind, let fate): send(kind, to, SendFate(rawValue: fate) ?? .ordinary)
     case .timerSet(let timer, let delay):
       add(
@@ -216,6 +227,7 @@ private struct Artist {
     }
     guard isKept else {
       skip -= 1
+      if runsHandler { nodes[node].handlersLeftOut += 1 }
       nodes[node].handler = nil
       return
     }
@@ -237,7 +249,9 @@ private struct Artist {
         (name, value(position, nodes[node].status[position]))
       }
       return RunPicture.NodeState(
-        node: node, isUp: nodes[node].isUp, status: Dictionary(uniqueKeysWithValues: fields))
+        node: node, isUp: nodes[node].isUp, status: Dictionary(uniqueKeysWithValues: fields),
+        log: nodes[node].terms.terms.isEmpty ? nil : nodes[node].terms,
+        handlersLeftOut: nodes[node].handlersLeftOut)
     }
   }
 
@@ -416,8 +430,11 @@ private struct Artist {
     picture.faults = faults.spans(upTo: picture.events.count)
     picture.roles.removeAll { $0.endEvent == $0.startEvent && $0.endEvent != nil }
     picture.operations = operations.operations
-    picture.findViolation()
-    picture.findCauses()
+    for (index, fault) in picture.faults.enumerated() where fault.kind == .cut {
+      if picture.facts.probeMicroseconds.contains(fault.startMicroseconds) {
+        picture.faults[index].isProbe = true
+      }
+    }
     return picture
   }
 }

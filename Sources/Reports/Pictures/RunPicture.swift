@@ -23,6 +23,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
   public var roles: [RoleSpan] = []
   public var operations: [ClientOperation] = []
   public var violation = ViolationPoint()
+  /// Where the messages went, if a budget was exceeded. It covers events that the picture leaves out.
+  public var traffic: [Traffic]?
 
   /// Whether its page begins with the events that decided it, and not with all of them: these are told by themselves, and the
   /// rest is more than one takes in at a glance.
@@ -37,6 +39,13 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var isUp: Bool
     /// The fields of the status that it shows.
     public var status: [String: String]
+    /// Its log, as an edit of an empty one.
+    public var log: LogEdit?
+    /// Its stored properties and its disk by path, if the run was inspected.
+    public var fields: [String: String]?
+    public var disk: [String: String]?
+    /// How many of its handlers the picture leaves out.
+    public var handlersLeftOut: Int?
   }
 
   /// Something that happened to a node, and what its handler made of it.
@@ -74,6 +83,12 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var notes: [String] = []
     /// The event whose handler goes on here.
     public var continues: Int?
+    /// The change of the log, for drawing it.
+    public var logEdit: LogEdit?
+    /// What the handler printed, and what it changed in the node's stored properties and on its disk.
+    public var prints: [String]?
+    public var fields: [FieldChange]?
+    public var disk: [FieldChange]?
   }
 
   /// One thing that a handler did.
@@ -92,6 +107,10 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var note: String?
     /// The line of code that asked for it, such as "Raft/Raft+Election.swift:31", where that is known.
     public var source: String?
+    /// The student's lines that led to it, innermost first.
+    public var callers: [String]?
+    /// The caller that decided on it, if `source` is in a helper that several handlers share.
+    public var origin: String?
   }
 
   /// A field of a node's status before and after a handler.
@@ -128,6 +147,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var inFlight = 0
     /// One copy took longer than an ordinary link does.
     public var isDelayed = false
+    /// All that it carries, if the run was inspected.
+    public var contents: String?
   }
 
   /// A time during which something was broken.
@@ -152,6 +173,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var startEvent: Int
     public var endEvent: Int?
     public var words: String
+    /// True if a checker did this to ask one node alone. It is not a cause of the failure.
+    public var isProbe: Bool?
   }
 
   /// A node in one role in one term.
@@ -192,5 +215,9 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var past: [Int] = []
     /// Those of the past that changed something, and those that brought them about.
     public var decisive: [Int] = []
+    /// The keys, orders or accounts that the failure is about.
+    public var subjects: [String]?
+    /// The log index that the failure is about.
+    public var index: Int?
   }
 }

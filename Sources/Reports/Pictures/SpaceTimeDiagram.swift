@@ -28,7 +28,9 @@ public enum SpaceTimeDiagram {
   /// The translations of the script's own texts, which it marks as `t("…")`.
   private static func scriptMessages() throws -> [String: String] {
     guard let translator = Language.translator else { return [:] }
-    let keys = try PageTemplate.text(of: "space-time.js").components(separatedBy: "t(\"").dropFirst()
+    let keys = try ["space-time.js", "node-contents.js"].map(PageTemplate.text).joined().components(
+      separatedBy: "t(\""
+    ).dropFirst()
       .map { String($0.prefix { $0 != "\"" }) }
     return Dictionary(keys.compactMap { key in translator.catalog[key].map { (key, $0) } }) { first, _ in
       first

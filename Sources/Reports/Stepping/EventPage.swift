@@ -7,6 +7,12 @@ struct EventPage {
     var lines = [StoryLine.row(heading(event), nil, columns: columns, .grey)]
     lines += StoryLine.wrapped(event.words, columns: columns, indent: "  ", atMost: 3, colour(event))
     if let origin = origin(of: event) { lines.append(row(origin)) }
+    if let contents = event.message.flatMap({ picture.messages[$0].contents }),
+      !event.words.contains(contents)
+    {
+      lines += StoryLine.wrapped("  " + contents, columns: columns, indent: "  ", atMost: 8)
+    }
+    lines += (event.prints ?? []).map { .verbatim("  print: " + $0, columns: columns, .green) }
     for fault in picture.faults where fault.startEvent <= event.id && fault.endEvent ?? .max > event.id {
       lines.append(.row("  active fault: " + fault.story, nil, columns: columns, .yellow))
     }
@@ -14,6 +20,8 @@ struct EventPage {
       lines.append(row("  \(Screen.pad(change.field, 9)) \(change.before) → \(change.after)"))
     }
     if let logChange = event.logChange { lines.append(row("  log       \(logChange)")) }
+    lines += changes(event.fieldChanges, under: "  stored properties that changed:")
+    lines += changes(event.diskChanges, under: "  on the disk:")
     if event.effects.isEmpty {
       if event.kind != .lost && event.kind != .crash { lines.append(row("  no effects")) }
     } else {
@@ -21,10 +29,24 @@ struct EventPage {
     }
     for effect in event.effects {
       lines.append(.row("    " + effect.words + fate(of: effect), effect.place, columns: columns))
+      if let callers = effect.callers, callers.count > 1 {
+        let files = callers.prefix(4).compactMap { $0.split(separator: "/").last }
+        lines.append(.verbatim("      " + files.joined(separator: " ← "), columns: columns, .grey))
+      }
       if let note = effect.note { lines.append(.row("      ↑ " + note, nil, columns: columns, .red)) }
     }
     for note in event.notes { lines.append(.row("  ! " + note, nil, columns: columns, .red)) }
     return lines
+  }
+
+  private static let mostChanges = 12
+
+  private func changes(_ changes: [RunPicture.FieldChange], under title: String) -> [StoryLine] {
+    guard !changes.isEmpty else { return [] }
+    let rest = changes.count - Self.mostChanges
+    return [row(title)]
+      + changes.prefix(Self.mostChanges).map { .verbatim("    " + $0.text, columns: columns) }
+      + (rest > 0 ? [StoryLine("    … and \(rest) more")] : [])
   }
 
   private func row(_ text: String) -> StoryLine { .row(text, nil, columns: columns) }

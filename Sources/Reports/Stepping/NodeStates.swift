@@ -27,6 +27,12 @@ struct NodeStates: Sendable {
     endMicroseconds = picture.endMicroseconds
   }
 
+  /// After so many events.
+  init(_ picture: RunPicture, after count: Int) {
+    self.init(before: picture)
+    add(picture.events.prefix(count))
+  }
+
   /// Before the picture's first event.
   private init(before picture: RunPicture) {
     let facts = picture.facts

@@ -32,7 +32,7 @@ extension RunPicture {
 
 extension RunPicture.Event {
   /// Whether the student's code ran.
-  fileprivate var runsHandler: Bool {
+  var runsHandler: Bool {
     switch kind {
     case .start, .receive, .timer, .request: true
     case .lost, .crash, .pause, .resume, .continued: false

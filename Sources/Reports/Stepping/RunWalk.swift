@@ -57,6 +57,7 @@ public struct RunWalk: Sendable {
       lastSearch = text.isEmpty ? lastSearch : text
       return move(to: nextEvent(with: lastSearch), orSay: "no other event has \"\(lastSearch)\"", columns)
     case .state(let node): return state(of: node ?? picture.events[position].node, columns)
+    case .blamedData: return ContentsPage(picture: picture, event: position, columns: columns).blamedData()
     case .onlyDecisive:
       isDecisiveOnly.toggle()
       return [
@@ -170,7 +171,8 @@ public struct RunWalk: Sendable {
   private func nextEvent(with text: String) -> Int? {
     guard !text.isEmpty else { return nil }
     return (picture.events[(position + 1)...] + picture.events[..<position]).first { event in
-      ([event.story] + event.effects.map(\.words) + event.effects.compactMap(\.note) + event.notes)
+      ([event.story] + event.effects.map(\.words) + event.effects.compactMap(\.note) + event.notes
+        + (event.prints ?? []) + event.fieldChanges.map(\.text))
         .contains { $0.lowercased().contains(text.lowercased()) }
     }?.id
   }
@@ -196,7 +198,7 @@ public struct RunWalk: Sendable {
       lines.append(
         StoryLine("  … and messages of \(waiting.count - Self.mostWaiting) more kinds and senders"))
     }
-    return lines
+    return lines + ContentsPage(picture: picture, event: position, columns: columns).lines(of: node)
   }
 
   /// How many lines there may be of messages under way.

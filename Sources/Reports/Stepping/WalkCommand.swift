@@ -15,6 +15,8 @@ public enum WalkCommand: Sendable, Hashable {
   case find(String)
   /// Of the present event's node if none is named.
   case state(ofNode: Int?)
+  /// All logs side by side, or the history of the data that the failure is about.
+  case blamedData
   /// From now on next and back leave out what is not decisive; once more, and they do not.
   case onlyDecisive
   /// What may happen at this point beside what does.
@@ -37,6 +39,7 @@ public enum WalkCommand: Sendable, Hashable {
     case "D": self = .previousDecisive
     case "v", "violation": self = .violation
     case "f", "fault": self = .firstFault
+    case "l", "logs": self = .blamedData
     case "o", "only": self = .onlyDecisive
     case "p", "pending": self = .pending
     case "u", "undo": self = .leaveBranch
@@ -89,9 +92,9 @@ public enum WalkCommand: Sendable, Hashable {
     "1 … 9            the next event of a node  o       decisive events only",
     "f                the first fault           v       the violation",
     "g NUMBER         go to an event            /TEXT   find a text; / finds it again",
-    "g 1203 ms        go to a time              s NODE  a node's state",
+    "g 1203 ms        go to a time              s NODE  a node's fields and disk",
     "p                what may happen next      x NUMBER  let that come first",
     "u                leave the branch          ?       this help",
-    "q                quit",
+    "l                logs, or the blamed data  q       quit",
   ]
 }

@@ -38,8 +38,8 @@ extension RunPicture.Event {
   /// The first line of the student's own code behind what the handler did, without its module. Timers are set in passing, and
   /// tell less.
   var place: String? {
-    let timers: Set<RunPicture.Effect.Kind> = [.setTimer, .cancelTimer]
-    return effects.lazy.filter { !timers.contains($0.kind) }.compactMap(\.place).first
+    effects.lazy.filter { [.send, .reply, .output].contains($0.kind) }.compactMap(\.place).first
+      ?? effects.lazy.filter { $0.kind == .persist }.compactMap(\.place).first
       ?? effects.lazy.compactMap(\.place).first
   }
 }
@@ -60,7 +60,7 @@ extension RunPicture.Effect {
 
   /// The line of the student's own code that asked for it: "Raft+Election.swift:31".
   var place: String? {
-    guard let source, !source.hasPrefix("LabKit/") else { return nil }
+    guard let source = origin ?? callers?.first ?? source, !source.hasPrefix("LabKit/") else { return nil }
     return source.split(separator: "/").last.map(String.init)
   }
 }

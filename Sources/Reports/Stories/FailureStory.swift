@@ -8,7 +8,7 @@ import Runner
 /// handling).
 public struct FailureStory: Sendable {
   /// No screen has more lines.
-  public static let mostLines = 24
+  public static let mostLines = 34
 
   public var scenario: String
   public var outcome: Outcome
@@ -38,6 +38,8 @@ public struct FailureStory: Sendable {
   public var pictureFile: String?
   /// Where the history of its clients' operations lies.
   public var historyFile: String?
+  /// The week's folder as seen from the current one, with a final slash; empty inside it.
+  public var weekFolder = ""
 
   public init(scenario: String, outcome: Outcome, message: String) {
     self.scenario = scenario
@@ -45,19 +47,39 @@ public struct FailureStory: Sendable {
     self.message = message
   }
 
+  /// The story of a scenario's result, before anything more is known of its run.
+  public init(_ result: ScenarioResult) {
+    self.init(scenario: result.scenario.id, outcome: result.outcome, message: result.message ?? "")
+    parting = result.parting
+    nodeCount = result.nodeCount
+    again = ScenarioReport(result: result, failure: nil).commandAgain
+  }
+
   /// - Parameter columns: how wide a line may be.
-  public func lines(columns: Int) -> [StoryLine] {
+  public func lines(columns: Int) -> [StoryLine] { layout(columns: columns).lines }
+
+  /// The screen, the events of the picture that it shows, and whether it shows all of the run's faults.
+  package func layout(columns: Int) -> (lines: [StoryLine], events: Set<Int>, showsAllFaults: Bool) {
     let head = self.head(columns: columns)
     let foot = self.foot(columns: columns)
-    let body = self.body(columns: columns, atMost: Self.mostLines - head.count - foot.count - 1)
-    return head + (body.isEmpty ? [] : [StoryLine()] + body) + foot
+    let room = Self.mostLines - head.count - foot.count - 1
+    var body = summary(columns: columns, atMost: room)
+    var (events, showsAllFaults) = (Set(lastEvents.map(\.id)), true)
+    if let picture, outcome == .failed || outcome == .notExercised {
+      let timeline = Timeline(picture, columns: columns, atMost: room - body.count - (body.isEmpty ? 0 : 1))
+      body = timeline.lines + (body.isEmpty || timeline.lines.isEmpty ? [] : [StoryLine()]) + body
+      (events, showsAllFaults) = (timeline.events, timeline.showsAllFaults)
+    }
+    return (head + (body.isEmpty ? [] : [StoryLine()] + body) + foot, events, showsAllFaults)
   }
 
   // MARK: What broke
 
   private func head(columns: Int) -> [StoryLine] {
     guard let facts = picture?.facts, outcome == .failed else {
+      let said = outcome == .notExercised && picture != nil ? "  " + message : ""
       return [StoryLine("\(scenario) \(outcome.words.localized)", .red)]
+        + StoryLine.wrapped(said, columns: columns, indent: "  ", atMost: 4)
     }
     let section = facts.section.map { " (\($0))" } ?? ""
     var lines = [
@@ -81,48 +103,42 @@ public struct FailureStory: Sendable {
 
   // MARK: What led there
 
-  private func body(columns: Int, atMost limit: Int) -> [StoryLine] {
+  /// What follows the events: the nodes' logs, what they wait for, or where the messages went.
+  private func summary(columns: Int, atMost limit: Int) -> [StoryLine] {
     if outcome == .nonDeterministic, let parting {
       return PartingRuns(parting: parting, message: message, columns: columns).lines(atMost: limit)
     }
-    if let picture, outcome == .notExercised {
-      let said = StoryLine.wrapped(message, columns: columns, indent: "  ", atMost: 4)
-      return said + [StoryLine()]
-        + WaitingNodes(picture: picture, columns: columns).lines(atMost: limit - said.count - 1)
-    }
-    guard let picture, outcome == .failed else {
-      let said = message.split(separator: "\n", omittingEmptySubsequences: false)
-        .flatMap { StoryLine.wrapped(String($0), columns: columns, indent: "    ", atMost: 4) }
+    guard let picture, outcome == .failed || outcome == .notExercised else {
+      let said = message.localized.locatingSources(in: weekFolder).split(
+        separator: "\n", omittingEmptySubsequences: false
+      )
+      .flatMap { StoryLine.wrapped(String($0), columns: columns, indent: "    ", atMost: 4) }
       return Array((said + lastWords(columns: columns)).prefix(limit))
     }
-    switch picture.facts.kind {
-    case .progress: return WaitingNodes(picture: picture, columns: columns).lines(atMost: limit)
-    case .budget: return MessageLedger(picture: picture, columns: columns).lines(atMost: limit)
-    case .endless:
-      let ledger = MessageLedger(picture: picture, columns: columns).lines(atMost: 5)
-      let events = DecisiveEvents(picture: picture, columns: columns).lines(atMost: limit - ledger.count - 1)
-      return ledger + (events.isEmpty ? [] : [StoryLine()] + events)
-    default: return DecisiveEvents(picture: picture, columns: columns).lines(atMost: limit)
+    switch outcome == .notExercised ? .progress : picture.facts.kind {
+    case .progress:
+      return WaitingNodes(picture: picture, columns: columns).lines(atMost: max(2, limit / 2))
+    case .budget, .endless: return MessageLedger(picture: picture, columns: columns).lines(atMost: 6)
+    default:
+      guard picture.violation.index != nil else { return [] }
+      return LogTable(picture: picture, columns: columns).lines(after: picture.lastRelevantEvent)
     }
+  }
+
+  /// The last events of the node whose handler ended the program.
+  private var lastEvents: [RunPicture.Event] {
+    guard let picture, let last = picture.events.last(where: { $0.kind != .lost }) else { return [] }
+    return picture.events.filter { $0.node == last.node && $0.kind != .lost }.suffix(5)
   }
 
   /// The last node that was called, and what it did before its program ended.
   private func lastWords(columns: Int) -> [StoryLine] {
-    guard let picture, let last = picture.events.last(where: { $0.kind != .lost }) else { return [] }
-    let earlier = picture.events.filter { $0.node == last.node && $0.kind != .lost }.suffix(5)
-    return [
-      StoryLine(),
-      .row(
-        "n\(last.node) at that moment: " + NodeStates(picture).words(last.node, isInHandler: true), nil,
-        columns: columns, .bold),
-    ]
-      + earlier.map { event in
-        .row(
-          "  " + Milliseconds.words(event.timeMicroseconds) + "  " + event.story, event.place,
-          columns: columns,
-          event.id == last.id ? .red : nil,
-          brief: "  " + Milliseconds.words(event.timeMicroseconds) + "  " + event.briefStory,
-          mark: event.id == last.id ? " ✘" : "")
+    guard let picture, let last = lastEvents.last else { return [] }
+    let writer = EventLines(picture: picture, columns: columns)
+    let state = "n\(last.node) at that moment: " + NodeStates(picture).words(last.node, isInHandler: true)
+    return [StoryLine(), .row(state, nil, columns: columns, .bold)]
+      + lastEvents.flatMap {
+        writer.lines(of: $0, isViolation: $0.id == last.id, isDetailed: $0.id == last.id)
       }
   }
 
@@ -144,6 +160,9 @@ public struct FailureStory: Sendable {
       parts.append(size.words)
     } else if nodeCount > 0 {
       parts.append(nodeCount == 1 ? "1 node" : "\(nodeCount) nodes")
+    }
+    if let idle = (sizes?.after ?? size)?.idleEvents, idle >= 50 {
+      parts.append("the last \(idle) change nothing")
     }
     if !parts.isEmpty {
       lines += StoryLine.wrapped(

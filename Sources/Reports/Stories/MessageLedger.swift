@@ -7,6 +7,9 @@ struct MessageLedger {
 
   /// - Parameter limit: how many lines there may be.
   func lines(atMost limit: Int) -> [StoryLine] {
+    if let traffic = picture.traffic, picture.eventsLeftOut > 0 || traffic.first?.bytes ?? 0 > 0 {
+      return Array(totals(traffic).prefix(limit))
+    }
     let messages = picture.messages
     guard !messages.isEmpty else {
       return [StoryLine("No message was sent until then.", .bold)]
@@ -30,6 +33,17 @@ struct MessageLedger {
       lines += row("\(count) resent before any reply, on", again)
     }
     return Array(lines.prefix(limit))
+  }
+
+  /// For a run whose messages are measured by size, or are not all in the picture.
+  private func totals(_ traffic: [RunPicture.Traffic]) -> [StoryLine] {
+    let (count, bytes) = (traffic.reduce(0) { $0 + $1.count }, traffic.reduce(0) { $0 &+ $1.bytes })
+    let title = bytes > 0 ? "The \(count) messages that were measured:" : "All \(count) messages until then:"
+    return [StoryLine(title, .bold)]
+      + traffic.prefix(4).map { total in
+        let text = "  \(total.count) × \(total.label)" + (bytes > 0 ? ", \(total.bytes) B" : "")
+        return .row(text, total.source?.split(separator: "/").last.map(String.init), columns: columns)
+      }
   }
 
   private func row(_ title: String, _ counts: [(name: String, count: Int)]) -> [StoryLine] {

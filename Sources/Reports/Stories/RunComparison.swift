@@ -26,7 +26,7 @@ public struct RunComparison: Sendable {
         + "\(Milliseconds.words(sent.sentMicroseconds))"
     }
     let others = Set(passing.faults.map(Key.init))
-    guard let fault = failing.faults.first(where: { !others.contains(Key($0)) }) else {
+    guard let fault = failing.faults.first(where: { $0.isProbe != true && !others.contains(Key($0)) }) else {
       return "one of the faults"
     }
     return "this fault, at \(Milliseconds.words(fault.startMicroseconds)): \(fault.story)"

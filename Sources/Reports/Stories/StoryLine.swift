@@ -13,6 +13,11 @@ public struct StoryLine: Sendable, Hashable {
     self.colour = colour
   }
 
+  /// A line of the student's own text, which is not translated.
+  static func verbatim(_ text: String, columns: Int, _ colour: Screen.Colour? = nil) -> StoryLine {
+    StoryLine(verbatim: text.replacing("\t", with: " ").cut(toColumns: columns), colour)
+  }
+
   /// Breaks a text between words, into at most so many lines; what does not fit ends with "…".
   ///
   /// - Parameter indent: what the second line and those after it begin with. The first keeps the spaces it begins with.

@@ -15,7 +15,7 @@ public struct MaturityLevel: Sendable {
   /// The highest level whose stages, and those of all below it, have been passed, with the next one and what is missing for it.
   ///
   /// - Parameter levels: from the lowest to the highest; the lowest asks for nothing.
-  /// - Parameter points: the most that any run gave for a stage.
+  /// - Parameter points: a stage's current points.
   public static func reached(_ levels: [MaturityLevel], points: (Stage) -> Int) -> (
     level: MaturityLevel, next: MaturityLevel?, missing: [Stage]
   )? {

@@ -91,11 +91,13 @@ public struct IsolationCheck: Sendable {
     }
     if once.digest != digest { return remembering(scenario, seed, once, ordinary) }
     guard let scattered else { return nil }
+    let place = [runner.firstOrderDependence(in: scenario, seed: seed)].compactMap(\.self)
+    let difference = words(parting(apart, "one order", scattered, "another", of: scenario), apart, scattered)
     return .hashOrder(
       """
       A node's behaviour depends on the order of a set or dictionary, which differs in every process. Sort it before \
       you iterate.
-      \(words(parting(apart, "one order", scattered, "another", of: scenario), apart, scattered))
+      \((place + [difference]).joined(separator: "\n"))
       """)
   }
 

@@ -22,6 +22,8 @@ public struct ScenarioResult: Sendable {
   public var parting: TraceDivergence?
   /// What costs no points and should be known: a hint at the order of a set, or at seeds that were left out.
   public var remark: String?
+  /// Whether the student's code called `print`.
+  public var hasPrinted = false
   /// The seed whose run is worth a look.
   public var seedToShow: UInt64? { failingSeed ?? idleSeed }
   /// The remark with the scenario that it came up in.

@@ -62,6 +62,7 @@ final class SeedQueue: @unchecked Sendable {
       summary.virtualMilliseconds = ordered.reduce(0) { $0 + $1.result.virtualMilliseconds }
       summary.measurements = ordered.flatMap(\.result.measurements).worst
       summary.calls = ordered.reduce(0) { $0 + $1.result.calls }
+      summary.hasPrinted = ordered.contains(where: \.result.hasPrinted)
       summary.wallMilliseconds = Int(wall / .milliseconds(1))
       summary.sample = ordered.last { $0.result.outcome == .passed }.map { ($0.seed, $0.result.digest) }
       let failed = ordered.filter { $0.result.outcome != .passed && $0.result.outcome != .notExercised }

@@ -6,9 +6,11 @@ extension SuiteRunner {
   ) -> SeedResult {
     // The traces of a run that is not deterministic are compared.
     var result = run(
-      scenario, seed, recording: recorded == .nonDeterministic ? .trace : .traceWithSources, alterations)
+      scenario, seed, recording: recorded == .nonDeterministic ? .trace : .traceWithSources, alterations,
+      scrutiny: recorded == .hung ? .none : .recording)
     if result.outcome.isEndOfProgram {
-      if let end = lastHandler(of: scenario, seed: seed, outcome: result.outcome, alterations) {
+      if let end = lastHandler(of: scenario, seed: seed, outcome: result.outcome, alterations, isTimed: true)
+      {
         result.message = (result.message ?? "") + end.words
         result.trace = end.trace
       }
@@ -27,9 +29,11 @@ extension SuiteRunner {
   public static var triesOfScattered: Int { 20 }
 
   private func run(
-    _ scenario: Scenario, _ seed: UInt64, recording: Recording, _ alterations: Alterations
+    _ scenario: Scenario, _ seed: UInt64, recording: Recording, _ alterations: Alterations,
+    scrutiny: HostedProcess.Scrutiny
   ) -> SeedResult {
     let pool = makePool()
+    pool.scrutiny = scrutiny
     var result = runSeed(scenario, seed, pool, recording: recording, alterations: alterations)
     guard scenario.isScattered else { return result }
     for _ in 1..<Self.triesOfScattered where result.outcome == .passed {
@@ -44,15 +48,21 @@ extension SuiteRunner {
   ///
   /// A program that is gone has taken the end of its trace with it. With each node in a process of its own the trace
   /// is kept by `lab`, up to the very handler. Nil if the seed does not come to the same end that way.
+  ///
+  /// - Parameter isTimed: Whether to find out if a handler that hung is slow or endless, which takes some seconds.
   func lastHandler(
-    of scenario: Scenario, seed: UInt64, outcome: Outcome, _ alterations: Alterations = .none
+    of scenario: Scenario, seed: UInt64, outcome: Outcome, _ alterations: Alterations = .none,
+    isTimed: Bool = false
   ) -> (words: String, trace: [UInt8])? {
     var runner = self
     runner.isApart = true
-    let again = runner.runSeed(scenario, seed, makePool(), recording: .trace, alterations: alterations)
+    let pool = makePool()
+    if isTimed { pool.scrutiny = .timing }
+    let again = runner.runSeed(scenario, seed, pool, recording: .trace, alterations: alterations)
     guard again.outcome == outcome, let records = try? TraceText.records(again.trace, of: scenario),
       let last = records.last(where: \.isEvent)
     else { return nil }
-    return ("\nThe handler: \(last.text), at \(last.time) of virtual time", again.trace)
+    let handler = "\nThe handler: \(last.text), at \(last.time) of virtual time"
+    return (handler + (again.diagnosis.map { "\n" + $0 } ?? ""), again.trace)
   }
 }

@@ -81,6 +81,16 @@ public struct SuiteRunner: Sendable {
     public var parting: TraceDivergence?
     /// What the clients of a key-value service did, if the seed did not pass; empty if there were none.
     public var clientOperations: [Checkers.Operation<KeyValueInput, KeyValueOutput>] = []
+    /// When the checkers themselves changed the network, to look at a node.
+    public var probeMicroseconds: [Int] = []
+    /// What the run's requests were about, if the alterations ask for that.
+    public var subjects: [String] = []
+    /// Whether the program has called `print`, in this run or an earlier one.
+    public var hasPrinted = false
+    /// What happened inside the nodes, if the run was inspected.
+    public var inspection: Inspection?
+    /// More about a handler that hung, if the run was inspected or timed.
+    public var diagnosis: String?
 
     /// The name of the property that broke.
     public var property: String? { violation?.property }
@@ -153,6 +163,11 @@ public struct SuiteRunner: Sendable {
     let isApart = isApart || scenario.isScattered
     var trial: Trial?
     var together: TogetherWorld?
+    var processes: [HostedProcess] = []
+    func inspection() -> Inspection? {
+      guard case .inspection = pool.scrutiny else { return nil }
+      return processes.reduce(into: Inspection()) { $1.addReports(to: &$0) }
+    }
     func result(_ outcome: Outcome, _ message: String? = nil, _ violation: Violation? = nil) -> SeedResult {
       SeedResult(
         outcome: outcome, message: message, virtualMilliseconds: trial?.nowMilliseconds ?? 0,
@@ -163,19 +178,20 @@ public struct SuiteRunner: Sendable {
         measurements: keepsMeasurements ? trial?.measurements ?? [] : [], tally: trial?.tally ?? Tally(),
         isUnconditional: trial?.isUnconditional ?? false, steps: outcome == .passed ? [] : trial?.steps ?? [],
         framesSent: together?.framesSent,
-        clientOperations: outcome == .passed ? [] : trial?.clientOperations ?? [])
+        clientOperations: outcome == .passed ? [] : trial?.clientOperations ?? [],
+        probeMicroseconds: trial?.probeMicroseconds ?? [], subjects: trial?.subjects ?? [],
+        hasPrinted: processes.contains(where: \.hasPrinted), inspection: inspection())
     }
     /// What a program still tells of a run that was broken off would be taken for the next seed's.
     func discardUnlessIdle() { if together?.isIdle == false { pool.discard() } }
     do {
-      let processes = try pool.processes(
+      processes = try pool.processes(
         isApart ? configuration.nodes - configuration.givenNodes : 1, areScattered: scenario.isScattered)
       let budget = secret != nil || isUntrusted ? RunBudget(deadline: deadline) : nil
       let world: any SimulatedWorld
       if isApart {
         world = try ApartWorld(
-          processes, configuration, secret: secret,
-          budget: budget)
+          processes, configuration, secret: secret, budget: budget)
       } else {
         let beside = try TogetherWorld(
           processes[0], configuration, keepsFrames: recording != .nothing, budget: budget)
@@ -199,7 +215,9 @@ public struct SuiteRunner: Sendable {
       return result(.undecided, reason.reason)
     } catch let trouble as ProgramTrouble {
       pool.discard()
-      return result(trouble.outcome, trouble.message)
+      var ended = result(trouble.outcome, trouble.message)
+      ended.diagnosis = trouble.diagnosis
+      return ended
     } catch let error as WireError {
       pool.discard()
       return result(.exited, "the program sent an invalid trace: \(error)")

@@ -53,6 +53,10 @@ public final class Trial {
   public private(set) var recording: [UInt8]?
   /// The steps so far that may be left out, in order.
   public private(set) var steps: [Step] = []
+  /// What the requests so far were about, in order of first use, if the alterations ask for that.
+  public private(set) var subjects: [String] = []
+  /// When the checkers themselves changed the network.
+  public private(set) var probeMicroseconds: [Int] = []
   /// Whether what broke had to hold whatever the scenario did or left out before.
   public private(set) var isUnconditional = false
   /// How many records of the trace the judge has seen. After a violation the trace may hold more.
@@ -80,6 +84,8 @@ public final class Trial {
   private let alterations: Alterations
   private var hasSeenFault = false
   private var isKeepingEverything = false
+  private var hasSkippedFinalWork = false
+  private var knownSubjects: Set<String> = []
   /// Whether something was put out, and no message, timer or request was handled since.
   private var hasFreshOutput = false
   private var wholeness: Wholeness
@@ -341,7 +347,8 @@ public final class Trial {
     isKeepingEverything = true
     defer { isKeepingEverything = before }
     do { return try body() } catch {
-      isUnconditional = true
+      // Progress and budgets may be measured on the work that was skipped.
+      isUnconditional = !hasSkippedFinalWork || (error as? Violation)?.kind == .safety
       throw error
     }
   }
@@ -365,6 +372,26 @@ public final class Trial {
     if isKeepingEverything { return true }
     steps.append(step)
     return !alterations.leftOut.contains(steps.count - 1)
+  }
+
+  /// Whether the next request is made. Shrinking can remove all requests about one subject, such as a client or a key.
+  public func takesRequest(about names: @autoclosure () -> [String]) -> Bool {
+    guard let leftOut = alterations.leftOutSubjects, !isKeepingEverything else { return takes(.request) }
+    let names = names()
+    guard leftOut.isDisjoint(with: names) else {
+      steps.append(.fixed)
+      return false
+    }
+    guard takes(.request) else { return false }
+    subjects += names.filter { knownSubjects.insert($0).inserted }
+    return true
+  }
+
+  /// How long clients do random work next. Unlike a wait, shrinking may skip it in the final phase too.
+  public func working(_ milliseconds: Int) -> Int {
+    guard isKeepingEverything, alterations.skipsFinalWork == true else { return waiting(milliseconds) }
+    hasSkippedFinalWork = true
+    return 0
   }
 
   /// How long the scenario's next step waits: a smaller run may wait a shorter time than the scenario wants.
@@ -394,6 +421,13 @@ public final class Trial {
   /// Cuts some nodes off, each from everyone.
   public func isolate(_ cut: [Int]) {
     partition([nodes.filter { !cut.contains($0) }] + cut.map { [$0] })
+  }
+
+  /// Cuts a node off so that a checker can ask it alone. This is not a fault, so it is never removed or blamed.
+  public func isolateToProbe(_ node: Int) {
+    _ = takes(.fixed)
+    probeMicroseconds.append(nowMicroseconds)
+    connect([nodes.filter { $0 != node }, [node]])
   }
 
   public func heal() { connect([Array(nodes)]) }

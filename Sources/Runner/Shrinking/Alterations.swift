@@ -22,6 +22,10 @@ public struct Alterations: Hashable, Sendable, Codable {
   public var judgesEarly = false
   /// Where the run goes another way; nil for nowhere.
   public var branches: [Branch]?
+  /// The clients, keys and accounts whose requests are left out. With nil, the run does not list what its requests are about.
+  public var leftOutSubjects: Set<String>?
+  /// Whether clients skip the random work of the final, fault-free phase.
+  public var skipsFinalWork: Bool?
 
   public init() {}
 }
@@ -44,4 +48,6 @@ public enum Step: Hashable, Sendable {
   case request
   case boot
   case wait
+  /// It keeps its number, but cannot be changed: a checker's probe, or a request that was left out with its subject.
+  case fixed
 }

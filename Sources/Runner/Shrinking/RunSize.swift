@@ -7,6 +7,8 @@ public struct RunSize: Hashable, Sendable {
   public var events = 0
   /// Of these, those from the first fault on.
   public var eventsSinceFault = 0
+  /// The events at the end in which no node changes its status, disk or output: a checker is waiting for its deadline.
+  public var idleEvents = 0
   public var faults = 0
   public var requests = 0
   public var virtualMilliseconds = 0
@@ -45,6 +47,8 @@ public struct RunSize: Hashable, Sendable {
         .diskWeighed, .source:
         break
       }
+      if record.isEvent { idleEvents += 1 }
+      if record.isChange { idleEvents = 0 }
       guard record.isEvent else { return }
       events += 1
       if hasFault { eventsSinceFault += 1 }
@@ -83,6 +87,17 @@ extension TraceRecord {
     case .started, .delivered, .timerFired, .requested, .timerSet, .timerCancelled, .persisted, .replied,
       .output, .status, .log, .resumed, .lost, .continued, .weighed, .diskWeighed, .source:
       false
+    }
+  }
+
+  /// Whether a fault begins or ends, or a node changes what others can observe.
+  fileprivate var isChange: Bool {
+    switch self {
+    case .started, .crashed, .paused, .resumed, .persisted, .output, .status, .log: true
+    case .delivered, .timerFired, .requested, .sent, .timerSet, .timerCancelled, .replied, .lost,
+      .faultChanged,
+      .continued, .weighed, .diskWeighed, .source:
+      isFault
     }
   }
 

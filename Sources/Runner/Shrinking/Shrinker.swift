@@ -102,6 +102,7 @@ private final class Search {
       switch step {
       case .fault, .request: cost += 10
       case .boot, .wait: cost += 1
+      case .fixed: break
       }
     }
     return cost
@@ -128,6 +129,8 @@ private final class Search {
   /// Leaves out of the present run what it can.
   func descend() {
     makeMessagesOrdinary()
+    skipFinalWork()
+    leaveOutSubjects()
     leaveOutSteps()
     makeSomeMessagesOrdinary()
     shortenWaits()
@@ -190,10 +193,30 @@ private final class Search {
     _ = adopt(first: [candidate])
   }
 
+  func skipFinalWork() {
+    guard result.isUnconditional else { return }
+    var candidate = best
+    candidate.skipsFinalWork = true
+    _ = adopt(first: [candidate])
+  }
+
+  /// Removes whole clients, keys and accounts. Unlike step numbers, their names stay the same when the run changes.
+  func leaveOutSubjects() {
+    guard result.isUnconditional else { return }
+    var candidate = best
+    candidate.leftOutSubjects = best.leftOutSubjects ?? []
+    guard adopt(first: [candidate]) else { return }
+    reduce { [self] in
+      result.subjects
+    } without: { part, best in
+      best.leftOutSubjects?.formUnion(part)
+    }
+  }
+
   func leaveOutSteps() {
     guard result.isUnconditional else { return }
     reduce { [self] in
-      result.steps.indices.filter { !best.leftOut.contains($0) }
+      result.steps.indices.filter { result.steps[$0] != .fixed && !best.leftOut.contains($0) }
     } without: { part, best in
       best.leftOut.formUnion(part)
     }

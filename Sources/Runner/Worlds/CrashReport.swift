@@ -92,17 +92,24 @@ public struct CrashReport: Sendable, Equatable, CustomStringConvertible {
       }
       if let offset = rest.range(of: " + ", options: .backwards) { rest = String(rest[..<offset.lowerBound]) }
       function = rest.hasPrefix("specialized ") ? String(rest.dropFirst("specialized ".count)) : rest
-      studentPlace = place.flatMap(Self.studentPlace)
+      studentPlace = place.flatMap(CrashReport.studentPlace)
     }
+  }
 
-    /// The place in a student's sources: neither LabKit's, nor the program's `main.swift`, which only starts the node.
-    private static func studentPlace(_ place: String) -> String? {
-      guard let sources = place.range(of: "/Sources/", options: .backwards),
-        !place[..<sources.lowerBound].hasSuffix("/LabKit")
-      else { return nil }
-      let parts = place[sources.upperBound...].split(separator: ":")
-      guard parts.count >= 2, !parts[0].hasSuffix("/main.swift") else { return nil }
-      return "Sources/\(parts[0]):\(parts[1])"
-    }
+  /// The place in a student's sources: neither LabKit's, nor the program's `main.swift`, which only starts the node.
+  static func studentPlace(_ place: String) -> String? {
+    guard let sources = place.range(of: "/Sources/", options: .backwards),
+      !place[..<sources.lowerBound].hasSuffix("/LabKit")
+    else { return nil }
+    let parts = place[sources.upperBound...].split(separator: ":")
+    guard parts.count >= 2, !parts[0].hasSuffix("/main.swift") else { return nil }
+    return "Sources/\(parts[0]):\(parts[1])"
+  }
+
+  /// The student's functions on the stack of an aborted program, innermost first; nil if there are none.
+  static func studentStack(in printed: String) -> String? {
+    let frames = printed.split(separator: "\n").compactMap { Frame(String($0)) }
+    let own = frames.compactMap { frame in frame.studentPlace.map { "  \(frame.function), \($0)" } }
+    return own.isEmpty ? nil : (["It was running:"] + own.prefix(4)).joined(separator: "\n")
   }
 }

@@ -4,6 +4,25 @@ import Platform
 
 /// A student's built program, running, with its troubles told in a student's words.
 public final class HostedProcess {
+  /// How closely `lab` looks at the program.
+  public enum Scrutiny: Sendable, Equatable {
+    /// Its prints are discarded.
+    case none
+    /// Its prints are kept for `takePrinted`.
+    case logging
+    /// Its handlers get more time, because describing their messages counts against it.
+    case recording
+    /// It reports its handlers from this one on, and its stack if it hangs. They get more time, unless a hang is expected.
+    case inspection(firstHandler: Int, expectsHang: Bool)
+    /// A handler over the time limit may run for a while longer, to see whether it returns.
+    case timing
+  }
+
+  private static let graceSeconds = 6
+  private static let recordingSlowdown = 8
+
+  private let scrutiny: Scrutiny
+  private var inspectedHandlers: [Inspection.Handler] = []
   private let process: ChildProcess
   /// Whether every boot of a node has a process of its own.
   let forks: Bool
@@ -15,9 +34,11 @@ public final class HostedProcess {
   ///   - variables: what it finds in its environment beside the usual.
   public init(
     program: String, variables: [String: String] = [:], usesRandomHashing: Bool = false,
-    tunables: String? = nil, launcher: [String] = [], isSandboxed: Bool = false, forks: Bool = false
+    tunables: String? = nil, launcher: [String] = [], isSandboxed: Bool = false, forks: Bool = false,
+    scrutiny: Scrutiny = .none
   ) throws {
     self.forks = forks
+    self.scrutiny = scrutiny
     var environment = isSandboxed ? [:] : ["PATH": "/usr/bin:/bin"]
     if forks { environment["LAB_FORKS"] = "1" }
     if !usesRandomHashing { environment["SWIFT_DETERMINISTIC_HASHING"] = "1" }
@@ -27,17 +48,27 @@ public final class HostedProcess {
     }
     environment.merge(variables) { $1 }
     if let tunables { environment["GLIBC_TUNABLES"] = tunables }
+    var (limits, prints) = (ChildProcess.Limits(), PrintDestination.nowhere)
+    switch scrutiny {
+    case .none: break
+    case .logging: prints = .withErrors
+    case .recording: limits.handlerCPUMilliseconds *= Self.recordingSlowdown
+    case .inspection(let first, let expectsHang):
+      if !expectsHang { limits.handlerCPUMilliseconds *= Self.recordingSlowdown }
+      (environment["LAB_INSPECT"], limits.printsStackWhenHung, prints) = ("\(first)", true, .captured)
+    case .timing: limits.graceMilliseconds = Self.graceSeconds * 1_000
+    }
     if isSandboxed {
       // A trap says its message; the tool that tells its lines is not inside.
       environment["SWIFT_BACKTRACE"] = "enable=no"
       environment["LAB_HOSTED"] = "1"
       process = try ChildProcess(
-        executable: Sandbox.nodeProgram, environment: [:],
-        in: .forNode(program: program, environment: environment), forks: forks)
+        executable: Sandbox.nodeProgram, environment: [:], limits: limits,
+        in: .forNode(program: program, environment: environment), forks: forks, prints: prints)
     } else {
       process = try ChildProcess(
-        executable: program, environment: environment,
-        under: (StudentUser.current()?.launcher ?? []) + launcher, forks: forks)
+        executable: program, environment: environment, limits: limits,
+        under: (StudentUser.current()?.launcher ?? []) + launcher, forks: forks, prints: prints)
     }
     var reader = WireReader(try receive())
     guard try reader.byte() == HostAnswer.hello.rawValue else {
@@ -68,6 +99,16 @@ public final class HostedProcess {
   /// What the program has printed since this was last asked.
   public func takePrinted() -> String { process.takePrinted() }
 
+  /// Whether the program has called `print`.
+  var hasPrinted: Bool { process.hasPrinted }
+
+  /// Adds what the program has reported about its handlers.
+  func addReports(to inspection: inout Inspection) {
+    inspection.handlers += inspectedHandlers
+    let (bytes, isTruncated) = process.capturedPrints
+    inspection.lastPrints += Inspection.lines(of: bytes, isTruncated: isTruncated)
+  }
+
   /// Gives a node that is about to start a fresh process.
   public func boot() throws {
     do { try process.boot() } catch { throw explained(error) }
@@ -79,8 +120,12 @@ public final class HostedProcess {
 
   /// The next frame, which is to be let go of before the one after it is asked for.
   public func receive() throws -> ArraySlice<UInt8> {
-    let frame: ArraySlice<UInt8>
-    do { frame = try process.receive() } catch { throw explained(error) }
+    var frame = try nextFrame()
+    while frame.first == Inspection.frameTag, case .inspection = scrutiny {
+      inspectedHandlers.append(try Inspection.Handler(frame: frame))
+      frame = []
+      frame = try nextFrame()
+    }
     switch frame.first {
     case HostAnswer.notImplemented.rawValue:
       var reader = WireReader(frame)
@@ -99,9 +144,20 @@ public final class HostedProcess {
     }
   }
 
+  private func nextFrame() throws -> ArraySlice<UInt8> {
+    do { return try process.receive() } catch { throw explained(error) }
+  }
+
   private var place: String {
     guard let call = process.lastCall else { return "in a handler" }
     return call.call == 0 ? "before its first handler" : "in handler \(call.call), on n\(call.node)"
+  }
+
+  private func hung(_ diagnosis: String?) -> ProgramTrouble {
+    ProgramTrouble(
+      outcome: .hung,
+      message: "no return after 2 s of processor time \(place): that is the limit per handler",
+      diagnosis: diagnosis)
   }
 
   private func explained(_ trouble: ChildProcess.Trouble) -> ProgramTrouble {
@@ -116,8 +172,11 @@ public final class HostedProcess {
     case .ended(.exited(let code)):
       return ProgramTrouble(outcome: .exited, message: "the program exited with code \(code) \(place)")
     case .hung:
-      return ProgramTrouble(
-        outcome: .hung, message: "no return after 2 s of processor time \(place): an endless loop?")
+      let endless =
+        "It had not returned after \(2 + Self.graceSeconds) s either, so it is probably an endless loop."
+      return hung(scrutiny == .timing ? endless : CrashReport.studentStack(in: process.printedText))
+    case .slow(let milliseconds):
+      return hung("It is slow, not endless: it returned after \(milliseconds) ms.")
     case .waiting where process.printedText.contains("*** Signal "):
       // The backtracer did not come to an end.
       let report = CrashReport(printed: process.printedText, signal: Signal.abort.number)
@@ -143,7 +202,7 @@ public final class HostedProcess {
   private static let backtraceSettings: String = {
     let settings = [
       "enable": "yes", "color": "no", "interactive": "no", "threads": "crashed", "registers": "none",
-      "images": "none", "sanitize": "no", "limit": "24", "top": "4",
+      "images": "none", "sanitize": "no", "limit": "24", "top": "4", "output-to": "stderr",
       "swift-backtrace": try? Toolchain.current().backtracer,
     ]
     return settings.compactMap { name, value in value.map { "\(name)=\($0)" } }.sorted().joined(

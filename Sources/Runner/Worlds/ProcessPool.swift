@@ -10,6 +10,7 @@ public final class ProcessPool {
   var isSandboxed = false
   /// Whether every boot of a node has a process of its own.
   var forks = false
+  var scrutiny = HostedProcess.Scrutiny.none
   private var running: [HostedProcess] = []
   /// Those with random hashing, for scenarios that ask for it.
   private var scattered: [HostedProcess] = []
@@ -31,7 +32,7 @@ public final class ProcessPool {
       self[keyPath: list].append(
         try HostedProcess(
           program: program, usesRandomHashing: usesRandomHashing || areScattered, tunables: tunables,
-          isSandboxed: isSandboxed, forks: forks))
+          isSandboxed: isSandboxed, forks: forks, scrutiny: scrutiny))
     }
     return self[keyPath: list]
   }

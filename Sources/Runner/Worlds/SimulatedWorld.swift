@@ -32,6 +32,8 @@ public struct Advance: Sendable {
 public struct ProgramTrouble: Error, Sendable {
   public let outcome: Outcome
   public let message: String
+  /// More about a handler that hung: its stack, or whether it returns in the end.
+  public var diagnosis: String?
 }
 
 /// The engine beside the student's code, in the student's process.

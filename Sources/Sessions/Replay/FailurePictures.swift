@@ -11,29 +11,21 @@ import Runner
 struct FailurePictures {
   let course: Course
   private static let mostKept = 40
-  /// Of a long run, a picture shows the end; of one with more handlers than these, it would take too long to find.
-  private static let mostHandlers = 1_000_000
 
   var folder: URL { course.hidden.appendingPathComponent("failures") }
 
   /// The picture of a run; nil for a run that is too long.
-  func picture(
+  static func picture(
     of result: SuiteRunner.SeedResult, _ scenario: Scenario, in suite: Suite, seed: UInt64,
     _ alterations: Alterations
   ) throws -> RunPicture? {
-    guard result.calls <= Self.mostHandlers else { return nil }
+    guard result.calls <= SuiteRunner.maxDrawnHandlers else { return nil }
     let facts = RunFacts(
       suite: suite, scenario: scenario, seed: seed, alterations: alterations, result: result)
-    return try RunPicture(trace: result.trace, about: facts)
+    return try RunPicture(trace: result.trace, about: facts, inspection: result.inspection)
   }
 
-  /// A file's path as one types it here, in the course folder or in a week's.
-  private func path(of name: String) -> String {
-    let course = course.folder.standardizedFileURL.pathComponents
-    let here = CurrentProcess.folder.standardizedFileURL.pathComponents
-    guard here.starts(with: course) else { return folder.appendingPathComponent(name).path }
-    return String(repeating: "../", count: here.count - course.count) + ".lab/failures/\(name)"
-  }
+  private func path(of name: String) -> String { course.displayPath(".lab/failures/\(name)") }
 
   /// Writes a failure's page and the file beside it. Returns the page's path.
   func keep(

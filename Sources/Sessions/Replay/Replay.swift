@@ -24,11 +24,13 @@ package struct Replay {
   package func run(_ failure: RecordedFailure, in course: Course) throws -> SuiteRunner.SeedResult {
     let program = try SwiftBuild(failure.suite, in: course).build()
     let runner = SuiteRunner(program: program, baseSeed: failure.seed)
-    let result = runner.replay(
+    let replayed = runner.replay(
       failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: failure.alterations)
+    let result = runner.inspected(
+      replayed, of: failure.scenario, seed: failure.seed, alterations: failure.alterations)
     Screen.say(failure.verdict(result))
     let pictures = FailurePictures(course: course)
-    let picture = try pictures.picture(
+    let picture = try FailurePictures.picture(
       of: result, failure.scenario, in: failure.suite, seed: failure.seed, failure.alterations)
     let page =
       try result.outcome == .passed
@@ -44,9 +46,13 @@ package struct Replay {
         course: course, suite: failure.suite, scenario: failure.scenario, program: program,
         failure: failure.number)
       for line in try debugger.prepare(result, picture, event: at) { Screen.say(line) }
-    } else if result.outcome != .passed {
+    } else {
+      let prints = picture.map(PrintListing.lines) ?? []
+      Screen.say(prints.isEmpty ? [] : [StoryLine()] + prints)
+      guard result.outcome != .passed else { return result }
       let history = try pictures.keepHistory(of: result, failure.scenario, failure: failure.number)
-      tell(failure, runner, result, picture, page, history)
+      tell(
+        failure, runner, result, picture, page, history, weekFolder: course.displayPrefix(of: failure.suite))
     }
     return result
   }
@@ -97,7 +103,7 @@ package struct Replay {
 
   private func tell(
     _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
-    _ picture: RunPicture?, _ page: String?, _ history: String?
+    _ picture: RunPicture?, _ page: String?, _ history: String?, weekFolder: String
   ) {
     var story = FailureStory(
       scenario: failure.scenario.id, outcome: result.outcome, message: result.message ?? "")
@@ -108,6 +114,7 @@ package struct Replay {
     story.historyFile = history
     story.pictureFile = page
     story.isReplayed = true
+    story.weekFolder = weekFolder
     // Nobody waits for long to be told of a command that he may not want.
     let search = NearestPass(
       runner, failure.scenario, seed: failure.seed, failure.alterations, for: .seconds(1))

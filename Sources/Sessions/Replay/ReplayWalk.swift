@@ -35,7 +35,7 @@ struct ReplayWalk {
       return
     }
     Screen.note(
-      "n next · b back · d decisive · s state · v violation · p pending · ? all the keys · q quit")
+      "n next · b back · d decisive · s state · l logs · v violation · ? all the keys · q quit")
     while true {
       guard let line = Self.line(from: keys) else { continue }
       guard perform(line, columns) else { return }
@@ -75,14 +75,15 @@ struct ReplayWalk {
         ofEvent: current.walk.position, trace: current.trace)
       var alterations = current.alterations
       alterations.branches = (alterations.branches ?? []) + [Branch(afterHandler: handlers, choice.turn)]
-      let result = runner.replay(
+      let replayed = runner.replay(
         failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: alterations)
+      let result = runner.inspected(
+        replayed, of: failure.scenario, seed: failure.seed, alterations: alterations)
       let facts = RunFacts(
         suite: failure.suite, scenario: failure.scenario, seed: failure.seed, alterations: alterations,
         result: result)
-      guard let walk = current.walk.branched(into: try RunPicture(trace: result.trace, about: facts)) else {
-        return
-      }
+      let picture = try RunPicture(trace: result.trace, about: facts, inspection: result.inspection)
+      guard let walk = current.walk.branched(into: picture) else { return }
       earlier.append(current)
       current = Way(walk: walk, trace: result.trace, alterations: alterations)
       let end =

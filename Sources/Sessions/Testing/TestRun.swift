@@ -14,6 +14,8 @@ package struct TestRun {
   package var seeds: Int?
   package var runsAll = false
   package var isApart = false
+  /// Whether to list what each scenario's first seed prints.
+  package var showsPrints = false
   /// How long to go on drawing seeds; once over the seeds if there is none.
   package var soakDuration: Duration?
   /// How long to look for a smaller run of the first failure.
@@ -25,6 +27,8 @@ package struct TestRun {
   }
 
   package func perform(on screen: TestScreen) throws -> RunReport {
+    var screen = screen
+    screen.weekFolder = course.displayPrefix(of: suite)
     for line in try course.bringUpToDate() { Screen.note(line) }
     let seed = baseSeed ?? UInt64.random(in: .min ... .max)
     let recorder = try RunRecorder(
@@ -57,74 +61,42 @@ package struct TestRun {
     var runner = SuiteRunner(program: program, baseSeed: seed)
     runner.isApart = isApart
     if seeds == nil, soakDuration == nil { runner.patience = .seconds(20) }
-    runner.seedEnded = { screen.progress.advance(to: $0) }
-    var report = recorder.report(of: try results(with: runner, recorder, screen))
+    runner.seedEnded = { [screen] in screen.progress.advance(to: $0) }
+    let first = FirstFailure(of: self, recorder: recorder, screen: screen)
+    var report = recorder.report(of: try results(with: runner, recorder, first, screen))
     report.warnings = warnings + report.stages.flatMap(\.scenarios).compactMap(\.result.namedRemark)
-    // The run is on record before anything is made of its failure.
+    report.shrunk = first.shrunk
     try recorder.finish(&report)
-    if soakDuration == nil { try explain(&report, runner, recorder, screen) }
-    screen.finish(report, next: Advice.next(after: report, next: try recorder.nextStage()))
+    if !showsPrints { screen.pointOutPrints(of: report) }
+    screen.finish(
+      report, explained: first.story, next: Advice.next(after: report, next: try recorder.nextStage()))
     return report
   }
 
-  /// Finds out more of the first failure, and draws it.
-  private func explain(
-    _ report: inout RunReport, _ runner: SuiteRunner, _ recorder: RunRecorder, _ screen: TestScreen
-  ) throws {
-    guard let failure = report.failures.first, let seed = failure.result.seedToShow else { return }
-    let scenario = failure.result.scenario
-    screen.progress.begin("shrinking the failing run of \(scenario.id)")
-    defer { screen.progress.erase() }
-    var run: SuiteRunner.SeedResult
-    if failure.result.outcome.isEndOfProgram || failure.result.outcome == .notExercised {
-      run = runner.replay(scenario, seed: seed, recorded: failure.result.outcome)
-      guard run.outcome == failure.result.outcome else { return }
-      report.explanation = run.message
-    } else {
-      guard failure.result.outcome == .failed else { return }
-      report.shrunk = Shrinker(runner, scenario, seed: seed, for: scenario.isShrunk ? shrinkDuration : .zero)
-        .shrink()
-      Interrupt.stopHereIfPending()
-      // Without time to shrink, the run is told as it was found.
-      run = report.shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: failure.result.outcome)
-      guard run.outcome == .failed else { return }
-      report.failingShare = share(of: scenario, runner)
-      if let shrunk = report.shrunk, failure.failure != nil { try recorder.record(shrunk, of: scenario.id) }
-    }
-    Interrupt.stopHereIfPending()
-    guard let number = failure.failure else { return }
-    let pictures = FailurePictures(course: course)
-    do {
-      report.historyFile = try pictures.keepHistory(of: run, scenario, failure: number)
-      let alterations = report.shrunk?.alterations ?? .none
-      guard let picture = try pictures.picture(of: run, scenario, in: suite, seed: seed, alterations) else {
-        return
-      }
-      report.picture = picture
-      report.pictureFile = try pictures.keep(picture, run, alterations, failure: number)
-    } catch {
-      screen.warn("the failure could not be saved or drawn: \(error.localizedDescription)")
-    }
-  }
-
-  /// How many seeds of a scenario fail, of those that a second is enough for.
-  private func share(of scenario: Scenario, _ runner: SuiteRunner) -> (failed: Int, run: Int) {
-    var runner = runner
-    runner.seedEnded = nil
-    runner.deadline = .now + .seconds(1)
-    let result = runner.run(scenario, seeds: seeds, keepsGoing: true)
-    return (result.seedsFailed, result.seedsRun)
+  /// Lists what the first seed of a scenario prints.
+  private func listPrints(of scenario: Scenario, _ runner: SuiteRunner, _ screen: TestScreen) throws {
+    let seed = runner.baseSeed
+    let run = runner.inspected(
+      runner.replay(scenario, seed: seed, recorded: .passed), of: scenario, seed: seed)
+    let picture = try FailurePictures.picture(of: run, scenario, in: suite, seed: seed, .none)
+    screen.show(picture.map(PrintListing.lines) ?? [])
   }
 
   private func results(
-    with runner: SuiteRunner, _ recorder: RunRecorder, _ screen: TestScreen
+    with runner: SuiteRunner, _ recorder: RunRecorder, _ first: FirstFailure, _ screen: TestScreen
   ) throws -> [StageResult] {
     guard let soakDuration else {
       var session = SuiteSession(suite: suite, runner: runner, only: names, seeds: seeds, runsAll: runsAll) {
         event in
         Interrupt.stopHereIfPending()
-        if case .scenarioEnded(let stage, let result) = event { try recorder.record(result, in: stage) }
+        guard case .scenarioEnded(let stage, let result) = event else { return screen.show(event) }
+        try recorder.record(result, in: stage)
         screen.show(event)
+        if showsPrints { try listPrints(of: result.scenario, runner, screen) }
+        // A function that is not written yet needs no more than the summary.
+        if first.story == nil, ![.passed, .notImplemented].contains(result.outcome) {
+          try first.explain(result, with: runner)
+        }
       }
       session.checksIsolation = true
       return try session.run()

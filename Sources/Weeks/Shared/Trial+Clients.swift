@@ -10,7 +10,7 @@ extension Trial {
   package func driveClients(
     milliseconds: Int, while condition: () -> Bool = { true }, step: (_ end: Int) throws -> Void
   ) rethrows {
-    let end = nowMilliseconds + waiting(milliseconds)
+    let end = nowMilliseconds + working(milliseconds)
     while nowMilliseconds < end, condition() { try step(end) }
   }
 

@@ -235,7 +235,7 @@ final class KeyValueClients {
       clients[number].open = current
     } else if !isClosing, trial.nowMilliseconds >= clients[number].restsUntilMilliseconds {
       let operation = draw(number)
-      guard trial.takes(.request) else { return rest(number) }
+      guard trial.takesRequest(about: ["client \(number)", operation.input.key]) else { return rest(number) }
       open(operation, by: number)
       clients[number].open?.isDispensable = true
     }
@@ -368,7 +368,7 @@ final class KeyValueClients {
         throw Violation(
           property: "The answer fits the request", section: "contract",
           evidence:
-            "n\(known.node) replied \(answer) to \(describe(known.place)), which is the wrong type of "
+            "n\(known.node) replied \(answer.words) to \(describe(known.place)), which is the wrong type of "
             + "reply for that operation.", nodes: [known.node - 1])
       }
       operations[known.place].outcome = .ok(output)
@@ -395,7 +395,7 @@ final class KeyValueClients {
       throw Violation(
         property: "A retry gets the same reply", section: "Raft, 8",
         evidence:
-          "\(describe(known.place)) had already completed, but n\(known.node) replied \(answer) to a "
+          "\(describe(known.place)) had already completed, but n\(known.node) replied \(answer.words) to a "
           + "duplicate of it. A duplicate of a completed operation must get the original reply or "
           + "`.stale`.",
         nodes: [known.node - 1])

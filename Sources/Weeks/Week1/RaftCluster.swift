@@ -251,6 +251,27 @@ final class RaftCluster {
     }
   }
 
+  /// Tells a cluster that commits nothing from one that leaves some nodes behind.
+  private func notApplied(_ commands: [UInt64], by nodes: [Int], withinMilliseconds limit: Int) -> Violation {
+    let property = "No progress: no command is applied"
+    let behind = nodes.filter { node in !commands.contains { hasApplied(node, $0) } }
+    guard let laggard = behind.first, behind.count < nodes.count else {
+      return Violation(
+        property: property, section: "Raft, 5.3",
+        evidence:
+          "Within \(limit / 1_000) s without faults, no newly proposed command was applied by all of "
+          + "these nodes: \(describe(nodes))")
+    }
+    return Violation(
+      property: property, section: "Raft, 5.3",
+      evidence:
+        "Every reachable node must apply new commands within \(limit / 1_000) s. The cluster has committed up to "
+        + "index \(safety.highestCommitted), but n\(laggard) has applied only up to \(appliedTo[laggard]).",
+      nodes: behind.map { $0 - 1 },
+      rule: "A leader keeps sending a follower the entries or the snapshot that it lacks, until the follower "
+        + "confirms them. The follower applies all that is committed.")
+  }
+
   private func proposeAndAwait(_ count: Int, among nodes: [Int], withinMilliseconds limit: Int) throws {
     let end = trial.nowMilliseconds + limit
     for _ in 0..<count {
@@ -258,11 +279,7 @@ final class RaftCluster {
       var mine: [UInt64] = []
       while !isDone {
         guard trial.nowMilliseconds < end else {
-          throw Violation(
-            property: "No progress: no command is applied", section: "Raft, 5.3",
-            evidence:
-              "Within \(limit / 1_000) s without faults, no newly proposed command was applied by all of "
-              + "these nodes: \(describe(nodes))")
+          throw notApplied(mine, by: nodes, withinMilliseconds: limit)
         }
         if let leader = leader(among: nodes) { mine.append(propose(to: leader)) }
         isDone = try trial.advance(

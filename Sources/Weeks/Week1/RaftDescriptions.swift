@@ -17,17 +17,7 @@ struct RaftDescriptions: TraceDescriptions {
   }
 
   func reply(_ body: [UInt8], in program: String) -> String? {
-    if program == Self.keyValueProgram {
-      return switch try? KeyValueReply(wireBytes: body) {
-      case .value(let value): value.map { "\"\($0)\"" } ?? "nothing"
-      case .done: "done"
-      case .swapped(let swapped): swapped ? "swapped" : "not swapped"
-      case .notLeader(let hint): "not leader" + (hint.map { ", try n\($0.number)" } ?? "")
-      case .unknown: "outcome unknown"
-      case .stale: "stale"
-      case nil: nil
-      }
-    }
+    if program == Self.keyValueProgram { return (try? KeyValueReply(wireBytes: body))?.words }
     return switch try? RaftReply(wireBytes: body) {
     case .accepted(let index, let term): "accepted at index \(index) in term \(term)"
     case .notLeader(let hint): "not leader" + (hint.map { ", try n\($0.number)" } ?? "")
@@ -80,6 +70,19 @@ extension RaftRequest {
     case .administer(.add(let node)): "add n\(node.number)"
     case .administer(.remove(let node)): "remove n\(node.number)"
     case .administer(.transfer(let node)): "transfer leadership to n\(node.number)"
+    }
+  }
+}
+
+extension KeyValueReply {
+  var words: String {
+    switch self {
+    case .value(let value): value.map { "\"\($0)\"" } ?? "nothing"
+    case .done: "done"
+    case .swapped(let swapped): swapped ? "swapped" : "not swapped"
+    case .notLeader(let hint): "not leader" + (hint.map { ", try n\($0.number)" } ?? "")
+    case .unknown: "outcome unknown"
+    case .stale: "stale"
     }
   }
 }

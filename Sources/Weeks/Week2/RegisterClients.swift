@@ -60,7 +60,7 @@ final class RegisterClients {
     let kind = trial.choices.chance(partsPerMillion: 500_000) ? Kind.get : .put
     let key = trial.choices.next(in: 0...(keys - 1))
     let node = trial.choices.element(of: up)
-    guard trial.takes(.request) else { return }
+    guard trial.takesRequest(about: ["client \(number)", "key \(key)"]) else { return }
     send(kind, key, by: number, through: node)
   }
 
@@ -209,10 +209,21 @@ final class RegisterClients {
     case (.stored, .put): end(open, .ok(.done), at: time)
     case (.failed, _): end(open, .failed, at: time)
     case (.unknown, .put): end(open, .unknown, at: time)
+    case (.found(let versions, _), .get(let key)):
+      throw Violation(
+        property: "The answer fits the request", section: "contract",
+        evidence:
+          "A linearizable get must return at most one version, but n\(open.node) returned \(versions.count) for "
+          + "key \(key): \(versions.prefix(4).map { "\($0.write)" }.joined(separator: ", ")).",
+        nodes: [open.node - 1],
+        rule: "A linearizable key is a register without siblings: each write replaces all earlier ones, "
+          + "even if it has no context.")
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(open.node) replied \(reply), which is not a valid reply to this linearizable request.",
+        evidence:
+          "n\(open.node) replied \"\(StoreWords.words(reply))\", which is not a valid reply to this "
+          + "linearizable request.",
         nodes: [open.node - 1])
     }
   }

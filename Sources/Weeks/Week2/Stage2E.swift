@@ -197,7 +197,7 @@ extension Stage {
     trial.heal()
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
     let bytes = trial.bytesSent.reduce(0, +) - before
-    trial.isolate([away])
+    trial.isolateToProbe(away)
     try store.requireNewest(changed, through: away)
     let whole = StoreBounds.manyKeys * (StoreBounds.valueBytes + 8)
     try trial.measure(

@@ -157,7 +157,7 @@ final class StoreClients {
     let writes = trial.choices.chance(partsPerMillion: 500_000)
     let isBlind = trial.choices.chance(partsPerMillion: behaviour.blindPartsPerMillion)
     let isDeletion = trial.choices.chance(partsPerMillion: behaviour.deletionsPartsPerMillion)
-    guard trial.takes(.request) else { return }
+    guard trial.takesRequest(about: ["client \(number)", Self.key(key)]) else { return }
     // Who has never read a key reads it first.
     if writes, isBlind || client.contexts[key] != nil {
       openWrite(key, by: number, through: node, deletes: isDeletion, passesContext: !isBlind)
@@ -268,7 +268,7 @@ final class StoreClients {
   /// Demands that a node, asked alone and strictly, answers and knows of all that was acknowledged.
   func demandKnowledge(of key: Int, at node: Int) throws -> [StoreVersion] {
     var found: [StoreVersion] = []
-    trial.isolate([node])
+    trial.isolateToProbe(node)
     try demand("A read of \(Self.key(key)) with R = 1 through its replica n\(node)", nodes: 1) {
       let answer = try read(key, through: node, quorum: 1, knowsEverything: true)
       if case .found(let versions) = answer { found = versions }
@@ -405,7 +405,9 @@ final class StoreClients {
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(open.node) replied \(reply), which is not a valid reply to the request \(open.body).",
+        evidence:
+          "n\(open.node) replied \"\(StoreWords.words(reply))\", which is not a valid reply to the request "
+          + "\"\(StoreWords.words(open.body))\".",
         nodes: [open.node - 1])
     }
   }

@@ -73,7 +73,7 @@ enum StoreWords {
     }
   }
 
-  private static func words(_ request: StoreRequest) -> String {
+  static func words(_ request: StoreRequest) -> String {
     switch request {
     case .get(let key, let quorum): "get \(key), \(words(quorum, "R"))"
     case .put(let key, let version, let context, let quorum):
@@ -96,7 +96,7 @@ enum StoreWords {
     }
   }
 
-  private static func words(_ reply: StoreReply) -> String {
+  static func words(_ reply: StoreReply) -> String {
     switch reply {
     case .found(let versions, _):
       let found = list(versions.map { $0.value == nil ? "\($0.write) (a deletion)" : "\($0.write)" })

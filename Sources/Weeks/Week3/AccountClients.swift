@@ -199,7 +199,7 @@ final class AccountClients {
     let account = "a\(trial.choices.next(in: 1...habits.accounts))"
     let (choice, kind) = (trial.choices.next(in: 0...99), trial.choices.next(in: 0...99))
     let amount = amount(of: account, isWithdrawal: kind < habits.withdrawsPercent)
-    guard trial.takes(.request) else { return }
+    guard trial.takesRequest(about: ["client \(client)", account]) else { return }
     let body: AccountRequest
     if choice < habits.asksPercent {
       body =
@@ -318,7 +318,8 @@ final class AccountClients {
     default:
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(asked.node) answered the request \"\(wish.body.words)\" with \(reply), which is not a "
+        evidence:
+          "n\(asked.node) answered the request \"\(wish.body.words)\" with \(ServiceWords.quoted(reply)), which is not a "
           + "valid reply to it.",
         nodes: [asked.node - 1])
     }
@@ -440,7 +441,8 @@ final class AccountClients {
   private func misfit(_ node: Int, _ reply: AccountReply) -> Violation {
     Violation(
       property: "The answer fits the request", section: "contract",
-      evidence: "n\(node) answered a balance query with \(reply), which is not a valid reply to it.",
+      evidence:
+        "n\(node) answered a balance query with \(ServiceWords.quoted(reply)), which is not a valid reply to it.",
       nodes: [node - 1])
   }
 }

@@ -98,7 +98,7 @@ final class ConsumerClients {
         item: trial.choices.element(of: Self.items), quantity: trial.choices.next(in: 1...3)),
       cents: 100 * trial.choices.next(in: 1...3))
     let isOvertaken = trial.choices.next(in: 0...99) < habits.overtakenPercent
-    guard trial.takes(.request) else { return }
+    guard trial.takesRequest(about: [order.user, order.order.item]) else { return }
     switch choice {
     case 0..<habits.repeatsPercent where !feed.told.isEmpty:
       feed.add(feed.told[place % feed.told.count])

@@ -103,7 +103,7 @@ final class DispatchClients {
     let customer = trial.choices.element(of: Self.customers)
     let choice = trial.choices.next(in: 0...99)
     let times = trial.choices.next(in: 1...mostPassingRejections)
-    guard trial.takes(.request) else { return }
+    guard trial.takesRequest(about: [customer]) else { return }
     parcelCount += 1
     let id = "p\(parcelCount)"
     if choice < refusedPercent, refused[customer] == nil {
@@ -208,7 +208,7 @@ final class DispatchClients {
         throw Violation(
           property: "The answer fits the request", section: "contract",
           evidence: "n\(Self.service) was asked how many parcels of \(customer) it holds back and answered "
-            + "\(reply), which is not a valid reply to that request.",
+            + "\(ServiceWords.quoted(reply)), which is not a valid reply to that request.",
           nodes: [Self.service - 1])
       }
       guard count != rules.waiting(of: customer) else { continue }

@@ -150,7 +150,7 @@ final class LogClients {
     let key = trial.choices.next(in: 1...behaviour.keys)
     let partition = anyPartition(of: topic)
     let last = trial.choices.next(in: 0...20)
-    guard trial.takes(.request) else { return }
+    guard trial.takesRequest(about: ["client \(number)", "key \(key)"]) else { return }
     if choice < behaviour.retentionsPartsPerMillion {
       openRetention(partition, last: last, node, number)
     } else if choice < 800_000 {
@@ -170,7 +170,7 @@ final class LogClients {
     let choice = trial.choices.next(in: 0...9)
     let isForeign = trial.choices.chance(partsPerMillion: behaviour.foreignPartsPerMillion)
     let foreign = trial.choices.next(in: 0...LogBounds.partitions - 1)
-    guard trial.takes(.request) else { return }
+    guard trial.takesRequest(about: ["client \(number)"]) else { return }
     if isAbsent {
       actors[number].restsUntilMilliseconds = trial.nowMilliseconds + absence
       if leaves { send(.leave(group, member: member), .leave, group.topic, node, number) }

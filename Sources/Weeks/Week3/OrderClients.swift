@@ -86,7 +86,7 @@ final class OrderClients {
     let order = Order(
       item: trial.choices.element(of: Self.items), quantity: trial.choices.next(in: 1...4))
     let place = trial.choices.next(in: 0...999_999)
-    guard trial.takes(.request) else { return }
+    guard trial.takesRequest(about: ["client \(number)", user]) else { return }
     switch choice {
     case 0..<15 where !ids.isEmpty:
       let id = place % 8 == 0 ? "nothing" : ids[place % ids.count]
@@ -190,7 +190,7 @@ final class OrderClients {
       throw Violation(
         property: "The answer fits the request", section: "contract",
         evidence:
-          "n\(Self.service) answered the request \"\(open.body.words)\" with \(reply), which is not a "
+          "n\(Self.service) answered the request \"\(open.body.words)\" with \(ServiceWords.quoted(reply)), which is not a "
           + "valid reply to it.",
         nodes: [Self.service - 1])
     }
@@ -332,7 +332,8 @@ final class OrderClients {
     guard case .orders(let orders) = reply else {
       throw Violation(
         property: "The answer fits the request", section: "contract",
-        evidence: "n\(Self.service) answered the request for all orders with \(reply), which is not a valid "
+        evidence:
+          "n\(Self.service) answered the request for all orders with \(ServiceWords.quoted(reply)), which is not a valid "
           + "reply to it.",
         nodes: [Self.service - 1])
     }

@@ -208,7 +208,7 @@ final class SagaClients {
       throw Violation(
         property: "The answer fits the request", section: "contract",
         evidence:
-          "n\(Self.service) answered the request \"\(body.words)\" with \(reply), which is not a valid "
+          "n\(Self.service) answered the request \"\(body.words)\" with \(ServiceWords.quoted(reply)), which is not a valid "
           + "reply to it.",
         nodes: [Self.service - 1])
     }

@@ -54,6 +54,9 @@ enum ServiceWords {
     return (try? OrderReply(wireBytes: body)).map(words)
   }
 
+  /// A reply in quotation marks, for a verdict.
+  static func quoted(_ value: some WireValue) -> String { "\"\(reply(value.wireBytes) ?? "?")\"" }
+
   /// What a node announces; nil if it is none of these.
   static func output(_ body: [UInt8]) -> String? {
     (try? SagaEffect(wireBytes: body))?.description ?? (try? CarrierEffect(wireBytes: body))?.description

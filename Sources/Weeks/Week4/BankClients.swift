@@ -85,7 +85,10 @@ final class BankClients {
         let operation = beginTurn(number)
         let node = clients[number].choices.next(in: trial.nodes)
         rest(number)
-        if trial.takes(.request) { ask(operation, node, by: number) }
+        let turn = clients[number].turns
+        if trial.takesRequest(about: ["client \(number)", "client \(number) turn \(turn)"]) {
+          ask(operation, node, by: number)
+        }
       }
       let wake = clients.filter { $0.wish == nil }.map(\.restsUntilMilliseconds).min() ?? .max
       try trial.idle(untilMilliseconds: wake, withinMilliseconds: end - trial.nowMilliseconds)

@@ -116,7 +116,7 @@ final class CallerClients {
       if trial.choices.chance(partsPerMillion: 150_000) { isSick[service].toggle() }
       // Drawn in any case, so that a round that is left out changes none of the others.
       let plans = (0..<trial.choices.next(in: load.burst)).map { _ in plan(service) }
-      if trial.takes(.request) {
+      if trial.takesRequest(about: ["service \(service)"]) {
         try keepClear(of: service)
         for plan in plans { call(service, plan) }
       }

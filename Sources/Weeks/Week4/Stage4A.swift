@@ -87,7 +87,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "4A.chaos", "settings change; messages are lost, duplicated and delayed", points: 1,
+    "4A.chaos", "new settings and restarts; messages lost, duplicated or late", points: 1,
     bound: "follow the configured thresholds and timeouts", program: "breaker", clusterSizes: [1]
   ) { trial in
     let isShare = trial.choices.chance(partsPerMillion: 500_000)

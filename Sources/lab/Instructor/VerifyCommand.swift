@@ -21,6 +21,8 @@ struct VerifyCommand: ParsableCommand {
     false
   @Flag(help: "Shrink a failing run of each mutant and print the sizes before and after.") var shrinking =
     false
+  @Flag(help: "Count the mutants whose failure screen shows the patched code at work, and every fault.")
+  var screens = false
   @Flag(help: "Check that the solution passes shrunk runs, in which random steps are left out.")
   var smallerRuns = false
   @Flag(help: "Check that the diagrams of the handouts' common mistakes still match the mutants' runs.")
@@ -50,10 +52,12 @@ struct VerifyCommand: ParsableCommand {
 
   /// Whether more is asked for than that the solution or the other designs pass.
   private var hasOtherCheck: Bool {
-    mutants || determinism || margins || shrinking || smallerRuns || pictures || signatures
+    mutants || determinism || margins || shrinking || screens || smallerRuns || pictures || signatures
   }
 
-  private var usesPatches: Bool { mutants || variants || margins || shrinking || pictures || signatures }
+  private var usesPatches: Bool {
+    mutants || variants || margins || shrinking || screens || pictures || signatures
+  }
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
   private var heedsScenarios: Bool { soak || (smallerRuns && !usesPatches && !determinism) }
@@ -90,6 +94,7 @@ struct VerifyCommand: ParsableCommand {
     if determinism { try Verifier.verifyDeterminism(suite, base, runs: runs > 1 ? runs : 1_000) }
     if margins { try verifier.verifyMargins(suite, base) }
     if shrinking { try verifier.verifyShrinking(suite, base) }
+    if screens { try verifier.verifyScreens(suite, base) }
     if smallerRuns { try verifier.verifySmallerRuns(suite, base) }
     if pictures { try verifier.verifyPictures(suite, base) }
     if signatures { try verifier.verifySignatures(suite, base) }

@@ -32,7 +32,7 @@ struct ChartCommand: ParsableCommand {
       Screen.say("\nsee:    \(try Self.keep(chart, stage, in: course)), in a browser")
     case .prevented(let outcome, let message):
       var story = FailureStory(scenario: "\(stage.id).chart", outcome: outcome, message: message)
-      story.nodeCount = 0
+      story.weekFolder = course.displayPrefix(of: suite)
       let columns = Screen.storyColumns()
       Screen.say(story.lines(columns: columns))
       Screen.say("\nNext: the chart needs working code. Type: lab test \(stage.id)")
@@ -57,7 +57,7 @@ struct ChartCommand: ParsableCommand {
     return chart
   }
 
-  /// Writes the page. Returns its path as seen from the course folder.
+  /// Writes the page. Returns its path as seen from the current folder.
   private static func keep(_ chart: Chart, _ stage: Stage, in course: Course) throws -> String {
     let folder = course.hidden.appendingPathComponent("charts")
     let name = "\(stage.id).html"
@@ -68,7 +68,7 @@ struct ChartCommand: ParsableCommand {
     } catch {
       throw LabError("cannot write .lab/charts/\(name): \(error.localizedDescription)")
     }
-    return ".lab/charts/\(name)"
+    return course.displayPath(".lab/charts/\(name)")
   }
 
   // MARK: The charts there are

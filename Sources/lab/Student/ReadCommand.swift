@@ -31,7 +31,8 @@ struct ReadCommand: ParsableCommand {
     let text = try named.map(handout.part) ?? essay.map(handout.essay) ?? handout.week()
     Language.select(language.rawValue)
     if let course { try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures")) }
-    var lines = lines(of: text)
+    let pictures = course?.displayPath(".lab/pictures") ?? ".lab/pictures"
+    var lines = lines(of: text.replacing("(../../.lab/pictures/", with: "(./\(pictures)/"))
     if isWeek {
       lines += ["", "Stages: \(suite.stages.map { "lab read \($0.id)" }.joined(separator: ", "))".localized]
       if !suite.essays.isEmpty {

@@ -20,8 +20,10 @@ struct StatusCommand: ParsableCommand {
       throw CourseError.notStarted(week: Suites.all[0].week, folder: course.folder.path)
     }
     let store = try ProgressStore(file: course.database)
+    // Without a toolchain there is no digest, and the records are shown as they are.
+    let digests = started.reduce(into: [:]) { $0[$1.week] = try? SwiftBuild($1, in: course).sourceDigest() }
     let report = try StatusReport(
-      store, suites: started, levels: Suites.maturityLevels, of: Suites.all)
+      store, suites: started, levels: Suites.maturityLevels, sourceDigests: digests)
     for line in report.lines() { Screen.say(line) }
   }
 }

@@ -29,6 +29,7 @@ struct TestCommand: ParsableCommand {
   @Flag(help: "Run again whenever a source file changes.") var watch = false
   @Flag(help: "Run every stage, even if a prerequisite stage fails.") var all = false
   @Flag(help: "Give each node a process of its own.") var apart = false
+  @Flag(help: "Show what your code prints in the first seed of each scenario.") var prints = false
   @Flag(help: "Print one JSON document on standard output; all else goes to standard error.") var json = false
   @Option(help: ArgumentHelp("Write a report in JUnit's XML.", valueName: "file")) var junit: String?
 
@@ -38,6 +39,7 @@ struct TestCommand: ParsableCommand {
     if soak != nil && seeds != nil {
       throw ValidationError("--for runs seeds until the time is up: leave --seeds out")
     }
+    if prints && soak != nil { throw ValidationError("--prints and --for do not go together") }
     if watch && soak != nil { throw ValidationError("--watch and --for do not go together") }
     if watch && (json || junit != nil) {
       throw ValidationError("--watch is interactive: leave --json and --junit out")
@@ -63,6 +65,7 @@ struct TestCommand: ParsableCommand {
     run.seeds = seeds
     run.runsAll = all
     run.isApart = apart
+    run.showsPrints = prints
     run.soakDuration = soak?.duration
     run.shrinkDuration = shrinkFor.duration
     if watch { return try Watch(run: run, screen: screen).loop() }

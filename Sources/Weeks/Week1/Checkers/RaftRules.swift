@@ -141,12 +141,13 @@ extension RaftSafety {
     guard let (index, entry) = members[node].committedLoss.take(), entry.shownTerm <= state.term else {
       return
     }
-    throw Violation(
+    let violation = Violation(
       property: "Committed entries are never lost", section: "Raft, 5.3",
       evidence:
         "\(name(node)) removed the entry of term \(entry.mark.term) at index \(index) from its log, although it is "
         + "committed.",
       nodes: [node])
+    throw blamingCommit(of: index, violation)
   }
 
   /// What could not be judged before the status told what the snapshot hides, and whether the node still leads.
@@ -245,7 +246,13 @@ extension RaftSafety {
     guard isMajority(bits, of: voters) || isMajority(bits, of: earlierVoters) else {
       throw commitWithoutMajority(node, index, own, state)
     }
-    committedEntries.append(CommittedEntry(mark: mark, shownTerm: state.term))
+    // An entry that every node stores is safe, whatever its term.
+    let isCounted =
+      before.role == .leader && state.role == .leader && bits & voters != voters
+      && (1...max(1, logs[node].count)).contains(state.commitIndex) && index <= logs[node].count
+      && logs[node][state.commitIndex - 1].term < state.term
+    committedEntries.append(
+      CommittedEntry(mark: mark, shownTerm: state.term, countingLeader: isCounted ? Int8(node) : nil))
     for leader in 0..<nodes
     where members[leader].shown.role == .leader && members[leader].shown.term > state.term {
       if lacks(leader, mark, index) { throw leaderLacks(leader, index, mark, state.term) }
@@ -313,11 +320,26 @@ extension RaftSafety {
   }
 
   private func leaderLacks(_ node: Int, _ index: Int, _ mark: EntryMark, _ shownTerm: Int) -> Violation {
-    Violation(
+    let violation = Violation(
       property: "Leader completeness", section: "Raft, Figure 3",
       evidence: "\(name(node)) is leader of term \(members[node].shown.term), but its log lacks the entry of "
         + "term \(mark.term) at index \(index), which was committed in term \(shownTerm).",
       nodes: [node])
+    return blamingCommit(of: index, violation)
+  }
+
+  /// If a lost entry was committed as in Figure 8, that commit broke the rule, and not the election or the truncation.
+  private func blamingCommit(of index: Int, _ violation: Violation) -> Violation {
+    guard committedEntries.indices.contains(index - 1),
+      let leader = committedEntries[index - 1].countingLeader
+    else { return violation }
+    var violation = violation
+    violation.section = "Raft, 5.4.2"
+    violation.evidence += " \(name(Int(leader))) committed it by counting replicas."
+    violation.rule =
+      "A leader must not commit an entry of an earlier term by counting replicas (Figure 8). That entry is "
+      + "committed only together with a later entry of the leader's own term."
+    return violation
   }
 
   // MARK: - State machines

@@ -225,6 +225,8 @@ public struct RaftSafety: Sendable {
   struct CommittedEntry: Sendable {
     var mark: EntryMark
     var shownTerm: Int
+    /// The leader that committed it by counting replicas although it is from an earlier term, if one did.
+    var countingLeader: Int8?
   }
 
   /// What state machines applied at an index.

@@ -38,18 +38,21 @@ public struct CountedEvents: Sendable {
     return .holds
   }
 
-  /// What one mistake would come to this difference.
+  /// The single mistakes that would give this difference. The totals cannot tell orders of the same amount apart.
   private func guess(_ difference: Int, _ orders: [Order]) -> String? {
-    for order in orders where difference.magnitude == order.amount.magnitude {
-      let isMore = (difference > 0) == (order.amount > 0)
-      return switch (isMore, order.isOver) {
-      case (true, false): " Check whether \(order.id) was counted twice."
-      case (false, false): " Check whether \(order.id) was skipped."
-      case (true, true):
-        " Check whether \(order.id) was not reversed, or was counted again after its reversal."
-      case (false, true): " Check whether \(order.id) was reversed twice."
+    let suspects = orders.filter { difference.magnitude == $0.amount.magnitude }
+    let guesses = [false, true].compactMap { isOver -> String? in
+      let alike = suspects.filter { $0.isOver == isOver }
+      guard let first = alike.first else { return nil }
+      let list = alike.prefix(4).map(\.id).joined(separator: ", ") + (alike.count > 4 ? ", …" : "")
+      let ids = alike.count > 1 ? "one of \(list)" : list
+      return switch ((difference > 0) == (first.amount > 0), isOver) {
+      case (true, false): " Check whether \(ids) was counted twice."
+      case (false, false): " Check whether \(ids) was skipped."
+      case (true, true): " Check whether \(ids) was not reversed, or was counted again after its reversal."
+      case (false, true): " Check whether \(ids) was reversed twice."
       }
     }
-    return nil
+    return guesses.isEmpty ? nil : guesses.joined()
   }
 }

@@ -5,6 +5,9 @@
   case message(slot: Int32, isLast: Bool, from: Int)
   case timer(Int32)
   case request([UInt8], Token)
+
+  /// The disk that the node starts from; nil for any other event.
+  var startDisk: Disk? { if case .start(let disk) = self { disk } else { nil } }
 }
 
 /// The clocks and the chance of one handler.
@@ -41,10 +44,13 @@
   /// The module and the file's name, such as "Raft/Raft+Election.swift".
   @usableFromInline let file: StaticString
   @usableFromInline let line: Int
+  /// The call stack, in a run that is inspected.
+  let callers: [UInt]
 
   @usableFromInline init(file: StaticString, line: Int) {
     self.file = file
     self.line = line
+    callers = Inspector.firstHandler == nil ? [] : CallStack.current()
   }
 }
 

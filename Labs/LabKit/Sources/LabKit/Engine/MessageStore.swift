@@ -45,6 +45,8 @@
   }
 
   @usableFromInline func discard(_ slot: Int32) { fatalError("message slots without messages") }
+  /// The message in a slot, for reflection.
+  @usableFromInline func value(_ slot: Int32) -> Any { fatalError("message slots without messages") }
   /// How many bytes the message has on its way between two processes.
   @usableFromInline func byteCount(_ slot: Int32) throws -> Int {
     fatalError("message slots without messages")
@@ -86,6 +88,8 @@
   }
 
   @inlinable override func discard(_ slot: Int32) { messages[Int(slot)] = nil }
+
+  @inlinable override func value(_ slot: Int32) -> Any { message(slot, isLast: false) }
 
   @inlinable override func byteCount(_ slot: Int32) throws -> Int {
     let message = message(slot, isLast: false)

@@ -90,6 +90,8 @@
   @exclusivity(unchecked) var stopped: [StoppedHandler] = []
   /// Told before each handler: node, and how many handlers have run.
   var willCall: ((Int, Int) -> Void)?
+  /// Reports each handler of a replay.
+  @exclusivity(unchecked) var inspector: Inspector?
   /// Handed the trace so far whenever it has grown long, so that a long advance needs no long memory.
   var flush: (([UInt8]) throws -> Void)?
   private static var batchBytes: Int { 1 << 17 }
@@ -385,7 +387,10 @@
       randomSeed: key(4, index, processes[index].events), notesSources: notesSources)
     let statusBefore = processes[index].status
     result.removeAll()
+    inspector?.willCall()
     try boxes[index].perform(event, environment, &result)
+    inspector?.didCall(
+      index + 1, boxes[index].owner, isStart: event.startDisk != nil, disk: processes[index].disk, result)
     processes[index].status = result.status
     if result.effects.count > Self.effectLimit { callsBeforeSecond = calls - .max / 2 }
     let applied = effectCount(index)

@@ -54,6 +54,7 @@ public struct NodeProgram {
   private let sent = WireMemory()
   /// What was persisted under each key.
   @exclusivity(unchecked) private var persisted: [Int32: WireMemory] = [:]
+  private var inspection: (inspector: Inspector, node: Int)?
 
   @usableFromInline init(
     box: NodeBox, messages: MessageSlots, exchange: MessageExchange, names: NameTable
@@ -62,6 +63,11 @@ public struct NodeProgram {
     self.messages = messages
     self.exchange = exchange
     self.names = names
+  }
+
+  /// Reports its handlers from now on, if `lab` inspects this run.
+  func beginInspection(as node: Int, in configuration: WorldConfiguration) {
+    inspection = Inspector(configuration, messages: messages, names: names).map { ($0, node) }
   }
 
   /// Runs the handler of an event, and writes its result.
@@ -90,7 +96,11 @@ public struct NodeProgram {
       event = .request(try reader.array(), token)
     default: throw WireError.malformed(what: "an unknown event", offset: reader.offset)
     }
+    inspection?.inspector.willCall()
     try box.perform(event, environment, &result)
+    if let (inspector, node) = inspection {
+      inspector.didCall(node, box.owner, isStart: event.startDisk != nil, disk: event.startDisk, result)
+    }
     defer {
       for slot in result.slots { messages.freeEmptied(slot) }
       result.removeAll()
@@ -219,12 +229,14 @@ struct Server {
   /// Does what a frame asks for, and writes the answer, if there is one.
   mutating func answer(_ frame: ArraySlice<UInt8>, into writer: inout WireWriter) throws {
     var reader = WireReader(frame)
+    defer { note?.notePrints() }
     switch HostRequest(rawValue: try reader.byte()) {
     case .makeWorld:
       let configuration = try configuration(from: &reader)
       let world = try program(configuration.program).makeWorld(configuration)
       if let note {
         world.willCall = { note.willCall(node: $0, call: $1) }
+        world.inspector = Inspector(configuration, messages: world.messages, names: world.names)
         var output = PipeOutput()
         world.flush = { trace in
           output.writeFrame { Self.write(trace, isLast: false, .time, world, to: &$0) }
@@ -251,6 +263,7 @@ struct Server {
       let configuration = try configuration(from: &reader)
       nodeNumber = try reader.integer()
       node = try program(configuration.program).makeNode(NodeID(nodeNumber), configuration.members)
+      node?.beginInspection(as: nodeNumber, in: configuration)
     case .event:
       guard let node else { throw WireError.malformed(what: "no node", offset: 0) }
       calls += 1

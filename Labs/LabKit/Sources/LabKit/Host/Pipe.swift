@@ -125,4 +125,9 @@ struct HostNote: @unchecked Sendable {
     slots?[1] = UInt64(node)
     slots?[0] &+= 1
   }
+
+  /// Tells `lab` whether the program has printed anything.
+  func notePrints() {
+    if StandardOutput.isUsed { slots?[2] = 1 }
+  }
 }

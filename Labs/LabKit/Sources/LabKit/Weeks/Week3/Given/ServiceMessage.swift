@@ -173,4 +173,4 @@ extension StoreAnswer {
 }
 
 /// The beginning of a record's value: "placed o7" of "placed o7: 2 book for ana, 1800 cents".
-private func briefly(_ value: String) -> String { String(value.prefix { $0 != ":" }.prefix(24)) }
+private func briefly(_ value: String) -> String { String(value.prefix { $0 != ":" }.prefix(40)) }

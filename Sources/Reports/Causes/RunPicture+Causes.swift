@@ -49,10 +49,11 @@ extension RunPicture {
     }
     violation.past = isPast.indices.filter { isPast[$0] }
     findDecisive(isPast)
+    violation.decisive = Set(violation.decisive + EventRanking(self).keyEvents).sorted()
   }
 
   /// The event whose handler sent the message that this event received.
-  private func sender(of event: Int) -> Int? {
+  func sender(of event: Int) -> Int? {
     guard events[event].kind == .receive, let message = events[event].message else { return nil }
     return messages[message].sentEvent
   }

@@ -1,0 +1,146 @@
+#if canImport(Glibc)
+  import Glibc
+#elseif canImport(Musl)
+  import Musl
+#else
+  import Darwin
+#endif
+
+/// A node whose stored properties can be read without knowing its type.
+protocol InspectableNode {
+  var inspectedValue: Any { get }
+}
+
+extension LocalNode: InspectableNode {
+  var inspectedValue: Any { node }
+}
+
+/// Sends `lab` one extra frame per handler, with its prints, its changes and where its effects came from.
+///
+/// It runs only in replays. `lab read node-protocol` describes the frame.
+final class Inspector {
+  /// The number of the first handler to report; nil unless `lab` inspects this run.
+  static let firstHandler: Int? = getenv("LAB_INSPECT").flatMap { Int(String(cString: $0)) }
+
+  private static let frameTag: UInt8 = 30
+  /// After so many handlers or bytes of frames, no further handler is reported.
+  private static let maxHandlers: Int = 24_000
+  private static let maxBytes: Int = 24 << 20
+  private static let maxMessageLength: Int = 600
+
+  private struct Observed {
+    var handlers: Int = 0
+    var isReported: Bool = false
+    var fields: StateOutline = StateOutline()
+    var disk: [String: StateOutline] = [:]
+  }
+
+  private let configuration: WorldConfiguration
+  private let messages: MessageSlots
+  private let names: NameTable
+  private var nodes: [Int: Observed] = [:]
+  private var output: PipeOutput = PipeOutput()
+  private var calls: Int = 0
+  private var bytesSent: Int = 0
+  private var handlerStart: clock_t = 0
+
+  /// Nil unless `lab` inspects this run.
+  init?(_ configuration: WorldConfiguration, messages: MessageSlots, names: NameTable) {
+    guard Self.firstHandler != nil else { return nil }
+    self.configuration = configuration
+    self.messages = messages
+    self.names = names
+    StandardOutput.beginCapture()
+  }
+
+  func willCall() { handlerStart = clock() }
+
+  /// Reports a handler that has returned. `disk` is the node's disk before the handler's effects, if it is known.
+  func didCall(_ node: Int, _ owner: AnyObject, isStart: Bool, disk: Disk?, _ result: HandlerResult) {
+    let microseconds = Int(clock() - handlerStart)
+    let printed = StandardOutput.take()
+    // Reflection calls the node's `==` and `description`, whose prints belong to no handler.
+    defer { StandardOutput.take() }
+    var observed = nodes.removeValue(forKey: node) ?? Observed()
+    defer { nodes[node] = observed }
+    calls += 1
+    observed.handlers += 1
+    guard (0..<Self.maxHandlers).contains(calls - (Self.firstHandler ?? 0)), bytesSent < Self.maxBytes,
+      node > configuration.givenNodes
+    else { return }
+    output.writeFrame { frame in
+      frame.byte(Self.frameTag)
+      for number in [node, observed.handlers, microseconds] { frame.integer(number) }
+      frame.raw(printed.bytes)
+      frame.byte(printed.isTruncated ? 1 : 0)
+      var updates: [StateOutline.Update] = []
+      if let value = (owner as? any InspectableNode)?.inspectedValue {
+        observed.fields.update(to: value, at: "", into: &updates)
+      }
+      Self.write(updates, to: &frame)
+      // A crash may have dropped persists that were reported, so a start lists the whole disk.
+      if let disk, isStart || !observed.isReported {
+        observed.disk = [:]
+        frame.byte(1)
+        Self.write(
+          zip(disk.names, disk.values).flatMap { Self.store($1, under: $0, in: &observed) }, to: &frame)
+      } else {
+        frame.byte(0)
+      }
+      writeEffects(of: result, &observed, to: &frame)
+      bytesSent += frame.bytes.count
+    }
+    observed.isReported = true
+  }
+
+  private func writeEffects(of result: HandlerResult, _ observed: inout Observed, to frame: inout WireWriter)
+  {
+    // The trace leaves out a send to a node that does not exist.
+    let positions = result.effects.indices.filter { position in
+      guard case .send(_, let receiver) = result.effects[position] else { return true }
+      return (1...configuration.nodes).contains(Int(receiver))
+    }
+    let contents = result.slots.map { slot in
+      let parts = ValueText(maxElements: 8, maxStringLength: 80).parts(ofMessage: messages.value(slot))
+      return String(parts.joined(separator: ", ").prefix(Self.maxMessageLength))
+    }
+    frame.unsigned(UInt64(positions.count))
+    for position in positions {
+      var (receiver, text, updates) = (0, "", [StateOutline.Update]())
+      switch result.effects[position] {
+      case .send(let message, let to): (receiver, text) = (Int(to), contents[Int(message)])
+      case .persist(let key, let value):
+        updates = Self.store(result.values[Int(value)], under: names.text(key), in: &observed)
+      case .setTimer, .cancelTimer, .reply, .output: break
+      }
+      frame.integer(receiver)
+      frame.text(text)
+      Self.write(updates, to: &frame)
+      let callers = position < result.sources.count ? result.sources[position].callers : []
+      frame.unsigned(UInt64(callers.count))
+      for address in callers { frame.unsigned(UInt64(address)) }
+    }
+  }
+
+  private static func store(_ stored: StoredValue, under key: String, in observed: inout Observed)
+    -> [StateOutline.Update]
+  {
+    let value: Any =
+      switch stored {
+      case .live(let value): value
+      case .encoded(let bytes): bytes
+      }
+    var updates: [StateOutline.Update] = []
+    observed.disk[key, default: StateOutline()].update(to: value, at: key, depth: 1, into: &updates)
+    return updates
+  }
+
+  private static func write(_ updates: [StateOutline.Update], to frame: inout WireWriter) {
+    frame.unsigned(UInt64(updates.count))
+    for update in updates {
+      frame.text(update.path)
+      frame.byte(update.text == nil ? 0 : 1)
+      if let text = update.text { frame.text(text) }
+    }
+  }
+}
