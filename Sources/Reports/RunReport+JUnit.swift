@@ -83,7 +83,7 @@ extension Outcome {
   fileprivate var junitElement: String? {
     switch self {
     case .skipped, .notExercised: nil
-    case .labError, .undecided: "error"
+    case .labError, .undecided, .incomplete: "error"
     default: "failure"
     }
   }

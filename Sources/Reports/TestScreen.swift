@@ -9,7 +9,14 @@ public struct TestScreen: Sendable {
   /// The week's folder as seen from the current one, with a final slash; empty inside it.
   public var weekFolder = ""
 
-  public init(on stream: Screen.Stream = .output) { self.stream = stream }
+  /// The lines of more scenarios than this push a failure's screen out of sight.
+  private static let scenariosInSight = 10
+  private let isSilent: Bool
+
+  public init(on stream: Screen.Stream = .output, isSilent: Bool = false) {
+    self.stream = stream
+    self.isSilent = isSilent
+  }
 
   public func show(_ event: SuiteEvent) {
     switch event {
@@ -23,6 +30,8 @@ public struct TestScreen: Sendable {
     case .restSkipped(_, let count, let missing):
       let rest = count == 1 ? "1 more scenario waits" : "\(count) more scenarios wait"
       say("  … " + paint("\(rest) for the function that \(missing.id) needs", .grey))
+    case .previewing(let scenario): progress.begin("a quick look for failures: \(scenario.id)")
+    case .failureFound: break
     case .scenarioBegan(let scenario, let seeds):
       progress.begin("  … \(scenario.id)  \(scenario.title.localized)", total: seeds)
     case .scenarioEnded(_, let result):
@@ -90,15 +99,14 @@ public struct TestScreen: Sendable {
   /// - Parameter explained: The failure whose screen was shown during the run. A terminal gets it again if it may have scrolled away.
   public func finish(_ report: RunReport, explained: FailureStory? = nil, next: String) {
     let first = report.failures.first
-    let last = report.stages.flatMap(\.scenarios).last { $0.result.outcome != .skipped }
     var story = first.map { FailureStory($0.result) }
     story?.failure = first?.failure
     story?.weekFolder = weekFolder
-    let isInSight = explained?.scenario == last?.result.scenario.id
+    let count = report.stages.flatMap(\.scenarios).count { $0.result.outcome != .skipped }
     if let explained, explained.scenario == story?.scenario {
-      story = Screen.isTerminal(stream) && !isInSight ? explained : nil
+      story = Screen.isTerminal(stream) && count > Self.scenariosInSight ? explained : nil
     }
-    let others = report.failures.dropFirst(story == nil && !isInSight ? 0 : 1)
+    let others = report.failures.dropFirst(story == nil && count > 1 ? 0 : 1)
     if !others.isEmpty {
       say("\n" + paint(others.count == report.failures.count ? "Failures" : "Other failures", .bold))
     }
@@ -126,7 +134,7 @@ public struct TestScreen: Sendable {
   /// Lines that are ready to be read.
   public func show(_ lines: [StoryLine]) {
     progress.erase()
-    Screen.say(lines, on: stream)
+    if !isSilent { Screen.say(lines, on: stream) }
   }
 
   /// The compiler's errors.
@@ -144,7 +152,7 @@ public struct TestScreen: Sendable {
 
   public func say(_ line: String) {
     progress.erase()
-    Screen.say(line, on: stream)
+    if !isSilent { Screen.say(line, on: stream) }
   }
 
   private func paint(_ text: String, _ colour: Screen.Colour) -> String {

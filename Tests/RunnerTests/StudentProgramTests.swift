@@ -221,18 +221,6 @@ struct StudentProgramTests {
     }
   }
 
-  @Test("a scenario whose seeds take too long is content with fewer of them, and says so")
-  func patience() throws {
-    var runner = SuiteRunner(program: try SwiftBuild(suite, in: try course()).build(), baseSeed: 1)
-    #expect(runner.run(slowScenario(), seeds: 20).remark == nil)
-    runner.patience = .milliseconds(1)
-    let result = runner.run(slowScenario(), seeds: 100)
-    #expect(result.outcome == .passed && (10..<100).contains(result.seedsRun))
-    #expect(result.remark?.hasPrefix("only \(result.seedsRun) of 100 seeds were run") == true)
-    runner.patience = .seconds(100)
-    #expect(runner.run(slowScenario(), seeds: 20).seedsRun == 20)
-  }
-
   @Test("seeds in which nothing came about are no pass, however few of them there was time for")
   func neverExercised() throws {
     var runner = SuiteRunner(program: try SwiftBuild(suite, in: try course()).build(), baseSeed: 1)

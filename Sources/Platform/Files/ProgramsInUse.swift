@@ -8,8 +8,8 @@ package enum ProgramsInUse {
   /// The program that this process took last from each folder, as an open file whose lock tells the others.
   private static let taken = Mutex<[String: Int32]>([:])
 
-  /// The program's path, or nil if it is not there. It stays until this process ends, or takes another one from its folder.
-  package static func take(_ program: URL) -> String? {
+  /// The program's path, or nil if it is not there. It stays until this process ends, or takes another one of that kind from its folder.
+  package static func take(_ program: URL, as kind: String = "") -> String? {
     let file = open(program.path, O_RDONLY | O_CLOEXEC)
     guard file >= 0 else { return nil }
     // Who is removing it has the lock for a moment, and then it is gone.
@@ -19,7 +19,7 @@ package enum ProgramsInUse {
       return nil
     }
     let folder = program.deletingLastPathComponent().path
-    let before = taken.withLock { $0.updateValue(file, forKey: folder) }
+    let before = taken.withLock { $0.updateValue(file, forKey: "\(folder) \(kind)") }
     if let before { close(before) }
     return program.path
   }

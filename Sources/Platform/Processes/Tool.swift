@@ -13,8 +13,12 @@ package enum Tool {
 
   /// Runs a command, and returns whether it succeeded. It prints to `log`, or nowhere.
   ///
-  /// If there is a `tick`, it is called once per second with the seconds so far.
-  package static func run(_ words: [String], printingTo log: FileHandle?, tick: ((Int) -> Void)? = nil) throws
+  /// If there is a `tick`, it is called once per second with the seconds so far. The command and all that it started are
+  /// killed once `isCancelled` is true.
+  package static func run(
+    _ words: [String], printingTo log: FileHandle?, tick: ((Int) -> Void)? = nil,
+    isCancelled: (() -> Bool)? = nil
+  ) throws
     -> Bool
   {
     let discarded = try memoryFile()
@@ -22,11 +26,12 @@ package enum Tool {
     let process = try withExtendedLifetime(discarded) {
       try Subprocess(resolved(words), output: output, errors: output)
     }
-    var tenths = 0
-    while let tick, process.ending == nil {
-      usleep(100_000)
-      tenths += 1
-      if tenths.isMultiple(of: 10) { tick(tenths / 10) }
+    var hundredths = 0
+    while tick != nil || isCancelled != nil, process.ending == nil {
+      if isCancelled?() == true { kill(-process.id, SIGKILL) }
+      usleep(10_000)
+      hundredths += 1
+      if hundredths.isMultiple(of: 100) { tick?(hundredths / 100) }
     }
     return process.wait() == .exited(0)
   }

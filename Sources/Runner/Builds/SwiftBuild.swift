@@ -25,6 +25,8 @@ public struct SwiftBuild: Sendable {
   public let course: Course
   public let suite: Suite
   public let configuration: Configuration
+  /// Asked while the compiler runs; if it is true, the build fails.
+  var isCancelled: (@Sendable () -> Bool)?
 
   public init(_ suite: Suite, in course: Course, _ configuration: Configuration = .debug) {
     self.suite = suite
@@ -63,27 +65,42 @@ public struct SwiftBuild: Sendable {
   ///
   /// - Throws: A `BuildFailure` if the code does not build.
   public func build(waiting: () -> Void = {}) throws -> String {
+    try buildWithDigest(waiting: waiting).program
+  }
+
+  /// The same, with the digest of the sources that were built.
+  func buildWithDigest(waiting: () -> Void) throws -> (program: String, digest: String) {
     for _ in 0..<5 {
-      if let program = try buildOnce(waiting: waiting) { return program }
+      let digest = try sourceDigest()
+      if let program = try buildOnce(digest: digest, waiting: waiting) { return (program, digest) }
     }
     throw LabError(
       "\(suite.week)/ keeps changing during the build. Save your files, and run the command again.")
   }
 
-  /// Nil if the sources have changed meanwhile.
-  private func buildOnce(waiting: () -> Void) throws -> String? {
+  private var binaries: URL { course.hidden.appendingPathComponent("bin") }
+
+  private func binary(digest: String) -> URL {
+    binaries.appendingPathComponent("\(suite.week)-\(digest)-\(configuration.rawValue)")
+  }
+
+  /// The program of the sources with this digest, if it was built before.
+  func cachedProgram(digest: String) -> String? {
+    ProgramsInUse.take(binary(digest: digest), as: configuration.rawValue)
+  }
+
+  /// Nil if the sources no longer have this digest.
+  func buildOnce(digest: String, waiting: () -> Void = {}) throws -> String? {
     let files = FileManager.default
-    let binaries = course.hidden.appendingPathComponent("bin")
     try files.createDirectory(at: binaries, withIntermediateDirectories: true)
-    let digest = try sourceDigest()
-    let binary = binaries.appendingPathComponent("\(suite.week)-\(digest)-\(configuration.rawValue)")
-    if let program = ProgramsInUse.take(binary) { return program }
+    let binary = binary(digest: digest)
+    if let program = cachedProgram(digest: digest) { return program }
     let lock: OpenFile
     do {
       lock = try FileLock.acquire(course.hidden.appendingPathComponent("build.lock").path, waiting: waiting)
     } catch { throw LabError("cannot write in \(course.hidden.path): \(error)") }
     defer { lock.close() }
-    if let program = ProgramsInUse.take(binary) { return program }
+    if let program = cachedProgram(digest: digest) { return program }
     let products = course.folder.appendingPathComponent(WeekCompilation.products(of: suite, configuration))
     try files.createDirectory(at: products, withIntermediateDirectories: true)
     let digests = try sourceDigests()
@@ -103,7 +120,7 @@ public struct SwiftBuild: Sendable {
     try files.copyProgram(at: products.appendingPathComponent(suite.product), to: partial)
     try? files.removeItem(at: binary)
     try files.moveItem(at: partial, to: binary)
-    let program = ProgramsInUse.take(binary)
+    let program = cachedProgram(digest: digest)
     try removeOldBinaries(in: binaries, keeping: 8)
     return program
   }
@@ -120,7 +137,8 @@ public struct SwiftBuild: Sendable {
       place: course.folder.resolvingSymlinksInPath().path)
     try compilation.prepare(in: course)
     let compiler = try compilerCommand()
-    for command in compilation.commands where try !Tool.run(compiler + command, printingTo: log) {
+    for command in compilation.commands
+    where try !Tool.run(compiler + command, printingTo: log, isCancelled: isCancelled) {
       let text = (try? String(contentsOf: logFile, encoding: .utf8)) ?? ""
       let errors = BuildLog(text: text, folder: course.folder(of: suite)).errors
       throw BuildFailure(errors: errors, logFile: logFile.path)

@@ -94,7 +94,8 @@ struct WeekCompilation {
 
   private var common: [String] {
     [
-      "-swift-version", "6", "-package-name", suite.week, "-g", "-j", jobs, "-I", products, "-I",
+      "-swift-version", "6", "-package-name", suite.week,
+      configuration == .debug ? "-g" : "-gline-tables-only", "-j", jobs, "-I", products, "-I",
       "\(place)/\(labKit.path)", "-module-cache-path", "\(products)/ModuleCache",
       // Without it nobody can say which functions were at work when an optimised program trapped.
       "-Xcc", "-fno-omit-frame-pointer",

@@ -35,7 +35,7 @@ extension SuiteRunner {
     let pool = makePool(usesRandomHashing: usesRandomHashing)
     pool.scrutiny = .inspection(firstHandler: first, expectsHang: expectsHang)
     var result = runSeed(scenario, seed, pool, recording: .traceWithSources, alterations: alterations)
-    result.inspection?.findCallers(in: program)
+    result.inspection?.findCallers(in: pool.program)
     return result
   }
 }

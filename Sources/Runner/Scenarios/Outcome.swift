@@ -3,6 +3,8 @@ public enum Outcome: String, Sendable, Codable, CaseIterable {
   case passed, failed, crashed, hung, exited, exhausted, notImplemented, nonDeterministic, didNotBuild,
     skipped
   case notExercised, undecided, labError
+  /// The student's code used up its processor time before all seeds had run.
+  case incomplete
 
   /// In words, for a person.
   public var words: String {
@@ -19,6 +21,7 @@ public enum Outcome: String, Sendable, Codable, CaseIterable {
     case .skipped: "skipped"
     case .notExercised: "not exercised"
     case .undecided: "undecided"
+    case .incomplete: "incomplete"
     case .labError: "error in lab"
     }
   }
@@ -29,7 +32,7 @@ public enum Outcome: String, Sendable, Codable, CaseIterable {
     case .passed: 0
     case .didNotBuild: 3
     case .notExercised, .skipped: 4
-    case .undecided: 5
+    case .undecided, .incomplete: 5
     case .labError: 70
     case .failed, .crashed, .hung, .exited, .exhausted, .notImplemented, .nonDeterministic: 1
     }
@@ -49,7 +52,7 @@ public enum Outcome: String, Sendable, Codable, CaseIterable {
   /// decided or was never tried. Nothing at all is not exercised.
   public static func combined(_ outcomes: [Outcome]) -> Outcome {
     if outcomes.contains(.labError) { return .labError }
-    let weak: [Outcome] = [.undecided, .notExercised, .skipped]
+    let weak: [Outcome] = [.undecided, .incomplete, .notExercised, .skipped]
     if let failure = outcomes.first(where: { $0 != .passed && !weak.contains($0) }) { return failure }
     return weak.first { outcomes.contains($0) } ?? (outcomes.isEmpty ? .notExercised : .passed)
   }

@@ -126,11 +126,14 @@ public struct Pool: Sendable {
 
 extension ScenarioResult {
   /// What becomes of a result whose seeds have all passed: their sum decides. Of too few seeds nothing is made.
-  public mutating func judgeTogether(_ tallies: [Tally], by pool: Pool) {
-    guard tallies.count >= pool.leastSeeds else {
+  ///
+  /// - Parameter seeds: How many seeds the tallies are of, if not one each.
+  public mutating func judgeTogether(_ tallies: [Tally], seeds: Int? = nil, by pool: Pool) {
+    let seeds = seeds ?? tallies.count
+    guard seeds >= pool.leastSeeds else {
       outcome = .notExercised
       message =
-        "\(tallies.count) seeds passed, but the bands are scored over all seeds together and need at "
+        "\(seeds) seeds passed, but the bands are scored over all seeds together and need at "
         + "least \(pool.leastSeeds) seeds"
       return
     }

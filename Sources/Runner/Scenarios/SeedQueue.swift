@@ -1,104 +1,116 @@
 import Foundation
 
 /// The seeds of one scenario, handed out to workers, and what became of them.
+///
+/// Results are added up in the order of their seeds, whichever ends first. So the sum does not depend on the number of
+/// workers or on the machine's load, and no result is kept once it is added.
 final class SeedQueue: @unchecked Sendable {
+  private typealias Ended = (seed: UInt64, nodes: Int, result: SuiteRunner.SeedResult)
+
+  let scenario: Scenario
   // Every access to the fields below holds the lock.
   private let lock = NSLock()
   private var count: Int
   private let keepsGoing: Bool
+  private let processorBudget: Double?
   private var taken = 0
-  private var isStopped = false
+  /// No more seeds are handed out: one that is not added yet has failed.
+  private var isClosed = false
+  /// No more results are added.
+  private var isDecided = false
+  private var waiting: [Int: Ended] = [:]
+  private var sum: ScenarioResult
+  private var tally = Tally()
+  private var firstInconclusive: Ended?
   private var inconclusive = 0
-  private var results: [(number: Int, seed: UInt64, nodes: Int, result: SuiteRunner.SeedResult)] = []
-  private var haste: (begin: SuspendingClock.Instant, fewest: Int)?
+  private var processorSeconds = 0.0
 
-  init(count: Int, keepsGoing: Bool) {
+  /// - Parameter processorBudget: The seconds that the seeds may use together.
+  init(_ scenario: Scenario, count: Int, keepsGoing: Bool = false, processorBudget: Double? = nil) {
+    self.scenario = scenario
     self.count = count
     self.keepsGoing = keepsGoing
+    self.processorBudget = processorBudget
+    sum = ScenarioResult(scenario: scenario, outcome: .passed)
   }
 
-  /// Hands out no more seeds after an instant, once so many have passed.
-  func hurry(after instant: SuspendingClock.Instant, onceHavePassed fewest: Int) {
-    lock.withLock { haste = (instant, fewest) }
-  }
+  /// How many seeds have not been handed out.
+  var remaining: Int { lock.withLock { isClosed || isDecided ? 0 : count - taken } }
 
-  func next() -> Int? {
+  func next(below limit: Int) -> Int? {
     lock.withLock {
-      guard taken < count, !isStopped, !isLate else { return nil }
+      guard taken < min(count, limit), !isClosed, !isDecided else { return nil }
       defer { taken += 1 }
       return taken
     }
   }
 
-  private var isLate: Bool {
-    haste.map { results.count - inconclusive >= $0.fewest && SuspendingClock.now > $0.begin } ?? false
-  }
-
   /// Seeds that came to something are rarer than those that did not.
-  private var isHopeless: Bool { inconclusive >= 10 && inconclusive > results.count - inconclusive }
+  private var isHopeless: Bool { inconclusive >= 10 && inconclusive > sum.seedsRun - inconclusive }
+
+  private var isOverBudget: Bool { sum.seedsRun < count && processorSeconds > processorBudget ?? .infinity }
 
   /// Returns how many there are now.
   func add(_ result: SuiteRunner.SeedResult, _ number: Int, _ seed: UInt64, _ nodes: Int) -> Int {
     lock.withLock {
-      results.append((number, seed, nodes, result))
-      switch result.outcome {
-      case .passed: break
-      case .notExercised:
-        inconclusive += 1
-        count += 1
-        isStopped = isStopped || isHopeless
-      default: isStopped = isStopped || !keepsGoing
-      }
-      return results.count
+      waiting[number] = (seed, nodes, result)
+      if ![.passed, .notExercised].contains(result.outcome), !keepsGoing { isClosed = true }
+      while !isDecided, let next = waiting.removeValue(forKey: sum.seedsRun) { addToSum(next) }
+      return sum.seedsRun
     }
   }
 
-  /// What all seeds come to, which took `workers` at a time so long.
-  func result(of scenario: Scenario, wall: Duration, workers: Int) -> ScenarioResult {
+  private func addToSum(_ ended: Ended) {
+    let result = ended.result
+    sum.seedsRun += 1
+    sum.virtualMilliseconds += result.virtualMilliseconds
+    sum.calls += result.calls
+    sum.hasPrinted = sum.hasPrinted || result.hasPrinted
+    if !result.measurements.isEmpty { sum.measurements = (sum.measurements + result.measurements).worst }
+    tally.merge(result.tally)
+    processorSeconds += result.processorSeconds
+    switch result.outcome {
+    case .passed: sum.sample = (ended.seed, result.digest)
+    case .notExercised:
+      inconclusive += 1
+      count += 1
+      firstInconclusive = firstInconclusive ?? ended
+    default:
+      sum.seedsFailed += 1
+      if sum.failingSeed == nil {
+        (sum.outcome, sum.message) = (result.outcome, result.message)
+        (sum.failingSeed, sum.failingDigest, sum.nodeCount) = (ended.seed, result.digest, ended.nodes)
+      }
+    }
+    isDecided = isHopeless || isOverBudget || sum.failingSeed != nil && !keepsGoing
+  }
+
+  func addWallTime(_ duration: Duration) {
+    lock.withLock { sum.wallMilliseconds += Int(duration / .milliseconds(1)) }
+  }
+
+  /// What the seeds so far come to.
+  var result: ScenarioResult {
     lock.withLock {
-      let ordered = results.sorted { $0.number < $1.number }
-      var summary = ScenarioResult(scenario: scenario, outcome: .passed)
-      summary.seedsRun = ordered.count
-      summary.virtualMilliseconds = ordered.reduce(0) { $0 + $1.result.virtualMilliseconds }
-      summary.measurements = ordered.flatMap(\.result.measurements).worst
-      summary.calls = ordered.reduce(0) { $0 + $1.result.calls }
-      summary.hasPrinted = ordered.contains(where: \.result.hasPrinted)
-      summary.wallMilliseconds = Int(wall / .milliseconds(1))
-      summary.sample = ordered.last { $0.result.outcome == .passed }.map { ($0.seed, $0.result.digest) }
-      let failed = ordered.filter { $0.result.outcome != .passed && $0.result.outcome != .notExercised }
-      summary.seedsFailed = failed.count
-      if let first = failed.first {
-        summary.outcome = first.result.outcome
-        summary.message = first.result.message
-        summary.failingSeed = first.seed
-        summary.failingDigest = first.result.digest
-        summary.nodeCount = first.nodes
-      } else if let idle = ordered.first(where: { $0.result.outcome == .notExercised }),
-        isHopeless || summary.sample == nil
-      {
+      var summary = sum
+      guard summary.failingSeed == nil else { return summary }
+      if let idle = firstInconclusive, isHopeless || summary.sample == nil {
         summary.outcome = .notExercised
         summary.message = idle.result.message
         summary.idleSeed = idle.seed
         summary.nodeCount = idle.nodes
-      } else if ordered.isEmpty {
+      } else if summary.seedsRun == 0 {
         summary.outcome = .notExercised
         summary.message = "no seed was run"
-      } else {
-        if isLate, taken < count { summary.remark = summary.remarkOnHaste(wanted: count, workers: workers) }
-        if let pool = scenario.pool { summary.judgeTogether(ordered.map(\.result.tally), by: pool) }
+      } else if isOverBudget {
+        summary.outcome = .incomplete
+        summary.message =
+          "Only \(summary.seedsRun) of \(count) seeds ran in the \(Int(processorBudget ?? 0)) s of processor time "
+          + "that your code may use per scenario."
+      } else if let pool = scenario.pool {
+        summary.judgeTogether([tally], seeds: summary.seedsRun, by: pool)
       }
       return summary
     }
-  }
-}
-
-extension ScenarioResult {
-  /// Says that seeds were left out, and what took so long.
-  fileprivate func remarkOnHaste(wanted: Int, workers: Int) -> String {
-    let microseconds = wallMilliseconds * 1_000 * workers / max(1, calls)
-    let time = microseconds < 1_000 ? "\(microseconds) µs" : "\(microseconds / 1_000) ms"
-    return
-      "only \(seedsRun) of \(wanted) seeds were run in \(wallMilliseconds / 1_000) s: a call of your nodes takes \(time) "
-      + "on average. --seeds \(wanted) runs all of them"
   }
 }

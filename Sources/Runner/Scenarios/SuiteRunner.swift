@@ -5,7 +5,9 @@ import Platform
 
 /// Runs scenarios over seeds, on all cores, against a built program.
 public struct SuiteRunner: Sendable {
-  public let program: String
+  public var program: String
+  /// Replaces `program` between two seeds, once its optimised build is ready.
+  public var tiers: TieredBuild?
   public var baseSeed: UInt64
   public var workers = max(1, ProcessInfo.processInfo.activeProcessorCount)
   public var isApart = false
@@ -22,9 +24,8 @@ public struct SuiteRunner: Sendable {
   public var seedEnded: (@Sendable (_ count: Int) -> Void)?
   /// Whether results hold what the scenarios measured.
   public var keepsMeasurements = false
-  /// How long a scenario may go on beginning seeds once `fewestSeeds` have passed. Nodes that take long for each call would
-  /// make their author wait for the better part of an hour.
-  public var patience: Duration?
+  /// The processor time that the student's program may use for a scenario. One that needs more ends as incomplete.
+  public var processorBudget: Duration?
   /// No seed is begun after this instant. The time that a machine sleeps does not count, here and in all limits of work.
   public var deadline: SuspendingClock.Instant?
 
@@ -85,6 +86,8 @@ public struct SuiteRunner: Sendable {
     public var probeMicroseconds: [Int] = []
     /// What the run's requests were about, if the alterations ask for that.
     public var subjects: [String] = []
+    /// The program's processor time, as far as it counts against the runner's budget.
+    public var processorSeconds = 0.0
     /// Whether the program has called `print`, in this run or an earlier one.
     public var hasPrinted = false
     /// What happened inside the nodes, if the run was inspected.
@@ -101,25 +104,49 @@ public struct SuiteRunner: Sendable {
   /// For an inconclusive seed another is drawn. After ten of them, and more of them than others, the scenario is not
   /// exercised.
   public func run(_ scenario: Scenario, seeds: Int? = nil, keepsGoing: Bool = false) -> ScenarioResult {
-    let count = seeds ?? scenario.seeds
-    let workers = min(workers, count)
-    let shared = SeedQueue(count: count, keepsGoing: keepsGoing)
-    let fewest = max(Self.fewestSeeds, scenario.pool?.leastSeeds ?? 0)
-    let started = SuspendingClock.now
-    if let patience { shared.hurry(after: started + patience, onceHavePassed: fewest) }
+    let queue = makeQueue(scenario, seeds: seeds, keepsGoing: keepsGoing)
+    run(queue)
+    return queue.result
+  }
+
+  func makeQueue(_ scenario: Scenario, seeds: Int?, keepsGoing: Bool = false) -> SeedQueue {
+    SeedQueue(
+      scenario, count: seeds ?? scenario.seeds, keepsGoing: keepsGoing,
+      processorBudget: processorBudget.map { $0 / .seconds(1) })
+  }
+
+  /// Runs the seeds that remain in a queue, or those of them whose number is below `limit`.
+  func run(_ queue: SeedQueue, below limit: Int = .max) {
+    let (scenario, started) = (queue.scenario, SuspendingClock.now)
+    let workers = min(workers, queue.remaining, limit)
     Self.sideBySide(workers) { worker in
-      let pool = kept?.pool(of: worker, makePool) ?? makePool(worker: worker)
-      while deadline.map({ SuspendingClock.now < $0 }) ?? true, let number = shared.next() {
+      var pool = kept?.pool(of: worker, makePool) ?? makePool(worker: worker)
+      while deadline.map({ SuspendingClock.now < $0 }) ?? true {
+        // The compiler gains more from a core than unoptimised seeds do.
+        if worker > 0, worker == workers - 1 {
+          tiers?.waitWhileOptimising { queue.remaining > 0 && limit == .max }
+        }
+        guard let number = queue.next(below: limit) else { break }
+        if pool.program != bestProgram { pool = makePool(worker: worker) }
         let seed = Self.seed(number, base: baseSeed)
-        let result = SameAddresses.give(if: isApart && !scenario.isScattered) {
+        let before = processorBudget == nil ? 0 : pool.processorSeconds
+        var result = SameAddresses.give(if: isApart && !scenario.isScattered) {
           runSeed(scenario, seed, pool)
         }
-        let ended = shared.add(result, number, seed, Self.configuration(scenario, seed: seed).nodes)
+        if processorBudget != nil {
+          result.processorSeconds =
+            max(0, pool.processorSeconds - before) * (tiers?.cost(of: pool.program) ?? 1)
+        }
+        let ended = queue.add(result, number, seed, Self.configuration(scenario, seed: seed).nodes)
         seedEnded?(ended)
+        tiers?.optimiseIfOverdue()
       }
     }
-    return shared.result(of: scenario, wall: SuspendingClock.now - started, workers: workers)
+    queue.addWallTime(SuspendingClock.now - started)
   }
+
+  /// The fastest build that is ready.
+  var bestProgram: String { tiers?.optimised ?? program }
 
   /// Where there is a worker for each processor, each stays on its own, and so do its programs. Fewer go where there is room.
   private static func sideBySide(_ workers: Int, _ work: @Sendable (_ worker: Int) -> Void) {
@@ -129,14 +156,11 @@ public struct SuiteRunner: Sendable {
     }
   }
 
-  /// So many seeds say something of a scenario.
-  private static let fewestSeeds = 10
-
   private func makePool(worker: Int) -> ProcessPool { makePool(worker: worker, usesRandomHashing: false) }
 
   /// Programs for one worker.
   public func makePool(worker: Int = 0, usesRandomHashing: Bool = false) -> ProcessPool {
-    let pool = ProcessPool(program: program, usesRandomHashing: usesRandomHashing, worker: worker)
+    let pool = ProcessPool(program: bestProgram, usesRandomHashing: usesRandomHashing, worker: worker)
     pool.isSandboxed = isSandboxed
     pool.forks = secret != nil
     return pool

@@ -5,7 +5,8 @@ extension SuiteSession {
   /// A check runs its seeds apart, which takes about twelve times as long as together; with fewer seeds than this it
   /// would cost more than the scenario itself. Whoever asks for a single seed is another matter: he looks into it.
   private static var fewestSeedsForCheck: Int { 20 }
-  private static var checkedScenariosPerStage: Int { 2 }
+  /// A whole week has several stages, so one check per stage is enough there.
+  private var checkedScenariosPerStage: Int { only.isEmpty ? 1 : 2 }
 
   /// The scenarios of a stage whose first seed is run in other ways as well: others with every base seed.
   func checked(_ scenarios: [Scenario]) -> Set<String> {
@@ -13,7 +14,7 @@ extension SuiteSession {
     var stream = RandomStream(seed: Mixing.combine(runner.baseSeed, stableHash(scenarios.first?.id ?? "")))
     let isEnough = seeds.map { $0 == 1 || $0 >= Self.fewestSeedsForCheck } ?? true
     let eligible = scenarios.filter { isEnough && $0.seeds >= Self.fewestSeedsForCheck }
-    return Set(stream.shuffled(eligible).prefix(Self.checkedScenariosPerStage).map(\.id))
+    return Set(stream.shuffled(eligible).prefix(checkedScenariosPerStage).map(\.id))
   }
 
   /// The result with what a second look at it says: whether its seeds can be repeated, and where a program ended.

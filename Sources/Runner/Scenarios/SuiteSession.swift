@@ -11,6 +11,10 @@ public struct SuiteSession {
   /// Whether a few seeds of each stage are run in other ways as well, to see that nodes share nothing, and whether
   /// failures are looked into by running them again.
   public var checksIsolation = false
+  /// Whether a few seeds of every scenario run first, so that most failures are found early.
+  public var previews = false
+  /// By scenario, the seed that failed last time. It runs before all others.
+  public var earlierFailures: [String: UInt64] = [:]
   /// Told of everything as it happens.
   public var tell: (SuiteEvent) throws -> Void
 
@@ -29,7 +33,10 @@ public struct SuiteSession {
   /// Runs the selection and returns every scenario's result, those that were skipped among them.
   public func run() throws -> [StageResult] {
     var results: [StageResult] = []
-    for selected in try suite.selection(only) {
+    let selection = try suite.selection(only)
+    let runs = ScenarioRuns(runner: runner, earlierFailures: earlierFailures)
+    let early = previews ? try preview(selection, runs) : nil
+    for selected in selection {
       let stage = selected.stage
       let missing = stage.needs.first { need in
         results.contains { $0.stage.id == need && $0.outcome != .passed }
@@ -49,10 +56,13 @@ public struct SuiteSession {
       for scenario in selected.scenarios {
         // Nothing further in this stage can run before the function is written. A bonus has parts that need no other.
         if ended.last?.outcome == .notImplemented, !stage.isBonus { break }
-        let seeds = seeds.map { selected.isPart ? $0 : scenario.seeds(whereOthersRun: $0) }
+        let seeds = seeds(of: scenario, in: selected)
         try tell(.scenarioBegan(scenario, seeds: seeds ?? scenario.seeds))
-        var result = runner.run(scenario, seeds: seeds)
-        if checksIsolation { result = doubted(result, checksIsolation: checked.contains(scenario.id)) }
+        var result =
+          early.flatMap { $0.scenario.id == scenario.id ? $0 : nil } ?? runs.run(scenario, seeds: seeds)
+        if checksIsolation, scenario.id != early?.scenario.id {
+          result = doubted(result, checksIsolation: checked.contains(scenario.id))
+        }
         ended.append(result)
         try tell(.scenarioEnded(stage, result))
       }
@@ -63,6 +73,11 @@ public struct SuiteSession {
       results.append(StageResult(stage: stage, scenarios: ended + rest))
     }
     return results
+  }
+
+  /// How many seeds a scenario runs, if not its own number.
+  func seeds(of scenario: Scenario, in selected: Suite.Selection) -> Int? {
+    seeds.map { selected.isPart ? $0 : scenario.seeds(whereOthersRun: $0) }
   }
 
   /// Whether the first scenario finds its function written. Nobody owes a bonus: one that is not begun is no failure.
@@ -87,6 +102,10 @@ public enum SuiteEvent: Sendable {
   case restSkipped(Stage, count: Int, missing: Scenario)
   /// The stage is a bonus that the student has not begun. It has no results.
   case bonusNotBegun(Stage)
+  /// A few seeds of a scenario run before its turn.
+  case previewing(Scenario)
+  /// One of those has failed. The scenario ends with this result when its turn comes, unless its stage is skipped.
+  case failureFound(Stage, ScenarioResult)
   case scenarioBegan(Scenario, seeds: Int)
   case scenarioEnded(Stage, ScenarioResult)
 }

@@ -2,7 +2,8 @@ import Foundation
 
 /// The running programs of one worker, used again from seed to seed. Used by one thread.
 public final class ProcessPool {
-  private let program: String
+  /// The path of the program that it runs.
+  public let program: String
   private let usesRandomHashing: Bool
   private let tunables: String?
   /// Tells the workers that run at one time from each other.
@@ -36,6 +37,9 @@ public final class ProcessPool {
     }
     return self[keyPath: list]
   }
+
+  /// What its running processes have used.
+  var processorSeconds: Double { (running + scattered).reduce(0) { $0 + $1.processorSeconds } }
 
   /// Ends the processes: nothing of theirs is used again.
   func discard() {

@@ -22,7 +22,9 @@ package struct Replay {
 
   /// Builds the student's current code, and returns how the run ends with it.
   package func run(_ failure: RecordedFailure, in course: Course) throws -> SuiteRunner.SeedResult {
-    let program = try SwiftBuild(failure.suite, in: course).build()
+    // Only optimised code decides whether a handler is too slow.
+    let isTimed = failure.outcome == .hung && !debug
+    let program = try SwiftBuild(failure.suite, in: course, isTimed ? .release : .debug).build()
     let runner = SuiteRunner(program: program, baseSeed: failure.seed)
     let replayed = runner.replay(
       failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: failure.alterations)

@@ -23,6 +23,8 @@ package struct Explanation {
     let isShrunk = result.outcome == .failed && scenario.isShrunk
     shrunk = Shrinker(runner, scenario, seed: seed, for: isShrunk ? duration : .zero).shrink()
     Interrupt.stopHereIfPending()
+    // Unoptimised code has exact lines, but it is too slow to time a handler or to repeat a very long run.
+    let runner = result.outcome == .hung || !scenario.isShrunk ? runner : runner.unoptimised
     let found = shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: result.outcome)
     guard found.outcome == result.outcome else { return nil }
     run = runner.inspected(found, of: scenario, seed: seed, alterations: shrunk?.alterations ?? .none)

@@ -10,6 +10,7 @@ final class FirstFailure {
   /// The smaller run behind it.
   private(set) var shrunk: ShrunkRun?
 
+  private var hasScenarioFailed: Bool = false
   private let run: TestRun
   private let recorder: RunRecorder
   private let screen: TestScreen
@@ -20,12 +21,20 @@ final class FirstFailure {
     self.screen = screen
   }
 
+  /// Explains a result if it is the first, in the scenarios' order, that did not pass, and was not explained when it was found.
+  func scenarioEnded(_ result: ScenarioResult, with runner: SuiteRunner) throws {
+    // A function that is not written yet needs no more than the summary.
+    guard !hasScenarioFailed, ![.passed, .notImplemented].contains(result.outcome) else { return }
+    hasScenarioFailed = true
+    if story?.scenario != result.scenario.id { try explain(result, with: runner) }
+  }
+
   /// Shrinks, inspects and draws a failure, and shows its screen. `runner` has the program to do that with.
   func explain(_ result: ScenarioResult, with runner: SuiteRunner) throws {
     let scenario = result.scenario
     screen.progress.begin("shrinking the failing run of \(scenario.id)")
     var runner = runner
-    runner.seedEnded = nil
+    (runner.seedEnded, runner.processorBudget) = (nil, nil)
     let number = recorder.failure(of: scenario.id)
     let explanation = Explanation(result, runner: runner, shrinkingFor: run.shrinkDuration)
     Interrupt.stopHereIfPending()

@@ -14,6 +14,7 @@ package final class RunRecorder {
   private let started = ContinuousClock.now
   /// The numbers of the failures recorded, by scenario.
   private var failures: [String: Int64] = [:]
+  private var recorded: Set<String> = []
 
   package init(
     course: Course, suite: Suite, names: [String], seed: UInt64, isApart: Bool, sourceDigest: String
@@ -31,6 +32,8 @@ package final class RunRecorder {
 
   /// Records how a scenario ended, and its failure for `lab replay`.
   package func record(_ result: ScenarioResult, in stage: Stage) throws {
+    // A failure that was found early is recorded then, in case the run is interrupted.
+    guard recorded.insert(result.scenario.id).inserted else { return }
     try store.record(ScenarioRecord(result, in: stage), run: run)
     if failures[result.scenario.id] == nil { try recordFailure(result) }
   }
@@ -73,9 +76,12 @@ package final class RunRecorder {
       wallMilliseconds: report.wallMilliseconds)
   }
 
-  /// How many of the week's stages passed when they ran last.
-  func passedStages() throws -> Int {
-    try store.progress(week: suite.week).stages.count { $0.latestOutcome == Outcome.passed.rawValue }
+  /// By scenario, the seed whose failure still stands.
+  func earlierFailures() throws -> [String: UInt64] {
+    let histories = try store.scenarioHistories(week: suite.week)
+    return suite.stages.flatMap(\.scenarios).reduce(into: [:]) { seeds, scenario in
+      seeds[scenario.id] = ScenarioStatus(scenario, histories: histories)?.failingSeed
+    }
   }
 
   /// The first stage that is not done, this run counted in.

@@ -21,6 +21,9 @@ package struct TestRun {
   /// How long to look for a smaller run of the first failure.
   package var shrinkDuration = Duration.seconds(5)
 
+  /// What the student's optimised code may use per scenario.
+  private static let processorBudget = Duration.seconds(60)
+
   package init(course: Course, suite: Suite) {
     self.course = course
     self.suite = suite
@@ -37,14 +40,15 @@ package struct TestRun {
     // First of all, so that nothing can lose it.
     Screen.note("seed \(Screen.seed(seed))")
 
-    // Where much has passed, the whole week runs for longer than it takes to optimise the code.
-    let isLong = try soakDuration != nil || names.isEmpty && recorder.passedStages() >= 3
-    let build = SwiftBuild(suite, in: course, isLong ? .release : .debug)
+    var tiers: TieredBuild?
+    defer { tiers?.cancel() }
     let program: String
     do {
       screen.progress.begin("building \(suite.week)")
       defer { screen.progress.erase() }
-      program = try build.build { Screen.note("waiting for another build in this course folder") }
+      let waiting = { Screen.note("waiting for another build in this course folder") }
+      if soakDuration == nil { tiers = try TieredBuild(suite, in: course, waiting: waiting) }
+      program = try tiers?.unoptimised ?? SwiftBuild(suite, in: course, .release).build(waiting: waiting)
     } catch let failure as BuildFailure {
       Interrupt.stopHereIfPending()
       var report = recorder.report(of: [])
@@ -60,12 +64,16 @@ package struct TestRun {
 
     var runner = SuiteRunner(program: program, baseSeed: seed)
     runner.isApart = isApart
-    if seeds == nil, soakDuration == nil { runner.patience = .seconds(20) }
+    runner.tiers = tiers
+    // A process per node takes about twelve times as long.
+    if seeds == nil, soakDuration == nil {
+      runner.processorBudget = Self.processorBudget * (isApart ? 12 : 1)
+    }
     runner.seedEnded = { [screen] in screen.progress.advance(to: $0) }
     let first = FirstFailure(of: self, recorder: recorder, screen: screen)
     var report = recorder.report(of: try results(with: runner, recorder, first, screen))
     report.warnings = warnings + report.stages.flatMap(\.scenarios).compactMap(\.result.namedRemark)
-    report.shrunk = first.shrunk
+    if first.story?.scenario == report.failures.first?.result.scenario.id { report.shrunk = first.shrunk }
     try recorder.finish(&report)
     if !showsPrints { screen.pointOutPrints(of: report) }
     screen.finish(
@@ -75,7 +83,7 @@ package struct TestRun {
 
   /// Lists what the first seed of a scenario prints.
   private func listPrints(of scenario: Scenario, _ runner: SuiteRunner, _ screen: TestScreen) throws {
-    let seed = runner.baseSeed
+    let (seed, runner) = (runner.baseSeed, runner.unoptimised)
     let run = runner.inspected(
       runner.replay(scenario, seed: seed, recorded: .passed), of: scenario, seed: seed)
     let picture = try FailurePictures.picture(of: run, scenario, in: suite, seed: seed, .none)
@@ -89,16 +97,22 @@ package struct TestRun {
       var session = SuiteSession(suite: suite, runner: runner, only: names, seeds: seeds, runsAll: runsAll) {
         event in
         Interrupt.stopHereIfPending()
+        if case .failureFound(let stage, let result) = event {
+          try recorder.record(result, in: stage)
+          // The first scenario's line comes next anyway, and reads better above its failure.
+          let isNext = try suite.selection(names).first?.scenarios.first?.id == result.scenario.id
+          if !isNext { try first.explain(result, with: runner) }
+        }
         guard case .scenarioEnded(let stage, let result) = event else { return screen.show(event) }
         try recorder.record(result, in: stage)
         screen.show(event)
         if showsPrints { try listPrints(of: result.scenario, runner, screen) }
-        // A function that is not written yet needs no more than the summary.
-        if first.story == nil, ![.passed, .notImplemented].contains(result.outcome) {
-          try first.explain(result, with: runner)
-        }
+        try first.scenarioEnded(result, with: runner)
       }
       session.checksIsolation = true
+      session.previews = true
+      // A seed that is named gives the same run whatever happened before.
+      if baseSeed == nil { session.earlierFailures = try recorder.earlierFailures() }
       return try session.run()
     }
     return try Soak(suite.selection(names), runner: runner, duration: soakDuration) { event in
