@@ -4,7 +4,8 @@
 const picture = JSON.parse(document.getElementById("picture").textContent);
 const events = picture.events, messages = picture.messages, facts = picture.facts;
 const violation = picture.violation;
-const past = new Set(violation.past), decisive = new Set(violation.decisive);
+// A key event, such as the commit of an entry that is lost later, matters even if no message leads from it to the violation.
+const past = new Set([...violation.past, ...violation.decisive]), decisive = new Set(violation.decisive);
 const lastEvents = new Set(violation.lastEvents);
 const concerned = new Set(facts.concernedNodes);
 const nodeCount = facts.nodeCount;
@@ -896,6 +897,7 @@ function describe(event) {
       ? t("Client {0}: {1} → {2} (involved in the violation)", ...values) : t("Client {0}: {1} → {2}", ...values)));
   }
   if (!["lost", "crash", "pause", "resume"].includes(event.kind)) {
+    parts.push(...contents.handler(event));
     parts.push(element("h3", t("Handler effects, in order")));
     const list = element("ol");
     for (const effect of event.effects) {
@@ -923,7 +925,6 @@ function describe(event) {
       }
       parts.push(table);
     } else parts.push(element("p", t("The state that the node reports did not change.")));
-    parts.push(...contents.handler(event));
   }
   const links = element("p");
   const before = previousOnNode[event.id], sender = event.message == null ? null : messages[event.message].sentEvent;

@@ -81,6 +81,7 @@ extension Verifier {
         picture.events[event].effects[effect].source = nil
       }
     }
+    picture.traffic = nil
     let trace = FailureTrace(
       picture, alterations, outcome: result.outcome, message: result.message ?? "",
       labVersion: CourseVersion.lab)

@@ -63,7 +63,7 @@ struct ChartCommandTests {
     let course = try course("Labs")
     let said = try LabProcess.run("chart", "2B", in: course)
     #expect(said.status == 1)
-    #expect(said.output.contains("not implemented yet: add(_:weight:), Sources/Store/HashRing.swift:"))
+    #expect(said.output.contains("not implemented yet: add(_:weight:), week2/Sources/Store/HashRing.swift:"))
     #expect(said.output.contains("lab test 2B"))
     #expect(!said.output.contains("█") && !hasPage(course))
   }

@@ -120,7 +120,7 @@ struct TestCommandTests {
   func starter() throws {
     let said = try LabProcess.run("test", in: try PreparedCourse.copy(.starter))
     #expect(said.status == 1)
-    #expect(said.output.contains("not implemented yet: start(from:_:), Sources/Raft/Raft.swift:"))
+    #expect(said.output.contains("not implemented yet: start(from:_:), week1/Sources/Raft/Raft.swift:"))
     #expect(said.output.contains("1B Log replication: skipped, because 1A must pass first"))
     #expect(said.output.contains("0 of \(Suites.week1.maxPoints) points"))
   }

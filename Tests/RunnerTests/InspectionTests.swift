@@ -66,7 +66,7 @@ struct InspectionTests {
       }
       """, to: "Slow.swift")
     try student.inHeartbeat("dawdle()")
-    let (result, screen) = try explain(student)
+    let (result, screen) = try withAbortUnblocked { try explain(student) }
     #expect(result.outcome == .hung)
     #expect(screen.contains(verdict) && screen.contains("dawdle(), Sources/Raft/Slow.swift:4"), "\(screen)")
   }

@@ -133,7 +133,8 @@ struct StudentCaseTests {
     let result = runner.run(try student.scenario(failure.scenario), seeds: 1)
     // How far it gets depends on the processor, so there is no snapshot.
     guard result.outcome == .hung else { return #expect(result.outcome == .passed) }
-    let message = Explanation(result, runner: runner, shrinkingFor: .zero)?.run.message ?? ""
+    let message =
+      withAbortUnblocked { Explanation(result, runner: runner, shrinkingFor: .zero) }?.run.message ?? ""
     #expect(message.isEmpty || message.contains(/It was running:\n.*Ring\.swift:\d+/), "\(message)")
   }
 }
