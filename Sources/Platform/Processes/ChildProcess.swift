@@ -334,6 +334,7 @@ public final class ChildProcess {
       if resident - residentAtCallBytes > limits.residentBytes / 4 { throw .memoryExhausted(bytes: resident) }
       throw .hung
     } else if asleepMilliseconds > limits.sleepMilliseconds {
+      if limits.printsStackWhenHung { collectStack() }
       terminate()
       throw .waiting
     }

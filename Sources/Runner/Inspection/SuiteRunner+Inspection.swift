@@ -2,6 +2,8 @@
 extension SuiteRunner {
   /// Only the last handlers of a long run are inspected: as many as a diagram shows.
   private static let maxInspectedHandlers: Int = 12_000
+  /// A stack sampled inside a system library may have none of the student's frames.
+  private static let maxStackSamples: Int = 4
   /// A longer run is not drawn, so inspecting it would be wasted.
   public static let maxDrawnHandlers: Int = 1_000_000
 
@@ -14,10 +16,12 @@ extension SuiteRunner {
     let isTogether = !isApart && !scenario.isScattered
     // The trace of a message storm ends long before its run does.
     let first = isTogether ? max(0, min(result.calls, result.eventsSeen) - Self.maxInspectedHandlers) : 0
-    for _ in 0..<(scenario.isScattered ? Self.triesOfScattered : 1) {
-      let again = inspect(
-        scenario, seed: seed, alterations: alterations, from: first, expectsHang: result.outcome == .hung)
+    let isHung = result.outcome == .hung
+    let attempts = scenario.isScattered ? Self.triesOfScattered : isHung ? Self.maxStackSamples : 1
+    for attempt in 1...attempts {
+      let again = inspect(scenario, seed: seed, alterations: alterations, from: first, expectsHang: isHung)
       guard again.outcome == result.outcome else { continue }
+      if isHung, again.diagnosis == nil, attempt < attempts { continue }
       // No two runs of a scattered scenario are alike, so the inspection fits only its own trace.
       var result = scenario.isScattered ? again : result
       result.inspection = again.inspection

@@ -12,7 +12,7 @@ public final class HostedProcess {
     case logging
     /// Its handlers get more time, because describing their messages counts against it.
     case recording
-    /// It reports its handlers from this one on, and its stack if it hangs. They get more time, unless a hang is expected.
+    /// It reports its handlers from this one on, and its stack if it hangs. They get more time, or less if a hang is expected.
     case inspection(firstHandler: Int, expectsHang: Bool)
     /// A handler over the time limit may run for a while longer, to see whether it returns.
     case timing
@@ -54,8 +54,10 @@ public final class HostedProcess {
     case .logging: prints = .withErrors
     case .recording: limits.handlerCPUMilliseconds *= Self.recordingSlowdown
     case .inspection(let first, let expectsHang):
-      if !expectsHang { limits.handlerCPUMilliseconds *= Self.recordingSlowdown }
-      (environment["LAB_INSPECT"], limits.printsStackWhenHung, prints) = ("\(first)", true, .captured)
+      // A handler that only just exceeded the limit may stay under it this time, and leave no stack.
+      let limit = limits.handlerCPUMilliseconds
+      limits.handlerCPUMilliseconds = expectsHang ? limit / 2 : limit * Self.recordingSlowdown
+      (environment["LAB_INSPECT"], limits.printsStackWhenHung, prints) = ("\(first)", expectsHang, .captured)
     case .timing: limits.graceMilliseconds = Self.graceSeconds * 1_000
     }
     if isSandboxed {
@@ -148,6 +150,10 @@ public final class HostedProcess {
     do { return try process.receive() } catch { throw explained(error) }
   }
 
+  private var expectsHang: Bool {
+    if case .inspection(_, let expectsHang) = scrutiny { expectsHang } else { false }
+  }
+
   private var place: String {
     guard let call = process.lastCall else { return "in a handler" }
     return call.call == 0 ? "before its first handler" : "in handler \(call.call), on n\(call.node)"
@@ -177,14 +183,15 @@ public final class HostedProcess {
       return hung(scrutiny == .timing ? endless : CrashReport.studentStack(in: process.printedText))
     case .slow(let milliseconds):
       return hung("It is slow, not endless: it returned after \(milliseconds) ms.")
-    case .waiting where process.printedText.contains("*** Signal "):
+    case .waiting where !expectsHang && process.printedText.contains("*** Signal "):
       // The backtracer did not come to an end.
       let report = CrashReport(printed: process.printedText, signal: Signal.abort.number)
       return ProgramTrouble(outcome: .crashed, message: "the node trapped \(place): \(report)")
     case .waiting:
       return ProgramTrouble(
         outcome: .hung,
-        message: "no return \(place), which waits without using the processor: a sleep, a lock or a read?")
+        message: "no return \(place), which waits without using the processor: a sleep, a lock or a read?",
+        diagnosis: CrashReport.studentStack(in: process.printedText))
     case .memoryExhausted(let bytes):
       return ProgramTrouble(
         outcome: .exhausted, message: "memory: \(bytes >> 20) MiB in use \(place)")
