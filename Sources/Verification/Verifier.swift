@@ -19,9 +19,9 @@ package struct Verifier {
   /// Creates a verifier with the default options.
   package init() {}
 
-  package static func verifySolution(_ suite: Suite, _ base: UInt64, seeds: Int? = nil, isApart: Bool = false)
-    throws
-  {
+  package static func verifySolution(
+    _ suite: Suite, _ base: UInt64, seeds: Int? = nil, isApart: Bool = false, showsCoverage: Bool = false
+  ) throws {
     let course = try SolutionCourse.make(suite)
     Screen.note("building \(suite.week)'s solution")
     let program = try SwiftBuild(suite, in: course, .release).build()
@@ -29,6 +29,7 @@ package struct Verifier {
     let started = ContinuousClock.now
     var runner = SuiteRunner(program: program, baseSeed: base)
     runner.isApart = isApart
+    runner.keepsCoverage = showsCoverage
     let screen = TestScreen()
     runner.seedEnded = { screen.progress.advance(to: $0) }
     let session = SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true) { screen.show($0) }
@@ -39,6 +40,9 @@ package struct Verifier {
     }
     let sum = Screen.points(
       points(isBonus: false), of: suite.maxPoints, bonus: points(isBonus: true), of: suite.maxBonusPoints)
+    if showsCoverage {
+      Screen.say("\n" + CoverageReport(suite, results.flatMap(\.scenarios)).lines.joined(separator: "\n"))
+    }
     Screen.say("\n\(sum) in \(Screen.seconds(wall))")
     for result in results.flatMap(\.scenarios) where result.outcome != .passed {
       Screen.say(failure(result))
@@ -81,7 +85,11 @@ package struct Verifier {
     // To optimise takes longer than a few seeds do without it.
     let configuration: SwiftBuild.Configuration = seeds.map { $0 <= 20 } ?? false ? .debug : .release
     var rejected = 0
-    try PatchBench.forEach(patches("Variants", suite), of: suite) { patch, course in
+    let covering = try patches("Variants", suite).filter { try !scenarios(for: $0, suite).isEmpty }
+    guard !covering.isEmpty else {
+      throw UsageError("none of these variants covers \(scenarioNames.joined(separator: " "))")
+    }
+    try PatchBench.forEach(covering, of: suite) { patch, course in
       let program = try SwiftBuild(suite, in: course, configuration).build()
       let runner = SuiteRunner(program: program, baseSeed: base)
       return try scenarios(for: patch, suite)

@@ -16,6 +16,8 @@ public struct ScenarioResult: Sendable {
   public var sample: (seed: UInt64, digest: UInt64)?
   /// The worst of what was measured against a bound, where the runner keeps it.
   public var measurements: [BoundedQuantity] = []
+  /// What the seeds exercised, where the runner keeps it.
+  public var coverage = Coverage()
   /// The digest of the failing seed's trace.
   public var failingDigest: UInt64 = 0
   /// Where two runs of the failing seed part, if it is not deterministic.

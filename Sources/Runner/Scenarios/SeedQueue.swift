@@ -68,6 +68,7 @@ final class SeedQueue: @unchecked Sendable {
     sum.hasPrinted = sum.hasPrinted || result.hasPrinted
     if !result.measurements.isEmpty { sum.measurements = (sum.measurements + result.measurements).worst }
     tally.merge(result.tally)
+    if let coverage = result.coverage { sum.coverage.merge(coverage) }
     processorSeconds += result.processorSeconds
     switch result.outcome {
     case .passed: sum.sample = (ended.seed, result.digest)

@@ -24,6 +24,8 @@ public struct SuiteRunner: Sendable {
   public var seedEnded: (@Sendable (_ count: Int) -> Void)?
   /// Whether results hold what the scenarios measured.
   public var keepsMeasurements = false
+  /// Whether results hold what their runs exercised.
+  public var keepsCoverage = false
   /// The processor time that the student's program may use for a scenario. One that needs more ends as incomplete.
   public var processorBudget: Duration?
   /// No seed is begun after this instant. The time that a machine sleeps does not count, here and in all limits of work.
@@ -94,6 +96,8 @@ public struct SuiteRunner: Sendable {
     public var inspection: Inspection?
     /// More about a handler that hung, if the run was inspected or timed.
     public var diagnosis: String?
+    /// What the run exercised, if it passed and the runner keeps that.
+    public var coverage: Coverage?
 
     /// The name of the property that broke.
     public var property: String? { violation?.property }
@@ -225,8 +229,12 @@ public struct SuiteRunner: Sendable {
       let running = Trial(
         world: world, configuration: configuration, recording: recording, alterations: alterations)
       trial = running
+      if keepsCoverage { running.coverageRecorder = CoverageRecorder() }
       try scenario.run(running)
-      return result(.passed)
+      var passed = result(.passed)
+      passed.coverage = running.coverageRecorder?.coverage
+      if running.hasEndedProgram { pool.discard() }
+      return passed
     } catch let violation as Violation {
       // To start a program takes longer than many a run.
       if together?.isIdle != true { pool.discard() }

@@ -69,6 +69,12 @@ public final class Trial {
   public private(set) var requestBodies: [Int: [UInt8]] = [:]
   /// What the clients of a key-value service did, in the order of their calls, as the scenario notes it.
   public var clientOperations: [Operation<KeyValueInput, KeyValueOutput>] = []
+  /// Called for each operation that a client notes.
+  public var operationNoted: ((String) -> Void)?
+  /// Nil unless the run's coverage is wanted.
+  var coverageRecorder: CoverageRecorder?
+  /// Whether the program trapped in a feature that it need not have.
+  var hasEndedProgram = false
 
   private let world: any SimulatedWorld
   private var reader = TraceReader()
@@ -286,7 +292,9 @@ public final class Trial {
       hasSeenFault = hasSeenFault || record.isFault
       if record.isEvent { noteEvent(at: time) }
       switch record {
-      case .started, .crashed, .paused, .resumed, .faultChanged: wholeness.see(record, at: time)
+      case .started, .crashed, .paused, .resumed, .faultChanged:
+        wholeness.see(record, at: time)
+        coverageRecorder?.see(record, at: time)
       case .delivered, .timerFired, .requested, .sent, .timerSet, .timerCancelled, .persisted, .replied,
         .output, .status, .log, .lost, .continued, .weighed, .diskWeighed, .source:
         break

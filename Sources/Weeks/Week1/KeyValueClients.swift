@@ -4,22 +4,6 @@ import Platform
 import Runner
 import WeekSupport
 
-/// How the clients of a key-value service behave.
-struct ClientBehaviour {
-  var clients = 4
-  var keys = 3
-  /// How long a client waits for an answer before it asks another node.
-  var patienceMilliseconds = 700
-  /// How long it keeps asking before it gives an operation up and opens a new session.
-  var longestOperationMilliseconds = 6_000
-  /// How many answers in a million are lost on their way to the client.
-  var lostAnswersPartsPerMillion = 0
-  /// How many requests in a million reach the service twice, the second time up to a second later.
-  var repeatedRequestsPartsPerMillion = 0
-  /// How long a client rests between two operations.
-  var restMilliseconds = 0...20
-}
-
 /// Clients of a key-value service: each keeps one operation open, asks again until it is answered, and leaves a history.
 final class KeyValueClients {
   private struct Open {
@@ -156,6 +140,7 @@ final class KeyValueClients {
     for key in 0..<behaviour.keys { try perform(.get(Self.key(key)), by: key % clients.count) }
     try judgeWaiting()
     try judge()
+    try cluster.requireOutputs()
   }
 
   /// Lets one client do one operation, and waits for its answer.
@@ -235,6 +220,7 @@ final class KeyValueClients {
       clients[number].open = current
     } else if !isClosing, trial.nowMilliseconds >= clients[number].restsUntilMilliseconds {
       let operation = draw(number)
+      if behaviour.startsAnywhere { turn(number, to: trial.choices.next(in: trial.nodes)) }
       guard trial.takesRequest(about: ["client \(number)", operation.input.key]) else { return rest(number) }
       open(operation, by: number)
       clients[number].open?.isDispensable = true
@@ -249,12 +235,12 @@ final class KeyValueClients {
   private func draw(_ number: Int) -> KeyValueOperation {
     let key = Self.key(trial.choices.next(in: 0...(behaviour.keys - 1)))
     let word = "\(operations.count)"
-    return switch trial.choices.next(in: 0...9) {
-    case 0...3: .get(key)
-    case 4...5: .put(key, word)
-    case 6...7: .append(key, ",\(word)")
-    case 8: .compareAndSet(key, expected: lastSeen[key] ?? nil, new: word)
-    default: .delete(key)
+    return switch trial.choices.element(of: behaviour.mix) {
+    case .get: .get(key)
+    case .put: .put(key, word)
+    case .append: .append(key, ",\(word)")
+    case .compareAndSet: .compareAndSet(key, expected: lastSeen[key] ?? nil, new: word)
+    case .delete: .delete(key)
     }
   }
 
@@ -262,6 +248,7 @@ final class KeyValueClients {
   private var lastSeen: [String: String?] = [:]
 
   func open(_ operation: KeyValueOperation, by number: Int) {
+    trial.note(operation: operation.kindName)
     clients[number].sequence += 1
     let request = KeyValueRequest(
       session: clients[number].session, sequence: clients[number].sequence, operation: operation)

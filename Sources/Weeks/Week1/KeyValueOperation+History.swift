@@ -25,3 +25,16 @@ extension KeyValueReply {
     }
   }
 }
+
+extension KeyValueOperation {
+  /// The operation's name in coverage reports.
+  var kindName: String {
+    switch self {
+    case .get: "get"
+    case .put: "put"
+    case .append: "append"
+    case .compareAndSet: "compare-and-set"
+    case .delete: "delete"
+    }
+  }
+}

@@ -25,6 +25,11 @@ extension RaftCluster {
 
   func administer(_ request: AdminRequest, at node: Int) {
     isAdministered = true
+    switch request {
+    case .add: trial.note(operation: "add-member")
+    case .remove: trial.note(operation: "remove-member")
+    case .transfer: trial.note(operation: "transfer-leadership")
+    }
     _ = trial.request(RaftRequest.administer(request), to: node)
   }
 

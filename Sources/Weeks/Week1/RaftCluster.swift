@@ -18,6 +18,10 @@ final class RaftCluster {
   var claimChanged: (_ node: Int, _ before: SIMD8<Int64>, _ after: SIMD8<Int64>) throws -> Void = { _, _, _ in
   }
   private var claims: [SIMD8<Int64>]
+  /// A node that has started and has not reported its status yet.
+  private var startingNode: Int?
+  /// The nodes that have output an applied entry or a restored snapshot.
+  private var nodesWithOutputs: Set<Int> = []
   /// Told whenever a node starts.
   var started: (Int) -> Void = { _ in }
   /// Where commands stand in the log, as far as any node has applied them.
@@ -46,7 +50,16 @@ final class RaftCluster {
 
   // MARK: Judging
 
+  /// The trace holds only changes, so a node that restarts with the status that it had before the crash reports none.
+  private func repeatUnchangedStatus(before record: TraceRecord) throws {
+    guard let node = startingNode.take() else { return }
+    if case .log(node, _, _) = record { return }
+    if case .status(node, _) = record { return }
+    try judge(.status(node: node, fields: claims[node]))
+  }
+
   private func judge(_ record: TraceRecord) throws {
+    if startingNode != nil { try repeatUnchangedStatus(before: record) }
     switch record {
     case .crashed(let node, let isCutShort):
       try judgeOutputs()
@@ -57,6 +70,7 @@ final class RaftCluster {
       appliedTo[node] = 0
       restoredTo[node] = 0
       snapshotsAtBoot[node] = snapshotIndex(node)
+      startingNode = node
       started(node)
     case .delivered, .timerFired, .requested: try judgeOutputs()
     case .log(let node, let first, let marks):
@@ -89,6 +103,7 @@ final class RaftCluster {
     guard !pendingOutputs.isEmpty else { return }
     defer { pendingOutputs.removeAll(keepingCapacity: true) }
     for (node, output) in pendingOutputs {
+      if appliedTo[node] == 0 { nodesWithOutputs.insert(node) }
       switch output {
       case .applied(let index, let term, let command):
         let identity = command?.id
@@ -108,7 +123,10 @@ final class RaftCluster {
         }
       case .restored(let index, let snapshot):
         try safety.restored(node - 1, index: index)
-        if index > snapshotsAtBoot[node] { installations += 1 }
+        if index > snapshotsAtBoot[node] {
+          installations += 1
+          trial.note(situation: "snapshot-installed")
+        }
         restoredTo[node] = index
         appliedTo[node] = index
         try judgeSnapshot(node, index, snapshot)
@@ -200,6 +218,7 @@ final class RaftCluster {
   @discardableResult
   func propose(to node: Int, payload: [UInt8] = [], afterMilliseconds delay: Int = 0) -> UInt64 {
     defer { nextCommand += 1 }
+    trial.note(operation: "propose")
     proposed.insert(nextCommand)
     _ = trial.request(
       RaftRequest.propose(Command(id: nextCommand, payload: payload)), to: node,
@@ -226,6 +245,20 @@ final class RaftCluster {
           nodes: [node - 1], kind: .progress)
       }
     }
+  }
+
+  /// A service must pass on its Raft's outputs, or the checkers cannot see what it applies.
+  func requireOutputs() throws {
+    let committing = trial.nodes.filter { trial.isUp[$0] && commitIndex($0) > 0 }
+    func silent() -> Int? { committing.first { !nodesWithOutputs.contains($0) } }
+    guard silent() != nil else { return }
+    _ = try trial.advance(until: { silent() == nil }, withinMilliseconds: RaftBounds.progressSeconds * 1_000)
+    guard let node = silent() else { return }
+    throw Violation(
+      property: "Applied entries are output", section: "contract",
+      evidence: "A node must pass each of its Raft's outputs to `context.output`. n\(node) has committed up to "
+        + "index \(commitIndex(node)), but has output nothing.",
+      nodes: [node - 1])
   }
 
   /// A command that clients may have brought in by themselves.

@@ -119,6 +119,8 @@ enum RaftRuleBook {
     "The answer fits the request":
       "Reply to a get with `.value`, to a compare-and-set with `.swapped`, and to a put, append or "
       + "delete with `.done`.",
+    "Applied entries are output":
+      "Pass every output of your Raft on with `context.output`, because the checkers read them.",
     "Every proposal gets a reply":
       "A node that is not the leader replies `.notLeader` immediately, with the leader as a hint "
       + "if it knows one, so that the client can retry there.",

@@ -52,6 +52,11 @@ extension Stage {
             + "higher term.")
       }
     }
+    try cluster.endureFaults(rounds: 15, crashes: false, maxProposals: 0)
+    try trial.always {
+      try cluster.endFaults()
+      try cluster.awaitLeader()
+    }
   }
 
   private static let majority = Scenario(

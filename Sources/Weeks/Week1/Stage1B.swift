@@ -104,6 +104,8 @@ extension Stage {
       trial.heal()
       try cluster.agree(on: 1)
     }
+    try cluster.endureFaults(rounds: 15, crashes: false, maxProposals: 3)
+    try cluster.calm()
   }
 
   private static let concurrent = Scenario(

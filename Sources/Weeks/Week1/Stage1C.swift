@@ -147,14 +147,10 @@ extension Stage {
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
-    trial.setAllLinks(.harsh)
     trial.boot(trial.nodes)
-    for _ in 0..<40 {
-      cluster.disturb()
-      cluster.proposeToLeaders(trial.choices.next(in: 0...3))
-      try trial.advance(milliseconds: trial.choices.next(in: 5...400))
-    }
+    try cluster.endureFaults(rounds: 36, maxProposals: 3)
     try cluster.calm()
+    try cluster.requireAnswers()
   }
 
   private static let answers = Scenario(

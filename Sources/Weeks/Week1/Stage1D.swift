@@ -238,14 +238,10 @@ extension Stage {
     program: "replica", clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
-    trial.setAllLinks(.harsh)
     trial.boot(trial.nodes)
-    for _ in 0..<40 {
-      cluster.disturb()
-      cluster.proposeToLeaders(trial.choices.next(in: 0...25))
-      try trial.advance(milliseconds: trial.choices.next(in: 5...400))
-    }
+    try cluster.endureFaults(rounds: 36, maxProposals: 25)
     try cluster.calm()
+    try cluster.requireCompactLogs()
   }
 }
 
@@ -338,21 +334,6 @@ extension RaftCluster {
         property: "The log is compacted", section: "Raft, 7",
         evidence: "n\(node) has committed up to index \(commitIndex(node)) but has no snapshot.",
         nodes: [node - 1])
-    }
-  }
-
-  /// One fault, or the end of some.
-  func disturb() {
-    switch trial.choices.next(in: 0...9) {
-    case 0, 1: if let leader = leader(among: Array(trial.nodes)) { trial.crash(leader) }
-    case 2: trial.crash(trial.choices.next(in: trial.nodes))
-    case 3, 4:
-      let shuffled = trial.choices.shuffled(Array(trial.nodes))
-      let cut = trial.choices.next(in: 1...(trial.nodeCount - 1))
-      trial.partition([Array(shuffled[..<cut]), Array(shuffled[cut...])])
-    case 5: if let leader = leader(among: Array(trial.nodes)) { trial.isolate([leader]) }
-    case 6: trial.heal()
-    default: trial.boot(trial.nodes.filter { !trial.isUp[$0] })
     }
   }
 }

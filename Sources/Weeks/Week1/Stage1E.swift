@@ -165,7 +165,8 @@ extension Stage {
     trial.boot(trial.nodes)
     let clients = KeyValueClients(cluster, ClientBehaviour(clients: 2, keys: 1, patienceMilliseconds: 5_000))
     clients.isClosing = true
-    for round in 0..<6 {
+    for round in 0..<7 {
+      if round == 6 { try cluster.reElectWithDelayedMessages() }
       let old = try cluster.awaitLeader()
       clients.turn(0, to: old)
       try clients.perform(.put("k0", "before \(round)"), by: 0)
@@ -279,17 +280,10 @@ extension Stage {
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
-    trial.setAllLinks(.harsh)
     trial.boot(trial.nodes)
-    let clients = KeyValueClients(
-      cluster,
-      ClientBehaviour(
-        clients: 6, keys: 3, patienceMilliseconds: 500, lostAnswersPartsPerMillion: 50_000,
-        repeatedRequestsPartsPerMillion: 100_000))
-    for _ in 0..<25 {
-      cluster.disturb()
-      try clients.work(milliseconds: trial.choices.next(in: 20...600))
-    }
+    let swarm = Swarm(trial)
+    let clients = KeyValueClients(cluster, ClientBehaviour(swarm))
+    try cluster.nemesis(swarm).run(rounds: 20, milliseconds: 20...600, work: clients.work(milliseconds:))
     try trial.always {
       try cluster.endFaults()
       try clients.work(untilAnswered: 20)

@@ -372,25 +372,22 @@ extension Stage {
     clusterSizes: [3, 5], spareNodes: 2
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
-    trial.setAllLinks(.harsh)
     trial.boot(trial.nodes)
     try trial.advance(milliseconds: 1)
     try cluster.requireMembersShown()
-    for _ in 0..<40 {
-      cluster.disturb()
-      cluster.proposeToLeaders(trial.choices.next(in: 0...12))
+    let changes = Swarm(trial).subset("changes", of: ["transfer", "add", "add", "remove", "remove"])
+    try cluster.endureFaults(rounds: 36, maxProposals: 12) {
       for node in trial.nodes where cluster.isLeader(node) {
         let other = trial.choices.next(in: trial.nodes)
         let members = cluster.members(node)
-        switch trial.choices.next(in: 0...5) {
-        case 0: cluster.administer(.transfer(to: NodeID(other)), at: node)
-        case 1...3 where !members.contains(other): cluster.administer(.add(NodeID(other)), at: node)
-        case 1...4 where members.contains(other) && members.count > 2:
+        switch trial.choices.element(of: changes) {
+        case "transfer": cluster.administer(.transfer(to: NodeID(other)), at: node)
+        case "add" where !members.contains(other): cluster.administer(.add(NodeID(other)), at: node)
+        case "remove" where members.contains(other) && members.count > 2:
           cluster.administer(.remove(NodeID(other)), at: node)
         default: break
         }
       }
-      try trial.advance(milliseconds: trial.choices.next(in: 5...400))
     }
     try cluster.endFaults()
     try cluster.agreeAmongMembers()

@@ -61,6 +61,7 @@ final class RegisterClients {
     let key = trial.choices.next(in: 0...(keys - 1))
     let node = trial.choices.element(of: up)
     guard trial.takesRequest(about: ["client \(number)", "key \(key)"]) else { return }
+    trial.note(operation: kind == .get ? "linearizable-get" : "linearizable-put")
     send(kind, key, by: number, through: node)
   }
 

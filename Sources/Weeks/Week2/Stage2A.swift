@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import WeekSupport
 
 extension Stage {
   /// 2A: clocks that tell which event came first (Lamport, 1978; Fidge, 1988; Mattern, 1989; Kulkarni and others, 2014).
@@ -52,7 +53,8 @@ extension Stage {
     bound: "every pair of timestamps compares correctly", program: "vector", clusterSizes: [3, 4, 5]
   ) { trial in
     let run = ClockRun(trial)
-    trial.setAllLinks(stormyLinks)
+    let swarm = Swarm(trial)
+    trial.setAllLinks(swarm.setting("links", stormyLinks, or: swarm.link()))
     trial.boot(trial.nodes)
     try run.live(.init(hasCrashes: true))
     guard run.events.contains(where: { $0.process.boot > 1 }) else {

@@ -214,14 +214,10 @@ extension Stage {
   private static let chaos = Scenario(
     "2C.chaos", "all faults combined", points: 3, program: "store", clusterSizes: [3, 5]
   ) { trial in
-    let clients = StoreClients(
-      trial,
-      StoreBehaviour(
-        clients: 5, quorums: [(2, 2), (1, 3), (2, 2)], deletionsPartsPerMillion: 100_000,
-        blindPartsPerMillion: 100_000, restMilliseconds: 0...30))
-    trial.setAllLinks(.harsh)
+    let swarm = Swarm(trial)
+    let clients = StoreClients(trial, StoreBehaviour(swarm, concurrency: .lastWriterWins))
     try clients.start()
-    try clients.endureFaults()
+    try clients.endureFaults(swarm)
     try clients.closeInCalm()
   }
 }

@@ -156,16 +156,16 @@ extension Stage {
   private static let chaos = Scenario(
     "2D.chaos", "all faults combined, with deletions", points: 3, program: "store", clusterSizes: [3, 5]
   ) { trial in
-    let clients = StoreClients(
-      trial,
-      StoreBehaviour(
-        clients: 5, quorums: [(2, 2), (3, 1), (1, 3)], concurrency: .siblings,
-        deletionsPartsPerMillion: 200_000, blindPartsPerMillion: 50_000, repeatsPartsPerMillion: 200_000,
-        restMilliseconds: 0...30))
-    trial.setAllLinks(.harsh)
+    let swarm = Swarm(trial)
+    let clients = StoreClients(trial, StoreBehaviour(swarm, concurrency: .siblings))
     try clients.start()
-    try clients.endureFaults()
+    try clients.endureFaults(swarm)
     try clients.closeInCalm()
+    try trial.always {
+      try clients.demandRead(0, by: 0, quorum: clients.replicas)
+      try clients.awaitRepair()
+      try clients.requireKnowing(0, clients.locate(StoreClients.key(0), askingNode: 1))
+    }
   }
 }
 

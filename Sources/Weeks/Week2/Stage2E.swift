@@ -120,6 +120,7 @@ extension Stage {
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 3, quorums: [(2, 2), (1, 2)], concurrency: .siblings))
     try clients.start()
+    if Swarm(trial).setting("empty-replica", false, or: true) { return try clients.requireEmptyReplicaToCatchUp() }
     for _ in 0..<3 {
       for key in 0..<3 {
         try clients.demandRead(key, by: key)
@@ -212,15 +213,11 @@ extension Stage {
     program: "store",
     clusterSizes: [3, 5, 6]
   ) { trial in
-    let clients = StoreClients(
-      trial,
-      StoreBehaviour(
-        clients: 5, keys: 2, quorums: [(2, 2), (3, 1)], isSloppy: true, concurrency: .siblings,
-        deletionsPartsPerMillion: 200_000, blindPartsPerMillion: 50_000, repeatsPartsPerMillion: 200_000,
-        restMilliseconds: 0...30))
-    trial.setAllLinks(.harsh)
+    let swarm = Swarm(trial)
+    let clients = StoreClients(trial, StoreBehaviour(swarm, concurrency: .siblings))
+    clients.behaviour.isSloppy = swarm.enables("sloppy")
     try clients.start()
-    try clients.endureFaults()
+    try clients.endureFaults(swarm)
     try trial.always {
       try clients.endFaults()
       // Before anybody reads: a read repairs.
@@ -231,6 +228,23 @@ extension Stage {
 }
 
 extension StoreClients {
+  /// One replica misses every write from the start, so it has no records to compare.
+  fileprivate func requireEmptyReplicaToCatchUp() throws {
+    let away = trial.choices.element(of: try locate(Self.key(0), askingNode: 1))
+    trial.isolate([away])
+    reachable = trial.nodes.filter { $0 != away }
+    try demandWrite(0, by: 0, nodes: 2)
+    try work(milliseconds: 300)
+    try settle()
+    for node in trial.nodes {
+      trial.crash(node)
+      trial.boot(node)
+    }
+    reachable = Array(trial.nodes)
+    try endFaults()
+    try requireAgreement()
+  }
+
   /// Cuts the cluster in two and returns the sides.
   fileprivate func split() -> [[Int]] {
     let shuffled = trial.choices.shuffled(Array(trial.nodes))

@@ -76,6 +76,9 @@ extension Stage {
     try clients.requireKnowledge(service)
     try clients.requireSiblings()
     try clients.close()
+    guard Swarm(trial).enables("sloppy"), try clients.trySloppyQuorums() else { return }
+    try clients.removeFallbackReplica(service)
+    try clients.requireAgreement()
   }
 
   private static let lost = Scenario(
@@ -133,6 +136,13 @@ extension Stage {
       }
       trial.setAllLinks(LinkProfile())
       try clients.requireKnowledge(service)
+    }
+    let all = Array(trial.nodes)
+    for change in [clients.changeWithLateCoordinator, clients.changeWithStaleReplica] {
+      for members in [all, Array(trial.choices.shuffled(all).dropFirst())] {
+        try change(service, members)
+        try clients.requireKnowledge(service)
+      }
     }
     try clients.close()
   }
@@ -223,47 +233,24 @@ extension Stage {
     "2F.churn", "membership changes with all faults combined", points: 2, bound: settling,
     seeds: 25, program: "store", clusterSizes: [4, 5], spareNodes: 2
   ) { trial in
-    let clients = StoreClients(
-      trial,
-      StoreBehaviour(
-        clients: 5, keys: 8, busyKeys: 4, quorums: [(2, 2), (1, 3), (3, 1)],
-        deletionsPartsPerMillion: 100_000,
-        restMilliseconds: 0...150))
+    let swarm = Swarm(trial)
+    var behaviour = StoreBehaviour(swarm, concurrency: .lastWriterWins)
+    (behaviour.busyKeys, behaviour.keys, behaviour.restMilliseconds) = (behaviour.keys, behaviour.keys + 6, 0...150)
+    let clients = StoreClients(trial, behaviour)
     try clients.begin()
     let service = ViewService(trial)
-    service.delayMilliseconds = 0...1_500
-    for _ in 0..<2 {
-      trial.setAllLinks(.harsh)
-      try clients.work(milliseconds: 200)
-      var members = service.members
-      let outside = trial.nodes.filter { !members.contains($0) }
-      if members.count > 3, outside.isEmpty || trial.choices.chance(partsPerMillion: 600_000) {
-        members.remove(at: trial.choices.next(in: 0...(members.count - 1)))
-      }
-      if members.count == service.members.count || trial.choices.chance(partsPerMillion: 500_000),
-        let joiner = trial.choices.shuffled(outside).first
-      {
-        members.append(joiner)
-      }
-      var disturbed = 0
-      try clients.change(service, to: members) { milliseconds in
-        guard milliseconds < 3_000 else {
-          trial.heal()
-          trial.setAllLinks(LinkProfile())
-          try clients.liftTheFallen()
-          return false
-        }
-        guard milliseconds / 300 > disturbed else { return true }
-        disturbed = milliseconds / 300
-        clients.disturb()
-        return true
-      }
-      try clients.endFaults()
+    for phase in 0..<2 {
+      try clients.changeUnderFaults(service, Swarm(trial, phase: phase))
+      try clients.requireKnowledge(service)
     }
     try trial.always {
       try clients.work(untilSucceeded: 20)
       try clients.close()
     }
+    try clients.requireSiblings()
+    guard swarm.enables("sloppy"), try clients.trySloppyQuorums() else { return }
+    try clients.changeUnderFaults(service, Swarm(trial, phase: 2))
+    try clients.requireAgreement()
   }
 }
 

@@ -80,6 +80,13 @@ extension Stage {
       }
       trial.heal()
     }
+    try Nemesis(Swarm(trial), FaultTargets(allOf: trial))
+      .run(rounds: 6, milliseconds: 100...500, work: clients.work(milliseconds:))
+    try trial.always {
+      trial.endFaults(restart: trial.restartCrashedNodes)
+      try trial.advance(milliseconds: 1)
+      try clients.settle()
+    }
     try clients.judge()
   }
 }

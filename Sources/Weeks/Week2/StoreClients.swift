@@ -3,28 +3,6 @@ import LabKit
 import Runner
 import WeekSupport
 
-/// How the clients of a store behave.
-struct StoreBehaviour {
-  var clients = 4
-  var keys = 3
-  /// How many of them clients choose from at random, if not all: the first ones.
-  var busyKeys: Int?
-  /// W and R, of one key after the other.
-  var quorums: [(write: Int, read: Int)] = [(2, 2)]
-  /// Whether other nodes may stand in for replicas. Then no two quorums are sure to share one.
-  var isSloppy = false
-  /// What becomes of concurrent writes.
-  var concurrency = VersionedStore.Concurrency.lastWriterWins
-  /// How many in a million of the writes are deletions.
-  var deletionsPartsPerMillion = 0
-  /// How many in a million pass no context, as if their client had read nothing.
-  var blindPartsPerMillion = 0
-  /// How many in a million of those whose outcome is unknown are sent again, to another node.
-  var repeatsPartsPerMillion = 0
-  /// How long a client rests between two operations.
-  var restMilliseconds = 0...60
-}
-
 /// What a client was told, as far as it concerns the one who asked.
 enum StoreAnswer: Equatable {
   case found([StoreVersion])
@@ -309,6 +287,7 @@ final class StoreClients {
     _ key: Int, by client: Int, through node: Int, quorum: Int, knowsEverything: Bool = false
   ) {
     let isSloppy = behaviour.isSloppy && !knowsEverything
+    trial.note(operation: isSloppy ? "sloppy-get" : "get")
     send(
       .get(Self.key(key), isSloppy ? .sloppy(quorum) : .strict(quorum)),
       .read(overlaps: knowsEverything ? nil : isSloppy ? 0 : quorum), key, quorum, by: client, through: node)
@@ -318,6 +297,7 @@ final class StoreClients {
     _ key: Int, by client: Int, through node: Int, quorum: Int? = nil, deletes: Bool = false,
     passesContext: Bool = true
   ) {
+    trial.note(operation: (behaviour.isSloppy ? "sloppy-" : "") + (deletes ? "delete" : "put"))
     clients[client].writes += 1
     let write = WriteID(client: client + 1, number: clients[client].writes)
     let version = StoreVersion(write, deletes ? nil : "v\(write)")
@@ -503,28 +483,9 @@ final class StoreClients {
     for node in reachable where !trial.isUp[node] { trial.commandAlways(.boot(node: node)) }
   }
 
-  /// Lets the clients work while faults of every kind come and go.
-  func endureFaults() throws {
-    for _ in 0..<12 {
-      disturb()
-      try work(milliseconds: trial.choices.next(in: 50...600))
-    }
-  }
-
-  /// One fault, or the end of some.
-  func disturb() {
-    let nodes = Array(trial.nodes)
-    switch trial.choices.next(in: 0...9) {
-    case 0, 1: trial.crash(trial.choices.element(of: nodes))
-    case 2: strike(trial.choices.element(of: nodes), occurrence: trial.choices.next(in: 1...3))
-    case 3, 4:
-      let shuffled = trial.choices.shuffled(nodes)
-      let cut = trial.choices.next(in: 1...(nodes.count - 1))
-      trial.partition([Array(shuffled[..<cut]), Array(shuffled[cut...])])
-    case 5: trial.isolate([trial.choices.element(of: nodes)])
-    case 6: trial.heal()
-    default: trial.boot(nodes.filter { !trial.isUp[$0] })
-    }
+  /// Lets the clients work while the swarm's faults come and go.
+  func endureFaults(_ swarm: Swarm) throws {
+    try Nemesis(swarm, FaultTargets(allOf: trial)).run(rounds: 11, milliseconds: 50...600, work: work(milliseconds:))
   }
 
   // MARK: Agreement

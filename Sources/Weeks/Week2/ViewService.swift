@@ -25,6 +25,8 @@ final class ViewService {
   var delayMilliseconds = 0...300
   /// A node that each view reaches at once.
   var first: Int?
+  /// A node that gets no view for now.
+  var withheld: Int?
   private var dueMilliseconds: [Int: Int] = [:]
   private var deliveries: [Int: Delivery] = [:]
   private var settled: Set<Int> = []
@@ -50,6 +52,8 @@ final class ViewService {
 
   /// Opens a change, or opens it again. `lost`: members that have fallen for good.
   func open(_ members: [Int], lost: [Int] = []) {
+    if members.contains(where: { !self.members.contains($0) }) { trial.note(operation: "join") }
+    if self.members.contains(where: { !members.contains($0) }) { trial.note(operation: "leave") }
     gone.formUnion(lost)
     next = members.sorted()
     concerned = Set(self.members + members).subtracting(gone).sorted()
@@ -75,8 +79,8 @@ final class ViewService {
 
   /// Hears who has settled the view, and asks the others that are up.
   func serve() throws {
-    for node in unsettled where trial.isUp[node] && trial.nowMilliseconds >= dueMilliseconds[node, default: 0]
-    {
+    for node in unsettled where node != withheld && trial.isUp[node] {
+      guard trial.nowMilliseconds >= dueMilliseconds[node, default: 0] else { continue }
       if let delivery = deliveries[node] {
         // It may answer any of the times that it was asked.
         if let reply = delivery.requests.lazy.compactMap({ self.trial.replies[$0] }).first {

@@ -27,6 +27,7 @@ final class AccountClients {
   static let post = NodeID.postOffice.number
   static let services = 3...4
   private static let clientCount = 6
+  private static let largeStoreEvents = 6_000
 
   /// Something that a client wants, until it is told.
   private struct Wish {
@@ -172,6 +173,32 @@ final class AccountClients {
       EventStoreRequest(events: entries), to: Self.store, client: Self.clientCount + 1, isStep: false)
   }
 
+  /// Starts the nodes on a store that takes a projection longer to read than a command may wait. The command's account has
+  /// only the last event, so a node that keeps commands apart from queries answers at once.
+  func requireCommandsWithoutProjection() throws {
+    let accounts = (0..<Self.largeStoreEvents).map { "b\($0 % 100)" } + ["a1"]
+    let entries = accounts.map { account in
+      rules.noteOld(account: account, cents: 100, time: trial.nowMilliseconds)
+      return EventStoreRequest.Entry(
+        account: account, record: EventRecord(schema: 1, kind: "changed", amount: 1, command: ""))
+    }
+    _ = trial.request(EventStoreRequest(events: entries), to: Self.store, client: Self.clientCount + 1, isStep: false)
+    try trial.start()
+    try trial.always {
+      rules.expect(.init(id: "c1", account: "a1", cents: -100))
+      wishes[1] = Wish(body: .command(.withdraw(cents: 100), account: "a1", id: "c1"))
+      let node = trial.choices.next(in: Self.services)
+      ask(1, node)
+      let limit = AccountBounds.answerMilliseconds
+      guard try !trial.advance(until: { wishes.isEmpty }, withinMilliseconds: limit) else { return }
+      throw Violation(
+        property: "Commands do not wait for the projection", section: "Young 2010",
+        evidence: "A command must be answered within \(limit) ms. n\(node) did not answer a withdrawal from an account "
+          + "with one event, in a store with \(Self.largeStoreEvents) events of other accounts.",
+        nodes: [node - 1], kind: .progress)
+    }
+  }
+
   func work(milliseconds: Int, untilOneFalls: Bool = false) throws {
     try trial.driveClients(
       milliseconds: milliseconds, while: { !untilOneFalls || Self.services.allSatisfy({ trial.isUp[$0] }) }
@@ -212,6 +239,7 @@ final class AccountClients {
         amount < 0 ? .withdraw(cents: -amount) : .deposit(cents: amount), account: account, id: id)
       rules.expect(.init(id: id, account: account, cents: amount))
     }
+    trial.note(operation: choice < habits.asksPercent ? "query" : amount < 0 ? "withdraw" : "deposit")
     wishes[client] = Wish(body: body)
     ask(client, trial.choices.element(of: Array(Self.services)))
   }
@@ -360,6 +388,7 @@ final class AccountClients {
     guard trial.isUp[node], trial.takes(.request) else { return }
     _ = trial.request(
       AccountRequest.rebuild, to: node, client: Self.clientCount + 2, afterMicroseconds: 1, isStep: false)
+    trial.note(operation: "rebuild")
     reads.allowAll(node)
     // Elsewhere a fall may take it.
     guard isCalm else { return }

@@ -46,7 +46,7 @@ final class ChoreographyClients {
 
   /// Those who have a service of their own, in their order.
   private static let steps: [SagaStep] = [.payment, .inventory, .shipping]
-  private static let services = 5...7
+  static let services = 5...7
   /// Longer than any run.
   private static let neverMilliseconds = 3_600_000
 
@@ -181,6 +181,7 @@ final class ChoreographyClients {
 
   private func place(_ order: Order, timesPutOff: Int = 0) {
     orders.append(order)
+    trial.note(operation: order.refused == nil ? "order" : "refused-order")
     for step in Self.steps {
       var manner = Arrangement.Manner(refuses: order.refused == step)
       if let slow = order.slow, slow.step == step { manner.milliseconds = slow.milliseconds }
@@ -197,6 +198,7 @@ final class ChoreographyClients {
     for (place, order) in orders.enumerated() where !order.isCancellationTold {
       guard let time = order.cancelledAtMilliseconds, time <= trial.nowMilliseconds else { continue }
       orders[place].isCancellationTold = true
+      trial.note(operation: "cancel")
       tell(.cancelled(.order, order: order.id))
     }
   }

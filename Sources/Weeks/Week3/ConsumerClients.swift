@@ -120,8 +120,10 @@ final class ConsumerClients {
 
   private func tell(_ event: OrderEvent) {
     switch event {
-    case .placed: break
-    case .cancelled(let id), .returned(let id): over.insert(id)
+    case .placed: trial.note(operation: "order")
+    case .cancelled(let id), .returned(let id):
+      trial.note(operation: "cancel")
+      over.insert(id)
     }
     let topic = if case .returned = event { OrderEvent.returnsTopic } else { OrderEvent.topic }
     feed.add(.init(topic: topic, key: event.key, value: event.value))
@@ -150,6 +152,7 @@ final class ConsumerClients {
     let name = trial.choices.element(of: ["a", "z"])
     idlerJoinsAtMilliseconds = trial.nowMilliseconds
     if trial.takes(.fault) { idler = name }
+    trial.note(operation: "rebalance")
   }
 
   /// The member leaves, or is silent from now on.

@@ -18,6 +18,12 @@ final class DispatchClients {
   var refusedPercent = 0
   /// Whether the service may fall while it answers an operator.
   var strikesRedrives = false
+  /// Whether the limit on rejections is checked despite crashes. The network must be reliable.
+  var countsReceivedRejections = false
+  private let isCalm: Bool
+  private var receivedRejections = ReceivedRejections()
+  /// The customers that have had a poison parcel. Their parcels may be held back, and then are not in flight.
+  private var poisonedCustomers: Set<String> = []
   private let feed: LogFeed
   private var rules: ParcelRules
   private var parcelCount = 0
@@ -27,8 +33,8 @@ final class DispatchClients {
   private var looks: [(customer: String, request: Int)] = []
   private var redrives: [(customer: String, request: Int, boot: Int)] = []
   private var nextAtMilliseconds = 0
-  /// How far each partition was read, while what is in hand is judged.
-  private var read: [Partition: Int]?
+  /// How far each partition was polled.
+  private var read: [Partition: Int] = [:]
 
   /// How often the carrier rejects at most what it takes in the end. In a bad network each rejection may be heard twice.
   private let mostPassingRejections: Int
@@ -36,6 +42,7 @@ final class DispatchClients {
   /// - Parameter isCalm: whether no message is lost or late and nobody falls.
   init(_ trial: Trial, isCalm: Bool) {
     self.trial = trial
+    self.isCalm = isCalm
     feed = LogFeed(trial)
     mostPassingRejections = (DispatchBounds.leastAttempts - 1) / (isCalm ? 1 : 2)
     // Who hears the last rejection may have asked twice more.
@@ -45,19 +52,21 @@ final class DispatchClients {
     run = ServiceRun(
       trial, service: Self.service, client: 3, answerMilliseconds: DispatchBounds.answerMilliseconds)
     trial.observesOnlyNews = true
-    trial.observe = { [unowned self] _, record in try observe(record) }
+    trial.observe = { [unowned self] time, record in try observe(record, at: time) }
   }
 
   // MARK: Watching
 
-  private func observe(_ record: TraceRecord) throws {
-    guard case .output(_, let body) = record else { return }
+  private func observe(_ record: TraceRecord, at time: Int) throws {
     do {
+      if countsReceivedRejections { try receivedRejections.see(record, at: time, service: Self.service) }
+      guard case .output(_, let body) = record else { return }
       if let effect = try? CarrierEffect(wireBytes: body) {
         if effect.isTaken {
           try rules.noteTaken(effect.parcel.id, of: effect.parcel.customer)
         } else {
           try rules.noteRejected(effect.parcel.id)
+          if countsReceivedRejections, trial.isUp[Self.service] { receivedRejections.add(effect.parcel, at: time) }
         }
       } else if let news = try? LogNews(wireBytes: body) {
         switch news {
@@ -74,10 +83,9 @@ final class DispatchClients {
   }
 
   private func noteRead(_ partition: Partition, _ next: Int) throws {
-    guard var read else { return }
     read[partition] = max(next, read[partition] ?? 0)
-    self.read = read
-    let inHand = read.values.reduce(0, +) - rules.takenCount
+    guard isCalm else { return try requireFewCommittedInFlight() }
+    let inHand = inFlight(of: read.values.reduce(0, +))
     guard inHand > DispatchBounds.mostInHand else { return }
     throw Violation(
       property: "Parcels in flight are bounded", section: "contract",
@@ -85,6 +93,23 @@ final class DispatchClients {
         "At most \(DispatchBounds.mostInHand) parcels may be in flight. n\(Self.service) has polled "
         + "\(read.values.reduce(0, +)) parcels and the carrier has accepted \(rules.takenCount), so "
         + "\(inHand) are in flight.", kind: .budget)
+  }
+
+  /// Of the first `count` parcels, at least so many are neither accepted nor held back.
+  private func inFlight(of count: Int) -> Int {
+    count - rules.takenCount - poisonedCustomers.reduce(0) { $0 + rules.waiting(of: $1) }
+  }
+
+  /// With faults, a poll's reply may never reach the service. It certainly has the parcels that it has committed.
+  private func requireFewCommittedInFlight() throws {
+    let lag = Int(trial.statuses[ServiceRun.log][1])
+    let committed = min(read.values.reduce(0, +), feed.told.count - lag)
+    guard inFlight(of: committed) > DispatchBounds.mostInHand else { return }
+    throw Violation(
+      property: "Parcels in flight are bounded", section: "contract",
+      evidence: "At most \(DispatchBounds.mostInHand) parcels may be in flight, also after a restart or a rebalance. "
+        + "n\(Self.service) has committed \(committed) parcels, of which \(inFlight(of: committed)) are still in flight.",
+      kind: .budget)
   }
 
   // MARK: Parcels
@@ -107,11 +132,14 @@ final class DispatchClients {
     parcelCount += 1
     let id = "p\(parcelCount)"
     if choice < refusedPercent, refused[customer] == nil {
+      trial.note(operation: "poison-parcel")
+      poisonedCustomers.insert(customer)
       refused[customer] = id
       arrange(.reject(id: id, times: .max))
     } else if choice >= 100 - rejectedPercent {
       arrange(.reject(id: id, times: times))
     }
+    trial.note(operation: "parcel")
     rules.expect(id, of: customer)
     feed.add(.init(topic: Parcel.topic, key: customer, value: id))
   }
@@ -119,9 +147,12 @@ final class DispatchClients {
   /// Many parcels come at once, and the carrier takes its time.
   func flood(parcels: Int, carrierMilliseconds: Int) {
     arrange(.work(milliseconds: carrierMilliseconds))
-    read = [:]
+    trial.note(operation: "flood")
     for _ in 0..<parcels { send() }
   }
+
+  /// The carrier answers at once again.
+  func endFlood() { arrange(.work(milliseconds: 0)) }
 
   private func arrange(_ request: CarrierRequest) {
     _ = trial.request(request, to: Self.carrier, client: 2, isStep: false)
@@ -150,7 +181,9 @@ final class DispatchClients {
         let id = refused.removeValue(forKey: customer)
       else { continue }
       arrange(.reject(id: id, times: trial.choices.next(in: 0...mostPassingRejections)))
+      trial.note(operation: "redrive")
       rules.redrive(customer)
+      receivedRejections.reset(customer)
       ask(toRedrive: customer)
       guard strikesRedrives, trial.choices.chance(partsPerMillion: 500_000) else { continue }
       run.strike(Self.service, at: .replied, occurrence: 1)

@@ -175,6 +175,8 @@ enum EventRuleBook {
     "A replay does not resend letters":
       "Replaying events must not repeat side effects. Track which letters were mailed separately "
       + "from the projection.",
+    "Commands do not wait for the projection":
+      "Decide a command from its account's events alone. Only queries use the projection of all events.",
     "A rebuild rereads all events":
       "A rebuild must recompute the projection from all events in the store, starting at the first.",
     "A restart rereads few events":

@@ -30,6 +30,18 @@ final class LogClients {
     case commit(ConsumerGroup, Int)
     case fetch(ConsumerGroup)
     case retain(Partition, Int)
+
+    var name: String {
+      switch self {
+      case .append: "append"
+      case .poll: "poll"
+      case .join: "join"
+      case .leave: "leave"
+      case .commit: "commit"
+      case .fetch: "fetch-offsets"
+      case .retain: "retain"
+      }
+    }
   }
 
   private struct Open {
@@ -358,6 +370,7 @@ final class LogClients {
   private func send(
     _ body: LogRequest, _ kind: Kind, _ topic: String, _ node: Int, _ actor: Int?
   ) -> Int {
+    trial.note(operation: kind.name)
     let request = trial.request(
       body, to: node, client: (actor ?? actors.count) + 1, afterMicroseconds: 1, isStep: false)
     open.append(
@@ -505,19 +518,6 @@ final class LogClients {
     _ = try work(until: { trial.nodes.contains { !trial.isUp[$0] } }, withinMilliseconds: 300)
     try endFaults()
     _ = try perform { send(.committed(group), .fetch(group), group.topic, 1, nil) }
-  }
-
-  /// One fault, or the end of some.
-  func disturb() {
-    let nodes = Array(trial.nodes)
-    switch trial.choices.next(in: 0...9) {
-    case 0, 1: trial.crash(trial.choices.element(of: nodes))
-    case 2, 3: strike(trial.choices.element(of: nodes), occurrence: trial.choices.next(in: 1...4))
-    case 4: trial.isolate([trial.choices.element(of: nodes)])
-    case 5: trial.heal()
-    case 6: trial.setAllLinks(trial.choices.chance(partsPerMillion: 500_000) ? .harsh : LinkProfile())
-    default: trial.boot(nodes.filter { !trial.isUp[$0] })
-    }
   }
 
   /// No more faults: every node runs, and they reach each other.

@@ -111,10 +111,13 @@ final class OrderClients {
     let kind: Open.Kind
     switch body {
     case .place(let user, let key, let order):
+      trial.note(operation: "place")
       kind = .place(requests.count)
       requests.append(
         IdempotentRequests.Request(name: Self.name(user, key), body: Self.words(order), call: call))
-    case .cancel(let id): kind = .cancel(id)
+    case .cancel(let id):
+      trial.note(operation: "cancel")
+      kind = .cancel(id)
     case .orders: return
     }
     let request = trial.request(
@@ -254,6 +257,8 @@ final class OrderClients {
   /// Demands that the relay comes to rest: without a fault few events lie in the log twice, when all are there nothing is
   /// added, and a service that starts again knows which are there, or most of them.
   func requireRest() throws {
+    // A duplicate may be in flight, or due at the relay's next tick, when the last event reaches the log.
+    try trial.advance(milliseconds: 1_000)
     let before = try readLog().joined().count
     try trial.advance(milliseconds: 3_000)
     let log = try readLog().joined().map(\.event)

@@ -134,6 +134,7 @@ final class SagaClients {
   func start(refusedBy refused: SagaStep? = nil, slow: [SagaStep: Int] = [:], timesPutOff: Int = 0) {
     let order = Order(id: "o\(orders.count + 1)", refused: refused, slow: slow)
     orders.append(order)
+    trial.note(operation: refused != nil ? "refused-order" : slow.isEmpty ? "order" : "slow-order")
     for step in SagaStep.allCases {
       var manner = Arrangement.Manner(refuses: refused == step, milliseconds: slow[step] ?? 0)
       if step.isCompensable || step == .confirmation { manner.timesPutOff = timesPutOff }

@@ -164,16 +164,18 @@ extension Stage {
     "3A.chaos", "crashes and network partitions under load", points: 1, program: "log",
     clusterSizes: [3]
   ) { trial in
+    let swarm = Swarm(trial)
     let clients = LogClients(
       trial,
       LogBehaviour(
-        topics: ["orders", "payments"], producers: 2, members: 2, foreignPartsPerMillion: 100_000,
-        absencePartsPerMillion: 30_000, retentionsPartsPerMillion: 30_000))
+        topics: swarm.subset("topics", of: ["orders", "payments"]), producers: swarm.setting("producers", 2, or: 1),
+        members: swarm.rate("members", 2, or: 4), keys: swarm.setting("keys", 5, or: 1),
+        foreignPartsPerMillion: swarm.rate("foreign-commits", 100_000, or: 400_000),
+        absencePartsPerMillion: swarm.rate("absences", 30_000, or: 150_000),
+        retentionsPartsPerMillion: swarm.rate("retention", 30_000, or: 500_000)))
     try clients.start()
-    for _ in 0..<12 {
-      clients.disturb()
-      try clients.work(milliseconds: trial.choices.next(in: 50...600))
-    }
+    try Nemesis(swarm, FaultTargets(allOf: trial))
+      .run(rounds: 12, milliseconds: 50...600, work: clients.work(milliseconds:))
     try clients.closeInCalm()
   }
 }

@@ -122,27 +122,21 @@ extension Stage {
     bound: "all events published within \(OrderBounds.publishMilliseconds / 1_000) s of the last fault",
     program: "orders", clusterSizes: [1]
   ) { trial in
-    let clients = OrderClients(trial)
-    try clients.start()
-    for _ in 0..<12 {
-      switch trial.choices.next(in: 0...6) {
-      case 0:
-        clients.run.strikeService(within: 6)
-      case 1: clients.run.strike(OrderClients.log, at: .persisted, occurrence: trial.choices.next(in: 1...3))
-      case 2: clients.run.disturb(OrderClients.log, OrderClients.service)
-      case 3:
-        let cut = trial.choices.element(of: [OrderClients.log, OrderClients.catalogue])
-        clients.catalogueIsBack()
-        clients.isCatalogueInReach = cut != OrderClients.catalogue
-        trial.isolate([cut])
-      case 4: trial.crash(trial.choices.element(of: [OrderClients.log, OrderClients.service]))
-      default:
-        trial.heal()
-        try clients.run.raiseTheFallen()
-        clients.catalogueIsBack()
+    let swarm = Swarm(trial)
+    let clients = OrderClients(trial, clients: swarm.setting("clients", 3, or: 1, 6))
+    clients.restMilliseconds = swarm.setting("think-time", 0...80, or: 0...30, 0...1_000)
+    let nodes = [OrderClients.log, OrderClients.service]
+    let nemesis = Nemesis(swarm, FaultTargets(crashable: nodes, connected: nodes))
+    nemesis.preferredVictim = { OrderClients.service }
+    if nemesis.disturbsNetwork {
+      nemesis.add("catalogue-partition") { _ in
+        clients.isCatalogueInReach = false
+        trial.isolate([OrderClients.catalogue])
       }
-      try clients.work(milliseconds: trial.choices.next(in: 50...700))
+      nemesis.didHeal = { if !clients.isCatalogueInReach { clients.catalogueIsBack() } }
     }
+    try clients.start()
+    try nemesis.run(rounds: 12, milliseconds: 50...700, work: clients.work(milliseconds:))
     try clients.closeInCalm()
   }
 }

@@ -121,24 +121,19 @@ extension Stage {
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
     let (log, provider, service) = (ServiceRun.log, ConsumerClients.provider, clients.service.node)
-    clients.habits = .init(restMilliseconds: 0...60, repeatsPercent: 20, overtakenPercent: 15)
+    let swarm = Swarm(trial)
+    clients.habits = .init(
+      restMilliseconds: swarm.setting("think-time", 0...60, or: 0...600),
+      repeatsPercent: swarm.rate("redelivery", 20, or: 60), overtakenPercent: swarm.rate("reordering", 15, or: 80))
+    let nemesis = Nemesis(
+      swarm,
+      FaultTargets(
+        crashable: [service, log], crashableBetweenHandlers: [provider], connected: [log, provider, service]))
+    nemesis.preferredVictim = { service }
+    nemesis.add("rebalance") { _ in clients.idlerComes() }
+    nemesis.didHeal = { clients.idlerGoes(leaving: trial.choices.chance(partsPerMillion: 500_000)) }
     try trial.start()
-    for _ in 0..<12 {
-      switch trial.choices.next(in: 0...8) {
-      case 0, 1: clients.run.strikeService(within: 6)
-      case 2: clients.run.strike(log, at: .persisted, occurrence: trial.choices.next(in: 1...3))
-      // Between two handlers: it tells of what it has made.
-      case 3: trial.crash(provider)
-      case 4: clients.run.disturb(trial.choices.element(of: [log, provider]), service)
-      case 5: trial.isolate([trial.choices.element(of: [log, provider])])
-      case 6: clients.idlerComes()
-      default:
-        trial.heal()
-        try clients.run.raiseTheFallen()
-        clients.idlerGoes(leaving: trial.choices.chance(partsPerMillion: 500_000))
-      }
-      try clients.work(milliseconds: trial.choices.next(in: 50...600))
-    }
+    try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
     // The last thing that was said may be lost.
     clients.run.disturb(log, service)
     try clients.work(milliseconds: 300)

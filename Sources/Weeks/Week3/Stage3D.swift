@@ -122,22 +122,18 @@ extension Stage {
     "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: false)
+    let swarm = Swarm(trial)
     clients.trouble = .init(
-      refusedPercent: 25, slowPercent: 25, mostTimesPutOff: 3, repeatsPercent: 15, restMilliseconds: 0...120)
+      refusedPercent: swarm.rate("refusals", 25, or: 90), slowPercent: swarm.rate("slow-steps", 25, or: 90),
+      mostTimesPutOff: swarm.setting("retries", 3, or: 0), repeatsPercent: swarm.rate("repeated-starts", 15, or: 45),
+      restMilliseconds: swarm.setting("think-time", 0...120, or: 0...1_000))
+    let nemesis = Nemesis(
+      swarm,
+      FaultTargets(
+        crashable: [SagaClients.service], crashableBetweenHandlers: Array(1...4), connected: Array(trial.nodes)))
+    nemesis.preferredVictim = { SagaClients.service }
     try trial.start()
-    for _ in 0..<12 {
-      switch trial.choices.next(in: 0...6) {
-      case 0, 1: clients.run.strikeService(within: 8)
-      case 2: trial.setAllLinks(.harsh)
-      case 3: trial.isolate([trial.choices.next(in: 1...4)])
-      case 4: trial.crash(trial.choices.next(in: 1...4))
-      default:
-        trial.heal()
-        trial.setAllLinks(LinkProfile())
-        try clients.run.raiseTheFallen()
-      }
-      try clients.work(milliseconds: trial.choices.next(in: 50...800))
-    }
+    try nemesis.run(rounds: 12, milliseconds: 50...800) { try clients.work(milliseconds: $0) }
     try clients.closeInCalm()
   }
 }

@@ -55,6 +55,7 @@ extension Stage {
     program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
+    if Swarm(trial).isRare("large-store") { return try clients.requireCommandsWithoutProjection() }
     clients.habits = .init(restMilliseconds: 0...20, accounts: 2)
     clients.fill(events: 400)
     try trial.start()
@@ -125,27 +126,20 @@ extension Stage {
   ) { trial in
     let clients = AccountClients(trial, isCalm: false)
     let given = [AccountClients.store, AccountClients.post]
-    clients.habits = .init(restMilliseconds: 0...40, accounts: 3, largePercent: 40, withdrawsPercent: 50)
-    clients.fill(events: trial.choices.next(in: 0...100))
+    let swarm = Swarm(trial)
+    let usual = AccountClients.Habits(restMilliseconds: 0...40, accounts: swarm.setting("accounts", 3, or: 1), largePercent: 40)
+    clients.habits = usual
+    clients.habits.withdrawsPercent = swarm.rate("withdrawals", 50, or: 80)
+    clients.habits.asksPercent = swarm.rate("queries", 40, or: 85)
+    clients.fill(events: trial.choices.next(in: 0...swarm.rate("old-events", 100, or: 300)))
+    let services = Array(AccountClients.services)
+    let nemesis = Nemesis(
+      swarm, FaultTargets(crashable: services, crashableBetweenHandlers: given, connected: given + services))
+    nemesis.preferredVictim = { trial.choices.element(of: services) }
+    nemesis.add("rebuild") { _ in clients.rebuild(trial.choices.element(of: services)) }
     try trial.start()
-    for _ in 0..<12 {
-      let service = trial.choices.next(in: AccountClients.services)
-      switch trial.choices.next(in: 0...8) {
-      case 0, 1:
-        clients.run.strike(
-          service, at: trial.choices.element(of: [.persisted, .sent, .replied]),
-          occurrence: trial.choices.next(in: 1...8))
-      // Between two handlers: they tell of what they have done.
-      case 2: trial.crash(trial.choices.element(of: given))
-      case 3, 4: clients.run.disturb(trial.choices.element(of: given), service)
-      case 5: trial.isolate([trial.choices.element(of: given + Array(AccountClients.services))])
-      case 6: clients.rebuild(service)
-      default:
-        trial.heal()
-        try clients.run.raiseTheFallen()
-      }
-      try clients.work(milliseconds: trial.choices.next(in: 50...600))
-    }
+    try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
+    clients.habits = usual
     // Letters pile up at both nodes. Then the post gets half of them, and acknowledges those twice.
     try clients.run.endFaults()
     trial.crash(AccountClients.post)

@@ -55,7 +55,8 @@ extension Stage {
     "3F.flood", "parcels arrive faster than the carrier can accept them", points: 1,
     bound: "at most \(DispatchBounds.mostInHand) parcels in flight", program: "dispatch", clusterSizes: [1]
   ) { trial in
-    let clients = DispatchClients(trial, isCalm: true)
+    let restarts = Swarm(trial).setting("restarts", 0, or: 6)
+    let clients = DispatchClients(trial, isCalm: restarts == 0)
     clients.rejectedPercent = 0
     try trial.start()
     try clients.work(milliseconds: 100)
@@ -64,6 +65,11 @@ extension Stage {
       clients.flood(parcels: 200, carrierMilliseconds: 10)
     } else {
       clients.flood(parcels: 90, carrierMilliseconds: 60)
+    }
+    for _ in 0..<restarts {
+      try clients.work(milliseconds: trial.choices.next(in: 50...300))
+      trial.crash(DispatchClients.service)
+      try clients.run.raiseTheFallen()
     }
     try clients.work(milliseconds: 2_000)
     try clients.closeInCalm()
@@ -78,24 +84,20 @@ extension Stage {
   ) { trial in
     let clients = DispatchClients(trial, isCalm: false)
     let (log, carrier, service) = (ServiceRun.log, DispatchClients.carrier, DispatchClients.service)
-    clients.refusedPercent = 8
+    let swarm = Swarm(trial)
+    clients.refusedPercent = swarm.rate("poison", 8, or: 30)
+    clients.rejectedPercent = swarm.rate("rejections", 10, or: 30)
     clients.strikesRedrives = true
+    // The log crashes only between handlers, so that it holds each parcel once.
+    let nemesis = Nemesis(
+      swarm, FaultTargets(crashable: [service], crashableBetweenHandlers: [log], connected: [log, carrier, service]))
+    nemesis.preferredVictim = { service }
+    nemesis.add("redrive") { _ in clients.redrive() }
     try trial.start()
-    for _ in 0..<12 {
-      switch trial.choices.next(in: 0...8) {
-      case 0, 1: clients.run.strikeService(within: 6, at: [.persisted, .persisted, .sent])
-      case 2: clients.run.strike(service, at: .sent, to: carrier, occurrence: trial.choices.next(in: 1...4))
-      // Between two handlers: each parcel lies in the log once.
-      case 3: trial.crash(log)
-      case 4: clients.run.disturb(trial.choices.element(of: [log, carrier]), service)
-      case 5: trial.isolate([trial.choices.element(of: [log, carrier])])
-      case 6: clients.redrive()
-      default:
-        trial.heal()
-        try clients.run.raiseTheFallen()
-      }
-      try clients.work(milliseconds: trial.choices.next(in: 50...600))
-    }
+    if swarm.setting("flood", false, or: true) { clients.flood(parcels: 200, carrierMilliseconds: 20) }
+    clients.countsReceivedRejections = !nemesis.disturbsNetwork
+    try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
+    clients.endFlood()
     // What it has written down and not committed comes again.
     for _ in 0..<3 {
       try clients.run.endFaults()

@@ -64,23 +64,18 @@ extension Stage {
     clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: false)
+    let swarm = Swarm(trial)
     clients.trouble = .init(
-      refusedPercent: 20, slowPercent: 20, cancelledPercent: 30, mostTimesPutOff: 2, repeatsPercent: 10)
+      refusedPercent: swarm.rate("refusals", 20, or: 70), slowPercent: swarm.rate("slow-steps", 20, or: 70),
+      cancelledPercent: swarm.rate("cancellations", 30, or: 90), mostTimesPutOff: swarm.setting("retries", 2, or: 0),
+      repeatsPercent: swarm.rate("redelivery", 10, or: 50))
+    let services = Array(ChoreographyClients.services)
+    let provided = Array(ServiceRun.log...SagaStep.shipping.participant.number)
+    let nemesis = Nemesis(
+      swarm, FaultTargets(crashable: services, crashableBetweenHandlers: provided, connected: Array(trial.nodes)))
+    nemesis.preferredVictim = { trial.choices.element(of: services) }
     try trial.start()
-    for _ in 0..<12 {
-      switch trial.choices.next(in: 0...6) {
-      case 0, 1: clients.strikeSomeService()
-      case 2: trial.setAllLinks(.harsh)
-      case 3: trial.isolate([trial.choices.next(in: trial.nodes)])
-      // Between two handlers: the course's nodes tell of what they have done.
-      case 4: trial.crash(trial.choices.next(in: ServiceRun.log...SagaStep.shipping.participant.number))
-      default:
-        trial.heal()
-        trial.setAllLinks(LinkProfile())
-        try clients.run.raiseTheFallen()
-      }
-      try clients.work(milliseconds: trial.choices.next(in: 50...800))
-    }
+    try nemesis.run(rounds: 12, milliseconds: 50...800) { try clients.work(milliseconds: $0) }
     try clients.closeInCalm()
   }
 }

@@ -241,6 +241,12 @@ final class BankClients {
   private func handIn(_ number: Int) {
     let client = clients[number]
     guard let request = client.request, trial.isUp[client.node] else { return }
+    switch request.operation {
+    case .transfer: trial.note(operation: "transfer")
+    case .readAll: trial.note(operation: "read-all")
+    case .withdrawLinked: trial.note(operation: "withdraw-linked")
+    default: trial.note(operation: "transaction")
+    }
     clients[number].boot = trial.boots[client.node]
     clients[number].askedAtMilliseconds = trial.nowMilliseconds
     clients[number].copies.append(

@@ -118,6 +118,7 @@ final class CallerClients {
       let plans = (0..<trial.choices.next(in: load.burst)).map { _ in plan(service) }
       if trial.takesRequest(about: ["service \(service)"]) {
         try keepClear(of: service)
+        trial.note(operation: "call")
         for plan in plans { call(service, plan) }
       }
       event()

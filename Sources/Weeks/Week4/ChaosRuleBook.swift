@@ -118,6 +118,8 @@ enum ChaosRuleBook {
       + "the page still has time.",
     "A failing part does not affect the others":
       "Parts whose services are healthy must be fresh, even when another part's service is down.",
+    "Failing instances are skipped":
+      "Use a circuit breaker per instance, so that the gateway stops calling an instance that keeps failing.",
     "A recovered instance is used again":
       "The gateway may skip a failing instance only for a limited time. It must then try it again, "
       + "and use it if it has recovered.",

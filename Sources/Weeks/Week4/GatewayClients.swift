@@ -28,8 +28,13 @@ final class GatewayClients {
   private var asked: [Int: (name: String, user: String, at: Int)] = [:]
   /// What they have been told, by request.
   private(set) var told: [Int: Told] = [:]
+  /// How often the gateway has asked each instance.
+  private var askCounts: [Int: Int] = [:]
+
   /// How often the gateway has asked an instance.
-  private(set) var asks = 0
+  var asks: Int { askCounts.values.reduce(0, +) }
+
+  func asks(to instances: [Int]) -> Int { instances.reduce(0) { $0 + askCounts[$1, default: 0] } }
 
   init(_ trial: Trial) {
     self.trial = trial
@@ -43,6 +48,7 @@ final class GatewayClients {
   /// Asks for a page, now. Returns the request.
   @discardableResult
   func ask(for user: Int) -> Int {
+    trial.note(operation: "page")
     count += 1
     let request = trial.request(
       PageRequest(user: Self.name(of: user)), to: Self.gateway, afterMicroseconds: 1)
@@ -85,7 +91,7 @@ final class GatewayClients {
       let served = try ServedPiece(wireBytes: body)
       rules.answered(
         served.text, GatewayRules.Answer(part: "\(served.part)", user: served.user, at: time))
-    case .sent(let receiver, _, _) where receiver != Self.gateway: asks += 1
+    case .sent(let receiver, _, _) where receiver != Self.gateway: askCounts[receiver, default: 0] += 1
     case .started, .delivered, .timerFired, .sent, .timerSet, .timerCancelled, .persisted, .replied, .output,
       .status, .log, .crashed, .paused, .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed,
       .source:

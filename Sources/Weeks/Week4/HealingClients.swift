@@ -166,6 +166,7 @@ final class HealingClients {
   }
 
   private func ask(_ node: Int, for place: Int) {
+    trial.note(operation: "get-number")
     // At any moment until the next step.
     let delay = trial.choices.next(in: 1...Self.stepMilliseconds * 1_000)
     let request = trial.request(NumberRequest(), to: node, afterMicroseconds: delay, isStep: false)

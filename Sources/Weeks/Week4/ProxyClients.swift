@@ -79,6 +79,7 @@ final class ProxyClients {
     _ service: Int, through proxies: [Int], within milliseconds: Int,
     _ repetition: ProxyCall.Repetition = .freely, manners: [(Manner.Outcome, milliseconds: Int)] = []
   ) -> String {
+    trial.note(operation: repetition == .never ? "unrepeatable-call" : "repeatable-call")
     count += 1
     let name = "c\(count)"
     for (place, manner) in manners.enumerated() {

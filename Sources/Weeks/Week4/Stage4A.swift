@@ -92,12 +92,15 @@ extension Stage {
   ) { trial in
     let isShare = trial.choices.chance(partsPerMillion: 500_000)
     let clients = CallerClients(trial, settings(isShare: isShare, trial))
+    let swarm = Swarm(trial)
     clients.load = .init(
-      failsPercent: (sick: 70, well: 15), slowPercent: 10, burst: 1...8, longRestPercent: 15,
+      failsPercent: (sick: swarm.setting("failures", 70, or: 100), well: 15),
+      slowPercent: swarm.rate("slow-calls", 10, or: 40), burst: swarm.setting("burst", 1...8, or: 1...2),
+      longRestPercent: 15,
       quickMilliseconds: nil)
     clients.areLinksOrdinary = false
     try clients.start()
-    trial.setAllLinks(.harsh)
+    trial.setAllLinks(swarm.link())
     for rounds in [5, 45, 50] {
       try clients.work(rounds: rounds)
       try clients.beginFailures()

@@ -99,7 +99,7 @@ extension Stage {
     program: "proxy", clusterSizes: [2], isShrunk: false
   ) { trial in
     let settings = ProxySettings(
-      backoffMilliseconds: 2_000, longestBackoffMilliseconds: 3_000, retryReserve: 200, permits: 15,
+      backoffMilliseconds: 2_000, longestBackoffMilliseconds: 3_000, retryReserve: 400, permits: 15,
       places: 50)
     let clients = ProxyClients(trial, settings)
     // The proxy behind waits for moments only, so that many retries take little time.
@@ -167,6 +167,7 @@ extension Stage {
           + "\(min(2 * settings.backoffMilliseconds, settings.longestBackoffMilliseconds)) ms.",
         ProxyClients.front)
     }
+    try requireJitterAtLongestBackoff(clients, settings)
     // A wait that is doubled as often as this fits no number: the longest wait is all there is to it.
     let (failures, limit) = (70, 15_000)
     let name = clients.ask(
@@ -181,6 +182,26 @@ extension Stage {
           + "although it had \(limit / 1_000) s, a backoff of at most "
           + "\(hasty.longestBackoffMilliseconds) ms and enough retry budget.",
         ProxyClients.back)
+    }
+  }
+
+  /// Later retries are spread out too, although their backoff no longer grows.
+  private static func requireJitterAtLongestBackoff(_ clients: ProxyClients, _ settings: ProxySettings) throws {
+    let failures = 5
+    let manners = Array(repeating: (Manner.Outcome.fails, milliseconds: 0), count: failures)
+    for _ in 0..<50 {
+      clients.ask(0, through: direct, within: 60_000, manners: manners + [(.answers, milliseconds: 0)])
+    }
+    try clients.settle(milliseconds: 20_000)
+    for retry in 2...failures {
+      let waits = clients.rules.waits(beforeRetry: retry)
+      let busiest = waits.map { first in waits.count { (first..<first + 100_000).contains($0) } }.max() ?? 0
+      guard waits.count >= 50, busiest * 100 > ProxyBounds.busiestPercent * waits.count else { continue }
+      throw clients.broken(
+        "Retries are spread out by jitter",
+        "Before retry \(retry), \(busiest) of \(waits.count) calls waited for the same time, to within 100 ms. Apply "
+          + "the maximum of \(settings.longestBackoffMilliseconds) ms first, and then draw the wait from the whole range.",
+        ProxyClients.front)
     }
   }
 
@@ -290,18 +311,17 @@ extension Stage {
     let clients = ProxyClients(trial, settings)
     try clients.start()
     clients.areLinksOrdinary = false
-    trial.setAllLinks(
-      LinkProfile(
-        delayMicroseconds: 500...15_000, lossPartsPerMillion: 100_000,
-        tailPartsPerMillion: 50_000, tailMicroseconds: 800_000))
-    for _ in 0..<100 {
-      let service = trial.choices.next(in: 0...1)
+    let swarm = Swarm(trial)
+    let kinds = swarm.subset("outcomes", of: [Manner.Outcome.answers, .answers, .refuses, .fails, .isSilent, .isBusy])
+    let nemesis = Nemesis(swarm, FaultTargets(crashable: [], connected: Array(trial.nodes), allowsDuplicates: false))
+    nemesis.begin()
+    for call in 0..<100 {
+      if call.isMultiple(of: 10) { try nemesis.step() }
+      let service = trial.choices.next(in: 0...swarm.setting("services", 1, or: 0))
       let route = trial.choices.chance(partsPerMillion: 600_000) ? direct : chain
       let repetition = clients.repetition()
       let limit = trial.choices.next(in: 30...2_500)
-      let outcomes = (0..<3).map { _ in
-        trial.choices.element(of: [Manner.Outcome.answers, .answers, .refuses, .fails, .isSilent, .isBusy])
-      }
+      let outcomes = (0..<swarm.setting("attempts", 3, or: 8)).map { _ in trial.choices.element(of: kinds) }
       let takes = trial.choices.next(in: 0...700)
       let rest = trial.choices.next(in: 0...150)
       if trial.takes(.request) {
@@ -311,6 +331,7 @@ extension Stage {
       }
       try trial.advance(milliseconds: rest)
     }
+    nemesis.end()
     try clients.closeInCalm()
   }
 }

@@ -94,7 +94,7 @@ extension Stage {
     let fresh = sections.count(where: \.section.isFresh)
     guard fresh * 100 < sections.count * GatewayBounds.freshPercent,
       let (section, part, sick) = sections.first(where: { !$0.section.isFresh })
-    else { return }
+    else { return try endureFaults(clients) }
     let well = part.instances.filter { $0.number != sick }
     throw clients.broken(
       "Requests fail over to the healthy instance",
@@ -102,6 +102,23 @@ extension Stage {
         + "fresh. For example, while n\(sick) was faulty and \(names(well)) was healthy, the \(part) "
         + "section of a page showed: \(section)."
     )
+  }
+
+  /// Whatever happens to the instances and the network, every page is on time and shows only what it may.
+  private static func endureFaults(_ clients: GatewayClients) throws {
+    let (trial, swarm) = (clients.trial, Swarm(clients.trial))
+    let (users, instances) = (swarm.setting("users", 9, or: 1), GatewayClients.instances)
+    let nemesis = Nemesis(swarm, FaultTargets(crashable: [], connected: Array(trial.nodes)))
+    nemesis.preferredVictim = { GatewayClients.gateway }
+    nemesis.add("faulty-instance") { _ in
+      clients.setMood(of: [trial.choices.element(of: instances)], trial.choices.element(of: troubles))
+    }
+    nemesis.didHeal = { clients.setMood(of: instances, InstanceMood()) }
+    try nemesis.run(rounds: 12, milliseconds: 20...300) { milliseconds in
+      for _ in 0..<2 { clients.ask(for: trial.choices.next(in: 1...users)) }
+      try trial.advance(milliseconds: milliseconds)
+    }
+    try clients.settle()
   }
 
   private static let troubles = [
@@ -120,7 +137,7 @@ extension Stage {
   private static let kept = Scenario(
     "4C.kept", "both instances of a service go down and recover", points: 3,
     bound:
-      "show the latest piece, marked as cached; fresh again \(GatewayBounds.restMilliseconds) ms "
+      "show the latest piece, marked as cached; fresh again \(lateTimeoutMilliseconds + GatewayBounds.restMilliseconds) ms "
       + "after recovery",
     program: "gateway", clusterSizes: [1]
   ) { trial in
@@ -170,7 +187,8 @@ extension Stage {
       }
       try trial.always {
         try healAll(clients)
-        try trial.advance(milliseconds: GatewayBounds.restMilliseconds)
+        // A request from before the recovery may still time out, and only then open a breaker.
+        try trial.advance(milliseconds: lateTimeoutMilliseconds + GatewayBounds.restMilliseconds)
         // Whoever has left an instance alone may try it with the first of these.
         for _ in 0..<4 {
           clients.ask(for: 1)
@@ -188,8 +206,27 @@ extension Stage {
         )
       }
     }
+    try trial.always { try requireFewRequestsDuringOutage(clients) }
   }
 
+  /// A gateway without circuit breakers asks both failing instances for every page.
+  private static func requireFewRequestsDuringOutage(_ clients: GatewayClients) throws {
+    let (trial, pages) = (clients.trial, 60)
+    let instances = trial.choices.element(of: PagePart.allCases).instances.map(\.number)
+    clients.setMood(of: instances, InstanceMood(.fails))
+    try trial.advance(milliseconds: 1)
+    let before = clients.asks(to: instances)
+    for page in 0..<pages {
+      clients.ask(for: page % 9 + 1)
+      try trial.advance(milliseconds: 50)
+    }
+    try clients.settle()
+    try trial.measure(
+      "requests to a failing service for \(pages) pages", clients.asks(to: instances) - before, .atMost(pages),
+      property: "Failing instances are skipped")
+  }
+
+  private static let lateTimeoutMilliseconds = 1_000
   private static let downs = [InstanceMood(.isSilent), InstanceMood(.fails), InstanceMood(.damages)]
 
   private static func requireKept(

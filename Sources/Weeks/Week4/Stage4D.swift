@@ -157,22 +157,17 @@ extension Stage {
     program: "bank", clusterSizes: [BankBounds.nodes], isShrunk: false
   ) { trial in
     let clients = BankClients(trial)
-    clients.habits = .init(
-      transfers: 5, readings: 1, restMilliseconds: 0...3_000, repeatsPercent: 10)
     try trial.start()
-    while trial.nowMilliseconds < 300_000 {
-      switch trial.choices.next(in: 0...4) {
-      case 0, 1:
-        clients.run.strike(
-          trial.choices.next(in: trial.nodes), at: trial.choices.element(of: [.persisted, .sent, .replied]),
-          occurrence: trial.choices.next(in: 1...20))
-      case 2: trial.setAllLinks(.harsh)
-      case 3: trial.isolate([trial.choices.next(in: trial.nodes)])
-      default: trial.crash(trial.choices.next(in: trial.nodes))
-      }
-      try clients.work(milliseconds: trial.choices.next(in: 1_000...12_000))
+    for phase in 0..<20 {
+      let swarm = Swarm(trial, phase: phase)
+      clients.habits = .init(
+        transfers: 5, readings: swarm.rate("reads", 1, or: 5),
+        accounts: swarm.setting("accounts", AccountID.all, or: Array(AccountID.all.prefix(2))),
+        restMilliseconds: 0...3_000, repeatsPercent: swarm.rate("retries", 10, or: 50))
+      try Nemesis(swarm, FaultTargets(allOf: trial))
+        .run(rounds: 6, milliseconds: 200...3_000, work: clients.work(milliseconds:))
       try clients.run.endFaults()
-      try clients.work(milliseconds: trial.choices.next(in: 1_000...8_000))
+      try clients.work(milliseconds: max(1_000, (phase + 1) * 15_000 - trial.nowMilliseconds))
     }
     try clients.closeInCalm()
   }

@@ -126,12 +126,12 @@ extension Stage {
     let clients = HealingClients(trial)
     clients.patienceMilliseconds = .max / 1_000
     try trial.start()
-    for _ in 0..<4 {
-      if trial.choices.chance(partsPerMillion: 300_000) { trial.setAllLinks(.harsh) }
-      clients.run.strike(
-        trial.choices.element(of: [HealingClients.supervisor, HealingClients.supervisor, 2, 3, 4]),
-        at: trial.choices.element(of: [.persisted, .sent]), occurrence: trial.choices.next(in: 1...20))
-      try clients.work(milliseconds: trial.choices.next(in: 500...3_000))
+    // The provided instances rely on a store that never fails and whose replies do not outlive their restart.
+    let nodes = HealingClients.instances + [HealingClients.supervisor]
+    for phase in 0..<2 {
+      let nemesis = Nemesis(Swarm(trial, phase: phase), FaultTargets(crashable: nodes, connected: nodes))
+      nemesis.preferredVictim = { HealingClients.supervisor }
+      try nemesis.run(rounds: 5, milliseconds: 200...1_500) { try clients.work(milliseconds: $0) }
       try clients.run.endFaults()
       try clients.work(milliseconds: trial.choices.next(in: 200...1_000))
     }

@@ -38,13 +38,18 @@ struct VerifyCommand: ParsableCommand {
       "Run the solution (or, with --variants, the variants) on 10,000 seeds per scenario, unless "
         + "you set --seeds."))
   var soak = false
+  @Option(
+    help: ArgumentHelp(
+      "Generate this many mutants from the solution at random, and list those that survive.",
+      valueName: "count"))
+  var generate: Int?
   @Option(help: "The number of runs per mutant, each with a different base seed.") var runs = 1
   @Option(help: "The number of seeds per scenario. Slow scenarios run fewer.") var seeds: Int?
   @Option(help: "The base seed, in hexadecimal.") var seed: String?
   @Option(help: "Only the patches whose names contain this text.") var only: String?
   @Option(
     name: .customLong("scenarios"), parsing: .upToNextOption,
-    help: ArgumentHelp("With --soak or --smaller-runs: only these stages and scenarios.", valueName: "name")
+    help: ArgumentHelp("With --soak, --variants or --smaller-runs: only these stages and scenarios.", valueName: "name")
   ) var scenarioNames: [String] = []
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
   var shard: Shard?
@@ -53,6 +58,7 @@ struct VerifyCommand: ParsableCommand {
   /// Whether more is asked for than that the solution or the other designs pass.
   private var hasOtherCheck: Bool {
     mutants || determinism || margins || shrinking || screens || smallerRuns || pictures || signatures
+      || generate != nil
   }
 
   private var usesPatches: Bool {
@@ -60,7 +66,9 @@ struct VerifyCommand: ParsableCommand {
   }
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
-  private var heedsScenarios: Bool { soak || (smallerRuns && !usesPatches && !determinism) }
+  private var heedsScenarios: Bool {
+    soak || (variants && !hasOtherCheck) || (smallerRuns && !usesPatches && !determinism && generate == nil)
+  }
 
   func validate() throws {
     if soak, hasOtherCheck {
@@ -74,9 +82,10 @@ struct VerifyCommand: ParsableCommand {
       )
     }
     if !scenarioNames.isEmpty, !heedsScenarios {
-      throw ValidationError("--scenarios needs --soak, or --smaller-runs without other checks")
+      throw ValidationError("--scenarios needs --soak, or --smaller-runs or --variants without other checks")
     }
     if runs < 1 { throw ValidationError("--runs must be at least 1, not \(runs)") }
+    if let generate, generate < 1 { throw ValidationError("--generate must be at least 1, not \(generate)") }
     if let seeds, seeds < 1 { throw ValidationError("--seeds must be at least 1, not \(seeds)") }
   }
 
@@ -91,6 +100,7 @@ struct VerifyCommand: ParsableCommand {
     if soak { return try verifier.verifySoak(suite, base) }
     if mutants { try verifier.verifyMutants(suite, base) }
     if variants { try verifier.verifyVariants(suite, base) }
+    if let generate { try verifier.verifyGeneratedMutants(suite, base, count: generate) }
     if determinism { try Verifier.verifyDeterminism(suite, base, runs: runs > 1 ? runs : 1_000) }
     if margins { try verifier.verifyMargins(suite, base) }
     if shrinking { try verifier.verifyShrinking(suite, base) }
@@ -99,7 +109,7 @@ struct VerifyCommand: ParsableCommand {
     if pictures { try verifier.verifyPictures(suite, base) }
     if signatures { try verifier.verifySignatures(suite, base) }
     if !variants && !hasOtherCheck {
-      try Verifier.verifySolution(suite, base, seeds: seeds, isApart: apart)
+      try Verifier.verifySolution(suite, base, seeds: seeds, isApart: apart, showsCoverage: true)
     }
   }
 }

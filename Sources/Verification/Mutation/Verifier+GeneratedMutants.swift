@@ -1,0 +1,105 @@
+import Foundation
+import LabKit
+import Reports
+import Runner
+
+extension Verifier {
+  private enum Fate: Sendable {
+    case doesNotCompile
+    case caught(by: String)
+    case survived
+  }
+
+  /// Most mutants fail within so many seeds, which do not justify an optimised build.
+  private static let previewSeeds: Int = 3
+
+  /// Runs `count` random mutations of the solution that compile. Fails if one survives that is not listed as harmless.
+  package func verifyGeneratedMutants(_ suite: Suite, _ base: UInt64, count: Int) throws {
+    let repository = try SolutionCourse.repository()
+    let list = repository.appendingPathComponent("Tests/Mutants/\(suite.week)/harmless.tsv")
+    let harmless = try HarmlessMutations(file: list)
+    let sources = try Self.sourceLines(in: repository.appendingPathComponent("Solutions/\(suite.folder)"))
+    var stream = RandomStream(seed: base)
+    var remaining = stream.shuffled(
+      sources.sorted { $0.key < $1.key }.flatMap { Mutation.all(in: $0.value, path: $0.key) })[...]
+    Screen.note("drawing \(count) of \(remaining.count) possible mutations")
+    var (caught, excused, unexplained) = (0, 0, 0)
+    while caught + excused + unexplained < count, !remaining.isEmpty {
+      let batch = Array(remaining.prefix(count - caught - excused - unexplained))
+      remaining = remaining.dropFirst(batch.count)
+      try run(batch, of: sources, suite, base) { mutation, fate in
+        let name = "\(mutation.index + 1)\t\(mutation.key)"
+        switch (fate, harmless.reason(for: mutation)) {
+        case (.doesNotCompile, _): break
+        case (.caught(let scenario), _):
+          caught += 1
+          Screen.say("✔ \(name)\t\(scenario)")
+        case (.survived, let reason?):
+          excused += 1
+          Screen.say("= \(name)\t\(reason)")
+        case (.survived, nil):
+          unexplained += 1
+          Screen.say("✘ \(name)")
+        }
+      }
+    }
+    Screen.say("\n\(caught) caught, \(excused) harmless, \(unexplained) unexplained")
+    guard unexplained > 0 else { return }
+    Screen.say("For each ✘, strengthen the suite, or add its row with the reason to \(list.path)")
+    throw VerificationFailure()
+  }
+
+  private static func sourceLines(in solution: URL) throws -> [String: [String]] {
+    let paths = try Course.sourceFiles(in: solution).filter {
+      $0.hasPrefix("Sources/") && $0.hasSuffix(".swift") && !$0.hasSuffix("/main.swift")
+    }
+    return try paths.reduce(into: [:]) { sources, path in
+      sources[path] = try String(contentsOf: solution.appendingPathComponent(path), encoding: .utf8)
+        .components(separatedBy: "\n")
+    }
+  }
+
+  private func run(
+    _ mutations: [Mutation], of sources: [String: [String]], _ suite: Suite, _ base: UInt64,
+    report: (Mutation, Fate) -> Void
+  ) throws {
+    let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-mutants-\(UUID())")
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: folder) }
+    let files = mutations.indices.map { folder.appendingPathComponent("\($0).patch") }
+    for (mutation, file) in zip(mutations, files) {
+      try Data(mutation.patch(of: sources[mutation.path, default: []]).utf8).write(to: file)
+    }
+    let mutationOf = Dictionary(uniqueKeysWithValues: zip(files, mutations))
+    let stagesOf = try stagesByFile(suite)
+    try PatchBench.forEach(files, of: suite) { file, course in
+      let ids = mutationOf[file].flatMap { stagesOf[$0.path] }
+      let scenarios = suite.stages.filter { ids?.contains($0.id) ?? true }.flatMap(\.scenarios)
+      return try fate(in: course, scenarios, suite, base)
+    } tell: { file, fate in
+      if let mutation = mutationOf[file] { report(mutation, fate) }
+    }
+  }
+
+  /// The stages that use each file, judging by the written mutants that change it. Other files get all stages.
+  private func stagesByFile(_ suite: Suite) throws -> [String: Set<String>] {
+    try patches("Mutants", suite).reduce(into: [:]) { stages, file in
+      let patch = try UnifiedPatch(file: file)
+      for path in patch.paths { stages[path, default: []].formUnion(patch.stages ?? suite.stages.map(\.id)) }
+    }
+  }
+
+  private func fate(in course: Course, _ scenarios: [Scenario], _ suite: Suite, _ base: UInt64) throws -> Fate {
+    let unoptimised: String
+    do { unoptimised = try SwiftBuild(suite, in: course).build() } catch is BuildFailure {
+      return .doesNotCompile
+    }
+    var preview = self
+    preview.seeds = Self.previewSeeds
+    let found =
+      try preview.firstCatch(scenarios.filter(\.isShrunk), SuiteRunner(program: unoptimised, baseSeed: base))
+      ?? firstCatch(
+        scenarios, SuiteRunner(program: SwiftBuild(suite, in: course, .release).build(), baseSeed: base))
+    return found.map { .caught(by: $0.result.scenario.id) } ?? .survived
+  }
+}

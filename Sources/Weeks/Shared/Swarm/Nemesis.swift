@@ -1,0 +1,127 @@
+import LabKit
+import Runner
+
+/// Injects and repairs faults at random, of the kinds that a `Swarm` enables.
+package final class Nemesis {
+  /// A fault to inject at a node.
+  package typealias Fault = (_ victim: Int) -> Void
+
+  /// Which of its faults and settings this seed has.
+  package let swarm: Swarm
+  /// The node that most faults aim at, such as the leader.
+  package var preferredVictim: () -> Int? = { nil }
+  /// Called when the network is repaired, to end the faults that were added with `add`.
+  package var didHeal: () -> Void = {}
+  /// Called when a node restarts while messages of its previous incarnation are still in flight.
+  package var didRestartWithDelayedMessages: (_ node: Int) -> Void = { _ in }
+  /// Strikes right after rare events.
+  package let followUps: FollowUps
+
+  let trial: Trial
+  let targets: FaultTargets
+  /// Whether this seed has any crashes.
+  package let crashesNodes: Bool
+  /// Whether this seed has any network faults.
+  package let disturbsNetwork: Bool
+  /// What the links are like between faults.
+  let usualLink: LinkProfile
+  /// The second half of a fault that is in progress.
+  var continuation: (() -> Void)?
+  private var faults: [Fault] = []
+  private var lastVictim: Int?
+  private var isRepeatingVictim: Bool = false
+
+  /// Creates a nemesis. It does nothing until `run` or `step`.
+  package init(_ swarm: Swarm, _ targets: FaultTargets) {
+    self.swarm = swarm
+    self.targets = targets
+    trial = swarm.trial
+    let families = swarm.subset("families", of: ["network"] + (targets.crashable.isEmpty ? [] : ["crashes"]))
+    (crashesNodes, disturbsNetwork) = (families.contains("crashes"), families.contains("network"))
+    usualLink =
+      disturbsNetwork && swarm.enables("always-unreliable")
+      ? swarm.link(allowsDuplicates: targets.allowsDuplicates) : LinkProfile()
+    followUps = FollowUps(swarm, crashing: crashesNodes ? targets.crashable : [])
+    if crashesNodes { faults += swarm.subset("crashes", of: crashFaults) }
+    if disturbsNetwork {
+      faults += swarm.subset("network", of: networkFaults)
+      followUps.isolate = { [unowned self] in isolate($0) }
+    }
+  }
+
+  /// Adds a fault or an operator's action that is specific to a stage. Only some seeds have it.
+  package func add(_ name: String, _ fault: @escaping Fault) {
+    if swarm.enables(name) { faults.append(fault) }
+  }
+
+  /// Alternates between a fault or a repair, and the clients' `work`. The last faults stay in effect.
+  package func run(rounds: Int, milliseconds: ClosedRange<Int>, work: (_ milliseconds: Int) throws -> Void) throws {
+    let pace = swarm.setting("pace", 1, or: 3)
+    begin()
+    for _ in 0..<rounds * pace {
+      let length = try step() ?? trial.choices.next(in: milliseconds) / pace
+      try work(length)
+      guard continuation != nil else { continue }
+      try work(step() ?? trial.choices.next(in: milliseconds))
+    }
+    end()
+  }
+
+  /// Makes the links unreliable, if this seed has them so, and starts watching for rare operations.
+  package func begin() {
+    if usualLink != LinkProfile() { setLinks(to: usualLink) }
+    followUps.begin()
+  }
+
+  /// Cancels the faults that are planned and not yet injected.
+  package func end() {
+    continuation = nil
+    followUps.end()
+  }
+
+  /// Injects one fault or repairs some. Returns the milliseconds until the next step, if that is to follow at once.
+  @discardableResult
+  package func step() throws -> Int? {
+    if !swarm.enables("long-outages") { try restartCrashedNodes() }
+    followUps.plan()
+    if let next = continuation.take() {
+      next()
+    } else if isRepeatingVictim || trial.choices.chance(partsPerMillion: 620_000) {
+      trial.choices.element(of: faults)(nextVictim())
+      isRepeatingVictim = followUps.isEnabled && !isRepeatingVictim && trial.choices.chance(partsPerMillion: 200_000)
+    } else {
+      try repair()
+    }
+    // Clients must know which nodes are up before they send the next request.
+    try trial.pass(milliseconds: 1)
+    return continuation != nil || isRepeatingVictim ? trial.choices.next(in: 5...120) : nil
+  }
+
+  private func nextVictim() -> Int {
+    let candidates = crashesNodes ? targets.restartable : targets.connected
+    let (random, prefers) = (trial.choices.element(of: candidates), trial.choices.chance(partsPerMillion: 500_000))
+    let keepsVictim = isRepeatingVictim || !swarm.enables("many-victims") && prefers
+    let victim = (keepsVictim ? lastVictim : nil) ?? (prefers ? preferredVictim() : nil) ?? random
+    lastVictim = victim
+    return victim
+  }
+
+  private func repair() throws {
+    let choice = trial.choices.next(in: 0...3)
+    if choice != 0 { try restartCrashedNodes() }
+    guard choice != 1 else { return }
+    if disturbsNetwork {
+      trial.heal()
+      for (from, to) in targets.links { trial.commandAlways(.setLink(from: from, to: to, LinkProfile())) }
+      if usualLink != LinkProfile() { setLinks(to: usualLink) }
+    }
+    didHeal()
+  }
+
+  private func restartCrashedNodes() throws {
+    let crashed = targets.restartable.filter { !trial.isUp[$0] }
+    guard !crashed.isEmpty else { return }
+    trial.boot(crashed)
+    try trial.pass(milliseconds: 1)
+  }
+}
