@@ -168,7 +168,8 @@ let package = Package(
       exclude: ["Screens"], swiftSettings: unoptimised),
     .testTarget(
       name: "RunnerTests",
-      dependencies: ["Checkers", "Reports", "Runner", "Sessions", "Weeks", "LabKit"], exclude: ["Cases"],
+      dependencies: ["Checkers", "Reports", "Runner", "Sessions", "Verification", "Weeks", "LabKit"],
+      exclude: ["Cases"],
       swiftSettings: unoptimised),
   ],
   swiftLanguageModes: [.v6]

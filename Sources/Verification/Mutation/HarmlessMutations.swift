@@ -11,12 +11,16 @@ package struct HarmlessMutations {
   package init(file: URL) throws {
     guard FileManager.default.fileExists(atPath: file.path) else { return }
     let text = try String(contentsOf: file, encoding: .utf8)
-    let rows = text.trimmingPrefix("\u{FEFF}").split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    let rows = text.trimmingPrefix("\u{FEFF}").split(
+      omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     for (index, row) in rows.enumerated() where !row.allSatisfy(\.isWhitespace) {
-      let columns = row.split(separator: "\t").map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
+      let columns = row.split(separator: "\t").map { $0.trimmingCharacters(in: .whitespaces) }.filter {
+        !$0.isEmpty
+      }
       guard columns.count == 4 else {
         throw LabError(
-          "\(file.path):\(index + 1): a row needs four tab-separated columns: file, operator, line and reason")
+          "\(file.path):\(index + 1): a row needs four tab-separated columns: file, operator, line and reason"
+        )
       }
       reasons[columns.prefix(3).joined(separator: "\t")] = columns[3]
     }

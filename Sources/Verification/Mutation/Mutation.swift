@@ -52,7 +52,8 @@ package struct Mutation: Sendable, Equatable {
       if let negated = negated(line) { found.append(mutation(.negate, [negated])) }
       guard isStatement(at: index, of: lines) else { return found }
       found.append(mutation(.drop, []))
-      if isStatement(at: index + 1, of: lines), line.contains("context"), lines[index + 1].contains("context") {
+      if isStatement(at: index + 1, of: lines), line.contains("context"), lines[index + 1].contains("context")
+      {
         found.append(mutation(.swap, count: 2, [lines[index + 1], line]))
       }
       return found
@@ -93,7 +94,8 @@ package struct Mutation: Sendable, Equatable {
   private static func isStatement(at index: Int, of lines: [String]) -> Bool {
     guard index > 0, index + 1 < lines.count, lines[index].hasPrefix("    ") else { return false }
     let (before, line, after) = (
-      lines[index - 1].trimmingCharacters(in: .whitespaces), lines[index].trimmingCharacters(in: .whitespaces),
+      lines[index - 1].trimmingCharacters(in: .whitespaces),
+      lines[index].trimmingCharacters(in: .whitespaces),
       lines[index + 1].trimmingCharacters(in: .whitespaces)
     )
     let isBalanced = line.count { "([{".contains($0) } == line.count { ")]}".contains($0) }
@@ -102,7 +104,8 @@ package struct Mutation: Sendable, Equatable {
       || after.prefixMatch(of: /[.?:+&|]|else\b/) != nil
     let isAlone = (before.hasSuffix("{") || before.hasSuffix(" in")) && after.hasPrefix("}")
     let declares =
-      line.prefixMatch(of: /(?:let|var|case|default|return|static|private|func|init|guard (?:let|var|case))\b/)
+      line.prefixMatch(
+        of: /(?:let|var|case|default|return|static|private|func|init|guard (?:let|var|case))\b/)
       != nil
     return isBalanced && !isContinued && !(isAlone && !line.contains(/context|=/)) && !declares
       && line.first?.isLetter == true && !line.hasSuffix(",") && line.contains(/[(={]/)

@@ -89,7 +89,8 @@ extension Verifier {
     }
   }
 
-  private func fate(in course: Course, _ scenarios: [Scenario], _ suite: Suite, _ base: UInt64) throws -> Fate {
+  private func fate(in course: Course, _ scenarios: [Scenario], _ suite: Suite, _ base: UInt64) throws -> Fate
+  {
     let unoptimised: String
     do { unoptimised = try SwiftBuild(suite, in: course).build() } catch is BuildFailure {
       return .doesNotCompile

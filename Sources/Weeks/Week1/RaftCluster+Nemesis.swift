@@ -10,7 +10,8 @@ extension RaftCluster {
     nemesis.preferredVictim = { self.leader(among: nodes) }
     nemesis.followUps.add("election", Self.election)
     for (name, field) in [("snapshot", RaftStatus.Field.snapshotIndex), ("membership-change", .members)] {
-      nemesis.followUps.add(name, Watch(.statusChanged, where: [StatusCondition(field: field.rawValue, .changed)]))
+      nemesis.followUps.add(
+        name, Watch(.statusChanged, where: [StatusCondition(field: field.rawValue, .changed)]))
     }
     nemesis.didRestartWithDelayedMessages = { node in
       if self.isLeader(node) { self.favourInNextElection(node) }
@@ -20,7 +21,8 @@ extension RaftCluster {
 
   private static var election: Watch {
     let role = RaftStatus.Field.role.rawValue
-    return Watch(.statusChanged, where: [StatusCondition(field: role, .became, RaftState.Role.leader.rawValue)])
+    return Watch(
+      .statusChanged, where: [StatusCondition(field: role, .became, RaftState.Role.leader.rawValue)])
   }
 
   /// Lets a node's election timeout expire first. Its clock is right again before any new leader can rely on a lease.

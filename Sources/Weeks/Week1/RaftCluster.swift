@@ -256,7 +256,8 @@ final class RaftCluster {
     guard let node = silent() else { return }
     throw Violation(
       property: "Applied entries are output", section: "contract",
-      evidence: "A node must pass each of its Raft's outputs to `context.output`. n\(node) has committed up to "
+      evidence:
+        "A node must pass each of its Raft's outputs to `context.output`. n\(node) has committed up to "
         + "index \(commitIndex(node)), but has output nothing.",
       nodes: [node - 1])
   }

@@ -120,7 +120,9 @@ extension Stage {
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 3, quorums: [(2, 2), (1, 2)], concurrency: .siblings))
     try clients.start()
-    if Swarm(trial).setting("empty-replica", false, or: true) { return try clients.requireEmptyReplicaToCatchUp() }
+    if Swarm(trial).setting("empty-replica", false, or: true) {
+      return try clients.requireEmptyReplicaToCatchUp()
+    }
     for _ in 0..<3 {
       for key in 0..<3 {
         try clients.demandRead(key, by: key)

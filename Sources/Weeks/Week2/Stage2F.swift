@@ -76,7 +76,7 @@ extension Stage {
     try clients.requireKnowledge(service)
     try clients.requireSiblings()
     try clients.close()
-    guard Swarm(trial).enables("sloppy"), try clients.trySloppyQuorums() else { return }
+    guard try clients.trySloppyQuorums() else { return }
     try clients.removeFallbackReplica(service)
     try clients.requireAgreement()
   }
@@ -235,7 +235,9 @@ extension Stage {
   ) { trial in
     let swarm = Swarm(trial)
     var behaviour = StoreBehaviour(swarm, concurrency: .lastWriterWins)
-    (behaviour.busyKeys, behaviour.keys, behaviour.restMilliseconds) = (behaviour.keys, behaviour.keys + 6, 0...150)
+    (behaviour.busyKeys, behaviour.keys, behaviour.restMilliseconds) = (
+      behaviour.keys, behaviour.keys + 6, 0...150
+    )
     let clients = StoreClients(trial, behaviour)
     try clients.begin()
     let service = ViewService(trial)

@@ -12,7 +12,7 @@ extension StoreClients {
     nemesis.preferredVictim = { leaver }
     try nemesis.run(rounds: 2, milliseconds: 50...300, work: work(milliseconds:))
     try overwriteRestingKeys(through: leaver ?? trial.choices.element(of: reachable))
-    service.delayMilliseconds = swarm.setting("view-delay", 0...1_500, or: 0...20)
+    service.delayMilliseconds = swarm.setting("view-delay", 0...1_500, or: 0...0)
     var steps = swarm.setting("faults-during-change", 10, or: 0)
     let (total, interval) = (steps, 300)
     var isRepaired = false
@@ -62,14 +62,15 @@ extension StoreClients {
   /// Changes the members, with writes through a node that still has the old view after all others have settled the new one.
   func changeWithLateCoordinator(_ service: ViewService, to members: [Int]) throws {
     let late = trial.choices.element(of: service.members)
-    (service.withheld, service.delayMilliseconds) = (late, 0...20)
+    (service.withheld, service.delayMilliseconds) = (late, 0...0)
     try change(service, to: members) { milliseconds in
       // The others cannot settle while they wait for the late node to confirm a transfer.
       guard service.withheld != nil, service.unsettled == [late] || milliseconds > 500 else { return false }
       try settle()
       for key in restingKeys {
         try read(key, through: late)
-        let replica = trial.choices.element(of: try locate(Self.key(key), askingNode: late).filter { $0 != late })
+        let replica = trial.choices.element(
+          of: try locate(Self.key(key), askingNode: late).filter { $0 != late })
         trial.command(.cut(from: late, to: replica, true))
         if try write(key, through: late) == .stored { trial.note(situation: "put-through-old-view") }
         trial.heal()
@@ -93,7 +94,7 @@ extension StoreClients {
     }
     try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
     let before = try restingKeys.map { try locate(Self.key($0), askingNode: coordinator) }
-    (service.withheld, service.delayMilliseconds) = (stale, 0...20)
+    (service.withheld, service.delayMilliseconds) = (stale, 0...0)
     try change(service, to: members) { milliseconds in
       guard service.withheld != nil, milliseconds > 100 else { return false }
       trial.heal()
@@ -102,7 +103,9 @@ extension StoreClients {
     }
     try settle()
     for (key, oldReplicas) in zip(restingKeys, before) {
-      let pair = try locate(Self.key(key), askingNode: stale).filter { $0 == stale || !oldReplicas.contains($0) }
+      let pair = try locate(Self.key(key), askingNode: stale).filter {
+        $0 == stale || !oldReplicas.contains($0)
+      }
       guard pair.count == 2, oldReplicas.contains(stale) else { continue }
       trial.note(situation: "missed-delete-handed-over")
       trial.isolate(trial.nodes.filter { !pair.contains($0) })
@@ -113,14 +116,17 @@ extension StoreClients {
 
   /// Removes a member that has the only copies of some sloppy writes, and switches it off as soon as it has settled.
   func removeFallbackReplica(_ service: ViewService) throws {
-    let leaver = trial.choices.element(of: service.members)
+    let holders = try locate(Self.key(restingKeys.upperBound - 1), askingNode: reachable[0])
+    guard let leaver = trial.choices.shuffled(service.members).first(where: { !holders.contains($0) }) else {
+      return
+    }
     for key in restingKeys { try read(key, through: leaver) }
     trial.isolate([leaver])
     for key in restingKeys { try write(key, through: leaver, quorum: 1) }
     // Until the coordinator stops retrying, it could still deliver the writes without a handoff.
     try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
     trial.heal()
-    service.delayMilliseconds = 0...20
+    service.delayMilliseconds = 0...0
     try change(service, to: service.members.filter { $0 != leaver })
     trial.crash(leaver)
   }

@@ -485,7 +485,8 @@ final class StoreClients {
 
   /// Lets the clients work while the swarm's faults come and go.
   func endureFaults(_ swarm: Swarm) throws {
-    try Nemesis(swarm, FaultTargets(allOf: trial)).run(rounds: 11, milliseconds: 50...600, work: work(milliseconds:))
+    try Nemesis(swarm, FaultTargets(allOf: trial)).run(
+      rounds: 11, milliseconds: 50...600, work: work(milliseconds:))
   }
 
   // MARK: Agreement

@@ -182,7 +182,8 @@ final class AccountClients {
       return EventStoreRequest.Entry(
         account: account, record: EventRecord(schema: 1, kind: "changed", amount: 1, command: ""))
     }
-    _ = trial.request(EventStoreRequest(events: entries), to: Self.store, client: Self.clientCount + 1, isStep: false)
+    _ = trial.request(
+      EventStoreRequest(events: entries), to: Self.store, client: Self.clientCount + 1, isStep: false)
     try trial.start()
     try trial.always {
       rules.expect(.init(id: "c1", account: "a1", cents: -100))
@@ -193,7 +194,8 @@ final class AccountClients {
       guard try !trial.advance(until: { wishes.isEmpty }, withinMilliseconds: limit) else { return }
       throw Violation(
         property: "Commands do not wait for the projection", section: "Young 2010",
-        evidence: "A command must be answered within \(limit) ms. n\(node) did not answer a withdrawal from an account "
+        evidence:
+          "A command must be answered within \(limit) ms. n\(node) did not answer a withdrawal from an account "
           + "with one event, in a store with \(Self.largeStoreEvents) events of other accounts.",
         nodes: [node - 1], kind: .progress)
     }

@@ -66,7 +66,9 @@ final class DispatchClients {
           try rules.noteTaken(effect.parcel.id, of: effect.parcel.customer)
         } else {
           try rules.noteRejected(effect.parcel.id)
-          if countsReceivedRejections, trial.isUp[Self.service] { receivedRejections.add(effect.parcel, at: time) }
+          if countsReceivedRejections, trial.isUp[Self.service] {
+            receivedRejections.add(effect.parcel, at: time)
+          }
         }
       } else if let news = try? LogNews(wireBytes: body) {
         switch news {
@@ -107,7 +109,8 @@ final class DispatchClients {
     guard inFlight(of: committed) > DispatchBounds.mostInHand else { return }
     throw Violation(
       property: "Parcels in flight are bounded", section: "contract",
-      evidence: "At most \(DispatchBounds.mostInHand) parcels may be in flight, also after a restart or a rebalance. "
+      evidence:
+        "At most \(DispatchBounds.mostInHand) parcels may be in flight, also after a restart or a rebalance. "
         + "n\(Self.service) has committed \(committed) parcels, of which \(inFlight(of: committed)) are still in flight.",
       kind: .budget)
   }

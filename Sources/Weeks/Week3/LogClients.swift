@@ -18,6 +18,8 @@ struct LogBehaviour {
   /// How many in a million of the producers' steps are an operator's wish that few records be kept.
   var retentionsPartsPerMillion = 0
   var restMilliseconds = 0...40
+  /// The largest number of records that an operator asks a partition to keep.
+  var maxRetained = 20
 }
 
 /// Producers and consumers of a log. They leave a history of each topic and each group, and judge it by the Checkers.
@@ -161,7 +163,7 @@ final class LogClients {
     let choice = trial.choices.next(in: 0...999_999)
     let key = trial.choices.next(in: 1...behaviour.keys)
     let partition = anyPartition(of: topic)
-    let last = trial.choices.next(in: 0...20)
+    let last = trial.choices.next(in: 0...behaviour.maxRetained)
     guard trial.takesRequest(about: ["client \(number)", "key \(key)"]) else { return }
     if choice < behaviour.retentionsPartsPerMillion {
       openRetention(partition, last: last, node, number)

@@ -168,11 +168,14 @@ extension Stage {
     let clients = LogClients(
       trial,
       LogBehaviour(
-        topics: swarm.subset("topics", of: ["orders", "payments"]), producers: swarm.setting("producers", 2, or: 1),
+        topics: swarm.subset("topics", of: ["orders", "payments"]),
+        producers: swarm.setting("producers", 2, or: 1),
         members: swarm.rate("members", 2, or: 4), keys: swarm.setting("keys", 5, or: 1),
         foreignPartsPerMillion: swarm.rate("foreign-commits", 100_000, or: 400_000),
         absencePartsPerMillion: swarm.rate("absences", 30_000, or: 150_000),
-        retentionsPartsPerMillion: swarm.rate("retention", 30_000, or: 500_000)))
+        retentionsPartsPerMillion: swarm.rate("retention", 30_000, or: 500_000),
+        restMilliseconds: swarm.setting("think-time", 0...40, or: 0...300),
+        maxRetained: swarm.setting("retained", 20, or: 0)))
     try clients.start()
     try Nemesis(swarm, FaultTargets(allOf: trial))
       .run(rounds: 12, milliseconds: 50...600, work: clients.work(milliseconds:))

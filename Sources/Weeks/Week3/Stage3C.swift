@@ -124,7 +124,8 @@ extension Stage {
     let swarm = Swarm(trial)
     clients.habits = .init(
       restMilliseconds: swarm.setting("think-time", 0...60, or: 0...600),
-      repeatsPercent: swarm.rate("redelivery", 20, or: 60), overtakenPercent: swarm.rate("reordering", 15, or: 80))
+      repeatsPercent: swarm.rate("redelivery", 20, or: 60),
+      overtakenPercent: swarm.rate("reordering", 15, or: 80))
     let nemesis = Nemesis(
       swarm,
       FaultTargets(

@@ -125,12 +125,14 @@ extension Stage {
     let swarm = Swarm(trial)
     clients.trouble = .init(
       refusedPercent: swarm.rate("refusals", 25, or: 90), slowPercent: swarm.rate("slow-steps", 25, or: 90),
-      mostTimesPutOff: swarm.setting("retries", 3, or: 0), repeatsPercent: swarm.rate("repeated-starts", 15, or: 45),
+      mostTimesPutOff: swarm.setting("retries", 3, or: 0),
+      repeatsPercent: swarm.rate("repeated-starts", 15, or: 45),
       restMilliseconds: swarm.setting("think-time", 0...120, or: 0...1_000))
     let nemesis = Nemesis(
       swarm,
       FaultTargets(
-        crashable: [SagaClients.service], crashableBetweenHandlers: Array(1...4), connected: Array(trial.nodes)))
+        crashable: [SagaClients.service], crashableBetweenHandlers: Array(1...4),
+        connected: Array(trial.nodes)))
     nemesis.preferredVictim = { SagaClients.service }
     try trial.start()
     try nemesis.run(rounds: 12, milliseconds: 50...800) { try clients.work(milliseconds: $0) }

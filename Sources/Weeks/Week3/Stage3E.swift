@@ -127,7 +127,8 @@ extension Stage {
     let clients = AccountClients(trial, isCalm: false)
     let given = [AccountClients.store, AccountClients.post]
     let swarm = Swarm(trial)
-    let usual = AccountClients.Habits(restMilliseconds: 0...40, accounts: swarm.setting("accounts", 3, or: 1), largePercent: 40)
+    let usual = AccountClients.Habits(
+      restMilliseconds: 0...40, accounts: swarm.setting("accounts", 3, or: 1), largePercent: 40)
     clients.habits = usual
     clients.habits.withdrawsPercent = swarm.rate("withdrawals", 50, or: 80)
     clients.habits.asksPercent = swarm.rate("queries", 40, or: 85)

@@ -90,7 +90,8 @@ extension Stage {
     clients.strikesRedrives = true
     // The log crashes only between handlers, so that it holds each parcel once.
     let nemesis = Nemesis(
-      swarm, FaultTargets(crashable: [service], crashableBetweenHandlers: [log], connected: [log, carrier, service]))
+      swarm,
+      FaultTargets(crashable: [service], crashableBetweenHandlers: [log], connected: [log, carrier, service]))
     nemesis.preferredVictim = { service }
     nemesis.add("redrive") { _ in clients.redrive() }
     try trial.start()

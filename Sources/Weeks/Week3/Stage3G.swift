@@ -67,12 +67,14 @@ extension Stage {
     let swarm = Swarm(trial)
     clients.trouble = .init(
       refusedPercent: swarm.rate("refusals", 20, or: 70), slowPercent: swarm.rate("slow-steps", 20, or: 70),
-      cancelledPercent: swarm.rate("cancellations", 30, or: 90), mostTimesPutOff: swarm.setting("retries", 2, or: 0),
+      cancelledPercent: swarm.rate("cancellations", 30, or: 90),
+      mostTimesPutOff: swarm.setting("retries", 2, or: 0),
       repeatsPercent: swarm.rate("redelivery", 10, or: 50))
     let services = Array(ChoreographyClients.services)
     let provided = Array(ServiceRun.log...SagaStep.shipping.participant.number)
     let nemesis = Nemesis(
-      swarm, FaultTargets(crashable: services, crashableBetweenHandlers: provided, connected: Array(trial.nodes)))
+      swarm,
+      FaultTargets(crashable: services, crashableBetweenHandlers: provided, connected: Array(trial.nodes)))
     nemesis.preferredVictim = { trial.choices.element(of: services) }
     try trial.start()
     try nemesis.run(rounds: 12, milliseconds: 50...800) { try clients.work(milliseconds: $0) }

@@ -186,7 +186,8 @@ extension Stage {
   }
 
   /// Later retries are spread out too, although their backoff no longer grows.
-  private static func requireJitterAtLongestBackoff(_ clients: ProxyClients, _ settings: ProxySettings) throws {
+  private static func requireJitterAtLongestBackoff(_ clients: ProxyClients, _ settings: ProxySettings) throws
+  {
     let failures = 5
     let manners = Array(repeating: (Manner.Outcome.fails, milliseconds: 0), count: failures)
     for _ in 0..<50 {
@@ -312,8 +313,10 @@ extension Stage {
     try clients.start()
     clients.areLinksOrdinary = false
     let swarm = Swarm(trial)
-    let kinds = swarm.subset("outcomes", of: [Manner.Outcome.answers, .answers, .refuses, .fails, .isSilent, .isBusy])
-    let nemesis = Nemesis(swarm, FaultTargets(crashable: [], connected: Array(trial.nodes), allowsDuplicates: false))
+    let kinds = swarm.subset(
+      "outcomes", of: [Manner.Outcome.answers, .answers, .refuses, .fails, .isSilent, .isBusy])
+    let nemesis = Nemesis(
+      swarm, FaultTargets(crashable: [], connected: Array(trial.nodes), allowsDuplicates: false))
     nemesis.begin()
     for call in 0..<100 {
       if call.isMultiple(of: 10) { try nemesis.step() }

@@ -222,7 +222,8 @@ extension Stage {
     }
     try clients.settle()
     try trial.measure(
-      "requests to a failing service for \(pages) pages", clients.asks(to: instances) - before, .atMost(pages),
+      "requests to a failing service for \(pages) pages", clients.asks(to: instances) - before,
+      .atMost(pages),
       property: "Failing instances are skipped")
   }
 

@@ -140,6 +140,13 @@ extension Stage {
       // Whoever waits begins to wait now.
       try clients.upgrade(to: 2)
       try clients.settle()
+      // A supervisor that has just restarted knows an instance by a single heartbeat.
+      trial.crash(HealingClients.supervisor)
+      trial.boot(HealingClients.supervisor)
+      try trial.advance(milliseconds: HealingBounds.beatMilliseconds + 20)
+      try clients.letFall(
+        trial.choices.element(of: HealingClients.instances),
+        suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
     }
   }
 

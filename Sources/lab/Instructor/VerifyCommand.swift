@@ -49,7 +49,8 @@ struct VerifyCommand: ParsableCommand {
   @Option(help: "Only the patches whose names contain this text.") var only: String?
   @Option(
     name: .customLong("scenarios"), parsing: .upToNextOption,
-    help: ArgumentHelp("With --soak, --variants or --smaller-runs: only these stages and scenarios.", valueName: "name")
+    help: ArgumentHelp(
+      "With --soak, --variants or --smaller-runs: only these stages and scenarios.", valueName: "name")
   ) var scenarioNames: [String] = []
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
   var shard: Shard?

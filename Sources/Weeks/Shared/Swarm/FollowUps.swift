@@ -66,12 +66,15 @@ package final class FollowUps {
 
   private func note(operation: String) {
     operationCounts[operation, default: 0] += 1
-    guard mayStrike, operationCounts[operation, default: 0] * Self.rarity <= operationCounts.values.reduce(0, +)
+    guard mayStrike,
+      operationCounts[operation, default: 0] * Self.rarity <= operationCounts.values.reduce(0, +)
     else { return }
     strike(on: Watch(.persisted, occurrence: trial.choices.next(in: 1...2)), after: operation)
   }
 
-  private func strike(on watch: Watch, after name: String, if isRare: @escaping (WatchHit) -> Bool = { _ in true }) {
+  private func strike(
+    on watch: Watch, after name: String, if isRare: @escaping (WatchHit) -> Bool = { _ in true }
+  ) {
     let number = trial.watch(watch) { [unowned self] hit, _ in
       guard isRare(hit), mayStrike else { return }
       if crashable.contains(hit.node), isolate == nil || trial.choices.chance(partsPerMillion: 700_000) {

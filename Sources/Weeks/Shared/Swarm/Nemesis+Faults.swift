@@ -11,7 +11,8 @@ extension Nemesis {
       { [unowned self] in trial.crash($0) },
       { [unowned self] in crashInHandler($0) },
       { [unowned self] in restart([$0]) },
-      { [unowned self] in restart(trial.choices.chance(partsPerMillion: 300_000) ? targets.crashable : [$0]) },
+      { [unowned self] in restart(trial.choices.chance(partsPerMillion: 300_000) ? targets.crashable : [$0])
+      },
     ]
   }
 

@@ -55,7 +55,9 @@ package final class Nemesis {
   }
 
   /// Alternates between a fault or a repair, and the clients' `work`. The last faults stay in effect.
-  package func run(rounds: Int, milliseconds: ClosedRange<Int>, work: (_ milliseconds: Int) throws -> Void) throws {
+  package func run(rounds: Int, milliseconds: ClosedRange<Int>, work: (_ milliseconds: Int) throws -> Void)
+    throws
+  {
     let pace = swarm.setting("pace", 1, or: 3)
     begin()
     for _ in 0..<rounds * pace {
@@ -88,7 +90,8 @@ package final class Nemesis {
       next()
     } else if isRepeatingVictim || trial.choices.chance(partsPerMillion: 620_000) {
       trial.choices.element(of: faults)(nextVictim())
-      isRepeatingVictim = followUps.isEnabled && !isRepeatingVictim && trial.choices.chance(partsPerMillion: 200_000)
+      isRepeatingVictim =
+        followUps.isEnabled && !isRepeatingVictim && trial.choices.chance(partsPerMillion: 200_000)
     } else {
       try repair()
     }
@@ -99,7 +102,9 @@ package final class Nemesis {
 
   private func nextVictim() -> Int {
     let candidates = crashesNodes ? targets.restartable : targets.connected
-    let (random, prefers) = (trial.choices.element(of: candidates), trial.choices.chance(partsPerMillion: 500_000))
+    let (random, prefers) = (
+      trial.choices.element(of: candidates), trial.choices.chance(partsPerMillion: 500_000)
+    )
     let keepsVictim = isRepeatingVictim || !swarm.enables("many-victims") && prefers
     let victim = (keepsVictim ? lastVictim : nil) ?? (prefers ? preferredVictim() : nil) ?? random
     lastVictim = victim

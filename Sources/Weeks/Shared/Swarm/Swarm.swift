@@ -35,7 +35,9 @@ package struct Swarm {
   }
 
   /// How often something happens: as usual, never, or extremely often.
-  package func rate(_ name: String, _ usual: Int, or extreme: Int) -> Int { setting(name, usual, or: 0, extreme) }
+  package func rate(_ name: String, _ usual: Int, or extreme: Int) -> Int {
+    setting(name, usual, or: 0, extreme)
+  }
 
   /// Some of the options, and at least one, in their order.
   package func subset<Option>(_ name: String, of options: [Option]) -> [Option] {

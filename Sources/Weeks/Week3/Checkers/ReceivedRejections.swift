@@ -29,7 +29,8 @@ struct ReceivedRejections {
       guard let count = counts[parcel], count > DispatchBounds.mostAttempts + Self.tolerance else { continue }
       throw Violation(
         property: "Retries are bounded", section: "contract",
-        evidence: "A parcel must be given up after \(DispatchBounds.mostAttempts) rejections, also across restarts. "
+        evidence:
+          "A parcel must be given up after \(DispatchBounds.mostAttempts) rejections, also across restarts. "
           + "n\(service) has received \(count) rejections of parcel \(parcel.id).")
     }
     if case .crashed(service, _) = record { pending = [] }
