@@ -14,7 +14,7 @@ extension RaftCluster {
         name, Watch(.statusChanged, where: [StatusCondition(field: field.rawValue, .changed)]))
     }
     nemesis.didRestartWithDelayedMessages = { node in
-      if self.isLeader(node) { self.favourInNextElection(node) }
+      if self.leader(among: nodes) == node { self.favourInNextElection(node) }
     }
     return nemesis
   }
