@@ -42,7 +42,7 @@ extension Nemesis {
 
   private func partition() {
     let shuffled = trial.choices.shuffled(targets.connected)
-    let side = shuffled.prefix(trial.choices.next(in: 1...shuffled.count - 1))
+    let side = shuffled.prefix(trial.choices.next(in: 1...max(1, shuffled.count - 1)))
     cut { side.contains($0) != side.contains($1) }
   }
 
