@@ -75,7 +75,13 @@ package struct StudentArchive {
       objcopy, "--strip-all", "-R", ".eh_frame", "-R", ".eh_frame_hdr", layout.program.path,
     ])
     let libraries = try files(in: layout.libraries, ending: ".so")
-    for library in libraries { try Tool.output(of: [objcopy, "--strip-all", library]) }
+    for library in libraries {
+      // Only lab loads these copies of Foundation, which throw no C++ exceptions.
+      let unwindTables =
+        URL(fileURLWithPath: library).lastPathComponent.hasPrefix("libFoundation")
+        ? ["-R", ".eh_frame", "-R", ".eh_frame_hdr"] : []
+      try Tool.output(of: [objcopy, "--strip-all"] + unwindTables + [library])
+    }
     let icu = URL(fileURLWithPath: libraries.first { $0.hasSuffix("ICU.so") } ?? layout.program.path)
     var bytes = try Data(contentsOf: icu)
     LocaleData.blankUnusedItems(in: &bytes)

@@ -3,7 +3,7 @@ import Testing
 import Verification
 import Weeks
 
-@Suite("Swarm scenarios and their coverage")
+@Suite("Swarm scenarios and their coverage", .serialized, .courseFolder)
 struct SwarmTests {
   private func runner() throws -> (StudentCourse, SuiteRunner) {
     let student = try StudentCourse()
