@@ -8,6 +8,9 @@ package struct InstallTree {
   /// The shells' completion scripts, by shell name.
   package let completions: [String: String]
 
+  /// Files to add to the course files, or to replace there: their text by name.
+  package var additions: [String: String] = [:]
+
   /// Where each shell looks for completions, under a prefix.
   private static let completionPaths: [String: String] = [
     "bash": "share/bash-completion/completions/lab", "zsh": "share/zsh/site-functions/_lab",
@@ -24,12 +27,13 @@ package struct InstallTree {
   }
 
   /// Writes everything that a student needs into an empty prefix. This never includes the solutions.
-  func write(to layout: InstallLayout) throws {
+  package func write(to layout: InstallLayout) throws {
     let files = FileManager.default
     for part in Self.parts(of: layout) {
       try files.createDirectory(at: part.deletingLastPathComponent(), withIntermediateDirectories: true)
     }
     try files.copySources(at: CourseFiles.folder(), to: layout.courseFiles)
+    for (name, text) in additions { try Data(text.utf8).write(to: layout.courseFiles.appendingPathComponent(name)) }
     try CompiledLabKit.write(
       from: layout.courseFiles.appendingPathComponent("LabKit"), to: layout.compiledLabKit)
     // This copy of the module is made again for each course folder.

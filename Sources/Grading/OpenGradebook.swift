@@ -13,14 +13,32 @@ package struct OpenGradebook {
   package let settings: SettingsFile
   package let weeks: [CourseWeek]
 
-  /// Reads the settings, and prints the warnings about them if `warns` is set.
+  /// Reads the settings. If `warns` is set, prints the warnings about them, and what has changed since their last use.
   package init(_ gradebook: Gradebook, suites: [Suite], warns: Bool) throws {
     self.gradebook = gradebook
     self.suites = suites
-    weeks = suites.map(CourseWeek.init)
-    settings = try SettingsFile(beside: gradebook, weeks: weeks)
-    if warns { for warning in settings.settings.warnings { Screen.warn(warning) } }
+    settings = try SettingsFile(beside: gradebook, weeks: suites.map(CourseWeek.init))
+    weeks = settings.settings.graded(suites.map(CourseWeek.init))
+    guard warns else { return }
+    for warning in settings.settings.warnings { Screen.warn(warning) }
+    try showChangeOfSettings()
   }
+
+  private func showChangeOfSettings() throws {
+    let course = suites.map(CourseWeek.init)
+    guard let text = try gradebook.latestSettings(), text != settings.text,
+      let old = try? CourseSettings(text, file: SettingsFile.name, course: course)
+    else { return }
+    let (records, now) = (try gradebook.classRecords(), Date())
+    let change = SettingsChange(
+      from: ClassGrades(records, settings: old, weeks: course, now: now),
+      to: ClassGrades(records, settings: settings.settings, weeks: course, now: now))
+    if old != settings.settings { for line in change.lines(option: option) { Screen.note(Screen.harmless(line)) } }
+    do { try gradebook.useSettings(settings.text, changing: change.grades) } catch GradebookError.readOnly {}
+  }
+
+  /// The private scenarios beside the gradebook; none if there is no such file.
+  package func privateScenarios() throws -> PrivateScenarios { try PrivateScenarios(beside: gradebook, course: suites) }
 
   /// What another command needs to find the same gradebook.
   package var option: String { Self.words(for: gradebook.file) }
@@ -63,6 +81,27 @@ package struct OpenGradebook {
     throw UsageError(
       "there is no student \"\(word)\" in \(gradebook.file)."
         + (near.map { " Did you mean: \($0)" } ?? " To list them: lab gradebook\(option)"))
+  }
+
+  /// The students that a word means: one student, `all`, `section:NAME` or `team:NAME`.
+  package func students(_ word: String) throws -> [Student] {
+    let all = try gradebook.students()
+    if let exact = all.first(where: { $0.id == word }) { return [exact] }
+    if word.lowercased() == "all" { return all }
+    guard let match = word.wholeMatch(of: /(section|team):\s*(.+)/.ignoresCase()) else {
+      return [try student(word, among: all)]
+    }
+    let kind = match.1.lowercased()
+    func groups(of student: Student) -> [String] {
+      // Canvas and Moodle put all of a student's sections into one cell.
+      kind == "team" ? [student.team] : [student.section] + student.section.replacing(", and ", with: ", ").replacing(" and ", with: ", ").components(separatedBy: ", ")
+    }
+    let found = all.filter { groups(of: $0).contains { $0.lowercased() == match.2.lowercased() } }
+    guard found.isEmpty else { return found }
+    let known = Set(all.flatMap(groups)).subtracting([""]).sorted()
+    throw UsageError(
+      "there is no \(kind) \"\(match.2)\". "
+        + (known.isEmpty ? "The roster has no \(kind) column" : "The roster has: \(known.abbreviated(to: 20))"))
   }
 
   /// The moment that the instructor typed, in the course's time zone.

@@ -1,6 +1,8 @@
 import Foundation
-@_exported import Localization
 import Platform
+import Records
+
+@_exported import Localization
 
 /// The two streams that a person sees: data on standard output, progress and complaints on standard error.
 public enum Screen {
@@ -99,6 +101,11 @@ public enum Screen {
 
   /// "85 of 100 points and 3 of 15 bonus points", without the part of which there is none.
   public static func points(_ points: Int, of most: Int, bonus: Int, of mostBonus: Int) -> String {
+    self.points(hundredths: 100 * points, of: most, bonusHundredths: 100 * bonus, of: mostBonus)
+  }
+
+  static func points(hundredths: Int, of most: Int, bonusHundredths: Int, of mostBonus: Int) -> String {
+    let (points, bonus) = (Decimals.text(hundredths: hundredths), Decimals.text(hundredths: bonusHundredths))
     let ordinary = "\(points) of \(most) points"
     if mostBonus == 0 { return ordinary }
     return most == 0

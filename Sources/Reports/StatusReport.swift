@@ -6,19 +6,37 @@ public struct StatusReport: Sendable {
   public struct Week: Sendable {
     public let suite: Suite
     public let stages: [StageStatus]
-    public var points: Int { sum(isBonus: false) }
-    public var bonusPoints: Int { sum(isBonus: true) }
-    private func sum(isBonus: Bool) -> Int {
-      stages.filter { $0.stage.isBonus == isBonus }.reduce(0) { $0 + $1.points }
+    /// The points of the required stages in this course, in hundredths.
+    public var hundredths: Int { stages.filter { !$0.worth.isBonus }.reduce(0) { $0 + $1.hundredths } }
+    /// The points of the bonus stages, in hundredths.
+    public var bonusHundredths: Int { stages.filter(\.worth.isBonus).reduce(0) { $0 + $1.hundredths } }
+
+    fileprivate func maxPoints(isBonus: Bool) -> Int {
+      stages.filter { $0.worth.isBonus == isBonus }.reduce(0) { $0 + $1.worth.points }
     }
-    /// The first stage that is not done.
-    public var next: Stage? { stages.first { $0.points < $0.stage.maxPoints }?.stage }
+
+    /// The first stage that is not done: of the required stages and those that they build on, or else of the bonus.
+    public var next: Stage? { nextStatus?.stage }
+
+    fileprivate var nextStatus: StageStatus? {
+      let open = stages.filter { $0.points < $0.stage.maxPoints }
+      return open.first { isNeeded($0) } ?? open.first { $0.worth.points > 0 }
+    }
+
+    fileprivate func isNeeded(_ status: StageStatus) -> Bool {
+      (status.worth.points > 0 && !status.worth.isBonus)
+        || stages.contains { $0.stage.needs.contains(status.stage.id) && isNeeded($0) }
+    }
   }
 
   public struct StageStatus: Sendable {
     public let stage: Stage
     /// The sum of its scenarios' latest verdicts.
     public let points: Int
+    /// What the stage is worth in this course.
+    public let worth: StageWorth
+    /// What its verdicts are worth in this course, in hundredths.
+    public var hundredths: Int { worth.hundredths(for: points, of: stage.maxPoints) }
     public let attempts: Int
     /// What its scenarios' verdicts come to; nil if none has one.
     public let latest: Outcome?
@@ -36,10 +54,11 @@ public struct StatusReport: Sendable {
   ///
   /// - Parameters:
   ///   - levels: what is made of all these weeks together, if it is to be told.
+  ///   - worth: what stages are worth, by id, where that is not as in the suite.
   ///   - sourceDigests: those of the current sources, by week.
   public init(
     _ store: ProgressStore, suites: [Suite], recentRuns: Int = 5, levels: [MaturityLevel] = [],
-    sourceDigests: [String: String] = [:]
+    sourceDigests: [String: String] = [:], worth: [String: StageWorth] = [:]
   ) throws {
     weeks = try suites.map { suite in
       let progress = try store.progress(week: suite.week)
@@ -52,7 +71,8 @@ public struct StatusReport: Sendable {
           let seen = progress.stages.first { $0.stage == stage.id }
           let verdicts = stage.scenarios.compactMap { ScenarioStatus($0, histories: histories[$0.id] ?? []) }
           return StageStatus(
-            stage: stage, points: verdicts.reduce(0) { $0 + $1.points }, attempts: seen?.attempts ?? 0,
+            stage: stage, points: verdicts.reduce(0) { $0 + $1.points },
+ worth: worth[stage.id] ?? StageWorth(points: stage.maxPoints, isBonus: stage.isBonus), attempts: seen?.attempts ?? 0,
             latest: verdicts.isEmpty ? nil : Outcome.combined(verdicts.map(\.outcome)),
             isOutdated: verdicts.contains { $0.sourceDigest != sourceDigests[suite.week] ?? $0.sourceDigest },
             spentMilliseconds: spent[stage.id] ?? 0)
@@ -75,20 +95,24 @@ public struct StatusReport: Sendable {
 
 extension StatusReport {
   /// The report as a person reads it.
-  public func lines() -> [String] {
+  ///
+  /// - Parameter course: lines about the whole course, which follow the weeks.
+  public func lines(course: [String] = []) -> [String] {
     var lines: [String] = []
     for week in weeks {
-      let hours = week.suite.stages.filter { !$0.isBonus }.reduce(0) { $0 + $1.hours }
+      let hours = week.stages.filter(week.isNeeded).reduce(0) { $0 + $1.stage.hours }
       let spent = week.stages.reduce(0) { $0 + $1.spentMilliseconds }
       lines.append(
         Screen.paint("\(week.suite.week) \(week.suite.title.localized)", .bold)
           + ", "
           + Screen.points(
-            week.points, of: week.suite.maxPoints, bonus: week.bonusPoints, of: week.suite.maxBonusPoints
+            hundredths: week.hundredths, of: week.maxPoints(isBonus: false), bonusHundredths: week.bonusHundredths,
+            of: week.maxPoints(isBonus: true)
           ).localized
           + ", \(Self.duration(spent)) of about \(hours) h".localized)
       let width = week.stages.map(\.stage.title.localized.displayColumns).max() ?? 0
-      lines += week.stages.map { Self.line($0, titleColumns: width) }
+      let pointsWidth = max(6, week.stages.map(Self.points(of:)).map(\.displayColumns).max() ?? 0)
+      lines += week.stages.map { Self.line($0, titleColumns: width, pointsColumns: pointsWidth) }
     }
     if weeks.contains(where: { $0.stages.contains(where: \.isOutdated) }) {
       lines.append(
@@ -98,15 +122,21 @@ extension StatusReport {
       lines.append(
         Screen.paint("  Time is measured between runs, without breaks of 30 minutes or more.", .grey))
     }
+    if !course.isEmpty { lines += [""] + course }
     for week in weeks {
-      lines += ["", week.next?.invitation ?? "Every stage of \(week.suite.week) is done."]
+      lines += ["", week.nextStatus.map { $0.stage.invitation(isBonus: $0.worth.isBonus) } ?? "Every stage of \(week.suite.week) is done."]
     }
     if let level { lines += ["", level] }
     if !recent.isEmpty { lines += ["", "Recent runs"] + recent.map(Self.line) }
     return lines
   }
 
-  private static func line(_ status: StageStatus, titleColumns: Int) -> String {
+  private static func points(of status: StageStatus) -> String {
+    guard status.worth.points > 0 else { return "not graded".localized }
+    return "\(status.worth.isBonus ? "+" : "")\(Decimals.text(hundredths: status.hundredths))/\(status.worth.points)"
+  }
+
+  private static func line(_ status: StageStatus, titleColumns: Int, pointsColumns: Int) -> String {
     let isDone = status.points == status.stage.maxPoints
     let mark =
       switch status.latest {
@@ -124,7 +154,7 @@ extension StatusReport {
     let spent = status.spentMilliseconds == 0 ? "–" : duration(status.spentMilliseconds)
     return
       "  \(mark) \(Screen.pad(status.stage.id, 3)) \(Screen.pad(status.stage.title, titleColumns)) "
-      + "\(Screen.pad("\(status.points)/\(status.stage.maxPoints)", 6)) \(Screen.pad(state.localized + (status.isOutdated ? " *" : ""), 17)) "
+      + "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state.localized + (status.isOutdated ? " *" : ""), 17)) "
       + "\(Screen.pad(attempts, 9)) \("\(spent) of about \(status.stage.hours) h".localized)"
   }
 
@@ -145,7 +175,9 @@ extension StatusReport {
 
 extension Stage {
   /// Sends a student to the stage that comes next.
-  public var invitation: String {
+  public var invitation: String { invitation(isBonus: isBonus) }
+
+  fileprivate func invitation(isBonus: Bool) -> String {
     "Next: \(id) \(title)\(isBonus ? ", a bonus" : ""). Read it with: lab read \(id)   Test it with: lab test \(id)"
   }
 }

@@ -33,6 +33,13 @@ extension CourseSettings {
     weeks:
       week1:
         due: 2026-10-05 23:59       # this minute is still on time; no due date means never late
+        # weight: 40%               # its share of the total; without weights, points are added up
+        # stages:
+        #   1A:
+        #     due: 2026-09-28 23:59 # an earlier deadline for this stage
+        #     points: 30            # instead of the suite's; 0 drops the stage
+        #   1E:
+        #     required: no          # a bonus; yes makes a bonus stage required
       week2:
         due: 2026-10-19 23:59
         title: Key-value store      # the assignment's name in exports. For Canvas, include its

@@ -28,7 +28,7 @@ import Verification
       DemoCommand.self,
       BenchCommand.self, GradeCommand.self, GradebookCommand.self, DiagnoseCommand.self,
       DoctorCommand.self, InstallCommand.self, PackageCommand.self, GradeOneCommand.self,
-      ReleaseOneCommand.self,
+      ReleaseOneCommand.self, GradeTaskCommand.self,
     ])
 
   static func main() {

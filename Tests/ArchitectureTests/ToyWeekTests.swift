@@ -120,8 +120,7 @@ struct ToyWeekTests {
       guard case .begun(let attempt) = try gradebook.begin(terms.attempt(at: submission.digest)) else {
         continue
       }
-      try SubmissionGrader(bench: bench, gradebook: gradebook, terms: terms).grade(
-        attempt, at: submission.digest)
+      try SubmissionGrader(bench: bench, terms: terms).grade(attempt, at: submission.digest, in: gradebook)
     }
     let grades = ClassGrades(
       try gradebook.classRecords(), settings: CourseSettings(), weeks: [CourseWeek(suite)])

@@ -28,6 +28,8 @@ struct TranslationTests {
     "Sources/Grading/Exports/StudentFeedback.swift",
     "Sources/Grading/Pages/StudentFeedback+Page.swift",
     "Sources/Grading/Policy/StudentGrader.swift",
+    "Sources/Grading/Policy/DeadlineGrader.swift",
+    "Sources/Grading/Screens/StudentSettings.swift",
     "Sources/Grading/Policy/TimeWords.swift",
     "Sources/Grading/Running/SubmissionGrader.swift",
     "Sources/lab/Student/ReadCommand.swift",

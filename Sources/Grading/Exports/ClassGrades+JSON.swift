@@ -18,6 +18,15 @@ private struct ClassDocument: Encodable {
     var title: String
     var maxPoints: Int
     var due: String?
+    var percentOfTotal: Double?
+    var stages: [Stage]
+  }
+
+  struct Stage: Encodable {
+    var id: String
+    var maxPoints: Int
+    var isBonus: Bool
+    var due: String?
   }
   struct Student: Encodable {
     var student: String
@@ -51,15 +60,23 @@ private struct ClassDocument: Encodable {
 
   let schema = 1
   let course: String
+  let maxPoints: Int
   let weeks: [Week]
   let students: [Student]
 
   init(_ grades: ClassGrades) {
     course = grades.settings.course
-    weeks = grades.weeks.map {
-      Week(
-        week: $0.week, title: $0.title, maxPoints: $0.maxPoints,
-        due: grades.settings.rules(of: $0.week).due.map(Self.moment))
+    maxPoints = grades.total.maxPoints
+    weeks = grades.weeks.map { week in
+      let rules = grades.settings.rules(of: week.week)
+      return Week(
+        week: week.week, title: week.title, maxPoints: week.maxPoints, due: rules.due.map(Self.moment),
+        percentOfTotal: grades.total.percentageHundredths(of: week.week).map(Self.points),
+        stages: week.stages.map {
+          Stage(
+            id: $0.id, maxPoints: rules.worth(of: $0).points, isBonus: rules.worth(of: $0).isBonus,
+            due: rules.due(ofStage: $0.id).map(Self.moment))
+        })
     }
     students = grades.rows.map(Self.student)
   }

@@ -51,7 +51,11 @@ extension ClassGrades {
           + "their SIS IDs: \(namesakes.abbreviated()). Add Canvas's gradebook export: lab gradebook "
           + "roster FILE")
     }
-    return ExportedFile(text: table.text, warnings: warnings)
+    return ExportedFile(text: table.text, warnings: warnings + weightsWarning)
+  }
+
+  private var weightsWarning: [String] {
+    total.shares.map { ["This format has no total. Set the weights where you import it: \($0)"] } ?? []
   }
 
   /// A table for Moodle's gradebook: Grades, Import, CSV file. One says there which column is what.
@@ -65,7 +69,7 @@ extension ClassGrades {
     }
     return ExportedFile(
       text: table.text,
-      warnings: unknownWarnings()
+      warnings: unknownWarnings() + weightsWarning
         + aboveMostWarning(
           "Moodle does not accept grades above the item's maximum, and may reject the whole import."))
   }
@@ -109,7 +113,7 @@ extension ClassGrades {
         table.add(words.map { .words($0) } + scores + [.points(100 * week.maxPoints)])
       }
     }
-    return ExportedFile(text: table.text, warnings: unknownWarnings())
+    return ExportedFile(text: table.text, warnings: unknownWarnings() + weightsWarning)
   }
 
   /// As nbgrader writes times: in UTC, without saying so.

@@ -14,7 +14,7 @@ extension GradebookOutputs {
     for week in grades.weeks {
       let scores = try open.gradebook.countingScores(week: week.week)
       for row in grades.rows {
-        guard let grade = row.weeks.first(where: { $0.week == week.week }), let submission = grade.submission
+        guard let grade = row.weeks.first(where: { $0.week == week.week }), grade.submission != nil
         else { continue }
         let name = "\(row.student.id.asFileName)-\(week.week)"
         let released = try grade.result.flatMap { try open.gradebook.releasedRuns(of: $0.identity) } ?? [:]
@@ -28,7 +28,7 @@ extension GradebookOutputs {
           return StudentFeedback.FailingRun(trace, isRepeatable: run.isRepeatable, page: page)
         }
         let feedback = StudentFeedback(
-          grades, row: row, week: week, scores: scores[submission.digest] ?? [], runs: runs)
+          grades, row: row, week: week, scores: grade.scores(among: scores), runs: runs)
         try write(Data(feedback.page().utf8), to: "\(folder)/\(name).html")
         try write(Data(feedback.markdown().utf8), to: "\(folder)/\(name).md")
         pages += 1

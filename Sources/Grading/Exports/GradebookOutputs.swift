@@ -129,7 +129,8 @@ package struct GradebookOutputs {
     let week = try neededWeek("--gradescope-autograder")
     let autograder = try GradescopeAutograder(open.suite(of: week), in: URL(fileURLWithPath: path))
     try autograder.write(
-      open.settings.settings, key: open.gradebook.seedKey(week: week.week), from: SolutionCourse.repository())
+      open.settings.settings, key: open.gradebook.seedKey(week: week.week),
+      privateScenarios: open.privateScenarios().text, from: SolutionCourse.repository())
     Screen.say("Pack it, and upload the archive as the assignment's autograder:")
     Screen.say("  (cd \(path.asShellWord) && zip -qr ../\(week.week)-autograder.zip .)")
     Screen.say(
@@ -148,8 +149,8 @@ package struct GradebookOutputs {
   private func feedback(_ grades: ClassGrades, _ week: CourseWeek) throws -> [StudentFeedback] {
     let scores = try open.gradebook.countingScores(week: week.week)
     return grades.rows.map { row in
-      let digest = row.weeks.first { $0.week == week.week }?.submission?.digest
-      return StudentFeedback(grades, row: row, week: week, scores: digest.flatMap { scores[$0] } ?? [])
+      let own = row.weeks.first { $0.week == week.week }?.scores(among: scores)
+      return StudentFeedback(grades, row: row, week: week, scores: own ?? [])
     }
   }
 

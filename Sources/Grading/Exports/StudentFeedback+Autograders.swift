@@ -30,26 +30,26 @@ extension StudentFeedback {
   }
 
   private var gradescopeTests: [GradescopeResult.Test] {
-    (grade.result?.stages ?? []).flatMap { stage -> [GradescopeResult.Test] in
+    grade.stages.flatMap { stage -> [GradescopeResult.Test] in
       guard let scenarios = scenarios[stage.id], !scenarios.isEmpty else {
-        let points = grade.result?.pointsByStage[stage.id] ?? 0
         return [
           GradescopeResult.Test(
-            name: "\(stage.id) \(stage.title)", number: stage.id, score: points, max_score: stage.maxPoints,
-            status: points == stage.maxPoints ? "passed" : "failed", output: "")
+            name: "\(stage.id) \(stage.title)", number: stage.id, score: Double(stage.hundredths) / 100,
+            max_score: Double(stage.worth.points),
+            status: stage.hundredths == 100 * stage.worth.points ? "passed" : "failed", output: "")
         ]
       }
       return scenarios.map {
         GradescopeResult.Test(
-          name: "\($0.id) \($0.title)", number: $0.id, score: $0.points, max_score: $0.maxPoints,
-          status: $0.isPassed ? "passed" : "failed", output: $0.words ?? "")
+          name: "\($0.id) \($0.title)", number: $0.id, score: Double($0.hundredths) / 100,
+          max_score: Double($0.maxHundredths) / 100, status: $0.isPassed ? "passed" : "failed", output: $0.words ?? "")
       }
     }
   }
 
   /// The grade minus the sum of the scores that Autolab gets, in hundredths.
   public var autolabDifference: Int {
-    (grade.hundredths ?? 0) - 100 * (grade.result?.pointsByStage.values.reduce(0, +) ?? 0)
+    (grade.hundredths ?? 0) - grade.stages.reduce(0) { $0 + $1.hundredths }
   }
 
   /// The line that Autolab reads at the end of a grader's output: the points of each stage, for a problem of its name.
@@ -57,12 +57,12 @@ extension StudentFeedback {
   /// Autolab rejects a score that is not one of its problems, so lateness and adjustments cannot be in it.
   public func autolab() throws -> String {
     struct Result: Encodable {
-      var scores: [String: Int]
-      var scoreboard: [Int]
+      var scores: [String: Double]
+      var scoreboard: [Double]
     }
-    let points = (grade.result?.stages ?? []).map { ($0.id, grade.result?.pointsByStage[$0.id] ?? 0) }
-    let result = Result(
-      scores: Dictionary(points) { $1 }, scoreboard: points.map(\.1) + [points.reduce(0) { $0 + $1.1 }])
+    let hundredths = grade.stages.map(\.hundredths)
+    let points = (hundredths + [hundredths.reduce(0, +)]).map { Double($0) / 100 }
+    let result = Result(scores: Dictionary(zip(grade.stages.map(\.id), points)) { $1 }, scoreboard: points)
     let encoder = JSONEncoder()
     encoder.outputFormatting = .sortedKeys
     return String(decoding: try encoder.encode(result), as: UTF8.self)
@@ -74,8 +74,8 @@ private struct GradescopeResult: Encodable {
   struct Test: Encodable {
     var name: String
     var number: String
-    var score: Int
-    var max_score: Int
+    var score: Double
+    var max_score: Double
     var status: String
     var output: String
     var output_format = "text"

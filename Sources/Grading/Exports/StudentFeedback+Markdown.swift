@@ -1,5 +1,6 @@
 import Records
 import Reports
+import Runner
 
 extension StudentFeedback {
   /// The page as Markdown.
@@ -19,19 +20,24 @@ extension StudentFeedback {
       lines += grade.parts.map { part in
         let most = part.maxHundredths.map { Decimals.text(hundredths: $0) } ?? ""
         return
-          "| \(Decimals.text(hundredths: part.hundredths)) | \(most) | \(Self.cell(part.words.localized)) |"
+          "| \(Decimals.text(hundredths: part.hundredths)) | \(most) | \(Self.cell(Self.label(of: part))) |"
       }
     }
     lines += grade.notes.isEmpty ? [] : [""] + grade.notes.map { "- \(Self.plain($0.localized))" }
-    for stage in grade.result?.stages ?? [] {
+    for stage in grade.stages {
       guard let scenarios = scenarios[stage.id], !scenarios.isEmpty else { continue }
-      lines += ["", "## \(Self.plain("\(stage.id) \(stage.title.localized)"))", ""]
-      lines += scenarios.map { scenario in
+      lines += ["", "## \(Self.plain(Self.heading(of: stage)))", ""]
+      lines += scenarios.filter { !$0.isNotImplemented }.map { scenario in
         let words =
           scenario.words.map { "  \n  " + Self.plain($0.localized.replacing("\n", with: " ")) } ?? ""
-        return "- \(scenario.isPassed ? "✔" : "✘") \(scenario.points)/\(scenario.maxPoints) "
-          + "\(Self.plain("\(scenario.id) \(scenario.title.localized)"))\(words)\(scenario.run.map(Self.lines) ?? "")"
+        return "- \(scenario.isPassed ? "✔" : "✘") \([scenario].score) `\(scenario.id)` "
+          + "\(Self.plain(scenario.title.localized))\(words)\(scenario.run.map(Self.lines) ?? "")"
       }
+      let missing = scenarios.filter(\.isNotImplemented)
+      guard !missing.isEmpty else { continue }
+      lines.append(
+        "- ✘ \(missing.score) \(Outcome.notImplemented.words.localized): "
+          + missing.map { "`\($0.id)`" }.joined(separator: ", "))
     }
     return lines.joined(separator: "\n") + "\n"
   }

@@ -9,8 +9,11 @@ public struct StudentFeedback: Sendable, Equatable {
     public var id: String
     public var title: String
     public var isPassed: Bool
-    public var points: Int
-    public var maxPoints: Int
+    /// Whether the code that it tests is not written yet.
+    public var isNotImplemented: Bool
+    /// Its part of the stage's points in this course.
+    public var hundredths: Int
+    public var maxHundredths: Int
     /// What went wrong, as far as the settings tell it.
     public var words: String?
     /// A run in which it goes wrong, once those have been released.
@@ -69,12 +72,14 @@ public struct StudentFeedback: Sendable, Equatable {
     let feedback = grades.settings.rules(of: week.week).feedback
     for score in scores where feedback != .nothing || runs[score.scenario] != nil {
       let isPassed = score.outcome == "passed"
+      guard let stage = grade.stages.first(where: { $0.id == score.stage }) else { continue }
       scenarios[score.stage, default: []].append(
         Scenario(
-          id: score.scenario, title: score.title, isPassed: isPassed, points: score.points,
-          maxPoints: score.maxPoints,
+          id: score.scenario, title: score.title, isPassed: isPassed,
+          isNotImplemented: score.outcome == Outcome.notImplemented.rawValue,
+          hundredths: stage.hundredths(for: score.points), maxHundredths: stage.hundredths(for: score.maxPoints),
           words: isPassed ? nil : Self.words(of: score, feedback, week: week),
-          run: runs[score.scenario]))
+          run: isPassed ? nil : runs[score.scenario]))
     }
   }
 
@@ -118,8 +123,26 @@ public struct StudentFeedback: Sendable, Equatable {
     }
   }
 
+  /// A stage's heading on the pages.
+  static func heading(of stage: StageGrade) -> String {
+    "\(stage.id) \(stage.title.localized)" + (stage.worth.isBonus ? " " + "(bonus stage)".localized : "")
+  }
+
+  /// What a part of the points is for.
+  static func label(of part: WeekGrade.Part) -> String {
+    part.words.localized + (part.kind == .bonus ? " " + "(bonus stage)".localized : "")
+  }
+
   /// When the submission came.
   public var received: String? {
     grade.submission.map { ReceivedTime(of: $0).text(in: timeZone) }
+  }
+}
+
+extension [StudentFeedback.Scenario] {
+  /// Their points and their maximum: "2.5/4".
+  var score: String {
+    Decimals.text(hundredths: reduce(0) { $0 + $1.hundredths }) + "/"
+      + Decimals.text(hundredths: reduce(0) { $0 + $1.maxHundredths })
   }
 }

@@ -73,7 +73,7 @@ public struct ClassIntake {
 
   private mutating func takeAll() throws {
     var owned: [OwnedFile] = []
-    for (file, ownership) in zip(files, matcher.owners(of: files)) {
+    for (file, ownership) in zip(files, try owners()) {
       switch ownership {
       case .known(let owners, let basis) where file.canHoldCode || !matcher.isOpenEnrollment:
         let present = owners.filter { !removed.contains($0.id) }
@@ -90,6 +90,15 @@ public struct ClassIntake {
     }
     try recordRefusals()
     try finish(owned)
+  }
+
+  private mutating func owners() throws -> [Ownership] {
+    let owners = matcher.owners(of: files)
+    guard rules.allowsTeams, !matcher.isOpenEnrollment else { return owners }
+    var teams = DeclaredTeams(directory: matcher.directory, recorded: try gradebook.submissions(week: week))
+    let answers = files.map { $0.canHoldCode ? (try? open($0).get())?.form?.answers[.team] : nil }
+    defer { report.remarks += teams.remarks }
+    return teams.owners(owners, of: files, answers: answers)
   }
 
   // MARK: One student's files
@@ -143,7 +152,7 @@ public struct ClassIntake {
       return
     }
     for owned in older.reversed() {
-      try takeOlder(owned, than: newest, isNeeded: rules.counts == .best || rules.hardStopSeconds != nil)
+      try takeOlder(owned, than: newest, isNeeded: rules.counts == .best || rules.hardStopSeconds != nil || rules.hasStageDueDates)
     }
     try record(newest, sources, at: clock.time(of: newest.file, owners: newest.owners))
   }

@@ -38,6 +38,7 @@ struct FoundFile {
       let export = try GradescopeExport(in: path)
       for entry in try entries(of: path) {
         let name = (entry as NSString).lastPathComponent
+        if SharedFolder.isOne(entry) { continue }
         // Moodle and Gradescope make a folder for the file that was handed in.
         let inner = isFolder(entry) ? (try? entries(of: entry)) ?? [] : []
         let archives = inner.filter(SubmissionName.isArchive)

@@ -70,22 +70,49 @@ public struct ClassPage {
   }
 
   private func scenarios(_ statistics: ScenarioStatistics) -> String {
-    let failing = statistics.lines.filter { $0.failed > 0 }.sorted { $0.failed > $1.failed }
     guard !statistics.lines.isEmpty else { return "" }
-    guard !failing.isEmpty else { return "<p>All graded students passed every scenario.</p>" }
+    guard statistics.lines.contains(where: { $0.failed > 0 }) else {
+      return "<p>All graded students passed every scenario.</p>"
+    }
+    return failures(statistics.lines) + missingStages(statistics.lines)
+  }
+
+  private func failures(_ lines: [ScenarioStatistics.Line]) -> String {
+    let failing = lines.map { line in
+      var line = line
+      line.others[Outcome.notImplemented.rawValue] = nil
+      return line
+    }.filter { $0.failed > 0 }.sorted { $0.failed > $1.failed }
+    guard !failing.isEmpty else { return "" }
     let rows = failing.map { line in
       let ends = line.others.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map {
         "\(Outcome(rawValue: $0.key)?.words ?? $0.key) \($0.value.count)"
       }
       return [
-        "\(line.failed)", "\(line.failed + line.passed)", "\(line.scenario) \(line.title)",
-        ends.joined(separator: ", "),
-        line.others.values.joined().sorted().prefix(12).joined(separator: " ")
-          + (line.failed > 12 ? " …" : ""),
+        "\(line.failed)", "\(line.failed + line.passed)", line.scenario, line.title + (line.isBonus ? " (bonus)" : ""),
+        ends.joined(separator: ", "), Self.names(line.others.values.joined()),
       ]
     }
     return "<h3>Failed scenarios, most frequent first</h3>"
-      + GradingPage.table(["failed", "of", "scenario", "how", "students"], rows, numbers: [0, 1])
+      + GradingPage.table(["failed", "of", "scenario", "title", "how", "students"], rows, numbers: [0, 1], ids: [2])
+  }
+
+  /// A row per stage, because a missing function fails all of its scenarios alike.
+  private func missingStages(_ lines: [ScenarioStatistics.Line]) -> String {
+    let key = Outcome.notImplemented.rawValue
+    let stages = Dictionary(grouping: lines.filter { $0.others[key] != nil }, by: \.stage).sorted { $0.key < $1.key }
+    guard !stages.isEmpty else { return "" }
+    let rows = stages.map { stage, lines in
+      let students = Set(lines.flatMap { $0.others[key] ?? [] })
+      let title = grades.weeks.flatMap(\.stages).first { $0.id == stage }?.title ?? ""
+      return ["\(students.count)", stage, title + (lines[0].isBonus ? " (bonus)" : ""), "\(lines.count)", Self.names(students)]
+    }
+    return "<h3>Not implemented, wholly or in part</h3>"
+      + GradingPage.table(["count", "stage", "title", "scenarios", "students"], rows, numbers: [0, 3], ids: [1])
+  }
+
+  private static func names(_ students: some Collection<String>) -> String {
+    students.sorted().prefix(12).joined(separator: " ") + (students.count > 12 ? " …" : "")
   }
 
   // MARK: Everybody
@@ -96,10 +123,11 @@ public struct ClassPage {
         + [row.total.map(Decimals.text(hundredths:)) ?? "–"]
     }
     let header =
-      ["student", "name", "section"] + grades.weeks.map { "\($0.week) of \($0.maxPoints)" } + ["total"]
+      ["student", "name", "section"] + grades.weeks.map { "\($0.week) of \($0.maxPoints)" } + ["total of \(grades.total.maxPoints)"]
     return """
       <section>
       <h2>All students</h2>
+      \(grades.total.shares.map { "<p>Weights: \(PageText.markup($0))</p>" } ?? "")
       \(GradingPage.table(header, rows, numbers: Set(3..<(4 + grades.weeks.count))))
       </section>
       """

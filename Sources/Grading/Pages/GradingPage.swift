@@ -13,12 +13,18 @@ enum GradingPage {
       ])
   }
 
-  /// - Parameter numbers: The columns that hold numbers, from 0.
-  static func table(_ header: [String], _ rows: [[String]], numbers: Set<Int>) -> String {
+  /// An id, set apart from the text around it.
+  static func code(_ id: String) -> String { "<code>\(PageText.markup(id))</code>" }
+
+  /// - Parameters:
+  ///   - numbers: The columns that hold numbers, from 0.
+  ///   - ids: The columns that hold ids.
+  static func table(_ header: [String], _ rows: [[String]], numbers: Set<Int>, ids: Set<Int> = []) -> String {
     func row(_ cells: [String], _ tag: String) -> String {
       "<tr>"
         + cells.enumerated().map { index, cell in
-          "<\(tag)\(numbers.contains(index) ? " class=\"number\"" : "")>\(PageText.markup(cell))</\(tag)>"
+          let text = tag == "td" && ids.contains(index) ? code(cell) : PageText.markup(cell)
+          return "<\(tag)\(numbers.contains(index) ? " class=\"number\"" : "")>\(text)</\(tag)>"
         }.joined() + "</tr>"
     }
     return """

@@ -1,5 +1,6 @@
 import Records
 import Reports
+import Runner
 
 extension StudentFeedback {
   /// The page as HTML, in one file that needs nothing else.
@@ -16,7 +17,7 @@ extension StudentFeedback {
       let rows = grade.parts.map { part in
         [
           Decimals.text(hundredths: part.hundredths),
-          part.maxHundredths.map { Decimals.text(hundredths: $0) } ?? "", part.words,
+          part.maxHundredths.map { Decimals.text(hundredths: $0) } ?? "", Self.label(of: part),
         ]
       }
       body.append(
@@ -27,13 +28,13 @@ extension StudentFeedback {
       body.append(
         "<section><ul>\(grade.notes.map { "<li>· \(PageText.markup($0))</li>" }.joined())</ul></section>")
     }
-    for stage in grade.result?.stages ?? [] {
+    for stage in grade.stages {
       guard let scenarios = scenarios[stage.id], !scenarios.isEmpty else { continue }
       body.append(
         """
-        <section><h2>\(PageText.markup("\(stage.id) \(stage.title.localized)"))</h2>
+        <section><h2>\(PageText.markup(Self.heading(of: stage)))</h2>
         <ul>
-        \(scenarios.map(Self.item).joined(separator: "\n"))
+        \(Self.items(scenarios).joined(separator: "\n"))
         </ul></section>
         """)
     }
@@ -41,13 +42,24 @@ extension StudentFeedback {
       title: "\(week.week) \(week.title.localized): \(summary.localized)", setting: setting, body: body)
   }
 
+  /// A line per scenario, and one for all that are not implemented.
+  private static func items(_ scenarios: [Scenario]) -> [String] {
+    let items = scenarios.filter { !$0.isNotImplemented }.map(item)
+    let missing = scenarios.filter(\.isNotImplemented)
+    guard !missing.isEmpty else { return items }
+    let ids = missing.map { GradingPage.code($0.id) }.joined(separator: " ")
+    return items + [
+      "<li><span class=\"failed\">✘ \(Outcome.notImplemented.words.localized)</span> \(missing.score) \(ids)</li>"
+    ]
+  }
+
   private static func item(_ scenario: Scenario) -> String {
     let mark =
       scenario.isPassed
       ? "<span class=\"passed\">✔ passed</span>" : "<span class=\"failed\">✘ not passed</span>"
     let words = scenario.words.map { "<span class=\"why\">\(PageText.markup($0))</span>" } ?? ""
-    return "<li>\(mark) \(scenario.points)/\(scenario.maxPoints) "
-      + "\(PageText.markup("\(scenario.id) \(scenario.title.localized)"))\(words)\(scenario.run.map(markup) ?? "")</li>"
+    return "<li>\(mark) \([scenario].score) \(GradingPage.code(scenario.id)) "
+      + "\(PageText.markup(scenario.title.localized))\(words)\(scenario.run.map(markup) ?? "")</li>"
   }
 
   private static func markup(_ run: FailingRun) -> String {

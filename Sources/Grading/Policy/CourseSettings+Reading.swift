@@ -5,13 +5,15 @@ extension CourseSettings {
   package enum Key: String, CaseIterable {
     case course, time_zone, free_days, weeks
     case title, due, grace, percent_a_day, hard_stop, counts, bonus, seeds, feedback, pictures, teams
+    case weight, stages, points, required
 
-    static let ofWeekAlone: [Key] = [.title, .due]
+    static let ofWeekAlone: [Key] = [.title, .due, .weight, .stages]
+    static let ofStage: [Key] = [.points, .due, .required]
     static let ofWeek: [Key] =
       ofWeekAlone + [
         .grace, .percent_a_day, .hard_stop, .counts, .bonus, .seeds, .feedback, .pictures, .teams,
       ]
-    static let ofCourse = allCases.filter { !ofWeekAlone.contains($0) }
+    static let ofCourse = allCases.filter { !(ofWeekAlone + ofStage).contains($0) }
   }
 
   /// Reads settings.
@@ -20,9 +22,10 @@ extension CourseSettings {
   ///   - text: YAML, as `example` shows it.
   ///   - file: What the file is called in errors.
   ///   - weeks: The weeks that there are.
+  ///   - stages: The ids of their stages, by week.
   ///
   /// Throws `SettingsError` for anything that means nothing: a key, a value, a week.
-  public init(_ text: String, file: String, weeks: [String]) throws(SettingsError) {
+  public init(_ text: String, file: String, weeks: [String], stages: [String: [String]] = [:]) throws(SettingsError) {
     self.init()
     let reader = SettingsReader(file: file, source: text)
     let entries = try reader.entries(of: reader.document(text), among: Key.ofCourse)
@@ -47,15 +50,39 @@ extension CourseSettings {
       for entry in try reader.entries(of: node, line: line, among: Key.ofWeek) {
         try reader.read(entry, into: &own, timeZone: timeZone)
         if entry.key == .title { warnings += reader.commentWarning(entry) }
+        if entry.key == .stages { own.stages = try reader.stages(entry, among: stages[week] ?? [], timeZone: timeZone) }
+        if let weight = own.weight, entry.key == .weight, weight.hundredths > 0,
+          self.weeks.values.contains(where: { $0.weight?.isPercentage == !weight.isPercentage && $0.weight?.hundredths != 0 })
+        {
+          throw reader.error(entry.line, "write all weights as percentages, or none of them")
+        }
       }
       self.weeks[week] = own
     }
     if !entries.contains(where: { $0.key == .time_zone }),
-      self.weeks.values.contains(where: { $0.due != nil })
+      self.weeks.values.contains(where: { $0.due != nil || $0.hasStageDueDates })
     {
       warnings.append(
         "\(file) has due dates but no time zone, so UTC is assumed. Add a line such as: time_zone: Asia/Seoul"
       )
     }
   }
+
+  /// Reads the settings for a course's weeks, and warns about weights that may not be what their author meant.
+  public init(_ text: String, file: String, course: [CourseWeek]) throws(SettingsError) {
+    try self.init(
+      text, file: file, weeks: course.map(\.week),
+      stages: Dictionary(uniqueKeysWithValues: course.map { ($0.week, $0.stages.map(\.id)) }))
+    let weeks = graded(course)
+    guard weeks.contains(where: { rules(of: $0.week).weight != nil }) else { return }
+    guard let shares = CourseTotal(weeks, settings: self).shares else {
+      throw SettingsError(file: file, line: nil, words: "at least one week with required points needs a weight above 0")
+    }
+    if weeks.contains(where: { rules(of: $0.week).weight == nil }) {
+      warnings.append("\(file) has no weight for some weeks. The shares of the total are: \(shares)")
+    }
+  }
+
+  /// The weeks of a course as these settings shape them.
+  public func graded(_ course: [CourseWeek]) -> [CourseWeek] { course.map { $0.following(self) } }
 }

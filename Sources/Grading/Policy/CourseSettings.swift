@@ -41,6 +41,10 @@ public struct WeekRules: Sendable, Equatable {
   public var showsPictures = true
   /// Whether one submission may count for several students.
   public var allowsTeams = false
+  /// The week's share of the total, relative to the other weeks.
+  public var weight: Weight?
+  /// What differs from the suite, by stage id.
+  public var stages: [String: StageRules] = [:]
 
   public init() {}
 }

@@ -1,3 +1,4 @@
+import Records
 import Runner
 
 /// A week of the course as grades see it.
@@ -8,6 +9,8 @@ public struct CourseWeek: Sendable, Equatable {
   public var maxPoints: Int
   /// The properties that scenarios check, each as a rule in a sentence, by their names.
   public var rules: [String: String]
+  /// The stages as the suite has them.
+  public var stages: [StageOutline] = []
 
   public init(week: String, title: String, maxPoints: Int, rules: [String: String] = [:]) {
     self.week = week
@@ -18,5 +21,23 @@ public struct CourseWeek: Sendable, Equatable {
 
   public init(_ suite: Suite) {
     self.init(week: suite.week, title: suite.title, maxPoints: suite.maxPoints, rules: suite.rules)
+    stages = suite.stages.map(StageOutline.init)
+  }
+
+  /// This week with the maximum that the settings give it.
+  public func following(_ settings: CourseSettings) -> CourseWeek {
+    guard !stages.isEmpty else { return self }
+    var week = self
+    week.maxPoints = stages.map(settings.rules(of: self.week).worth).filter { !$0.isBonus }.reduce(0) { $0 + $1.points }
+    return week
+  }
+}
+
+extension StageOutline {
+  init(_ stage: Stage) {
+    self.init(id: stage.id, title: stage.title, maxPoints: stage.maxPoints, isBonus: stage.isBonus)
+    if stage.scenarios.contains(where: \.isPrivate) {
+      publicPoints = stage.scenarios.filter { !$0.isPrivate }.reduce(0) { $0 + $1.points }
+    }
   }
 }

@@ -6,6 +6,8 @@ public struct ScenarioStatistics: Sendable {
     public var stage: String
     public var scenario: String
     public var title: String
+    /// Whether its stage is a bonus.
+    public var isBonus = false
     public var passed = 0
     /// Students by how the scenario ended for them, for all ends but passed.
     public var others: [String: [String]] = [:]
@@ -23,15 +25,14 @@ public struct ScenarioStatistics: Sendable {
     var places: [String: Int] = [:]
     var unjudged: [String] = []
     for row in grades.rows {
-      guard let grade = row.weeks.first(where: { $0.week == week }), grade.state == .graded,
-        let digest = grade.submission?.digest
-      else { continue }
-      let results = scores[digest] ?? []
+      guard let grade = row.weeks.first(where: { $0.week == week }), grade.state == .graded else { continue }
+      let results = grade.scores(among: scores)
       if results.isEmpty { unjudged.append(row.student.id) }
       for result in results {
         let place = places[result.scenario] ?? lines.count
         if place == lines.count {
-          lines.append(Line(stage: result.stage, scenario: result.scenario, title: result.title))
+          let isBonus = grade.stages.contains { $0.id == result.stage && $0.worth.isBonus }
+          lines.append(Line(stage: result.stage, scenario: result.scenario, title: result.title, isBonus: isBonus))
           places[result.scenario] = place
         }
         if result.outcome == "passed" {

@@ -93,6 +93,9 @@ struct SettingsReader {
     var entries: [Entry] = []
     for (name, line, value) in try pairs(of: node, line: line) {
       guard let key = known.first(where: { $0.rawValue == name }) else {
+        if ["points", "required"].contains(name) {
+          throw error(line, "\"\(name)\" belongs in a stage, under a week's \"stages:\"")
+        }
         if let key = CourseSettings.Key(rawValue: name), CourseSettings.Key.ofWeekAlone.contains(key) {
           throw error(line, "\"\(name)\" belongs in a week, under \"weeks:\"")
         }
@@ -121,7 +124,8 @@ struct SettingsReader {
     case .seeds: rules.seedsPerScenario = try number(entry, in: 1...1_000_000)
     case .feedback: rules.feedback = try choice(entry)
     case .pictures: rules.showsPictures = try yesOrNo(entry)
-    case .course, .time_zone, .free_days, .weeks: break
+    case .weight: rules.weight = try weight(entry)
+    case .course, .time_zone, .free_days, .weeks, .stages, .points, .required: break
     }
   }
 
@@ -181,7 +185,7 @@ struct SettingsReader {
     return choice
   }
 
-  private func yesOrNo(_ entry: Entry) throws(SettingsError) -> Bool {
+  func yesOrNo(_ entry: Entry) throws(SettingsError) -> Bool {
     switch try text(entry).lowercased() {
     case "true", "yes", "on", "y", "예": true
     case "false", "no", "off", "n", "아니요", "아니오": false
@@ -198,7 +202,7 @@ struct SettingsReader {
     return seconds
   }
 
-  private func date(_ entry: Entry, timeZone: TimeZone) throws(SettingsError) -> Date {
+  func date(_ entry: Entry, timeZone: TimeZone) throws(SettingsError) -> Date {
     let text = try text(entry)
     do { return try TypedDate.parse(text, in: timeZone) } catch {
       throw self.error(entry.line, "\(entry.key): \"\(text)\" \(error)")

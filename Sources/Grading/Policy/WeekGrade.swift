@@ -40,6 +40,8 @@ public struct WeekGrade: Sendable, Equatable {
   /// The submission that counts.
   public var submission: Submission?
   public var result: ClassRecords.Result?
+  /// The stages that are graded in this course.
+  public var stages: [StageGrade] = []
   public var parts: [Part] = []
   /// What else there is to say, and costs nothing: submissions that came too late, an extension.
   public var notes: [String] = []

@@ -22,6 +22,8 @@ public struct ClassGrader {
   public let arguments: (_ name: String) -> [String]
   /// What works on a submission: this program.
   package var program = CurrentProcess.executable
+  /// The processor of the first worker, where other graders share the machine.
+  package var firstProcessor = 0
   public init(jobs: Int, patience: Duration, arguments: @escaping (_ name: String) -> [String]) {
     self.jobs = jobs
     self.patience = patience
@@ -39,7 +41,7 @@ public struct ClassGrader {
       while workers.count < jobs, let name = waiting.popFirst() {
         let number = (0...).first { number in !workers.contains { $0.number == number } } ?? 0
         let process = try Subprocess(
-          [program.path] + arguments(name), adding: [OneProcessor.numberVariable: "\(number)"])
+          [program.path] + arguments(name), adding: [OneProcessor.numberVariable: "\(firstProcessor + number)"])
         let end = SuspendingClock.now + patience
         workers.append(Worker(name: name, number: number, process: process, end: end))
       }

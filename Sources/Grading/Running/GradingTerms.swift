@@ -38,15 +38,13 @@ public struct GradingTerms: Sendable {
       week: suite.week, digest: digest,
       conditions: GradingConditions(
         seedKey: key.id, seedsPerScenario: seeds,
-        suiteVersion: try Self.suiteVersion.get() + (searchesAllSeeds ? Self.searchMark : ""),
+        suiteVersion: try Self.suiteVersion.get() + privateMark + (searchesAllSeeds ? Self.searchMark : ""),
         isSandboxed: isSandboxed),
       sandbox: isSandboxed
         ? "bubblewrap, with a system call filter"
         : (try? StudentUser.current()).map { "none, as user \($0.name)" } ?? "none",
       labVersion: CourseVersion.lab, labKitVersion: "\(CourseVersion.labKit)",
-      stages: suite.stages.map {
-        StageOutline(id: $0.id, title: $0.title, maxPoints: $0.maxPoints, isBonus: $0.isBonus)
-      },
+      stages: suite.stages.map(StageOutline.init),
       settings: settings, reason: reason, rejudging: rejudging)
   }
 
@@ -62,11 +60,19 @@ public struct GradingTerms: Sendable {
     conditions.suiteVersion.hasSuffix(searchMark)
   }
 
+  /// Changes whenever a private scenario does.
+  private var privateMark: String {
+    let scenarios = suite.stages.flatMap(\.scenarios).compactMap { scenario in
+      scenario.variation.map { "\(scenario.id) \(scenario.points) \($0.fingerprint)" }
+    }
+    return scenarios.isEmpty ? "" : "+private-" + String(stableHash(scenarios.joined(separator: "\n")), radix: 16)
+  }
+
   /// The search is part of the suite's version, so that shard results keep their format.
   private static let searchMark = "+search"
 
   /// Two programs that are the same judge in the same way.
-  private static let suiteVersion = Result { () throws -> String in
+  static let suiteVersion = Result { () throws -> String in
     let program = try Data(
       contentsOf: URL(fileURLWithPath: CurrentProcess.programPath), options: .alwaysMapped)
     return "\(CourseVersion.lab)-\(String(stableHash(program), radix: 16))"

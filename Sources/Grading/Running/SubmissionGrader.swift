@@ -30,15 +30,13 @@ public struct SubmissionGrader {
   }
 
   public let bench: GradingBench
-  public let gradebook: Gradebook
   public let terms: GradingTerms
   public let limits: Limits
 
   private var suite: Suite { bench.suite }
 
-  public init(bench: GradingBench, gradebook: Gradebook, terms: GradingTerms) {
+  public init(bench: GradingBench, terms: GradingTerms) {
     self.bench = bench
-    self.gradebook = gradebook
     self.terms = terms
     limits = Limits(seeds: terms.seeds)
   }
@@ -47,29 +45,37 @@ public struct SubmissionGrader {
   ///
   /// - Throws: `LabError` where scenarios ended in an error in lab. What came of the others is written down all
   ///   the same.
-  public func grade(_ attempt: OpenAttempt, at digest: String) throws {
-    let started = SuspendingClock.now
-    func end(_ outcome: Outcome, _ message: String?, _ remarks: [String] = [], built: Duration) throws {
-      try gradebook.finish(
-        attempt,
-        AttemptEnd(
-          outcome: outcome.rawValue, message: message, remarks: remarks,
-          buildMilliseconds: Int(built / .milliseconds(1)),
-          wallMilliseconds: Int((SuspendingClock.now - started) / .milliseconds(1))))
+  public func grade(_ attempt: OpenAttempt, at digest: String, in gradebook: Gradebook) throws {
+    let (end, errors) = try grade(gradebook.files(of: digest), after: attempt.takenOver) {
+      try gradebook.record($0, attempt: attempt)
     }
-    let sources = try gradebook.files(of: digest)
+    try gradebook.finish(attempt, end)
+    if !errors.isEmpty { throw LabError(errors.joined(separator: "\n")) }
+  }
+
+  /// Builds and runs some files, and passes on each scenario's score as soon as it is known.
+  ///
+  /// - Parameter earlier: The scores of an interrupted attempt. These scenarios do not run again.
+  /// - Returns: How the attempt ended, and the errors in lab.
+  func grade(
+    _ sources: [String: Data], after earlier: [ScenarioRecord] = [], record: (ScenarioRecord) throws -> Void
+  ) throws -> (end: AttemptEnd, errors: [String]) {
+    let started = SuspendingClock.now
+    func end(_ outcome: Outcome, _ message: String?, _ remarks: [String] = [], built: Duration) -> AttemptEnd {
+      AttemptEnd(
+        outcome: outcome.rawValue, message: message, remarks: remarks,
+        buildMilliseconds: Int(built / .milliseconds(1)),
+        wallMilliseconds: Int((SuspendingClock.now - started) / .milliseconds(1)))
+    }
     do {
-      try bench.withProgram(of: sources) { program in
+      return try bench.withProgram(of: sources) { program in
         let built = SuspendingClock.now - started
-        let (outcomes, remarks, errors) = try run(program.path, attempt)
-        try end(
-          Outcome.combined(outcomes), nil, program.forbiddenUses.map(\.description) + remarks, built: built)
-        if !errors.isEmpty { throw LabError(errors.joined(separator: "\n")) }
+        let (outcomes, remarks, errors) = try run(program.path, after: earlier, record: record)
+        return (end(Outcome.combined(outcomes), nil, program.forbiddenUses.map(\.description) + remarks, built: built), errors)
       }
     } catch let failure as BuildFailure {
       let errors = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
-      try end(
-        .didNotBuild, errors.prefix(20).joined(separator: "\n"), built: SuspendingClock.now - started)
+      return (end(.didNotBuild, errors.prefix(20).joined(separator: "\n"), built: SuspendingClock.now - started), [])
     }
   }
 
@@ -77,14 +83,14 @@ public struct SubmissionGrader {
   ///
   /// - Returns: The outcomes of all scenarios that count, what the instructor should see, and the errors in lab.
   private func run(
-    _ program: String, _ attempt: OpenAttempt
+    _ program: String, after earlier: [ScenarioRecord], record: (ScenarioRecord) throws -> Void
   ) throws -> (outcomes: [Outcome], remarks: [String], errors: [String]) {
     let secret = try SecretKey(terms.key)
     var runner = Self.runner(for: program, in: suite, secret, isSandboxed: bench.isSandboxed)
     let search = SeedSearch(program: program, suite: suite, secret: secret, isSandboxed: bench.isSandboxed)
     var searchTime = Duration.seconds(limits.searchSeconds)
     var deadline = SuspendingClock.now + .seconds(limits.runningSeconds)
-    let done = Dictionary(attempt.takenOver.map { ($0.scenario, $0) }) { $1 }
+    let done = Dictionary(earlier.map { ($0.scenario, $0) }) { $1 }
     var outcomes: [Outcome] = []
     var remarks: [String] = []
     var errors: [String] = []
@@ -128,7 +134,7 @@ public struct SubmissionGrader {
         }
         count(result.outcome)
         if result.outcome == .labError { errors.append("\(scenario.id): \(result.message ?? "no message")") }
-        try gradebook.record(ScenarioRecord(result, in: stage), attempt: attempt)
+        try record(ScenarioRecord(result, in: stage))
       }
       guard outcomes[before...].contains(.passed) else { continue }
       if let remark = comparison(in: stage, runner) { remarks.append(remark) }

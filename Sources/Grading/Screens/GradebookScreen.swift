@@ -37,7 +37,11 @@ package struct GradebookScreen {
     }
     Screen.say(
       Screen.paint(line(grades.settings.course, grades.weeks.map(\.week) + ["total"]), .bold))
-    Screen.say(Screen.paint(line("of", grades.weeks.map { "\($0.maxPoints)" } + [""]), .grey))
+    Screen.say(Screen.paint(line("of", grades.weeks.map { "\($0.maxPoints)" } + ["\(grades.total.maxPoints)"]), .grey))
+    let shares = grades.weeks.compactMap { grades.total.percentageHundredths(of: $0.week) }
+    if !shares.isEmpty {
+      Screen.say(Screen.paint(line("weight", shares.map { Decimals.text(hundredths: $0) + "%" }), .grey))
+    }
     for row in grades.rows {
       let name = row.student.name.isEmpty ? row.student.id : "\(row.student.id) \(row.student.name)"
       Screen.say(line(name, row.weeks.map(\.shortWords) + [row.total.map(Decimals.text(hundredths:)) ?? "–"]))
@@ -138,8 +142,8 @@ package struct GradebookScreen {
     var passed = 0
     var lines: [String] = []
     for row in grades.rows {
-      guard let digest = row.weeks.first(where: { $0.week == week.week })?.submission?.digest,
-        let score = scores[digest]?.first(where: { $0.scenario == scenario })
+      guard let grade = row.weeks.first(where: { $0.week == week.week }),
+        let score = grade.scores(among: scores).first(where: { $0.scenario == scenario })
       else { continue }
       if score.outcome == "passed" {
         passed += 1
@@ -180,7 +184,7 @@ package struct GradebookScreen {
     for part in grade.parts {
       let most = part.maxHundredths.map { " of \(Decimals.text(hundredths: $0))" } ?? ""
       let points = Screen.pad(Self.right(Decimals.text(hundredths: part.hundredths), 8) + most, 16)
-      Screen.say("\(points) \(Screen.harmlessLine(part.words, columns: columns - 17))")
+      Screen.say("\(points) \(Screen.harmlessLine(StudentFeedback.label(of: part), columns: columns - 17))")
     }
     for note in grade.notes { Screen.say("         · \(Screen.harmlessLine(note, columns: columns - 11))") }
     if grade.state == .held {
@@ -188,7 +192,9 @@ package struct GradebookScreen {
     }
     var told: Set<String> = []
     for submission in submissions.reversed() {
-      let mark = submission.id == grade.submission?.id ? ", counts" : ""
+      let stages = grade.stages.filter { $0.digest == submission.digest }.map(\.id)
+      let isShared = !stages.isEmpty && stages.count < grade.stages.count
+      let mark = isShared ? ", counts for \(stages.joined(separator: ", "))" : submission.id == grade.submission?.id ? ", counts" : ""
       let words =
         "submitted \(ReceivedTime(of: submission).description(in: timeZone))\(mark)"
       Screen.say("  " + words)

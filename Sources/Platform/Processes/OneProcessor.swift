@@ -12,6 +12,20 @@ public enum OneProcessor {
     ProcessInfo.processInfo.environment[numberVariable].flatMap { Int($0) }
     ?? Int(ProcessInfo.processInfo.processIdentifier)
 
+  /// The lowest number that none of this user's other processes has claimed on this machine. It is held until this one ends.
+  package static func claimNumber() -> Int {
+    let folder = "/var/tmp/lab-processors-\(geteuid())"
+    FileSystem.makePrivateFolder(folder)
+    guard (try? FileStatus(atPath: folder))?.isOwnFolder == true else { return first }
+    for number in 0..<1_024 {
+      let lock = open("\(folder)/\(number)", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+      guard lock >= 0 else { break }
+      if flock(lock, LOCK_EX | LOCK_NB) == 0 { return number }
+      close(lock)
+    }
+    return first
+  }
+
   /// Runs `body` on a thread that stays where it is, with whatever it starts. `number` tells one worker from another.
   /// Where the system does not allow that, it runs all the same.
   package static func keep<Result>(number: Int, _ body: () throws -> Result) rethrows -> Result {

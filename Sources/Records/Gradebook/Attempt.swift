@@ -21,6 +21,8 @@ public struct StageOutline: Sendable, Hashable, Codable {
   public var title: String
   public var maxPoints: Int
   public var isBonus: Bool
+  /// The points without the private scenarios, which `maxPoints` includes; nil if there are none.
+  public var publicPoints: Int?
 
   public init(id: String, title: String, maxPoints: Int, isBonus: Bool) {
     self.id = id
@@ -120,6 +122,20 @@ public struct FinishedAttempt: Sendable, Equatable, Codable {
   public var finishedMilliseconds: Int
   public var end: AttemptEnd
   public var scores: [ScenarioRecord]
+
+  /// Creates the record of an attempt that was made outside a gradebook.
+  public init(
+    identity: String, attempt: NewAttempt, who: String, startedMilliseconds: Int, finishedMilliseconds: Int,
+    end: AttemptEnd, scores: [ScenarioRecord]
+  ) {
+    self.identity = identity
+    self.attempt = attempt
+    self.who = who
+    self.startedMilliseconds = startedMilliseconds
+    self.finishedMilliseconds = finishedMilliseconds
+    self.end = end
+    self.scores = scores
+  }
 
   /// The points of the stages that are no bonus, and of those that are.
   public var points: Int { sum(isBonus: false) }

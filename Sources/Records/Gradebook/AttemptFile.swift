@@ -10,6 +10,8 @@ public struct AttemptFile: Sendable, Equatable, Codable {
   public var attempt: FinishedAttempt
   /// Who handed in these files, and the files.
   public var submissions: [NewSubmission]
+  /// The digest of the input that a compute node graded; nil in other results.
+  public var input: String?
 
   public init(attempt: FinishedAttempt, submissions: [NewSubmission]) {
     self.attempt = attempt
@@ -17,7 +19,7 @@ public struct AttemptFile: Sendable, Equatable, Codable {
   }
 
   /// Its name in the folder of results: the same attempt always has the same.
-  public var name: String { "\(attempt.attempt.week)-\(attempt.identity).attempt.json" }
+  public var name: String { "\(attempt.attempt.week)-\(input ?? attempt.identity).attempt.json" }
 
   /// Writes the file into a folder, which is made if there is none.
   ///
@@ -25,7 +27,7 @@ public struct AttemptFile: Sendable, Equatable, Codable {
   @discardableResult
   public func write(into folder: URL) throws -> URL {
     let target = folder.appendingPathComponent(name)
-    let draft = folder.appendingPathComponent(".\(name).\(CurrentProcess.id)")
+    let draft = folder.appendingPathComponent(".\(name).\(UUID())")
     do {
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
       defer { try? FileManager.default.removeItem(at: draft) }

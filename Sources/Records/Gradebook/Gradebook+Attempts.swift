@@ -16,11 +16,7 @@ extension Gradebook {
 
   package func begin(_ new: NewAttempt, isRegrade: Bool, by process: ProcessIdentity) throws -> AttemptStart {
     try write(isDurable: false) { database in
-      if !isRegrade, let before = try finished(like: new, in: database),
-        try new.rejudging == nil ? givesPoints(before, in: database) : before.end.outcome != "labError"
-      {
-        return .finishedBefore(before)
-      }
+      if !isRegrade, let before = try standing(like: new, in: database) { return .finishedBefore(before) }
       let open = try Self.open(like: new, in: database)
       if let running = open.first(where: { $0.process.isAlive }) {
         return .running(processID: running.process.number)
@@ -66,6 +62,9 @@ extension Gradebook {
     try read { database in try finished(like: new, in: database) }
   }
 
+  /// Whether `begin` would find nothing left to do.
+  public func isGraded(like new: NewAttempt) throws -> Bool { try read { try standing(like: new, in: $0) != nil } }
+
   /// Every finished attempt at some files, the oldest first.
   public func attempts(at digest: String, week: String) throws -> [FinishedAttempt] {
     try read { database in
@@ -99,6 +98,12 @@ extension Gradebook {
         conditions.isSandboxed, new.rejudging, new.rejudging,
       ])
     return try id.map { try attempt($0, in: database) }
+  }
+
+  /// The finished attempt that makes a new one unnecessary.
+  private func standing(like new: NewAttempt, in database: Database) throws -> FinishedAttempt? {
+    guard let before = try finished(like: new, in: database) else { return nil }
+    return try (new.rejudging == nil ? givesPoints(before, in: database) : before.end.outcome != "labError") ? before : nil
   }
 
   /// Whether an attempt gives its files their points. It does not if they were graded under other conditions since.

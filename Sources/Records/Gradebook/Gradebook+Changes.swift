@@ -53,24 +53,40 @@ extension Gradebook {
     _ student: String, week: String, dueMilliseconds: Int?, seconds: Int? = nil, words: String,
     reason: String
   ) throws {
+    try extend([student], week: week, dueMilliseconds: dueMilliseconds, seconds: seconds, words: words, reason: reason)
+  }
+
+  /// Gives several students the same extension, all or none.
+  public func extend(
+    _ students: [String], week: String, dueMilliseconds: Int?, seconds: Int?, words: String, reason: String
+  ) throws {
     try write { database in
-      try demand(student, in: database)
-      let change = try log(.extended, student: student, week: week, words, reason: reason, in: database)
-      try database.execute(
-        sql: "INSERT INTO extension (change, student, week, dueMilliseconds, seconds) VALUES (?, ?, ?, ?, ?)",
-        arguments: [change, student, week, dueMilliseconds, seconds])
+      for student in students {
+        try demand(student, in: database)
+        let change = try log(.extended, student: student, week: week, words, reason: reason, in: database)
+        try database.execute(
+          sql: "INSERT INTO extension (change, student, week, dueMilliseconds, seconds) VALUES (?, ?, ?, ?, ?)",
+          arguments: [change, student, week, dueMilliseconds, seconds])
+      }
     }
   }
 
   /// Gives or takes points by hand. Adjustments add up; one is taken back by its opposite.
   public func adjust(_ student: String, week: String, hundredths: Int, reason: String) throws {
+    try adjust([student], week: week, hundredths: hundredths, reason: reason)
+  }
+
+  /// Gives several students the same adjustment, all or none.
+  public func adjust(_ students: [String], week: String, hundredths: Int, reason: String) throws {
+    let points = "\(hundredths < 0 ? "−" : "+")\(Decimals.text(hundredths: abs(hundredths))) points"
     try write { database in
-      try demand(student, in: database)
-      let points = "\(hundredths < 0 ? "−" : "+")\(Decimals.text(hundredths: abs(hundredths))) points"
-      let change = try log(.adjusted, student: student, week: week, points, reason: reason, in: database)
-      try database.execute(
-        sql: "INSERT INTO adjustment (change, student, week, hundredths) VALUES (?, ?, ?, ?)",
-        arguments: [change, student, week, hundredths])
+      for student in students {
+        try demand(student, in: database)
+        let change = try log(.adjusted, student: student, week: week, points, reason: reason, in: database)
+        try database.execute(
+          sql: "INSERT INTO adjustment (change, student, week, hundredths) VALUES (?, ?, ?, ?)",
+          arguments: [change, student, week, hundredths])
+      }
     }
   }
 
@@ -130,11 +146,15 @@ extension Gradebook {
         sql: """
           SELECT * FROM change WHERE (? IS NULL OR student = ?) AND (? IS NULL OR week = ?) ORDER BY id DESC LIMIT ?
           """, arguments: [student, student, week, week, limit]
-      ).map {
-        Change(
-          id: $0["id"], milliseconds: $0["milliseconds"], who: $0["who"], action: $0["action"],
-          student: $0["student"], week: $0["week"], words: $0["words"], reason: $0["reason"])
-      }
+      ).map(Change.init)
     }
+  }
+}
+
+extension Change {
+  init(_ row: Row) {
+    self.init(
+      id: row["id"], milliseconds: row["milliseconds"], who: row["who"], action: row["action"],
+      student: row["student"], week: row["week"], words: row["words"], reason: row["reason"])
   }
 }

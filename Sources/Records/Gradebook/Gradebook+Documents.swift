@@ -17,14 +17,29 @@ extension Gradebook {
     return database.lastInsertedRowID
   }
 
-  /// The settings file as it was when something was last graded; nil if nothing was.
-  public func latestSettings() throws -> String? {
-    try read { database in
-      try String.fetchOne(
-        database,
-        sql: """
-          SELECT text FROM document WHERE id = (SELECT settings FROM attempt ORDER BY id DESC LIMIT 1)
-          """)
+  /// The settings file as it was last used; nil if none was.
+  public func latestSettings() throws -> String? { try read(Self.latestSettings) }
+
+  private static func latestSettings(in database: Database) throws -> String? {
+    try String.fetchOne(
+      database,
+      sql: """
+        SELECT text FROM document WHERE id = COALESCE(
+          (SELECT document FROM settingsUse ORDER BY change DESC LIMIT 1),
+          (SELECT settings FROM attempt ORDER BY id DESC LIMIT 1))
+        """)
+  }
+
+  /// Records that other settings are in use, and logs what that did to each grade.
+  public func useSettings(_ text: String, changing grades: [(student: String, week: String?, words: String)]) throws {
+    try write { database in
+      guard try Self.latestSettings(in: database) != text else { return }
+      let document = try document(text, kind: .settings, in: database)
+      let change = try log(.settings, "the settings changed, and with them \(grades.count) grades", in: database)
+      try database.execute(sql: "INSERT INTO settingsUse (change, document) VALUES (?, ?)", arguments: [change, document])
+      for grade in grades {
+        try log(.settings, student: grade.student, week: grade.week, grade.words, reason: "the settings changed", in: database)
+      }
     }
   }
 }

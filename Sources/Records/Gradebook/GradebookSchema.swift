@@ -22,6 +22,17 @@ enum GradebookSchema {
         try protect(table, in: database)
       }
     }
+    migrator.registerMigration("gradebook 4") { database in
+      try database.execute(
+        sql: """
+          -- The settings that grades were last shown with. The newest row applies.
+          CREATE TABLE settingsUse (
+            change INTEGER PRIMARY KEY REFERENCES change,
+            document INTEGER NOT NULL REFERENCES document
+          );
+          """)
+      try protect("settingsUse", in: database)
+    }
     return migrator
   }
 

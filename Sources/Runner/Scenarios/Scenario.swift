@@ -25,6 +25,8 @@ public struct Scenario: Sendable {
   public let run: @Sendable (Trial) throws -> Void
   /// How its traces are shown: as its suite says, once it is part of one.
   public fileprivate(set) var descriptions: any TraceDescriptions = PlainDescriptions()
+  /// What an instructor changed; nil in the course's own scenarios.
+  public internal(set) var variation: ScenarioVariation?
 
   public init(
     _ id: String, _ title: String, points: Int, bound: String? = nil, seeds: Int = 100, program: String,

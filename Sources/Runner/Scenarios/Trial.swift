@@ -71,6 +71,10 @@ public final class Trial {
   public var clientOperations: [Operation<KeyValueInput, KeyValueOutput>] = []
   /// Called for each operation that a client notes.
   public var operationNoted: ((String) -> Void)?
+  /// The faults to inject instead of random ones; empty in the course's own scenarios.
+  public internal(set) var faultScript: [ScenarioVariation.Step] = []
+  /// Whether a nemesis has taken a step of that script.
+  public var hasFollowedFaultScript = false
   /// Nil unless the run's coverage is wanted.
   var coverageRecorder: CoverageRecorder?
   /// Whether the program trapped in a feature that it need not have.

@@ -23,14 +23,39 @@ extension RaftCluster {
     }
   }
 
-  func administer(_ request: AdminRequest, at node: Int) {
+  /// Returns the number under which the reply appears.
+  @discardableResult
+  func administer(_ request: AdminRequest, at node: Int, isStep: Bool = true) -> Int {
     isAdministered = true
     switch request {
     case .add: trial.note(operation: "add-member")
     case .remove: trial.note(operation: "remove-member")
     case .transfer: trial.note(operation: "transfer-leadership")
     }
-    _ = trial.request(RaftRequest.administer(request), to: node)
+    return trial.request(RaftRequest.administer(request), to: node, isStep: isStep)
+  }
+
+  /// Starts a leadership transfer, then sends requests that the leader and a follower must turn down.
+  func interruptTransfer(from leader: Int, to target: Int, follower: Int) throws -> [(node: Int, request: Int)] {
+    let transfer = AdminRequest.transfer(to: NodeID(target))
+    let first = administer(transfer, at: leader, isStep: false)
+    try trial.pass(milliseconds: 1)
+    return [
+      (leader, first), (leader, administer(transfer, at: leader, isStep: false)),
+      (follower, administer(transfer, at: follower, isStep: false)), (leader, proposeForReply(to: leader)),
+    ]
+  }
+
+  /// Requires a reply to each request. Their nodes have stayed up.
+  func requireReplies(to requests: [(node: Int, request: Int)]) throws {
+    func silent() -> Int? { requests.first { trial.replies[$0.request] == nil }?.node }
+    _ = try trial.advance(until: { silent() == nil }, withinMilliseconds: RaftBounds.abandonMilliseconds)
+    guard let node = silent() else { return }
+    throw Violation(
+      property: "Every client gets a reply", section: "contract",
+      evidence: "Each request needs a reply: `.accepted`, `.refused` or `.notLeader`. n\(node) did not reply to a "
+        + "transfer request, or to a proposal during the transfer.",
+      nodes: [node - 1], kind: .progress)
   }
 
   /// Has the leader add a node, and returns the members with it. `reachable` are those of them that nothing keeps away.

@@ -226,14 +226,18 @@ final class RaftCluster {
     return nextCommand
   }
 
+  /// Proposes a command that shrinking keeps, and returns the number under which the reply appears.
+  func proposeForReply(to node: Int) -> Int {
+    defer { nextCommand += 1 }
+    proposed.insert(nextCommand)
+    return trial.request(RaftRequest.propose(Command(id: nextCommand, payload: [])), to: node, isStep: false)
+  }
+
   /// Whoever is asked to take a command in answers, if only that it does not lead.
   func requireAnswers() throws {
     try trial.always {
       for node in trial.nodes {
-        proposed.insert(nextCommand)
-        let request = trial.request(
-          RaftRequest.propose(Command(id: nextCommand, payload: [])), to: node, isStep: false)
-        nextCommand += 1
+        let request = proposeForReply(to: node)
         guard try !trial.advance(until: { trial.replies[request] != nil }, withinMilliseconds: 1_000) else {
           continue
         }

@@ -81,8 +81,7 @@ extension Stage {
       // It lacks an entry that it will not get.
       cluster.propose(to: leader)
       try trial.advance(milliseconds: 1)
-      cluster.administer(.transfer(to: NodeID(target)), at: leader)
-      try trial.advance(milliseconds: 1)
+      let requests = try cluster.interruptTransfer(from: leader, to: target, follower: others.first { $0 != leader } ?? leader)
       let limit = RaftBounds.abandonMilliseconds
       let start = trial.nowMilliseconds
       var commands: [UInt64] = []
@@ -104,6 +103,7 @@ extension Stage {
         property: "No progress: leadership transfer is stuck")
       if crashes { trial.boot(target) } else { trial.heal() }
       try cluster.agree(on: 1)
+      try cluster.requireReplies(to: requests)
     }
   }
 

@@ -61,11 +61,7 @@ extension GradeCommand {
     let progress = ProgressLine()
     progress.begin("building the course's shared files (only once)")
     try GradingBench.shared(for: suite, isSandboxed: !unsandboxed).prepare()
-    Interrupt.catchAll(leavingWith: ExitCodes.resumable.rawValue)
-    Interrupt.beforeEnding {
-      progress.erase()
-      Screen.note("\ninterrupted; run the same command again to continue")
-    }
+    onInterrupt(progress, say: "interrupted; run the same command again to continue")
     let attempts = students.sorted { $0.value[0] < $1.value[0] }.map(\.key)
     // A submission that fails in everything takes less than an hour.
     let makers = ClassGrader(jobs: workers(for: attempts.count), patience: .seconds(10_800)) { attempt in

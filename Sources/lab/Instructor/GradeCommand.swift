@@ -5,6 +5,7 @@ import Platform
 import Records
 import Reports
 import Runner
+import Verification
 
 struct GradeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -15,6 +16,7 @@ struct GradeCommand: ParsableCommand {
       lab grade submissions/ --week week1 --roster class.csv
       lab grade submissions/ --week week1 --rejudge "1C.votes was too strict"
       lab grade submissions/ --week week1 --shard 3/16 --results results/
+      lab grade submissions/ --week week1 --on slurm --partition short
       lab grade --merge results/ --week week1
       lab grade --release --week week1
 
@@ -63,7 +65,7 @@ struct GradeCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Also write each result into this folder, for --merge.", valueName: "folder"))
   var results: String?
   @Option(
-    help: ArgumentHelp("Import the results that other machines wrote with --results.", valueName: "folder"))
+    help: ArgumentHelp("Import a folder from --results, or another copy of the gradebook with its adjustments and extensions.", valueName: "path"))
   var merge: String?
   @Flag(
     help: ArgumentHelp(
@@ -81,6 +83,7 @@ struct GradeCommand: ParsableCommand {
       "Run without a sandbox, and mark every result as unsandboxed. Use this only for code that "
         + "you trust."))
   var unsandboxed = false
+  @OptionGroup(title: "Grading on a cluster") var cluster: ClusterGradingOptions
 
   static let ordinarySeeds = 20
 
@@ -97,7 +100,8 @@ struct GradeCommand: ParsableCommand {
         "--release uses the results in the gradebook, so it takes no submissions, --merge or "
           + "--rejudge. Run: lab grade --release --week \(week)\(gradebookOption)")
     }
-    if paths.isEmpty && merge == nil && !release {
+    if cluster.place == .slurm && release { throw ValidationError("--release runs on this machine only: leave out --on") }
+    if paths.isEmpty && merge == nil && !release && !cluster.cancel {
       throw ValidationError("Name the submissions: lab grade submissions/ --week \(week)\(gradebookOption)")
     }
   }
@@ -110,13 +114,17 @@ struct GradeCommand: ParsableCommand {
       )
     }
     if dryRun { return try showIntake(of: suite) }
-    if (release || !paths.isEmpty) && !unsandboxed { try checkSandbox() }
+    if cluster.cancel { return try cancelJobs(of: suite) }
+    if cluster.place == .slurm {
+      _ = try cluster.options(jobs: jobs)
+    } else if (release || !paths.isEmpty) && !unsandboxed { try checkSandbox() }
     if release { return try releaseRuns(of: suite) }
     let open = try OpenGradebook(Gradebook(file: gradebook))
-    if let merge { try bringIn(merge, to: open.gradebook) }
+    if let merge { try self.merge(merge, week: suite.week, into: open.gradebook) }
     guard !paths.isEmpty else { return sayNext() }
 
     var terms = try terms(for: suite, open)
+    try PrivateScenarioCheck.run(terms.suite)
     let intake = try takeIn(terms, open)
     var seen: Set<String> = []
     let digests = intake.received.map(\.digest).filter {
@@ -149,55 +157,6 @@ struct GradeCommand: ParsableCommand {
     try Screen.write(document.json(), to: .output)
   }
 
-  private func grade(
-    _ digests: [String], _ intake: IntakeReport, _ terms: GradingTerms, _ open: OpenGradebook
-  ) throws {
-    let suite = terms.suite
-    let progress = ProgressLine()
-    progress.begin("building the course's shared files (only once)")
-    try GradingBench.shared(for: suite, isSandboxed: !unsandboxed).prepare()
-    let patience = Duration.seconds(SubmissionGrader.Limits(seeds: terms.seeds).graderSeconds)
-    let grader = ClassGrader(jobs: workers(for: digests.count), patience: patience) { digest in
-      ["grade-one", digest, "--gradebook", gradebook, "--week", suite.week, "--seeds", "\(terms.seeds)"]
-        + (terms.searchesAllSeeds ? ["--search"] : [])
-        + (unsandboxed ? ["--unsandboxed"] : []) + (terms.rejudging.map { ["--rejudging", $0] } ?? [])
-    }
-    Interrupt.catchAll(leavingWith: ExitCodes.resumable.rawValue)
-    Interrupt.beforeEnding {
-      progress.erase()
-      Screen.note("\ninterrupted; run the same command again to continue")
-    }
-    let submissions = Dictionary(grouping: intake.received, by: \.digest)
-    let rejudging = try open.gradebook.openRejudgings().first { $0.id == terms.rejudging }
-    var ended = 0
-    var troubles = 0
-    progress.begin("grading", total: digests.count)
-    try grader.run(digests) { digest, trouble in
-      ended += 1
-      let attempt = try terms.result(at: digest, in: open.gradebook)
-      if let results, trouble == nil, let identity = attempt?.identity {
-        try open.gradebook.attemptFile(identity)?.write(into: URL(fileURLWithPath: results))
-      }
-      progress.erase()
-      if trouble != nil { troubles += 1 }
-      if !json {
-        let grades = try open.grades(assuming: rejudging).only(open.week(suite.week))
-        for student in submissions[digest]?.map(\.student) ?? [] {
-          Screen.say(GradedLine(student, attempt, trouble, grade: grades.row(of: student)?.weeks.first).text)
-        }
-      }
-      if ended < digests.count { progress.begin("grading", total: digests.count) }
-      progress.advance(to: ended)
-    }
-    progress.erase()
-    guard troubles == 0 else {
-      Screen.complain(
-        "\(troubles.counted("submission")) could not be graded because of errors in lab. Run the "
-          + "same command again to retry")
-      throw ExitCodes.errorInLab
-    }
-  }
-
   private func sayNext(_ rejudging: Rejudging? = nil) {
     let part = rejudging.map { " rejudging --week \($0.week)" } ?? ""
     Screen.say("\nNext: lab gradebook\(part)\(gradebookOption)")
@@ -220,16 +179,5 @@ struct GradeCommand: ParsableCommand {
         To grade anyway, use --unsandboxed. Every result is then marked as unsandboxed.
         """)
     }
-  }
-
-  private func bringIn(_ folder: String, to book: Gradebook) throws {
-    guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
-      throw UsageError("--merge: cannot read the folder \(folder)")
-    }
-    let files = names.filter { $0.hasSuffix(".attempt.json") }.sorted()
-    let new = try files.count {
-      try book.merge(AttemptFile(reading: URL(fileURLWithPath: folder).appendingPathComponent($0)))
-    }
-    Screen.say("\(files.count) results in \(folder), \(new) of them new")
   }
 }

@@ -22,19 +22,19 @@ struct GradeOneCommand: ParsableCommand {
   func run() throws {
     // Killed with the command that started it, it leaves the rest to the next one.
     CurrentProcess.endWithParent()
-    let suite = try Lab.suite(week)
     let open = try OpenGradebook(Gradebook(file: gradebook), warns: false)
+    let suite = try open.privateScenarios().added(to: Lab.suite(week))
     let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
     var terms = GradingTerms(
       suite, key: try open.gradebook.seedKey(week: suite.week, digest: digest), seeds: seeds,
       isSandboxed: !unsandboxed,
       settings: open.settings.text, reason: "lab grade", rejudging: rejudging)
     terms.searchesAllSeeds = search
-    let grader = SubmissionGrader(bench: bench, gradebook: open.gradebook, terms: terms)
+    let grader = SubmissionGrader(bench: bench, terms: terms)
     let attempt = try terms.attempt(at: digest)
     while true {
       switch try open.gradebook.begin(attempt) {
-      case .begun(let begun): return try grader.grade(begun, at: digest)
+      case .begun(let begun): return try grader.grade(begun, at: digest, in: open.gradebook)
       case .finishedBefore: return
       // Another command is at the same files. Its points hold, or what it leaves undone is taken over.
       case .running: Thread.sleep(forTimeInterval: 1)

@@ -10,36 +10,37 @@ struct GradebookAdjustCommand: ParsableCommand {
     discussion: "Adjustments add up. To undo one, add its opposite: 3 undoes -3.")
 
   @OptionGroup var options: GradebookOptions
-  @Argument(help: "The student.") var student: String
+  @Argument(help: "A student, all, section:NAME or team:NAME.") var student: String
   @Argument(help: "The week, such as week1.") var week: String
   @Argument(help: "The points to add or subtract, such as 2, -3 or -0.5.") var points: String
   @Option(help: "The reason, which is shown to the student and kept in the log.") var reason: String?
 
   func run() throws {
     let open = try options.open()
-    let student = try open.student(student)
+    let students = try open.students(student).map(\.id)
     let week = try open.week(week)
     guard let hundredths = Decimals.hundredths(points), hundredths != 0 else {
       throw UsageError("\"\(points)\" is not a valid number of points. Use a number such as 2, -3 or -0.5")
     }
     let reason = try GradebookReason.needed(reason)
-    try GradebookReason.tellingChange(open, student, week) {
-      try open.gradebook.adjust(student.id, week: week.week, hundredths: hundredths, reason: reason)
+    try GradebookReason.tellingChange(open, students, week) {
+      try open.gradebook.adjust(students, week: week.week, hundredths: hundredths, reason: reason)
     }
   }
 }
 
 struct GradebookExtendCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "extend", abstract: "Extend a student's due date.",
+    commandName: "extend", abstract: "Extend the due date for a student, a team, a section or the class.",
     discussion: """
       The hard stop moves with the due date. The newest extension applies, and "none" restores the \
       class's due date. An extension never makes a deadline earlier. An extension given as a duration \
-      moves with the class's due date.
+      moves with the class's due date. In a week with several due dates, a duration extends all of them, \
+      and a date extends the last one before it.
       """)
 
   @OptionGroup var options: GradebookOptions
-  @Argument(help: "The student.") var student: String
+  @Argument(help: "A student, all, section:NAME or team:NAME.") var student: String
   @Argument(help: "The week, such as week1.") var week: String
   @Argument(help: "A duration, such as \"2 days\", or a new due date, such as 2026-10-09 23:59.")
   var time: [String]
@@ -47,34 +48,44 @@ struct GradebookExtendCommand: ParsableCommand {
 
   func run() throws {
     let open = try options.open()
-    let student = try open.student(student)
+    let students = try open.students(student).map(\.id)
     let week = try open.week(week)
     let reason = try GradebookReason.needed(reason)
     let text = time.joined(separator: " ")
     let due = try due(text, week, open)
     let words =
       due.map { "due \(TimeWords.text($0, in: open.settings.settings.timeZone))" } ?? "due with the class"
-    try GradebookReason.tellingChange(open, student, week) {
+    try GradebookReason.tellingChange(open, students, week) {
+      let milliseconds = due.map { Int($0.timeIntervalSince1970 * 1_000) }
+      // An extension for a group must not take back a longer one that a member has.
+      let longer = Set(
+        try open.gradebook.extensions().filter {
+          students.count > 1 && $0.week == week.week && $0.dueMilliseconds ?? .min > milliseconds ?? .max
+        }.map(\.student)
+      ).intersection(students)
       try open.gradebook.extend(
-        student.id, week: week.week, dueMilliseconds: due.map { Int($0.timeIntervalSince1970 * 1_000) },
+        students.filter { !longer.contains($0) }, week: week.week, dueMilliseconds: milliseconds,
         seconds: TypedDuration.seconds(text), words: words, reason: reason)
-      Screen.say("\(student.id), \(week.week): \(words).")
+      Screen.say("\(students.count == 1 ? students[0] : students.count.counted("student")), \(week.week): \(words).")
+      if !longer.isEmpty {
+        Screen.say(Screen.harmless("These keep their own, longer extension: \(longer.sorted().joined(separator: ", "))"))
+      }
     }
   }
 
   private func due(_ text: String, _ week: CourseWeek, _ open: OpenGradebook) throws -> Date? {
     let settings = open.settings.settings
     if text == "none" { return nil }
-    let classDue = settings.rules(of: week.week).due
+    let dues = settings.rules(of: week.week).dueDates(of: week).compactMap { $0 }
     if let seconds = TypedDuration.seconds(text) {
-      guard let classDue else {
+      guard let classDue = dues.last else {
         throw UsageError(
           "\(week.week) has no due date that \"\(text)\" could be added to: set one in \(SettingsFile.name)")
       }
       return TimeWords.adding(seconds, to: classDue, in: settings.timeZone)
     }
     let date = try open.date(text, option: "give a duration such as \"2 days\", a date, or none: ")
-    guard let classDue else {
+    guard let classDue = dues.first else {
       Screen.warn(
         "\(week.week) has no due date, so this extension has no effect until \(SettingsFile.name) sets one.")
       return date
@@ -125,19 +136,24 @@ enum GradebookReason {
     return reason
   }
 
-  /// Makes a change, and says what it did to the student's points.
+  /// Makes a change, and says what it did to the students' points.
   static func tellingChange(
-    _ open: OpenGradebook, _ student: Student, _ week: CourseWeek, _ change: () throws -> Void
+    _ open: OpenGradebook, _ students: [String], _ week: CourseWeek, _ change: () throws -> Void
   ) throws {
-    func points() throws -> String {
-      try open.grades().row(of: student.id)?.weeks.first { $0.week == week.week }?.shortWords ?? "–"
+    func points() throws -> [String: String] {
+      Dictionary(try open.grades().only(week).rows.map { ($0.student.id, $0.weeks.first?.shortWords ?? "–") }) { $1 }
     }
-    let before = try points()
+    let old = try points()
     try change()
-    let after = try points()
-    Screen.say(
-      before == after
-        ? "\(student.id) has \(after) in \(week.week), as before."
-        : "\(student.id) has \(after) in \(week.week); before: \(before).")
+    let new = try points()
+    let shown = students.filter { students.count == 1 || old[$0] != new[$0] }
+    for student in shown {
+      let (before, after) = (old[student] ?? "–", new[student] ?? "–")
+      Screen.say(
+        before == after
+          ? "\(student) has \(after) in \(week.week), as before."
+          : "\(student) has \(after) in \(week.week); before: \(before).")
+    }
+    if students.count != 1 { Screen.say("\(shown.count) of \(students.count.counted("grade")) changed.") }
   }
 }

@@ -74,7 +74,7 @@ struct GradebookAcceptCommand: ParsableCommand {
     let open = try options.open()
     let (student, week) = (try open.student(student), try open.week(week))
     let reason = try GradebookReason.needed(reason)
-    try GradebookReason.tellingChange(open, student, week) {
+    try GradebookReason.tellingChange(open, [student.id], week) {
       if try open.gradebook.acceptHolds(student: student.id, week: week.week, reason: reason) == 0 {
         Screen.note(
           "No file of \(student.id) is held because of its content. List the held files with: lab "
@@ -120,7 +120,7 @@ struct GradebookTimeCommand: ParsableCommand {
     let words =
       "\(submission.source): received \(TimeWords.text(date, in: timeZone)); "
       + "before: \(ReceivedTime(of: submission).description(in: timeZone))"
-    try GradebookReason.tellingChange(open, student, week) {
+    try GradebookReason.tellingChange(open, [student.id], week) {
       try open.gradebook.correctTime(
         of: submission, toMilliseconds: date.milliseconds, source: .instructor, words: words, reason: reason)
       Screen.say(Screen.harmless(words))

@@ -25,7 +25,8 @@ struct ReleaseOneCommand: ParsableCommand {
     guard let key = try book.seedKeys(week: new.week).first(where: { $0.id == new.conditions.seedKey }) else {
       throw LabError("the key that \(attempt) was graded with is not in \(gradebook)")
     }
-    let bench = try GradingBench.shared(for: Lab.suite(new.week), isSandboxed: !unsandboxed)
+    let suite = try PrivateScenarios(beside: book, course: Lab.suites).added(to: Lab.suite(new.week))
+    let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
     let runs = try FailingRuns(bench: bench, key: key).runs(of: file.attempt, sources: sources)
     try book.release(runs, of: file.attempt)
   }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Grading
 import Reports
 import Runner
 import Verification
@@ -71,6 +72,9 @@ struct VerifyCommand: ParsableCommand {
     soak || (variants && !hasOtherCheck) || (smallerRuns && !usesPatches && !determinism && generate == nil)
   }
 
+  @Option(name: .customLong("private"), help: ArgumentHelp("Add the private scenarios in this file.", valueName: "file"))
+  var privateScenarios: String?
+
   func validate() throws {
     if soak, hasOtherCheck {
       throw ValidationError(
@@ -91,7 +95,8 @@ struct VerifyCommand: ParsableCommand {
   }
 
   func run() throws {
-    let suite = try Lab.suite(week)
+    var suite = try Lab.suite(week)
+    if let privateScenarios { suite = try PrivateScenarios(reading: privateScenarios, course: Lab.suites).added(to: suite) }
     let base = try Lab.parse(seed: seed) ?? UInt64.random(in: .min ... .max)
     Screen.note("seed \(Screen.seed(base))")
     var verifier = Verifier()

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Grading
 import Records
 import Reports
 import Runner
@@ -7,7 +8,7 @@ import Weeks
 
 struct StatusCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "status", abstract: "Show points, attempts and time, and what comes next.",
+    commandName: "status", abstract: "Show points, attempts and time, due dates, and what comes next.",
     discussion: """
       Your time is measured between runs, without breaks of 30 minutes or more. It is shown beside the course's \
       estimate.
@@ -22,8 +23,9 @@ struct StatusCommand: ParsableCommand {
     let store = try ProgressStore(file: course.database)
     // Without a toolchain there is no digest, and the records are shown as they are.
     let digests = started.reduce(into: [:]) { $0[$1.week] = try? SwiftBuild($1, in: course).sourceDigest() }
+    let settings = try StudentSettings(in: course, suites: Lab.suites)
     let report = try StatusReport(
-      store, suites: started, levels: Suites.maturityLevels, sourceDigests: digests)
-    for line in report.lines() { Screen.say(line) }
+      store, suites: started, levels: Suites.maturityLevels, sourceDigests: digests, worth: settings.worth)
+    for line in report.lines(course: settings.lines(for: report)) { Screen.say(line) }
   }
 }

@@ -59,7 +59,8 @@ struct SubmitCommand: ParsableCommand {
       let spent = try StatusReport(ProgressStore(file: course.database), suites: [suite]).weeks[0].stages
         .reduce(0) { $0 + $1.spentMilliseconds }
       let form = SubmissionForm.empty(
-        suite, course.language, hours: spent == 0 ? nil : Double(spent) / 3_600_000)
+        suite, course.language, hours: spent == 0 ? nil : Double(spent) / 3_600_000,
+        asksForTeam: try StudentSettings(in: course, suites: Lab.suites).settings.rules(of: suite.week).allowsTeams)
       do { try form.write(to: file, atomically: true, encoding: .utf8) } catch {
         throw CourseError.notWritable(path: file.path, reason: error.localizedDescription)
       }

@@ -7,6 +7,8 @@ public struct SubmissionForm: Sendable, Equatable {
 
   public enum Question: String, Sendable, CaseIterable {
     case collaborators, tools, hours, difficulties
+    /// Asked only in a course with teams, and never required.
+    case team
 
     /// Its heading.
     public func title(_ language: CourseLanguage) -> String {
@@ -15,6 +17,8 @@ public struct SubmissionForm: Sendable, Equatable {
       case (.tools, .english): "Tools used"
       case (.hours, .english): "Hours"
       case (.difficulties, .english): "What was hard"
+      case (.team, .english): "Team"
+      case (.team, .korean): "팀"
       case (.collaborators, .korean): "함께한 사람"
       case (.tools, .korean): "사용한 도구"
       case (.hours, .korean): "걸린 시간"
@@ -31,6 +35,8 @@ public struct SubmissionForm: Sendable, Equatable {
       case (.collaborators, .english): "Whom did you discuss your solution with? \"Nobody\" is an answer."
       case (.tools, .english):
         "AI assistants, sites, books, other people's code: what for? \"None\" is an answer."
+      case (.team, .english): "The student ids of your team, separated by commas. Leave it empty if you worked alone."
+      case (.team, .korean): "팀원의 학번을 쉼표로 구분해 적습니다. 혼자 했으면 비워 둡니다."
       case (.hours, .english): "How many hours did this week take you?"
       case (.difficulties, .english):
         "Where did you lose most time? It makes the course better, and costs no points."
@@ -49,7 +55,7 @@ public struct SubmissionForm: Sendable, Equatable {
   public let answers: [Question: String]
 
   /// The questions without an answer.
-  public var open: [Question] { Question.allCases.filter { answers[$0] == nil } }
+  public var open: [Question] { Question.allCases.filter { $0 != .team && answers[$0] == nil } }
 
   /// The number in the answer on hours, if it has one.
   public var hours: Double? {
@@ -59,7 +65,7 @@ public struct SubmissionForm: Sendable, Equatable {
   /// Reads a form in any of the course's languages, whatever the order of its headings.
   public init(_ file: Data) {
     let pieces = String(decoding: file.prefix(Self.mostBytes), as: UTF8.self)
-      .replacing("\r\n", with: "\n").components(separatedBy: "<!--")
+      .replacing("\u{FEFF}", with: "").replacing("\r\n", with: "\n").components(separatedBy: "<!--")
     let text = pieces.enumerated().map { offset, piece in
       offset == 0 ? piece : piece.components(separatedBy: "-->").dropFirst().joined(separator: "-->")
     }.joined()
@@ -82,13 +88,13 @@ public struct SubmissionForm: Sendable, Equatable {
   /// A form to fill in.
   ///
   /// - Parameter hours: What `lab` reckons that the week took, if it knows.
-  public static func empty(_ suite: Suite, _ language: CourseLanguage, hours: Double?) -> String {
+  public static func empty(_ suite: Suite, _ language: CourseLanguage, hours: Double?, asksForTeam: Bool = false) -> String {
     let title =
       switch language {
       case .english: "# \(suite.week): what I hand in\n\nWrite your answers below the headings.\n"
       case .korean: "# \(suite.week) 제출\n\n제목 아래에 답을 적습니다.\n"
       }
-    let parts = Question.allCases.map { question in
+    let parts = Question.allCases.filter { $0 != .team || asksForTeam }.map { question in
       let answer = question == .hours ? hours.map { String(format: "\n%.1f\n", $0) } ?? "" : ""
       return
         "\n## \(question.title(language))\n\n<!-- \(question.explanation(language, isAnswered: !answer.isEmpty)) -->\n\(answer)"

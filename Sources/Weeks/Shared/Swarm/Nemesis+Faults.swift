@@ -26,13 +26,13 @@ extension Nemesis {
     ]
   }
 
-  private func crashInHandler(_ node: Int) {
+  func crashInHandler(_ node: Int) {
     guard targets.crashable.contains(node) else { return trial.crash(node) }
     let event = trial.choices.element(of: [Watch.Event.persisted, .persisted, .sent, .replied])
     followUps.keep(trial.strike(node, at: event, occurrence: trial.choices.next(in: 1...6)))
   }
 
-  private func restart(_ nodes: [Int]) {
+  func restart(_ nodes: [Int]) {
     guard trial.takes(.fault) else { return }
     for node in nodes { trial.commandAlways(.crash(node: node)) }
     for node in nodes { trial.commandAlways(.boot(node: node)) }
@@ -40,13 +40,13 @@ extension Nemesis {
 
   func isolate(_ node: Int) { cut { $0 == node || $1 == node } }
 
-  private func partition() {
+  func partition() {
     let shuffled = trial.choices.shuffled(targets.connected)
     let side = shuffled.prefix(trial.choices.next(in: 1...max(1, shuffled.count - 1)))
     cut { side.contains($0) != side.contains($1) }
   }
 
-  private func cutOneWay(_ node: Int) {
+  func cutOneWay(_ node: Int) {
     let canSend = trial.choices.chance(partsPerMillion: 500_000)
     cut { from, to in (canSend ? to : from) == node }
   }
@@ -66,7 +66,7 @@ extension Nemesis {
   }
 
   /// Keeps some of a node's messages in flight for seconds, and restarts the node before they arrive.
-  private func delayMessages(of node: Int) {
+  func delayMessages(of node: Int) {
     setLinks(
       of: node,
       to: LinkProfile(

@@ -28,7 +28,9 @@ package final class Nemesis {
   /// The second half of a fault that is in progress.
   var continuation: (() -> Void)?
   private var faults: [Fault] = []
-  private var lastVictim: Int?
+  var lastVictim: Int?
+  /// How many steps of the trial's fault script were taken.
+  var scriptedSteps: Int = 0
   private var isRepeatingVictim: Bool = false
 
   /// Creates a nemesis. It does nothing until `run` or `step`.
@@ -36,10 +38,12 @@ package final class Nemesis {
     self.swarm = swarm
     self.targets = targets
     trial = swarm.trial
-    let families = swarm.subset("families", of: ["network"] + (targets.crashable.isEmpty ? [] : ["crashes"]))
+    let possible = ["network"] + (targets.crashable.isEmpty ? [] : ["crashes"])
+    let isScripted = !trial.faultScript.isEmpty
+    let families = isScripted ? possible : swarm.subset("families", of: possible)
     (crashesNodes, disturbsNetwork) = (families.contains("crashes"), families.contains("network"))
     usualLink =
-      disturbsNetwork && swarm.enables("always-unreliable")
+      disturbsNetwork && !isScripted && swarm.enables("always-unreliable")
       ? swarm.link(allowsDuplicates: targets.allowsDuplicates) : LinkProfile()
     followUps = FollowUps(swarm, crashing: crashesNodes ? targets.crashable : [])
     if crashesNodes { faults += swarm.subset("crashes", of: crashFaults) }
@@ -60,7 +64,7 @@ package final class Nemesis {
   {
     let pace = swarm.setting("pace", 1, or: 3)
     begin()
-    for _ in 0..<rounds * pace {
+    for _ in 0..<max(rounds * pace, trial.faultScript.count) {
       let length = try step() ?? trial.choices.next(in: milliseconds) / pace
       try work(length)
       guard continuation != nil else { continue }
@@ -84,6 +88,7 @@ package final class Nemesis {
   /// Injects one fault or repairs some. Returns the milliseconds until the next step, if that is to follow at once.
   @discardableResult
   package func step() throws -> Int? {
+    guard trial.faultScript.isEmpty else { return try followScript() }
     if !swarm.enables("long-outages") { try restartCrashedNodes() }
     followUps.plan()
     if let next = continuation.take() {
@@ -114,7 +119,10 @@ package final class Nemesis {
   private func repair() throws {
     let choice = trial.choices.next(in: 0...3)
     if choice != 0 { try restartCrashedNodes() }
-    guard choice != 1 else { return }
+    if choice != 1 { healNetwork() }
+  }
+
+  func healNetwork() {
     if disturbsNetwork {
       trial.heal()
       for (from, to) in targets.links { trial.commandAlways(.setLink(from: from, to: to, LinkProfile())) }
@@ -123,7 +131,7 @@ package final class Nemesis {
     didHeal()
   }
 
-  private func restartCrashedNodes() throws {
+  func restartCrashedNodes() throws {
     let crashed = targets.restartable.filter { !trial.isUp[$0] }
     guard !crashed.isEmpty else { return }
     trial.boot(crashed)

@@ -1,0 +1,110 @@
+import GRDB
+
+/// What came of merging another copy of a gradebook.
+public struct MergeSummary: Sendable, Equatable {
+  /// How many results were new.
+  public var results: Int = 0
+  /// How many adjustments were new.
+  public var adjustments: Int = 0
+  /// How many extensions were new.
+  public var extensions: Int = 0
+  /// What the other copy has and this one does not get, each with the reason.
+  public var leftOut: [String] = []
+}
+
+extension Gradebook {
+  /// A change that a person made, with the values of its own table.
+  private struct Decision {
+    let change: Change
+    let hundredths: Int?
+    let dueMilliseconds: Int?
+    let seconds: Int?
+
+    /// The same in every copy, because a merge keeps a change's author and time.
+    var identity: [String] {
+      ["\(change.milliseconds)", change.who, change.action, change.student ?? "", change.week ?? "", change.words]
+    }
+  }
+
+  /// Brings in a week's results, adjustments and extensions from another copy. Twice is the same as once.
+  public func merge(_ other: Gradebook, week: String) throws -> MergeSummary {
+    var summary = MergeSummary()
+    try mergeResults(of: other, week: week, into: &summary)
+    let theirs = try other.read(Self.decisions)
+    try write { database in
+      let own = try Self.decisions(in: database)
+      let known = Set(own.map(\.identity))
+      let students = try String.fetchSet(database, sql: "SELECT student FROM studentEntry")
+      let extended = Dictionary(
+        own.filter { $0.change.action == Change.Action.extended.rawValue && $0.change.week == week }
+          .map { ($0.change.student, $0.change.milliseconds) }, uniquingKeysWith: max)
+      for decision in theirs where !known.contains(decision.identity) {
+        let change = decision.change
+        let action = Change.Action(rawValue: change.action)
+        func leaveOut(_ reason: String) {
+          let subject = [change.student, change.week].compactMap { $0 }.joined(separator: " ")
+          summary.leftOut.append("\(change.action) \(subject): \(change.words) (\(reason))")
+        }
+        if action != .adjusted && action != .extended {
+          leaveOut("repeat it here")
+        } else if change.week != week {
+          leaveOut("merge again with --week \(change.week ?? "")")
+        } else if !students.contains(change.student ?? "") {
+          leaveOut("this student is not in \(file)")
+        } else if action == .extended, extended[change.student] ?? .min > change.milliseconds {
+          leaveOut("\(file) has a newer extension")
+        } else {
+          try insert(decision, in: database)
+          if action == .adjusted { summary.adjustments += 1 } else { summary.extensions += 1 }
+        }
+      }
+    }
+    return summary
+  }
+
+  private func mergeResults(of other: Gradebook, week: String, into summary: inout MergeSummary) throws {
+    let sql = """
+      SELECT identity FROM attempt JOIN attemptEnd ON attempt = id WHERE week = ? ORDER BY finishedMilliseconds, id
+      """
+    let known = try read { try String.fetchSet($0, sql: sql, arguments: [week]) }
+    for identity in try other.read({ try String.fetchAll($0, sql: sql, arguments: [week]) })
+    where !known.contains(identity) {
+      guard let file = try other.attemptFile(identity) else { continue }
+      do { if try merge(file) { summary.results += 1 } } catch GradebookError.refused(let reason) {
+        summary.leftOut.append(reason)
+      }
+    }
+  }
+
+  /// The changes that a person made with a reason, oldest first.
+  private static func decisions(in database: Database) throws -> [Decision] {
+    try Row.fetchAll(
+      database,
+      sql: """
+        SELECT change.*, hundredths, dueMilliseconds, seconds FROM change
+        LEFT JOIN adjustment ON adjustment.change = change.id LEFT JOIN extension ON extension.change = change.id
+        WHERE action IN ('adjusted', 'extended', 'assigned', 'removed', 'applied', 'dropped')
+          OR change.id IN (SELECT change FROM timeCorrection WHERE timeSource = 'instructor')
+          OR change.id IN (SELECT change FROM holdEnd WHERE isAccepted)
+        ORDER BY change.id
+        """
+    ).map { Decision(change: Change($0), hundredths: $0["hundredths"], dueMilliseconds: $0["dueMilliseconds"], seconds: $0["seconds"]) }
+  }
+
+  private func insert(_ decision: Decision, in database: Database) throws {
+    let change = decision.change
+    try database.execute(
+      sql: "INSERT INTO change (milliseconds, who, action, student, week, words, reason) VALUES (?, ?, ?, ?, ?, ?, ?)",
+      arguments: [change.milliseconds, change.who, change.action, change.student, change.week, change.words, change.reason])
+    let id = database.lastInsertedRowID
+    if let hundredths = decision.hundredths {
+      try database.execute(
+        sql: "INSERT INTO adjustment (change, student, week, hundredths) VALUES (?, ?, ?, ?)",
+        arguments: [id, change.student, change.week, hundredths])
+    } else {
+      try database.execute(
+        sql: "INSERT INTO extension (change, student, week, dueMilliseconds, seconds) VALUES (?, ?, ?, ?, ?)",
+        arguments: [id, change.student, change.week, decision.dueMilliseconds, decision.seconds])
+    }
+  }
+}

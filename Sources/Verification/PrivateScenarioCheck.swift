@@ -1,0 +1,23 @@
+import Grading
+import Reports
+import Runner
+
+/// Keeps a private scenario from costing points if even the reference solution fails it.
+package enum PrivateScenarioCheck {
+  private static let seeds: Int = 20
+
+  /// Runs a suite's private scenarios on the solution, where this installation has it.
+  package static func run(_ suite: Suite) throws {
+    let scenarios = suite.stages.flatMap(\.scenarios).filter(\.isPrivate)
+    guard !scenarios.isEmpty, (try? SolutionCourse.repository()) != nil else { return }
+    let program = try SwiftBuild(suite, in: SolutionCourse.make(suite)).build()
+    for scenario in scenarios {
+      let result = SuiteRunner(program: program, baseSeed: 1).run(scenario, seeds: min(seeds, scenario.seeds))
+      guard result.outcome != .passed else { continue }
+      throw UsageError(
+        "\(PrivateScenarios.fileName): the reference solution does not pass \(scenario.id), so nothing was graded: "
+          + (result.message ?? result.outcome.words))
+    }
+    Screen.note("private scenarios, which the reference solution passes: \(scenarios.map(\.id).joined(separator: ", "))")
+  }
+}
