@@ -33,7 +33,9 @@ package struct InstallTree {
       try files.createDirectory(at: part.deletingLastPathComponent(), withIntermediateDirectories: true)
     }
     try files.copySources(at: CourseFiles.folder(), to: layout.courseFiles)
-    for (name, text) in additions { try Data(text.utf8).write(to: layout.courseFiles.appendingPathComponent(name)) }
+    for (name, text) in additions {
+      try Data(text.utf8).write(to: layout.courseFiles.appendingPathComponent(name))
+    }
     try CompiledLabKit.write(
       from: layout.courseFiles.appendingPathComponent("LabKit"), to: layout.compiledLabKit)
     // This copy of the module is made again for each course folder.

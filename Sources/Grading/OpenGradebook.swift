@@ -33,12 +33,16 @@ package struct OpenGradebook {
     let change = SettingsChange(
       from: ClassGrades(records, settings: old, weeks: course, now: now),
       to: ClassGrades(records, settings: settings.settings, weeks: course, now: now))
-    if old != settings.settings { for line in change.lines(option: option) { Screen.note(Screen.harmless(line)) } }
+    if old != settings.settings {
+      for line in change.lines(option: option) { Screen.note(Screen.harmless(line)) }
+    }
     do { try gradebook.useSettings(settings.text, changing: change.grades) } catch GradebookError.readOnly {}
   }
 
   /// The private scenarios beside the gradebook; none if there is no such file.
-  package func privateScenarios() throws -> PrivateScenarios { try PrivateScenarios(beside: gradebook, course: suites) }
+  package func privateScenarios() throws -> PrivateScenarios {
+    try PrivateScenarios(beside: gradebook, course: suites)
+  }
 
   /// What another command needs to find the same gradebook.
   package var option: String { Self.words(for: gradebook.file) }
@@ -94,14 +98,19 @@ package struct OpenGradebook {
     let kind = match.1.lowercased()
     func groups(of student: Student) -> [String] {
       // Canvas and Moodle put all of a student's sections into one cell.
-      kind == "team" ? [student.team] : [student.section] + student.section.replacing(", and ", with: ", ").replacing(" and ", with: ", ").components(separatedBy: ", ")
+      kind == "team"
+        ? [student.team]
+        : [student.section]
+          + student.section.replacing(", and ", with: ", ").replacing(" and ", with: ", ").components(
+            separatedBy: ", ")
     }
     let found = all.filter { groups(of: $0).contains { $0.lowercased() == match.2.lowercased() } }
     guard found.isEmpty else { return found }
     let known = Set(all.flatMap(groups)).subtracting([""]).sorted()
     throw UsageError(
       "there is no \(kind) \"\(match.2)\". "
-        + (known.isEmpty ? "The roster has no \(kind) column" : "The roster has: \(known.abbreviated(to: 20))"))
+        + (known.isEmpty
+          ? "The roster has no \(kind) column" : "The roster has: \(known.abbreviated(to: 20))"))
   }
 
   /// The moment that the instructor typed, in the course's time zone.

@@ -72,7 +72,8 @@ public struct StatusReport: Sendable {
           let verdicts = stage.scenarios.compactMap { ScenarioStatus($0, histories: histories[$0.id] ?? []) }
           return StageStatus(
             stage: stage, points: verdicts.reduce(0) { $0 + $1.points },
- worth: worth[stage.id] ?? StageWorth(points: stage.maxPoints, isBonus: stage.isBonus), attempts: seen?.attempts ?? 0,
+            worth: worth[stage.id] ?? StageWorth(points: stage.maxPoints, isBonus: stage.isBonus),
+            attempts: seen?.attempts ?? 0,
             latest: verdicts.isEmpty ? nil : Outcome.combined(verdicts.map(\.outcome)),
             isOutdated: verdicts.contains { $0.sourceDigest != sourceDigests[suite.week] ?? $0.sourceDigest },
             spentMilliseconds: spent[stage.id] ?? 0)
@@ -106,7 +107,8 @@ extension StatusReport {
         Screen.paint("\(week.suite.week) \(week.suite.title.localized)", .bold)
           + ", "
           + Screen.points(
-            hundredths: week.hundredths, of: week.maxPoints(isBonus: false), bonusHundredths: week.bonusHundredths,
+            hundredths: week.hundredths, of: week.maxPoints(isBonus: false),
+            bonusHundredths: week.bonusHundredths,
             of: week.maxPoints(isBonus: true)
           ).localized
           + ", \(Self.duration(spent)) of about \(hours) h".localized)
@@ -124,7 +126,11 @@ extension StatusReport {
     }
     if !course.isEmpty { lines += [""] + course }
     for week in weeks {
-      lines += ["", week.nextStatus.map { $0.stage.invitation(isBonus: $0.worth.isBonus) } ?? "Every stage of \(week.suite.week) is done."]
+      lines += [
+        "",
+        week.nextStatus.map { $0.stage.invitation(isBonus: $0.worth.isBonus) }
+          ?? "Every stage of \(week.suite.week) is done.",
+      ]
     }
     if let level { lines += ["", level] }
     if !recent.isEmpty { lines += ["", "Recent runs"] + recent.map(Self.line) }
@@ -133,7 +139,8 @@ extension StatusReport {
 
   private static func points(of status: StageStatus) -> String {
     guard status.worth.points > 0 else { return "not graded".localized }
-    return "\(status.worth.isBonus ? "+" : "")\(Decimals.text(hundredths: status.hundredths))/\(status.worth.points)"
+    return
+      "\(status.worth.isBonus ? "+" : "")\(Decimals.text(hundredths: status.hundredths))/\(status.worth.points)"
   }
 
   private static func line(_ status: StageStatus, titleColumns: Int, pointsColumns: Int) -> String {

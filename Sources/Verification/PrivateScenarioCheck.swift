@@ -18,6 +18,8 @@ package enum PrivateScenarioCheck {
         "\(PrivateScenarios.fileName): the reference solution does not pass \(scenario.id), so nothing was graded: "
           + (result.message ?? result.outcome.words))
     }
-    Screen.note("private scenarios, which the reference solution passes: \(scenarios.map(\.id).joined(separator: ", "))")
+    Screen.note(
+      "private scenarios, which the reference solution passes: \(scenarios.map(\.id).joined(separator: ", "))"
+    )
   }
 }

@@ -23,7 +23,9 @@ public struct GradescopeAutograder {
   ///   - key: What the seeds come from: the class's, so that all get the same.
   ///   - privateScenarios: The text of the file of private scenarios.
   ///   - checkout: The course's repository, whose sources are built there.
-  public func write(_ settings: CourseSettings, key: SeedKey, privateScenarios: String = "", from checkout: URL) throws {
+  public func write(
+    _ settings: CourseSettings, key: SeedKey, privateScenarios: String = "", from checkout: URL
+  ) throws {
     let files = FileManager.default
     guard ((try? files.contentsOfDirectory(atPath: folder.path)) ?? []).isEmpty else {
       throw GradebookError.refused("\(folder.path) is not empty. Name a folder that does not exist yet.")
@@ -36,7 +38,8 @@ public struct GradescopeAutograder {
       let place = folder.appendingPathComponent("class")
       try files.createDirectory(at: place, withIntermediateDirectories: true)
       try Gradebook(file: place.appendingPathComponent("gradebook.sqlite").path).adopt(key)
-      try Data(settings.autograderText(for: suite.week).utf8).write(to: place.appendingPathComponent(SettingsFile.name))
+      try Data(settings.autograderText(for: suite.week).utf8).write(
+        to: place.appendingPathComponent(SettingsFile.name))
       try Data(privateScenarios.utf8).write(to: place.appendingPathComponent(PrivateScenarios.fileName))
       for (name, script) in [("setup.sh", setup), ("run_autograder", run)] {
         let file = folder.appendingPathComponent(name)

@@ -82,7 +82,9 @@ public struct ProtectedFiles {
     defer { try? file.close() }
     // These checks also cover other classes' files, and those read before the gradebook remembered its inputs.
     if (resolved as NSString).lastPathComponent == SettingsFile.name { return "a course's settings" }
-    if (resolved as NSString).lastPathComponent == PrivateScenarios.fileName { return "a course's private scenarios" }
+    if (resolved as NSString).lastPathComponent == PrivateScenarios.fileName {
+      return "a course's private scenarios"
+    }
     if (resolved as NSString).lastPathComponent == GradescopeExport.fileName { return InputFile.times }
     if resolved.hasSuffix(".swift") { return "source code" }
     if (try? ArchiveFormat(of: OpenFile(file.fileDescriptor))) != nil { return "an archive or a workbook" }

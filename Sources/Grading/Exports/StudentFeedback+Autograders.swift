@@ -42,7 +42,8 @@ extension StudentFeedback {
       return scenarios.map {
         GradescopeResult.Test(
           name: "\($0.id) \($0.title)", number: $0.id, score: Double($0.hundredths) / 100,
-          max_score: Double($0.maxHundredths) / 100, status: $0.isPassed ? "passed" : "failed", output: $0.words ?? "")
+          max_score: Double($0.maxHundredths) / 100, status: $0.isPassed ? "passed" : "failed",
+          output: $0.words ?? "")
       }
     }
   }

@@ -77,7 +77,8 @@ public struct StudentFeedback: Sendable, Equatable {
         Scenario(
           id: score.scenario, title: score.title, isPassed: isPassed,
           isNotImplemented: score.outcome == Outcome.notImplemented.rawValue,
-          hundredths: stage.hundredths(for: score.points), maxHundredths: stage.hundredths(for: score.maxPoints),
+          hundredths: stage.hundredths(for: score.points),
+          maxHundredths: stage.hundredths(for: score.maxPoints),
           words: isPassed ? nil : Self.words(of: score, feedback, week: week),
           run: isPassed ? nil : runs[score.scenario]))
     }

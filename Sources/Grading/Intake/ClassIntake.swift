@@ -152,7 +152,9 @@ public struct ClassIntake {
       return
     }
     for owned in older.reversed() {
-      try takeOlder(owned, than: newest, isNeeded: rules.counts == .best || rules.hardStopSeconds != nil || rules.hasStageDueDates)
+      try takeOlder(
+        owned, than: newest,
+        isNeeded: rules.counts == .best || rules.hardStopSeconds != nil || rules.hasStageDueDates)
     }
     try record(newest, sources, at: clock.time(of: newest.file, owners: newest.owners))
   }

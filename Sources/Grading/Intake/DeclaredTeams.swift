@@ -32,7 +32,8 @@ struct DeclaredTeams {
       let others = declared[index].known.filter { !students.contains($0) }
       if let unknown = declared[index].unknown.first {
         return .uncertain(
-          reason: "its \(SubmissionForm.fileName) names the teammate \"\(unknown.prefix(40))\", who is not on the roster",
+          reason:
+            "its \(SubmissionForm.fileName) names the teammate \"\(unknown.prefix(40))\", who is not on the roster",
           candidates: students + others)
       }
       let shared = Set(students.flatMap { digests[$0.id] ?? [] })
@@ -56,11 +57,19 @@ struct DeclaredTeams {
     var (known, unknown): ([Student], [String]) = ([], [])
     for part in answer.split(separator: /[,;&\n]|\sand\s/).prefix(50)
     where !Self.nobody.contains(TableColumn.normalized(part)) {
-      let words = part.split { $0.isWhitespace || "()<>:*/".contains($0) }.map { $0.trimmingCharacters(in: [".", "-"]) }
-      var found = words.compactMap { (directory.students(.id, $0) + directory.students(.email, $0)).uniqued().only }
-      unknown += words.filter { $0.count > 4 && $0.allSatisfy(\.isNumber) && directory.students(.id, $0).isEmpty }
+      let words = part.split { $0.isWhitespace || "()<>:*/".contains($0) }.map {
+        $0.trimmingCharacters(in: [".", "-"])
+      }
+      var found = words.compactMap {
+        (directory.students(.id, $0) + directory.students(.email, $0)).uniqued().only
+      }
+      unknown += words.filter {
+        $0.count > 4 && $0.allSatisfy(\.isNumber) && directory.students(.id, $0).isEmpty
+      }
       let name = words.joined(separator: " ").trimmingCharacters(in: .whitespaces)
-      if found.isEmpty, let student = directory.students(named: name).only ?? directory.students(.login, name).only {
+      if found.isEmpty,
+        let student = directory.students(named: name).only ?? directory.students(.login, name).only
+      {
         found = [student]
       }
       if found.isEmpty { unknown.append(name) }

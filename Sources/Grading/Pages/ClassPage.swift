@@ -89,26 +89,34 @@ public struct ClassPage {
         "\(Outcome(rawValue: $0.key)?.words ?? $0.key) \($0.value.count)"
       }
       return [
-        "\(line.failed)", "\(line.failed + line.passed)", line.scenario, line.title + (line.isBonus ? " (bonus)" : ""),
+        "\(line.failed)", "\(line.failed + line.passed)", line.scenario,
+        line.title + (line.isBonus ? " (bonus)" : ""),
         ends.joined(separator: ", "), Self.names(line.others.values.joined()),
       ]
     }
     return "<h3>Failed scenarios, most frequent first</h3>"
-      + GradingPage.table(["failed", "of", "scenario", "title", "how", "students"], rows, numbers: [0, 1], ids: [2])
+      + GradingPage.table(
+        ["failed", "of", "scenario", "title", "how", "students"], rows, numbers: [0, 1], ids: [2])
   }
 
   /// A row per stage, because a missing function fails all of its scenarios alike.
   private func missingStages(_ lines: [ScenarioStatistics.Line]) -> String {
     let key = Outcome.notImplemented.rawValue
-    let stages = Dictionary(grouping: lines.filter { $0.others[key] != nil }, by: \.stage).sorted { $0.key < $1.key }
+    let stages = Dictionary(grouping: lines.filter { $0.others[key] != nil }, by: \.stage).sorted {
+      $0.key < $1.key
+    }
     guard !stages.isEmpty else { return "" }
     let rows = stages.map { stage, lines in
       let students = Set(lines.flatMap { $0.others[key] ?? [] })
       let title = grades.weeks.flatMap(\.stages).first { $0.id == stage }?.title ?? ""
-      return ["\(students.count)", stage, title + (lines[0].isBonus ? " (bonus)" : ""), "\(lines.count)", Self.names(students)]
+      return [
+        "\(students.count)", stage, title + (lines[0].isBonus ? " (bonus)" : ""), "\(lines.count)",
+        Self.names(students),
+      ]
     }
     return "<h3>Not implemented, wholly or in part</h3>"
-      + GradingPage.table(["count", "stage", "title", "scenarios", "students"], rows, numbers: [0, 3], ids: [1])
+      + GradingPage.table(
+        ["count", "stage", "title", "scenarios", "students"], rows, numbers: [0, 3], ids: [1])
   }
 
   private static func names(_ students: some Collection<String>) -> String {
@@ -123,7 +131,9 @@ public struct ClassPage {
         + [row.total.map(Decimals.text(hundredths:)) ?? "–"]
     }
     let header =
-      ["student", "name", "section"] + grades.weeks.map { "\($0.week) of \($0.maxPoints)" } + ["total of \(grades.total.maxPoints)"]
+      ["student", "name", "section"] + grades.weeks.map { "\($0.week) of \($0.maxPoints)" } + [
+        "total of \(grades.total.maxPoints)"
+      ]
     return """
       <section>
       <h2>All students</h2>

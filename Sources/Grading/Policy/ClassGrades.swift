@@ -66,7 +66,11 @@ public struct ClassGrades: Sendable {
   public func only(_ week: CourseWeek) -> ClassGrades {
     ClassGrades(
       settings: settings, weeks: [week],
-      rows: rows.map { row in Row(student: row.student, weeks: row.weeks.filter { $0.week == week.week }, total: CourseTotal(sumOf: [week])) },
+      rows: rows.map { row in
+        Row(
+          student: row.student, weeks: row.weeks.filter { $0.week == week.week },
+          total: CourseTotal(sumOf: [week]))
+      },
       holds: holds.filter { $0.week == week.week })
   }
 

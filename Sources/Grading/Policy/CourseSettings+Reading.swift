@@ -25,7 +25,9 @@ extension CourseSettings {
   ///   - stages: The ids of their stages, by week.
   ///
   /// Throws `SettingsError` for anything that means nothing: a key, a value, a week.
-  public init(_ text: String, file: String, weeks: [String], stages: [String: [String]] = [:]) throws(SettingsError) {
+  public init(_ text: String, file: String, weeks: [String], stages: [String: [String]] = [:])
+    throws(SettingsError)
+  {
     self.init()
     let reader = SettingsReader(file: file, source: text)
     let entries = try reader.entries(of: reader.document(text), among: Key.ofCourse)
@@ -50,9 +52,13 @@ extension CourseSettings {
       for entry in try reader.entries(of: node, line: line, among: Key.ofWeek) {
         try reader.read(entry, into: &own, timeZone: timeZone)
         if entry.key == .title { warnings += reader.commentWarning(entry) }
-        if entry.key == .stages { own.stages = try reader.stages(entry, among: stages[week] ?? [], timeZone: timeZone) }
+        if entry.key == .stages {
+          own.stages = try reader.stages(entry, among: stages[week] ?? [], timeZone: timeZone)
+        }
         if let weight = own.weight, entry.key == .weight, weight.hundredths > 0,
-          self.weeks.values.contains(where: { $0.weight?.isPercentage == !weight.isPercentage && $0.weight?.hundredths != 0 })
+          self.weeks.values.contains(where: {
+            $0.weight?.isPercentage == !weight.isPercentage && $0.weight?.hundredths != 0
+          })
         {
           throw reader.error(entry.line, "write all weights as percentages, or none of them")
         }
@@ -76,7 +82,8 @@ extension CourseSettings {
     let weeks = graded(course)
     guard weeks.contains(where: { rules(of: $0.week).weight != nil }) else { return }
     guard let shares = CourseTotal(weeks, settings: self).shares else {
-      throw SettingsError(file: file, line: nil, words: "at least one week with required points needs a weight above 0")
+      throw SettingsError(
+        file: file, line: nil, words: "at least one week with required points needs a weight above 0")
     }
     if weeks.contains(where: { rules(of: $0.week).weight == nil }) {
       warnings.append("\(file) has no weight for some weeks. The shares of the total are: \(shares)")

@@ -4,14 +4,18 @@ import Records
 extension CourseSettings {
   /// The settings that students may see, as YAML. It is written from the values, so no comment gets out.
   public var publicText: String {
-    var lines = ["course: \(Self.quoted(course))", "time_zone: \(Self.quoted(timeZone.identifier))", "free_days: \(freeDays)"]
+    var lines = [
+      "course: \(Self.quoted(course))", "time_zone: \(Self.quoted(timeZone.identifier))",
+      "free_days: \(freeDays)",
+    ]
     lines += rules.policyLines
     if !weeks.isEmpty { lines.append("weeks:") }
     for (week, own) in weeks.sorted(by: { $0.key < $1.key }) {
       var body = own.policyLines.filter { !rules.policyLines.contains($0) }
       if let due = own.due { body.append("due: \(due.formatted(.iso8601))") }
       if let weight = own.weight {
-        body.append("weight: \(Decimals.text(hundredths: weight.hundredths))\(weight.isPercentage ? "%" : "")")
+        body.append(
+          "weight: \(Decimals.text(hundredths: weight.hundredths))\(weight.isPercentage ? "%" : "")")
       }
       lines += ["  \(week):"] + (body + own.stageLines(withDueDates: true)).map { "    " + $0 }
     }
@@ -29,14 +33,17 @@ extension CourseSettings {
   }
 
   private static func quoted(_ text: String) -> String {
-    "\"" + text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("\n", with: "\\n") + "\""
+    "\"" + text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing("\n", with: "\\n")
+      + "\""
   }
 }
 
 extension WeekRules {
   fileprivate var policyLines: [String] {
     func duration(_ seconds: Int) -> String {
-      let parts = [(seconds / 86_400, "d"), (seconds / 60 % 1_440, "min"), (seconds % 60, "s")].filter { $0.0 > 0 }
+      let parts = [(seconds / 86_400, "d"), (seconds / 60 % 1_440, "min"), (seconds % 60, "s")].filter {
+        $0.0 > 0
+      }
       return parts.isEmpty ? "0" : parts.map { "\($0) \($1)" }.joined(separator: " ")
     }
     return [

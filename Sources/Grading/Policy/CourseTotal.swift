@@ -24,19 +24,24 @@ public struct CourseTotal: Sendable {
   public init(_ weeks: [CourseWeek], settings: CourseSettings) {
     self.weeks = weeks
     // A week without required points has no maximum to compare with.
-    let graded = weeks.filter { $0.maxPoints > 0 }.map { (week: $0.week, weight: settings.rules(of: $0.week).weight) }
+    let graded = weeks.filter { $0.maxPoints > 0 }.map {
+      (week: $0.week, weight: settings.rules(of: $0.week).weight)
+    }
     let given = graded.compactMap(\.weight)
     let sum = given.reduce(0) { $0 + $1.hundredths }
     let missing = Double(graded.count - given.count)
     let isComplete = sum == 10_000 || (sum == 100 && given.contains { $0.hundredths % 100 != 0 })
     let standard: Double =
-      isComplete ? 0 : given.contains(where: \.isPercentage) ? Double(max(0, 10_000 - sum)) / max(1, missing) : 100
+      isComplete
+      ? 0 : given.contains(where: \.isPercentage) ? Double(max(0, 10_000 - sum)) / max(1, missing) : 100
     let all = Double(sum) + missing * standard
     percentages =
       given.isEmpty || all == 0
       ? nil
       : Dictionary(
-        uniqueKeysWithValues: graded.map { ($0.week, 100 * ($0.weight.map { Double($0.hundredths) } ?? standard) / all) })
+        uniqueKeysWithValues: graded.map {
+          ($0.week, 100 * ($0.weight.map { Double($0.hundredths) } ?? standard) / all)
+        })
   }
 
   /// The total for full points without a bonus.

@@ -28,7 +28,9 @@ public struct CourseWeek: Sendable, Equatable {
   public func following(_ settings: CourseSettings) -> CourseWeek {
     guard !stages.isEmpty else { return self }
     var week = self
-    week.maxPoints = stages.map(settings.rules(of: self.week).worth).filter { !$0.isBonus }.reduce(0) { $0 + $1.points }
+    week.maxPoints = stages.map(settings.rules(of: self.week).worth).filter { !$0.isBonus }.reduce(0) {
+      $0 + $1.points
+    }
     return week
   }
 }

@@ -19,13 +19,18 @@ struct Deadline {
   var isCheckpoint: Bool { classDue != weekDues.last }
 
   /// The deadlines of a week, in order. There is at least one.
-  static func all(of week: CourseWeek, _ settings: CourseSettings, extendedBy granted: Extension?) -> [Deadline] {
+  static func all(of week: CourseWeek, _ settings: CourseSettings, extendedBy granted: Extension?)
+    -> [Deadline]
+  {
     let rules = settings.rules(of: week.week)
     let dues = rules.dueDates(of: week)
     return dues.map { Deadline($0, among: dues, rules, extendedBy: granted, in: settings.timeZone) }
   }
 
-  private init(_ classDue: Date?, among dues: [Date?], _ rules: WeekRules, extendedBy granted: Extension?, in timeZone: TimeZone) {
+  private init(
+    _ classDue: Date?, among dues: [Date?], _ rules: WeekRules, extendedBy granted: Extension?,
+    in timeZone: TimeZone
+  ) {
     func later(_ date: Date?, by seconds: Int?) -> Date? {
       date.flatMap { date in seconds.map { TimeWords.adding($0, to: date, in: timeZone) } }
     }

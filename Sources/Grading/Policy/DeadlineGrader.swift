@@ -17,13 +17,17 @@ struct DeadlineGrader {
     grade.dueDate = deadline.due
     grade.lastMoment = deadline.hardStop ?? deadline.due
     let own = submissions.sorted {
-      (deadline.time(of: $0), $0.receivedMilliseconds, $0.id) < (deadline.time(of: $1), $1.receivedMilliseconds, $1.id)
+      (deadline.time(of: $0), $0.receivedMilliseconds, $0.id) < (
+        deadline.time(of: $1), $1.receivedMilliseconds, $1.id
+      )
     }
     let inTime = own.filter { !deadline.excludes(first(like: $0, among: own)) }
     if own.count > inTime.count, inTime.isEmpty || !deadline.isCheckpoint {
       grade.notes.append("\(own.count - inTime.count) submitted after the hard stop, not counted")
     }
-    if inTime.isEmpty, !own.isEmpty, deadline.isCheckpoint { add(week.stages, points: [:], digest: nil, to: &grade) }
+    if inTime.isEmpty, !own.isEmpty, deadline.isCheckpoint {
+      add(week.stages, points: [:], digest: nil, to: &grade)
+    }
     choose(among: readable(inTime, notes: &grade.notes), into: &grade)
     return grade
   }
@@ -68,8 +72,7 @@ struct DeadlineGrader {
   }
 
   /// The earliest submission of these very files: handing in the same again makes nothing late.
-  private func first(like submission: Submission, among own: [Submission]) -> Submission
-  {
+  private func first(like submission: Submission, among own: [Submission]) -> Submission {
     own.lazy.filter { $0.digest == submission.digest }.min { deadline.time(of: $0) < deadline.time(of: $1) }
       ?? submission
   }
@@ -92,9 +95,12 @@ struct DeadlineGrader {
     }
   }
 
-  private func add(_ stages: [StageOutline], points: [String: Int], digest: String?, to grade: inout WeekGrade) {
+  private func add(
+    _ stages: [StageOutline], points: [String: Int], digest: String?, to grade: inout WeekGrade
+  ) {
     for outline in stages where deadline.covers(stage: outline.id) {
-      let stage = StageGrade(outline, worth: rules.worth(of: outline), earned: points[outline.id] ?? 0, digest: digest)
+      let stage = StageGrade(
+        outline, worth: rules.worth(of: outline), earned: points[outline.id] ?? 0, digest: digest)
       guard stage.worth.points > 0 else { continue }
       grade.stages.append(stage)
       guard !stage.worth.isBonus || rules.addsBonus else { continue }

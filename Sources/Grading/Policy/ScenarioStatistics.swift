@@ -32,7 +32,8 @@ public struct ScenarioStatistics: Sendable {
         let place = places[result.scenario] ?? lines.count
         if place == lines.count {
           let isBonus = grade.stages.contains { $0.id == result.stage && $0.worth.isBonus }
-          lines.append(Line(stage: result.stage, scenario: result.scenario, title: result.title, isBonus: isBonus))
+          lines.append(
+            Line(stage: result.stage, scenario: result.scenario, title: result.title, isBonus: isBonus))
           places[result.scenario] = place
         }
         if result.outcome == "passed" {

@@ -18,7 +18,8 @@ public struct SettingsFile: Sendable {
       try self.init(reading: path, weeks: weeks)
     } else if let text = try gradebook.latestSettings(), !text.isEmpty {
       self.init(
-        settings: try CourseSettings(text, file: "the settings in \(gradebook.file)", course: weeks), text: text,
+        settings: try CourseSettings(text, file: "the settings in \(gradebook.file)", course: weeks),
+        text: text,
         remark: "There is no \(path), so the settings that were last used apply.")
     } else {
       self.init(

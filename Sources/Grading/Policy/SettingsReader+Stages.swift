@@ -5,17 +5,23 @@ import Records
 extension SettingsReader {
   func weight(_ entry: Entry) throws(SettingsError) -> Weight {
     let text = try text(entry)
-    guard let match = text.precomposedStringWithCompatibilityMapping.wholeMatch(of: /([0-9.,]+)\s*(%|percent|퍼센트)?/),
+    guard
+      let match = text.precomposedStringWithCompatibilityMapping.wholeMatch(
+        of: /([0-9.,]+)\s*(%|percent|퍼센트)?/),
       let hundredths = Decimals.hundredths(String(match.1.replacing(",", with: "."))),
       hundredths <= (match.2 == nil ? 1_000_000 : 10_000)
     else {
       throw error(
-        entry.line, "\"weight\" must be a number or a percentage with at most two decimals, such as 2 or 30%, not \"\(text)\"")
+        entry.line,
+        "\"weight\" must be a number or a percentage with at most two decimals, such as 2 or 30%, not \"\(text)\""
+      )
     }
     return Weight(hundredths: hundredths, isPercentage: match.2 != nil)
   }
 
-  func stages(_ entry: Entry, among known: [String], timeZone: TimeZone) throws(SettingsError) -> [String: StageRules] {
+  func stages(_ entry: Entry, among known: [String], timeZone: TimeZone) throws(SettingsError) -> [String:
+    StageRules]
+  {
     var stages: [String: StageRules] = [:]
     for (name, line, node) in try pairs(of: entry.value, line: entry.line) {
       guard let id = known.first(where: { $0.lowercased() == name.lowercased() }) else {

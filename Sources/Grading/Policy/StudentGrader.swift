@@ -41,8 +41,10 @@ struct StudentGrader {
     let deadlines = Deadline.all(of: week, settings, extendedBy: granted)
     var freeDays = freeDays
     let pieces = deadlines.map { deadline in
-      var piece = DeadlineGrader(records: records, timeZone: settings.timeZone, deadline: deadline, freeDays: freeDays)
-        .grade(week, from: own)
+      var piece = DeadlineGrader(
+        records: records, timeZone: settings.timeZone, deadline: deadline, freeDays: freeDays
+      )
+      .grade(week, from: own)
       freeDays -= piece.freeDaysSpent
       if let granted, let due = deadline.due, due != deadline.classDue {
         piece.notes.insert(
@@ -92,7 +94,8 @@ struct StudentGrader {
     if let pending = pieces.first(where: \.isPending) { grade.state = pending.state }
     grade.stages = pieces.flatMap(\.stages).sorted { $0.id < $1.id }
     let parts = pieces.flatMap(\.parts)
-    grade.parts = parts.filter { $0.kind != .late }.sorted { $0.words < $1.words } + parts.filter { $0.kind == .late }
+    grade.parts =
+      parts.filter { $0.kind != .late }.sorted { $0.words < $1.words } + parts.filter { $0.kind == .late }
     grade.notes = pieces.flatMap(\.notes)
     grade.doubts = Set(pieces.flatMap(\.doubts))
     grade.freeDaysSpent = pieces.reduce(0) { $0 + $1.freeDaysSpent }

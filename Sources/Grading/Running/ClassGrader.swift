@@ -41,7 +41,8 @@ public struct ClassGrader {
       while workers.count < jobs, let name = waiting.popFirst() {
         let number = (0...).first { number in !workers.contains { $0.number == number } } ?? 0
         let process = try Subprocess(
-          [program.path] + arguments(name), adding: [OneProcessor.numberVariable: "\(firstProcessor + number)"])
+          [program.path] + arguments(name),
+          adding: [OneProcessor.numberVariable: "\(firstProcessor + number)"])
         let end = SuspendingClock.now + patience
         workers.append(Worker(name: name, number: number, process: process, end: end))
       }

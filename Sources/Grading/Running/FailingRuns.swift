@@ -86,7 +86,8 @@ public struct FailingRuns {
     let trace = FailureTrace(
       try RunPicture(trace: result.trace, about: facts), alterations, outcome: result.outcome,
       message: result.message ?? "", labVersion: CourseVersion.lab)
-    return ReleasedRun(scenario: scenario.id, isRepeatable: isRepeatable && !scenario.isPrivate, trace: try trace.json())
+    return ReleasedRun(
+      scenario: scenario.id, isRepeatable: isRepeatable && !scenario.isPrivate, trace: try trace.json())
   }
 }
 

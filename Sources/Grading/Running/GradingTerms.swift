@@ -65,7 +65,8 @@ public struct GradingTerms: Sendable {
     let scenarios = suite.stages.flatMap(\.scenarios).compactMap { scenario in
       scenario.variation.map { "\(scenario.id) \(scenario.points) \($0.fingerprint)" }
     }
-    return scenarios.isEmpty ? "" : "+private-" + String(stableHash(scenarios.joined(separator: "\n")), radix: 16)
+    return scenarios.isEmpty
+      ? "" : "+private-" + String(stableHash(scenarios.joined(separator: "\n")), radix: 16)
   }
 
   /// The search is part of the suite's version, so that shard results keep their format.

@@ -63,11 +63,13 @@ public struct PrivateScenarios: Sendable {
     let name = try text("based_on")
     guard let base = known.first(where: { $0.id.lowercased() == name.lowercased() }) else {
       let near = NearestName.of(name, among: known.map(\.id)).map { ". Did you mean: \($0)" }
-      throw reader.error(values["based_on"]?.line, "there is no scenario \"\(name)\"" + (near ?? ". See: lab read suites"))
+      throw reader.error(
+        values["based_on"]?.line, "there is no scenario \"\(name)\"" + (near ?? ". See: lab read suites"))
     }
     let stage = base.id.prefix { $0 != "." }
     guard id.wholeMatch(of: /(\w+)\.[A-Za-z0-9-]{1,30}/)?.1 == stage else {
-      throw reader.error(line, "the id of a scenario that is based on \(base.id) must look like \(stage).my-name")
+      throw reader.error(
+        line, "the id of a scenario that is based on \(base.id) must look like \(stage).my-name")
     }
     guard !known.contains(where: { $0.id.lowercased() == id.lowercased() }) else {
       throw reader.error(line, "the course has a scenario \(id) already. Choose another name")
@@ -78,22 +80,27 @@ public struct PrivateScenarios: Sendable {
     var sizes = base.clusterSizes
     if values["nodes"] != nil {
       guard let size = Int(try text("nodes")), sizes.contains(size) else {
-        throw reader.error(values["nodes"]?.line, "\"nodes\" must be a size that \(base.id) runs with: \(Set(sizes).sorted())")
+        throw reader.error(
+          values["nodes"]?.line, "\"nodes\" must be a size that \(base.id) runs with: \(Set(sizes).sorted())")
       }
       sizes = [size]
     }
     guard let faults = values["faults"]?.node.sequence, (1...maxSteps).contains(faults.count) else {
       throw reader.error(
-        values["faults"]?.line ?? line, "\(id) needs \"faults:\" with a list of 1 to \(maxSteps) steps, such as: - crash leader")
+        values["faults"]?.line ?? line,
+        "\(id) needs \"faults:\" with a list of 1 to \(maxSteps) steps, such as: - crash leader")
     }
     var steps: [ScenarioVariation.Step] = []
     for fault in faults { steps.append(try step(fault, reader)) }
     return base.varied(
-      ScenarioVariation(of: base.id, clusterSizes: sizes, steps: steps), id: id, title: try text("title"), points: points)
+      ScenarioVariation(of: base.id, clusterSizes: sizes, steps: steps), id: id, title: try text("title"),
+      points: points)
   }
 
   /// "isolate leader, wait 100-400 ms"
-  private static func step(_ node: Node, _ reader: SettingsReader) throws(SettingsError) -> ScenarioVariation.Step {
+  private static func step(_ node: Node, _ reader: SettingsReader) throws(SettingsError)
+    -> ScenarioVariation.Step
+  {
     let line = node.mark?.line
     let form = /([a-z-]+)(?:\s+(\w+))?(?:\s*,\s*wait\s+([0-9]{1,6})(?:\s*[-–]\s*([0-9]{1,6}))?\s*(ms|s))?/
     guard let match = node.scalar?.string.lowercased().wholeMatch(of: form) else {
@@ -101,20 +108,27 @@ public struct PrivateScenarios: Sendable {
     }
     guard let action = ScenarioVariation.Action(rawValue: String(match.1)) else {
       let known = ScenarioVariation.Action.allCases.map(\.rawValue)
-      throw reader.error(line, "there is no fault \"\(match.1)\"" + reader.suggestion(String(match.1), among: known))
+      throw reader.error(
+        line, "there is no fault \"\(match.1)\"" + reader.suggestion(String(match.1), among: known))
     }
     if match.2 != nil, [.repair, .partition].contains(action) {
       throw reader.error(line, "\"\(match.1)\" applies to all nodes, so it takes none")
     }
-    let named: [Substring: ScenarioVariation.Victim] = ["leader": .preferred, "service": .preferred, "any": .random, "same": .same]
+    let named: [Substring: ScenarioVariation.Victim] = [
+      "leader": .preferred, "service": .preferred, "any": .random, "same": .same,
+    ]
     let word = match.2 ?? "any"
     guard let victim = named[word] ?? Int(word.trimmingPrefix("n")).map({ .node($0) }) else {
-      throw reader.error(line, "there is no node \"\(word)\". Write leader, service, any, same or a name such as n2")
+      throw reader.error(
+        line, "there is no node \"\(word)\". Write leader, service, any, same or a name such as n2")
     }
-    let bounds = [match.3, match.4].compactMap { $0.flatMap { Int($0) } }.map { match.5 == "s" ? 1_000 * $0 : $0 }.sorted()
+    let bounds = [match.3, match.4].compactMap { $0.flatMap { Int($0) } }.map {
+      match.5 == "s" ? 1_000 * $0 : $0
+    }.sorted()
     guard bounds.allSatisfy((1...maxWaitMilliseconds).contains) else {
       throw reader.error(line, "a wait must be from 1 to \(maxWaitMilliseconds) ms")
     }
-    return ScenarioVariation.Step(action, at: victim, milliseconds: bounds.first.map { $0...bounds[bounds.count - 1] })
+    return ScenarioVariation.Step(
+      action, at: victim, milliseconds: bounds.first.map { $0...bounds[bounds.count - 1] })
   }
 }

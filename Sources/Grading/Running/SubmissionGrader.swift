@@ -61,7 +61,8 @@ public struct SubmissionGrader {
     _ sources: [String: Data], after earlier: [ScenarioRecord] = [], record: (ScenarioRecord) throws -> Void
   ) throws -> (end: AttemptEnd, errors: [String]) {
     let started = SuspendingClock.now
-    func end(_ outcome: Outcome, _ message: String?, _ remarks: [String] = [], built: Duration) -> AttemptEnd {
+    func end(_ outcome: Outcome, _ message: String?, _ remarks: [String] = [], built: Duration) -> AttemptEnd
+    {
       AttemptEnd(
         outcome: outcome.rawValue, message: message, remarks: remarks,
         buildMilliseconds: Int(built / .milliseconds(1)),
@@ -71,11 +72,17 @@ public struct SubmissionGrader {
       return try bench.withProgram(of: sources) { program in
         let built = SuspendingClock.now - started
         let (outcomes, remarks, errors) = try run(program.path, after: earlier, record: record)
-        return (end(Outcome.combined(outcomes), nil, program.forbiddenUses.map(\.description) + remarks, built: built), errors)
+        return (
+          end(
+            Outcome.combined(outcomes), nil, program.forbiddenUses.map(\.description) + remarks, built: built),
+          errors
+        )
       }
     } catch let failure as BuildFailure {
       let errors = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
-      return (end(.didNotBuild, errors.prefix(20).joined(separator: "\n"), built: SuspendingClock.now - started), [])
+      return (
+        end(.didNotBuild, errors.prefix(20).joined(separator: "\n"), built: SuspendingClock.now - started), []
+      )
     }
   }
 

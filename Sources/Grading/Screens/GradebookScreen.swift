@@ -37,7 +37,8 @@ package struct GradebookScreen {
     }
     Screen.say(
       Screen.paint(line(grades.settings.course, grades.weeks.map(\.week) + ["total"]), .bold))
-    Screen.say(Screen.paint(line("of", grades.weeks.map { "\($0.maxPoints)" } + ["\(grades.total.maxPoints)"]), .grey))
+    Screen.say(
+      Screen.paint(line("of", grades.weeks.map { "\($0.maxPoints)" } + ["\(grades.total.maxPoints)"]), .grey))
     let shares = grades.weeks.compactMap { grades.total.percentageHundredths(of: $0.week) }
     if !shares.isEmpty {
       Screen.say(Screen.paint(line("weight", shares.map { Decimals.text(hundredths: $0) + "%" }), .grey))
@@ -194,7 +195,10 @@ package struct GradebookScreen {
     for submission in submissions.reversed() {
       let stages = grade.stages.filter { $0.digest == submission.digest }.map(\.id)
       let isShared = !stages.isEmpty && stages.count < grade.stages.count
-      let mark = isShared ? ", counts for \(stages.joined(separator: ", "))" : submission.id == grade.submission?.id ? ", counts" : ""
+      let mark =
+        isShared
+        ? ", counts for \(stages.joined(separator: ", "))"
+        : submission.id == grade.submission?.id ? ", counts" : ""
       let words =
         "submitted \(ReceivedTime(of: submission).description(in: timeZone))\(mark)"
       Screen.say("  " + words)

@@ -26,14 +26,18 @@ package struct SettingsChange {
     }
   }
 
-  private static func total(of row: ClassGrades.Row) -> String { row.total.map(Decimals.text(hundredths:)) ?? "–" }
+  private static func total(of row: ClassGrades.Row) -> String {
+    row.total.map(Decimals.text(hundredths:)) ?? "–"
+  }
 
   /// The difference, a line per student.
   ///
   /// - Parameter option: What commands need to find the gradebook.
   package func lines(option: String) -> [String] {
     let students = Dictionary(grouping: grades, by: \.student).sorted { $0.key < $1.key }
-    var lines = ["\(SettingsFile.name) has changed, and with it the grades of \(students.count.counted("student"))."]
+    var lines = [
+      "\(SettingsFile.name) has changed, and with it the grades of \(students.count.counted("student"))."
+    ]
     lines += maxima.map { "  " + $0 }
     lines += students.prefix(Self.maxLines).map { student, changes in
       "  \(Screen.pad(student, 16)) "

@@ -15,8 +15,10 @@ package struct StudentSettings {
   /// Reads `course.yaml` in the course folder, or else the one that came with the student archive.
   package init(in course: Course, suites: [Suite]) throws {
     let all = suites.map(CourseWeek.init)
-    let path = try [course.folder, CourseFiles.folder()].map { $0.appendingPathComponent(SettingsFile.name).path }
-      .first(where: FileManager.default.fileExists)
+    let path = try [course.folder, CourseFiles.folder()].map {
+      $0.appendingPathComponent(SettingsFile.name).path
+    }
+    .first(where: FileManager.default.fileExists)
     exists = path != nil
     settings = try path.map { try SettingsFile(reading: $0, weeks: all).settings } ?? CourseSettings()
     weeks = settings.graded(all)
@@ -24,7 +26,9 @@ package struct StudentSettings {
 
   /// What each stage is worth, by its id.
   package var worth: [String: StageWorth] {
-    Dictionary(weeks.flatMap { week in week.stages.map { ($0.id, settings.rules(of: week.week).worth(of: $0)) } }) { $1 }
+    Dictionary(
+      weeks.flatMap { week in week.stages.map { ($0.id, settings.rules(of: week.week).worth(of: $0)) } }
+    ) { $1 }
   }
 
   /// The total that the student's test results would give, the due dates, and the late policy.
@@ -32,7 +36,10 @@ package struct StudentSettings {
     guard exists else { return [] }
     let total = CourseTotal(weeks, settings: settings)
     let points = report.weeks.map { week in
-      (week.suite.week, week.hundredths + (settings.rules(of: week.suite.week).addsBonus ? week.bonusHundredths : 0))
+      (
+        week.suite.week,
+        week.hundredths + (settings.rules(of: week.suite.week).addsBonus ? week.bonusHundredths : 0)
+      )
     }
     let sum = Decimals.text(hundredths: total.hundredths(of: Dictionary(points) { $1 }))
     var lines = [
@@ -52,7 +59,8 @@ package struct StudentSettings {
       let rules = settings.rules(of: week.week)
       let dues = rules.dueDates(of: week)
       return dues.compactMap { $0 }.map { due in
-        let ids = week.stages.filter { rules.due(ofStage: $0.id) == due && rules.worth(of: $0).points > 0 }.map(\.id)
+        let ids = week.stages.filter { rules.due(ofStage: $0.id) == due && rules.worth(of: $0).points > 0 }
+          .map(\.id)
         return (due, ([week.week] + (dues.count > 1 ? ids : [])).joined(separator: " "))
       }
     }.sorted { $0.due < $1.due }
@@ -61,7 +69,8 @@ package struct StudentSettings {
       + deadlines.map { due, work in
         let time = TimeWords.duration(seconds: Int(abs(due.timeIntervalSince(now))))
         let distance = due < now ? "\(time) ago" : "\(time) from now"
-        return "  \(TimeWords.text(due, in: settings.timeZone))  \(Screen.pad(work, width))  \(distance.localized)"
+        return
+          "  \(TimeWords.text(due, in: settings.timeZone))  \(Screen.pad(work, width))  \(distance.localized)"
       }
   }
 
@@ -76,7 +85,9 @@ package struct StudentSettings {
         groups.append((policy, [week.week]))
       }
     }
-    return groups.flatMap { ["", "Late work in \($0.weeks.joined(separator: ", "))"] + $0.policy.map { "  " + $0 } }
+    return groups.flatMap {
+      ["", "Late work in \($0.weeks.joined(separator: ", "))"] + $0.policy.map { "  " + $0 }
+    }
   }
 
   private func policy(_ rules: WeekRules) -> [String] {
@@ -84,14 +95,20 @@ package struct StudentSettings {
     if rules.percentADay > 0 {
       let percent = Decimals.text(hundredths: Int((rules.percentADay * 100).rounded()))
       lines.append("Each started day costs \(percent) % of the points that you earn.")
-      if rules.graceSeconds > 0 { lines.append("There is a grace period of \(TimeWords.duration(seconds: rules.graceSeconds)).") }
-      if settings.freeDays > 0 { lines.append("Late days that cost nothing, for the whole course: \(settings.freeDays).") }
+      if rules.graceSeconds > 0 {
+        lines.append("There is a grace period of \(TimeWords.duration(seconds: rules.graceSeconds)).")
+      }
+      if settings.freeDays > 0 {
+        lines.append("Late days that cost nothing, for the whole course: \(settings.freeDays).")
+      }
     } else if rules.hardStopSeconds != 0 {
       lines.append("It costs no points.")
     }
     if let stop = rules.hardStopSeconds {
       lines.append(
-        stop == 0 ? "Late work does not count." : "Work that is more than \(TimeWords.duration(seconds: stop)) late does not count.")
+        stop == 0
+          ? "Late work does not count."
+          : "Work that is more than \(TimeWords.duration(seconds: stop)) late does not count.")
     }
     return lines
   }

@@ -41,7 +41,8 @@ package struct GradingInput: Codable {
     guard let week = course.first(where: { $0.week == attempt.week }) else {
       throw LabError("this lab has no week \(attempt.week)")
     }
-    let suite = try PrivateScenarios(privateScenarios, file: PrivateScenarios.fileName, course: course).added(to: week)
+    let suite = try PrivateScenarios(privateScenarios, file: PrivateScenarios.fileName, course: course).added(
+      to: week)
     let conditions = attempt.conditions
     var terms = GradingTerms(
       suite, key: key, seeds: conditions.seedsPerScenario, isSandboxed: conditions.isSandboxed, settings: "",
@@ -53,7 +54,8 @@ package struct GradingInput: Codable {
     var scores: [ScenarioRecord] = []
     let (end, _) = try SubmissionGrader(bench: bench, terms: terms).grade(sources) { scores.append($0) }
     return FinishedAttempt(
-      identity: UUID().uuidString, attempt: attempt, who: NSUserName(), startedMilliseconds: started.milliseconds,
+      identity: UUID().uuidString, attempt: attempt, who: NSUserName(),
+      startedMilliseconds: started.milliseconds,
       finishedMilliseconds: Date().milliseconds, end: end, scores: scores)
   }
 }

@@ -8,7 +8,9 @@ package enum NodeProbe {
   package static func findings(for suite: Suite, isSandboxed: Bool) -> [String] {
     do { _ = try Toolchain.current() } catch { return ["It has no Swift toolchain: \(error)"] }
     var findings: [String] = []
-    if !FileSystem.isWritable("/var/tmp") { findings.append("It has no writable /var/tmp, where submissions are built.") }
+    if !FileSystem.isWritable("/var/tmp") {
+      findings.append("It has no writable /var/tmp, where submissions are built.")
+    }
     do { if isSandboxed { _ = try SandboxProbe.check() } } catch {
       findings.append("It has no sandbox: \(error). " + SandboxRemedy.advice(for: error))
     }

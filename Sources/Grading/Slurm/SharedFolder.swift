@@ -19,7 +19,8 @@ package struct SharedFolder {
 
   /// Whether a path is such a folder, which may lie among the submissions.
   static func isOne(_ path: String) -> Bool {
-    (path as NSString).lastPathComponent.hasPrefix("slurm-") && FileManager.default.fileExists(atPath: path + "/jobs")
+    (path as NSString).lastPathComponent.hasPrefix("slurm-")
+      && FileManager.default.fileExists(atPath: path + "/jobs")
   }
 
   var inputs: URL { url.appendingPathComponent("inputs") }
@@ -30,7 +31,9 @@ package struct SharedFolder {
   var cancellation: URL { url.appendingPathComponent("cancelled") }
 
   /// What the names of this folder's jobs begin with.
-  var jobPrefix: String { "lab-\(week)-\(SHA256.hexadecimal(url.resolvingSymlinksInPath().path.utf8).prefix(6))-" }
+  var jobPrefix: String {
+    "lab-\(week)-\(SHA256.hexadecimal(url.resolvingSymlinksInPath().path.utf8).prefix(6))-"
+  }
 
   /// Creates the folder. Throws if others could read the seed keys in it.
   func create() throws {
@@ -39,9 +42,12 @@ package struct SharedFolder {
     FileSystem.makePrivateFolder(url.path)
     try? files.setAttributes([.posixPermissions: 0o700], ofItemAtPath: url.path)
     guard let status = try? FileStatus(atPath: url.path), status.isOwnFolder, status.mode & 0o077 == 0 else {
-      throw UsageError("cannot make \(url.path) a folder that only you can read. Name another place with --shared")
+      throw UsageError(
+        "cannot make \(url.path) a folder that only you can read. Name another place with --shared")
     }
-    for folder in [inputs, results, jobs] { try files.createDirectory(at: folder, withIntermediateDirectories: true) }
+    for folder in [inputs, results, jobs] {
+      try files.createDirectory(at: folder, withIntermediateDirectories: true)
+    }
     try? files.removeItem(at: cancellation)
   }
 
@@ -87,7 +93,11 @@ package struct SharedFolder {
 
   func removeResult(of input: String) throws { try FileManager.default.removeItem(at: resultFile(input)) }
 
-  func removeInput(_ digest: String) { try? FileManager.default.removeItem(at: inputs.appendingPathComponent(digest)) }
+  func removeInput(_ digest: String) {
+    try? FileManager.default.removeItem(at: inputs.appendingPathComponent(digest))
+  }
 
-  private func resultFile(_ input: String) -> URL { results.appendingPathComponent("\(week)-\(input).attempt.json") }
+  private func resultFile(_ input: String) -> URL {
+    results.appendingPathComponent("\(week)-\(input).attempt.json")
+  }
 }

@@ -13,21 +13,28 @@ enum Slurm {
     let isRunning: Bool
     /// Why it waits, if that is more than a busy cluster.
     let obstacle: String?
+
+    /// Whether Slurm has put it on hold after a failed launch. It would wait forever.
+    var isStuck: Bool { obstacle?.contains("requeued held") == true }
   }
 
   /// The controller did not answer. It may be restarting.
   struct Unreachable: Error {}
 
   private static let endedStates: Set<Substring> = [
-    "BOOT_FAIL", "CANCELLED", "COMPLETED", "DEADLINE", "FAILED", "NODE_FAIL", "OUT_OF_MEMORY", "PREEMPTED", "REVOKED",
+    "BOOT_FAIL", "CANCELLED", "COMPLETED", "DEADLINE", "FAILED", "NODE_FAIL", "OUT_OF_MEMORY", "PREEMPTED",
+    "REVOKED",
     "TIMEOUT",
   ]
-  private static let usualReasons: Set<Substring> = ["None", "Priority", "Resources", "JobArrayTaskLimit", "BeginTime"]
+  private static let usualReasons: Set<Substring> = [
+    "None", "Priority", "Resources", "JobArrayTaskLimit", "BeginTime",
+  ]
 
   /// Throws unless this machine can submit jobs.
   static func requireCommands() throws {
     guard let missing = ["sbatch", "squeue", "scancel"].first(where: { Tool.find($0) == nil }) else { return }
-    throw UsageError("--on slurm: there is no \(missing) on the PATH. Run this command on the cluster's login node")
+    throw UsageError(
+      "--on slurm: there is no \(missing) on the PATH. Run this command on the cluster's login node")
   }
 
   /// Submits a script that has all of its options, and returns the job's id.
@@ -38,13 +45,17 @@ enum Slurm {
   /// This user's tasks whose job's name begins with `prefix`.
   static func tasks(named prefix: String) throws -> [Task] {
     let output = try run([
-      "squeue", "--noheader", "--array", "--all", "--states=all", "--user=\(CurrentProcess.userID)", "--format=%j|%F|%K|%T|%r",
+      "squeue", "--noheader", "--array", "--all", "--states=all", "--user=\(CurrentProcess.userID)",
+      "--format=%j|%F|%K|%T|%r",
     ])
     return output.split(separator: "\n").compactMap { line in
       let fields = line.split(separator: "|", omittingEmptySubsequences: false)
-      guard fields.count == 5, fields[0].hasPrefix(prefix), !endedStates.contains(fields[3]) else { return nil }
+      guard fields.count == 5, fields[0].hasPrefix(prefix), !endedStates.contains(fields[3]) else {
+        return nil
+      }
       return Task(
-        jobName: String(fields[0]), jobID: String(fields[1]), index: Int(fields[2]), isRunning: fields[3] != "PENDING",
+        jobName: String(fields[0]), jobID: String(fields[1]), index: Int(fields[2]),
+        isRunning: fields[3] != "PENDING",
         obstacle: fields[3] == "PENDING" && !usualReasons.contains(fields[4]) ? String(fields[4]) : nil)
     }
   }
@@ -54,9 +65,13 @@ enum Slurm {
     if !tasks.isEmpty { _ = try run(["scancel"] + Set(tasks.map(\.jobID)).sorted()) }
   }
 
+  /// Ends one task of an array.
+  static func cancel(_ task: Task) throws { _ = try run(["scancel", task.jobID + (task.index.map { "_\($0)" } ?? "")]) }
+
   private static func run(_ words: [String]) throws -> String {
     do { return try Tool.output(of: words) } catch let error as LabError {
-      let passing = /unable to contact|timed out|connection|zero bytes|temporarily|standby|try again|unexpected message/
+      let passing =
+        /unable to contact|timed out|connection|zero bytes|temporarily|standby|try again|unexpected message/
       if error.description.lowercased().contains(passing) { throw Unreachable() }
       throw UsageError(error.description)
     }

@@ -69,12 +69,17 @@ package struct SlurmGrader {
     progress.begin("writing the inputs")
     for digest in digests {
       let input = try GradingInput(digest, terms: terms, privateScenarios: privateScenarios, from: book)
-      if try input.isGraded(in: book) { endings.append((digest, nil)) } else { pending[try shared.add(input)] = digest }
+      if try input.isGraded(in: book) {
+        endings.append((digest, nil))
+      } else {
+        pending[try shared.add(input)] = digest
+      }
     }
     try collect(ended)
     guard !pending.isEmpty else { return }
 
-    var queue = SlurmQueue(shared: shared, options: options, program: try program(install), progress: progress)
+    var queue = SlurmQueue(
+      shared: shared, options: options, program: try program(install), progress: progress)
     try Self.reachingController {
       let tasks = try Slurm.tasks(named: shared.jobPrefix)
       let queued = queue.inputs(of: tasks)
@@ -92,7 +97,8 @@ package struct SlurmGrader {
         // A task may have ended since the last look at the results.
         try collect(ended)
         try submitMissing(besides: tasks, to: queue)
-        state = "; tasks: \(tasks.count(where: \.isRunning)) running, \(tasks.count { !$0.isRunning }) waiting"
+        state =
+          "; tasks: \(tasks.count(where: \.isRunning)) running, \(tasks.count { !$0.isRunning }) waiting"
       }
       progress.begin("grading on Slurm  \(digests.count - pending.count)/\(digests.count)\(state)")
       Thread.sleep(forTimeInterval: 0.2 + Double(digests.count) / 1_000)
@@ -102,7 +108,8 @@ package struct SlurmGrader {
 
   /// This program's copy in the shared folder. Each version has its own, because running jobs use theirs.
   private func program(_ install: (InstallLayout) throws -> Void) throws -> URL {
-    let layout = InstallLayout(prefix: shared.url.appendingPathComponent("lab-\(try GradingTerms.suiteVersion.get())"))
+    let layout = InstallLayout(
+      prefix: shared.url.appendingPathComponent("lab-\(try GradingTerms.suiteVersion.get())"))
     guard !FileManager.default.fileExists(atPath: layout.program.path) else { return layout.program }
     let draft = shared.url.appendingPathComponent(".lab")
     try FileManager.default.makeEmptyFolder(at: draft)
@@ -139,7 +146,9 @@ package struct SlurmGrader {
     let (ended, open) = (shards.filter { !lost.isDisjoint(with: $0) }, shards.filter(lost.isDisjoint))
     shards = open
     // A task grades in order, so only its first input without a result can be the cause.
-    for shard in ended { if let input = shard.first(where: lost.contains) { fail(input, "its task ended without a result") } }
+    for shard in ended {
+      if let input = shard.first(where: lost.contains) { fail(input, "its task ended without a result") }
+    }
     let inputs = lost.filter { pending[$0] != nil }.sorted()
     guard !inputs.isEmpty else { return }
     if !ended.isEmpty { queue.note("resubmitting \(inputs.count.counted("submission")) without a result") }
@@ -151,7 +160,11 @@ package struct SlurmGrader {
     failures[input, default: 0] += 1
     shards.removeAll { $0 == [input] }
     guard failures[input] == Self.maxTries else { return }
-    end(input, trouble: "\(reason), \(Self.maxTries) times. Check --time, and the logs in \(shared.jobs.path.pathFromCurrentFolder)")
+    end(
+      input,
+      trouble:
+        "\(reason), \(Self.maxTries) times. Check --time, and the logs in \(shared.jobs.path.pathFromCurrentFolder)"
+    )
   }
 
   private mutating func end(_ input: String, trouble: String?) {

@@ -23,7 +23,9 @@ struct SlurmJob {
 
   /// Creates the folder of a new job.
   init(creating kind: String, in shared: SharedFolder) throws {
-    let numbers = try FileManager.default.contentsOfDirectory(atPath: shared.jobs.path).compactMap { Int($0.prefix(while: \.isNumber)) }
+    let numbers = try FileManager.default.contentsOfDirectory(atPath: shared.jobs.path).compactMap {
+      Int($0.prefix(while: \.isNumber))
+    }
     self.shared = shared
     label = "\((numbers.max() ?? 0) + 1)-\(kind)"
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: false)
@@ -31,22 +33,30 @@ struct SlurmJob {
 
   /// The inputs of a task.
   func shard(_ index: Int) -> [String] {
-    ((try? String(contentsOf: shardFile(index), encoding: .utf8)) ?? "").split(separator: "\n").map(String.init)
+    ((try? String(contentsOf: shardFile(index), encoding: .utf8)) ?? "").split(separator: "\n").map(
+      String.init)
   }
 
   private func shardFile(_ index: Int) -> URL { folder.appendingPathComponent("shard-\(index).txt") }
 
   /// Writes an array that grades some inputs, and returns its shards.
-  func writeArray(_ inputs: [String], program: URL, _ options: SlurmOptions, throttle: Int?) throws -> [[String]] {
+  func writeArray(_ inputs: [String], program: URL, _ options: SlurmOptions, throttle: Int?) throws
+    -> [[String]]
+  {
     // Small shards balance the load and lose little. Larger ones spare the scheduler, and a node's first build.
     let size = max(min(5, 1 + inputs.count / 100), (inputs.count + Self.maxTasks - 1) / Self.maxTasks)
-    let shards = stride(from: 0, to: inputs.count, by: size).map { Array(inputs[$0..<min($0 + size, inputs.count)]) }
-    for (index, shard) in shards.enumerated() { try Data((shard.joined(separator: "\n") + "\n").utf8).write(to: shardFile(index)) }
+    let shards = stride(from: 0, to: inputs.count, by: size).map {
+      Array(inputs[$0..<min($0 + size, inputs.count)])
+    }
+    for (index, shard) in shards.enumerated() {
+      try Data((shard.joined(separator: "\n") + "\n").utf8).write(to: shardFile(index))
+    }
     try write(
       "Grades \(inputs.count.counted("submission")) of \(shared.week). Each task grades those in its shard file.",
       options,
       lines: [
-        "--array=0-\(shards.count - 1)\(throttle.map { "%\($0)" } ?? "")", "--time=\(options.time(forSubmissions: size))",
+        "--array=0-\(shards.count - 1)\(throttle.map { "%\($0)" } ?? "")",
+        "--time=\(options.time(forSubmissions: size))",
         "--output=task-%a.log",
       ],
       body: """
@@ -59,7 +69,8 @@ struct SlurmJob {
   /// Writes a job that reports what a compute node lacks.
   func writeProbe(program: URL, _ options: SlurmOptions, isSandboxed: Bool) throws {
     try write(
-      "Checks that a compute node can grade \(shared.week), and writes what it lacks to findings.txt.", options,
+      "Checks that a compute node can grade \(shared.week), and writes what it lacks to findings.txt.",
+      options,
       lines: ["--time=\(options.time(forSubmissions: 0))", "--output=probe.log"],
       body: """
         if \(program.path.asShellWord) grade-task --week \(shared.week) --probe\(isSandboxed ? "" : " --unsandboxed") > findings.part 2>&1; then
@@ -73,8 +84,11 @@ struct SlurmJob {
 
   private func write(_ purpose: String, _ options: SlurmOptions, lines: [String], body: String) throws {
     let directives =
-      ["--job-name=\(shared.jobPrefix)\(label)", "--chdir=\"\(folder.path)\""] + lines + ["--cpus-per-task=1", "--mem=2G"]
-      + [options.partition.map { "--partition=\($0)" }, options.account.map { "--account=\($0)" }].compactMap { $0 }
+      ["--job-name=\(shared.jobPrefix)\(label)", "--chdir=\"\(folder.path)\""] + lines + [
+        "--cpus-per-task=1", "--mem=2G",
+      ]
+      + [options.partition.map { "--partition=\($0)" }, options.account.map { "--account=\($0)" }].compactMap
+    { $0 }
     let text = """
       #!/bin/bash
       # \(purpose)

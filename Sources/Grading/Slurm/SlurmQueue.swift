@@ -21,8 +21,12 @@ struct SlurmQueue {
   mutating func tasks() throws -> [Slurm.Task]? {
     if FileManager.default.fileExists(atPath: shared.cancellation.path) { throw SlurmGrader.Cancelled() }
     do {
-      let tasks = try Slurm.tasks(named: shared.jobPrefix)
-      for reason in Set(tasks.compactMap(\.obstacle)) { noteOnce("Slurm holds tasks back, with the reason: \(reason)") }
+      var tasks = try Slurm.tasks(named: shared.jobPrefix)
+      for task in tasks where task.isStuck { try Slurm.cancel(task) }
+      tasks.removeAll(where: \.isStuck)
+      for reason in Set(tasks.compactMap(\.obstacle)) {
+        noteOnce("Slurm holds tasks back, with the reason: \(reason)")
+      }
       return tasks
     } catch is Slurm.Unreachable {
       noteOnce("Slurm's controller does not answer. Waiting for it; results are still merged as they arrive.")
@@ -38,9 +42,12 @@ struct SlurmQueue {
   /// Submits an array, and returns its shards. There are none if the controller did not answer.
   func submit(_ inputs: [String], besides running: Int) throws -> [[String]] {
     let job = try SlurmJob(creating: "grade", in: shared)
-    let shards = try job.writeArray(inputs, program: program, options, throttle: options.throttle.map { $0 - running })
+    let shards = try job.writeArray(
+      inputs, program: program, options, throttle: options.throttle.map { $0 - running })
     do {
-      note("job \(try Slurm.submit(job.script)): \(inputs.count.counted("submission")) in \(shards.count.counted("task")); \(job.script.path.pathFromCurrentFolder)")
+      note(
+        "job \(try Slurm.submit(job.script)): \(inputs.count.counted("submission")) in \(shards.count.counted("task")); \(job.script.path.pathFromCurrentFolder)"
+      )
       return shards
     } catch is Slurm.Unreachable { return [] }
   }
@@ -70,7 +77,8 @@ struct SlurmQueue {
     guard findings.isEmpty else {
       throw UsageError(
         "a compute node cannot grade, so nothing was submitted.\n\(Screen.harmless(findings))"
-          + "Commands that prepare a node, such as module load, go into \(shared.url.path.pathFromCurrentFolder)/setup.sh")
+          + "Commands that prepare a node, such as module load, go into \(shared.url.path.pathFromCurrentFolder)/setup.sh"
+      )
     }
   }
 

@@ -63,7 +63,9 @@ extension Gradebook {
   }
 
   /// Whether `begin` would find nothing left to do.
-  public func isGraded(like new: NewAttempt) throws -> Bool { try read { try standing(like: new, in: $0) != nil } }
+  public func isGraded(like new: NewAttempt) throws -> Bool {
+    try read { try standing(like: new, in: $0) != nil }
+  }
 
   /// Every finished attempt at some files, the oldest first.
   public func attempts(at digest: String, week: String) throws -> [FinishedAttempt] {
@@ -103,7 +105,8 @@ extension Gradebook {
   /// The finished attempt that makes a new one unnecessary.
   private func standing(like new: NewAttempt, in database: Database) throws -> FinishedAttempt? {
     guard let before = try finished(like: new, in: database) else { return nil }
-    return try (new.rejudging == nil ? givesPoints(before, in: database) : before.end.outcome != "labError") ? before : nil
+    return try (new.rejudging == nil ? givesPoints(before, in: database) : before.end.outcome != "labError")
+      ? before : nil
   }
 
   /// Whether an attempt gives its files their points. It does not if they were graded under other conditions since.

@@ -53,7 +53,8 @@ extension Gradebook {
     _ student: String, week: String, dueMilliseconds: Int?, seconds: Int? = nil, words: String,
     reason: String
   ) throws {
-    try extend([student], week: week, dueMilliseconds: dueMilliseconds, seconds: seconds, words: words, reason: reason)
+    try extend(
+      [student], week: week, dueMilliseconds: dueMilliseconds, seconds: seconds, words: words, reason: reason)
   }
 
   /// Gives several students the same extension, all or none.
@@ -65,7 +66,8 @@ extension Gradebook {
         try demand(student, in: database)
         let change = try log(.extended, student: student, week: week, words, reason: reason, in: database)
         try database.execute(
-          sql: "INSERT INTO extension (change, student, week, dueMilliseconds, seconds) VALUES (?, ?, ?, ?, ?)",
+          sql:
+            "INSERT INTO extension (change, student, week, dueMilliseconds, seconds) VALUES (?, ?, ?, ?, ?)",
           arguments: [change, student, week, dueMilliseconds, seconds])
       }
     }

@@ -22,7 +22,10 @@ extension Gradebook {
 
     /// The same in every copy, because a merge keeps a change's author and time.
     var identity: [String] {
-      ["\(change.milliseconds)", change.who, change.action, change.student ?? "", change.week ?? "", change.words]
+      [
+        "\(change.milliseconds)", change.who, change.action, change.student ?? "", change.week ?? "",
+        change.words,
+      ]
     }
   }
 
@@ -88,14 +91,22 @@ extension Gradebook {
           OR change.id IN (SELECT change FROM holdEnd WHERE isAccepted)
         ORDER BY change.id
         """
-    ).map { Decision(change: Change($0), hundredths: $0["hundredths"], dueMilliseconds: $0["dueMilliseconds"], seconds: $0["seconds"]) }
+    ).map {
+      Decision(
+        change: Change($0), hundredths: $0["hundredths"], dueMilliseconds: $0["dueMilliseconds"],
+        seconds: $0["seconds"])
+    }
   }
 
   private func insert(_ decision: Decision, in database: Database) throws {
     let change = decision.change
     try database.execute(
-      sql: "INSERT INTO change (milliseconds, who, action, student, week, words, reason) VALUES (?, ?, ?, ?, ?, ?, ?)",
-      arguments: [change.milliseconds, change.who, change.action, change.student, change.week, change.words, change.reason])
+      sql:
+        "INSERT INTO change (milliseconds, who, action, student, week, words, reason) VALUES (?, ?, ?, ?, ?, ?, ?)",
+      arguments: [
+        change.milliseconds, change.who, change.action, change.student, change.week, change.words,
+        change.reason,
+      ])
     let id = database.lastInsertedRowID
     if let hundredths = decision.hundredths {
       try database.execute(

@@ -53,7 +53,8 @@ public struct ScenarioVariation: Sendable {
 
   /// Equal for variations that run alike.
   public var fingerprint: String {
-    "\(base) \(clusterSizes) " + steps.map { "\($0.action),\($0.victim),\($0.milliseconds ?? 0...0)" }.joined(separator: " ")
+    "\(base) \(clusterSizes) "
+      + steps.map { "\($0.action),\($0.victim),\($0.milliseconds ?? 0...0)" }.joined(separator: " ")
   }
 }
 
@@ -64,7 +65,8 @@ extension Scenario {
   /// A private scenario that runs this one with a variation.
   public func varied(_ variation: ScenarioVariation, id: String, title: String, points: Int) -> Scenario {
     var scenario = Scenario(
-      id, title, points: points, bound: bound, seeds: seeds, program: program, clusterSizes: variation.clusterSizes,
+      id, title, points: points, bound: bound, seeds: seeds, program: program,
+      clusterSizes: variation.clusterSizes,
       spareNodes: spareNodes, isScattered: isScattered, isShrunk: isShrunk
     ) { trial in
       trial.faultScript = variation.steps
@@ -87,7 +89,8 @@ extension Suite {
         scenarios: stage.scenarios + scenarios.filter { $0.id.hasPrefix(stage.id + ".") }, chart: stage.chart)
     }
     return Suite(
-      week: week, folder: folder, title: title, product: product, modules: modules, stages: stages, rules: rules,
+      week: week, folder: folder, title: title, product: product, modules: modules, stages: stages,
+      rules: rules,
       essays: essays, descriptions: descriptions)
   }
 }

@@ -36,7 +36,9 @@ extension RaftCluster {
   }
 
   /// Starts a leadership transfer, then sends requests that the leader and a follower must turn down.
-  func interruptTransfer(from leader: Int, to target: Int, follower: Int) throws -> [(node: Int, request: Int)] {
+  func interruptTransfer(from leader: Int, to target: Int, follower: Int) throws -> [(
+    node: Int, request: Int
+  )] {
     let transfer = AdminRequest.transfer(to: NodeID(target))
     let first = administer(transfer, at: leader, isStep: false)
     try trial.pass(milliseconds: 1)
@@ -53,7 +55,8 @@ extension RaftCluster {
     guard let node = silent() else { return }
     throw Violation(
       property: "Every client gets a reply", section: "contract",
-      evidence: "Each request needs a reply: `.accepted`, `.refused` or `.notLeader`. n\(node) did not reply to a "
+      evidence:
+        "Each request needs a reply: `.accepted`, `.refused` or `.notLeader`. n\(node) did not reply to a "
         + "transfer request, or to a proposal during the transfer.",
       nodes: [node - 1], kind: .progress)
   }

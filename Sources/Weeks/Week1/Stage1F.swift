@@ -81,7 +81,8 @@ extension Stage {
       // It lacks an entry that it will not get.
       cluster.propose(to: leader)
       try trial.advance(milliseconds: 1)
-      let requests = try cluster.interruptTransfer(from: leader, to: target, follower: others.first { $0 != leader } ?? leader)
+      let requests = try cluster.interruptTransfer(
+        from: leader, to: target, follower: others.first { $0 != leader } ?? leader)
       let limit = RaftBounds.abandonMilliseconds
       let start = trial.nowMilliseconds
       var commands: [UInt64] = []

@@ -8,19 +8,26 @@ import Reports
 struct ClusterGradingOptions: ParsableArguments {
   enum Place: String, ExpressibleByArgument, CaseIterable { case local, slurm }
 
-  @Option(name: .customLong("on"), help: ArgumentHelp("Where to grade. See: lab read slurm", valueName: "place"))
+  @Option(
+    name: .customLong("on"), help: ArgumentHelp("Where to grade. See: lab read slurm", valueName: "place"))
   var place: Place = .local
-  @Option(help: ArgumentHelp("A folder that the compute nodes see too. By default, the gradebook's.", valueName: "folder"))
+  @Option(
+    help: ArgumentHelp(
+      "A folder that the compute nodes see too. By default, the gradebook's.", valueName: "folder"))
   var shared: String?
   @Option(help: ArgumentHelp("The partition to submit to.", valueName: "name")) var partition: String?
   @Option(help: ArgumentHelp("The account to charge.", valueName: "name")) var account: String?
-  @Option(help: ArgumentHelp("The time limit per task: minutes, 1:30:00 or \"2 h\".", valueName: "limit")) var time: String?
+  @Option(help: ArgumentHelp("The time limit per task: minutes, 1:30:00 or \"2 h\".", valueName: "limit"))
+  var time: String?
   @Option(help: ArgumentHelp("Run at most this many tasks at once.", valueName: "count")) var throttle: Int?
   @Flag(help: "End the week's jobs. Results that have arrived are kept.") var cancel: Bool = false
 
   func validate() throws {
-    if place != .slurm, cancel || throttle != nil || [shared, partition, account, time].contains(where: { $0 != nil }) {
-      throw ValidationError("--shared, --partition, --account, --time, --throttle and --cancel need --on slurm")
+    if place != .slurm,
+      cancel || throttle != nil || [shared, partition, account, time].contains(where: { $0 != nil })
+    {
+      throw ValidationError(
+        "--shared, --partition, --account, --time, --throttle and --cancel need --on slurm")
     }
   }
 
@@ -29,10 +36,13 @@ struct ClusterGradingOptions: ParsableArguments {
   }
 
   func folder(week: String, gradebook: String) throws -> SharedFolder {
-    let parent = shared.map { URL(fileURLWithPath: $0) } ?? URL(fileURLWithPath: gradebook).deletingLastPathComponent()
+    let parent =
+      shared.map { URL(fileURLWithPath: $0) } ?? URL(fileURLWithPath: gradebook).deletingLastPathComponent()
     let url = parent.standardizedFileURL.appendingPathComponent("slurm-\(week)")
     guard !url.path.contains(where: { "\"\\%".contains($0) || $0.isNewline }) else {
-      throw UsageError("Slurm cannot use a path with a quote, a backslash, % or a line break. Name another folder with --shared")
+      throw UsageError(
+        "Slurm cannot use a path with a quote, a backslash, % or a line break. Name another folder with --shared"
+      )
     }
     return SharedFolder(url, week: week)
   }

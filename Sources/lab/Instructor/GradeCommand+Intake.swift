@@ -10,7 +10,8 @@ extension GradeCommand {
   func terms(for suite: Suite, _ open: OpenGradebook) throws -> GradingTerms {
     let asked = seeds ?? open.settings.settings.rules(of: suite.week).seedsPerScenario
     var terms = GradingTerms(
-      try open.privateScenarios().added(to: suite), key: try open.gradebook.seedKey(week: suite.week), seeds: asked ?? Self.ordinarySeeds,
+      try open.privateScenarios().added(to: suite), key: try open.gradebook.seedKey(week: suite.week),
+      seeds: asked ?? Self.ordinarySeeds,
       isSandboxed: !unsandboxed, settings: open.settings.text, reason: "lab grade")
     terms.searchesAllSeeds = asked == nil
     let full = suite.stages.flatMap(\.scenarios).map(\.seeds).max() ?? 0

@@ -17,7 +17,9 @@ extension GradeCommand {
     let new = try files.count { try book.merge(AttemptFile(reading: folder.appendingPathComponent($0))) }
     Screen.say("\(files.count) results in \(path), \(new) of them new")
     let copies = names.filter { $0.hasSuffix(".sqlite") }
-    for name in copies { try merge(copy: (path as NSString).appendingPathComponent(name), week: week, into: book) }
+    for name in copies {
+      try merge(copy: (path as NSString).appendingPathComponent(name), week: week, into: book)
+    }
     guard copies.isEmpty else { return }
     Screen.note(
       "Adjustments and extensions were left out, because result files have none. To bring them in, merge the other "

@@ -8,7 +8,8 @@ import Runner
 
 extension GradeCommand {
   /// Grades the submissions with these digests, here or on the cluster, and prints each as it ends.
-  func grade(_ digests: [String], _ intake: IntakeReport, _ terms: GradingTerms, _ open: OpenGradebook) throws {
+  func grade(_ digests: [String], _ intake: IntakeReport, _ terms: GradingTerms, _ open: OpenGradebook) throws
+  {
     let progress = ProgressLine()
     defer { progress.erase() }
     let submissions = Dictionary(grouping: intake.received, by: \.digest)
@@ -45,17 +46,23 @@ extension GradeCommand {
 
   func cancelJobs(of suite: Suite) throws {
     let count = try SlurmGrader.cancel(in: cluster.folder(week: suite.week, gradebook: gradebook))
-    Screen.say("\(count.counted("task")) cancelled. Results that have arrived are merged when you grade with --on slurm again.")
+    Screen.say(
+      "\(count.counted("task")) cancelled. Results that have arrived are merged when you grade with --on slurm again."
+    )
   }
 
   private func gradeHere(
-    _ digests: [String], _ terms: GradingTerms, _ progress: ProgressLine, ended: ([SlurmGrader.Ending]) throws -> Void
+    _ digests: [String], _ terms: GradingTerms, _ progress: ProgressLine,
+    ended: ([SlurmGrader.Ending]) throws -> Void
   ) throws {
     progress.begin("building the course's shared files (only once)")
     try GradingBench.shared(for: terms.suite, isSandboxed: !unsandboxed).prepare()
     let patience = Duration.seconds(SubmissionGrader.Limits(seeds: terms.seeds).graderSeconds)
     let grader = ClassGrader(jobs: workers(for: digests.count), patience: patience) { digest in
-      ["grade-one", digest, "--gradebook", gradebook, "--week", terms.suite.week, "--seeds", "\(terms.seeds)"]
+      [
+        "grade-one", digest, "--gradebook", gradebook, "--week", terms.suite.week, "--seeds",
+        "\(terms.seeds)",
+      ]
         + (terms.searchesAllSeeds ? ["--search"] : [])
         + (unsandboxed ? ["--unsandboxed"] : []) + (terms.rejudging.map { ["--rejudging", $0] } ?? [])
     }
@@ -75,7 +82,8 @@ extension GradeCommand {
     ended: ([SlurmGrader.Ending]) throws -> Void
   ) throws {
     let week = terms.suite.week
-    var grader = try SlurmGrader(in: cluster.folder(week: week, gradebook: gradebook), book: open.gradebook, terms: terms)
+    var grader = try SlurmGrader(
+      in: cluster.folder(week: week, gradebook: gradebook), book: open.gradebook, terms: terms)
     let folder = cluster.shared.map { " --shared \($0.asShellWord)" } ?? gradebookOption
     onInterrupt(
       progress,
@@ -83,7 +91,8 @@ extension GradeCommand {
         + "lab grade --on slurm --cancel --week \(week)\(folder)")
     do {
       try grader.run(
-        digests, privateScenarios: open.privateScenarios().text, options: cluster.options(jobs: jobs), progress: progress,
+        digests, privateScenarios: open.privateScenarios().text, options: cluster.options(jobs: jobs),
+        progress: progress,
         install: Lab.installTree.write, ended: ended)
     } catch is SlurmGrader.Cancelled {
       progress.erase()

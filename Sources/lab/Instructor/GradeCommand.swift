@@ -65,7 +65,9 @@ struct GradeCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Also write each result into this folder, for --merge.", valueName: "folder"))
   var results: String?
   @Option(
-    help: ArgumentHelp("Import a folder from --results, or another copy of the gradebook with its adjustments and extensions.", valueName: "path"))
+    help: ArgumentHelp(
+      "Import a folder from --results, or another copy of the gradebook with its adjustments and extensions.",
+      valueName: "path"))
   var merge: String?
   @Flag(
     help: ArgumentHelp(
@@ -100,7 +102,9 @@ struct GradeCommand: ParsableCommand {
         "--release uses the results in the gradebook, so it takes no submissions, --merge or "
           + "--rejudge. Run: lab grade --release --week \(week)\(gradebookOption)")
     }
-    if cluster.place == .slurm && release { throw ValidationError("--release runs on this machine only: leave out --on") }
+    if cluster.place == .slurm && release {
+      throw ValidationError("--release runs on this machine only: leave out --on")
+    }
     if paths.isEmpty && merge == nil && !release && !cluster.cancel {
       throw ValidationError("Name the submissions: lab grade submissions/ --week \(week)\(gradebookOption)")
     }
@@ -117,7 +121,9 @@ struct GradeCommand: ParsableCommand {
     if cluster.cancel { return try cancelJobs(of: suite) }
     if cluster.place == .slurm {
       _ = try cluster.options(jobs: jobs)
-    } else if (release || !paths.isEmpty) && !unsandboxed { try checkSandbox() }
+    } else if (release || !paths.isEmpty) && !unsandboxed {
+      try checkSandbox()
+    }
     if release { return try releaseRuns(of: suite) }
     let open = try OpenGradebook(Gradebook(file: gradebook))
     if let merge { try self.merge(merge, week: suite.week, into: open.gradebook) }

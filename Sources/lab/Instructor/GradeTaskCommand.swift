@@ -7,7 +7,8 @@ import Reports
 /// What runs on a compute node: `lab grade --on slurm` puts this into its job scripts.
 struct GradeTaskCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "grade-task", abstract: "Grade inputs in a shared folder, on a compute node.", shouldDisplay: false)
+    commandName: "grade-task", abstract: "Grade inputs in a shared folder, on a compute node.",
+    shouldDisplay: false)
 
   @Argument var inputs: [String] = []
   @Option var shared: String = "."

@@ -66,9 +66,12 @@ struct GradebookExtendCommand: ParsableCommand {
       try open.gradebook.extend(
         students.filter { !longer.contains($0) }, week: week.week, dueMilliseconds: milliseconds,
         seconds: TypedDuration.seconds(text), words: words, reason: reason)
-      Screen.say("\(students.count == 1 ? students[0] : students.count.counted("student")), \(week.week): \(words).")
+      Screen.say(
+        "\(students.count == 1 ? students[0] : students.count.counted("student")), \(week.week): \(words).")
       if !longer.isEmpty {
-        Screen.say(Screen.harmless("These keep their own, longer extension: \(longer.sorted().joined(separator: ", "))"))
+        Screen.say(
+          Screen.harmless(
+            "These keep their own, longer extension: \(longer.sorted().joined(separator: ", "))"))
       }
     }
   }
@@ -141,7 +144,8 @@ enum GradebookReason {
     _ open: OpenGradebook, _ students: [String], _ week: CourseWeek, _ change: () throws -> Void
   ) throws {
     func points() throws -> [String: String] {
-      Dictionary(try open.grades().only(week).rows.map { ($0.student.id, $0.weeks.first?.shortWords ?? "–") }) { $1 }
+      Dictionary(try open.grades().only(week).rows.map { ($0.student.id, $0.weeks.first?.shortWords ?? "–") })
+      { $1 }
     }
     let old = try points()
     try change()

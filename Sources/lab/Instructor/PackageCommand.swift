@@ -20,10 +20,12 @@ struct PackageCommand: ParsableCommand {
   var output: String = "lab.tar.gz"
 
   @Option(
-    help: ArgumentHelp("The course's settings. By default, course.yaml in this folder, if it exists.", valueName: "file"),
+    help: ArgumentHelp(
+      "The course's settings. By default, course.yaml in this folder, if it exists.", valueName: "file"),
     completion: .file())
   var settings: String?
-  @Flag(help: "Write no archive, and print the settings that students would get.") var printSettings: Bool = false
+  @Flag(help: "Write no archive, and print the settings that students would get.") var printSettings: Bool =
+    false
 
   func run() throws {
     let path = settings ?? SettingsFile.name

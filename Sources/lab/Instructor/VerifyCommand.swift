@@ -72,7 +72,9 @@ struct VerifyCommand: ParsableCommand {
     soak || (variants && !hasOtherCheck) || (smallerRuns && !usesPatches && !determinism && generate == nil)
   }
 
-  @Option(name: .customLong("private"), help: ArgumentHelp("Add the private scenarios in this file.", valueName: "file"))
+  @Option(
+    name: .customLong("private"),
+    help: ArgumentHelp("Add the private scenarios in this file.", valueName: "file"))
   var privateScenarios: String?
 
   func validate() throws {
@@ -96,7 +98,9 @@ struct VerifyCommand: ParsableCommand {
 
   func run() throws {
     var suite = try Lab.suite(week)
-    if let privateScenarios { suite = try PrivateScenarios(reading: privateScenarios, course: Lab.suites).added(to: suite) }
+    if let privateScenarios {
+      suite = try PrivateScenarios(reading: privateScenarios, course: Lab.suites).added(to: suite)
+    }
     let base = try Lab.parse(seed: seed) ?? UInt64.random(in: .min ... .max)
     Screen.note("seed \(Screen.seed(base))")
     var verifier = Verifier()

@@ -60,7 +60,8 @@ struct SubmitCommand: ParsableCommand {
         .reduce(0) { $0 + $1.spentMilliseconds }
       let form = SubmissionForm.empty(
         suite, course.language, hours: spent == 0 ? nil : Double(spent) / 3_600_000,
-        asksForTeam: try StudentSettings(in: course, suites: Lab.suites).settings.rules(of: suite.week).allowsTeams)
+        asksForTeam: try StudentSettings(in: course, suites: Lab.suites).settings.rules(of: suite.week)
+          .allowsTeams)
       do { try form.write(to: file, atomically: true, encoding: .utf8) } catch {
         throw CourseError.notWritable(path: file.path, reason: error.localizedDescription)
       }

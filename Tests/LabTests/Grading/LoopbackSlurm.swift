@@ -4,11 +4,15 @@ import Testing
 /// A Slurm cluster of one node on loopback, with its own key. Its daemons end by themselves after 20 minutes.
 final class LoopbackSlurm {
   /// The daemons listen on the address of the host's name, so that must be a loopback address.
-  private static let address = (try? InstalledLab.shell("getent ahostsv4 $(hostname)", in: LabProcess.repository))?
+  private static let address =
+    (try? InstalledLab.shell("getent ahostsv4 $(hostname)", in: LabProcess.repository))?
     .output.prefixMatch(of: /127[0-9.]+/).map { String($0.output) }
 
   static let isAvailable =
-    address != nil && ["slurmctld", "slurmd", "munged"].allSatisfy { FileManager.default.isExecutableFile(atPath: "/usr/sbin/" + $0) }
+    address != nil
+    && ["slurmctld", "slurmd", "munged"].allSatisfy {
+      FileManager.default.isExecutableFile(atPath: "/usr/sbin/" + $0)
+    }
 
   /// Short, because it holds a socket.
   private let folder = URL(fileURLWithPath: "/tmp/lab-slurm-\(UUID().uuidString.prefix(8))")
@@ -24,7 +28,8 @@ final class LoopbackSlurm {
         atPath: "\(path)/\(name)", withIntermediateDirectories: true, attributes: [.posixPermissions: mode])
     }
     let key = Data((0..<128).map { _ in UInt8.random(in: 0...255) })
-    _ = FileManager.default.createFile(atPath: path + "/key/key", contents: key, attributes: [.posixPermissions: 0o600])
+    _ = FileManager.default.createFile(
+      atPath: path + "/key/key", contents: key, attributes: [.posixPermissions: 0o600])
     let host = try run("hostname", "-s").trimmingCharacters(in: .newlines)
     let address = try #require(Self.address)
     let configuration = """
@@ -61,13 +66,15 @@ final class LoopbackSlurm {
     try #require(LabProcess.waitUntil { FileManager.default.fileExists(atPath: path + "/munge") })
     try startController()
     try start("slurmd", "-D", "-N", "node")
-    let isUp = try LabProcess.waitUntil(seconds: 60, stepMicroseconds: 200_000) { try run("sinfo", "-h", "-o%T") == "idle\n" }
+    let isUp = try LabProcess.waitUntil(seconds: 60, stepMicroseconds: 200_000) {
+      try run("sinfo", "-h", "-o%T") == "idle\n"
+    }
     try #require(isUp, "\(daemons.mapValues(\.errorsSoFar))")
   }
 
   deinit {
     _ = try? run("scancel", "--user=\(NSUserName())")
-    for daemon in daemons.values { daemon.signal(SIGTERM) }
+    for daemon in daemons.values { kill(-daemon.pid, SIGKILL) }
     for daemon in daemons.values { _ = daemon.wait() }
     try? FileManager.default.removeItem(at: folder)
   }
@@ -75,24 +82,29 @@ final class LoopbackSlurm {
   private func start(_ name: String, _ arguments: String...) throws {
     daemons[name] = try LabProcess(
       arguments, in: folder, environment: environment, executable: URL(fileURLWithPath: "/usr/sbin/" + name),
-      launcher: ["/usr/bin/timeout", "1200"])
+      launcher: ["/usr/bin/timeout", "--signal=KILL", "1200"])
   }
 
   func startController() throws { try start("slurmctld", "-D") }
 
   func killController() throws {
-    let id = try String(contentsOfFile: folder.path + "/controller.pid", encoding: .utf8)
-    kill(try #require(pid_t(id.trimmingCharacters(in: .newlines))), SIGKILL)
-    _ = daemons.removeValue(forKey: "slurmctld")?.wait()
+    let controller = try #require(daemons.removeValue(forKey: "slurmctld"))
+    // `timeout` leads a process group with the daemon in it.
+    kill(-controller.pid, SIGKILL)
+    _ = controller.wait()
   }
 
   /// Runs one of Slurm's commands, and returns its output.
   @discardableResult func run(_ words: String...) throws -> String {
-    try LabProcess(words, in: folder, environment: environment, executable: URL(fileURLWithPath: "/usr/bin/env")).wait().output
+    try LabProcess(
+      words, in: folder, environment: environment, executable: URL(fileURLWithPath: "/usr/bin/env")
+    ).wait().output
   }
 
   /// The ids of the array tasks that are running.
   func runningTasks() throws -> [String] {
-    try run("squeue", "-h", "-r", "-tR", "-o%i").split(separator: "\n").map(String.init).filter { $0.contains("_") }
+    try run("squeue", "-h", "-r", "-tR", "-o%i").split(separator: "\n").map(String.init).filter {
+      $0.contains("_")
+    }
   }
 }

@@ -32,22 +32,27 @@ struct OwnCourseTests {
     """
 
   /// A submission that names a team, and the stages in which every scenario passes.
-  private func handIn(_ student: String, at time: String, passing stages: Set<String>, team: String = "") throws {
+  private func handIn(_ student: String, at time: String, passing stages: Set<String>, team: String = "")
+    throws
+  {
     let place = "\(time.prefix(10))/\(student)"
     try write("// \(stages.sorted()) \(student)", to: "\(place)/Sources/Raft/Raft.swift")
     try write("## Team\r\n\r\n\(team)\r\n", to: "\(place)/SUBMISSION.md")
     let open = try OpenGradebook(book(), suites: Suites.all, warns: false)
     let terms = GradingTerms(
-      Suites.week1, key: try open.gradebook.seedKey(week: "week1"), seeds: 1, isSandboxed: false, settings: Self.settings,
+      Suites.week1, key: try open.gradebook.seedKey(week: "week1"), seeds: 1, isSandboxed: false,
+      settings: Self.settings,
       reason: "test")
     var options = IntakeOptions(settings: open.settings.settings)
     options.received = try open.date(time)
-    let intake = try ClassIntake.run([folder.appendingPathComponent(place).path], terms: terms, options: options, into: open.gradebook)
+    let intake = try ClassIntake.run(
+      [folder.appendingPathComponent(place).path], terms: terms, options: options, into: open.gradebook)
     let digest = try #require(intake.received.first).digest
     guard case .begun(let attempt) = try open.gradebook.begin(terms.attempt(at: digest)) else { return }
     for stage in Suites.week1.stages {
       for scenario in stage.scenarios {
-        let result = ScenarioResult(scenario: scenario, outcome: stages.contains(stage.id) ? .passed : .notImplemented)
+        let result = ScenarioResult(
+          scenario: scenario, outcome: stages.contains(stage.id) ? .passed : .notImplemented)
         try open.gradebook.record(ScenarioRecord(result, in: stage), attempt: attempt)
       }
     }
@@ -60,7 +65,8 @@ struct OwnCourseTests {
 
   private func write(_ text: String, to path: String) throws {
     let file = folder.appendingPathComponent(path)
-    try FileManager.default.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+    try FileManager.default.createDirectory(
+      at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
     try Data(text.utf8).write(to: file)
   }
 
@@ -95,22 +101,29 @@ struct OwnCourseTests {
   @Test func `The gradebook and every export have the totals computed by hand`() throws {
     try makeClass()
     let screen = try lab("gradebook")
-    for row in [/ana Ana Lee +90 .* 67\.5\n/, /bo Bo Kim +90 .* 67\.5\n/, /cy Cy Park +19 .* 14\.25\n/, /dee Dee Ho +30 .* 22\.5\n/, /of +80\s/] {
+    for row in [
+      /ana Ana Lee +90 .* 67\.5\n/, /bo Bo Kim +90 .* 67\.5\n/, /cy Cy Park +19 .* 14\.25\n/,
+      /dee Dee Ho +30 .* 22\.5\n/, /of +80\s/,
+    ] {
       #expect(screen.contains(row), "\(screen)")
     }
     let explained = try lab("gradebook", "cy")
     #expect(explained.contains(/-27 +for 1A: 8 days 20 h late: 9 × 10 % of 30/), "\(explained)")
 
-    for format in ["csv", "canvas", "moodle", "nbgrader", "json"] { try lab("gradebook", "--export", format, format + ".out") }
-    #expect(try read("csv.out").contains("cy,Cy Park,B,19.00,,,,14.25"))
-    #expect(try read("canvas.out").contains("Points Possible,,,,,80.00"))
+    for format in ["csv", "canvas", "moodle", "nbgrader", "json"] {
+      try lab("gradebook", "--export", format, format + ".out")
+    }
+    #expect(try read("csv.out").contains("cy,Cy Park,,B,19.00,,,,14.25"))
+    #expect(try read("canvas.out").contains(",,,,,80.00,"))
     #expect(try read("canvas.out").contains("Bo Kim,,bo,bo,A,90.00"))
     #expect(try read("moodle.out").contains("cy,Cy Park,,19.00"))
     #expect(try read("nbgrader.out").contains(",cy,Park,Cy,,50.00,31.00,19.00,80.00"))
     let students = try #require(try Document(read("json.out")).top["students"] as? [[String: Any]])
     #expect(students.map { $0["points"] as? Double } == [67.5, 67.5, 14.25, 22.5])
 
-    for format in ["autolab", "gradescope"] { try lab("gradebook", "--week", "week1", "--export", format, format) }
+    for format in ["autolab", "gradescope"] {
+      try lab("gradebook", "--week", "week1", "--export", format, format)
+    }
     #expect(try read("autolab/bo.json").contains(#""scores":{"1A":30,"1B":20,"1C":30,"1E":10}"#))
     let gradescope = try Document(read("gradescope/bo.json")).top
     #expect(gradescope["score"] as? Double == 90)
@@ -126,7 +139,9 @@ struct OwnCourseTests {
     #expect(page.contains("key-value service (bonus stage)</h2>") && page.contains("<code>1A.elect</code>"))
     #expect(page.ranges(of: "not implemented").count == 3 && !page.contains("1D"))
     #expect(try read("pages/dee-week1.md").ranges(of: "not implemented").count == 3)
-    #expect(try read("report.html").contains("<td><code>1E</code></td><td>A linearizable key-value service (bonus)</td>"))
+    #expect(
+      try read("report.html").contains(
+        "<td><code>1E</code></td><td>A linearizable key-value service (bonus)</td>"))
   }
 
   @Test func `A change of the settings is shown once and logged`() throws {
@@ -147,19 +162,25 @@ struct OwnCourseTests {
     #expect(try points() == ["90", "90", "21", "32"])
     // This moves both of cy's deadlines: 30 × 0.3 + 20 + 2.
     try lab("gradebook", "extend", "cy", "week1", "2 days", "--reason", "ill")
-    #expect(try lab("gradebook", "extend", "all", "week1", "1 day", "--reason", "outage").contains("longer extension: cy"))
+    #expect(
+      try lab("gradebook", "extend", "all", "week1", "1 day", "--reason", "outage").contains(
+        "longer extension: cy"))
     #expect(try points() == ["90", "90", "31", "32"])
     // A date between the deadlines extends the first alone: 30 × 0.5 + 20 × 0.8 + 2.
     try lab("gradebook", "extend", "cy", "week1", "2020-03-12", "--reason", "ill")
     #expect(try points()[2] == "33")
-    let wrong = try LabProcess.run("gradebook", "adjust", "section:C", "week1", "1", "--reason", "x", in: folder)
+    let wrong = try LabProcess.run(
+      "gradebook", "adjust", "section:C", "week1", "1", "--reason", "x", in: folder)
     #expect(wrong.status == 64 && wrong.errors.contains("The roster has: A, B"))
   }
 
   @Test func `An assistant's adjustments are merged once, and the rest is named`() throws {
     try makeClass()
-    try FileManager.default.createDirectory(at: folder.appendingPathComponent("results"), withIntermediateDirectories: true)
-    let copy = try LabProcess(["gradebook.sqlite", ".backup ta.sqlite"], in: folder, executable: URL(fileURLWithPath: "/usr/bin/sqlite3"))
+    try FileManager.default.createDirectory(
+      at: folder.appendingPathComponent("results"), withIntermediateDirectories: true)
+    let copy = try LabProcess(
+      ["gradebook.sqlite", ".backup ta.sqlite"], in: folder,
+      executable: URL(fileURLWithPath: "/usr/bin/sqlite3"))
     #expect(copy.wait().status == 0)
     let assistant = try book("ta.sqlite", who: "ta")
     for _ in 1...2 {
@@ -167,13 +188,19 @@ struct OwnCourseTests {
       usleep(2_000)
     }
     try assistant.adjust("dee", week: "week2", hundredths: 100, reason: "demo")
-    try assistant.extend("cy", week: "week1", dueMilliseconds: nil, seconds: 2 * 86_400, words: "later", reason: "ill")
+    try assistant.extend(
+      "cy", week: "week1", dueMilliseconds: nil, seconds: 2 * 86_400, words: "later", reason: "ill")
     try assistant.setRemoved(true, student: Student(id: "bo"), reason: "left")
 
-    #expect(try lab("grade", "--merge", "results", "--week", "week1").contains("Adjustments and extensions were left out"))
+    #expect(
+      try lab("grade", "--merge", "results", "--week", "week1").contains(
+        "Adjustments and extensions were left out"))
     let said = try lab("grade", "--merge", "ta.sqlite", "--week", "week1")
-    #expect(said.contains("2 adjustments, 1 extension") && said.contains("left out: removed bo") && said.contains("--week week2"))
-    #expect(try lab("grade", "--merge", "ta.sqlite", "--week", "week1").contains("0 adjustments, 0 extensions"))
+    #expect(
+      said.contains("2 adjustments, 1 extension") && said.contains("left out: removed bo")
+        && said.contains("--week week2"))
+    #expect(
+      try lab("grade", "--merge", "ta.sqlite", "--week", "week1").contains("0 adjustments, 0 extensions"))
     #expect(try points() == ["90", "90", "29", "33"])
     #expect(try lab("gradebook", "dee").contains("demo (ta)"))
   }
@@ -197,10 +224,14 @@ struct OwnCourseTests {
   }
 
   @Test(.tags(.slow), .enabled(if: runsSlowTests))
-  func `The student archive has the public settings and no private scenario, and lab status shows the same course`() throws {
+  func
+    `The student archive has the public settings and no private scenario, and lab status shows the same course`()
+    throws
+  {
     try write(Self.settings, to: "course.yaml")
     try write(PrivateScenarioTests.file, to: "private-scenarios.yaml")
-    let line = "lab package >&2 && tar -xf lab.tar.gz && grep -rlaE 'SECRET|seeds: 7|1A\\.exile|exiled leader' lab"
+    let line =
+      "lab package >&2 && tar -xf lab.tar.gz && grep -rlaE 'SECRET|seeds: 7|1A\\.exile|exiled leader' lab"
     let search = try InstalledLab.shell(line, with: InstalledLab.instructor.get(), in: folder)
     #expect(search.status == 1 && search.output == "", "\(search.output)\(search.errors)")
 
@@ -212,7 +243,8 @@ struct OwnCourseTests {
     let status = try InstalledLab.run(["status"], with: student, in: course).output
     // The same as dee in the gradebook.
     for part in [
-      "30 of 80 points and 0 of 10 bonus points", "22.5 of 100 points in the course", "2020-03-08 23:59  week1 1A  ",
+      "30 of 80 points and 0 of 10 bonus points", "22.5 of 100 points in the course",
+      "2020-03-08 23:59  week1 1A  ",
       "2020-03-15 23:59  week1 1B 1C 1E", "Each started day costs 10 %", "not graded", "Systems: spring",
     ] {
       #expect(status.contains(part), "\(status)")

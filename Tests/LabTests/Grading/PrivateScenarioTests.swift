@@ -20,11 +20,13 @@ struct PrivateScenarioTests {
     """
 
   @Test(arguments: [
-    ("1A.reelect", "1A.relect", "3: there is no scenario \"1A.relect\". Did you mean: 1A.reelect"),
-    ("1A.exile", "1B.exile", "1: the id of a scenario"), ("1A.exile", "1A.elect", "1: the course has a scenario"),
+    ("1A.reelect", "1A.reelekt", "3: there is no scenario \"1A.reelekt\". Did you mean: 1A.reelect"),
+    ("1A.exile", "1B.exile", "1: the id of a scenario"),
+    ("1A.exile", "1A.elect", "1: the course has a scenario"),
     ("points: 5", "points: many", "4: \"points\" must be"), ("nodes: 3", "nodes: 40", "5: \"nodes\" must be"),
     ("isolate", "isolat", "7: there is no fault \"isolat\". Did you mean: isolate"),
-    ("leader,", "boss,", "7: there is no node"), ("50 ms", "50 s", "8: a wait must be"), ("faults", "fault", "6: there is no key"),
+    ("leader,", "boss,", "7: there is no node"), ("50 ms", "50 s", "8: a wait must be"),
+    ("faults", "fault", "6: there is no key"),
   ])
   func `A mistake is named with its line`(old: String, new: String, message: String) {
     let error = #expect(throws: SettingsError.self) {
@@ -37,13 +39,15 @@ struct PrivateScenarioTests {
   func `A private scenario costs a mutant points, unless the solution fails it too`() throws {
     let folder = try InstalledLab.emptyFolder()
     let sources = folder.appendingPathComponent("submissions/eve/Sources/Raft")
-    try FileManager.default.copySources(at: LabProcess.repository.appendingPathComponent("Solutions/week1-raft/Sources/Raft"), to: sources)
+    try FileManager.default.copySources(
+      at: LabProcess.repository.appendingPathComponent("Solutions/week1-raft/Sources/Raft"), to: sources)
     let election = sources.appendingPathComponent("Raft+Election.swift")
     try String(contentsOf: election, encoding: .utf8).replacing("isMajority(votes)", with: "!votes.isEmpty")
       .write(to: election, atomically: true, encoding: .utf8)
     func grade(with scenarios: String) throws -> LabProcess.Result {
       try Data(scenarios.utf8).write(to: folder.appendingPathComponent(PrivateScenarios.fileName))
-      return try LabProcess.run("grade", "submissions", "--week", "week1", "--seeds", "3", "--json", in: folder)
+      return try LabProcess.run(
+        "grade", "submissions", "--week", "week1", "--seeds", "3", "--json", in: folder)
     }
 
     let unfair = try grade(with: Self.file.replacing("isolate", with: "crash"))
@@ -57,7 +61,9 @@ struct PrivateScenarioTests {
     #expect(scenario["id"] as? String == "1A.exile" && scenario["outcome"] as? String == "failed")
     // The stage is worth what it was, and the private scenario takes its share of that.
     let (earned, worth) = (try #require(stage["points"] as? Int), Suites.week1.stages[0].maxPoints)
-    let grades = try OpenGradebook(.init(reading: folder.path + "/gradebook.sqlite"), suites: Suites.all, warns: false).grades()
+    let grades = try OpenGradebook(
+      .init(reading: folder.path + "/gradebook.sqlite"), suites: Suites.all, warns: false
+    ).grades()
     let part = try #require(grades.rows[0].weeks[0].parts.first)
     #expect(part.maxHundredths == 100 * worth)
     #expect(part.hundredths == Int((Double(100 * earned * worth) / Double(worth + 5)).rounded()))

@@ -14,8 +14,10 @@ struct SlurmTests {
     for number in 0..<12 {
       let sources = folder.appendingPathComponent("submissions/s\(number)/Sources/Raft")
       let origin = "\(number < 2 ? "Solutions" : "Labs")/week1-raft/Sources/Raft"
-      try FileManager.default.copySources(at: LabProcess.repository.appendingPathComponent(origin), to: sources)
-      try Data("let number = \(number < 6 ? "" : "(")\(number)".utf8).write(to: sources.appendingPathComponent("Own.swift"))
+      try FileManager.default.copySources(
+        at: LabProcess.repository.appendingPathComponent(origin), to: sources)
+      try Data("let number = \(number < 6 ? "" : "(")\(number)".utf8).write(
+        to: sources.appendingPathComponent("Own.swift"))
     }
     let election = folder.appendingPathComponent("submissions/s1/Sources/Raft/Raft+Election.swift")
     try String(contentsOf: election, encoding: .utf8).replacing("isMajority(votes)", with: "!votes.isEmpty")
@@ -28,14 +30,18 @@ struct SlurmTests {
         let attempts = try book.attempts(at: submission.digest, week: "week1")
         return (
           submission.student,
-          attempts.flatMap { [$0.end.outcome] + $0.scores.map { "\($0.scenario) \($0.points) \($0.failingSeed ?? 0)" }.sorted() }
+          attempts.flatMap {
+            [$0.end.outcome] + $0.scores.map { "\($0.scenario) \($0.points) \($0.failingSeed ?? 0)" }.sorted()
+          }
         )
       })
   }
 
   @Test(arguments: [
-    (["--partition", "a"], "need --on slurm"), (["--on", "slurm", "--account", "a\n#SBATCH"], "is not a name"),
-    (["--on", "slurm", "--time", "soon"], "is not a time limit"), (["--on", "slurm", "--throttle", "0"], "at least 1"),
+    (["--partition", "a"], "need --on slurm"),
+    (["--on", "slurm", "--account", "a\n#SBATCH"], "is not a name"),
+    (["--on", "slurm", "--time", "soon"], "is not a time limit"),
+    (["--on", "slurm", "--throttle", "0"], "at least 1"),
   ])
   func `A bad option is refused before anything is recorded`(options: [String], reason: String) throws {
     let said = try LabProcess(grade + options, in: folder).wait()
@@ -44,13 +50,17 @@ struct SlurmTests {
   }
 
   @Test(.tags(.slow), .enabled(if: runsSlowTests && SandboxProbe.isThere && LoopbackSlurm.isAvailable))
-  func `Twelve submissions get the scores of a local run, although the controller and a task are killed`() throws {
+  func `Twelve submissions get the scores of a local run, although the controller and a task are killed`()
+    throws
+  {
     let slurm = try LoopbackSlurm()
     func start(_ more: String...) throws -> LabProcess {
       try LabProcess(grade + ["--on", "slurm"] + more, in: folder, environment: slurm.environment)
     }
     func wait(for lab: LabProcess, until condition: () throws -> Bool) throws {
-      let isMet = try LabProcess.waitUntil(seconds: 900, stepMicroseconds: 200_000) { try condition() || !lab.isRunning }
+      let isMet = try LabProcess.waitUntil(seconds: 900, stepMicroseconds: 200_000) {
+        try condition() || !lab.isRunning
+      }
       try #require(isMet && lab.isRunning, "\(lab.errorsSoFar)")
     }
     let shared = folder.path + "/slurm-week1"
@@ -64,11 +74,18 @@ struct SlurmTests {
 
     let cancelled = try start("--throttle", "1")
     try wait(for: cancelled) { try !slurm.runningTasks().isEmpty }
-    let inputs = try FileManager.default.contentsOfDirectory(atPath: shared + "/inputs").map { "\(shared)/inputs/\($0)" }
-    #expect(!inputs.isEmpty && (inputs + [shared]).allSatisfy { ((try? FileStatus(atPath: $0).mode) ?? 0) & 0o077 == 0 })
+    let inputs = try FileManager.default.contentsOfDirectory(atPath: shared + "/inputs").map {
+      "\(shared)/inputs/\($0)"
+    }
+    #expect(
+      !inputs.isEmpty
+        && (inputs + [shared]).allSatisfy { ((try? FileStatus(atPath: $0).mode) ?? 0) & 0o077 == 0 })
     #expect(try start("--cancel").wait().output.contains("tasks cancelled"))
     #expect(cancelled.wait().status == 75)
-    #expect(try LabProcess.waitUntil(seconds: 120, stepMicroseconds: 200_000) { try slurm.run("squeue", "-h").isEmpty })
+    #expect(
+      try LabProcess.waitUntil(seconds: 120, stepMicroseconds: 200_000) {
+        try slurm.run("squeue", "-h").isEmpty
+      })
 
     let interrupted = try start("--partition", "lab", "--time", "1 h")
     try wait(for: interrupted) { try !slurm.runningTasks().isEmpty }
@@ -88,6 +105,11 @@ struct SlurmTests {
     try slurm.killController()
     try wait(for: attached) { attached.errorsSoFar.contains("does not answer") }
     try slurm.startController()
+    // A controller that has lost its newest state may launch a task twice, and then drains the node.
+    _ = try LabProcess.waitUntil(seconds: 900, stepMicroseconds: 1_000_000) {
+      try slurm.run("scontrol", "update", "NodeName=node", "State=RESUME")
+      return !attached.isRunning
+    }
     let said = attached.wait()
     #expect(said.status == 0 && said.errors.contains("resubmitting"), "\(said.errors)")
 

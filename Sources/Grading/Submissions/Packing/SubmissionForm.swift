@@ -35,7 +35,8 @@ public struct SubmissionForm: Sendable, Equatable {
       case (.collaborators, .english): "Whom did you discuss your solution with? \"Nobody\" is an answer."
       case (.tools, .english):
         "AI assistants, sites, books, other people's code: what for? \"None\" is an answer."
-      case (.team, .english): "The student ids of your team, separated by commas. Leave it empty if you worked alone."
+      case (.team, .english):
+        "The student ids of your team, separated by commas. Leave it empty if you worked alone."
       case (.team, .korean): "팀원의 학번을 쉼표로 구분해 적습니다. 혼자 했으면 비워 둡니다."
       case (.hours, .english): "How many hours did this week take you?"
       case (.difficulties, .english):
@@ -88,7 +89,9 @@ public struct SubmissionForm: Sendable, Equatable {
   /// A form to fill in.
   ///
   /// - Parameter hours: What `lab` reckons that the week took, if it knows.
-  public static func empty(_ suite: Suite, _ language: CourseLanguage, hours: Double?, asksForTeam: Bool = false) -> String {
+  public static func empty(
+    _ suite: Suite, _ language: CourseLanguage, hours: Double?, asksForTeam: Bool = false
+  ) -> String {
     let title =
       switch language {
       case .english: "# \(suite.week): what I hand in\n\nWrite your answers below the headings.\n"

@@ -31,7 +31,9 @@ extension Nemesis {
   }
 
   private func node(_ victim: ScenarioVariation.Victim, among allowed: [Int]) throws -> Int {
-    guard !allowed.isEmpty else { throw LabError("the script crashes a node, and this scenario allows no crashes") }
+    guard !allowed.isEmpty else {
+      throw LabError("the script crashes a node, and this scenario allows no crashes")
+    }
     var wanted: Int?
     switch victim {
     case .preferred: wanted = preferredVictim()
@@ -39,7 +41,8 @@ extension Nemesis {
     case .random: break
     case .node(let number):
       guard allowed.contains(number) else {
-        throw LabError("the script names n\(number), and this scenario allows that fault only at the nodes \(allowed)")
+        throw LabError(
+          "the script names n\(number), and this scenario allows that fault only at the nodes \(allowed)")
       }
       wanted = number
     }
