@@ -27,10 +27,11 @@ public enum CourseFiles {
     FileManager.default.fileExists(atPath: place.appendingPathComponent("LabKit/Package.swift").path)
   }
 
-  /// The name of the course's first week, for the commands that messages suggest.
+  /// The name of the course's first graded week, for the commands that messages suggest.
   public static var firstWeek: String {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder().path)) ?? []
-    return names.filter { $0.hasPrefix("week") }.min().map { String($0.prefix { $0 != "-" }) } ?? "WEEK"
+    return names.filter { $0.starts(with: /week[1-9]/) }.min().map { String($0.prefix { $0 != "-" }) }
+      ?? "WEEK"
   }
 }
 

@@ -340,9 +340,10 @@ function draw() {
 // Spans, computed once: which part of a node's line is down, paused or cut off, and from whom.
 const nodeSpans = [];
 for (const fault of picture.faults) {
-  if (fault.kind === "crashed" || fault.kind === "paused" || fault.kind === "clock") {
+  if (fault.kind === "crashed" || fault.kind === "paused" || fault.kind === "clock" || fault.kind === "byzantine") {
     nodeSpans.push({ node: fault.node, from: fault.startEvent, to: fault.endEvent, kind: fault.kind,
-      words: fault.kind === "crashed" ? t("down") : fault.kind === "paused" ? t("paused") : fault.words.replace(/^n\d+: /, "") });
+      words: fault.kind === "crashed" ? t("down") : fault.kind === "paused" ? t("paused")
+        : fault.kind === "byzantine" ? t("faulty") : fault.words.replace(/^n\d+: /, "") });
   }
 }
 {
@@ -390,7 +391,7 @@ function drawFaults() {
     if (to < headHeight || from > viewHeight || to - from < 2) continue;
     const isThin = span.kind === "clock" || span.kind === "cut" && !span.isFar;
     const wide = isThin ? 5 : columnWidth - 6;
-    const colour = span.kind === "crashed" ? colours.broken : span.kind === "paused" ? colours.delayed : colours.band;
+    const colour = span.kind === "crashed" ? colours.broken : span.kind === "paused" || span.kind === "byzantine" ? colours.delayed : colours.band;
     pen.globalAlpha = isThin ? 0.5 : 0.1;
     pen.fillStyle = colour;
     pen.fillRect(column.left + 2, from, wide, to - from);
@@ -807,7 +808,7 @@ function drawHead() {
   for (const [node, column] of columns) {
     const isConcerned = concerned.has(node);
     pen.fillStyle = isConcerned ? colours.broken : colours.ink;
-    const given = (facts.givenNodes || [])[node - 1];
+    const given = (facts.faultyNodes || []).includes(node) ? t("faulty") : (facts.givenNodes || [])[node - 1];
     const name = given && columnWidth > 90 ? "n" + node + " (" + given + ")" : "n" + node;
     pen.fillText(name + (isConcerned ? " ✘" : ""), column.line - 6, headHeight / 2, columnWidth);
   }

@@ -11,6 +11,8 @@ package enum LocaleData {
   private static let unusedFolders: [String] = [
     "brkitr", "coll", "translit", "curr", "lang", "region", "unit",
   ]
+  /// Converters, the names of characters, and the tables for detecting look-alike identifiers.
+  private static let unusedEndings: [String] = [".cnv", "/unames.icu", ".cfu", "/nfkc_scf.nrm"]
   /// The magic number, the header's size and byte order, and the format "CmnD", two bytes into the data package.
   private static let signature: Data = Data([0xda, 0x27, 0x14, 0, 0, 0, 0, 0, 2, 0] + "CmnD".utf8)
 
@@ -23,7 +25,11 @@ package enum LocaleData {
   ///
   /// Time zones and normalization are kept, because class files need them. Their encodings are converted with iconv.
   private static func isUnused(_ name: String) -> Bool {
-    if name.hasSuffix(".cnv") || unusedFolders.contains(where: { name.contains("/\($0)/") }) { return true }
+    if unusedEndings.contains(where: name.hasSuffix)
+      || unusedFolders.contains(where: { name.contains("/\($0)/") })
+    {
+      return true
+    }
     guard let locale = name.firstMatch(of: /\/([a-z]{2,3})(_[A-Z0-9]\w*)?\.res$/) else { return false }
     return !keptLanguages.contains(locale.output.1)
   }

@@ -70,17 +70,11 @@ package struct StudentArchive {
     for object in try files(in: layout.compiledLabKit, ending: ".o") {
       try Tool.output(of: [objcopy, "--strip-debug", object])
     }
-    // Swift throws errors without unwind tables, and prints backtraces from frame pointers.
-    try Tool.output(of: [
-      objcopy, "--strip-all", "-R", ".eh_frame", "-R", ".eh_frame_hdr", layout.program.path,
-    ])
+    // Swift throws errors without unwind tables, and prints backtraces from frame pointers. Only lab loads these copies of
+    // the libraries, and they throw no C++ exceptions.
     let libraries = try files(in: layout.libraries, ending: ".so")
-    for library in libraries {
-      // Only lab loads these copies of Foundation, which throw no C++ exceptions.
-      let unwindTables =
-        URL(fileURLWithPath: library).lastPathComponent.hasPrefix("libFoundation")
-        ? ["-R", ".eh_frame", "-R", ".eh_frame_hdr"] : []
-      try Tool.output(of: [objcopy, "--strip-all"] + unwindTables + [library])
+    for file in [layout.program.path] + libraries {
+      try Tool.output(of: [objcopy, "--strip-all", "-R", ".eh_frame", "-R", ".eh_frame_hdr", file])
     }
     let icu = URL(fileURLWithPath: libraries.first { $0.hasSuffix("ICU.so") } ?? layout.program.path)
     var bytes = try Data(contentsOf: icu)

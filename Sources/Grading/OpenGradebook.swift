@@ -60,10 +60,21 @@ package struct OpenGradebook {
   }
 
   /// The week that the commands in messages name as an example.
-  var exampleWeek: String { weeks.first?.week ?? "WEEK" }
+  var exampleWeek: String { weeks.first { !$0.isOptional }?.week ?? "WEEK" }
 
   package func grades(assuming rejudging: Rejudging? = nil) throws -> ClassGrades {
     ClassGrades(try gradebook.classRecords(assuming: rejudging), settings: settings.settings, weeks: weeks)
+  }
+
+  /// The grades of one week alone, even if it is not part of the course.
+  package func grades(of week: CourseWeek, assuming rejudging: Rejudging? = nil) throws -> ClassGrades {
+    var (settings, weeks) = (settings.settings, weeks)
+    if !weeks.contains(week) {
+      // It must not spend the free days of the course's own weeks.
+      (settings.weeks[week.week], weeks) = (settings.rules, [week])
+    }
+    return ClassGrades(try gradebook.classRecords(assuming: rejudging), settings: settings, weeks: weeks)
+      .only(week)
   }
 
   /// The student that a word means: the identifier, the e-mail or the name, in any case.

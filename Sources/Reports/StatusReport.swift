@@ -101,7 +101,7 @@ extension StatusReport {
   public func lines(course: [String] = []) -> [String] {
     var lines: [String] = []
     for week in weeks {
-      let hours = week.stages.filter(week.isNeeded).reduce(0) { $0 + $1.stage.hours }
+      let minutes = week.stages.filter(week.isNeeded).reduce(0) { $0 + $1.stage.minutes }
       let spent = week.stages.reduce(0) { $0 + $1.spentMilliseconds }
       lines.append(
         Screen.paint("\(week.suite.week) \(week.suite.title.localized)", .bold)
@@ -111,7 +111,7 @@ extension StatusReport {
             bonusHundredths: week.bonusHundredths,
             of: week.maxPoints(isBonus: true)
           ).localized
-          + ", \(Self.duration(spent)) of about \(hours) h".localized)
+          + ", " + Self.progress(Self.duration(spent), ofMinutes: minutes))
       let width = week.stages.map(\.stage.title.localized.displayColumns).max() ?? 0
       let pointsWidth = max(6, week.stages.map(Self.points(of:)).map(\.displayColumns).max() ?? 0)
       lines += week.stages.map { Self.line($0, titleColumns: width, pointsColumns: pointsWidth) }
@@ -162,7 +162,7 @@ extension StatusReport {
     return
       "  \(mark) \(Screen.pad(status.stage.id, 3)) \(Screen.pad(status.stage.title, titleColumns)) "
       + "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state.localized + (status.isOutdated ? " *" : ""), 17)) "
-      + "\(Screen.pad(attempts, 9)) \("\(spent) of about \(status.stage.hours) h".localized)"
+      + "\(Screen.pad(attempts, 9)) \(progress(spent, ofMinutes: status.stage.minutes))"
   }
 
   private static func line(_ run: RunSummary) -> String {
@@ -172,6 +172,10 @@ extension StatusReport {
     return
       "  #\(Screen.pad(String(run.id), 4)) \(Screen.pad(outcome, 16)) \(Screen.pad(points, 13)) "
       + "\(Screen.pad("seed \(Screen.seed(run.seed))", 23)) \(what.shortened(toColumns: 30))"
+  }
+
+  private static func progress(_ spent: String, ofMinutes minutes: Int) -> String {
+    (minutes < 60 ? "\(spent) of about \(minutes) min" : "\(spent) of about \(minutes / 60) h").localized
   }
 
   private static func duration(_ milliseconds: Int) -> String {

@@ -13,4 +13,6 @@ extension Week {
 extension Suites {
   /// Every week's suite, in the order of the course.
   public static let all: [Suite] = Week.all.map(\.suite)
+  /// The weeks that every course has.
+  public static let core: [Suite] = all.filter { $0.kind == .core }
 }

@@ -65,7 +65,7 @@ extension Lab {
     let here = currentFolder.standardizedFileURL.path + "/"
     if let suite = started.first(where: { here.hasPrefix(course.folder(of: $0).path + "/") }) { return suite }
     guard let suite = started.last else {
-      throw CourseError.notStarted(week: Suites.all[0].week, folder: course.folder.path)
+      throw CourseError.notStarted(week: Suites.core[0].week, folder: course.folder.path)
     }
     return suite
   }

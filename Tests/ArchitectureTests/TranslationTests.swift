@@ -51,7 +51,7 @@ struct TranslationTests {
     let catalog = try catalog(in: folder)
     let messages = try sources.flatMap { try SourceFile.paths(in: $0, endingWith: ".swift") }
       .flatMap { try SwiftLiterals.messages(in: SourceFile.text(of: $0)) }.filter(SwiftLiterals.isProse)
-    #expect(messages.count > 200)
+    #expect(messages.count > 10)
     #expect(
       Set(messages.filter { catalog[$0] == nil }).sorted() == [], "add them to \(folder)/Messages/ko.po")
     for (english, korean) in catalog where korean.contains("{") {

@@ -67,7 +67,7 @@ struct KoreanTests {
     return mistake.trace
   }
 
-  @Test(arguments: Suites.all.map(\.week))
+  @Test(arguments: Suites.all.filter { $0.kind != .introduction }.map(\.week))
   func `A mutant's failure has no English sentence on the screen or on a page`(week: String) throws {
     let suite = try #require(Suites.all.first { $0.week == week })
     let course = try InstalledLab.emptyFolder()

@@ -8,7 +8,7 @@ import Weeks
 struct MistakePictureTests {
   private static let repository = URL(fileURLWithPath: #filePath)
     .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-  private static let stages = Suites.all.flatMap(\.stages).map(\.id)
+  private static let stages = Suites.all.filter { $0.kind != .introduction }.flatMap(\.stages).map(\.id)
 
   private func suite(of stage: String) throws -> Suite {
     try #require(Suites.all.first { $0.stages.contains { $0.id == stage } })

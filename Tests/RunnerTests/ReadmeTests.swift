@@ -17,11 +17,11 @@ struct ReadmeTests {
     let text = try String(
       contentsOf: Self.repository.appendingPathComponent("README.md"), encoding: .utf8)
     let told = text.split(separator: "\n").compactMap { line in
-      line.wholeMatch(of: /\| (\d) \|.*\| (\d+) \| (\d+) \| (\d+) \|/)?.output
-    }.map { [$0.1, $0.2, $0.3, $0.4].compactMap { Int($0) } }
-    let counted = try Suites.all.enumerated().map { number, suite in
+      line.wholeMatch(of: /\| (\w+) \|.*\| (\d+) \| (\d+) \| (\d+) \|/)?.output
+    }.map { [$0.2, $0.3, $0.4].compactMap { Int($0) } }
+    let counted = try Suites.all.map { suite in
       [
-        number + 1, suite.stages.flatMap(\.scenarios).count, try patches("Mutants", suite.week),
+        suite.stages.flatMap(\.scenarios).count, try patches("Mutants", suite.week),
         try patches("Variants", suite.week),
       ]
     }

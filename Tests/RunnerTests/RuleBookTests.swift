@@ -74,7 +74,7 @@ struct RuleBookTests {
     let properties = Set(
       sources.matches(of: /(?:property: |violation\(\s*|broken\(\s*)"([^"\\]+)"/).map { String($0.1) })
     let rules = Set(Suites.week4.rules.keys)
-    let known = Suites.all.dropLast().reduce(into: Self.later) { $0.formUnion($1.rules.keys) }
+    let known = Suites.core.dropLast().reduce(into: Self.later) { $0.formUnion($1.rules.keys) }
     #expect(properties.subtracting(rules).subtracting(known).sorted() == [])
     #expect(rules.subtracting(properties).subtracting(Self.common).sorted() == [])
   }

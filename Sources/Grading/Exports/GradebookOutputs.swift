@@ -120,7 +120,7 @@ package struct GradebookOutputs {
     let suite = try open.suite(of: week)
     let folder = PlagiarismFolder(folder: URL(fileURLWithPath: path))
     let count = try folder.write(
-      open.grades(), week: week, from: open.gradebook, starter: GradedPackage.starter(of: suite))
+      open.grades(of: week), week: week, from: open.gradebook, starter: GradedPackage.starter(of: suite))
     try done("\(count) submissions are in \(path). Compare them with:", "JPlag")
     Screen.say(folder.command)
   }
@@ -142,8 +142,7 @@ package struct GradebookOutputs {
 
   /// The class, with one week alone if one was named.
   package func grades() throws -> ClassGrades {
-    let all = try open.grades()
-    return week.map(all.only) ?? all
+    try week.map { try open.grades(of: $0) } ?? open.grades()
   }
 
   private func feedback(_ grades: ClassGrades, _ week: CourseWeek) throws -> [StudentFeedback] {

@@ -91,5 +91,7 @@ extension CourseSettings {
   }
 
   /// The weeks of a course as these settings shape them.
-  public func graded(_ course: [CourseWeek]) -> [CourseWeek] { course.map { $0.following(self) } }
+  public func graded(_ course: [CourseWeek]) -> [CourseWeek] {
+    course.filter { !$0.isOptional || weeks[$0.week] != nil }.map { $0.following(self) }
+  }
 }

@@ -11,6 +11,8 @@ public struct CourseWeek: Sendable, Equatable {
   public var rules: [String: String]
   /// The stages as the suite has them.
   public var stages: [StageOutline] = []
+  /// Whether it is part of a course only if the settings list it.
+  public var isOptional = false
 
   public init(week: String, title: String, maxPoints: Int, rules: [String: String] = [:]) {
     self.week = week
@@ -22,6 +24,7 @@ public struct CourseWeek: Sendable, Equatable {
   public init(_ suite: Suite) {
     self.init(week: suite.week, title: suite.title, maxPoints: suite.maxPoints, rules: suite.rules)
     stages = suite.stages.map(StageOutline.init)
+    isOptional = suite.kind != .core
   }
 
   /// This week with the maximum that the settings give it.

@@ -66,7 +66,9 @@ enum Slurm {
   }
 
   /// Ends one task of an array.
-  static func cancel(_ task: Task) throws { _ = try run(["scancel", task.jobID + (task.index.map { "_\($0)" } ?? "")]) }
+  static func cancel(_ task: Task) throws {
+    _ = try run(["scancel", task.jobID + (task.index.map { "_\($0)" } ?? "")])
+  }
 
   private static func run(_ words: [String]) throws -> String {
     do { return try Tool.output(of: words) } catch let error as LabError {

@@ -56,7 +56,7 @@ struct OperationLedger {
   }
 
   private static func question(_ facts: RunFacts, _ operation: Int) -> (words: String, name: [UInt64]?) {
-    let request = facts.requestBodies[operation].flatMap { facts.descriptions.request($0, in: facts.program) }
+    let request = facts.request(operation)
     return (request?.words ?? "request \(operation)", request?.operation)
   }
 }

@@ -15,6 +15,8 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public var program: String
   /// What the nodes are that the course provides, the first ones of all; nil where there are none.
   public private(set) var givenNodes: [String]?
+  /// The nodes that an adversary controls; nil where there are none.
+  public internal(set) var faultyNodes: [Int]?
   /// The property that broke, or in a word how the run ended.
   public var property: String
   /// The property's stable id; nil if the run ended otherwise, or was recorded before there were ids.
@@ -54,7 +56,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
 
   private enum CodingKeys: String, CodingKey {
     case week, scenario, title, seed, nodeCount, program, property, section, rule, evidence, concernedNodes,
-      contradiction, givenNodes, propertyId
+      contradiction, givenNodes, propertyId, faultyNodes
   }
 
   public init(
@@ -107,7 +109,14 @@ public struct RunFacts: Codable, Sendable, Hashable {
   }
 
   /// Whether the course provides a node, counted from 1, and no code of the student's runs there.
-  public func isGiven(_ node: Int) -> Bool { node <= givenNodes?.count ?? 0 }
+  public func isGiven(_ node: Int) -> Bool {
+    node <= givenNodes?.count ?? 0 || faultyNodes?.contains(node) == true
+  }
+
+  /// The request with this number, if the week describes it.
+  func request(_ operation: Int) -> RequestDescription? {
+    requestBodies[operation].flatMap { descriptions.request($0, in: program) }
+  }
 
   /// The nodes that a text speaks of as n1, n2 and so on.
   static func nodes(namedIn text: String) -> [Int] {

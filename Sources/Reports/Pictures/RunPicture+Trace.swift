@@ -157,6 +157,9 @@ private struct Artist {
         $0.words = "n\(node): timer \(timer) fires"
       }
     case .requested(let node, let client, let operation):
+      if let command = picture.facts.request(operation), command.isByAdversary {
+        return obey(command, at: node)
+      }
       let asked = operations.ask(
         picture.facts, client, operation, event: isKept ? picture.events.count : nil, at: time)
       begin(.request, node, runsHandler: true) {
@@ -204,6 +207,7 @@ private struct Artist {
       add(Effect(kind: .persist, words: "persist \(key)", label: key))
     case .replied(_, _, let operation, let isAccepted, let body): reply(operation, body, isAccepted)
     case .output(_, let body):
+      guard descriptions.isShown(output: body) else { return source = nil }
       let words = descriptions.output(body) ?? "something"
       add(Effect(kind: .output, words: "output \(words)", note: missing("output")))
     case .source(let file, let line): source = "\(file):\(line)"
@@ -272,6 +276,17 @@ private struct Artist {
     source = nil
     guard let handler = nodes[current].handler else { return }
     change(nodes[current].continued ?? handler) { $0.effects.append(effect) }
+  }
+
+  private mutating func obey(_ command: RequestDescription, at node: Int) {
+    if picture.facts.faultyNodes?.contains(node) != true {
+      picture.facts.faultyNodes = (picture.facts.faultyNodes ?? []) + [node]
+      faults.begin(.byzantine, node: node, words: "n\(node) is faulty and may lie", at: place)
+    }
+    begin(.request, node, runsHandler: true) {
+      $0.label = command.words
+      $0.words = "n\(node), faulty: \(command.words)"
+    }
   }
 
   private mutating func crash(_ node: Int, isCutShort: Bool) {

@@ -153,7 +153,7 @@ public struct RunPicture: Codable, Sendable, Hashable {
 
   /// A time during which something was broken.
   public struct FaultSpan: Codable, Sendable, Hashable {
-    public enum Kind: String, Codable, Sendable { case crashed, paused, cut, slow, lossy, clock }
+    public enum Kind: String, Codable, Sendable { case crashed, paused, cut, slow, lossy, clock, byzantine }
 
     public struct Link: Codable, Sendable, Hashable {
       public var from: Int

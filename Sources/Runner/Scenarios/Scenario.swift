@@ -63,7 +63,9 @@ public struct Stage: Sendable {
   /// The stages that this one builds on.
   public let needs: [String]
   /// Reckoned working time.
-  public let hours: Int
+  public var hours: Int { minutes / 60 }
+  /// The same in minutes.
+  public let minutes: Int
   /// Whether its points count apart, on top of the week's own.
   public let isBonus: Bool
   public fileprivate(set) var scenarios: [Scenario]
@@ -73,13 +75,14 @@ public struct Stage: Sendable {
   public var maxPoints: Int { scenarios.reduce(0) { $0 + $1.points } }
 
   public init(
-    _ id: String, _ title: String, needs: [String], hours: Int, isBonus: Bool = false, scenarios: [Scenario],
+    _ id: String, _ title: String, needs: [String], hours: Int, minutes: Int = 0, isBonus: Bool = false,
+    scenarios: [Scenario],
     chart: ChartPlan? = nil
   ) {
     self.id = id
     self.title = title
     self.needs = needs
-    self.hours = hours
+    self.minutes = 60 * hours + minutes
     self.isBonus = isBonus
     self.scenarios = scenarios
     self.chart = chart
@@ -88,6 +91,14 @@ public struct Stage: Sendable {
 
 /// A week's stages.
 public struct Suite: Sendable {
+  /// A week's place in the course. Only a core week is graded unless the settings list it.
+  public enum Kind: Sendable {
+    case core, elective
+    /// Its handout is a `Walkthrough` to the full solution.
+    case introduction
+  }
+
+  public let kind: Kind
   /// "week1"
   public let week: String
   /// The starter's folder in the course files: "week1-raft". An absolute path is taken as it is.
@@ -112,8 +123,9 @@ public struct Suite: Sendable {
   public init(
     week: String, folder: String, title: String, product: String, modules: [String], stages: [Stage],
     rules: [String: String] = [:], essays: [String] = [],
-    descriptions: any TraceDescriptions = PlainDescriptions()
+    descriptions: any TraceDescriptions = PlainDescriptions(), kind: Kind = .core
   ) {
+    self.kind = kind
     self.week = week
     self.folder = folder
     self.title = title

@@ -85,12 +85,12 @@ extension Suite {
   public func adding(_ scenarios: [Scenario]) -> Suite {
     let stages = stages.map { stage in
       Stage(
-        stage.id, stage.title, needs: stage.needs, hours: stage.hours, isBonus: stage.isBonus,
+        stage.id, stage.title, needs: stage.needs, hours: 0, minutes: stage.minutes, isBonus: stage.isBonus,
         scenarios: stage.scenarios + scenarios.filter { $0.id.hasPrefix(stage.id + ".") }, chart: stage.chart)
     }
     return Suite(
       week: week, folder: folder, title: title, product: product, modules: modules, stages: stages,
       rules: rules,
-      essays: essays, descriptions: descriptions)
+      essays: essays, descriptions: descriptions, kind: kind)
   }
 }

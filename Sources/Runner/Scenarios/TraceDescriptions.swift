@@ -8,6 +8,8 @@ public protocol TraceDescriptions: Sendable {
   func reply(_ body: [UInt8], in program: String) -> String?
   /// A node's output, for stories and diagrams; nil if the bytes are not one.
   func output(_ body: [UInt8]) -> String?
+  /// Whether an output appears in stories and diagrams. Those that do not must be a handler's last effects.
+  func isShown(output body: [UInt8]) -> Bool
   /// A node's output as its Swift value, for listings of a trace; nil to leave it out.
   func outputValue(_ body: [UInt8]) -> String?
   /// The names of the fields of a node's status. Nodes are counted from 1.
@@ -25,6 +27,8 @@ extension TraceDescriptions {
   public func reply(_ body: [UInt8], in program: String) -> String? { nil }
   /// Describes no output.
   public func output(_ body: [UInt8]) -> String? { nil }
+  /// Shows every output.
+  public func isShown(output body: [UInt8]) -> Bool { true }
   /// Lists no output's value.
   public func outputValue(_ body: [UInt8]) -> String? { nil }
   /// Numbers the fields.
@@ -47,6 +51,15 @@ public struct RequestDescription: Sendable {
   public let words: String
   /// Equal for the retries of one operation; nil if each request is an operation of its own.
   public let operation: [UInt64]?
+
+  /// Whether it is an adversary's command, which makes its node a faulty one.
+  public private(set) var isByAdversary: Bool = false
+
+  /// Creates the description of what an adversary has a node do.
+  public init(byAdversary words: String) {
+    self.init(words)
+    isByAdversary = true
+  }
 
   /// Creates a description.
   public init(_ words: String, operation: [UInt64]? = nil) {

@@ -53,7 +53,7 @@ struct ClusterOptions: ParsableArguments {
   /// The course whose code runs: the student's, or one made of the solution.
   private func place() throws -> (Course, Suite) {
     if solution {
-      let suite = try Lab.suite(week ?? Suites.all[0].week)
+      let suite = try Lab.suite(week ?? Suites.core[0].week)
       return (try SolutionCourse.make(suite), suite)
     }
     let course = try Course.containing(Lab.currentFolder)

@@ -78,7 +78,9 @@ struct DiagnoseCommand: ParsableCommand {
   private func signatureOfStudent(_ suite: Suite) throws -> FailureSignature {
     let open = try options.read()
     let student = try open.student(submission)
-    let grade = try open.grades().row(of: student.id)?.weeks.first { $0.week == suite.week }
+    let grade = try open.grades(of: open.week(suite.week)).row(of: student.id)?.weeks.first {
+      $0.week == suite.week
+    }
     guard let digest = grade?.submission?.digest, grade?.result != nil else {
       throw UsageError("\(student.id) has no graded submission in \(suite.week)")
     }

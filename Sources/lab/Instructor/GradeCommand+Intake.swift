@@ -66,7 +66,7 @@ extension GradeCommand {
   }
 
   func sayHeld(in suite: Suite, _ open: OpenGradebook) throws {
-    let lines = HeldSummary(try open.grades().only(open.week(suite.week)), option: open.option).lines
+    let lines = HeldSummary(try open.grades(of: open.week(suite.week)), option: open.option).lines
     for line in lines.isEmpty ? [] : [""] + lines {
       Screen.say(Screen.harmless(line), on: json ? .error : .output)
     }

@@ -13,7 +13,7 @@ extension GradeCommand {
       throw GradebookError.missing(file: gradebook)
     }
     let open = try OpenGradebook(Gradebook(file: gradebook))
-    let grades = try open.grades().only(open.week(suite.week)).rows.map { ($0.student.id, $0.weeks[0]) }
+    let grades = try open.grades(of: open.week(suite.week)).rows.map { ($0.student.id, $0.weeks[0]) }
     if early == nil { try requireEnd(of: suite.week, grades.map(\.1), open) }
     let scores = try open.gradebook.countingScores(week: suite.week)
     /// Those who wait for their runs, by the attempt that counts.

@@ -17,7 +17,7 @@ extension GradeCommand {
     var troubles = 0
     func report(_ endings: [SlurmGrader.Ending]) throws {
       progress.erase()
-      let rows = json ? [] : try open.grades(assuming: rejudging).only(open.week(terms.suite.week)).rows
+      let rows = json ? [] : try open.grades(of: open.week(terms.suite.week), assuming: rejudging).rows
       let grades = Dictionary(rows.map { ($0.student.id, $0.weeks[0]) }) { $1 }
       for (digest, trouble) in endings {
         let attempt = try terms.result(at: digest, in: open.gradebook)

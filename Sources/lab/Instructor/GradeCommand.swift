@@ -129,6 +129,11 @@ struct GradeCommand: ParsableCommand {
     if let merge { try self.merge(merge, week: suite.week, into: open.gradebook) }
     guard !paths.isEmpty else { return sayNext() }
 
+    if !open.weeks.contains(where: { $0.week == suite.week }) {
+      Screen.warn(
+        "\(suite.week) counts in no total, and is exported only with --week, until \(SettingsFile.name) lists it under \"weeks:\""
+      )
+    }
     var terms = try terms(for: suite, open)
     try PrivateScenarioCheck.run(terms.suite)
     let intake = try takeIn(terms, open)

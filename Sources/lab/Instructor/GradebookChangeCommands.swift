@@ -144,8 +144,9 @@ enum GradebookReason {
     _ open: OpenGradebook, _ students: [String], _ week: CourseWeek, _ change: () throws -> Void
   ) throws {
     func points() throws -> [String: String] {
-      Dictionary(try open.grades().only(week).rows.map { ($0.student.id, $0.weeks.first?.shortWords ?? "–") })
-      { $1 }
+      Dictionary(try open.grades(of: week).rows.map { ($0.student.id, $0.weeks.first?.shortWords ?? "–") }) {
+        $1
+      }
     }
     let old = try points()
     try change()

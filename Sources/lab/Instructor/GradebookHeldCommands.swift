@@ -16,8 +16,10 @@ struct GradebookHeldCommand: ParsableCommand {
   func run() throws {
     let open = try options.read()
     let grades = try open.grades()
-    let lines = HeldSummary(try week.map { grades.only(try open.week($0)) } ?? grades, option: open.option)
-      .lines
+    let lines = HeldSummary(
+      try week.map { try open.grades(of: open.week($0)) } ?? grades, option: open.option
+    )
+    .lines
     for line in lines.isEmpty ? ["Nothing is held."] : lines { Screen.say(Screen.harmless(line)) }
   }
 }
@@ -109,7 +111,7 @@ struct GradebookTimeCommand: ParsableCommand {
     let own = try open.gradebook.submissions(week: week.week, student: student.id).filter {
       $0.digest.hasPrefix(digest ?? "")
     }
-    let grade = try open.grades().only(week).row(of: student.id)?.weeks.first
+    let grade = try open.grades(of: week).row(of: student.id)?.weeks.first
     let held = grade?.doubts.contains(.time) == true ? own.first { $0 == grade?.submission } : nil
     guard let submission = held ?? own.max(by: { $0.id < $1.id }) else {
       throw UsageError(

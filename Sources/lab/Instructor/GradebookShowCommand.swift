@@ -58,12 +58,18 @@ struct GradebookShowCommand: ParsableCommand {
     if let feedback { return try outputs.feedback(into: feedback, in: Lab.language(language) ?? .english) }
     if let gradescopeAutograder { return try outputs.gradescopeAutograder(gradescopeAutograder) }
     if let jplag { return try outputs.plagiarismFolder(jplag) }
-    let grades = try open.grades()
+    let named =
+      try week
+      ?? name.flatMap { $0.contains(".") ? Lab.suite(withStage: $0) : nil }.map { try open.week($0.week) }
+    let grades =
+      try named.flatMap { open.weeks.contains($0) ? nil : try open.grades(of: $0) } ?? open.grades()
     let screen = GradebookScreen(open: open, grades: grades, columns: Screen.columns() ?? 80)
     if let name {
       if let stage = Lab.suite(withStage: name), name.contains(".") {
         try screen.showScenario(name, in: open.week(stage.week))
-      } else if name.lowercased().hasPrefix("week"), let week = try? open.week(name) {
+      } else if let week = open.weeks.first(where: {
+        $0.week == name.lowercased().trimmingCharacters(in: ["/"])
+      }) {
         try screen.showWeek(week)
       } else {
         let student = try open.student(name)

@@ -124,15 +124,4 @@ struct VerifyCommand: ParsableCommand {
   }
 }
 
-struct DemoCommand: ParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "demo", abstract: "Build week 1's solution and run its test suite.")
-
-  func run() throws {
-    let base = UInt64.random(in: .min ... .max)
-    Screen.note("seed \(Screen.seed(base))")
-    try Verifier.verifySolution(try Lab.suite("week1"), base)
-  }
-}
-
 extension Shard: ExpressibleByArgument {}

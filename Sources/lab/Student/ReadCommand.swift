@@ -50,7 +50,7 @@ struct ReadCommand: ParsableCommand {
   /// The week that has a page, or the one that is meant if none is named.
   private func suite(with page: String?, _ course: Course?) throws -> Suite {
     guard let page else {
-      return try course.map { try Lab.suite(in: $0, named: week) } ?? Lab.suite(week ?? Suites.all[0].week)
+      return try course.map { try Lab.suite(in: $0, named: week) } ?? Lab.suite(week ?? Suites.core[0].week)
     }
     var suites = try week.map { [try Lab.suite($0)] } ?? Suites.all
     // Every week has an API page: the current week's is meant.

@@ -22,7 +22,7 @@ struct StartCommand: ParsableCommand {
     if update { return try updateWeek() }
     guard let week else {
       let weeks = Suites.all.map { "  \($0.week)  \($0.title)" }.joined(separator: "\n")
-      throw UsageError("which week? Type: lab start \(Suites.all[0].week)\n\(weeks)")
+      throw UsageError("which week? Type: lab start \(Suites.core[0].week)\n\(weeks)")
     }
     let suite = try Lab.suite(week)
     if let language { Language.select(language.rawValue) }

@@ -18,7 +18,7 @@ struct StatusCommand: ParsableCommand {
     let course = try Lab.openCourse()
     let started = Lab.startedSuites(in: course)
     guard !started.isEmpty else {
-      throw CourseError.notStarted(week: Suites.all[0].week, folder: course.folder.path)
+      throw CourseError.notStarted(week: Suites.core[0].week, folder: course.folder.path)
     }
     let store = try ProgressStore(file: course.database)
     // Without a toolchain there is no digest, and the records are shown as they are.

@@ -78,8 +78,13 @@ struct TestCommand: ParsableCommand {
 
   /// The week that the names on the line speak of, if they do.
   private var weekAmongNames: String? {
-    names.first { $0.lowercased().hasPrefix("week") }
+    names.first(where: Self.isWeek)
       ?? names.lazy.compactMap { Lab.suite(withStage: $0)?.week }.first
+  }
+
+  private static func isWeek(_ name: String) -> Bool {
+    name.lowercased().hasPrefix("week")
+      || Lab.suites.contains { [$0.week, $0.week + "/"].contains(name.lowercased()) }
   }
 
   private func checkIsWritable(_ path: String) throws {

@@ -74,7 +74,7 @@ struct SubmissionContentTests {
   }
 
   @Test func `Another week's submission is named, and a whole folder of them is a usage error`() throws {
-    let other = ClassFolder.archive("store", module: Suites.all[1].modules[0])
+    let other = ClassFolder.archive("store", module: Suites.core[1].modules[0])
     let course = try graded(other)
     #expect(try course.summary().contains("is a submission for week2, not for week1"))
     let wrong = try ClassFolder(roster: "id,name\ns1,Ana\ns2,Bo\n")

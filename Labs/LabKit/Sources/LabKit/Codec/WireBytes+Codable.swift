@@ -1,0 +1,15 @@
+/// A `Codable` value inside a hand-written wire format.
+extension WireWriter {
+  mutating func coded(_ value: some Encodable) {
+    do { raw(try WireCodec.encode(value)) } catch { fatalError("the value could not be encoded: \(error)") }
+  }
+}
+
+extension WireReader {
+  mutating func coded<Value: Decodable>() throws(WireError) -> Value {
+    let bytes = try array()
+    do { return try WireCodec.decode(Value.self, from: bytes) } catch {
+      throw error as? WireError ?? .malformed(what: "\(error)", offset: offset)
+    }
+  }
+}
