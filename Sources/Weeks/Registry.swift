@@ -1,4 +1,5 @@
 import Runner
+@_exported import Week0
 @_exported import Week1
 @_exported import Week2
 @_exported import Week3
@@ -7,7 +8,7 @@ import Runner
 
 extension Week {
   /// Every week, in the order of the course.
-  package static let all: [Week] = [.week1, .week2, .week3, .week4]
+  package static let all: [Week] = [.week0, .week1, .week2, .week3, .week4]
 }
 
 extension Suites {

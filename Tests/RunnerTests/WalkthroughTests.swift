@@ -1,0 +1,46 @@
+import Foundation
+import Platform
+import Runner
+import Testing
+import Weeks
+
+@Suite("Week 0's handout")
+struct WalkthroughTests {
+  private let suite = Week.week0.suite
+
+  @Test(.courseFolder)
+  func `Each step ends as the page says, and the last with the solution and a full pass`() throws {
+    let course = try StudentCourse.starter(of: suite).course
+    let page = try HandoutPage("README", of: suite, .english)
+    var results: [ScenarioResult] = []
+    for heading in page.headings(ofLevel: 3) {
+      let step = try #require(page.section(heading, level: 3))
+      for edit in Walkthrough(step.text).edits { try edit.apply(in: course.folder(of: suite)) }
+      let runner = SuiteRunner(program: try SwiftBuild(suite, in: course).build(), baseSeed: 1)
+      results = suite.stages.flatMap(\.scenarios).map { runner.run($0) }
+      let last = try #require(results.first { $0.outcome != .passed } ?? results.last)
+      let mark = [Outcome.passed: "✔", .failed: "✘", .notImplemented: "…"][last.outcome] ?? ""
+      #expect("\(mark) \(last.scenario.id)" == step.fences.last?.text, "\(heading): \(last.message ?? "")")
+    }
+    #expect(results.reduce(0) { $0 + $1.points } == suite.maxPoints)
+    for path in ["Sources/Cafe/Client.swift", "Sources/Cafe/Server.swift"] {
+      let solution = HandoutPage.labs.appendingPathComponent("../Solutions/\(suite.folder)/\(path)")
+      #expect(
+        try Data(contentsOf: course.folder(of: suite).appendingPathComponent(path))
+          == Data(contentsOf: solution))
+    }
+  }
+
+  @Test(arguments: ["README", "Handout/swift"])
+  func `Both languages have the same code`(name: String) throws {
+    #expect(try HandoutPage(name, of: suite, .english).fences == HandoutPage(name, of: suite, .korean).fences)
+  }
+
+  @Test func `The examples of the Swift page compile`() throws {
+    let file = FileManager.default.temporaryDirectory.appendingPathComponent("lab-swift-\(UUID()).swift")
+    let examples = try HandoutPage("Handout/swift", of: suite, .english).fences.map(\.text)
+    #expect(examples.count == 5)
+    try Data(examples.joined(separator: "\n").utf8).write(to: file)
+    try Tool.output(of: ["swiftc", "-typecheck", "-swift-version", "6", file.path])
+  }
+}
