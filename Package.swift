@@ -17,7 +17,7 @@ let judging: [SwiftSetting] =
   optimised + [.unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))]
 
 // A module per week, so that they compile in parallel and cannot depend on each other.
-let weeks: [String] = ["Week0", "Week1", "Week2", "Week3", "Week4"]
+let weeks: [String] = ["Week0", "Week1", "Week2", "Week3", "Week4", "Byzantine"]
 let weekTargets: [Target] = weeks.map { week in
   .target(
     name: week,
@@ -124,7 +124,7 @@ let package = Package(
       resources: [
         .copy("LabKit"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
         .copy("week3-events"),
-        .copy("week4-chaos"), .copy("Manual"), .copy("Messages"), .copy("Pages"),
+        .copy("week4-chaos"), .copy("byzantine-faults"), .copy("Manual"), .copy("Messages"), .copy("Pages"),
       ]),
     // All tests are linked into one program, and this with them.
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),

@@ -1,3 +1,4 @@
+@_exported import Byzantine
 import Runner
 @_exported import Week0
 @_exported import Week1
@@ -8,7 +9,7 @@ import Runner
 
 extension Week {
   /// Every week, in the order of the course.
-  package static let all: [Week] = [.week0, .week1, .week2, .week3, .week4]
+  package static let all: [Week] = [.week0, .week1, .week2, .week3, .week4, .byzantine]
 }
 
 extension Suites {

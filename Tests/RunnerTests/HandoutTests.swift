@@ -11,15 +11,17 @@ private let isUpdating = ProcessInfo.processInfo.environment["LAB_UPDATE_HANDOUT
 
 @Suite("Handouts", .serialized)
 struct HandoutTests {
-  private static let pages = Suites.all.flatMap(\.stages).flatMap { stage in
+  /// An introduction's handout is a single walkthrough, with a test of its own.
+  private static let suites = Suites.all.filter { $0.kind != .introduction }
+  private static let pages = suites.flatMap(\.stages).flatMap { stage in
     CourseLanguage.allCases.map { (stage.id, $0) }
   }
-  private static let weeks = Suites.all.map(\.week)
+  private static let weeks = suites.map(\.week)
   private static let weeksInEveryLanguage = weeks.flatMap { week in
     CourseLanguage.allCases.map { (week, $0) }
   }
   /// Every page of every week.
-  private static let names = Suites.all.flatMap { suite in
+  private static let names = suites.flatMap { suite in
     HandoutPage.names(of: suite).map { (suite.week, $0) }
   }
 
@@ -227,6 +229,10 @@ struct HandoutTests {
       "week3": [
         [delay.lowerBound, delay.upperBound], [LogBounds.partitions], [LogBounds.answerMilliseconds],
         [LogBounds.successMilliseconds], [LogBounds.sessionMilliseconds], [LogBounds.expiryMilliseconds],
+      ],
+      "byzantine": [
+        [delay.lowerBound, delay.upperBound], [ByzantineBounds.maxDelayMilliseconds],
+        [ByzantineBounds.timeoutMilliseconds.lowerBound, ByzantineBounds.timeoutMilliseconds.upperBound],
       ],
       "week4": [
         [delay.lowerBound, delay.upperBound], [BreakerSettings().timeoutMilliseconds],

@@ -1,0 +1,77 @@
+import Checkers
+import LabKit
+import Runner
+import WeekSupport
+
+/// Broadcasts by correct and faulty origins, with the checks on what the correct nodes deliver.
+final class BroadcastRun {
+  let nodes: FaultyNodes<BroadcastValue, BroadcastMessage>
+  private var trial: Trial { nodes.trial }
+  /// What the correct origins were asked to broadcast, in order.
+  private var requested: [BroadcastValue] = []
+  private var delivered: [(node: Int, what: BroadcastValue)] = []
+  private var count: Int = 0
+
+  init(_ trial: Trial, liars: Int) throws {
+    nodes = try FaultyNodes(trial, faulty: trial.randomMembers(liars))
+    trial.observesOnlyNews = true
+    trial.observe = { [unowned self] _, record in
+      guard case .output(let node, let body) = record, ByzantineDescriptions().isShown(output: body),
+        case .output(let what) = try Observation<BroadcastValue, BroadcastMessage>(wireBytes: body)
+      else { return }
+      try check(what, at: node)
+    }
+  }
+
+  /// Starts some broadcasts, one after the other, then lets the network become fast and waits for all deliveries.
+  func run(broadcasts: Int, lies: [BroadcastLie], requiresTotality: Bool) throws {
+    for index in 0..<broadcasts {
+      let origin = trial.choices.element(
+        of: index == 0 || lies.isEmpty || trial.choices.chance(percent: 25) ? nodes.correct : nodes.faulty)
+      count += 1
+      let id = BroadcastID(origin: origin, number: count)
+      let request = BroadcastValue(id, value: BroadcastLie.values[0])
+      if nodes.correct.contains(origin), nodes.ask(request, at: origin) != nil { requested.append(request) }
+      if !lies.isEmpty { trial.choices.element(of: lies).tell(about: id, through: nodes) }
+      try trial.advance(milliseconds: trial.choices.next(in: 1...60))
+    }
+    trial.setAllLinks(LinkProfile())
+    try trial.always {
+      try trial.advance(milliseconds: 1_000 * ByzantineBounds.deliverySeconds)
+      for request in requested {
+        guard let node = missing(request.id) else { continue }
+        throw ByzantineRule.validity.violation(
+          "\(request.id.origin) is correct and broadcast \(request.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s."
+        )
+      }
+      for (first, what) in delivered where requiresTotality {
+        guard let node = missing(what.id) else { continue }
+        throw ByzantineRule.totality.violation(
+          "n\(first) delivered \(what.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s."
+        )
+      }
+    }
+  }
+
+  private func missing(_ id: BroadcastID) -> NodeID? {
+    nodes.correct.first { node in !delivered.contains { $0.node == node.number && $0.what.id == id } }
+  }
+
+  private func check(_ what: BroadcastValue, at node: Int) throws {
+    let earlier = delivered.filter { $0.what.id == what.id }
+    delivered.append((node, what))
+    if earlier.contains(where: { $0.node == node }) {
+      throw ByzantineRule.broadcastIntegrity.violation("n\(node) delivered \(what.id) twice.")
+    }
+    if !nodes.faulty.contains(what.id.origin), !requested.contains(what) {
+      throw ByzantineRule.broadcastIntegrity.violation(
+        "n\(node) delivered \"\(what.value)\" for \(what.id), but the correct node \(what.id.origin) never broadcast that."
+      )
+    }
+    if let other = earlier.first(where: { $0.what != what }) {
+      throw ByzantineRule.broadcastAgreement.violation(
+        "For \(what.id), n\(other.node) delivered \"\(other.what.value)\" and n\(node) delivered \"\(what.value)\"."
+      )
+    }
+  }
+}

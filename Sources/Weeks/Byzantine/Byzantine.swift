@@ -1,0 +1,12 @@
+import Runner
+import WeekSupport
+
+extension Week {
+  /// The elective on Byzantine faults, for the registry.
+  package static let byzantine: Week = Week(
+    suite: Suite(
+      week: "byzantine", folder: "byzantine-faults", title: "Byzantine faults", product: "byzantine-node",
+      modules: ["Agreement"], stages: [.oneLiar, .reliableBroadcast, .normalCase, .viewChange],
+      rules: ByzantineRule.sentences, essays: ["api"], descriptions: ByzantineDescriptions(), kind: .elective)
+  )
+}

@@ -1,0 +1,155 @@
+import Checkers
+import LabKit
+
+/// Checks that each message of a correct replica is justified by the messages that it can have received.
+///
+/// A bug in a quorum seldom changes the order of execution, but it always shows here first.
+struct MessageChecker {
+  private struct Slot: Hashable {
+    let replica: NodeID
+    let view: Int
+    let sequence: Int
+  }
+
+  /// Who has voted for what, and which replicas can know that.
+  private struct Votes {
+    private var toAll: [PBFT.Assignment: Set<NodeID>] = [:]
+    private var toOne: [NodeID: [PBFT.Assignment: Set<NodeID>]] = [:]
+
+    mutating func add(_ assignment: PBFT.Assignment, by voter: NodeID, to receivers: [NodeID]?) {
+      if receivers == nil { toAll[assignment, default: []].insert(voter) }
+      for receiver in receivers ?? [] { toOne[receiver, default: [:]][assignment, default: []].insert(voter) }
+    }
+
+    /// A replica's own vote always counts.
+    func voters(for assignment: PBFT.Assignment, knownTo replica: NodeID) -> Set<NodeID> {
+      toAll[assignment, default: []].union(toOne[replica]?[assignment] ?? []).union([replica])
+    }
+  }
+
+  let group: ReplicaGroup
+  /// The highest view that a correct replica has asked for, by replica.
+  private(set) var requestedViews: [NodeID: Int] = [:]
+  private var proposed: Set<PBFT.Assignment> = []
+  private var prepares: Votes = Votes()
+  private var commits: Votes = Votes()
+  private var accepted: [Slot: PBFT.Digest] = [:]
+  private var ownCommits: [NodeID: [PBFT.Assignment]] = [:]
+  /// The assignments of each valid new-view message, by view.
+  private var starts: [Int: [[PBFT.Assignment]]] = [0: [[]]]
+
+  init(_ group: ReplicaGroup) { self.group = group }
+
+  /// Notes a message. A correct node's counts as sent to all, and has no `receivers`.
+  mutating func note(_ message: PBFTMessage, from sender: NodeID, to receivers: [NodeID]? = nil) {
+    switch message {
+    case .prePrepare(let proposal):
+      if group.isValid(proposal) { proposed.insert(proposal.assignment.content) }
+    case .prepare(let vote): if vote.isValid { prepares.add(vote.content, by: vote.signer, to: receivers) }
+    case .commit(let assignment): commits.add(assignment, by: sender, to: receivers)
+    case .newView(let news):
+      guard sender == group.primary(of: news.view), group.flaw(in: news) == nil else { return }
+      starts[news.view, default: []].append(news.prePrepares.map(\.assignment.content))
+      proposed.formUnion(news.prePrepares.map(\.assignment.content))
+    case .request, .reply, .viewChange: break
+    }
+  }
+
+  /// Checks and notes a message of a correct node.
+  mutating func check(_ message: PBFTMessage, from sender: NodeID) throws {
+    switch message {
+    case .prePrepare(let proposal) where proposal.assignment.signer == sender:
+      guard group.isValid(proposal) else {
+        throw ByzantineRule.validProposal.violation(
+          "\(sender) sent the invalid pre-prepare (\(message.detail)).")
+      }
+      try checkVote(for: proposal.assignment.content, by: sender)
+    case .prepare(let vote) where vote.signer == sender:
+      try checkVote(for: vote.content, by: sender)
+      guard proposed.contains(vote.content) || sender == group.primary(of: vote.content.view) else {
+        throw ByzantineRule.validProposal.violation(
+          "\(sender) sent a prepare for (\(vote.content)), for which there is no valid pre-prepare.")
+      }
+    case .commit(let assignment): try checkCommit(of: assignment, by: sender)
+    case .viewChange(let vote) where vote.signer == sender: try checkViewChange(vote.content, by: sender)
+    case .newView(let news) where sender == group.primary(of: news.view):
+      if let flaw = group.flaw(in: news) {
+        throw ByzantineRule.newView.violation(
+          "\(sender) sent an invalid new-view message for view \(news.view): \(flaw).")
+      }
+    // A replica may forward what others have signed.
+    case .request, .reply, .prePrepare, .prepare, .viewChange, .newView: break
+    }
+    note(message, from: sender)
+  }
+
+  /// Checks that a replica can have seen a quorum of commits for what it executes.
+  func check(_ execution: PBFTExecution, by replica: NodeID) throws {
+    let voters =
+      starts.keys.sorted().map { view in
+        commits.voters(
+          for: PBFT.Assignment(view: view, sequence: execution.sequence, digest: execution.request.digest),
+          knownTo: replica)
+      }.max { $0.count < $1.count } ?? []
+    guard voters.count < group.quorum else { return }
+    throw ByzantineRule.committed.violation(
+      "\(replica) executed \(execution.request) as s\(execution.sequence). That needs \(group.quorum) commits, but it can have had only those of \(voters.sorted())."
+    )
+  }
+
+  private mutating func checkVote(for assignment: PBFT.Assignment, by sender: NodeID) throws {
+    try checkView(of: assignment, by: sender)
+    guard let starts = starts[assignment.view] else {
+      throw ByzantineRule.newView.violation(
+        "\(sender) voted for (\(assignment)), but no valid new-view message has started that view.")
+    }
+    guard starts.contains(where: { assignment.sequence > $0.count || $0.contains(assignment) }) else {
+      throw ByzantineRule.newView.violation(
+        "\(sender) voted for (\(assignment)), but the new-view message gives that sequence number to another request."
+      )
+    }
+    let slot = Slot(replica: sender, view: assignment.view, sequence: assignment.sequence)
+    if let earlier = accepted.updateValue(assignment.digest, forKey: slot), earlier != assignment.digest {
+      throw ByzantineRule.oneAssignment.violation(
+        "\(sender) voted for (\(assignment)) after it had voted for \(earlier) with the same view and sequence number."
+      )
+    }
+  }
+
+  private func checkView(of assignment: PBFT.Assignment, by sender: NodeID) throws {
+    guard let requested = requestedViews[sender], requested > assignment.view else { return }
+    throw ByzantineRule.leftView.violation(
+      "\(sender) voted for (\(assignment)) after it had asked for view \(requested).")
+  }
+
+  private mutating func checkCommit(of assignment: PBFT.Assignment, by sender: NodeID) throws {
+    try checkView(of: assignment, by: sender)
+    let backups = prepares.voters(for: assignment, knownTo: sender).subtracting([
+      group.primary(of: assignment.view)
+    ])
+    guard backups.count >= 2 * group.maxFaulty else {
+      throw ByzantineRule.prepared.violation(
+        "\(sender) sent a commit for (\(assignment)). That needs the prepares of \(2 * group.maxFaulty) backups, but it can have had only those of \(backups.sorted())."
+      )
+    }
+    ownCommits[sender, default: []].append(assignment)
+  }
+
+  private mutating func checkViewChange(_ vote: PBFT.ViewChange, by sender: NodeID) throws {
+    requestedViews[sender] = max(vote.view, requestedViews[sender] ?? 0)
+    if let invalid = vote.certificates.first(where: { !group.isValid($0) }) {
+      throw ByzantineRule.certificates.violation(
+        "\(sender) asked for view \(vote.view) with an invalid certificate for (\(invalid.prePrepare.assignment.content))."
+      )
+    }
+    let shown = vote.certificates.map(\.prePrepare.assignment.content)
+    for commit in ownCommits[sender] ?? []
+    where commit.view < vote.view
+      && !shown.contains(where: { $0.sequence == commit.sequence && $0.view >= commit.view })
+    {
+      throw ByzantineRule.certificates.violation(
+        "\(sender) had sent a commit for (\(commit)), but asked for view \(vote.view) without that certificate or a newer one."
+      )
+    }
+  }
+}
