@@ -149,6 +149,10 @@ struct VisibleTestsTests {
   }
 
   private static let weeks = [
+    Week(name: "week0", tests: 1, filter: "FirstSteps", missing: "timerFired(_:_:), Cafe/Client.swift:"),
+    Week(
+      name: "byzantine", tests: 4, filter: "allDeliverOrNoneDoes",
+      missing: "receive(_:from:_:), Agreement/ReliableBroadcast.swift:"),
     Week(name: "week1", tests: 4, filter: "Stage1A", missing: "start(from:_:), Raft/Raft.swift:"),
     Week(name: "week2", tests: 13, filter: "lamport", missing: "tick(), Store/LamportClock.swift:"),
     Week(

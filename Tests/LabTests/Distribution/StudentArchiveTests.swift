@@ -38,7 +38,8 @@ struct StudentArchiveTests {
   /// Each run of three lines of code in a solution that its starter does not have.
   private func secretPassages() throws -> [String: String] {
     var secrets: [String: String] = [:]
-    for suite in Suites.all {
+    // An introduction's handout shows its whole solution.
+    for suite in Suites.all where suite.kind != .introduction {
       let starter = LabProcess.repository.appendingPathComponent("Labs/\(suite.folder)/Sources")
       let handedOut = Set(try Course.sourceFiles(in: starter).flatMap { try passages(in: starter, $0) })
       let solution = LabProcess.repository.appendingPathComponent("Solutions/\(suite.folder)")
@@ -74,8 +75,14 @@ struct StudentArchiveTests {
     // Compiled code has its module's name in its symbols, and its file's name in its traps.
     let names = Suites.all.flatMap(\.modules).flatMap { ["-e '$s\($0.count)\($0)'", "-e '\($0)/\($0)+'"] }
     #expect(try InstalledLab.shell("grep -rlF \(names.joined(separator: " ")) bin lib", in: lab).output == "")
-    let demo = try InstalledLab.run(["demo"], with: lab, in: InstalledLab.emptyFolder())
-    #expect(demo.errors.contains("only an instructor's lab has"))
+  }
+
+  @Test func `lab demo shows week 0 failing and then passing, and leaves no files`() throws {
+    let folder = try InstalledLab.emptyFolder()
+    let demo = try InstalledLab.run(["demo"], with: InstalledLab.student.get(), in: folder)
+    #expect(demo.status == 0, "\(demo.errors)")
+    #expect(demo.output.contains(/(?s)0C\.\w+ failed.*The fix.*lab start week0/), "\(demo.output)")
+    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
   }
 
   @Test func `Its own Swift libraries win over any others`() throws {

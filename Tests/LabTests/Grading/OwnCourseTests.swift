@@ -144,6 +144,19 @@ struct OwnCourseTests {
         "<td><code>1E</code></td><td>A linearizable key-value service (bonus)</td>"))
   }
 
+  @Test(arguments: ["csv", "canvas", "moodle", "json"])
+  func `Week 0 and the elective are exported only if the settings list them`(format: String) throws {
+    try makeClass()
+    for settings in ["", Self.settings] {
+      try write(settings, to: "course.yaml")
+      try lab("gradebook", "--export", format, "without")
+      #expect(try !read("without").contains(/(?i)week ?0|lost reply|byzantine/))
+    }
+    try write("weeks:\n  week1:\n  byzantine:\n", to: "course.yaml")
+    try lab("gradebook", "--export", format, "with")
+    #expect(try read("with").contains(/(?i)byzantine/) && !read("with").contains(/(?i)week ?0|lost reply/))
+  }
+
   @Test func `A change of the settings is shown once and logged`() throws {
     try makeClass()
     try write(Self.settings.replacing("1B: {points: 20}", with: "1B: {points: 40}"), to: "course.yaml")
