@@ -31,9 +31,10 @@ struct EventLines {
     }
     lines += prints(of: event) + changes(of: event, isDetailed: isDetailed)
     if let effect {
+      let others = otherReceivers(of: effect, in: event)
       lines.append(
         .row(
-          Self.indent + effect.words, effect.place, columns: columns, brief: Self.indent + effect.briefWords))
+          Self.indent + effect.words + others, effect.place, columns: columns, brief: Self.indent + effect.briefWords + others))
       if let note = effect.note { lines.append(.row(Self.indent + "↑ " + note, nil, columns: columns, .red)) }
     }
     return lines + event.notes.map { .row(Self.indent + "! " + $0, nil, columns: columns, .red) }
@@ -62,6 +63,14 @@ struct EventLines {
     return [
       .verbatim(Self.indent + ordered.prefix(8).map(\.text).joined(separator: "; "), columns: columns, .grey)
     ]
+  }
+
+  /// The rest of a broadcast, as ", n3, n4". Among faulty nodes, one receiver alone would look like a lie or an omission.
+  private func otherReceivers(of effect: RunPicture.Effect, in event: RunPicture.Event) -> String {
+    guard picture.facts.faultyNodes != nil, effect.words.last?.isNumber == true, let message = effect.message else { return "" }
+    let own = picture.messages[message].to
+    let receivers = event.effects.filter { $0.label == effect.label }.compactMap(\.message).map { picture.messages[$0].to }
+    return Set(receivers).subtracting([own]).sorted().map { ", n\($0)" }.joined()
   }
 
   /// The effect that mentions a subject or was lost, or else the first that another node or a client can see.

@@ -28,7 +28,6 @@ struct DemoCommand: ParsableCommand {
   private func walk(through suite: Suite) throws {
     let course = Course(
       folder: FileManager.default.temporaryDirectory.appendingPathComponent("lab-demo-\(UUID())"))
-    defer { try? FileManager.default.removeItem(at: course.folder) }
     _ = try Course.start(suite, in: course.folder)
     let edits = try Walkthrough(Handout(suite, .english).week()).edits
     guard let fix = edits.last else { return }
@@ -38,8 +37,8 @@ struct DemoCommand: ParsableCommand {
     Screen.say("\nThe fix, in \(fix.path):\n\n\(fix.lines.joined(separator: "\n"))\n")
     try fix.apply(in: course.folder(of: suite))
     let outcome = try test(suite, in: course)
-    Screen.say(
-      "\nThe demo's files are removed. To do this yourself, type in an empty folder: lab start \(suite.week)")
+    Screen.say("\nThe demo's course folder, with the failure's diagram, is \(course.folder.path). You can delete it.")
+    Screen.say("To do this yourself, type in an empty folder: lab start \(suite.week)")
     if outcome != .passed { throw ExitCodes.code(for: outcome) }
   }
 

@@ -77,7 +77,7 @@ struct StudentArchiveTests {
     #expect(try InstalledLab.shell("grep -rlF \(names.joined(separator: " ")) bin lib", in: lab).output == "")
   }
 
-  @Test func `lab demo shows week 0 failing and then passing, and leaves no files`() throws {
+  @Test func `lab demo shows week 0 failing and then passing, and leaves the current folder empty`() throws {
     let folder = try InstalledLab.emptyFolder()
     let demo = try InstalledLab.run(["demo"], with: InstalledLab.student.get(), in: folder)
     #expect(demo.status == 0, "\(demo.errors)")

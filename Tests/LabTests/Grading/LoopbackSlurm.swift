@@ -88,7 +88,8 @@ final class LoopbackSlurm {
   func startController() throws { try start("slurmctld", "-D") }
 
   func killController() throws {
-    let controller = try #require(daemons.removeValue(forKey: "slurmctld"))
+    let controller = try #require(daemons["slurmctld"])
+    daemons["slurmctld"] = nil
     // `timeout` leads a process group with the daemon in it.
     kill(-controller.pid, SIGKILL)
     _ = controller.wait()
