@@ -22,7 +22,7 @@ let weekTargets: [Target] = weeks.map { week in
   .target(
     name: week,
     dependencies: [
-      "WeekSupport", "Checkers", "Cluster", "LabKit", "Platform", "Reports", "Runner",
+      "WeekSupport", "Checkers", "Cluster", "Histories", "LabKit", "Platform", "Reports", "Runner",
       .product(name: "NIOHTTP1", package: "swift-nio"),
     ], path: "Sources/Weeks/\(week)", swiftSettings: judging)
 }
@@ -98,7 +98,7 @@ let package = Package(
     .target(
       name: "Cluster",
       dependencies: [
-        "Checkers", "CourseFiles", "Platform", "Reports", "Runner",
+        "Checkers", "CourseFiles", "Histories", "Platform", "Reports", "Runner",
         "LabKit",
         .product(name: "HeapModule", package: "swift-collections"),
         .product(name: "NIOCore", package: "swift-nio"),

@@ -170,7 +170,7 @@ const claimants = () => state.nodes.filter(node => node.role === "leader" && nod
 // How a node is drawn, and the word below it.
 function look(node) {
   if (node.process !== "running") return [node.process, node.process];
-  if (node.role !== "leader") return node.role ? [node.role, node.role] : ["plain", node.kind === "member" ? "" : node.kind];
+  if (node.role !== "leader") return node.role ? [node.role, node.role] : ["plain", node.service ?? (node.kind === "member" ? "" : node.kind)];
   return node === claimants()[0] && reach(node.id) >= majority() ? ["leader", "leader"] : ["stale", "leader?"];
 }
 

@@ -12,7 +12,8 @@ public struct ClusterPlan: Sendable {
   /// The file of the built program.
   public let program: String
   public let service: any LiveService
-  public let configuration: WorldConfiguration
+  /// What runs on n1, n2 and so on.
+  let placements: [NodePlacement]
   /// Where the nodes' disks are.
   public let folder: URL
   /// What the nodes are that the course provides, the first ones of all.
@@ -27,20 +28,28 @@ public struct ClusterPlan: Sendable {
     self.program = program
     self.service = service
     givenKinds = GivenNodes.beside(service.program).map(\.name)
-    configuration = WorldConfiguration(
-      seed: .random(in: .min ... .max), nodes: givenKinds.count + nodes,
-      program: service.program)
+    placements = NodePlacement.all(for: service, members: nodes)
     self.folder = folder
   }
 
+  /// How many nodes there are, with those that the course provides.
+  public var nodeCount: Int { placements.count }
+
   /// The names of what a node claims about itself.
   package func fieldNames(of node: Int) -> [String] {
-    let kind = kind(of: node)
-    return kind == Self.member ? service.fieldNames : service.fieldNames(ofGiven: kind)
+    let name = placements[node - 1].service ?? service.program
+    return kind(of: node) == Self.member && name == service.program
+      ? service.fieldNames : service.fieldNames(ofGiven: name)
   }
 
   /// What a node is, in a word: "log", or "member" for one of the student's.
-  package func kind(of node: Int) -> String {
-    givenKinds.indices.contains(node - 1) ? givenKinds[node - 1] : Self.member
+  package func kind(of node: Int) -> String { placements[node - 1].kind }
+
+  /// The service that a node is an instance of, in a cluster that has several.
+  package func service(of node: Int) -> String? { placements[node - 1].service }
+
+  /// The first node of a service.
+  package func node(running service: String) -> Int? {
+    placements.firstIndex { $0.service == service }.map { $0 + 1 }
   }
 }

@@ -15,6 +15,7 @@ public final class ClusterServer: Sendable {
   /// Those of each node's port.
   private let listeners = Mutex<[Int: [WebListener]]>([:])
   private let orders = Mutex<WebListener?>(nil)
+  private let kafka = Mutex<WebListener?>(nil)
 
   /// - Parameter host: The address of this machine at which others may ask.
   public init(_ cluster: LiveCluster, host: String, firstPort: Int) {
@@ -24,9 +25,10 @@ public final class ClusterServer: Sendable {
   }
 
   /// Opens every port, or none.
-  public func open() throws {
+  public func open(kafkaPort: Int? = nil) throws {
     do {
       for node in cluster.nodes { try openPort(of: node) }
+      if let kafkaPort { try openKafkaPort(kafkaPort) }
       let path = try ControlSocket.path(port: firstPort)
       let listener = try web.listen(on: .socket(path: path)) { [self] in await answerOwner($0) }
       chmod(path, 0o600)
@@ -43,9 +45,22 @@ public final class ClusterServer: Sendable {
     cluster.listen { _ in }
     for listener in listeners.withLock({ Array($0.values.joined()) }) { listener.close() }
     listeners.withLock { $0 = [:] }
+    kafka.withLock { $0.take() }?.close()
     if let listener = orders.withLock({ $0.take() }) {
       listener.close()
       if let path = try? ControlSocket.path(port: firstPort) { unlink(path) }
+    }
+  }
+
+  private func openKafkaPort(_ port: Int) throws {
+    guard let log = cluster.plan.service.makeKafkaLog?(cluster) else { return }
+    do {
+      let listener = try KafkaServer.listen(port: port, log: log)
+      kafka.withLock { $0 = listener }
+    } catch {
+      throw ControlRefusal(
+        "cannot listen on port \(port) (\(error)): stop what uses it, or choose another port with --kafka-port"
+      )
     }
   }
 

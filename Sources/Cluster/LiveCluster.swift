@@ -25,7 +25,7 @@ public final class LiveCluster: Sendable {
   /// Makes the cluster; no node runs yet.
   public init(_ plan: ClusterPlan) {
     self.plan = plan
-    nodes = (1...plan.configuration.nodes).map { LiveNode(number: $0) }
+    nodes = (1...plan.nodeCount).map { LiveNode(number: $0) }
   }
 
   /// Starts every node, each with an empty disk.
@@ -72,8 +72,11 @@ public final class LiveCluster: Sendable {
 
   // MARK: What nodes do
 
-  func send(_ kind: String, _ body: [UInt8], from sender: Int, to receiver: Int) {
-    guard let reader = node(numbered: receiver) else { return }
+  func send(_ kind: String, _ body: [UInt8], from sender: Int, to addressee: Int) {
+    guard let receiver = plan.placements[sender - 1].clusterNumber(of: addressee),
+      let reader = node(numbered: receiver),
+      let knownSender = plan.placements[receiver - 1].ownNumber(of: sender)
+    else { return }
     let link = LiveNetwork.Link(from: sender, to: receiver)
     let fate = network.withLock { $0.fate(of: link, chance: .random(in: 0..<100)) }
     switch fate {
@@ -81,14 +84,15 @@ public final class LiveCluster: Sendable {
     case .lost: chronicle.note(kind, from: sender, to: receiver, .lost)
     case .delivered(let delay):
       let isHeard = reader.mailbox.put(
-        .message(sender: sender, body: body), dueMicroseconds: Clock.uptimeMicroseconds + delay)
+        .message(sender: knownSender, body: body), dueMicroseconds: Clock.uptimeMicroseconds + delay)
       chronicle.note(
         kind, from: sender, to: receiver, isHeard ? .delivered : .unheard, afterMicroseconds: delay)
     }
   }
 
   func nodeChanged(_ node: LiveNode, to words: String, isTrouble: Bool = false) {
-    chronicle.note(isTrouble ? .trouble : .process, "n\(node.number) \(words)", node: node.number)
+    let service = plan.placements[node.number - 1].service.map { " (\($0))" } ?? ""
+    chronicle.note(isTrouble ? .trouble : .process, "n\(node.number)\(service) \(words)", node: node.number)
     nodeListener.withLock { $0 }?(node)
   }
 

@@ -4,6 +4,7 @@ import Checkers
 typealias Operation = Checkers.Operation
 
 /// Makes operations of calls and ends that come in the order of time, each with its line as the time.
+/// Those that share a line get the following numbers.
 struct CallsAndEnds<Input: Sendable & Equatable, Output: Sendable> {
   private typealias Problem = HistoryFileError.Problem
 
@@ -18,6 +19,7 @@ struct CallsAndEnds<Input: Sendable & Equatable, Output: Sendable> {
   let describe: (Input) -> String
   private var operations: [Operation<Input, Output>] = []
   private var clients: [Int: Client] = [:]
+  private var time = 0
 
   init(file: String, describe: @escaping (Input) -> String) {
     self.file = file
@@ -34,27 +36,30 @@ struct CallsAndEnds<Input: Sendable & Equatable, Output: Sendable> {
           : .callAfterUnknown(client: client, operation: now, earlier: then, earlierLine: earlier.line))
     }
     clients[client] = Client(operation: operations.count, line: line)
-    operations.append(Operation(id: operations.count, client: client, call: line, input: input))
+    time = max(time + 1, line)
+    operations.append(Operation(id: operations.count, client: client, call: time, input: input))
   }
 
   /// Ends the client's operation; `words` says what the line says of it, and `fits` whether that was called.
   mutating func end(
-    by client: Int, line: Int, _ outcome: Outcome<Output>, freesClient: Bool = true, words: String,
+    by client: Int, line: Int, _ outcome: Outcome<Output>, freesClient: Bool = true,
+    words: @autoclosure () -> String,
     fits: (Input) -> Bool
   ) throws(HistoryFileError) {
     guard let open = clients[client], open.isOpen else {
       throw HistoryFileError(
-        file: file, line: line, problem: .returnWithoutCall(client: client, operation: words))
+        file: file, line: line, problem: .returnWithoutCall(client: client, operation: words()))
     }
     let input = operations[open.operation].input
     guard fits(input) else {
       throw HistoryFileError(
         file: file, line: line,
-        problem: .endOfAnother(client: client, ended: words, called: describe(input), callLine: open.line))
+        problem: .endOfAnother(client: client, ended: words(), called: describe(input), callLine: open.line))
     }
     operations[open.operation].outcome = outcome
+    time = max(time + 1, line)
     if freesClient {
-      operations[open.operation].return = line
+      operations[open.operation].return = time
       clients[client] = nil
     } else {
       clients[client]?.isOpen = false

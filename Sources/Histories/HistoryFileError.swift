@@ -16,6 +16,8 @@ public struct HistoryFileError: Error, Sendable, Equatable {
     case endOfAnother(client: Int, ended: String, called: String, callLine: Int)
     /// The operations are no history.
     case notAHistory(HistoryError)
+    /// The transactions cannot be checked.
+    case invalidTransactions(TransactionHistoryError)
     /// There is no operation in a file that is not empty.
     case noOperations(format: HistoryFormat)
     /// The file is of another model than was asked for.
@@ -58,6 +60,7 @@ extension HistoryFileError.Problem: CustomStringConvertible {
       "client \(client)'s \(ended) ended, but in line \(callLine) it had called \(called); "
         + "expected that to end"
     case .notAHistory(let error): error.description
+    case .invalidTransactions(let error): error.description
     case .noOperations(let format): "expected operations in the format \(format), found none"
     case .otherModel(let found, let expected): "expected a history of the model \(expected), found \(found)"
     }

@@ -11,16 +11,22 @@ extension RecordedHistory {
     }
     var header = JSONLines.Header(history: 1, model: model.rawValue)
     if case .keyValue(_, let absent) = self { header.absent = absent }
-    return try line(header) + lines.map(line).joined()
+    if case .registers(_, let initial) = self {
+      (header.model, header.absent) = (HistoryModel.keyValue.rawValue, initial)
+    }
+    return try line(header) + lines().map(line).joined()
   }
 
-  private var lines: [JSONLines.Line] {
+  private func lines() throws -> [JSONLines.Line] {
     switch self {
     case .register(let history): history.operations.map(JSONLines.Line.init)
-    case .keyValue(let history, _): history.operations.map(JSONLines.Line.init)
+    case .keyValue(let history, _), .registers(let history, _): history.operations.map(JSONLines.Line.init)
     case .set(let history): history.operations.map(JSONLines.Line.init)
     case .queue(let history): history.operations.map(JSONLines.Line.init)
     case .log(let history): history.operations.map(JSONLines.Line.init)
+    case .listAppend, .readWriteRegister:
+      throw EncodingError.invalidValue(
+        self, .init(codingPath: [], debugDescription: "The format has no transactions."))
     }
   }
 }

@@ -47,12 +47,9 @@ enum JSONLines {
     guard header.history == 1 else {
       throw malformed("version 1 of the format", "\(header.history)", first.number, file)
     }
-    guard let model = HistoryModel(rawValue: header.model) else {
-      let names = HistoryModel.allCases.map(\.rawValue).joined(separator: ", ")
-      throw malformed("one of the models \(names)", header.model, first.number, file)
-    }
+    let names = HistoryModel.allCases.filter { !$0.hasTransactions }.map(\.rawValue).joined(separator: ", ")
     let operations = lines.dropFirst()
-    return switch model {
+    return switch HistoryModel(rawValue: header.model) {
     case .register:
       .register(try history(operations, file, { (line) throws(LineError) in try line.registerOperation() }))
     case .keyValue:
@@ -63,6 +60,8 @@ enum JSONLines {
     case .queue:
       .queue(try history(operations, file, { (line) throws(LineError) in try line.queueOperation() }))
     case .log: .log(try history(operations, file, { (line) throws(LineError) in try line.logOperation() }))
+    case .listAppend, .readWriteRegister, nil:
+      throw malformed("one of the models \(names)", header.model, first.number, file)
     }
   }
 

@@ -32,8 +32,12 @@ private struct Untold: Error {
 extension RecordedHistory {
   /// Judges whether the store kept a promise. history-format.md says of which histories weaker ones than linearizability can be told.
   public func check(_ promise: Consistency) -> Verdict {
+    if model.hasTransactions {
+      return promise.isolationLevel.map(check(isolation:))
+        ?? .undecided(reason: "\(promise.rawValue) is not defined for transactions.")
+    }
     // The strongest promise has all others in it, also where they could not be told by themselves.
-    promise != .linearizable && check() == .holds ? .holds : judge(promise)
+    return promise != .linearizable && check() == .holds ? .holds : judge(promise)
   }
 
   /// The promises after `broken` that the store kept, as far as that can be told quickly.
@@ -69,7 +73,7 @@ extension RecordedHistory {
         case .compareAndSet: nil
         }
       }
-    case .keyValue(let history, let absent):
+    case .keyValue(let history, let absent), .registers(let history, let absent):
       var numbers: [String: Int] = [:]
       func number(_ value: String?) -> Int {
         let text = value.map { "\"\($0)\"" } ?? "nothing"
@@ -91,7 +95,7 @@ extension RecordedHistory {
         case .append, .delete, .compareAndSet: nil
         }
       }
-    case .set, .queue, .log: throw Untold()
+    case .set, .queue, .log, .listAppend, .readWriteRegister: throw Untold()
     }
     do { return try TransactionHistory(transactions, valueNames: texts) } catch {
       // No other rule of transactions can be broken by what is a history of operations.

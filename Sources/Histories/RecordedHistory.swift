@@ -5,15 +5,26 @@ public enum HistoryModel: String, Sendable, CaseIterable, CustomStringConvertibl
   case register
   case keyValue = "kv"
   case set, queue, log
+  /// Transactions that append to lists and read them.
+  case listAppend = "list-append"
+  /// Transactions that write and read registers.
+  case readWriteRegister = "rw-register"
+
+  /// Whether its operations are transactions, which have an isolation level.
+  public var hasTransactions: Bool { self == .listAppend || self == .readWriteRegister }
 
   public var description: String { rawValue }
 }
 
 /// How a history is written down.
 public enum HistoryFormat: String, Sendable, CaseIterable, CustomStringConvertible {
-  /// Jepsen's log of a compare-and-set register.
+  /// Jepsen's `history.edn`.
+  case edn
+  /// Jepsen's `history.txt` and `jepsen.log`.
+  case text
+  /// `text`, of a compare-and-set register.
   case etcd
-  /// One map a line, in EDN, of a key-value store.
+  /// `edn`, of a key-value store.
   case keyValue = "kv"
   /// The project's own (history-format.md).
   case json
@@ -29,15 +40,21 @@ public enum RecordedHistory: Sendable, Equatable {
   case set(SetHistory)
   case queue(QueueHistory)
   case log(LogHistory)
+  /// Independent registers, each with a key.
+  case registers(KeyValueHistory, initial: String?)
+  case listAppend(TransactionHistory<ListStep>)
+  case readWriteRegister(TransactionHistory<RegisterStep>)
 
   /// What the object does.
   public var model: HistoryModel {
     switch self {
-    case .register: .register
+    case .register, .registers: .register
     case .keyValue: .keyValue
     case .set: .set
     case .queue: .queue
     case .log: .log
+    case .listAppend: .listAppend
+    case .readWriteRegister: .readWriteRegister
     }
   }
 
@@ -45,10 +62,12 @@ public enum RecordedHistory: Sendable, Equatable {
   public var count: Int {
     switch self {
     case .register(let history): history.operations.count
-    case .keyValue(let history, _): history.operations.count
+    case .keyValue(let history, _), .registers(let history, _): history.operations.count
     case .set(let history): history.operations.count
     case .queue(let history): history.operations.count
     case .log(let history): history.operations.count
+    case .listAppend(let history): history.transactions.count
+    case .readWriteRegister(let history): history.transactions.count
     }
   }
 
@@ -56,34 +75,22 @@ public enum RecordedHistory: Sendable, Equatable {
   public func check(budget: Int = Linearizability<RegisterModel>.standardBudget) -> Verdict {
     switch self {
     case .register(let history): Linearizability(RegisterModel()).check(history, budget: budget)
-    case .keyValue(let history, let absent):
+    case .keyValue(let history, let absent), .registers(let history, let absent):
       Linearizability(KeyValueModel(initial: absent)).check(history, budget: budget)
     case .set(let history): Linearizability(SetModel()).check(history, budget: budget)
     case .queue(let history): Linearizability(QueueModel()).check(history, budget: budget)
     case .log(let history): Linearizability(LogModel()).check(history, budget: budget)
+    case .listAppend, .readWriteRegister: check(isolation: .strictSerializable)
     }
   }
 
-  /// Reads a history from a file's text.
-  ///
-  /// `name` is what errors call the file. A format that is all about one model refuses another.
-  public init(
-    _ text: String, named name: String, format: HistoryFormat, model: HistoryModel
-  ) throws(HistoryFileError) {
-    let history: RecordedHistory
-    switch format {
-    case .etcd: history = try .register(EtcdLog.history(in: text, named: name))
-    case .keyValue: history = try .keyValue(KeyValueLines.history(in: text, named: name), absent: "")
-    case .json: history = try JSONLines.history(in: text, named: name)
-    }
-    guard history.model == model else {
-      throw HistoryFileError(
-        file: name, line: nil, problem: .otherModel(found: history.model, expected: model))
-    }
-    let isBlank = text.utf8.allSatisfy { $0 <= 0x20 }
-    guard history.count > 0 || isBlank || format == .json else {
-      throw HistoryFileError(file: name, line: nil, problem: .noOperations(format: format))
-    }
-    self = history
+  /// The same history of registers that hold a value at first, or nil if it is of another model.
+  public func starting(at value: Int) -> RecordedHistory? {
+    if case .registers(let history, _) = self { return .registers(history, initial: String(value)) }
+    guard case .register(let history) = self else { return nil }
+    let time = min(0, history.operations.first?.call ?? 0) &- 1
+    let write = Operation<RegisterInput, RegisterOutput>(
+      id: -1, client: -1, call: time, return: time, input: .write(value), outcome: .ok(.done))
+    return (try? History([write] + history.operations)).map(Self.register)
   }
 }

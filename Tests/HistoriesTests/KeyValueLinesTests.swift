@@ -40,9 +40,6 @@ struct KeyValueLinesTests {
   func badOrder() {
     let get = "{:process 4, :type :invoke, :f :get, :key \"x\", :value nil}\n"
     #expect(
-      problem(get.replacing("invoke", with: "ok"))
-        == "a.txt:1: expected a text as :value, found nil")
-    #expect(
       problem("{:process 4, :type :ok, :f :get, :key \"x\", :value \"\"}")
         == "a.txt:1: client 4's get of key \"x\" ended, but the client had called nothing; "
         + "expected its call before")
@@ -57,11 +54,11 @@ struct KeyValueLinesTests {
   @Test(
     "refuses a malformed line, and says what it expected",
     arguments: [
-      ("{:process 0, :type :invoke", "one map"), ("nonsense", "one map"),
+      ("{:process 0, :type :invoke", "} to close"), ("nonsense", "one map"),
       ("{:process \"0\" :type :invoke :f :get :key \"x\"}", "a number as :process"),
       ("{:process 0 :type :begin :f :get :key \"x\"}", ":invoke, :ok, :fail or :info as :type"),
       ("{:process 0 :type :invoke :f :pop :key \"x\"}", ":get, :put or :append as :f"),
-      ("{:process 0 :type :invoke :f :get :key 3}", "a text as :key"),
+      ("{:process 0 :type :invoke :f :get :key nil}", "a :key"),
       ("{:process 0 :type :invoke :f :put :key \"x\" :value nil}", "a text as :value"),
     ])
   func malformed(line: String, words: String) {

@@ -69,6 +69,25 @@ struct CheckHistoryTests {
     #expect(broken.status == 1 && broken.errors.hasPrefix("a.jsonl: Read your writes: T1 came after T0"))
   }
 
+  @Test func `It detects the model, checks isolation levels, and draws a violation`() throws {
+    let transactions =
+      "0 :invoke :txn [[:w \"<b>\" 1]]\n0 :ok :txn [[:w \"<b>\" 1]]\n1 :invoke :txn [[:r \"<b>\" nil]]\n1 :ok :txn [[:r \"<b>\" nil]]"
+    let folder = try folder(["stale.txt": transactions, "bad.log": Self.write + Self.read + "2\n"])
+    for (file, words) in [("stale.txt", "T3: read(&lt;b&gt;) → nil"), ("bad.log", "read → 2")] {
+      #expect(try LabProcess.run("check-history", file, "--html", "page.html", in: folder).status == 1)
+      let page = try String(contentsOf: folder.appendingPathComponent("page.html"), encoding: .utf8)
+      #expect(page.contains("<svg") && page.contains(words) && !page.contains("<b>"), "\(page.suffix(2_000))")
+    }
+    #expect(
+      try LabProcess.run("check-history", "stale.txt", "--isolation", "serializable", in: folder).status == 0)
+    for options in [
+      ["--isolation", "serializable"], ["--html", "bad.log"], ["--html", "no/page.html"],
+      ["--model", "list-append"],
+    ] {
+      #expect(try LabProcess(["check-history", "bad.log"] + options, in: folder).wait().status == 64)
+    }
+  }
+
   @Test("says what is wrong with a file that holds no history, judges the others, and leaves with 64")
   func badFile() throws {
     let folder = try folder(["good.log": Self.write, "bad.log": Self.end + Self.write])

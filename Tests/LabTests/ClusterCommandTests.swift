@@ -234,10 +234,12 @@ struct ClusterCommandTests {
     let course = try PreparedCourse.copy()
     let port = Self.ports()
     let result = try LabProcess.run(
-      "chaos", "week1", "--port", "\(port)", "--duration", "9s", "--interval", "3s", "--seed", "5", in: course
+      "chaos", "week1", "--port", "\(port)", "--duration", "9s", "--interval", "3s", "--seed", "5",
+      "--history", "history.edn", in: course
     )
     #expect(result.status == 0, "\(result.output)\(result.errors)")
     #expect(result.output.contains("The client history passed the check"))
     #expect(result.output.components(separatedBy: "the monkey").count == 3)
+    #expect(try LabProcess.run("check-history", "history.edn", in: course).output == "history.edn\tOk\n")
   }
 }

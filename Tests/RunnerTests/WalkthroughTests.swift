@@ -19,7 +19,9 @@ struct WalkthroughTests {
       let runner = SuiteRunner(program: try SwiftBuild(suite, in: course).build(), baseSeed: 1)
       results = suite.stages.flatMap(\.scenarios).map { runner.run($0) }
       let last = try #require(results.first { $0.outcome != .passed } ?? results.last)
-      let line = (last.outcome == .passed ? "✔ " : "✘ ") + last.scenario.id + (last.outcome == .notImplemented ? "  not implemented" : "")
+      let line =
+        (last.outcome == .passed ? "✔ " : "✘ ") + last.scenario.id
+        + (last.outcome == .notImplemented ? "  not implemented" : "")
       #expect(line == step.fences.last?.text, "\(heading): \(last.message ?? "")")
     }
     #expect(results.reduce(0) { $0 + $1.points } == suite.maxPoints)

@@ -1,5 +1,6 @@
 import Checkers
 import Foundation
+import Histories
 import Platform
 
 /// Hurts a running cluster by a schedule while clients use it, and says how it did.
@@ -43,6 +44,9 @@ public struct ChaosRun: Sendable {
     nodes = state.nodes.count
   }
 
+  /// The operations and faults so far, as Jepsen's `history.edn`.
+  public var history: String { workload.history.edn }
+
   /// Runs to the end of the schedule, and judges it. `tell` is given every fault as it comes and what is waited for in the
   /// end, with the time in milliseconds.
   public func perform(
@@ -69,6 +73,7 @@ public struct ChaosRun: Sendable {
         await order(entry.fault.beginning(nodes: nodes))
         await Self.sleep(until: start + entry.endMilliseconds * 1_000)
         await order(entry.fault.end)
+        workload.history.record(client: nil, "fault", .string("\(entry.fault)"), .unknown, since: begin)
         if case .pause(let node) = entry.fault {
           pauses.append(NodePause(node: node, times: begin...Clock.uptimeMicroseconds))
         }

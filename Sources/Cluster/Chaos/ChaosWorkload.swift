@@ -3,6 +3,8 @@ import Platform
 
 /// What clients do to a cluster while it is hurt, and how it is judged.
 package protocol ChaosWorkload: Sendable {
+  /// What the clients have done so far.
+  var history: HistoryRecorder { get }
   /// One client works until the time has come, and leaves what it saw.
   func work(client: Int, until endMicroseconds: Int, log: CallLog) async
   /// When every node is well again and no client works any more: looks at what is there, and judges it all.

@@ -47,7 +47,7 @@ public struct ClusterRemote: Sendable {
   }
 
   /// As `state` and `order`, for tasks, which must not hold up their thread.
-  func currentState(afterEvent event: Int = 0) async throws -> ClusterState {
+  package func currentState(afterEvent event: Int = 0) async throws -> ClusterState {
     let answer = try await begin("/_lab/state?events=\(event)").get()
     return try JSONDecoder().decode(ClusterState.self, from: Data(body(of: answer)))
   }

@@ -4,6 +4,8 @@ public struct ClusterState: Codable, Sendable {
     public let id: Int
     public let name: String
     public let kind: String
+    /// The service that the node is an instance of, in a cluster that has several.
+    public let service: String?
     public let port: Int?
     public let pid: Int32?
     public let process: String
@@ -55,7 +57,8 @@ extension LiveCluster {
         let state = node.state
         let fields = zip(plan.fieldNames(of: node.number), state.fields).map { ($0, $1) }
         return ClusterState.Node(
-          id: node.number, name: "n\(node.number)", kind: plan.kind(of: node.number), port: port(node),
+          id: node.number, name: "n\(node.number)", kind: plan.kind(of: node.number),
+          service: plan.placements[node.number - 1].service, port: port(node),
           pid: state.pid,
           process: state.process.rawValue, boot: state.boot, trouble: state.trouble,
           role: state.process == .down ? nil : plan.service.role(of: state.fields),

@@ -58,12 +58,15 @@ struct NodeWorker: ~Copyable {
 
   // MARK: Its process
 
+  private var placement: NodePlacement { cluster.plan.placements[node.number - 1] }
+  private var ownNumber: Int { placement.ownNumber(of: node.number) ?? node.number }
+
   private mutating func start() {
     end(because: nil)
     do {
       let process = try makeProcess()
       self.process = process
-      try process.send(World<EncodedMessage>.frameToMakeNode(node.number, cluster.plan.configuration))
+      try process.send(World<EncodedMessage>.frameToMakeNode(ownNumber, placement.configuration))
       node.mailbox.open()
       fields = Array(repeating: 0, count: 8)
       node.update {
@@ -84,7 +87,7 @@ struct NodeWorker: ~Copyable {
     }
     return try HostedProcess(
       program: CurrentProcess.programPath,
-      variables: GivenProgram.variables(node: node.number, beside: plan.configuration.program),
+      variables: GivenProgram.variables(node: ownNumber, beside: placement.configuration.program),
       scrutiny: .logging)
   }
 

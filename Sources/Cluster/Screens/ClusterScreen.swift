@@ -6,6 +6,7 @@ package enum ClusterScreen {
   package static func lines(of state: ClusterState) -> [String] {
     var lines = state.nodes.map { node in
       var line = "  \(Screen.pad(node.name, 4)) "
+      if let service = node.service { line += Screen.pad(service, 11) }
       line += Screen.pad(node.port.map { "localhost:\($0)" } ?? "", 16)
       guard node.process != "down" else {
         return line + Screen.paint("down", .red) + (node.trouble.map { ": " + Screen.harmless($0) } ?? "")

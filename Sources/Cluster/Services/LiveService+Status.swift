@@ -1,5 +1,8 @@
 extension LiveService {
   public func fieldNames(ofGiven kind: String) -> [String] { [] }
+  public var companions: [String] { [] }
+  public var substitutes: [String: String] { [:] }
+  public var makeKafkaLog: (@Sendable (LiveCluster) -> any KafkaLog)? { nil }
   public var pageOperations: [String] { [] }
   public var writeConfirmation: String { "done." }
 

@@ -4,11 +4,17 @@ public protocol LiveService: Sendable {
   var program: String { get }
   /// How many of them run where nobody says how many.
   var ordinaryNodes: Int { get }
+  /// Other programs of the student's that run beside it, on one node each.
+  var companions: [String] { get }
+  /// For a service that the course notes name and the week does not have, the one that takes its place.
+  var substitutes: [String: String] { get }
+  /// The log to serve to Kafka clients, if the week has one.
+  var makeKafkaLog: (@Sendable (LiveCluster) -> any KafkaLog)? { get }
   /// What to type first, where the first port is this.
   func examples(port: Int) -> [String]
   /// The names of a student's node's claims about itself, in their order.
   var fieldNames: [String] { get }
-  /// Those of a node that the course provides, by its kind.
+  /// Those of a provided node or a companion, by its name.
   func fieldNames(ofGiven kind: String) -> [String]
   /// The key-value operations that the cluster's page offers: "get", "put", "append", "delete".
   var pageOperations: [String] { get }

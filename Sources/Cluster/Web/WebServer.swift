@@ -1,8 +1,6 @@
 import Foundation
 import NIOCore
 import NIOHTTP1
-import NIOPosix
-import Synchronization
 
 /// Serves HTTP on ports and on Unix sockets.
 ///
@@ -16,78 +14,19 @@ package struct WebServer: Sendable {
     case socket(path: String)
   }
 
+  static let maxRequestBytes = 1 << 20
+  /// How long a request may take to arrive, and a connection to lie idle.
+  static let requestTimeout = TimeAmount.seconds(30)
+
   package init() {}
 
   /// Takes connections from now on.
   package func listen(on place: Place, answer: @escaping Responder) throws -> WebListener {
-    let connections = Connections()
-    let bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-      .serverChannelOption(.backlog, value: 256)
-      .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-      .childChannelOption(.socketOption(.tcp_nodelay), value: 1)
-      // Who has said all may close that direction, and still wait for the answer.
-      .childChannelOption(.allowRemoteHalfClosure, value: true)
-      .childChannelInitializer { channel in
-        channel.eventLoop.makeCompletedFuture {
-          guard connections.add(channel) else { throw ChannelError.ioOnClosedChannel }
-          let pipeline = channel.pipeline.syncOperations
-          try pipeline.configureHTTPServerPipeline(withErrorHandling: true)
-          try pipeline.addHandler(WebConnection(answer: answer, on: channel.eventLoop))
-        }
-      }
-    let channel =
-      switch place {
-      case .port(let host, let port): try bootstrap.bind(host: host, port: port).wait()
-      case .socket(let path):
-        try bootstrap.childChannelOption(.socketOption(.tcp_nodelay), value: 0)
-          .bind(unixDomainSocketPath: path, cleanupExistingSocketFile: true).wait()
-      }
-    return WebListener(channel: channel, connections: connections)
-  }
-}
-
-/// A place at which connections are taken, until it is closed.
-package final class WebListener: Sendable {
-  private let channel: any Channel
-  private let connections: Connections
-
-  fileprivate init(channel: any Channel, connections: Connections) {
-    self.channel = channel
-    self.connections = connections
-  }
-
-  /// Which port was given, if the system was to choose one.
-  package var port: Int? { channel.localAddress?.port }
-
-  /// Refuses connections from now on, and ends those that are there.
-  package func close() {
-    try? channel.close().wait()
-    connections.closeAll()
-  }
-}
-
-/// The connections of one place.
-private final class Connections: Sendable {
-  private static let most = 512
-  private let channels = Mutex<[ObjectIdentifier: any Channel]>([:])
-
-  /// Whether there is room for one more.
-  func add(_ channel: any Channel) -> Bool {
-    let isTaken = channels.withLock { channels in
-      guard channels.count < Self.most else { return false }
-      channels[ObjectIdentifier(channel)] = channel
-      return true
+    try WebListener(on: place) { channel in
+      let pipeline = channel.pipeline.syncOperations
+      try pipeline.configureHTTPServerPipeline(withErrorHandling: true)
+      try pipeline.addHandler(WebConnection(answer: answer, on: channel.eventLoop))
     }
-    if isTaken {
-      channel.closeFuture.whenComplete { [self] _ in
-        _ = channels.withLock { $0.removeValue(forKey: ObjectIdentifier(channel)) }
-      }
-    }
-    return isTaken
-  }
-
-  func closeAll() {
-    for channel in channels.withLock({ Array($0.values) }) { channel.close(promise: nil) }
   }
 }
 
@@ -95,10 +34,6 @@ private final class Connections: Sendable {
 private final class WebConnection: ChannelInboundHandler {
   typealias InboundIn = HTTPServerRequestPart
   typealias OutboundOut = HTTPServerResponsePart
-
-  private static let mostBodyBytes = 1 << 20
-  /// How long a request may take to arrive, and a connection to lie idle.
-  private static let patience = TimeAmount.seconds(30)
 
   private let answer: WebServer.Responder
   private let executor: EventLoopExecutor
@@ -121,7 +56,7 @@ private final class WebConnection: ChannelInboundHandler {
   private func awaitRequest(_ context: ChannelHandlerContext) {
     deadline?.cancel()
     let channel = context.channel
-    deadline = context.eventLoop.scheduleTask(in: Self.patience) { channel.close(promise: nil) }
+    deadline = context.eventLoop.scheduleTask(in: WebServer.requestTimeout) { channel.close(promise: nil) }
   }
 
   func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -131,10 +66,10 @@ private final class WebConnection: ChannelInboundHandler {
       body.removeAll()
     case .body(let part):
       guard !isRefused else { return }
-      guard body.count + part.readableBytes <= Self.mostBodyBytes else {
+      guard body.count + part.readableBytes <= WebServer.maxRequestBytes else {
         isRefused = true
         let response = WebResponse.problem(
-          .payloadTooLarge, "a request has at most \(Self.mostBodyBytes) bytes of body")
+          .payloadTooLarge, "a request has at most \(WebServer.maxRequestBytes) bytes of body")
         return write(response, keepsAlive: false, isHead: false, context)
       }
       body.append(contentsOf: part.readableBytesView)

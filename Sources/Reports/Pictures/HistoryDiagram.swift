@@ -31,6 +31,19 @@ enum HistoryDiagram {
       """
   }
 
+  /// Operations that have no order to show, as a part of a page.
+  static func timeline(of operations: [Contradiction.Operation]) -> String {
+    guard !operations.isEmpty else { return "" }
+    let unordered = Contradiction(key: nil, returned: [], order: [], culprit: .min, open: [])
+    let items = operations.map { "<li>\(PageText.markup("\($0.words) by client \($0.client)"))</li>" }
+    return """
+      <section class="history" aria-label="The history">
+      <div class="scroll" tabindex="0" role="group" aria-label="Operations by client, in time">\(drawing(unordered, operations))</div>
+      <ul>\(items.joined())</ul>
+      </section>
+      """
+  }
+
   private static func operations(of contradiction: Contradiction) -> [Contradiction.Operation] {
     let wanted = Set(lastInOrder(contradiction) + [contradiction.culprit] + contradiction.open.prefix(3))
     return contradiction.operations.filter { wanted.contains($0.id) }

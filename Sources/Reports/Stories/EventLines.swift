@@ -34,7 +34,8 @@ struct EventLines {
       let others = otherReceivers(of: effect, in: event)
       lines.append(
         .row(
-          Self.indent + effect.words + others, effect.place, columns: columns, brief: Self.indent + effect.briefWords + others))
+          Self.indent + effect.words + others, effect.place, columns: columns,
+          brief: Self.indent + effect.briefWords + others))
       if let note = effect.note { lines.append(.row(Self.indent + "↑ " + note, nil, columns: columns, .red)) }
     }
     return lines + event.notes.map { .row(Self.indent + "! " + $0, nil, columns: columns, .red) }
@@ -67,9 +68,12 @@ struct EventLines {
 
   /// The rest of a broadcast, as ", n3, n4". Among faulty nodes, one receiver alone would look like a lie or an omission.
   private func otherReceivers(of effect: RunPicture.Effect, in event: RunPicture.Event) -> String {
-    guard picture.facts.faultyNodes != nil, effect.words.last?.isNumber == true, let message = effect.message else { return "" }
+    guard picture.facts.faultyNodes != nil, effect.words.last?.isNumber == true, let message = effect.message
+    else { return "" }
     let own = picture.messages[message].to
-    let receivers = event.effects.filter { $0.label == effect.label }.compactMap(\.message).map { picture.messages[$0].to }
+    let receivers = event.effects.filter { $0.label == effect.label }.compactMap(\.message).map {
+      picture.messages[$0].to
+    }
     return Set(receivers).subtracting([own]).sorted().map { ", n\($0)" }.joined()
   }
 

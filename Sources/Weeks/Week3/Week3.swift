@@ -13,5 +13,5 @@ extension Suites {
   public static let week3 = Suite(
     week: "week3", folder: "week3-events", title: "Events", product: "week3-node", modules: ["Events"],
     stages: [.log, .outbox, .consumers, .saga, .accounts, .deadLetters, .choreography],
-    rules: EventRuleBook.sentences, essays: ["api"], descriptions: ServiceDescriptions())
+    rules: EventRuleBook.sentences, essays: ["api", "kafka"], descriptions: ServiceDescriptions())
 }

@@ -22,13 +22,24 @@ struct ChaosCommand: ParsableCommand {
       "The fraction of faults that kill a process. The others pause a node, partition the network "
         + "or slow a node down."))
   var killProbability = 0.3
-  @Option(help: "The nodes to inject faults into, such as n1,n3. By default, all nodes.") var targetServices:
-    String?
-  @Option(help: ArgumentHelp("How long to run, such as 90s or 10m.", valueName: "time")) var duration =
-    SoakTime(
-      duration: .seconds(60))
+  @Option(help: "The nodes to inject faults into, such as n1,n3 or order-service. By default, all nodes.")
+  var targetServices: String?
+  @Option(
+    name: .customLong("duration"),
+    help: ArgumentHelp(
+      "How long to run, such as 90s or 10m. By default, 60s, or three intervals if one is that long.",
+      valueName: "time"))
+  var chosenDuration: SoakTime?
   @Option(help: "The seed for the fault schedule, in hexadecimal.") var seed: String?
   @Option(help: "The number of concurrent clients.") var clients = 8
+  @Option(
+    help: ArgumentHelp("Write the clients' history to this file, as Jepsen's history.edn.", valueName: "file")
+  ) var history: String?
+
+  private var duration: SoakTime {
+    chosenDuration
+      ?? SoakTime(duration: interval.duration < .seconds(60) ? .seconds(60) : interval.duration * 3)
+  }
 
   func validate() throws {
     guard (0...1).contains(killProbability) else {
@@ -48,6 +59,7 @@ struct ChaosCommand: ParsableCommand {
 
   func run() throws {
     let seed = try Lab.parse(seed: seed) ?? UInt64.random(in: .min ... .max)
+    let historyFile = try history.map { try OutputFile($0, option: "--history") }
     let running = (try? ClusterRemote(port: options.port)) == nil ? try options.start() : nil
     defer { running?.stop() }
     let remote = try ClusterRemote(port: options.port)
@@ -60,7 +72,7 @@ struct ChaosCommand: ParsableCommand {
     }
     let nodes = state.nodes
     let schedule = ChaosSchedule(
-      seed: seed, targets: try targets(among: nodes), nodes: nodes.count,
+      seed: seed, targets: try targets(in: state), nodes: nodes.count,
       intervalMilliseconds: Int(interval.duration.components.seconds) * 1_000,
       killPercent: Int((killProbability * 100).rounded()),
       durationMilliseconds: Int(duration.duration.components.seconds) * 1_000)
@@ -72,6 +84,7 @@ struct ChaosCommand: ParsableCommand {
       ) { milliseconds, words in Screen.say("\(ClusterScreen.time(milliseconds))  \(words)") }
     }
     for line in ClusterScreen.lines(of: report) { Screen.say(line) }
+    try historyFile?.write(run.history)
     switch report.verdict {
     case .holds: return
     case .violated: throw ExitCodes.failed
@@ -79,18 +92,18 @@ struct ChaosCommand: ParsableCommand {
     }
   }
 
-  private func targets(among nodes: [ClusterState.Node]) throws -> [Int] {
-    guard let targetServices else { return nodes.map(\.id) }
+  private func targets(in state: ClusterState) throws -> [Int] {
+    guard let targetServices else { return state.nodes.map(\.id) }
+    let substitutes = Week.all.first { $0.name == state.week }?.makeService()?.substitutes ?? [:]
     return try targetServices.split(separator: ",").flatMap { word in
       let name = word.trimmingCharacters(in: .whitespaces)
-      // "order-service" is what the course notes call those of the kind "orders".
-      let kind = name.hasSuffix("-service") ? String(name.dropLast("-service".count)) : name
-      let found = nodes.filter {
-        [$0.name, "\($0.id)"].contains(name) || [kind, kind + "s"].contains($0.kind)
-      }
+      let substitute = substitutes[ClusterState.serviceName(name)]
+      if let substitute { Screen.note("\(state.week) has no \(name); \(substitute) takes its place") }
+      let found = state.nodes(named: substitute ?? name)
       guard !found.isEmpty else {
-        let known = Set(nodes.map(\.name) + nodes.map(\.kind)).sorted().joined(separator: ", ")
-        throw UsageError("--target-services: there is no node or service \"\(name)\". Choose from: \(known)")
+        throw UsageError(
+          "--target-services: there is no node or service \"\(name)\". Choose from: \(state.names.joined(separator: ", "))"
+        )
       }
       return found.map(\.id)
     }

@@ -53,11 +53,7 @@ struct PartitionOrder: ParsableCommand {
   func run() throws {
     let groups = try groups.split(separator: "|", omittingEmptySubsequences: false).map { group in
       try group.split(separator: ",").map { word in
-        let name = word.trimmingCharacters(in: .whitespaces)
-        guard let number = NodeNumber(argument: name) else {
-          throw UsageError("\"\(name)\" is not a node. Write the groups like this: \"1,2|3,4,5\"")
-        }
-        return number.value
+        try NodeName(argument: word.trimmingCharacters(in: .whitespaces)).number(in: choice)
       }
     }
     try choice.order(.partition(groups))
@@ -74,44 +70,44 @@ struct HealOrder: ParsableCommand {
 struct KillOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "kill", abstract: "Kill a node's process immediately, like kill -9.")
-  @Argument(help: "The node, such as 3.") var node: NodeNumber
+  @Argument(help: "The node, such as 3, or its service.") var node: NodeName
   @OptionGroup var choice: ClusterChoice
-  func run() throws { try choice.order(.kill(node.value)) }
+  func run() throws { try choice.order(.kill(node.number(in: choice))) }
 }
 
 struct RestartOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "restart", abstract: "Restart a node's process with the state that it persisted.")
-  @Argument(help: "The node, such as 3.") var node: NodeNumber
+  @Argument(help: "The node, such as 3, or its service.") var node: NodeName
   @OptionGroup var choice: ClusterChoice
-  func run() throws { try choice.order(.restart(node.value)) }
+  func run() throws { try choice.order(.restart(node.number(in: choice))) }
 }
 
 struct PauseOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "pause", abstract: "Pause a node's process until you resume it.")
-  @Argument(help: "The node, such as 3.") var node: NodeNumber
+  @Argument(help: "The node, such as 3, or its service.") var node: NodeName
   @OptionGroup var choice: ClusterChoice
-  func run() throws { try choice.order(.pause(node.value)) }
+  func run() throws { try choice.order(.pause(node.number(in: choice))) }
 }
 
 struct ResumeOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "resume",
     abstract: "Resume a paused node. It then receives the messages that arrived during the pause.")
-  @Argument(help: "The node, such as 3.") var node: NodeNumber
+  @Argument(help: "The node, such as 3, or its service.") var node: NodeName
   @OptionGroup var choice: ClusterChoice
-  func run() throws { try choice.order(.resume(node.value)) }
+  func run() throws { try choice.order(.resume(node.number(in: choice))) }
 }
 
 struct SlowOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "slow", abstract: "Delay the messages to and from a node.")
-  @Argument(help: "The node, such as 3.") var node: NodeNumber
+  @Argument(help: "The node, such as 3, or its service.") var node: NodeName
   @Option(help: ArgumentHelp("The extra delay, such as 200ms. 0ms removes it.", valueName: "time"))
   var delay: Milliseconds
   @OptionGroup var choice: ClusterChoice
-  func run() throws { try choice.order(.slow(node.value, delayMilliseconds: delay.value)) }
+  func run() throws { try choice.order(.slow(node.number(in: choice), delayMilliseconds: delay.value)) }
 }
 
 struct DropOrder: ParsableCommand {
@@ -122,28 +118,30 @@ struct DropOrder: ParsableCommand {
   @OptionGroup var choice: ClusterChoice
 
   func run() throws {
-    let ends = link.split(separator: "-").compactMap { NodeNumber(argument: String($0)) }
+    let ends = link.split(separator: "-").map { NodeName(argument: String($0)) }
     guard ends.count == 2 else { throw UsageError("\"\(link)\" is not a link. Name two nodes, such as 1-2") }
     guard (0...1).contains(rate) else { throw UsageError("--rate takes a number from 0 to 1, not \(rate)") }
-    try choice.order(.drop(ends[0].value, ends[1].value, lossPercent: Int((rate * 100).rounded())))
+    try choice.order(
+      .drop(ends[0].number(in: choice), ends[1].number(in: choice), lossPercent: Int((rate * 100).rounded())))
   }
 }
 
 struct LogsOrder: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "logs", abstract: "Show the cluster's events, or one node's events and output.")
-  @Argument(help: "A node, such as 3. By default, the whole cluster.") var node: NodeNumber?
+  @Argument(help: "A node, such as 3. By default, the whole cluster.") var node: NodeName?
   @OptionGroup var choice: ClusterChoice
 
   func run() throws {
     let remote = try ClusterRemote(port: choice.port)
-    for event in try remote.state().events where node == nil || event.node == node?.value {
+    let node = try node?.number(in: choice)
+    for event in try remote.state().events where node == nil || event.node == node {
       Screen.say(ClusterScreen.line(of: event))
     }
     guard let node else { return }
-    let printed = Screen.harmless(try remote.printed(by: node.value))
+    let printed = Screen.harmless(try remote.printed(by: node))
     Screen.say(
-      printed.isEmpty ? "\nn\(node.value) has printed nothing" : "\nn\(node.value) has printed:\n\(printed)")
+      printed.isEmpty ? "\nn\(node) has printed nothing" : "\nn\(node) has printed:\n\(printed)")
   }
 }
 
@@ -152,17 +150,6 @@ struct DownOrder: ParsableCommand {
     commandName: "down", abstract: "Stop the cluster and all its processes.")
   @OptionGroup var choice: ClusterChoice
   func run() throws { try choice.order(.down) }
-}
-
-/// A node as it is typed: 3, or n3.
-struct NodeNumber: ExpressibleByArgument {
-  let value: Int
-
-  init?(argument: String) {
-    let digits = argument.lowercased().hasPrefix("n") ? argument.dropFirst() : argument[...]
-    guard let value = Int(digits), value > 0 else { return nil }
-    self.value = value
-  }
 }
 
 /// A time as it is typed: 200ms, or 2s.

@@ -26,10 +26,13 @@ struct ClusterOptions: ParsableArguments {
   }
 
   /// Builds the week, and starts its nodes. An interrupt ends them from now on.
-  func start() throws -> RunningCluster {
+  func start(kafkaPort: Int? = nil) throws -> RunningCluster {
     let (course, suite) = try place()
     guard let service = Week.all.first(where: { $0.name == suite.week })?.makeService() else {
       throw UsageError("\(suite.week) has no live cluster")
+    }
+    guard kafkaPort == nil || service.makeKafkaLog != nil else {
+      throw UsageError("--kafka-port: \(suite.week) has no event log. Use it with week3")
     }
     let progress = ProgressLine()
     progress.begin("building \(suite.week)")
@@ -43,7 +46,7 @@ struct ClusterOptions: ParsableArguments {
         nodes: nodes ?? service.ordinaryNodes,
         folder: course.hidden.appendingPathComponent("cluster/\(port)")),
       host: host, firstPort: port)
-    try running.server.open()
+    try running.server.open(kafkaPort: kafkaPort)
     Interrupt.catchAll()
     Interrupt.beforeEnding { running.stop() }
     try running.cluster.start()

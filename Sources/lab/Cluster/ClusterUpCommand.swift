@@ -4,6 +4,7 @@ import Foundation
 import Platform
 import Reports
 import Runner
+import Weeks
 
 struct ClusterUpCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -12,10 +13,20 @@ struct ClusterUpCommand: ParsableCommand {
 
   @OptionGroup var options: ClusterOptions
   @Flag(help: "Return once the cluster is up, and leave it running in the background.") var detach = false
+  @Option(
+    help: ArgumentHelp(
+      "Serve week 3's log to Kafka clients on this loopback port, such as 9092.", valueName: "port"))
+  var kafkaPort: Int?
+
+  func validate() throws {
+    if let kafkaPort, !(1...65_535).contains(kafkaPort) {
+      throw ValidationError("--kafka-port takes a number from 1 to 65535, not \(kafkaPort)")
+    }
+  }
 
   func run() throws {
     if detach { return try startAlone() }
-    let running = try options.start()
+    let running = try options.start(kafkaPort: kafkaPort)
     greet(running.plan)
     follow(running.cluster)
     running.stop()
@@ -23,13 +34,18 @@ struct ClusterUpCommand: ParsableCommand {
 
   private func greet(_ plan: ClusterPlan) {
     let port = options.port
-    let nodes = plan.configuration.nodes
+    let nodes = plan.nodeCount
     let place =
       nodes == 1 ? "one node, at port \(port)" : "\(nodes) nodes, at ports \(port) to \(port + nodes - 1)"
     Screen.say("\(plan.week) is running on \(place). Watch it and inject faults at:")
     Screen.say("\n  http://localhost:\(port)/\n")
-    for example in plan.service.examples(port: port) { Screen.say("  " + example) }
+    showExamples(of: plan.service)
     Screen.say("\nPress Ctrl-C to stop it.\n")
+  }
+
+  private func showExamples(of service: any LiveService) {
+    let kafka = kafkaPort.map { ["kcat -b \(KafkaServer.host):\($0) -C -t orders -e"] } ?? []
+    for example in service.examples(port: options.port) + kafka { Screen.say("  " + example) }
   }
 
   /// Prints what happens until somebody ends the cluster.
@@ -72,6 +88,10 @@ struct ClusterUpCommand: ParsableCommand {
         state.nodes.allSatisfy({ $0.process != "down" || $0.trouble != nil })
       {
         for line in ClusterScreen.lines(of: state) { Screen.say(line) }
+        if let service = Week.all.first(where: { $0.name == state.week })?.makeService() {
+          Screen.say("\nTry:")
+          showExamples(of: service)
+        }
         return Screen.say("\nWatch it: http://localhost:\(port)/   Stop it: lab cluster down --port \(port)")
       }
       Thread.sleep(forTimeInterval: 0.05)

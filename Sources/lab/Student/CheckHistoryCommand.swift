@@ -22,23 +22,35 @@ struct CheckHistoryCommand: ParsableCommand {
       read-your-writes  Clients see what they wrote, or something newer.
       monotonic-reads   A client never reads an older value than it read before.
 
-      Formats: etcd (Jepsen's log of a register), kv (one EDN map per line) and json (see lab read \
-      history-format). The first two have no timestamps, so each line counts as one microsecond.
+      It reads Jepsen's history.edn, history.txt and jepsen.log, and lab's own JSON lines. The format and \
+      the model are detected from the content. See: lab read history-format
       """)
 
   @Argument(help: ArgumentHelp("The history files, one history per file.", valueName: "file")) var files:
     [String]
-  @Option(help: "The kind of object that the clients used.") var model: HistoryModel
+  @Option(help: "The kind of object that the clients used. By default, the one that the file shows.")
+  var model: HistoryModel?
   @Option(help: "The guarantee to check.") var consistency = Consistency.linearizable
   @Option(
-    help: """
-      The file format. By default, json for .json and .jsonl files; otherwise etcd for a register, kv for \
-      a key-value store and json for the other models.
-      """)
+    help: ArgumentHelp(
+      "The isolation level to check transactions for. By default, strict-serializable.", valueName: "level"))
+  var isolation: IsolationLevel?
+  @Option(
+    help: ArgumentHelp("The number that each register holds at first. By default, none.", valueName: "number")
+  ) var initial: Int?
+  @Option(help: ArgumentHelp("Draw an illegal history in this HTML file.", valueName: "file")) var html:
+    String?
+  @Option(help: "The file format. By default, the one that the file shows.")
   var format: HistoryFormat?
   @Flag(help: "Append a tab and the checking time in nanoseconds, excluding parsing.") var time = false
 
   func run() throws {
+    if let html {
+      guard files.count == 1 else { throw UsageError("--html draws one history. Name one file") }
+      guard try !OutputFile(html, option: "--html").isSame(as: files[0]) else {
+        throw UsageError("--html would overwrite the history")
+      }
+    }
     var verdicts: [Verdict] = []
     var isAnyUnreadable = false
     for file in files {
@@ -50,14 +62,15 @@ struct CheckHistoryCommand: ParsableCommand {
         continue
       }
       var verdict = Verdict.holds
-      let duration = ContinuousClock().measure { verdict = history.check(consistency) }
+      let duration = ContinuousClock().measure { verdict = self.verdict(on: history) }
       verdicts.append(verdict)
       let nanoseconds =
         duration.components.seconds * 1_000_000_000 + duration.components.attoseconds / 1_000_000_000
       let line = "\(file)\t\(word(for: verdict, of: file))" + (time ? "\t\(nanoseconds)" : "")
       try Screen.write(line + "\n", to: .output)
+      try draw(verdict, on: history, from: file)
       guard case .violated = verdict else { continue }
-      let kept = history.kept(after: consistency).map(\.rawValue)
+      let kept = weakerGuarantees(of: history)
       if !kept.isEmpty {
         Screen.note(Screen.harmless("\(file): weaker guarantees that hold: \(list(kept))"))
       }
@@ -65,27 +78,6 @@ struct CheckHistoryCommand: ParsableCommand {
     if isAnyUnreadable { throw ExitCodes.usage }
     if verdicts.contains(where: { if case .violated = $0 { true } else { false } }) { throw ExitCodes.failed }
     if verdicts.contains(where: { $0 != .holds }) { throw ExitCodes.undecided }
-  }
-
-  private func read(_ file: String) throws -> RecordedHistory {
-    guard let data = FileManager.default.contents(atPath: file) else {
-      throw UsageError(
-        "cannot read \(file): the file does not exist, or you do not have permission to read it")
-    }
-    guard let text = String(bytes: data, encoding: .utf8) else {
-      throw UsageError("cannot read \(file): it is not UTF-8 text")
-    }
-    return try RecordedHistory(text, named: file, format: format ?? likelyFormat(of: file), model: model)
-  }
-
-  private func likelyFormat(of file: String) -> HistoryFormat {
-    let ending = URL(fileURLWithPath: file).pathExtension.lowercased()
-    if ["json", "jsonl"].contains(ending) { return .json }
-    return switch model {
-    case .register: .etcd
-    case .keyValue: .keyValue
-    case .set, .queue, .log: .json
-    }
   }
 
   /// The verdict in one word; what led to it goes to standard error.
@@ -108,3 +100,12 @@ extension HistoryModel: ExpressibleByArgument {}
 extension HistoryFormat: ExpressibleByArgument {}
 
 extension Consistency: ExpressibleByArgument {}
+
+extension IsolationLevel: ExpressibleByArgument {
+  public static var allValueStrings: [String] { allCases.map(\.name) }
+
+  public init?(argument: String) {
+    guard let level = Self.allCases.first(where: { $0.name == argument }) else { return nil }
+    self = level
+  }
+}

@@ -37,7 +37,8 @@ struct DemoCommand: ParsableCommand {
     Screen.say("\nThe fix, in \(fix.path):\n\n\(fix.lines.joined(separator: "\n"))\n")
     try fix.apply(in: course.folder(of: suite))
     let outcome = try test(suite, in: course)
-    Screen.say("\nThe demo's course folder, with the failure's diagram, is \(course.folder.path). You can delete it.")
+    Screen.say(
+      "\nThe demo's course folder, with the failure's diagram, is \(course.folder.path). You can delete it.")
     Screen.say("To do this yourself, type in an empty folder: lab start \(suite.week)")
     if outcome != .passed { throw ExitCodes.code(for: outcome) }
   }

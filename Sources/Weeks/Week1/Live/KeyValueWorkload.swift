@@ -12,6 +12,8 @@ final class KeyValueWorkload: ChaosWorkload {
   private static let (restMilliseconds, patienceMilliseconds) = (10, 10_000)
   private static let restlessMilliseconds = 100
 
+  let history = HistoryRecorder()
+
   private let firstPort: Int
   private let nodes: Int
   /// Keys of earlier clients are none of these.
@@ -64,6 +66,7 @@ final class KeyValueWorkload: ChaosWorkload {
   private func carryOut(
     _ input: KeyValueInput, by client: Int, through caller: inout ClusterCaller, at node: inout Int
   ) async -> Checkers.Outcome<KeyValueOutput> {
+    let begin = Clock.uptimeMicroseconds
     let place = operations.withLock { operations in
       operations.append(
         Operation(id: operations.count + 1, client: client, call: now, input: input))
@@ -95,6 +98,7 @@ final class KeyValueWorkload: ChaosWorkload {
       $0[place].return = now
       $0[place].outcome = outcome
     }
+    history.record(client: client, input, outcome, since: begin)
     return outcome
   }
 

@@ -1,6 +1,7 @@
 import Checkers
 import Cluster
 import Foundation
+import Histories
 import LabKit
 import NIOHTTP1
 import Platform
@@ -12,6 +13,8 @@ final class StoreWorkload: ChaosWorkload {
   private static let (keys, restMilliseconds) = (4, 25)
   /// How long a node may take to answer a read in the end. It may have started a moment ago.
   private static let patienceMicroseconds = 10_000_000
+
+  let history = HistoryRecorder()
 
   private let firstPort: Int
   private let nodes: Int
@@ -58,7 +61,10 @@ final class StoreWorkload: ChaosWorkload {
     let begin = Clock.uptimeMicroseconds
     guard case .answered(let answer) = await caller.ask(node, .GET, "/kv/\(prefix)\(key)"),
       let context = answer.headers[StoreService.contextHeader].first
-    else { return nil }
+    else {
+      history.record(client: client, .get("\(prefix)\(key)"), .failed, since: begin)
+      return nil
+    }
     let values: [String]
     switch answer.status {
     case 200: values = [String(decoding: answer.body, as: UTF8.self)]
@@ -68,6 +74,11 @@ final class StoreWorkload: ChaosWorkload {
       keepsSiblings.withLock { $0 = true }
     default: values = []
     }
+    let (name, found) = (
+      EDN.string("\(prefix)\(key)"), values.count > 1 ? EDN.set(values.map(EDN.string)) : EDN(values.first)
+    )
+    history.record(
+      client: client, "read", .vector([name, .nothing]), .ok(.vector([name, found])), since: begin)
     return histories.withLock { histories in
       let read = VersionHistory.Read(
         client: client, node: node - 1, quorum: StoreService.ordinaryQuorum, callMicroseconds: begin,
@@ -89,6 +100,11 @@ final class StoreWorkload: ChaosWorkload {
       StoreService.contextHeader: known.context, StoreService.clientHeader: "\(client)",
     ]
     let outcome = await caller.ask(node, .PUT, "/kv/\(prefix)\(key)", headers: headers, body: value)
+    // A write that missed its quorum may still be on some replicas.
+    let isAcknowledged = if case .answered(let answer) = outcome { answer.status == 204 } else { false }
+    history.record(
+      client: client, .put("\(prefix)\(key)", value), isAcknowledged ? .ok(.done) : .unknown,
+      since: write.callMicroseconds)
     guard case .answered(let answer) = outcome else { return false }
     histories.withLock { histories in
       histories.settle(place, of: key) { write in
@@ -96,7 +112,7 @@ final class StoreWorkload: ChaosWorkload {
         if answer.status == 503 { write.hasFailed = true }
       }
     }
-    return answer.status == 204
+    return isAcknowledged
   }
 
   /// Whether a node answers a read, be it when it is asked again.

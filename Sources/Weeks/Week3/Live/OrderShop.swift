@@ -4,11 +4,15 @@ import Foundation
 import LabKit
 import NIOHTTP1
 
-/// Week 3's order service over HTTP, beside the log and the catalogue that the course provides.
+/// Week 3's order, payment and inventory services over HTTP, beside the nodes that the course provides.
 public final class OrderShop: LiveService {
   static let (log, catalogue, service) = (NodeID.log.number, NodeID.catalogue.number, 3)
 
   public let program = "orders"
+  public let companions = ["payments", "inventory"]
+  /// The catalogue is the service that an order calls and waits for.
+  public let substitutes = ["user": "catalogue"]
+  public let makeKafkaLog: (@Sendable (LiveCluster) -> any KafkaLog)? = { ShopLog($0) }
   public let ordinaryNodes = 1
   public let fieldNames = OrderStatus.fieldNames
 
@@ -17,14 +21,19 @@ public final class OrderShop: LiveService {
   public init() {}
 
   public func examples(port: Int) -> [String] {
-    [
-      "curl -L -X PUT localhost:\(port)/api/orders/550e8400-e29b-41d4-a716-446655440000 \\",
-      "     -d '{\"user\": \"ana\", \"item\": \"book\", \"quantity\": 2}'",
-      "curl -L localhost:\(port)/api/orders", "curl localhost:\(port)/topics/orders/0", "lab cluster kill 1",
+    let orders = "localhost:\(port + Self.service - 1)"
+    return [
+      "curl -X PUT \(orders)/api/orders/550e8400-e29b-41d4-a716-446655440000 \\",
+      "     -d '{\"user\": \"ana\", \"item\": \"book\", \"quantity\": 2}'", "curl \(orders)/api/orders",
+      "curl -L \(orders)/api/payments", "curl -L \(orders)/api/inventory", "lab cluster kill provider",
+      "lab cluster restart provider",
     ]
   }
 
-  public func fieldNames(ofGiven kind: String) -> [String] { kind == "log" ? LogStatus.fieldNames : [] }
+  public func fieldNames(ofGiven kind: String) -> [String] {
+    kind == "log" ? LogStatus.fieldNames : companions.contains(kind) ? ConsumerStatus.fieldNames : []
+  }
+
   public func role(of fields: [Int]) -> String? { nil }
   public func change(from before: [Int], to now: [Int]) -> String? { nil }
 
@@ -68,18 +77,25 @@ public final class OrderShop: LiveService {
       return await records(of: words[1], words[2], from: request.query["from"], in: cluster)
     case "prices" where words.count == 2:
       guard node == Self.catalogue else { return elsewhere(Self.catalogue, "the catalogue") }
-      let reply: PriceReply? = await cluster.ask(node, PriceRequest(item: words[1]))
+      let reply: PriceReply? = await cluster.ask(node, PriceRequest(item: words[1].asWord))
       return reply.map { .json(["cents": $0.cents]) } ?? silence(node)
     case "api" where words.count > 1 && words[1] == "orders":
-      guard node >= Self.service else { return elsewhere(Self.service, "the order service") }
+      guard cluster.plan.service(of: node) == program else {
+        return elsewhere(Self.service, "the order service")
+      }
       return await orders(request, words.dropFirst(2).first, at: node, in: cluster)
     default:
+      if words.count == 2, words[0] == "api", let service = Self.consumerRoutes[words[1]] {
+        return await books(of: service, request, at: node, in: cluster)
+      }
       return .problem(
-        .notFound, "unknown path \(request.path): use /status, /api/orders, /topics/orders/0 or /prices/book")
+        .notFound,
+        "unknown path \(request.path): use /status, /api/orders, /api/payments, /api/transfers, /api/inventory, "
+          + "/topics/orders/0 or /prices/book")
     }
   }
 
-  private func elsewhere(_ node: Int, _ name: String) -> WebResponse {
+  func elsewhere(_ node: Int, _ name: String) -> WebResponse {
     .redirect(to: node, "\(name) runs on n\(node)")
   }
 
@@ -98,13 +114,18 @@ public final class OrderShop: LiveService {
       return .json(
         orders.map {
           Placed(
-            id: $0.id, user: $0.user, key: $0.key, item: $0.order.item, quantity: $0.order.quantity,
+            id: $0.id, user: $0.user.fromWord, key: $0.key, item: $0.order.item.fromWord,
+            quantity: $0.order.quantity,
             cents: $0.cents,
             cancelled: $0.isCancelled)
         })
     case (.PUT, let name?):
       guard let wish = try? JSONDecoder().decode(Wish.self, from: Data(request.body)) else {
         return .problem(.badRequest, #"the body must be like {"user": "ana", "item": "book", "quantity": 2}"#)
+      }
+      guard ShopEvent.quantities.contains(wish.quantity), !wish.item.isEmpty else {
+        return .problem(
+          .badRequest, "an order needs an item, and a quantity from 1 to \(ShopEvent.quantities.upperBound)")
       }
       let key = request.headers["Idempotency-Key"].first ?? name
       return await place(wish, key, at: node, in: cluster)
@@ -121,8 +142,9 @@ public final class OrderShop: LiveService {
   private func place(_ wish: Wish, _ key: String, at node: Int, in cluster: LiveCluster) async -> WebResponse
   {
     let open = ledger.begin("\(wish.quantity) \(wish.item) for \(wish.user), key \(key)", at: node)
-    let order = Order(item: wish.item, quantity: wish.quantity)
-    let reply: OrderReply? = await cluster.ask(node, OrderRequest.place(user: wish.user, key: key, order))
+    let order = Order(item: wish.item.asWord, quantity: wish.quantity)
+    let reply: OrderReply? = await cluster.ask(
+      node, OrderRequest.place(user: wish.user.asWord, key: key, order))
     switch reply {
     case .placed(let id, let cents):
       ledger.end(open, .ok("\(id), \(cents) cents"))

@@ -1,6 +1,7 @@
 import Checkers
 import Cluster
 import Foundation
+import Histories
 import LabKit
 import NIOHTTP1
 import Platform
@@ -9,11 +10,13 @@ import Synchronization
 /// Users of week 3's order service, who ask again with the same key until they are answered. In the end every order that was
 /// acknowledged is there once, and the log tells of all of them.
 final class OrderWorkload: ChaosWorkload {
-  private static let restMilliseconds = 30
+  /// Payments makes one transfer at a time, and must keep up.
+  private static let restMilliseconds = 300
   /// A person who waits for the end is told so often how far it is.
   private static let wordsMicroseconds = 5_000_000
 
-  private let firstPort: Int
+  let history = HistoryRecorder()
+  let firstPort: Int
   private let run = UInt32.random(in: .min ... .max)
   private let requests = Mutex<[IdempotentRequests.Request]>([])
 
@@ -27,7 +30,7 @@ final class OrderWorkload: ChaosWorkload {
     while Clock.uptimeMicroseconds < endMicroseconds {
       count += 1
       let wish = OrderShop.Wish(
-        user: "user\(client)", item: choices.element(of: ["book", "lamp", "tea"]),
+        user: "user\(client)-\(run)", item: choices.element(of: ["book", "lamp", "tea"]) + "-\(run)",
         quantity: choices.next(in: 1...4))
       let begin = Clock.uptimeMicroseconds
       let end = begin + 10_000_000
@@ -36,6 +39,10 @@ final class OrderWorkload: ChaosWorkload {
         isAnswered = await place(wish, key: "\(run)-\(count)", through: &caller)
         if !isAnswered { try? await Task.sleep(for: .milliseconds(20)) }
       }
+      let order = EDN.vector([
+        .string("\(run)-\(count)"), .string(wish.user), .string(wish.item), .integer(wish.quantity),
+      ])
+      history.record(client: client, "order", order, isAnswered ? .ok(order) : .unknown, since: begin)
       await log.note(since: begin, isAnswered: isAnswered)
       try? await Task.sleep(for: .milliseconds(Self.restMilliseconds))
     }
@@ -78,13 +85,15 @@ final class OrderWorkload: ChaosWorkload {
             "All nodes are running and no link has a fault, but the service did not return its list of "
             + "orders."))
     }
-    let effects = orders.filter { $0.key.hasPrefix("\(run)-") }.map {
+    let own = orders.filter { $0.key.hasPrefix("\(run)-") }
+    let effects = own.map {
       IdempotentRequests.Effect(
         id: $0.id, name: Self.name($0.user, $0.key), body: "\($0.quantity) \($0.item)")
     }
     let verdict = IdempotentRequests().check(requests.withLock { $0 }, effects: effects)
     guard verdict == .holds else { return verdict }
-    return await judgeLog(orders, through: &caller, tell: tell)
+    let published = await judgeLog(orders, through: &caller, tell: tell)
+    return published == .holds ? await judgeConsumers(own, through: &caller, tell: tell) : published
   }
 
   /// Waits until all events are in the log. Each that comes gives the others the contract's time once more: after a long run
@@ -100,7 +109,9 @@ final class OrderWorkload: ChaosWorkload {
           property: "Each order is listed once", section: "contract",
           evidence: "The service listed order \(id) more than once."))
     }
-    let changes = byID.mapValues { $0.flatMap(Self.events(of:)) }
+    let changes = byID.filter { $0.value[0].key.hasPrefix("\(run)-") }.mapValues {
+      $0.flatMap(Self.events(of:))
+    }
     let expected = changes.values.reduce(0) { $0 + $1.count }
     var log = [[OrderShop.Record]](repeating: [], count: LogBounds.partitions)
     var patience = Patience(limitMicroseconds: OrderBounds.publishMilliseconds * 1_000)
@@ -114,8 +125,12 @@ final class OrderWorkload: ChaosWorkload {
         { log[partition] += more }
       }
       let published = log.reduce(0) { $0 + $1.count }
+      // What was there before the run may come from a Kafka client.
       let verdict = PublishedChanges().check(
-        changes: changes, log: log.map { $0.map { ($0.key, $0.value) } })
+        changes: changes,
+        log: log.map {
+          $0.filter { changes[$0.key] != nil || $0.value.contains("-\(run)") }.map { ($0.key, $0.value) }
+        })
       let now = Clock.uptimeMicroseconds
       if verdict == .holds || patience.isOver(progress: published, at: now) { return verdict }
       if now > nextWords {
@@ -128,17 +143,17 @@ final class OrderWorkload: ChaosWorkload {
 
   private static func events(of order: OrderShop.Placed) -> [String] {
     let placed = PlacedOrder(
-      id: order.id, user: order.user, key: order.key,
-      order: Order(item: order.item, quantity: order.quantity),
+      id: order.id, user: order.user.asWord, key: order.key,
+      order: Order(item: order.item.asWord, quantity: order.quantity),
       cents: order.cents)
     return [OrderEvent.placed(placed).value]
       + (order.cancelled ? [OrderEvent.cancelled(id: order.id).value] : [])
   }
 
-  private func read<Value: Decodable>(
-    _ node: Int, _ path: String, through caller: inout ClusterCaller
+  func read<Value: Decodable>(
+    _ node: Int, _ path: String, attempts: Int = 100, through caller: inout ClusterCaller
   ) async -> Value? {
-    for _ in 0..<100 {
+    for _ in 0..<attempts {
       if case .answered(let answer) = await caller.ask(node, .GET, path), answer.status == 200 {
         return try? JSONDecoder().decode(Value.self, from: Data(answer.body))
       }

@@ -14,8 +14,10 @@ public final class GatewayService: LiveService {
   public init() {}
 
   public func examples(port: Int) -> [String] {
+    // The gateway's own port, which stays open when another node is killed.
     [
-      "curl -L localhost:\(port)/pages/ana", "lab cluster kill 1", "lab cluster pause 4",
+      "curl localhost:\(port + GivenNodes.beside(program).count)/pages/ana", "lab cluster kill 1",
+      "lab cluster pause 4",
     ]
   }
 

@@ -1,6 +1,7 @@
 import Checkers
 import Cluster
 import Foundation
+import Histories
 import LabKit
 import NIOHTTP1
 import Platform
@@ -9,6 +10,8 @@ import Synchronization
 /// Visitors of week 4's gateway. Every page comes in time, and each of its parts is that user's own.
 final class GatewayWorkload: ChaosWorkload {
   private static let restMilliseconds = 15
+
+  let history = HistoryRecorder()
 
   private let firstPort: Int
   private let gateway: Int
@@ -26,7 +29,10 @@ final class GatewayWorkload: ChaosWorkload {
     var choices = RandomStream(seed: UInt64(client))
     while Clock.uptimeMicroseconds < endMicroseconds {
       let begin = Clock.uptimeMicroseconds
-      let isWhole = await visit("user\(choices.next(in: 1...50))", through: &caller)
+      let user = "user\(choices.next(in: 1...50))"
+      let isWhole = await visit(user, through: &caller)
+      history.record(
+        client: client, "page", .string(user), isWhole ? .ok(.string(user)) : .failed, since: begin)
       await log.note(since: begin, isAnswered: isWhole)
       try? await Task.sleep(for: .milliseconds(Self.restMilliseconds))
     }

@@ -1,0 +1,52 @@
+import Checkers
+
+extension RecordedHistory {
+  /// The operations or transactions that a violation names as T1, T2 and so on, for a report to draw.
+  public func operations(namedIn violation: Violation) -> [Contradiction.Operation] {
+    let named = Set(violation.evidence.matches(of: /\bT(\d+)/).compactMap { Int($0.1) })
+    func shown<Model: SequentialModel>(_ history: History<Model.Input, Model.Output>, _ model: Model)
+      -> [Contradiction.Operation]
+    {
+      history.operations.filter { named.contains($0.id) }.map {
+        Contradiction.Operation(
+          id: $0.id, client: $0.client, callMicroseconds: $0.call, returnMicroseconds: $0.return,
+          words: "T\($0.id): " + model.describe($0.input, returning: $0.output))
+      }
+    }
+    func shown<Step>(_ history: TransactionHistory<Step>, _ words: (Step) -> String) -> [Contradiction
+      .Operation]
+    {
+      history.transactions.filter { named.contains($0.id) }.map {
+        Contradiction.Operation(
+          id: $0.id, client: $0.client, callMicroseconds: $0.call, returnMicroseconds: $0.return,
+          words: "T\($0.id): " + $0.steps.map(words).joined(separator: ", ")
+            + ($0.outcome == .committed ? "" : " (\($0.outcome))"))
+      }
+    }
+    return switch self {
+    case .register(let history): shown(history, RegisterModel())
+    case .registers(let history, _), .keyValue(let history, _): shown(history, KeyValueModel())
+    case .set, .queue, .log: []
+    case .listAppend(let history): shown(history, \.words)
+    case .readWriteRegister(let history): shown(history, \.words)
+    }
+  }
+}
+
+extension ListStep {
+  fileprivate var words: String {
+    switch self {
+    case .append(let key, let value): "append(\(key), \(value))"
+    case .read(let key, let list): "read(\(key)) → " + (list.map { "\($0)" } ?? "?")
+    }
+  }
+}
+
+extension RegisterStep {
+  fileprivate var words: String {
+    switch self {
+    case .write(let key, let value): "write(\(key), \(value))"
+    case .read(let key, let value): "read(\(key)) → " + (value.map(String.init) ?? "nil")
+    }
+  }
+}

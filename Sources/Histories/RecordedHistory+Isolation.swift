@@ -1,0 +1,50 @@
+import Checkers
+
+extension TransactionHistory: Equatable {
+  /// Whether two histories have the same transactions.
+  public static func == (left: Self, right: Self) -> Bool { left.transactions == right.transactions }
+}
+
+extension IsolationLevel {
+  /// The level's name on the command line.
+  public var name: String {
+    switch self {
+    case .readUncommitted: "read-uncommitted"
+    case .readCommitted: "read-committed"
+    case .readAtomic: "read-atomic"
+    case .causal: "causal"
+    case .snapshotIsolation: "snapshot-isolation"
+    case .serializable: "serializable"
+    case .strongSessionSerializable: "strong-session-serializable"
+    case .strictSerializable: "strict-serializable"
+    }
+  }
+}
+
+extension Consistency {
+  /// The same guarantee for transactions, if there is one.
+  public var isolationLevel: IsolationLevel? {
+    switch self {
+    case .linearizable: .strictSerializable
+    case .sequential: .strongSessionSerializable
+    case .causal: .causal
+    case .convergent, .readYourWrites, .monotonicReads: nil
+    }
+  }
+}
+
+extension RecordedHistory {
+  /// Checks a history of transactions. Any other history is undecided.
+  public func check(isolation level: IsolationLevel) -> Verdict {
+    switch self {
+    case .listAppend(let history): ListAppendIsolation(level).check(history)
+    case .readWriteRegister(let history): RegisterIsolation(level).check(history)
+    default: .undecided(reason: "Isolation levels apply to transactions only.")
+    }
+  }
+
+  /// The levels before a violated one that hold, the strongest first.
+  public func levels(below violated: IsolationLevel) -> [IsolationLevel] {
+    IsolationLevel.allCases.prefix { $0 != violated }.reversed().filter { check(isolation: $0) == .holds }
+  }
+}

@@ -1,0 +1,24 @@
+import ArgumentParser
+import Cluster
+import Reports
+
+/// A node as it is typed: 3, n3, or a service such as payments.
+struct NodeName: ExpressibleByArgument {
+  private let text: String
+
+  init(argument: String) { text = argument }
+
+  /// The node's number. The cluster itself refuses a number that it does not have.
+  func number(in choice: ClusterChoice) throws -> Int {
+    if let number = Int(text.lowercased().trimmingPrefix("n")), number > 0 { return number }
+    let state = try ClusterRemote(port: choice.port).state()
+    let nodes = state.nodes(named: text)
+    guard let node = nodes.first else {
+      throw UsageError("\"\(text)\" is not a node. Choose from: \(state.names.joined(separator: ", "))")
+    }
+    guard nodes.count == 1 else {
+      throw UsageError("\(text) runs on \(nodes.map(\.name).joined(separator: " and ")). Name one of them")
+    }
+    return node.id
+  }
+}
