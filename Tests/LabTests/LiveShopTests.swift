@@ -71,14 +71,18 @@ final class LiveShopTests {
       try shell("\(kcat) -C -t orders -e -f '%p %s\\n'").matches(of: /(\d) \{oops/).map(\.1).sorted() == [
         "0", "1", "2", "3",
       ])
-    // Reading from the committed offsets finds nothing once the group has processed everything.
-    let unread =
-      "\(kcat) -C -t orders -e -o stored -X enable.auto.commit=false -X auto.offset.reset=earliest -X group.id="
-    #expect(try LabProcess.waitUntil(seconds: 60) { try shell(unread + "payments").isEmpty })
-    #expect(try shell(unread + "nobody").split(separator: "\n").count == 10)
     try wait(for: "transfers", toShow: #""user":"bo""#)
     #expect(try get("transfers").ranges(of: "cents").count == 2)
     #expect(try get("payments") == #"{"Ana Lee":\#(cents),"bo":5}"# + "\n")
+
+    let next =
+      "kcat -b 127.0.0.1:\(port + 9) -C -t orders -p 0 -c 1 -o stored -X auto.offset.reset=earliest -X group.id="
+    #expect(
+      try LabProcess.waitUntil(seconds: 60) { try shell("timeout -k 5 5 \(next)payments; true").isEmpty })
+    #expect(try lab("cluster", "kill", "payments").status == 0)
+    try shell("echo last | \(kcat) -P -t orders -p 0")
+    #expect(try shell("timeout 60 \(next)payments") == "last\n")
+    #expect(try shell("timeout 60 \(next)nobody").hasPrefix("{"))
   }
 
   @Test func `python3-kafka lists, produces, consumes and reads committed offsets`() throws {

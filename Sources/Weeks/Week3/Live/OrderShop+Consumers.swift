@@ -4,6 +4,14 @@ import NIOHTTP1
 
 /// The routes that follow an order to its payment and its stock.
 extension OrderShop {
+  /// A transfer, as JSON has it.
+  private struct Payment: Encodable {
+    let id: String
+    let order: String
+    let user: String
+    let cents: Int
+  }
+
   /// The service that answers each route under `/api`.
   static let consumerRoutes: [String: String] = [
     "payments": "payments", "inventory": "inventory", "transfers": "provider",
@@ -20,7 +28,7 @@ extension OrderShop {
       let reply: TransfersReply? = await cluster.ask(node, TransfersRequest())
       response = reply.map {
         .json(
-          $0.transfers.map { Transfer(id: $0.id, order: $0.order, user: $0.user.fromWord, cents: $0.cents) })
+          $0.transfers.map { Payment(id: $0.id, order: $0.order, user: $0.user.fromWord, cents: $0.cents) })
       }
     } else {
       let reply: TotalsReply? = await cluster.ask(node, TotalsRequest())
