@@ -75,14 +75,17 @@ final class LiveShopTests {
     #expect(try get("transfers").ranges(of: "cents").count == 2)
     #expect(try get("payments") == #"{"Ana Lee":\#(cents),"bo":5}"# + "\n")
 
+    // kcat aborts at the end, when it cannot commit.
     let next =
-      "kcat -b 127.0.0.1:\(port + 9) -C -t orders -p 0 -c 1 -o stored -X auto.offset.reset=earliest -X group.id="
+      "kcat -b 127.0.0.1:\(port + 9) -C -t orders -p 0 -u -c 1 -o stored -X auto.offset.reset=earliest -X group.id="
     #expect(
-      try LabProcess.waitUntil(seconds: 60) { try shell("timeout -k 5 5 \(next)payments; true").isEmpty })
+      try LabProcess.waitUntil(seconds: 60) {
+        try shell("ulimit -c 0; timeout -s KILL 5 \(next)payments; true").isEmpty
+      })
     #expect(try lab("cluster", "kill", "payments").status == 0)
     try shell("echo last | \(kcat) -P -t orders -p 0")
-    #expect(try shell("timeout 60 \(next)payments") == "last\n")
-    #expect(try shell("timeout 60 \(next)nobody").hasPrefix("{"))
+    #expect(try shell("ulimit -c 0; timeout -s KILL 60 \(next)payments; true") == "last\n")
+    #expect(try shell("ulimit -c 0; timeout -s KILL 60 \(next)nobody; true").hasPrefix("{"))
   }
 
   @Test func `python3-kafka lists, produces, consumes and reads committed offsets`() throws {

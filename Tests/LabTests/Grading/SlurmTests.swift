@@ -111,7 +111,7 @@ struct SlurmTests {
       return !attached.isRunning
     }
     let said = attached.wait()
-    #expect(said.status == 0 && said.errors.contains("resubmitting"), "\(said.errors)")
+    #expect(said.status == 0 && said.errors.contains(/job \d+: \d+ submission/), "\(said.errors)")
 
     let book = try Gradebook(file: folder.path + "/gradebook.sqlite")
     let local = try Gradebook(file: folder.path + "/local.sqlite")
