@@ -31,6 +31,7 @@ struct GradebookTests {
         reason: "")
     }
     try gradebook.remember([InputFile(path: "/a", kind: "a roster")])
+    try gradebook.useSettings("seeds: 1", changing: [])
 
     let queue = try DatabaseQueue(path: file)
     let tables = try queue.read { database in
@@ -38,7 +39,7 @@ struct GradebookTests {
         database,
         sql: "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('grdb_migrations')")
     }
-    #expect(tables.count == 22)
+    #expect(tables.count == 23)
     for table in tables {
       try queue.write { database in
         let count = try Int.fetchOne(database, sql: "SELECT COUNT(*) FROM \"\(table)\"") ?? 0

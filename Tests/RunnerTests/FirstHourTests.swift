@@ -149,7 +149,7 @@ struct VisibleTestsTests {
   }
 
   private static let weeks = [
-    Week(name: "week0", tests: 1, filter: "FirstSteps", missing: "timerFired(_:_:), Cafe/Client.swift:"),
+    Week(name: "week0", tests: 2, filter: "serverEchoes", missing: "echo(_:id:to:_:), Cafe/Server.swift:"),
     Week(
       name: "byzantine", tests: 4, filter: "allDeliverOrNoneDoes",
       missing: "receive(_:from:_:), Agreement/ReliableBroadcast.swift:"),

@@ -13,16 +13,17 @@ struct WalkthroughTests {
     let course = try StudentCourse.starter(of: suite).course
     let page = try HandoutPage("README", of: suite, .english)
     var results: [ScenarioResult] = []
-    for heading in page.headings(ofLevel: 3) {
-      let step = try #require(page.section(heading, level: 3))
-      for edit in Walkthrough(step.text).edits { try edit.apply(in: course.folder(of: suite)) }
+    for step in page.text.components(separatedBy: "\n### ").dropFirst() {
+      for edit in Walkthrough(step).edits { try edit.apply(in: course.folder(of: suite)) }
       let runner = SuiteRunner(program: try SwiftBuild(suite, in: course).build(), baseSeed: 1)
       results = suite.stages.flatMap(\.scenarios).map { runner.run($0) }
       let last = try #require(results.first { $0.outcome != .passed } ?? results.last)
       let line =
         (last.outcome == .passed ? "✔ " : "✘ ") + last.scenario.id
         + (last.outcome == .notImplemented ? "  not implemented" : "")
-      #expect(line == step.fences.last?.text, "\(heading): \(last.message ?? "")")
+      #expect(
+        line == step.matches(of: /```text\n(.*)\n/).last.map { String($0.1) },
+        "\(step.prefix(20)): \(last.message ?? "")")
     }
     #expect(results.reduce(0) { $0 + $1.points } == suite.maxPoints)
     for path in ["Sources/Cafe/Client.swift", "Sources/Cafe/Server.swift"] {

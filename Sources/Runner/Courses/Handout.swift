@@ -24,7 +24,7 @@ public struct Handout: Sendable {
   public func part(_ stage: Stage) throws -> String {
     if let text = text("Handout/\(stage.id)") { return text }
     let lines = try week().components(separatedBy: "\n")
-    let isHeading = { (line: String) in line.hasPrefix("## ") || line.hasPrefix("# ") }
+    let isHeading = { (line: String) in line.hasPrefix("## ") }
     guard let start = lines.firstIndex(where: { $0.hasPrefix("## \(stage.id) ") || $0 == "## \(stage.id)" })
     else {
       throw LabError("the handout of \(suite.week) has no part on \(stage.id)")

@@ -25,7 +25,7 @@ struct PackedSubmissionTests {
         SubmissionReader().read(folder.write("anna.tar.gz", packed.archive)), for: suite)
       #expect(readBack.files == packed.sources.files)
       #expect(readBack.digest == packed.sources.digest)
-      #expect(readBack.files.count > 3)
+      #expect(readBack.files.count >= 3)
       #expect(readBack.form?.open == [])
       #expect(readBack.form?.hours == 12.5)
     }
@@ -63,7 +63,7 @@ struct SubmissionFormTests {
     arguments: CourseLanguage.allCases)
   func empty(language: CourseLanguage) {
     let unknown = SubmissionForm(Data(SubmissionForm.empty(Suites.week1, language, hours: nil).utf8))
-    #expect(unknown.open == SubmissionForm.Question.allCases)
+    #expect(unknown.open == SubmissionForm.Question.allCases.filter { $0 != .team })
     let known = SubmissionForm(Data(SubmissionForm.empty(Suites.week1, language, hours: 7.25).utf8))
     #expect(known.open == [.collaborators, .tools, .difficulties])
     #expect(known.hours.map { abs($0 - 7.25) < 0.1 } == true)

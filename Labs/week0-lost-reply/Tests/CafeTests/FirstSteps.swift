@@ -8,6 +8,15 @@ struct FirstSteps {
     nodes: [GivenNode("server", Server.self), GivenNode("client") { id, _ in Client(id: id, members: [1]) }],
     seed: 1)
 
+  @Test func serverEchoes() throws {
+    for node in 1...2 { try world.perform(.boot(node: node)) }
+    try world.perform(
+      .request(node: 2, client: 1, operation: 1, atMicroseconds: 0, body: CafeRequest.echo("hi").wireBytes))
+    _ = try world.advance(until: 1_000_000)
+
+    #expect(world.node(2, as: Client.self)?.status.pending == 0)
+  }
+
   @Test func lostConfirmationOrdersOnce() throws {
     for node in 1...2 { try world.perform(.boot(node: node)) }
     try world.perform(.cut(from: 1, to: 2, true))
