@@ -26,13 +26,17 @@ extension Trial {
 
   /// Lets a node fall where it has said or written something and has more to write: before the last write of the first such
   /// handler. A strike at random seldom finds that place. Returns the watch, which `unwatch` ends.
-  package func strikeHalfway(_ node: Int) -> Int {
+  package func strikeHalfway(_ node: Int) -> Int { strikeHalfway(node, restarts: false) }
+
+  /// With `restarts`, the node restarts at once, so that its next such handlers are interrupted too.
+  package func strikeHalfway(_ node: Int, restarts: Bool) -> Int {
     watch(Watch(.persisted, on: node, maximumHits: 50)) { [unowned self] hit, _ in
       guard let write = hit.effects.lastIndex(where: \.isWrite),
         hit.effects[..<write].contains(where: \.outlivesNode)
       else { return }
       applyFirst(write)
       crash(hit.node)
+      if restarts { boot(hit.node) }
     }
   }
 }

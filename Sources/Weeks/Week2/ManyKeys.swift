@@ -4,6 +4,9 @@ import Runner
 
 /// Many keys at once, each written without a context and read alone.
 final class ManyKeys {
+  /// The size of one copy of all keys and values, which is the unit of the traffic bounds.
+  static let fullCopyBytes: Int = StoreBounds.manyKeys * (StoreBounds.valueBytes + 8)
+
   private let trial: Trial
   /// What the keys are called, if it matters.
   private let names: [String]?

@@ -189,9 +189,20 @@ extension Stage {
     // The keys that differ all have the same history: digests that leave out the key cancel each other out.
     try store.write(0..<StoreBounds.manyKeys, quorum: 3, through: [1])
     let away = trial.choices.element(of: Array(trial.nodes))
-    trial.isolate([away])
     let others = trial.nodes.filter { $0 != away }
-    let first = trial.choices.next(in: 0...(StoreBounds.manyKeys - StoreBounds.differingKeys))
+    // An earlier outage, long repaired, must leave no traffic behind.
+    let repaired = 0..<3 * StoreBounds.differingKeys
+    trial.isolate([away])
+    for _ in 0..<2 {
+      try store.write(repaired, quorum: 2, through: [others[0]])
+      try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
+    }
+    trial.heal()
+    try store.requireNewest(repaired, through: others[0], quorum: 3)
+    try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
+    trial.isolate([away])
+    let first = trial.choices.next(
+      in: repaired.upperBound...(StoreBounds.manyKeys - StoreBounds.differingKeys))
     let changed = first..<(first + StoreBounds.differingKeys)
     try store.write(changed, quorum: 2, through: [others[0]])
     try trial.advance(milliseconds: 5_000)
@@ -202,9 +213,9 @@ extension Stage {
     let bytes = trial.bytesSent.reduce(0, +) - before
     trial.isolateToProbe(away)
     try store.requireNewest(changed, through: away)
-    let whole = StoreBounds.manyKeys * (StoreBounds.valueBytes + 8)
     try trial.measure(
-      "% of a whole copy sent in \(StoreBounds.agreementMilliseconds / 1_000) s", bytes * 100 / whole,
+      "% of a whole copy sent in \(StoreBounds.agreementMilliseconds / 1_000) s",
+      bytes * 100 / ManyKeys.fullCopyBytes,
       .atMost(StoreBounds.exchangedPercent),
       property: "Anti-entropy sends little data")
   }

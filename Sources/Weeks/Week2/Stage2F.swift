@@ -74,10 +74,19 @@ extension Stage {
     }
     try clients.takeBack(leavers[1], service)
     try clients.requireKnowledge(service)
+    if Swarm(trial).enables("leaves-twice") {
+      try clients.removeWithCrashOnClosing(leavers[1], service)
+      try clients.takeBack(leavers[1], service)
+      try clients.requireKnowledge(service)
+    }
     try clients.requireSiblings()
     try clients.close()
     guard try clients.trySloppyQuorums() else { return }
-    try clients.removeFallbackReplica(service)
+    if trial.choices.chance(partsPerMillion: 500_000) {
+      try clients.removeFallbackReplica(service)
+    } else {
+      try clients.removeWithWritesAfterTransfer(trial.choices.element(of: service.members), service)
+    }
     try clients.requireAgreement()
   }
 
@@ -185,6 +194,11 @@ extension Stage {
       try clients.raiseTheFallen()
       try clients.requireKnowledge(service)
     }
+    let outside = trial.nodes.filter { !service.members.contains($0) }
+    for node in outside {
+      try clients.addWithRestartsBeforeWrites(node, service)
+      try clients.requireKnowledge(service)
+    }
     // A client may call its keys what the nodes call the places of other things on their disks.
     let names = Array(places.filter { !$0.contains("cart") }.sorted().prefix(50))
     let store = ManyKeys(trial, named: names)
@@ -211,10 +225,16 @@ extension Stage {
     let clients = StoreClients(trial, StoreBehaviour(clients: 1, keys: 1, restMilliseconds: 20...40))
     try clients.begin()
     let store = ManyKeys(trial)
-    try store.write(0..<StoreBounds.manyKeys, quorum: 3, through: Array(1...trial.firstMembers))
+    let (early, writers) = (StoreBounds.manyKeys * 97 / 100, Array(1...trial.firstMembers))
+    try store.write(0..<early, quorum: 3, through: writers)
+    let traffic = try IdleTraffic(trial)
     let service = ViewService(trial)
     let leaver = trial.choices.element(of: service.members)
-    try clients.change(service, to: service.members + [trial.nodeCount])
+    try clients.change(
+      service, to: service.members + [trial.nodeCount],
+      whenClosing: {
+        try store.write(early..<StoreBounds.manyKeys, quorum: 3, through: writers)
+      })
     try clients.requireBalance(among: service.members)
     try clients.change(service, to: service.members.filter { $0 != leaver })
     // Who leaves may let go of what it has a little at a time.
@@ -226,6 +246,7 @@ extension Stage {
     for node in trial.choices.shuffled(service.members).prefix(3) {
       try store.requireNewest(some..<(some + 100), through: node, quorum: 2)
     }
+    try traffic?.requireUnchanged()
     try clients.judge()
   }
 

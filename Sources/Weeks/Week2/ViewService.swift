@@ -121,15 +121,16 @@ extension StoreClients {
   /// it is closed, the new ones.
   ///
   /// `lost`: members that have fallen for good. `during` is called now and then with how long the change has been open, and
-  /// says whether something still keeps nodes from each other.
+  /// says whether something still keeps nodes from each other. `whenClosing` is called before any node has the closing view.
   func change(
     _ service: ViewService, to members: [Int], lost: [Int] = [],
-    during: (_ milliseconds: Int) throws -> Bool = { _ in false }
+    during: (_ milliseconds: Int) throws -> Bool = { _ in false }, whenClosing: () throws -> Void = {}
   ) throws {
     service.open(members, lost: lost)
     try settle(service, during)
     service.close()
     reachable = service.concerned
+    try whenClosing()
     try settle(service, during)
     reachable = service.members
   }
