@@ -48,6 +48,26 @@ extension RaftCluster {
     ]
   }
 
+  /// Deposes a leader during a transfer to an unreachable node, makes it the leader again, and requires it to accept commands.
+  func reElectAfterInterruptedTransfer() throws {
+    let first = try awaitLeader()
+    let target = trial.choices.element(of: trial.nodes.filter { $0 != first })
+    let others = trial.nodes.filter { $0 != target }
+    trial.isolate([first, target])
+    propose(to: first)
+    // A transfer must still be in progress whenever the leader steps down.
+    for _ in 0..<20 where leader(among: others) == first {
+      try trial.advance(milliseconds: 50)
+      administer(.transfer(to: NodeID(target)), at: first)
+    }
+    trial.isolate([target])
+    try agree(among: others)
+    let second = try awaitLeader(among: others)
+    if second != first { administer(.transfer(to: NodeID(first)), at: second) }
+    try trial.advance(milliseconds: 200)
+    try agree(among: others)
+  }
+
   /// Requires a reply to each request. Their nodes have stayed up.
   func requireReplies(to requests: [(node: Int, request: Int)]) throws {
     func silent() -> Int? { requests.first { trial.replies[$0.request] == nil }?.node }

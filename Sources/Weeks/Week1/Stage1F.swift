@@ -106,6 +106,7 @@ extension Stage {
       try cluster.agree(on: 1)
       try cluster.requireReplies(to: requests)
     }
+    try cluster.reElectAfterInterruptedTransfer()
   }
 
   // MARK: Pre-vote

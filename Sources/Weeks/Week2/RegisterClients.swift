@@ -139,6 +139,20 @@ final class RegisterClients {
     }
   }
 
+  /// Requires a get through a replica to succeed although the replica that answers it first crashes right afterwards.
+  func requireGet(_ key: Int, through node: Int, despiteCrashOf first: Int) throws {
+    let slower = LinkProfile(delayMicroseconds: 30_000...40_000)
+    for other in trial.nodes where other != node && other != first {
+      trial.command(.setLink(from: other, to: node, slower))
+    }
+    let strike = trial.strike(first, at: .sent, to: node, occurrence: 1) { hit, _ in
+      hit.effects.count...hit.effects.count
+    }
+    try demand(.get, key, through: node, "two of the key's three replicas are reachable")
+    trial.setAllLinks(LinkProfile())
+    try trial.endCrashes(planned: [strike])
+  }
+
   /// The nodes that hold a key's replicas.
   func locate(_ key: Int) throws -> [Int] {
     let number = trial.request(

@@ -88,10 +88,7 @@ extension Stage {
       let strangers = trial.choices.shuffled(inside.filter { !holders.contains($0) })
       if key == 1 {
         // Who takes this write in falls for good when it has answered; who keeps it as well falls in the midst of that.
-        clients.strike(strangers[0], at: .replied, occurrence: 1) { hit, effect in
-          let count = (effect ?? hit.effects.count - 1) + 1
-          return count...count
-        }
+        clients.strikeAfterReplying(strangers[0])
         if trial.choices.chance(partsPerMillion: 700_000) {
           clients.strikeHalfway(strangers.dropFirst())
         } else {

@@ -75,19 +75,22 @@ extension Stage {
     try clients.takeBack(leavers[1], service)
     try clients.requireKnowledge(service)
     if Swarm(trial).enables("leaves-twice") {
-      try clients.removeWithCrashOnClosing(leavers[1], service)
+      try clients.deliverOldRecords(to: leavers[1]) {
+        try clients.removeWithCrashOnClosing(leavers[1], service)
+      }
       try clients.takeBack(leavers[1], service)
       try clients.requireKnowledge(service)
     }
     try clients.requireSiblings()
     try clients.close()
     guard try clients.trySloppyQuorums() else { return }
-    if trial.choices.chance(partsPerMillion: 500_000) {
+    if service.members.count < 5, trial.choices.chance(partsPerMillion: 400_000) {
       try clients.removeFallbackReplica(service)
     } else {
-      try clients.removeWithWritesAfterTransfer(trial.choices.element(of: service.members), service)
+      try clients.removeWithWritesAfterTransfer(service)
     }
     try clients.requireAgreement()
+    try clients.requireSiblings()
   }
 
   private static let lost = Scenario(

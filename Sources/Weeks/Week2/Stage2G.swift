@@ -79,6 +79,7 @@ extension Stage {
           "only one of the key's three replicas is reachable")
       }
       trial.heal()
+      try clients.requireGet(key, through: holders[1], despiteCrashOf: holders[0])
     }
     try Nemesis(Swarm(trial), FaultTargets(allOf: trial))
       .run(rounds: 6, milliseconds: 100...500, work: clients.work(milliseconds:))

@@ -11,15 +11,43 @@ extension StoreClients {
       service, to: service.members.filter { $0 != node },
       whenClosing: {
         try settle()
-        let isEarly = trial.choices.chance(partsPerMillion: 500_000)
-        strike(node, occurrence: 1) { hit, _ in isEarly ? hit.afterFirstWrite : 0...hit.effects.count }
-        try service.serve()
-        try trial.advance(milliseconds: 1)
-        if !trial.isUp[node] { trial.note(situation: "crash-while-dropping-records") }
-        try raiseTheFallen()
+        try restart(node, inNextViewOf: service)
         for key in restingKeys { try write(key, by: 1, through: node) }
       })
     trial.crash(node)
+  }
+
+  /// Delivers a view that is due, and restarts the node between two effects of its handler.
+  private func restart(_ node: Int, inNextViewOf service: ViewService) throws {
+    let isEarly = trial.choices.chance(partsPerMillion: 700_000)
+    strike(node, occurrence: 1) { hit, _ in isEarly ? hit.afterFirstWrite : 0...hit.effects.count }
+    try service.serve(only: node)
+    try trial.advance(milliseconds: 1)
+    if !trial.isUp[node] { trial.note(situation: "crash-while-dropping-records") }
+    try raiseTheFallen()
+  }
+
+  /// Keeps outdated records in flight to a node while `leave` removes it, and delivers them after it has dropped its own.
+  func deliverOldRecords(to node: Int, after leave: () throws -> Void) throws {
+    let (delay, others) = (6_000, reachable.filter { $0 != node })
+    func overwrite(through coordinator: Int) throws {
+      for key in restingKeys {
+        try read(key, through: coordinator, quorum: 2)
+        try write(key, through: coordinator)
+      }
+    }
+    try settle()
+    try overwrite(through: node)
+    let slow = LinkProfile(delayMicroseconds: delay * 1_000...delay * 1_000)
+    for other in others { trial.command(.setLink(from: other, to: node, slow)) }
+    try overwrite(through: others[0])
+    try trial.advance(milliseconds: 20)
+    trial.setAllLinks(LinkProfile())
+    let arrival = trial.nowMilliseconds + delay
+    for _ in 0..<2 { try overwrite(through: node) }
+    try leave()
+    trial.boot(node)
+    try trial.advance(milliseconds: max(1, arrival - trial.nowMilliseconds))
   }
 
   /// Adds a node that restarts in every handler in which it sends or persists something before its last write.
@@ -34,25 +62,60 @@ extension StoreClients {
     endStrike()
   }
 
-  /// Removes a member that accepts sloppy writes alone after it has transferred its records, and may restart then.
-  func removeWithWritesAfterTransfer(_ node: Int, _ service: ViewService) throws {
+  /// Removes a replica that gets the only copies of sloppy writes after it has transferred its records.
+  func removeWithWritesAfterTransfer(_ service: ViewService) throws {
+    let key = Self.key(restingKeys.lowerBound)
+    let holders = try locate(key, askingNode: reachable[0])
+    let (leaver, outsiders) = (holders[0], service.members.filter { !holders.contains($0) })
     service.delayMilliseconds = 0...0
     try change(
-      service, to: service.members.filter { $0 != node },
+      service, to: service.members.filter { $0 != leaver },
       whenClosing: {
-        try settle()
-        for key in restingKeys { try read(key, through: node) }
-        trial.isolate([node])
-        for key in restingKeys where try write(key, through: node, quorum: 1) == .stored {
-          trial.note(situation: "sloppy-put-after-transfer")
-        }
-        try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
-        if trial.choices.chance(partsPerMillion: 500_000) {
-          trial.crash(node)
-          trial.boot(node)
+        // One of them becomes a replica, so it takes two to have a fallback replica.
+        if outsiders.count > 1 {
+          try handOffHints(for: key, from: Array(outsiders.prefix(2)), to: leaver, service)
+        } else {
+          try writeAlone(through: [leaver], restartsAfterEach: false)
+          try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
+          if trial.choices.chance(partsPerMillion: 800_000) { try restart(leaver, inNextViewOf: service) }
         }
         trial.heal()
       })
-    trial.crash(node)
+    trial.crash(leaver)
+  }
+
+  /// Lets fallback replicas reach only a leaving replica, which may have the closing view before they do.
+  private func handOffHints(for key: String, from writers: [Int], to leaver: Int, _ service: ViewService)
+    throws
+  {
+    try writeAlone(through: writers, restartsAfterEach: true)
+    var group = writers + [leaver]
+    if trial.choices.chance(partsPerMillion: 500_000) {
+      trial.note(situation: "hint-for-former-replica")
+      try service.serve(only: leaver)
+      try trial.advance(milliseconds: 1)
+      let replicas = try locate(key, askingNode: leaver)
+      group.removeAll { $0 != leaver && replicas.contains($0) }
+    }
+    trial.partition([group, trial.nodes.filter { !group.contains($0) }])
+    try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
+  }
+
+  /// Isolates nodes and overwrites the resting keys through each with W = 1. A restart keeps them from making more copies.
+  private func writeAlone(through writers: [Int], restartsAfterEach: Bool) throws {
+    try settle()
+    for (client, writer) in writers.enumerated() {
+      for key in restingKeys { try read(key, by: client, through: writer) }
+    }
+    trial.isolate(writers)
+    for (client, writer) in writers.enumerated() {
+      for key in restingKeys {
+        if restartsAfterEach { strikeAfterReplying(writer) }
+        if try write(key, by: client, through: writer, quorum: 1) == .stored {
+          trial.note(situation: "sloppy-put-after-transfer")
+        }
+        try raiseTheFallen()
+      }
+    }
   }
 }

@@ -457,6 +457,14 @@ final class StoreClients {
     strikes.append(trial.strike(node, at: event, occurrence: occurrence, after: counts))
   }
 
+  /// Crashes a node right after its next reply to a client.
+  func strikeAfterReplying(_ node: Int) {
+    strike(node, at: .replied, occurrence: 1) { hit, effect in
+      let count = (effect ?? hit.effects.count - 1) + 1
+      return count...count
+    }
+  }
+
   /// Lets each of some nodes fall where it has said or written something and has more to write.
   func strikeHalfway(_ nodes: some Sequence<Int>) { strikes += nodes.map(trial.strikeHalfway) }
 

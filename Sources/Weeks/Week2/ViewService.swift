@@ -77,9 +77,9 @@ final class ViewService {
     }
   }
 
-  /// Hears who has settled the view, and asks the others that are up.
-  func serve() throws {
-    for node in unsettled where node != withheld && trial.isUp[node] {
+  /// Hears who has settled the view, and asks the others that are up, or `only` one of them.
+  func serve(only: Int? = nil) throws {
+    for node in unsettled where node != withheld && trial.isUp[node] && node == only ?? node {
       guard trial.nowMilliseconds >= dueMilliseconds[node, default: 0] else { continue }
       if let delivery = deliveries[node] {
         // It may answer any of the times that it was asked.
