@@ -35,7 +35,9 @@ extension Lab {
     }
     if let found { return found }
     let weeks = Suites.all.map { "\($0.week) (\($0.title))" }.joined(separator: ", ")
-    let near = NearestName.of(word, among: Suites.all.map(\.week) + Suites.all.map(\.title))
+    // An unknown number is equally close to every week.
+    let candidates = wanted.wholeMatch(of: /week[0-9]/) == nil ? Suites.all : []
+    let near = NearestName.of(word, among: candidates.map(\.week) + candidates.map(\.title))
     throw UsageError(
       "there is no week \"\(word)\".\(near.map { " Did you mean \($0)?" } ?? "") There is: \(weeks)")
   }

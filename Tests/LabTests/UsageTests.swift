@@ -15,7 +15,7 @@ struct UsageTests {
       (["tset"], "Did you mean: lab test"), (["grde"], "Did you mean: lab grade"),
       (["xyzzy"], "There are: start, test"),
       (["start"], "lab start week1"), (["start", "wek1"], "Did you mean week1?"),
-      (["start", "week9"], "(The lost reply), week1 (Raft)"),
+      (["start", "week9"], "\"week9\". There is: week0 (The lost reply), week1 (Raft)"),
       (["start", "week1", "--language", "de"], "en (English) and ko"),
       (["test"], "lab start week1"), (["status"], "lab start week1"), (["hint"], "lab start week1"),
       (["replay"], "lab start week1"), (["test", "--seeds", "0"], "from 1 on"),

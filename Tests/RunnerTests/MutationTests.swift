@@ -30,6 +30,12 @@ struct MutationTests {
       mutations.first { $0.kind == .negate }?.replacement == ["    guard !(term >= current) else { return }"])
   }
 
+  @Test func `Identical lines get different keys, so one reason does not excuse both`() {
+    let lines = ["func f() {", "    save(&context)", "    send(&context)", "    save(&context)", "}"]
+    let keys = Mutation.all(in: lines, path: "A.swift").filter { $0.kind == .drop }.map(\.key)
+    #expect(keys == ["save(&context)", "send(&context)", "save(&context) #2"].map { "A.swift\tdrop\t" + $0 })
+  }
+
   @Test func `A mutation's patch makes exactly its change`() throws {
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("\(UUID())-swap.patch")
     defer { try? FileManager.default.removeItem(at: file) }

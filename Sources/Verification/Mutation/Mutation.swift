@@ -26,6 +26,8 @@ package struct Mutation: Sendable, Equatable {
   package let original: [String]
   /// The lines that replace them.
   package let replacement: [String]
+  /// Counts the changes in the file that read the same, from 1.
+  var occurrence: Int = 1
 
   private static let shifts: [(String, String)] = [
     (" < ", " <= "), (" <= ", " < "), (" > ", " >= "), (" >= ", " > "), (" + 1", ""), (" - 1", ""),
@@ -35,11 +37,22 @@ package struct Mutation: Sendable, Equatable {
   package var key: String {
     let file = URL(fileURLWithPath: path).lastPathComponent
     let changed = kind == .shift ? replacement : original
-    return [file, kind.rawValue, changed[0].trimmingCharacters(in: .whitespaces)].joined(separator: "\t")
+    let line = changed[0].trimmingCharacters(in: .whitespaces) + (occurrence > 1 ? " #\(occurrence)" : "")
+    return [file, kind.rawValue, line].joined(separator: "\t")
   }
 
   /// All changes that can be made to a file's lines.
   package static func all(in lines: [String], path: String) -> [Mutation] {
+    var counts: [String: Int] = [:]
+    return unnumbered(in: lines, path: path).map { mutation in
+      counts[mutation.key, default: 0] += 1
+      var numbered = mutation
+      numbered.occurrence = counts[mutation.key, default: 1]
+      return numbered
+    }
+  }
+
+  private static func unnumbered(in lines: [String], path: String) -> [Mutation] {
     lines.indices.flatMap { index -> [Mutation] in
       func mutation(_ kind: Operator, count: Int = 1, _ replacement: [String]) -> Mutation {
         Mutation(

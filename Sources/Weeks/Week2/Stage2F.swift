@@ -135,6 +135,7 @@ extension Stage {
     try clients.begin()
     let service = ViewService(trial)
     service.delayMilliseconds = 0...4_000
+    service.repeatsOldViews = Swarm(trial).enables("old-views")
     for members in service.joinThenLeave() {
       try clients.work(milliseconds: 200)
       var asked = 0

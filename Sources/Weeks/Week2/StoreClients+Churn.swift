@@ -124,11 +124,7 @@ extension StoreClients {
     trial.isolate([leaver])
     for key in restingKeys { try write(key, through: leaver, quorum: 1) }
     // Until the coordinator stops retrying, it could still deliver the writes without a handoff.
-    try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
-    trial.heal()
-    service.delayMilliseconds = 0...0
-    try change(service, to: service.members.filter { $0 != leaver })
-    trial.crash(leaver)
+    try removeAfterIsolation(leaver, service)
   }
 
   /// Switches the clients to sloppy quorums, and returns whether the store has them. Stage 2F does not require 2E.

@@ -68,12 +68,13 @@ extension StoreClients {
     let holders = try locate(key, askingNode: reachable[0])
     let (leaver, outsiders) = (holders[0], service.members.filter { !holders.contains($0) })
     service.delayMilliseconds = 0...0
+    var fallback: Int?
     try change(
       service, to: service.members.filter { $0 != leaver },
       whenClosing: {
         // One of them becomes a replica, so it takes two to have a fallback replica.
         if outsiders.count > 1 {
-          try handOffHints(for: key, from: Array(outsiders.prefix(2)), to: leaver, service)
+          fallback = try handOffHints(for: key, from: Array(outsiders.prefix(2)), to: leaver, service)
         } else {
           try writeAlone(through: [leaver], restartsAfterEach: false)
           try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
@@ -82,23 +83,37 @@ extension StoreClients {
         trial.heal()
       })
     trial.crash(leaver)
+    if let fallback { try removeAfterIsolation(fallback, service) }
   }
 
-  /// Lets fallback replicas reach only a leaving replica, which may have the closing view before they do.
+  /// Isolates a member until its retries have ended, then removes it and switches it off as soon as it has settled.
+  func removeAfterIsolation(_ node: Int, _ service: ViewService) throws {
+    trial.isolate([node])
+    try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
+    trial.heal()
+    service.delayMilliseconds = 0...0
+    try change(service, to: service.members.filter { $0 != node })
+    trial.crash(node)
+  }
+
+  /// Lets fallback replicas reach only a leaving replica. If that gets the closing view before they do, this returns the one
+  /// that is left with a hint for a former replica.
   private func handOffHints(for key: String, from writers: [Int], to leaver: Int, _ service: ViewService)
-    throws
+    throws -> Int?
   {
     try writeAlone(through: writers, restartsAfterEach: true)
-    var group = writers + [leaver]
+    var fallback: Int?
     if trial.choices.chance(partsPerMillion: 500_000) {
       trial.note(situation: "hint-for-former-replica")
       try service.serve(only: leaver)
       try trial.advance(milliseconds: 1)
       let replicas = try locate(key, askingNode: leaver)
-      group.removeAll { $0 != leaver && replicas.contains($0) }
+      fallback = writers.first { !replicas.contains($0) }
     }
+    let group = (fallback.map { [$0] } ?? writers) + [leaver]
     trial.partition([group, trial.nodes.filter { !group.contains($0) }])
     try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
+    return fallback
   }
 
   /// Isolates nodes and overwrites the resting keys through each with W = 1. A restart keeps them from making more copies.

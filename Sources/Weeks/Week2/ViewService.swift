@@ -27,6 +27,10 @@ final class ViewService {
   var first: Int?
   /// A node that gets no view for now.
   var withheld: Int?
+  /// Whether a node that has settled a view then gets a delayed copy of the previous one.
+  var repeatsOldViews: Bool = false
+  /// The last two views, the older one first.
+  private var views: [MembershipView] = []
   private var dueMilliseconds: [Int: Int] = [:]
   private var deliveries: [Int: Delivery] = [:]
   private var settled: Set<Int> = []
@@ -69,6 +73,9 @@ final class ViewService {
 
   private func handOut() {
     number += 1
+    let view = MembershipView(
+      number: number, members: members.map { NodeID($0) }, next: next?.map { NodeID($0) })
+    views = views.suffix(1) + [view]
     deliveries = [:]
     settled = []
     for node in concerned {
@@ -90,8 +97,7 @@ final class ViewService {
         let age = trial.nowMilliseconds - delivery.sentMilliseconds
         guard delivery.boot != trial.boots[node] || age >= Self.patienceMilliseconds else { continue }
       }
-      let view = MembershipView(
-        number: number, members: members.map { NodeID($0) }, next: next?.map { NodeID($0) })
+      guard let view = views.last else { return }
       let request = trial.request(StoreRequest.view(view), to: node, client: Self.client, isStep: false)
       let earlier = deliveries[node].map { $0.boot == trial.boots[node] ? $0.requests : [] } ?? []
       deliveries[node] = Delivery(
@@ -113,6 +119,9 @@ final class ViewService {
         nodes: [node - 1])
     }
     settled.insert(node)
+    if repeatsOldViews, views.count == 2 {
+      _ = trial.request(StoreRequest.view(views[0]), to: node, client: Self.client)
+    }
   }
 }
 
