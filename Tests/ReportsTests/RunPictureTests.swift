@@ -139,6 +139,17 @@ struct RunPictureTests {
     #expect(pause.node == 1 && pause.endMicroseconds == nil)
   }
 
+  @Test("faults that start together on one link are always listed in the same order")
+  func simultaneousFaults() throws {
+    var profile = LinkProfile(delayMicroseconds: 50_000...60_000)
+    profile.lossPartsPerMillion = 100_000
+    // Each dictionary may iterate in a different order, so one picture could pass by chance.
+    for _ in 0..<20 {
+      let picture = try picture([(40, .setLink(from: 1, to: 2, profile)), (40, .cut(from: 1, to: 2, true))])
+      #expect(picture.faults.map(\.kind) == [.cut, .lossy, .slow])
+    }
+  }
+
   @Test("roles and terms are spans that follow each other, and end with a crash")
   func roles() throws {
     let picture = try picture([(50, .crash(node: 1))])

@@ -60,7 +60,9 @@ struct FaultLedger {
     }
     var places: [Group: Int] = [:]
     var grouped: [RunPicture.FaultSpan] = []
-    let all = (closed + open.values).sorted {
+    // Spans that start together keep this order, which must not depend on hashing.
+    let ongoing = open.values.sorted { $0.kind.rawValue < $1.kind.rawValue }
+    let all = (closed + ongoing).sorted {
       ($0.startEvent, $0.startMicroseconds, $0.node ?? 0, $0.links.first?.from ?? 0, $0.links.first?.to ?? 0)
         < (
           $1.startEvent, $1.startMicroseconds, $1.node ?? 0, $1.links.first?.from ?? 0,

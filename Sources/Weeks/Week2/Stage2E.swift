@@ -284,6 +284,11 @@ extension StoreClients {
     try write(0, by: 1, through: keeper, quorum: 1)
     try trial.advance(milliseconds: 5_000)
     trial.heal()
+    // Only the hints hold that write, so it is lost if the replicas confirm it before they persist it.
+    let strikes = holders.map { trial.strikeHalfway($0, restarts: true) }
+    try trial.advance(milliseconds: 2_100)
+    for strike in strikes { trial.unwatch(strike) }
+    try raiseTheFallen()
   }
 
   /// Lets a node fall in its next handler that persists something, with that on disk, before or after some of the rest.
