@@ -87,11 +87,13 @@ final class LoopbackSlurm {
 
   func startController() throws { try start("slurmctld", "-D") }
 
-  func killController() throws {
+  /// Uses SIGTERM, on which the controller saves its state. After SIGKILL it forgets the last few seconds, and then often
+  /// drains the node or lists finished tasks as running until their time limit.
+  func stopController() throws {
     let controller = try #require(daemons["slurmctld"])
     daemons["slurmctld"] = nil
     // `timeout` leads a process group with the daemon in it.
-    kill(-controller.pid, SIGKILL)
+    kill(-controller.pid, SIGTERM)
     _ = controller.wait()
   }
 

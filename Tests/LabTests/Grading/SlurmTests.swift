@@ -50,7 +50,7 @@ struct SlurmTests {
   }
 
   @Test(.tags(.slow), .enabled(if: runsSlowTests && SandboxProbe.isThere && LoopbackSlurm.isAvailable))
-  func `Twelve submissions get the scores of a local run, although the controller and a task are killed`()
+  func `Twelve submissions get the scores of a local run, although a task is killed and Slurm restarts`()
     throws
   {
     let slurm = try LoopbackSlurm()
@@ -102,14 +102,9 @@ struct SlurmTests {
       return victim != nil
     }
     try slurm.run("scancel", "--full", "--signal=KILL", try #require(victim))
-    try slurm.killController()
+    try slurm.stopController()
     try wait(for: attached) { attached.errorsSoFar.contains("does not answer") }
     try slurm.startController()
-    // A controller that has lost its newest state may launch a task twice, and then drains the node.
-    _ = try LabProcess.waitUntil(seconds: 900, stepMicroseconds: 1_000_000) {
-      try slurm.run("scontrol", "update", "NodeName=node", "State=RESUME")
-      return !attached.isRunning
-    }
     let said = attached.wait()
     #expect(said.status == 0 && said.errors.contains(/job \d+: \d+ submission/), "\(said.errors)")
 
