@@ -143,7 +143,7 @@ struct RunPictureTests {
   func simultaneousFaults() throws {
     var profile = LinkProfile(delayMicroseconds: 50_000...60_000)
     profile.lossPartsPerMillion = 100_000
-    // Each dictionary may iterate in a different order, so one picture could pass by chance.
+    // Each dictionary may iterate in a different order, so one attempt could pass by chance.
     for _ in 0..<20 {
       let picture = try picture([(40, .setLink(from: 1, to: 2, profile)), (40, .cut(from: 1, to: 2, true))])
       #expect(picture.faults.map(\.kind) == [.cut, .lossy, .slow])
