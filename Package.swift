@@ -1,20 +1,8 @@
-// swift-tools-version: 6.1
+// swift-tools-version: 6.2
 import PackageDescription
 
-// Labs/install and Tests/run build with -Xswiftc -Onone, which is the only way to leave the dependencies unoptimised. That
-// flag comes after a target's own, but the compiler's frontend reads -Xfrontend last.
-let optimised: [SwiftSetting] = [
-  .unsafeFlags(["-Xfrontend", "-O", "-Xfrontend", "-enable-default-cmo"], .when(configuration: .release))
-]
-
-// Commands that call others, stories and pictures of one run, and tests that wait for their programs gain less from being
-// optimised than that takes.
+// Most tests wait for other programs, so optimising them would only lengthen the build.
 let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
-
-// What judges runs looks at every event of them. Debug builds check that nothing is changed while it is read; to check that in
-// release builds as well took nearly a third of the judge's time.
-let judging: [SwiftSetting] =
-  optimised + [.unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))]
 
 // A module per week, so that they compile in parallel and cannot depend on each other.
 let weeks: [String] = ["Week0", "Week1", "Week2", "Week3", "Week4", "Byzantine"]
@@ -24,7 +12,7 @@ let weekTargets: [Target] = weeks.map { week in
     dependencies: [
       "WeekSupport", "Checkers", "Cluster", "Histories", "LabKit", "Platform", "Reports", "Runner",
       .product(name: "NIOHTTP1", package: "swift-nio"),
-    ], path: "Sources/Weeks/\(week)", swiftSettings: judging)
+    ], path: "Sources/Weeks/\(week)")
 }
 
 let package = Package(
@@ -44,48 +32,42 @@ let package = Package(
         "Weeks", "Verification", "Sessions", "Grading", "Cluster", "Reports", "Runner", "Records", "Checkers",
         "Histories", "Platform", "Distribution",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
-      ], swiftSettings: unoptimised),
+      ]),
     .target(
       name: "Weeks", dependencies: weeks.map { .target(name: $0) } + ["WeekSupport", "Grading", "Runner"],
-      exclude: weeks + ["Shared"], swiftSettings: unoptimised),
+      exclude: weeks + ["Shared"]),
     .target(
       name: "WeekSupport", dependencies: ["Checkers", "Cluster", "LabKit", "Platform", "Runner"],
-      path: "Sources/Weeks/Shared", swiftSettings: judging),
+      path: "Sources/Weeks/Shared"),
     .target(
       name: "Verification",
       dependencies: [
         "Checkers", "Grading", "Platform", "Records", "Reports", "Runner", "Sessions",
         "LabKit",
-      ], swiftSettings: unoptimised),
+      ]),
     .target(
       name: "Distribution",
-      dependencies: ["CourseFiles", "Platform", "Records", "Reports", "Runner", "Sessions"],
-      swiftSettings: unoptimised),
+      dependencies: ["CourseFiles", "Platform", "Records", "Reports", "Runner", "Sessions"]),
     .target(
       name: "Sessions",
       dependencies: [
         "Checkers", "Histories", "Platform", "Records", "Reports", "Runner",
         "LabKit",
-      ], swiftSettings: unoptimised),
-    // Students' programs link these object files, so they always have line numbers for backtraces.
-    .target(
-      name: "LabKit", path: "Labs/LabKit/Sources/LabKit",
-      swiftSettings: optimised + [.unsafeFlags(["-Xfrontend", "-gline-tables-only"])]),
-    .target(name: "Localization", dependencies: ["CourseFiles"], swiftSettings: optimised),
-    .target(name: "Checkers", swiftSettings: judging),
-    .target(name: "Histories", dependencies: ["Checkers"], swiftSettings: optimised),
+      ]),
+    .target(name: "LabKit", path: "Labs/LabKit/Sources/LabKit"),
+    .target(name: "Localization", dependencies: ["CourseFiles"]),
+    .target(name: "Checkers"),
+    .target(name: "Histories", dependencies: ["Checkers"]),
     .target(
       name: "Runner",
       dependencies: [
         "CourseFiles", "Checkers", "Platform", "LabKit",
-      ],
-      swiftSettings: judging),
+      ]),
     .executableTarget(
-      name: "checkers-benchmark", dependencies: ["Checkers", "Histories", "Platform"],
-      swiftSettings: optimised),
+      name: "checkers-benchmark", dependencies: ["Checkers", "Histories", "Platform"]),
     .target(
       name: "Platform", dependencies: ["LinuxCalls", "LabKit"],
-      exclude: ["LinuxCalls"], swiftSettings: judging),
+      exclude: ["LinuxCalls"]),
     .target(name: "LinuxCalls", path: "Sources/Platform/LinuxCalls"),
     .systemLibrary(name: "CZlib"),
     .target(
@@ -93,8 +75,7 @@ let package = Package(
       dependencies: [
         "CourseFiles", "CZlib", "Platform", "Records", "Runner", "Reports",
         "LabKit", .product(name: "Yams", package: "Yams"),
-      ],
-      swiftSettings: unoptimised),
+      ]),
     .target(
       name: "Cluster",
       dependencies: [
@@ -104,15 +85,13 @@ let package = Package(
         .product(name: "NIOCore", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
         .product(name: "NIOHTTP1", package: "swift-nio"),
-      ],
-      swiftSettings: unoptimised),
+      ]),
     .target(
       name: "Reports",
       dependencies: [
         "Checkers", "CourseFiles", "Localization", "Platform", "Runner", "Records",
         "LabKit",
-      ],
-      swiftSettings: unoptimised),
+      ]),
     .target(
       name: "Records", dependencies: ["CZlib", "Platform", .product(name: "GRDB", package: "GRDB.swift")]),
     // What students receive travels as a resource beside the executable.
@@ -129,7 +108,7 @@ let package = Package(
     // All tests are linked into one program, and this with them.
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),
     .testTarget(
-      name: "CheckersTests", dependencies: ["Checkers", "Weeks", "TemporaryFolder"], swiftSettings: optimised),
+      name: "CheckersTests", dependencies: ["Checkers", "Weeks", "TemporaryFolder"]),
     .testTarget(
       name: "GradingTests",
       dependencies: ["Checkers", "CZlib", "Grading", "Records", "Runner", "Weeks"],

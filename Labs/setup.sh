@@ -1,8 +1,5 @@
-# What Labs/install and Tests/run share. They source this file.
+# What Labs/install and the scripts in Tests share. They source this file.
 # shellcheck shell=bash
-
-# Only the targets that Package.swift marks as optimised are. Both scripts use these options, so they share one build.
-build_options=(--configuration release -Xswiftc -Onone -Xswiftc -no-emit-module-separately-wmo -debug-info-format none)
 
 fail() {
   echo "$0: $*" >&2
@@ -34,9 +31,18 @@ install_packages() {
   return 1
 }
 
+# Stops unless Swift is at least this version. A toolchain that cannot start yet is left to the build.
+require_swift() {
+  local advice="Install Swift $1 or newer: https://www.swift.org/install/linux/" found
+  has swift || fail "there is no swift on the PATH. $advice"
+  found=$(swift --version 2>/dev/null | sed -n 's/.*Swift version \([0-9][0-9.]*\).*/\1/p') || true
+  [ -z "$found" ] || printf '%s\n' "$1" "$found" | sort --check=quiet --version-sort ||
+    fail "this needs Swift $1, but $(command -v swift) is Swift $found. $advice
+Students need only Swift 6.0, with the archive that lab package makes."
+}
+
 # Installs what the Swift toolchain and the build need, if it is missing.
 prepare_build() {
-  has swift || fail "there is no swift on the PATH. Install Swift 6.1 or newer: https://www.swift.org/install/linux/"
   local missing=()
   has git || missing+=(git ca-certificates)
   has g++ && has ld && has_header stdio.h || missing+=(g++)
@@ -53,9 +59,9 @@ prepare_build() {
   fi
 }
 
-# Runs `swift SUBCOMMAND` with the build options, from the real toolchain: Swift Build rejects a proxy's folder.
+# Runs `swift` from the real toolchain: Swift Build rejects a proxy's folder.
 run_swift() {
   local resources
   resources=$(swift -print-target-info | sed -n 's/.*"runtimeResourcePath": *"\(.*\)".*/\1/p')
-  PATH=${resources%/lib/swift}/bin:$PATH swift "$1" "${build_options[@]}" "${@:2}"
+  PATH=${resources%/lib/swift}/bin:$PATH swift "$@"
 }

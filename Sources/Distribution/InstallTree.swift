@@ -36,10 +36,10 @@ package struct InstallTree {
     for (name, text) in additions {
       try Data(text.utf8).write(to: layout.courseFiles.appendingPathComponent(name))
     }
-    try CompiledLabKit.write(
-      from: layout.courseFiles.appendingPathComponent("LabKit"), to: layout.compiledLabKit)
-    // This copy of the module is made again for each course folder.
-    try files.removeItem(at: layout.compiledLabKit.appendingPathComponent("LabKit.swiftmodule.o"))
+    try files.makeEmptyFolder(at: layout.compiledLabKit)
+    // Installing must work without a usable compiler, so that `lab doctor` is there to say what is wrong.
+    try LabKitProducts.prebuilt(of: layout.courseFiles.appendingPathComponent("LabKit"))?
+      .copy(to: layout.compiledLabKit)
     try writeProgram(to: layout)
     try Data(ThirdPartyNotices.text().utf8).write(to: layout.notices)
     for (shell, path) in Self.completionPaths {

@@ -27,13 +27,12 @@ package struct StudentArchive {
     defer { for file in [work, partial] { try? files.removeItem(at: file) } }
     let layout = InstallLayout(prefix: work.appendingPathComponent(Self.folderName))
     try tree.write(to: layout)
-    try shrink(layout)
+    try strip(layout)
     try DevContainer.writeDefinition(to: layout.prefix.appendingPathComponent("devcontainer"))
     let guide = layout.courseFiles.appendingPathComponent("Manual/install.md")
     try files.copyItem(at: guide, to: layout.prefix.appendingPathComponent("INSTALL.md"))
     try Tool.output(of: [
-      "tar", "--create", output.pathExtension == "xz" ? "--xz" : "--use-compress-program=gzip -9",
-      "--sort=name", "--owner=0",
+      "tar", "--create", output.pathExtension == "xz" ? "--xz" : "--gzip", "--sort=name", "--owner=0",
       "--group=0",
       "--numeric-owner", "--mode=u+rwX,go=rX", "--file", partial.path, "--directory", work.path,
       Self.folderName,
@@ -59,8 +58,8 @@ package struct StudentArchive {
     }
   }
 
-  /// Removes what only a debugger of `lab` itself would use, and unused locale data. They are most of the size.
-  private func shrink(_ layout: InstallLayout) throws {
+  /// Removes the symbols, which only a debugger of `lab` itself would use.
+  private func strip(_ layout: InstallLayout) throws {
     func files(in folder: URL, ending suffix: String) throws -> [String] {
       try FileManager.default.contentsOfDirectory(atPath: folder.path).filter { $0.hasSuffix(suffix) }
         .map { "\(folder.path)/\($0)" }
@@ -70,15 +69,8 @@ package struct StudentArchive {
     for object in try files(in: layout.compiledLabKit, ending: ".o") {
       try Tool.output(of: [objcopy, "--strip-debug", object])
     }
-    // Swift throws errors without unwind tables, and prints backtraces from frame pointers. Only lab loads these copies of
-    // the libraries, and they throw no C++ exceptions.
-    let libraries = try files(in: layout.libraries, ending: ".so")
-    for file in [layout.program.path] + libraries {
-      try Tool.output(of: [objcopy, "--strip-all", "-R", ".eh_frame", "-R", ".eh_frame_hdr", file])
+    for file in try [layout.program.path] + files(in: layout.libraries, ending: ".so") {
+      try Tool.output(of: [objcopy, "--strip-all", file])
     }
-    let icu = URL(fileURLWithPath: libraries.first { $0.hasSuffix("ICU.so") } ?? layout.program.path)
-    var bytes = try Data(contentsOf: icu)
-    LocaleData.blankUnusedItems(in: &bytes)
-    try bytes.write(to: icu)
   }
 }

@@ -67,7 +67,6 @@ enum ThirdPartyNotices {
       .compactMap { try? String(contentsOfFile: "/usr/share/doc/\($0)/copyright", encoding: .utf8) }.first
     return """
       Copyright Unicode, Inc. and others. Unicode License: https://www.unicode.org/license.txt
-      In the student archive, the locale data that lab does not use has been removed.
 
       \(system ?? "")
       """

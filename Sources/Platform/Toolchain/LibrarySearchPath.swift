@@ -45,7 +45,7 @@ package enum LibrarySearchPath {
 
 extension Data {
   /// The unsigned number in up to seven bytes; nil if they are not all there.
-  package func littleEndianNumber(at offset: Int, bytes: Int) -> Int? {
+  fileprivate func littleEndianNumber(at offset: Int, bytes: Int) -> Int? {
     guard offset >= 0, offset <= count - bytes else { return nil }
     return (0..<bytes).reversed().reduce(0) { $0 << 8 | Int(self[startIndex + offset + $1]) }
   }

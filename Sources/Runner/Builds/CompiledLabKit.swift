@@ -61,11 +61,7 @@ package struct CompiledLabKit: Sendable {
 
   /// Copies what the build of `lab` made, if it made it of these sources and this compiler can read it.
   private static func takeOver(_ sources: URL, to folder: URL) throws -> Bool {
-    guard let brought = CourseFiles.own?.appendingPathComponent("LabKit"),
-      try Course.digest(ofFilesIn: brought) == Course.digest(ofFilesIn: sources),
-      let products = try LabKitProducts(in: InstallLayout.current.compiledLabKit, sources: sources)
-        ?? LabKitProducts(in: CurrentProcess.executable.deletingLastPathComponent(), sources: sources)
-    else { return false }
+    guard let products = try LabKitProducts.prebuilt(of: sources) else { return false }
     try products.copy(to: folder)
     let probe = folder.appendingPathComponent("probe.swift")
     let cache = folder.appendingPathComponent("ModuleCache")

@@ -1,4 +1,6 @@
+import CourseFiles
 import Foundation
+import Platform
 
 /// LabKit's module and object files, wherever a build system has put them.
 package struct LabKitProducts {
@@ -32,8 +34,17 @@ package struct LabKitProducts {
     objects = existing(complete)
   }
 
+  /// The products that were built or installed with this program; nil if they were made from other sources.
+  package static func prebuilt(of sources: URL) throws -> LabKitProducts? {
+    guard let own = CourseFiles.own?.appendingPathComponent("LabKit"),
+      try Course.digest(ofFilesIn: own) == Course.digest(ofFilesIn: sources)
+    else { return nil }
+    return try LabKitProducts(in: InstallLayout.current.compiledLabKit, sources: sources)
+      ?? LabKitProducts(in: CurrentProcess.executable.deletingLastPathComponent(), sources: sources)
+  }
+
   /// Copies them side by side into a folder.
-  func copy(to folder: URL) throws {
+  package func copy(to folder: URL) throws {
     let copies = [(module, Self.moduleName)] + objects.map { ($0, $0.lastPathComponent) }
     for (file, name) in copies {
       try FileManager.default.copyItem(

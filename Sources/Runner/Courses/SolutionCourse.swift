@@ -1,4 +1,3 @@
-import CourseFiles
 import Foundation
 import Platform
 
@@ -62,9 +61,8 @@ public enum SolutionCourse {
     let folder = try folder(worker: worker)
     try files.createDirectory(at: folder.appendingPathComponent(".lab"), withIntermediateDirectories: true)
     let course = Course(folder: folder)
-    let resources = try CourseFiles.folder()
-    _ = try course.refreshLabKit(from: resources)
-    course.forgetBuildsOfAnotherPlace()
+    try course.write(Course.Versions())
+    _ = try course.bringUpToDate()
     let solution = repository.appendingPathComponent("Solutions/\(suite.folder)")
     let week = course.folder(of: suite)
     var contents: [String: Data] = [:]

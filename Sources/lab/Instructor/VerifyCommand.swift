@@ -20,6 +20,15 @@ struct VerifyCommand: ParsableCommand {
       "Check that a seed gives the same trace in one process, with one process per node, and "
         + "without fused multiply-add (FMA). Uses 1,000 runs unless you set --runs.")) var determinism =
     false
+  @Flag(
+    help: ArgumentHelp(
+      "Print the solution's trace digests, to compare them between compilers or machines. Uses 20 seeds "
+        + "per scenario unless you set --seeds."))
+  var digests = false
+  @Option(
+    help: ArgumentHelp("With --digests: run this build of the solution.", valueName: "file"),
+    completion: .file())
+  var program: String?
   @Flag(help: "Shrink a failing run of each mutant and print the sizes before and after.") var shrinking =
     false
   @Flag(help: "Count the mutants whose failure screen shows the patched code at work, and every fault.")
@@ -51,7 +60,8 @@ struct VerifyCommand: ParsableCommand {
   @Option(
     name: .customLong("scenarios"), parsing: .upToNextOption,
     help: ArgumentHelp(
-      "With --soak, --variants or --smaller-runs: only these stages and scenarios.", valueName: "name")
+      "With --soak, --digests, --variants or --smaller-runs: only these stages and scenarios.",
+      valueName: "name")
   ) var scenarioNames: [String] = []
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
   var shard: Shard?
@@ -69,7 +79,8 @@ struct VerifyCommand: ParsableCommand {
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
   private var heedsScenarios: Bool {
-    soak || (variants && !hasOtherCheck) || (smallerRuns && !usesPatches && !determinism && generate == nil)
+    soak || digests || (variants && !hasOtherCheck)
+      || (smallerRuns && !usesPatches && !determinism && generate == nil)
   }
 
   @Option(
@@ -82,6 +93,10 @@ struct VerifyCommand: ParsableCommand {
       throw ValidationError(
         "--soak can be combined only with --variants. Run the other check as a separate command")
     }
+    if digests, soak || variants || hasOtherCheck {
+      throw ValidationError("--digests cannot be combined with a check. Run that as a separate command")
+    }
+    if program != nil, !digests { throw ValidationError("--program needs --digests") }
     if only != nil || shard != nil, !usesPatches {
       throw ValidationError(
         "--only and --shard select patches, so add --mutants or --variants. To select stages, use "
@@ -89,7 +104,8 @@ struct VerifyCommand: ParsableCommand {
       )
     }
     if !scenarioNames.isEmpty, !heedsScenarios {
-      throw ValidationError("--scenarios needs --soak, or --smaller-runs or --variants without other checks")
+      throw ValidationError(
+        "--scenarios needs --soak or --digests, or --smaller-runs or --variants without other checks")
     }
     if runs < 1 { throw ValidationError("--runs must be at least 1, not \(runs)") }
     if let generate, generate < 1 { throw ValidationError("--generate must be at least 1, not \(generate)") }
@@ -108,6 +124,7 @@ struct VerifyCommand: ParsableCommand {
     (verifier.runs, verifier.seeds) = (runs, seeds)
     (verifier.only, verifier.scenarioNames, verifier.shard) = (only, scenarioNames, shard)
     if soak { return try verifier.verifySoak(suite, base) }
+    if digests { return try verifier.printDigests(suite, base, program: program) }
     if mutants { try verifier.verifyMutants(suite, base) }
     if variants { try verifier.verifyVariants(suite, base) }
     if let generate { try verifier.verifyGeneratedMutants(suite, base, count: generate) }

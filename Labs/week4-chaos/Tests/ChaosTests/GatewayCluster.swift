@@ -22,7 +22,7 @@ final class GatewayCluster {
     _ = try world.advance(until: world.now + milliseconds * 1_000)
     try reader.read(world.takeTrace()) { [self] time, record in
       switch record {
-      case .replied(gateway, _, let request, true, let body):
+      case .replied(let node, _, let request, true, let body) where node == gateway:
         pages[request] = (try Page(wireBytes: body), time)
       case .output(_, let body): served.append(try ServedPiece(wireBytes: body))
       default: return

@@ -149,8 +149,10 @@ public struct Context<N: Node>: ~Copyable {
 
 /// A time in whole microseconds, rounded towards zero.
 @usableFromInline func wholeMicroseconds(of duration: Duration) -> Int {
-  // Ordinary times fit a word, and its division is many times faster than that of 128 bits.
-  if let attoseconds = UInt64(exactly: duration.attoseconds) { return Int(attoseconds / 1_000_000_000_000) }
+  #if compiler(>=6.2)
+    // Ordinary times fit a word, and its division is many times faster than that of 128 bits.
+    if let attoseconds = UInt64(exactly: duration.attoseconds) { return Int(attoseconds / 1_000_000_000_000) }
+  #endif
   let parts = duration.components
   return Int(parts.seconds) &* 1_000_000 &+ Int(parts.attoseconds / 1_000_000_000_000)
 }

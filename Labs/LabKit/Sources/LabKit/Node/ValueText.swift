@@ -20,7 +20,9 @@ struct ValueText {
     case .collection, .set, .dictionary: return text(ofCollection: value, mirror, depth: depth)
     default: break
     }
-    if let duration = value as? Duration { return "\(duration.attoseconds / 1_000_000_000_000_000) ms" }
+    if let parts = (value as? Duration)?.components {
+      return "\(Int128(parts.seconds) * 1_000 + Int128(parts.attoseconds / 1_000_000_000_000_000)) ms"
+    }
     if let described = value as? any CustomStringConvertible { return truncated(described.description) }
     guard let first = mirror.children.first else { return truncated("\(value)") }
     guard depth < Self.maxDepth else { return "…" }
