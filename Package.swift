@@ -4,6 +4,12 @@ import PackageDescription
 // Most tests wait for other programs, so optimising them would only lengthen the build.
 let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
+// For the two modules that handle every event in `lab bench`. There, run-time exclusivity checks took 23 % (Runner) and 6 %
+// (Week1) of lab's processor time, and in the other weeks under 1 % each. Debug builds keep the checks.
+let uncheckedExclusivity: [SwiftSetting] = [
+  .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
+]
+
 // A module per week, so that they compile in parallel and cannot depend on each other.
 let weeks: [String] = ["Week0", "Week1", "Week2", "Week3", "Week4", "Byzantine"]
 let weekTargets: [Target] = weeks.map { week in
@@ -12,7 +18,7 @@ let weekTargets: [Target] = weeks.map { week in
     dependencies: [
       "WeekSupport", "Checkers", "Cluster", "Histories", "LabKit", "Platform", "Reports", "Runner",
       .product(name: "NIOHTTP1", package: "swift-nio"),
-    ], path: "Sources/Weeks/\(week)")
+    ], path: "Sources/Weeks/\(week)", swiftSettings: week == "Week1" ? uncheckedExclusivity : [])
 }
 
 let package = Package(
@@ -62,7 +68,7 @@ let package = Package(
       name: "Runner",
       dependencies: [
         "CourseFiles", "Checkers", "Platform", "LabKit",
-      ]),
+      ], swiftSettings: uncheckedExclusivity),
     .executableTarget(
       name: "checkers-benchmark", dependencies: ["Checkers", "Histories", "Platform"]),
     .target(
@@ -107,13 +113,14 @@ let package = Package(
       ]),
     // All tests are linked into one program, and this with them.
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),
-    .testTarget(
-      name: "CheckersTests", dependencies: ["Checkers", "Weeks", "TemporaryFolder"]),
+    .target(
+      name: "TestSupport", dependencies: ["Grading", "LabKit", "Platform", "Reports", "Runner", "Weeks"],
+      path: "Tests/Support", swiftSettings: unoptimised),
+    .testTarget(name: "CheckersTests", dependencies: ["Checkers", "Weeks", "TemporaryFolder"]),
     .testTarget(
       name: "GradingTests",
-      dependencies: ["Checkers", "CZlib", "Grading", "Records", "Runner", "Weeks"],
-      // Submissions that do their worst: built in a sandbox.
-      exclude: ["Hostile/Nodes", "Hostile/Submissions"], swiftSettings: unoptimised),
+      dependencies: ["Checkers", "CZlib", "Grading", "Records", "Runner", "TestSupport", "Weeks"],
+      swiftSettings: unoptimised),
     .testTarget(
       name: "ClusterTests",
       dependencies: [
@@ -121,36 +128,46 @@ let package = Package(
         .product(name: "NIOHTTP1", package: "swift-nio"),
         .product(name: "NIOPosix", package: "swift-nio"),
       ], swiftSettings: unoptimised),
-    .testTarget(name: "HistoriesTests", dependencies: ["Checkers", "Histories"], swiftSettings: unoptimised),
+    .testTarget(
+      name: "HistoriesTests", dependencies: ["Checkers", "Histories", "TestSupport"],
+      swiftSettings: unoptimised),
     .testTarget(
       name: "RecordsTests", dependencies: ["Records", .product(name: "GRDB", package: "GRDB.swift")],
       swiftSettings: unoptimised),
     .testTarget(
-      name: "ArchitectureTests",
-      dependencies: ["Checkers", "Grading", "Records", "Reports", "Runner", "Sessions", "Weeks"],
+      name: "ArchitectureTests", dependencies: ["Localization", "TestSupport", "Weeks"],
       swiftSettings: unoptimised),
     // The executable itself, from the outside.
     .testTarget(
       name: "LabTests",
       dependencies: [
-        "lab", "Cluster", "Distribution", "Records",
-        .product(name: "ArgumentParser", package: "swift-argument-parser"), "Runner", "Weeks",
-        .product(name: "GRDB", package: "GRDB.swift"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
+        "lab", "Grading", "Records", "Runner", "TestSupport", "Weeks",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       exclude: ["Help", "Releases"], swiftSettings: unoptimised),
     .testTarget(
       name: "ReportsTests",
-      dependencies: [
-        "Checkers", "Reports", "Runner", "Weeks", "LabKit",
-      ],
-      exclude: ["Screens"], swiftSettings: unoptimised),
+      dependencies: ["Checkers", "LabKit", "Reports", "Runner", "TestSupport", "Weeks"],
+      exclude: ["Cases", "Screens"], swiftSettings: unoptimised),
     .testTarget(
       name: "RunnerTests",
-      dependencies: ["Checkers", "Reports", "Runner", "Sessions", "Verification", "Weeks", "LabKit"],
-      exclude: ["Cases"],
-      swiftSettings: unoptimised),
+      dependencies: [
+        "Checkers", "LabKit", "Reports", "Runner", "Sessions", "TestSupport", "Verification", "Weeks",
+      ], swiftSettings: unoptimised),
+    // Every test that needs a compiler, a sandbox, a browser or a server. `Tests/run --quick` runs the other targets.
+    .testTarget(
+      name: "IntegrationTests",
+      dependencies: [
+        "lab", "Checkers", "Cluster", "Distribution", "Grading", "LabKit", "Records", "Reports", "Runner",
+        "Sessions",
+        "TestSupport", "Verification", "Weeks",
+        .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        .product(name: "GRDB", package: "GRDB.swift"),
+        .product(name: "NIOHTTP1", package: "swift-nio"),
+        .product(name: "NIOPosix", package: "swift-nio"),
+      ],
+      // Hostile student code, which the tests build in a sandbox.
+      exclude: ["Hostile/Nodes", "Hostile/Submissions"], swiftSettings: unoptimised),
   ],
   swiftLanguageModes: [.v6]
 )

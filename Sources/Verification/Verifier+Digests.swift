@@ -23,7 +23,9 @@ extension Verifier {
       for number in 0..<min(seeds ?? 20, scenario.seeds) {
         let seed = SuiteRunner.seed(number, base: base)
         let result = runner.runSeed(scenario, seed, pool)
-        Screen.say("\(scenario.id) \(Screen.seed(seed)) \(result.outcome.rawValue) \(String(result.digest, radix: 16))")
+        Screen.say(
+          "\(scenario.id) \(Screen.seed(seed)) \(result.outcome.rawValue) \(String(result.digest, radix: 16))"
+        )
         guard ![.passed, .notExercised].contains(result.outcome) else { continue }
         Screen.complain("\(scenario.id): \(result.message ?? result.outcome.words)")
         throw VerificationFailure()

@@ -1,6 +1,7 @@
 import Checkers
 import Foundation
 import Histories
+import TestSupport
 import Testing
 
 @Suite("Jepsen's files")
@@ -187,9 +188,9 @@ struct JepsenFormatTests {
     #expect(problem(text)?.hasPrefix(reason) == true, "\(problem(text) ?? "")")
   }
 
-  @Test(.enabled(if: SharedHistories.folder != nil, "skipped: there is no folder shared/data/histories"))
+  @Test(.needs(OutsideFiles("cases/histories")))
   func `The shared examples are detected, and are linearizable`() throws {
-    let folder = try #require(SharedHistories.folder).appendingPathComponent("../../cases/histories")
+    let folder = try OutsideFiles("cases/histories").location()
     let names = try FileManager.default.contentsOfDirectory(atPath: folder.path).filter { $0 != "README.md" }
     #expect(names.count >= 6)
     for name in names {

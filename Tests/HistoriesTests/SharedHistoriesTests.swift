@@ -1,41 +1,25 @@
 import Checkers
 import Foundation
 import Histories
+import TestSupport
 import Testing
 
-/// The folder of recorded histories: in the folder that LAB_SHARED names, or in `shared` beside a folder above.
+/// Recorded histories with known verdicts.
 enum SharedHistories {
-  static let folder: URL? = {
-    let inside = "data/histories"
-    var candidates: [URL] = []
-    if let shared = ProcessInfo.processInfo.environment["LAB_SHARED"] {
-      candidates.append(URL(fileURLWithPath: shared).appendingPathComponent(inside))
-    }
-    for start in [#filePath, FileManager.default.currentDirectoryPath + "/."] {
-      var folder = URL(fileURLWithPath: start).deletingLastPathComponent()
-      while folder.path != "/" {
-        candidates.append(folder.appendingPathComponent("shared/\(inside)"))
-        folder = folder.deletingLastPathComponent()
-      }
-    }
-    return candidates.first {
-      FileManager.default.fileExists(atPath: $0.appendingPathComponent("verdicts.tsv").path)
-    }
-  }()
+  static let files = OutsideFiles("data/histories")
 
-  /// Each file's name and verdict; none where the folder is absent.
-  static let verdicts: [(file: String, verdict: String)] = {
-    guard let folder,
-      let table = try? String(contentsOf: folder.appendingPathComponent("verdicts.tsv"), encoding: .utf8)
-    else { return [] }
+  /// Each file's name and verdict.
+  static func verdicts() throws -> [(file: String, verdict: String)] {
+    let table = try String(
+      contentsOf: files.location().appendingPathComponent("verdicts.tsv"), encoding: .utf8)
     return table.split(separator: "\n").map { line in
       let fields = line.split(separator: "\t")
       return (String(fields[0]), fields.count > 1 ? String(fields[1]) : "")
     }
-  }()
+  }
 
   static func history(_ file: String) throws -> RecordedHistory {
-    let folder = try #require(folder)
+    let folder = try files.location()
     let text = try String(contentsOf: folder.appendingPathComponent(file), encoding: .utf8)
     let isOfRegister = file.hasPrefix("etcd/")
     return try RecordedHistory(
@@ -48,10 +32,10 @@ enum SharedHistories {
 struct SharedHistoriesTests {
   @Test(
     "are judged as their verdicts say, and what contradicts is named",
-    .enabled(if: SharedHistories.folder != nil, "skipped: there is no folder shared/data/histories"))
+    .needs(SharedHistories.files))
   func verdicts() throws {
-    #expect(SharedHistories.verdicts.count >= 57)
-    for (file, expected) in SharedHistories.verdicts {
+    #expect(try SharedHistories.verdicts().count >= 57)
+    for (file, expected) in try SharedHistories.verdicts() {
       switch try SharedHistories.history(file).check() {
       case .holds: #expect(expected == "Ok", "\(file)")
       case .violated(let violation):

@@ -1,4 +1,6 @@
 import Foundation
+import Records
+import TestSupport
 import Testing
 
 @Suite("Intake and exports from the command line")
@@ -7,7 +9,7 @@ struct IntakeCommandTests {
   private let files = FileManager.default
 
   init() throws {
-    folder = try ReleasedDataTests.instructorFolder()
+    folder = try ReleasedData.instructorFolder()
     try files.createDirectory(at: folder.appendingPathComponent("in"), withIntermediateDirectories: true)
   }
 
@@ -102,5 +104,30 @@ struct IntakeCommandTests {
     #expect(try !lab("gradebook", "roster", "class.csv").output.contains("20260005"))
     #expect(try lab("gradebook", "remove", "20260005", "--undo", "--reason", "is back").status == 0)
     #expect(try lab("gradebook", "roster").output.contains("20260005"))
+  }
+
+  @Test func `Accepting a file that cannot be read resolves its hold`() throws {
+    try Data("not an archive".utf8).write(to: url("in/20260005.zip"))
+    #expect(try lab("grade", "in", "--week", "week1", "--unsandboxed").status == 4)
+    #expect(try lab("gradebook", "held").output.contains("lab gradebook accept 20260005 week1"))
+    #expect(try lab("gradebook", "accept", "20260005", "week1", "--reason", "no reply").status == 0)
+    #expect(try lab("gradebook", "held").output == "Nothing is held.\n")
+  }
+
+  @Test func `A pending regrade is shown, and dropped with a reason`() throws {
+    _ = try Gradebook(file: url("gradebook.sqlite").path).rejudge(week: "week1", reason: "1C was too strict")
+    let shown = try lab("gradebook", "rejudging")
+    #expect(shown.output.contains(/(?s)1C was too strict.*No grade would change/), "\(shown.errors)")
+    #expect(try lab("gradebook", "rejudging", "--drop", "--reason", "it was not").status == 0)
+    #expect(try lab("gradebook", "rejudging").errors.contains("there is no pending regrade"))
+  }
+
+  @Test func `lab diagnose names mutants that fail like a graded submission`() throws {
+    let book = url("gradebook.sqlite").path
+    let said = try LabProcess.run(
+      "diagnose", "20260002", "--week", "week1", "--gradebook", book, in: LabProcess.repository)
+    #expect(
+      said.status == 0 && said.output.contains(/Mutants that fail in the same way:\s+\d+ of \d+/),
+      "\(said.output)\(said.errors)")
   }
 }

@@ -1,11 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("lab submit")
 struct SubmitCommandTests {
-  private static let filled =
-    "## Collaborators\nnobody\n## Tools used\nnone\n## Hours\n12\n## What was hard\ntime\n"
-
   private func startedCourse(_ arguments: String...) throws -> URL {
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-submit-\(UUID())")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
@@ -41,7 +39,7 @@ struct SubmitCommandTests {
   @Test("it packs the module's sources, twice to the same bytes, and shows what stays out")
   func packing() throws {
     let folder = try startedCourse()
-    try Self.filled.write(
+    try SampleFiles.submissionForm.write(
       to: folder.appendingPathComponent("week1/SUBMISSION.md"), atomically: true, encoding: .utf8)
     let own = folder.appendingPathComponent("week1/Tests/RaftTests/Mine.swift")
     try "// Mine.".write(to: own, atomically: true, encoding: .utf8)
@@ -61,33 +59,12 @@ struct SubmitCommandTests {
   func entryPoint() throws {
     let folder = try startedCourse()
     let week = folder.appendingPathComponent("week1")
-    try Self.filled.write(
+    try SampleFiles.submissionForm.write(
       to: week.appendingPathComponent("SUBMISSION.md"), atomically: true, encoding: .utf8)
     try "// Mine.\nprint(1)\n".write(
       to: week.appendingPathComponent("Sources/Raft/main.swift"), atomically: true, encoding: .utf8)
     let said = try LabProcess.run("submit", in: folder)
     #expect(said.status == 64)
     #expect(said.errors.contains("Sources/Raft/main.swift:2: a main.swift file is"), "\(said.errors)")
-  }
-
-  @Test(
-    "--check builds what was packed, and shows the compiler's errors", .tags(.slow),
-    .enabled(if: runsSlowTests))
-  func check() throws {
-    let folder = try startedCourse()
-    let week = folder.appendingPathComponent("week1")
-    try Self.filled.write(
-      to: week.appendingPathComponent("SUBMISSION.md"), atomically: true, encoding: .utf8)
-    let said = try LabProcess.run("submit", "--check", in: folder)
-    #expect(said.status == 0, "\(said.errors)")
-    #expect(said.output.contains("builds for the grader"))
-    // What the student's own manifest makes possible, the grader's does not.
-    try "import Missing\n".write(
-      to: week.appendingPathComponent("Sources/Raft/--help.swift"), atomically: true, encoding: .utf8)
-    let broken = try LabProcess.run("submit", "--check", in: folder)
-    #expect(broken.status == 3)
-    #expect(
-      broken.errors.contains("Sources/Raft/--help.swift:1:8: error: no such module 'Missing'"),
-      "\(broken.errors)")
   }
 }

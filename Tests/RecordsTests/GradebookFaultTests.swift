@@ -6,7 +6,8 @@ import Testing
 
 @Suite(
   "A gradebook in trouble",
-  .enabled(if: getenv("LAB_ALONE") != nil, "AloneTests runs them, without other children"))
+  // Swift Testing waits for any child, so another suite's child that has ended would hide an exit test's process.
+  .enabled(if: getenv("LAB_SUITE_PER_PROCESS") != nil, "needs its own process: use Tests/run"))
 struct GradebookFaultTests {
   private func contents(_ file: String) throws -> Data { try Data(contentsOf: URL(fileURLWithPath: file)) }
 

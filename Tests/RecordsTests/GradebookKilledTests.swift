@@ -5,7 +5,8 @@ import Testing
 
 @Suite(
   "A gradebook whose writers are killed",
-  .enabled(if: getenv("LAB_ALONE") != nil, "AloneTests runs them, without other children"))
+  // Swift Testing waits for any child, so another suite's child that has ended would hide an exit test's process.
+  .enabled(if: getenv("LAB_SUITE_PER_PROCESS") != nil, "needs its own process: use Tests/run"))
 struct GradebookKilledTests {
   /// Grades submissions in order, as a grader does, and notes each in a plain file once it is told to be finished.
   private struct Grader {

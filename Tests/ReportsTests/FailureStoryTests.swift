@@ -3,6 +3,7 @@ import Foundation
 import LabKit
 import Reports
 import Runner
+import TestSupport
 import Testing
 import Weeks
 

@@ -1,6 +1,7 @@
 import Foundation
 import LabKit
 import Reports
+import TestSupport
 import Testing
 import Weeks
 

@@ -1,5 +1,6 @@
 import LabKit
 import Reports
+import TestSupport
 import Testing
 import Weeks
 

@@ -1,6 +1,7 @@
 import Checkers
 import Foundation
 import Reports
+import TestSupport
 import Testing
 import Weeks
 

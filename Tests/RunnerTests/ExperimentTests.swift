@@ -1,5 +1,6 @@
 import LabKit
 import Runner
+import TestSupport
 import Testing
 import Weeks
 

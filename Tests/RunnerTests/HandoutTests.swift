@@ -3,6 +3,7 @@ import LabKit
 import Localization
 import Platform
 import Runner
+import TestSupport
 import Testing
 import Weeks
 
@@ -117,7 +118,7 @@ struct HandoutTests {
         to: page.file, atomically: true, encoding: .utf8)
     }
     let advice =
-      "Put \(placeholder) in place of the old table, and run: LAB_UPDATE_HANDOUTS=1 swift test --filter Handouts"
+      "Put \(placeholder) in place of the old table, and run: LAB_UPDATE_HANDOUTS=1 Tests/run --quick --filter HandoutTests"
     #expect(page.text.contains(block) && !page.text.contains("{{"), "\(page): \(advice)")
   }
 
@@ -160,23 +161,6 @@ struct HandoutTests {
         table([head] + rows + [points]) + "\n\n" + seeds, as: "{{bands \(scenario.id)}}",
         in: page(id, language))
     }
-  }
-
-  @Test("the examples on a week's API page compile", arguments: weeks)
-  func apiExamples(week: String) throws {
-    let code = try CourseLanguage.allCases.map { language in
-      try HandoutPage("Handout/api", of: suite(week), language).fences.filter { $0.language == "swift" }.map(
-        \.text)
-    }
-    #expect(code[0].count >= 2 && code[0] == code[1])
-    let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-api-\(UUID())")
-    try CompiledLabKit.write(from: HandoutPage.labs.appendingPathComponent("LabKit"), to: folder)
-    let file = folder.path + "/Examples.swift"
-    try (["import LabKit"] + code[0]).joined(separator: "\n").write(
-      toFile: file, atomically: true, encoding: .utf8)
-    try Tool.output(of: [
-      "swiftc", "-typecheck", "-parse-as-library", "-swift-version", "6", "-I", folder.path, file,
-    ])
   }
 
   @Test("a stage's hours are those of the suite", arguments: pages)
@@ -335,5 +319,17 @@ struct HandoutTests {
     for name in HandoutPage.names(of: suite) {
       #expect(!(try HandoutPage(name, of: suite, language).text.contains("http")), "\(name)")
     }
+  }
+
+  @Test(arguments: ["README", "Handout/swift"])
+  func `Week 0 has the same code in both languages`(name: String) throws {
+    let suite = Week.week0.suite
+    #expect(try HandoutPage(name, of: suite, .english).fences == HandoutPage(name, of: suite, .korean).fences)
+  }
+
+  @Test("a bonus stage counts its points apart")
+  func points() {
+    #expect(Suites.week1.maxPoints == 100)
+    #expect(Suites.week1.maxBonusPoints == 15)
   }
 }

@@ -72,7 +72,7 @@ struct WeekCompilation {
           "\(products)/\(module).swiftmodule", "-output-file-map", "\(products)/\(module).json", "-c",
         ]
           + (configuration == .debug
-            ? ["-incremental"] : ["-whole-module-optimization", "-num-threads", jobs])
+            ? ["-incremental", "-enable-batch-mode"] : ["-whole-module-optimization", "-num-threads", jobs])
           + paths(of: module))
     }
     var objects = objects

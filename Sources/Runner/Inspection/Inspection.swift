@@ -2,9 +2,9 @@ import LabKit
 import Platform
 
 /// What a replay shows beyond its trace: each handler's prints, its changes, and where its effects came from.
-public struct Inspection: Sendable {
+public struct Inspection: Sendable, Codable {
   /// A line of a node's state or disk that is new or changed, or that is gone if it has no text.
-  public struct Update: Sendable, Hashable {
+  public struct Update: Sendable, Hashable, Codable {
     /// Such as `log.entries[2]`.
     public let path: String
     /// The value in one line.
@@ -12,7 +12,7 @@ public struct Inspection: Sendable {
   }
 
   /// One effect of a handler.
-  public struct Effect: Sendable, Hashable {
+  public struct Effect: Sendable, Hashable, Codable {
     /// The node that a message is for; 0 for other effects.
     public let receiver: Int
     /// All that a message carries.
@@ -25,7 +25,7 @@ public struct Inspection: Sendable {
   }
 
   /// One call of a handler of the student's.
-  public struct Handler: Sendable {
+  public struct Handler: Sendable, Codable {
     /// The node, counted from 1.
     public let node: Int
     /// Which of that node's handlers it is, counted from 1.

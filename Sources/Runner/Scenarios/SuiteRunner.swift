@@ -197,18 +197,12 @@ public struct SuiteRunner: Sendable {
       return processes.reduce(into: Inspection()) { $1.addReports(to: &$0) }
     }
     func result(_ outcome: Outcome, _ message: String? = nil, _ violation: Violation? = nil) -> SeedResult {
-      SeedResult(
-        outcome: outcome, message: message, virtualMilliseconds: trial?.nowMilliseconds ?? 0,
-        calls: trial?.calls ?? 0, digest: trial?.digest.final ?? 0, trace: trial?.recording ?? [],
-        violation: violation, recordsSeen: trial?.recordsSeen ?? 0,
-        eventsSeen: trial?.eventsSeen ?? 0, eventsSinceFault: trial?.eventsSinceFault ?? 0,
-        requestBodies: trial?.requestBodies ?? [:],
-        measurements: keepsMeasurements ? trial?.measurements ?? [] : [], tally: trial?.tally ?? Tally(),
-        isUnconditional: trial?.isUnconditional ?? false, steps: outcome == .passed ? [] : trial?.steps ?? [],
-        framesSent: together?.framesSent,
-        clientOperations: outcome == .passed ? [] : trial?.clientOperations ?? [],
-        probeMicroseconds: trial?.probeMicroseconds ?? [], subjects: trial?.subjects ?? [],
-        hasPrinted: processes.contains(where: \.hasPrinted), inspection: inspection())
+      var result = SeedResult(outcome, message, violation, of: trial)
+      if keepsMeasurements { result.measurements = trial?.measurements ?? [] }
+      result.framesSent = together?.framesSent
+      result.hasPrinted = processes.contains(where: \.hasPrinted)
+      result.inspection = inspection()
+      return result
     }
     /// What a program still tells of a run that was broken off would be taken for the next seed's.
     func discardUnlessIdle() { if together?.isIdle == false { pool.discard() } }

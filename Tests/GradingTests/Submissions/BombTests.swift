@@ -6,7 +6,8 @@ import Weeks
 
 @Suite(
   "Bombs and broken archives",
-  .enabled(if: getenv("LAB_ALONE") != nil, "AloneTests runs them, without other children"))
+  // Swift Testing waits for any child, so another suite's child that has ended would hide an exit test's process.
+  .enabled(if: getenv("LAB_SUITE_PER_PROCESS") != nil, "needs its own process: use Tests/run"))
 struct BombTests {
   /// The most memory that this process has had, in bytes. The tests that ask have a process of their own.
   private static func peakBytes() throws -> Int {

@@ -2,66 +2,32 @@ import Foundation
 import Grading
 import Platform
 import Runner
+import TestSupport
 import Testing
 
 @Suite("Git bundles")
 struct GitBundleTests {
-  /// Runs shell lines in a new repository, and reads the bundle that they leave.
-  private func read(_ script: String, isSandboxed: Bool = false) throws -> SubmittedFiles {
-    let folder = try TemporaryFolder()
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: "/bin/sh")
-    process.arguments = [
-      "-ec",
-      """
-      export GIT_CONFIG_GLOBAL=/dev/null GIT_AUTHOR_NAME=a GIT_AUTHOR_EMAIL=a GIT_COMMITTER_NAME=a GIT_COMMITTER_EMAIL=a
-      git init -q -b main repository && cd repository
-      mkdir -p Sources/Raft && echo 'struct Raft {}' > Sources/Raft/Raft.swift
-      git add . && git commit -qm first
-      \(script)
-      """,
-    ]
-    process.currentDirectoryURL = folder.url
-    try process.run()
-    process.waitUntilExit()
-    #expect(process.terminationStatus == 0)
-    var reader = SubmissionReader()
-    reader.isSandboxed = isSandboxed
-    return try reader.read(folder.url.path + "/repository/a.bundle")
-  }
-
   private let raft = Data("struct Raft {}\n".utf8)
 
   @Test(
     "the newest commit's files are read, whichever way the bundle names it",
     arguments: ["HEAD", "main", "--all", "HEAD --branches"])
   func ordinary(what: String) throws {
-    let read = try read("git bundle create -q a.bundle \(what)")
+    let read = try SampleBundle.read("git bundle create -q a.bundle \(what)")
     #expect(read.files == ["Sources/Raft/Raft.swift": raft])
   }
 
   @Test("a repository with SHA-256 object names is read")
   func sha256() throws {
-    let read = try read(
+    let read = try SampleBundle.read(
       "rm -rf .git; git init -q --object-format=sha256; git add .; git commit -qm a; git bundle create -q a.bundle HEAD"
     )
     #expect(read.files == ["Sources/Raft/Raft.swift": raft])
   }
 
-  @Test(
-    "git reads a bundle in a sandbox, too, and refuses a damaged one there",
-    .enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
-  func sandboxed() throws {
-    let read = try read("git bundle create -q a.bundle HEAD", isSandboxed: true)
-    #expect(read.files == ["Sources/Raft/Raft.swift": raft])
-    #expect(throws: SubmissionRefusal.damaged("git cannot read it")) {
-      try self.read("git bundle create -q b HEAD; head -c 300 b > a.bundle", isSandboxed: true)
-    }
-  }
-
   @Test("a student's attributes, hooks and submodules change nothing and start nothing")
   func attributes() throws {
-    let read = try read(
+    let read = try SampleBundle.read(
       """
       echo '*.swift export-ignore filter=evil ident eol=crlf' > .gitattributes
       echo '$Id$' > Sources/Raft/Id.swift
@@ -80,18 +46,19 @@ struct GitBundleTests {
         "is an incremental bundle without the full history",
         instead: "Create it with: git bundle create submission.bundle HEAD")
     ) {
-      try read("echo x > x; git add .; git commit -qm x; git bundle create -q a.bundle HEAD~1..HEAD")
+      try SampleBundle.read(
+        "echo x > x; git add .; git commit -qm x; git bundle create -q a.bundle HEAD~1..HEAD")
     }
   }
 
   @Test("a damaged bundle is refused, and so is one whose folders multiply", .timeLimit(.minutes(30)))
   func hostile() throws {
     #expect(throws: SubmissionRefusal.self) {
-      try read("git bundle create -q b HEAD; head -c 300 b > a.bundle")
+      try SampleBundle.read("git bundle create -q b HEAD; head -c 300 b > a.bundle")
     }
     // Ten folders in ten folders, twelve times over, are 10¹² files of three objects' size.
     #expect(throws: SubmissionRefusal.self) {
-      try read(
+      try SampleBundle.read(
         """
         tree=$(git rev-parse HEAD:)
         for level in 1 2 3 4 5 6 7 8 9 10 11 12; do

@@ -2,34 +2,13 @@ import Foundation
 import Grading
 import Records
 import Runner
+import TestSupport
 import Testing
 import Weeks
 
 /// A course with a dropped stage, changed points, two deadlines in a week, weights and a team, from the outside.
 struct OwnCourseTests {
   private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-own-\(UUID())")
-
-  private static let settings = """
-    course: "Systems: spring"  # SECRET remark
-    time_zone: Asia/Seoul
-    percent_a_day: 10
-    teams: yes
-    seeds: 7
-    weeks:
-      week1:
-        due: 2020-03-15 23:59
-        weight: 60%
-        stages:
-          1A: {points: 30, due: 2020-03-08 23:59}
-          1B: {points: 20}
-          1C: {points: 30}
-          1D: {points: 0}
-          1E: {points: 10, required: no}
-          1F: {points: 0}
-      week2:
-        weight: 40%
-
-    """
 
   /// A submission that names a team, and the stages in which every scenario passes.
   private func handIn(_ student: String, at time: String, passing stages: Set<String>, team: String = "")
@@ -41,7 +20,7 @@ struct OwnCourseTests {
     let open = try OpenGradebook(book(), suites: Suites.all, warns: false)
     let terms = GradingTerms(
       Suites.week1, key: try open.gradebook.seedKey(week: "week1"), seeds: 1, isSandboxed: false,
-      settings: Self.settings,
+      settings: SampleFiles.settings,
       reason: "test")
     var options = IntakeOptions(settings: open.settings.settings)
     options.received = try open.date(time)
@@ -89,7 +68,7 @@ struct OwnCourseTests {
   /// - cy passes 1A only in a submission that is 9 days late for it, and 2 for the rest: 30 × 0.1 + 20 × 0.8 = 19. Total 14.25.
   /// - dee is named by cy, but has her own work: 30. Total 22.5.
   private func makeClass() throws {
-    try write(Self.settings, to: "course.yaml")
+    try write(SampleFiles.settings, to: "course.yaml")
     try write("id,name,section\nana,Ana Lee,A\nbo,Bo Kim,A\ncy,Cy Park,B\ndee,Dee Ho,B\n", to: "class.csv")
     try lab("gradebook", "roster", "class.csv")
     try handIn("ana", at: "2020-03-08 20:00", passing: ["1A"], team: "ana, bo")
@@ -147,7 +126,7 @@ struct OwnCourseTests {
   @Test(arguments: ["csv", "canvas", "moodle", "json"])
   func `Week 0 and the elective are exported only if the settings list them`(format: String) throws {
     try makeClass()
-    for settings in ["", Self.settings] {
+    for settings in ["", SampleFiles.settings] {
       try write(settings, to: "course.yaml")
       try lab("gradebook", "--export", format, "without")
       #expect(try !read("without").contains(/(?i)week ?0|lost reply|byzantine/))
@@ -159,13 +138,13 @@ struct OwnCourseTests {
 
   @Test func `A change of the settings is shown once and logged`() throws {
     try makeClass()
-    try write(Self.settings.replacing("1B: {points: 20}", with: "1B: {points: 40}"), to: "course.yaml")
+    try write(SampleFiles.settings.replacing("1B: {points: 20}", with: "1B: {points: 40}"), to: "course.yaml")
     let first = try lab("gradebook")
     #expect(first.contains("week1 has 100 points; before: 80"))
     #expect(first.contains(/ana +week1 90 → 110, total 67\.5 → 66\n/), "\(first)")
     #expect(try !lab("gradebook").contains("has changed"))
     #expect(try lab("gradebook", "log", "cy").contains("week1: 19 → 35"))
-    try write(Self.settings, to: "course.yaml")
+    try write(SampleFiles.settings, to: "course.yaml")
     #expect(try lab("gradebook").contains("110 → 90"))
   }
 
@@ -234,33 +213,5 @@ struct OwnCourseTests {
     try lab("gradebook", "roster", "groups.csv")
     try lab("gradebook", "adjust", "team:Red", "week1", "1", "--reason", "talk")
     #expect(try points() == ["90", "90", "20", "31"])
-  }
-
-  @Test(.tags(.slow), .enabled(if: runsSlowTests))
-  func
-    `The student archive has the public settings and no private scenario, and lab status shows the same course`()
-    throws
-  {
-    try write(Self.settings, to: "course.yaml")
-    try write(PrivateScenarioTests.file, to: "private-scenarios.yaml")
-    let line =
-      "lab package >&2 && tar -xf lab.tar.gz && grep -rlaE 'SECRET|seeds: 7|1A\\.exile|exiled leader' lab"
-    let search = try InstalledLab.shell(line, with: InstalledLab.instructor.get(), in: folder)
-    #expect(search.status == 1 && search.output == "", "\(search.output)\(search.errors)")
-
-    let student = folder.appendingPathComponent("lab")
-    let course = try InstalledLab.emptyFolder()
-    #expect(try InstalledLab.run(["start", "week1"], with: student, in: course).status == 0)
-    try PreparedCourse.write(.solution, in: course)
-    #expect(try InstalledLab.run(["test", "1A"], with: student, in: course).status == 0)
-    let status = try InstalledLab.run(["status"], with: student, in: course).output
-    // The same as dee in the gradebook.
-    for part in [
-      "30 of 80 points and 0 of 10 bonus points", "22.5 of 100 points in the course",
-      "2020-03-08 23:59  week1 1A  ",
-      "2020-03-15 23:59  week1 1B 1C 1E", "Each started day costs 10 %", "not graded", "Systems: spring",
-    ] {
-      #expect(status.contains(part), "\(status)")
-    }
   }
 }

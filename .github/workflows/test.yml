@@ -1,0 +1,108 @@
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  test:
+    name: Tests on ${{ matrix.processor }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { processor: x86-64, runner: ubuntu-24.04 }
+          - { processor: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    container:
+      # An archive needs a C library at least as new as its builder's, so build on Debian 12.
+      image: swift:6.3.1-bookworm
+      # The grader's sandbox makes namespaces, and the tests need orphaned processes to be reaped.
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          path: lab
+          persist-credentials: false
+
+      # Without these files, the tests that need them fail.
+      - name: Check out the outside test files
+        if: vars.LAB_SHARED_REPOSITORY != ''
+        uses: actions/checkout@v4
+        with:
+          repository: ${{ vars.LAB_SHARED_REPOSITORY }}
+          token: ${{ secrets.LAB_SHARED_TOKEN || github.token }}
+          path: shared
+          persist-credentials: false
+
+      - name: Build the student archive, and record week 1's trace digests
+        working-directory: lab
+        env:
+          PROCESSOR: ${{ matrix.processor }}
+        run: |
+          git config --global --add safe.directory "$PWD"
+          Labs/install --no-demo
+          mkdir ../archive
+          ~/.local/bin/lab package --output ../archive/lab.tar.gz
+          ~/.local/bin/lab verify week1 --digests --seed 1 >"../digests-$PROCESSOR.txt"
+
+      - uses: actions/upload-artifact@v4
+        with:
+          name: lab-${{ matrix.processor }}
+          path: archive
+
+      - uses: actions/upload-artifact@v4
+        with:
+          name: digests-${{ matrix.processor }}
+          path: digests-*.txt
+
+      - name: Run the tests
+        working-directory: lab
+        run: .ci/run
+
+  student:
+    name: The archive with Swift 6.0 on ${{ matrix.processor }}
+    needs: test
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { processor: x86-64, runner: ubuntu-24.04 }
+          - { processor: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    container: debian:13
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends swiftlang libc6-dev
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v4
+        with:
+          name: lab-${{ matrix.processor }}
+      - run: Tests/Debian/as-student lab.tar.gz Solutions /home/student
+
+  traces:
+    name: Both processors give the same traces
+    needs: test
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: digests-*
+          merge-multiple: true
+      - run: diff digests-x86-64.txt digests-arm64.txt

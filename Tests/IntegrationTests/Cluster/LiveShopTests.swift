@@ -1,0 +1,123 @@
+import Cluster
+import Foundation
+import Glibc
+import TestSupport
+import Testing
+
+/// Week 3's live cluster, with curl and with two independent Kafka clients.
+@Suite(
+  "The live shop", .serialized,
+  .enabled(
+    if: FileManager.default.isExecutableFile(atPath: "/usr/bin/kcat"),
+    "skipped: it needs kcat"))
+final class LiveShopTests {
+  private let port = 10_000 + Int.random(in: 0..<2_200) * 10
+  private let cluster: LabProcess
+  private var kcat: String { "timeout 60 kcat -b 127.0.0.1:\(port + 9)" }
+
+  init() throws {
+    let arguments = [
+      "cluster", "up", "week3", "--solution", "--port", "\(port)", "--kafka-port", "\(port + 9)",
+    ]
+    cluster = try LabProcess(arguments, in: LabProcess.repository)
+    let isUp = LabProcess.waitUntil(seconds: LabProcess.patienceSeconds) { [self] in
+      (try? ClusterRemote(port: port).state().nodes.allSatisfy { $0.process == "running" }) == true
+        || !cluster.isRunning
+    }
+    try #require(isUp && cluster.isRunning, "\(cluster.errorsSoFar)")
+  }
+
+  deinit { cluster.signal(SIGKILL) }
+
+  @discardableResult private func shell(_ line: String) throws -> String {
+    let result = try InstalledLab.shell(line, in: FileManager.default.temporaryDirectory)
+    #expect(result.status == 0, "\(line): \(result.errors)")
+    return result.output
+  }
+
+  private func get(_ route: String) throws -> String { try shell("curl -sL localhost:\(port)/api/\(route)") }
+
+  private func order(quantity: Int) throws -> String {
+    try shell(
+      #"curl -sL -X PUT localhost:\#(port)/api/orders/k\#(quantity) -d '{"user": "Ana Lee", "item": "book", "quantity": \#(quantity)}'"#
+    )
+  }
+
+  private func wait(for route: String, toShow text: String) throws {
+    try #require(
+      try LabProcess.waitUntil(seconds: 60, stepMicroseconds: 200_000) { try get(route).contains(text) },
+      "\(route): \(text)")
+  }
+
+  private func lab(_ arguments: String...) throws -> LabProcess.Result {
+    try LabProcess(arguments + ["--port", "\(port)"], in: LabProcess.repository).wait()
+  }
+
+  @Test func `With kcat, an event produced twice charges once, and a malformed one harms nobody`() throws {
+    #expect(try order(quantity: 0).contains("a quantity from 1"))
+    let cents = try #require(try order(quantity: 2).firstMatch(of: /"cents":(\d+)/)).1
+    try wait(for: "transfers", toShow: #""user":"Ana Lee""#)
+    try wait(for: "inventory", toShow: #"{"book":2}"#)
+    #expect(try shell("\(kcat) -L").contains(/(?s)"orders" with 4 partitions.*"returns" with 4/))
+    #expect(
+      try shell("\(kcat) -C -t orders -e").contains(
+        #""item":"book","quantity":2,"type":"placed","user":"Ana Lee"}"#))
+
+    let event = #"{"type": "placed", "id": "x", "user": "bo", "item": "tea", "quantity": 1, "cents": 5}"#
+    try shell("\(kcat) -C -t orders -c 1 | \(kcat) -P -t orders")
+    for partition in 0..<4 {
+      try shell("printf '{oops\\n%s\\n' '\(event)' | \(kcat) -P -t orders -p \(partition)")
+    }
+    #expect(
+      try shell("\(kcat) -C -t orders -e -f '%p %s\\n'").matches(of: /(\d) \{oops/).map(\.1).sorted() == [
+        "0", "1", "2", "3",
+      ])
+    try wait(for: "transfers", toShow: #""user":"bo""#)
+    #expect(try get("transfers").ranges(of: "cents").count == 2)
+    #expect(try get("payments") == #"{"Ana Lee":\#(cents),"bo":5}"# + "\n")
+
+    // kcat aborts at the end, when it cannot commit.
+    let next =
+      "kcat -b 127.0.0.1:\(port + 9) -C -t orders -p 0 -u -c 1 -o stored -X auto.offset.reset=earliest -X group.id="
+    #expect(
+      try LabProcess.waitUntil(seconds: 60) {
+        try shell("ulimit -c 0; timeout -s KILL 5 \(next)payments; true").isEmpty
+      })
+    #expect(try lab("cluster", "kill", "payments").status == 0)
+    try shell("echo last | \(kcat) -P -t orders -p 0")
+    #expect(try shell("ulimit -c 0; timeout -s KILL 60 \(next)payments; true") == "last\n")
+    #expect(try shell("ulimit -c 0; timeout -s KILL 60 \(next)nobody; true").hasPrefix("{"))
+  }
+
+  @Test func `python3-kafka lists, produces, consumes and reads committed offsets`() throws {
+    let script = LabProcess.repository.appendingPathComponent("Tests/kafka_client.py").path
+    #expect(
+      try shell("timeout 200 /usr/bin/python3 '\(script)' 127.0.0.1:\(port + 9)") == """
+        topics ['orders', 'returns']
+        produced [0, 1, 2]
+        consumed [(1, None, 'two'), (2, None, '셋')]
+        committed 3 {'returns': 3}
+        join UnsupportedVersionError
+        commit UnsupportedVersionError
+        create UnsupportedVersionError
+        gzip failed
+
+        """)
+  }
+
+  @Test func `The notes' chaos command names services, and writes a history`() throws {
+    #expect(
+      try lab("cluster", "status").output.contains(
+        /(?s)n3 +orders.*n4 +provider.*n5 +payments.*n6 +inventory/))
+    #expect(try lab("cluster", "restart", "payments").output == "n5 restarts\n")
+    let file = FileManager.default.temporaryDirectory.appendingPathComponent("lab-\(UUID()).edn")
+    let result = try lab(
+      "chaos", "--target-services=user-service,order-service,payment-service", "--interval=2s",
+      "--duration=7s", "--history", file.path)
+    #expect(
+      result.status == 0 && !result.output.contains(/monkey.* n[146]/), "\(result.output)\(result.errors)")
+    #expect(
+      try String(contentsOf: file, encoding: .utf8).contains(
+        /(?s):ok, :process \d+, :f :order.*:nemesis, :f :stop-fault/))
+  }
+}

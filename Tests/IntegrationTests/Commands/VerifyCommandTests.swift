@@ -1,0 +1,45 @@
+import Foundation
+import TestSupport
+import Testing
+
+@Suite("lab verify")
+struct VerifyCommandTests {
+  private func verify(_ arguments: String) throws -> LabProcess.Result {
+    try LabProcess(["verify"] + arguments.split(separator: " ").map(String.init), in: LabProcess.repository)
+      .wait()
+  }
+
+  @Test("a soak runs the scenarios that are named, on the designs that are for their stages")
+  func chosenScenarios() throws {
+    // Of the two designs with this in their names, the other one is for stage 2A.
+    let said = try verify("week2 --soak --variants --only of-t --scenarios 2D.siblings 2C.calm --seeds 3")
+    #expect(said.status == 0, "\(said.errors)")
+    let lines = said.output.split(separator: "\n").map {
+      $0.split(separator: " ").prefix(2).joined(separator: " ")
+    }
+    #expect(lines.dropLast() == ["sketches-instead-of-trees", "✔ 2C.calm", "✔ 2D.siblings"])
+    #expect(said.output.hasSuffix("2 of 2 passed, in 6 runs\n"))
+  }
+
+  @Test("the screens of mutants are checked for the event in which the patched code ran")
+  func screens() throws {
+    let said = try verify("week1 --screens --only commits-earlier-term --seed 1")
+    #expect(
+      said.output.contains("the screen shows the cause for 1 of 1 mutants"), "\(said.output)\(said.errors)")
+  }
+
+  @Test func `Digests are equal for two builds of the solution, and differ between seeds`() throws {
+    let arguments = "week1 --digests --seed 1 --seeds 3 --scenarios 1A.elect 1B.agree"
+    let here = try verify(arguments)
+    let digests = here.output.matches(of: /(?m)^1[AB]\.\w+ 0x\w+ passed (\w+)$/).map(\.1)
+    #expect(here.status == 0 && Set(digests).count == 6, "\(here.output)\(here.errors)")
+    let programs = try PreparedCourse.copy().appendingPathComponent(".lab/bin")
+    let others = try FileManager.default.contentsOfDirectory(atPath: programs.path).filter {
+      $0.hasPrefix("week1")
+    }
+    .map { try verify("\(arguments) --program \(programs.path)/\($0)") }
+    // These are the unoptimised builds of the solution, of mutants and of the starter.
+    #expect(others.contains { $0.status == 0 && $0.output == here.output })
+    #expect(others.contains { $0.status == 1 && $0.errors.contains("not implemented yet") })
+  }
+}

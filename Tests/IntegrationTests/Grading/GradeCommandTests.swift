@@ -1,0 +1,201 @@
+import Foundation
+import GRDB
+import Glibc
+import Platform
+import Records
+import Runner
+import TestSupport
+import Testing
+import Weeks
+
+/// A small class, graded from the outside.
+struct GradeCommandTests {
+  private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-class-\(UUID())")
+
+  /// A submission with the solution's or the starter's modules, and one more file.
+  private func handIn(
+    _ student: String, from source: String, _ addition: String = "", of suite: Runner.Suite = Suites.week1
+  ) throws {
+    let module = suite.modules[0]
+    let sources = folder.appendingPathComponent("submissions/\(student)/Sources")
+    try FileManager.default.createDirectory(at: sources, withIntermediateDirectories: true)
+    try FileManager.default.copyItem(
+      at: LabProcess.repository.appendingPathComponent("\(source)/\(suite.folder)/Sources/\(module)"),
+      to: sources.appendingPathComponent(module))
+    try Data(addition.utf8).write(to: sources.appendingPathComponent("\(module)/Addition.swift"))
+  }
+
+  private func grade(_ more: String...) throws -> LabProcess {
+    try LabProcess(["grade", "submissions", "--week", "week1", "--seeds", "1"] + more, in: folder)
+  }
+
+  /// How many scenarios have ended.
+  private func scores(in gradebook: String) throws -> Int {
+    try DatabaseQueue(path: gradebook).read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM score") ?? 0 }
+  }
+
+  private func points(_ output: String, of maximum: Int = 100) -> [String: Int] {
+    let pairs = output.matches(of: #/(\w+) +(\d+)/(\d+)/#).filter { Int($0.3) == maximum }.map {
+      (String($0.1), Int($0.2) ?? -1)
+    }
+    return Dictionary(pairs) { first, _ in first }
+  }
+
+  @Test func `An empty folder of submissions is told what it should hold, a missing one by name`() throws {
+    defer { try? FileManager.default.removeItem(at: folder) }
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    #expect(try grade("--unsandboxed").wait().errors.contains("there is no file or folder \"submissions\""))
+    try FileManager.default.createDirectory(
+      at: folder.appendingPathComponent("submissions"), withIntermediateDirectories: true)
+    #expect(try grade("--unsandboxed").wait().errors.contains("one folder or archive per student"))
+  }
+
+  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  func `A class is graded once, goes on where it was killed, and gets the same points again`() throws {
+    defer { try? FileManager.default.removeItem(at: folder) }
+    try handIn("ada", from: "Solutions")
+    try handIn("bob", from: "Labs")
+    try handIn("cy", from: "Solutions", "let broken = (")
+    // The same files as another's.
+    try handIn("dee", from: "Labs")
+
+    let first = try grade()
+    let book = folder.appendingPathComponent("gradebook.sqlite").path
+    let isUnderWay = LabProcess.waitUntil(seconds: LabProcess.patienceSeconds) {
+      (try? scores(in: book)) ?? 0 > 3
+    }
+    #expect(isUnderWay, "\(first.errorsSoFar)")
+    first.signal(SIGKILL)
+    #expect(first.wait().isKilled)
+
+    let second = try grade().wait()
+    #expect(second.status == 0, "\(second.errors)")
+    #expect(points(second.output) == ["ada": 100, "bob": 0, "cy": 0, "dee": 0], "\(second.output)")
+    #expect(second.output.contains("Sources/Raft/Addition.swift:1"), "\(second.output)")
+
+    let gradebook = try Gradebook(reading: book)
+    #expect(try gradebook.faults() == [])
+    let ada = try #require(try gradebook.submissions(week: "week1", student: "ada").first)
+    let attempts = try gradebook.attempts(at: ada.digest, week: "week1")
+    #expect(attempts.count == 1)
+
+    try gradebook.adjust("ada", week: "week1", hundredths: -2_000, reason: "no demo")
+    let third = try grade().wait()
+    #expect(third.output.contains("→ grade: 95 (adjustment)"), "\(third.output)")
+    #expect(points(third.output) == points(second.output))
+    #expect(try gradebook.attempts(at: ada.digest, week: "week1") == attempts)
+  }
+
+  @Test func `Without a sandbox, too, each student gets the points of their own files`() throws {
+    defer { try? FileManager.default.removeItem(at: folder) }
+    let suite = Week.week0.suite
+    try handIn("ada", from: "Solutions", of: suite)
+    try handIn("bob", from: "Labs", of: suite)
+    try handIn("cy", from: "Solutions", "let broken = (", of: suite)
+    try Data("weeks:\n  week0:\n".utf8).write(to: folder.appendingPathComponent("course.yaml"))
+    let graded = try LabProcess.run(
+      "grade", "submissions", "--week", "week0", "--seeds", "1", "--unsandboxed", "--jobs", "3", in: folder)
+    #expect(graded.status == 0, "\(graded.errors)")
+    #expect(
+      points(graded.output, of: suite.maxPoints) == ["ada": suite.maxPoints, "bob": 0, "cy": 0],
+      "\(graded.output)")
+  }
+
+  @Test(
+    .enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  func `Failing runs are shown once the week is over, and what comes later has other seeds`() throws {
+    defer { try? FileManager.default.removeItem(at: folder) }
+    try handIn("fay", from: "Solutions")
+    let file = folder.appendingPathComponent("submissions/fay/Sources/Raft/Raft+Election.swift")
+    let text = try String(contentsOf: file, encoding: .utf8)
+    try #require(text.contains("isMajority(votes)"))
+    try Data(text.replacing("isMajority(votes)", with: "!votes.isEmpty").utf8).write(to: file)
+    let settings = folder.appendingPathComponent("course.yaml")
+    try Data("weeks:\n  week1:\n    due: 2100-01-01\n".utf8).write(to: settings)
+    let graded = try grade("--json").wait()
+    #expect(graded.status == 0, "\(graded.errors)")
+    let submissions = try #require(try Document(graded.output).top["submissions"] as? [[String: Any]])
+    #expect(submissions.map { $0["student"] as? String } == ["fay"])
+    #expect(submissions.map { $0["outcome"] as? String } == ["failed"])
+
+    let release = ["grade", "--release", "--week", "week1"]
+    let early = try LabProcess(release, in: folder).wait()
+    #expect(early.status == 64)
+    #expect(early.errors.contains("accepts submissions until 2100-01-01 23:59"))
+    let book = try Gradebook(reading: folder.appendingPathComponent("gradebook.sqlite").path)
+    let key = try book.seedKey(week: "week1")
+    try Data("weeks:\n  week1:\n    due: 2020-01-01\n".utf8).write(to: settings)
+    let released = try LabProcess(release, in: folder).wait()
+    #expect(released.status == 0, "\(released.errors)")
+    #expect(released.output.contains("failing runs"), "\(released.output)")
+    #expect(try book.seedKey(week: "week1") != key)
+
+    #expect(try LabProcess.run("gradebook", "--feedback", "pages", in: folder).status == 0)
+    let page = try String(contentsOf: folder.appendingPathComponent("pages/fay-week1.html"), encoding: .utf8)
+    #expect(page.contains("<code>lab test 1A.elect --seed 0x"))
+    #expect(page.contains("href=\"fay-week1-1A.elect.html\""))
+    let picture = folder.appendingPathComponent("pages/fay-week1-1A.elect.html")
+    // Which rule breaks first depends on the seeds; each names its place in the paper.
+    #expect(try String(contentsOf: picture, encoding: .utf8).contains("<small>Raft"))
+
+    // The same files are not graded anew with the new seeds.
+    let attempts = try book.submissions(week: "week1").flatMap {
+      try book.attempts(at: $0.digest, week: "week1")
+    }
+    #expect(try grade().wait().status == 0)
+    #expect(try book.attempts(at: attempts[0].attempt.digest, week: "week1") == attempts)
+  }
+
+  @Test(arguments: geteuid() == 0 ? [true, false] : [true])
+  func `Gradescope's scripts grade what lies where Gradescope puts it`(hasSandbox: Bool) throws {
+    defer { try? FileManager.default.removeItem(at: folder) }
+    // The student's code reports who it is, and whether it can reach the seeds and the results.
+    let report = folder.path + "-report"
+    try handIn(
+      "bob", from: "Labs",
+      """
+      import Glibc
+      func lookAround() {
+        guard let file = fopen("\(report)", "w") else { return }
+        let seeds = access("\(folder.path)/autograder/source/class/gradebook.sqlite", R_OK)
+        fputs("\\(getuid()) \\(seeds) \\(access("\(folder.path)/autograder/results", W_OK))", file)
+        fclose(file)
+      }
+      """)
+    let raft = folder.appendingPathComponent("submissions/bob/Sources/Raft/Raft.swift")
+    try String(contentsOf: raft, encoding: .utf8)
+      .replacing(/public init\(id: NodeID[^{]*\{/) { $0.output + "\n    lookAround()" }
+      .write(to: raft, atomically: true, encoding: .utf8)
+    _ = try Gradebook(file: folder.appendingPathComponent("gradebook.sqlite").path)
+    let said = try LabProcess.run(
+      "gradebook", "--gradescope-autograder", "autograder/source", "--week", "week1", in: folder)
+    #expect(said.status == 0, "\(said.errors)")
+    // What Gradescope does: the script is copied out, and the submission lies beside it.
+    let root = folder.appendingPathComponent("autograder")
+    let files = FileManager.default
+    try files.copyItem(
+      at: root.appendingPathComponent("source/run_autograder"),
+      to: root.appendingPathComponent("run_autograder"))
+    try files.moveItem(
+      at: folder.appendingPathComponent("submissions/bob"), to: root.appendingPathComponent("submission"))
+    // What setup.sh builds.
+    let built = root.appendingPathComponent("source/lab/.build/release")
+    try files.createDirectory(at: built, withIntermediateDirectories: true)
+    try files.createSymbolicLink(
+      at: built.appendingPathComponent("lab"), withDestinationURL: LabProcess.executable)
+    let run = try LabProcess(
+      [], in: root, environment: hasSandbox ? [:] : ["LAB_BUBBLEWRAP": "/bin/false"],
+      executable: root.appendingPathComponent("run_autograder")
+    ).wait()
+    #expect(run.status == 0, "\(run.output)\(run.errors)")
+    #expect((try? String(contentsOfFile: report, encoding: .utf8)) == (hasSandbox ? nil : "65534 -1 -1"))
+    let results = try Data(contentsOf: root.appendingPathComponent("results/results.json"))
+    let document = try #require(try JSONSerialization.jsonObject(with: results) as? [String: Any])
+    #expect(document["score"] as? Double == 0)
+    #expect((document["tests"] as? [[String: Any]])?.count ?? 0 > 40)
+    #expect(
+      try Gradebook(reading: root.appendingPathComponent("source/class/gradebook.sqlite").path)
+        .seedKeys(week: "week1")
+        == Gradebook(reading: folder.appendingPathComponent("gradebook.sqlite").path).seedKeys(week: "week1"))
+  }
+}

@@ -1,0 +1,54 @@
+import Foundation
+import Grading
+import Platform
+import Runner
+import TestSupport
+import Testing
+import Weeks
+
+import struct Checkers.Violation
+
+@Suite(
+  "The search for failing seeds",
+  .enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+struct SeedSearchTests {
+  /// Counts the runs of a scenario. The search runs them one after the other.
+  private final class Counter: @unchecked Sendable {
+    var runs = 0
+  }
+
+  @Test func `A failure costs points only if it happens again with a process per node`() throws {
+    let suite = Suites.week1
+    let bench = try GradingBench.shared(for: suite, isSandboxed: true)
+    try bench.prepare()
+    let file = LabProcess.repository.appendingPathComponent("Labs/week1-raft/Sources/Raft")
+    var sources: [String: Data] = [:]
+    for name in try FileManager.default.contentsOfDirectory(atPath: file.path) {
+      sources["Sources/Raft/" + name] = try Data(contentsOf: file.appendingPathComponent(name))
+    }
+    try bench.withProgram(of: sources) { program in
+      func search(failing runs: Set<Int>, seconds: Int = 600) -> SeedSearch.Finding {
+        let counter = Counter()
+        let scenario = Scenario(
+          "rare", "", points: 3, seeds: 60, program: suite.stages[0].scenarios[0].program, clusterSizes: [3]
+        ) { _ in
+          counter.runs += 1
+          if runs.contains(counter.runs) {
+            throw Violation(property: "Rare", section: "test", evidence: "run \(counter.runs)")
+          }
+        }
+        return SeedSearch(program: program.path, suite: suite, secret: SecretKey(), isSandboxed: true)
+          .search(
+            after: ScenarioResult(scenario: scenario, outcome: .passed), until: .now + .seconds(seconds))
+      }
+      let confirmed = search(failing: [50, 51]).result
+      #expect(confirmed.points == 0 && confirmed.seedsRun == 50 && confirmed.failingSeed != nil)
+      #expect(confirmed.message?.contains("run 51") == true)
+      let unconfirmed = search(failing: [50])
+      #expect(unconfirmed.result.points == 3 && unconfirmed.result.seedsRun == 60)
+      #expect(unconfirmed.remark?.contains("not with a process per node") == true)
+      let cutShort = search(failing: [1, 2], seconds: 0)
+      #expect(cutShort.result.points == 3 && cutShort.remark?.contains("ran out of time") == true)
+    }
+  }
+}
