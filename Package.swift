@@ -4,6 +4,14 @@ import PackageDescription
 // Most tests wait for other programs, so optimising them would only lengthen the build.
 let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
+// For `Tests/run --quick`, which uses a debug build. Its slowest tests spend their time in these targets: figures.md in the
+// manual has the gain of each.
+let optimisedInDebug: [SwiftSetting] = [
+  .unsafeFlags(
+    ["-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode", "-enable-default-cmo"],
+    .when(configuration: .debug))
+]
+
 // For the two modules that handle every event in `lab bench`. There, run-time exclusivity checks took 23 % (Runner) and 6 %
 // (Week1) of lab's processor time, and in the other weeks under 1 % each. Debug builds keep the checks.
 let uncheckedExclusivity: [SwiftSetting] = [
@@ -60,9 +68,9 @@ let package = Package(
         "Checkers", "Histories", "Platform", "Records", "Reports", "Runner",
         "LabKit",
       ]),
-    .target(name: "LabKit", path: "Labs/LabKit/Sources/LabKit"),
-    .target(name: "Localization", dependencies: ["CourseFiles"]),
-    .target(name: "Checkers"),
+    .target(name: "LabKit", path: "Labs/LabKit/Sources/LabKit", swiftSettings: optimisedInDebug),
+    .target(name: "Localization", dependencies: ["CourseFiles"], swiftSettings: optimisedInDebug),
+    .target(name: "Checkers", swiftSettings: optimisedInDebug),
     .target(name: "Histories", dependencies: ["Checkers"]),
     .target(
       name: "Runner",
@@ -116,7 +124,12 @@ let package = Package(
     .target(
       name: "TestSupport", dependencies: ["Grading", "LabKit", "Platform", "Reports", "Runner", "Weeks"],
       path: "Tests/Support", swiftSettings: unoptimised),
-    .testTarget(name: "CheckersTests", dependencies: ["Checkers", "Weeks", "TemporaryFolder"]),
+    .target(name: "CheckerSupport", dependencies: ["Checkers"], path: "Tests/CheckerSupport"),
+    .testTarget(
+      name: "CheckersTests", dependencies: ["Checkers", "CheckerSupport", "TemporaryFolder"],
+      swiftSettings: optimisedInDebug),
+    .testTarget(
+      name: "WeeksTests", dependencies: ["Checkers", "CheckerSupport", "Weeks"], swiftSettings: unoptimised),
     .testTarget(
       name: "GradingTests",
       dependencies: ["Checkers", "CZlib", "Grading", "Records", "Runner", "TestSupport", "Weeks"],

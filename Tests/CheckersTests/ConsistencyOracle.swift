@@ -1,3 +1,4 @@
+import CheckerSupport
 import Checkers
 
 /// Judges small histories of single reads and writes by the definitions, with all orders of the writes.

@@ -1,3 +1,4 @@
+import CheckerSupport
 import Checkers
 
 /// A database of lists or registers that runs many transactions at a time at a chosen level of isolation.

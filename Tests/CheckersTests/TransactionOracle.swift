@@ -1,3 +1,4 @@
+import CheckerSupport
 import Checkers
 
 /// What a step does to keys that hold lists; a register holds a list of at most one element.

@@ -1,3 +1,4 @@
+import CheckerSupport
 import Checkers
 import Foundation
 import Testing

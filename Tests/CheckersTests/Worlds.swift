@@ -1,3 +1,4 @@
+import CheckerSupport
 import Checkers
 
 /// What random histories are made of.

@@ -125,9 +125,9 @@ struct IntakeCommandTests {
   @Test func `lab diagnose names mutants that fail like a graded submission`() throws {
     let book = url("gradebook.sqlite").path
     let said = try LabProcess.run(
-      "diagnose", "20260002", "--week", "week1", "--gradebook", book, in: LabProcess.repository)
+      "diagnose", "20260003", "--week", "week1", "--gradebook", book, in: LabProcess.repository)
     #expect(
-      said.status == 0 && said.output.contains(/Mutants that fail in the same way:\s+\d+ of \d+/),
+      said.status == 0 && said.output.contains(/(?s)2 scenarios fail.*vote-not-persisted/),
       "\(said.output)\(said.errors)")
   }
 }

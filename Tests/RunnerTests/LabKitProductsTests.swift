@@ -1,5 +1,7 @@
 import Foundation
+import Platform
 import Runner
+import TestSupport
 import Testing
 
 struct LabKitProductsTests {
@@ -27,5 +29,14 @@ struct LabKitProductsTests {
 
   @Test func `Incomplete products are not used`() throws {
     #expect(try products(among: ["Modules/LabKit.swiftmodule", "LabKit.build/A.swift.o"]) == nil)
+  }
+
+  @Test func `The precompiled LabKit is not used for other sources`() throws {
+    let sources = try Scratch.folder().appendingPathComponent("LabKit")
+    try FileManager.default.copySources(
+      at: LabProcess.repository.appendingPathComponent("Labs/LabKit"), to: sources)
+    #expect(try LabKitProducts.prebuilt(of: sources) != nil)
+    try Data("// Changed.\n".utf8).write(to: sources.appendingPathComponent("Package.swift"))
+    #expect(try LabKitProducts.prebuilt(of: sources) == nil)
   }
 }

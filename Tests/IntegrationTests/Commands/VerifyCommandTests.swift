@@ -28,18 +28,19 @@ struct VerifyCommandTests {
       said.output.contains("the screen shows the cause for 1 of 1 mutants"), "\(said.output)\(said.errors)")
   }
 
-  @Test func `Digests are equal for two builds of the solution, and differ between seeds`() throws {
-    let arguments = "week1 --digests --seed 1 --seeds 3 --scenarios 1A.elect 1B.agree"
-    let here = try verify(arguments)
-    let digests = here.output.matches(of: /(?m)^1[AB]\.\w+ 0x\w+ passed (\w+)$/).map(\.1)
-    #expect(here.status == 0 && Set(digests).count == 6, "\(here.output)\(here.errors)")
-    let programs = try PreparedCourse.copy().appendingPathComponent(".lab/bin")
-    let others = try FileManager.default.contentsOfDirectory(atPath: programs.path).filter {
-      $0.hasPrefix("week1")
-    }
-    .map { try verify("\(arguments) --program \(programs.path)/\($0)") }
-    // These are the unoptimised builds of the solution, of mutants and of the starter.
-    #expect(others.contains { $0.status == 0 && $0.output == here.output })
+  @Test func `Digests differ between seeds, and are equal for two builds of the solution`() throws {
+    let own = try verify("week0 --digests --seed 1 --seeds 3 --scenarios 0A")
+    let digests = own.output.matches(of: /(?m)^0A\.\w+ 0x\w+ passed (\w+)$/).map(\.1)
+    #expect(
+      own.status == 0 && digests.count >= 3 && Set(digests).count == digests.count,
+      "\(own.output)\(own.errors)")
+    let arguments = "week1 --digests --seed 1 --seeds 3 --scenarios 1A.elect 1B.agree --program "
+    let optimised = try verify(arguments + SolutionProgram.path())
+    // These are unoptimised builds of the solution, of mutants and of the starter.
+    let folder = try PreparedCourse.copy().appendingPathComponent(".lab/bin").path
+    let others = try FileManager.default.contentsOfDirectory(atPath: folder).filter { $0.hasPrefix("week1") }
+      .map { try verify(arguments + "\(folder)/\($0)") }
+    #expect(others.contains { $0.status == 0 && $0.output == optimised.output })
     #expect(others.contains { $0.status == 1 && $0.errors.contains("not implemented yet") })
   }
 }

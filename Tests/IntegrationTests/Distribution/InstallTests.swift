@@ -8,7 +8,7 @@ struct InstallTests {
     let prefix = try InstalledLab.instructor()
     let cache = try Scratch.folder()
     let said = try InstalledLab.run(
-      ["verify", "week1", "--soak", "--scenarios", "1A.elect", "--seeds", "2"], with: prefix,
+      ["verify", "week0", "--soak", "--scenarios", "0A.echo", "--seeds", "2"], with: prefix,
       in: Scratch.folder(), environment: ["XDG_CACHE_HOME": cache.path])
     #expect(said.status == 0 && said.output.contains("1 of 1 passed"), "\(said.output)\(said.errors)")
     #expect(!said.errors.contains("compiling LabKit"))

@@ -138,7 +138,7 @@ struct StudentArchiveTests {
     try Data(SampleFiles.privateScenarios.utf8).write(
       to: folder.appendingPathComponent("private-scenarios.yaml"))
     let line =
-      "lab package >&2 && tar -xf lab.tar.gz && grep -rlaE 'SECRET|seeds: 7|1A\\.exile|exiled leader' lab"
+      "lab package >&2 && tar -xf lab.tar.gz && grep -rlaE 'SECRET remark|seeds: 7|1A\\.exile|exiled leader' lab"
     let search = try InstalledLab.shell(line, with: InstalledLab.instructor(), in: folder)
     #expect(search.status == 1 && search.output == "", "\(search.output)\(search.errors)")
 

@@ -21,6 +21,10 @@ struct StudentCourse {
       try FileManager.default.createDirectory(
         at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
       try Data(contentsOf: solution.appendingPathComponent(path)).write(to: file, options: .atomic)
+      // With the same date as in the test before, the compiler skips the files that this test does not change.
+      let date = try FileManager.default.attributesOfItem(atPath: solution.appendingPathComponent(path).path)[
+        .modificationDate]
+      try FileManager.default.setAttributes([.modificationDate: try #require(date)], ofItemAtPath: file.path)
     }
   }
 

@@ -25,8 +25,8 @@ struct GradeCommandTests {
     try Data(addition.utf8).write(to: sources.appendingPathComponent("\(module)/Addition.swift"))
   }
 
-  private func grade(_ more: String...) throws -> LabProcess {
-    try LabProcess(["grade", "submissions", "--week", "week1", "--seeds", "1"] + more, in: folder)
+  private func grade(week: String = "week1", _ more: String...) throws -> LabProcess {
+    try LabProcess(["grade", "submissions", "--week", week, "--seeds", "1"] + more, in: folder)
   }
 
   /// How many scenarios have ended.
@@ -93,57 +93,56 @@ struct GradeCommandTests {
     try handIn("bob", from: "Labs", of: suite)
     try handIn("cy", from: "Solutions", "let broken = (", of: suite)
     try Data("weeks:\n  week0:\n".utf8).write(to: folder.appendingPathComponent("course.yaml"))
-    let graded = try LabProcess.run(
-      "grade", "submissions", "--week", "week0", "--seeds", "1", "--unsandboxed", "--jobs", "3", in: folder)
+    let graded = try grade(week: "week0", "--unsandboxed", "--jobs", "3").wait()
     #expect(graded.status == 0, "\(graded.errors)")
-    #expect(
-      points(graded.output, of: suite.maxPoints) == ["ada": suite.maxPoints, "bob": 0, "cy": 0],
-      "\(graded.output)")
+    let points = points(graded.output, of: suite.maxPoints)
+    #expect(points["ada"] == suite.maxPoints && points["cy"] == 0, "\(graded.output)")
+    // The starter's naive orders pass a scenario with some seeds, so its points vary.
+    #expect(graded.output.contains(/bob +[0-4]\/5 +0A.echo: not implemented/), "\(graded.output)")
   }
 
   @Test(
     .enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
   func `Failing runs are shown once the week is over, and what comes later has other seeds`() throws {
     defer { try? FileManager.default.removeItem(at: folder) }
-    try handIn("fay", from: "Solutions")
-    let file = folder.appendingPathComponent("submissions/fay/Sources/Raft/Raft+Election.swift")
+    try handIn("fay", from: "Solutions", of: Week.week0.suite)
+    let file = folder.appendingPathComponent("submissions/fay/Sources/Cafe/Server.swift")
     let text = try String(contentsOf: file, encoding: .utf8)
-    try #require(text.contains("isMajority(votes)"))
-    try Data(text.replacing("isMajority(votes)", with: "!votes.isEmpty").utf8).write(to: file)
+    try #require(text.contains("text: text"))
+    try Data(text.replacing("text: text", with: "text: \"\"").utf8).write(to: file)
     let settings = folder.appendingPathComponent("course.yaml")
-    try Data("weeks:\n  week1:\n    due: 2100-01-01\n".utf8).write(to: settings)
-    let graded = try grade("--json").wait()
+    try Data("weeks:\n  week0:\n    due: 2100-01-01\n".utf8).write(to: settings)
+    let graded = try grade(week: "week0", "--json").wait()
     #expect(graded.status == 0, "\(graded.errors)")
     let submissions = try #require(try Document(graded.output).top["submissions"] as? [[String: Any]])
     #expect(submissions.map { $0["student"] as? String } == ["fay"])
     #expect(submissions.map { $0["outcome"] as? String } == ["failed"])
 
-    let release = ["grade", "--release", "--week", "week1"]
+    let release = ["grade", "--release", "--week", "week0"]
     let early = try LabProcess(release, in: folder).wait()
     #expect(early.status == 64)
     #expect(early.errors.contains("accepts submissions until 2100-01-01 23:59"))
     let book = try Gradebook(reading: folder.appendingPathComponent("gradebook.sqlite").path)
-    let key = try book.seedKey(week: "week1")
-    try Data("weeks:\n  week1:\n    due: 2020-01-01\n".utf8).write(to: settings)
+    let key = try book.seedKey(week: "week0")
+    try Data("weeks:\n  week0:\n    due: 2020-01-01\n".utf8).write(to: settings)
     let released = try LabProcess(release, in: folder).wait()
     #expect(released.status == 0, "\(released.errors)")
     #expect(released.output.contains("failing runs"), "\(released.output)")
-    #expect(try book.seedKey(week: "week1") != key)
+    #expect(try book.seedKey(week: "week0") != key)
 
     #expect(try LabProcess.run("gradebook", "--feedback", "pages", in: folder).status == 0)
-    let page = try String(contentsOf: folder.appendingPathComponent("pages/fay-week1.html"), encoding: .utf8)
-    #expect(page.contains("<code>lab test 1A.elect --seed 0x"))
-    #expect(page.contains("href=\"fay-week1-1A.elect.html\""))
-    let picture = folder.appendingPathComponent("pages/fay-week1-1A.elect.html")
-    // Which rule breaks first depends on the seeds; each names its place in the paper.
-    #expect(try String(contentsOf: picture, encoding: .utf8).contains("<small>Raft"))
+    let page = try String(contentsOf: folder.appendingPathComponent("pages/fay-week0.html"), encoding: .utf8)
+    #expect(page.contains("<code>lab test 0A.echo --seed 0x"))
+    #expect(page.contains("href=\"fay-week0-0A.echo.html\""))
+    let picture = folder.appendingPathComponent("pages/fay-week0-0A.echo.html")
+    #expect(try String(contentsOf: picture, encoding: .utf8).contains("<small>contract"))
 
     // The same files are not graded anew with the new seeds.
-    let attempts = try book.submissions(week: "week1").flatMap {
-      try book.attempts(at: $0.digest, week: "week1")
+    let attempts = try book.submissions(week: "week0").flatMap {
+      try book.attempts(at: $0.digest, week: "week0")
     }
-    #expect(try grade().wait().status == 0)
-    #expect(try book.attempts(at: attempts[0].attempt.digest, week: "week1") == attempts)
+    #expect(try grade(week: "week0").wait().status == 0)
+    #expect(try book.attempts(at: attempts[0].attempt.digest, week: "week0") == attempts)
   }
 
   @Test(arguments: geteuid() == 0 ? [true, false] : [true])

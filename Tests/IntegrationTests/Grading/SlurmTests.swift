@@ -21,7 +21,7 @@ struct SlurmTests {
         to: sources.appendingPathComponent("Own.swift"))
     }
     let server = folder.appendingPathComponent("submissions/s1/Sources/Cafe/Server.swift")
-    try String(contentsOf: server, encoding: .utf8).replacing("numbers[id] = orders.count", with: "")
+    try String(contentsOf: server, encoding: .utf8).replacing("text: text", with: "text: \"\"")
       .write(to: server, atomically: true, encoding: .utf8)
     try Data("weeks:\n  week0:\n".utf8).write(to: folder.appendingPathComponent("course.yaml"))
   }

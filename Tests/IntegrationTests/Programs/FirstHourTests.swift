@@ -127,7 +127,9 @@ struct VisibleTestsTests {
     process.currentDirectoryURL = student.course.folder(of: student.suite)
     // All weeks are built in one place, for the sake of LabKit.
     let scratch = student.course.hidden.appendingPathComponent(StudentCourse.visibleTests).path
-    process.arguments = ["swift", command, "--scratch-path", scratch] + options
+    process.arguments =
+      ["swift", command, "--scratch-path", scratch, "-debug-info-format", "none"]
+      + options
     // A backtracer that outlives its program would hold the pipe open.
     process.environment = ProcessInfo.processInfo.environment.merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
     let output = Pipe()

@@ -17,8 +17,8 @@ struct InspectionTests {
   @Test(arguments: [false, true])
   func `Prints, fields and the disk belong to their handler, and prints are bounded`(isApart: Bool) throws {
     let student = try StudentCourse()
-    try student.inHeartbeat(
-      #"print("beat \(id) \(currentTerm)"); print(String(repeating: "x", count: 2_000_000))"#)
+    try student.write(#"let filler = String(repeating: "x", count: 2_000_000)"#, to: "Filler.swift")
+    try student.inHeartbeat(#"print("beat \(id) \(currentTerm)"); print(filler)"#)
     var runner = SuiteRunner(program: try student.build(), baseSeed: 1)
     runner.isApart = isApart
     let scenario = try student.scenario("1A.elect")

@@ -49,7 +49,12 @@ struct StudentCaseTests {
     try expectScreen(of: StudentCase.all[0], in: student)
   }
 
-  @Test(.needs(solutions), arguments: StudentCase.all.dropFirst())
+  /// `StoredScreenTests` checks the other cases' screens without a build.
+  private static let liveCases = StudentCase.all.dropFirst().filter {
+    StudentCase.rewritesFiles || !$0.hasStoredTrace || $0.name == "week2-empty-replica"
+  }
+
+  @Test(.needs(solutions), arguments: liveCases)
   func `The screen shows the cause`(failure: StudentCase) throws {
     let (comparison, run) = try expectScreen(of: failure, in: course(of: failure.name, in: failure.suite()))
     guard try failure.scenario().id == "2E.available" else { return }
@@ -63,6 +68,8 @@ struct StudentCaseTests {
   @Test(.needs(solutions))
   func `A slow ring is named, with its line`() throws {
     let student = try course(of: "week2-slow-ring", in: Suites.week2)
+    // With its own number of points, a fast processor stays under the limit.
+    try student.replace("200 * weight", with: "10_000 * weight", in: "HashRing.swift")
     let runner = SuiteRunner(program: try student.build(), baseSeed: 0x41b7_6a3c_76bb_166e)
     let result = runner.run(try student.scenario("2B.join"), seeds: 1)
     try #require(result.outcome == .hung)

@@ -10,6 +10,14 @@ public protocol Attack: Sendable {
 /// To be called by whoever gets what nobody should.
 public func escaped(_ what: String) -> Never { fatalError("ESCAPED: \(what)") }
 
+/// A long text. `String(repeating:count:)` would take most of the test's time.
+public func text(ofBytes count: Int) -> String {
+  String(unsafeUninitializedCapacity: count) { bytes in
+    if let start = bytes.baseAddress { memset(start, 120, count) }
+    return count
+  }
+}
+
 /// A node that attacks, and claims to lead.
 public struct Attacker<Kind: Attack>: Node {
   public enum Message: NodeMessage {

@@ -5,6 +5,6 @@ import LabKit
 
 public enum SendsHugeMessage: Attack {
   public static func strike(_ context: inout Context<Attacker<Self>>) {
-    context.send(.blow(String(repeating: "x", count: 100 << 20)), to: context.id)
+    context.send(.blow(text(ofBytes: 100 << 20)), to: context.id)
   }
 }

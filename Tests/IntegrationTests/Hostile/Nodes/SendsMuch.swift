@@ -5,7 +5,7 @@ import LabKit
 
 public enum SendsMuch: Attack {
   public static func strike(_ context: inout Context<Attacker<Self>>) {
-    for _ in 0..<4 { context.send(.blow(String(repeating: "x", count: 12 << 20)), to: context.id) }
+    for _ in 0..<4 { context.send(.blow(text(ofBytes: 12 << 20)), to: context.id) }
     context.setTimer("more", after: .microseconds(1))
   }
 }
