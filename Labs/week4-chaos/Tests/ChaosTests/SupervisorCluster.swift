@@ -34,7 +34,7 @@ final class SupervisorCluster {
         }
       case .status(let node, let fields) where (2..<supervisor).contains(node):
         statuses[node] = InstanceStatus(fields: fields)
-      case .replied(supervisor, _, _, true, _): isUpgraded = true
+      case .replied(let node, _, _, true, _) where node == supervisor: isUpgraded = true
       case .replied(_, _, _, true, let body):
         answers += 1
         if case .number(let number) = try NumberReply(wireBytes: body) { numbers.append(number) }
