@@ -43,12 +43,12 @@ let package = Package(
     .executableTarget(
       name: "lab",
       dependencies: [
-        "Weeks", "Verification", "Sessions", "Grading", "Cluster", "Reports", "Runner", "Records", "Checkers",
+        "Weeks", "Verification", "Sessions", "Grader", "Cluster", "Reports", "Runner", "Records", "Checkers",
         "Histories", "Platform", "Distribution",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ]),
     .target(
-      name: "Weeks", dependencies: weeks.map { .target(name: $0) } + ["WeekSupport", "Grading", "Runner"],
+      name: "Weeks", dependencies: weeks.map { .target(name: $0) } + ["WeekSupport", "Grades", "Runner"],
       exclude: weeks + ["Shared"]),
     .target(
       name: "WeekSupport", dependencies: ["Checkers", "Cluster", "LabKit", "Platform", "Runner"],
@@ -56,7 +56,7 @@ let package = Package(
     .target(
       name: "Verification",
       dependencies: [
-        "Checkers", "Grading", "Platform", "Records", "Reports", "Runner", "Sessions",
+        "Checkers", "Intake", "Platform", "Records", "Reports", "Runner", "Sessions",
         "LabKit",
       ]),
     .target(
@@ -65,7 +65,7 @@ let package = Package(
     .target(
       name: "Sessions",
       dependencies: [
-        "Checkers", "Histories", "Platform", "Records", "Reports", "Runner",
+        "Checkers", "Grades", "Histories", "Platform", "Records", "Reports", "Runner", "Submissions",
         "LabKit",
       ]),
     .target(name: "LabKit", path: "Labs/LabKit/Sources/LabKit", swiftSettings: optimisedInDebug),
@@ -85,11 +85,28 @@ let package = Package(
     .target(name: "LinuxCalls", path: "Sources/Platform/LinuxCalls"),
     .systemLibrary(name: "CZlib"),
     .target(
-      name: "Grading",
+      name: "Grader",
       dependencies: [
-        "CourseFiles", "CZlib", "Platform", "Records", "Runner", "Reports",
-        "LabKit", .product(name: "Yams", package: "Yams"),
+        "CourseFiles", "Exports", "Grades", "Intake", "LabKit", "Platform", "Records", "Registrar", "Reports",
+        "Runner", "Submissions",
       ]),
+    .target(
+      name: "Exports",
+      dependencies: [
+        "Grades", "Intake", "Platform", "Records", "Registrar", "Reports", "Runner", "Submissions",
+      ]),
+    .target(
+      name: "Registrar", dependencies: ["Grades", "Intake", "Platform", "Records", "Reports", "Runner"]),
+    .target(
+      name: "Intake",
+      dependencies: [
+        "Grades", "LabKit", "Platform", "Records", "Runner", "Submissions",
+        .product(name: "Yams", package: "Yams"),
+      ]),
+    .target(
+      name: "Grades",
+      dependencies: ["Platform", "Records", "Reports", "Runner", .product(name: "Yams", package: "Yams")]),
+    .target(name: "Submissions", dependencies: ["CourseFiles", "CZlib", "Platform", "Runner"]),
     .target(
       name: "Cluster",
       dependencies: [
@@ -122,7 +139,7 @@ let package = Package(
     // All tests are linked into one program, and this with them.
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),
     .target(
-      name: "TestSupport", dependencies: ["Grading", "LabKit", "Platform", "Reports", "Runner", "Weeks"],
+      name: "TestSupport", dependencies: ["Grader", "LabKit", "Platform", "Reports", "Runner", "Weeks"],
       path: "Tests/Support", swiftSettings: unoptimised),
     .target(name: "CheckerSupport", dependencies: ["Checkers"], path: "Tests/CheckerSupport"),
     .testTarget(
@@ -132,7 +149,9 @@ let package = Package(
       name: "WeeksTests", dependencies: ["Checkers", "CheckerSupport", "Weeks"], swiftSettings: unoptimised),
     .testTarget(
       name: "GradingTests",
-      dependencies: ["Checkers", "CZlib", "Grading", "Records", "Runner", "TestSupport", "Weeks"],
+      dependencies: [
+        "Checkers", "CZlib", "Grader", "Records", "Runner", "TestSupport", "Verification", "Weeks",
+      ],
       swiftSettings: unoptimised),
     .testTarget(
       name: "ClusterTests",
@@ -154,7 +173,7 @@ let package = Package(
     .testTarget(
       name: "LabTests",
       dependencies: [
-        "lab", "Grading", "Records", "Runner", "TestSupport", "Weeks",
+        "lab", "Grader", "Records", "Runner", "TestSupport", "Weeks",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       exclude: ["Help", "Releases"], swiftSettings: unoptimised),
@@ -171,7 +190,7 @@ let package = Package(
     .testTarget(
       name: "IntegrationTests",
       dependencies: [
-        "lab", "Checkers", "Cluster", "Distribution", "Grading", "LabKit", "Records", "Reports", "Runner",
+        "lab", "Checkers", "Cluster", "Distribution", "Grader", "LabKit", "Records", "Reports", "Runner",
         "Sessions",
         "TestSupport", "Verification", "Weeks",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),

@@ -1,4 +1,4 @@
-import Grading
+import Intake
 import Reports
 import Runner
 

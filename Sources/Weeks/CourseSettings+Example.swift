@@ -1,4 +1,4 @@
-import Grading
+import Grades
 
 extension CourseSettings {
   /// Every key with what it means. Values are those that hold where a file says nothing, but for names and dates.

@@ -1,11 +1,13 @@
 import ArgumentParser
 import Cluster
 import Foundation
-import Grading
+import Grades
+import Intake
 import Platform
 import Records
 import Reports
 import Runner
+import Submissions
 import Verification
 
 /// The command line: parsing and wiring, nothing else.

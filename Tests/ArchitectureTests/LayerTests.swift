@@ -6,7 +6,8 @@ struct LayerTests {
   /// From the top down. A module imports only modules of lower layers.
   private static let layers: [[String]] = [
     ["lab", "checkers-benchmark"], ["Weeks", "Verification", "Distribution"],
-    ["Grading", "Cluster", "Sessions"], ["Reports"],
+    ["Grader", "Cluster", "Sessions"], ["Exports"], ["Registrar"], ["Intake"], ["Grades", "Submissions"],
+    ["Reports"],
     ["Runner", "Histories", "Localization"], ["Checkers", "Records", "CourseFiles"], ["Platform"],
     ["LabKit", "CZlib", "LinuxCalls"],
   ]

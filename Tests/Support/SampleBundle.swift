@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Submissions
 import Testing
 
 /// A git bundle of a repository whose first commit has one source file.

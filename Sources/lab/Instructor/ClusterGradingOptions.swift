@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import Grading
+import Grader
 import Platform
 import Reports
 

@@ -1,9 +1,11 @@
 import ArgumentParser
 import Foundation
-import Grading
+import Grader
 import Records
 import Reports
 import Runner
+import Submissions
+import Verification
 
 struct DiagnoseCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

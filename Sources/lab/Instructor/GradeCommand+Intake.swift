@@ -1,7 +1,8 @@
 import Foundation
-import Grading
+import Intake
 import Platform
 import Records
+import Registrar
 import Reports
 import Runner
 
@@ -34,7 +35,7 @@ extension GradeCommand {
     if let path = times ?? rosters.last(where: \.roster.hasTimes)?.path {
       let content = try Roster.contents(ofFile: path)
       options.times = try SubmissionTimes(content, name: path, timeZone: settings.timeZone)
-      try open.gradebook.remember([ProtectedFiles.input(at: path, content: content, kind: InputFile.times)])
+      try open.gradebook.remember([InputFile.input(at: path, content: content, kind: InputFile.times)])
     }
     for roster in rosters { try roster.enrol(in: open.gradebook) }
     let intake = try ClassIntake.run(paths, terms: terms, options: options, into: open.gradebook)

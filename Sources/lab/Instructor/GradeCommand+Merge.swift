@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Platform
 import Records
 import Reports
 

@@ -1,7 +1,10 @@
 import Foundation
-import Grading
+import Grader
+import Grades
+import Intake
 import Platform
 import Records
+import Registrar
 import Reports
 import Runner
 

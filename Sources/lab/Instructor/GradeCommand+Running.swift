@@ -1,8 +1,11 @@
 import Distribution
+import Exports
 import Foundation
-import Grading
+import Grader
+import Intake
 import Platform
 import Records
+import Registrar
 import Reports
 import Runner
 

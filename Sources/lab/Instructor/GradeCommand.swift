@@ -1,8 +1,10 @@
 import ArgumentParser
+import Exports
 import Foundation
-import Grading
+import Intake
 import Platform
 import Records
+import Registrar
 import Reports
 import Runner
 import Verification

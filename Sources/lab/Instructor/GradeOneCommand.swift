@@ -1,8 +1,10 @@
 import ArgumentParser
 import Foundation
-import Grading
+import Grader
+import Intake
 import Platform
 import Records
+import Registrar
 import Runner
 
 /// Grades one submission that is in the gradebook: `lab grade` starts this for each.

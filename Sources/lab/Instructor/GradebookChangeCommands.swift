@@ -1,7 +1,9 @@
 import ArgumentParser
 import Foundation
-import Grading
+import Grades
+import Intake
 import Records
+import Registrar
 import Reports
 
 struct GradebookAdjustCommand: ParsableCommand {

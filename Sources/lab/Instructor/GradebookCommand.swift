@@ -1,7 +1,8 @@
 import ArgumentParser
 import Foundation
-import Grading
+import Grades
 import Records
+import Registrar
 import Reports
 import Runner
 

@@ -1,8 +1,10 @@
 import ArgumentParser
 import Foundation
-import Grading
+import Grades
+import Intake
 import Platform
 import Records
+import Registrar
 import Reports
 
 struct GradebookHeldCommand: ParsableCommand {

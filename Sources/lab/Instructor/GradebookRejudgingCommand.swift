@@ -1,6 +1,6 @@
 import ArgumentParser
-import Grading
 import Records
+import Registrar
 import Reports
 
 struct GradebookRejudgingCommand: ParsableCommand {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import Grading
+import Intake
 import Records
 import Reports
 
@@ -57,6 +57,6 @@ struct RosterFile {
 
   func enrol(in gradebook: Gradebook) throws {
     for line in try roster.enrol(in: gradebook) { Screen.note(Screen.harmless(line)) }
-    try gradebook.remember([ProtectedFiles.input(at: path, content: content, kind: InputFile.roster)])
+    try gradebook.remember([InputFile.input(at: path, content: content, kind: InputFile.roster)])
   }
 }

@@ -1,7 +1,9 @@
 import ArgumentParser
+import Exports
 import Foundation
-import Grading
+import Grades
 import Records
+import Registrar
 import Reports
 import Runner
 import Weeks

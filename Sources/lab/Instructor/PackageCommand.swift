@@ -1,7 +1,8 @@
 import ArgumentParser
 import Distribution
 import Foundation
-import Grading
+import Grades
+import Intake
 import Platform
 import Reports
 

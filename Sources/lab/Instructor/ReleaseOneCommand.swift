@@ -1,5 +1,6 @@
 import ArgumentParser
-import Grading
+import Grader
+import Intake
 import Platform
 import Records
 import Runner

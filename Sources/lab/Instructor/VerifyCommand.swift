@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import Grading
+import Intake
 import Reports
 import Runner
 import Verification

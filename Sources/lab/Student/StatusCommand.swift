@@ -1,9 +1,9 @@
 import ArgumentParser
 import Foundation
-import Grading
 import Records
 import Reports
 import Runner
+import Sessions
 import Weeks
 
 struct StatusCommand: ParsableCommand {

@@ -1,10 +1,11 @@
 import ArgumentParser
 import Foundation
-import Grading
 import Platform
 import Records
 import Reports
 import Runner
+import Sessions
+import Submissions
 
 struct SubmitCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

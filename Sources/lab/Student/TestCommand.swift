@@ -1,6 +1,6 @@
 import ArgumentParser
+import Exports
 import Foundation
-import Grading
 import Platform
 import Reports
 import Runner

@@ -1,5 +1,5 @@
+import Exports
 import Foundation
-import Grading
 import Records
 import Testing
 

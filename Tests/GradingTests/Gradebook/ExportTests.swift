@@ -1,5 +1,6 @@
+import Exports
 import Foundation
-import Grading
+import Grades
 import Records
 import Testing
 

@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Grades
 import Records
 
 /// A small class with awkward names, graded in one week of two.

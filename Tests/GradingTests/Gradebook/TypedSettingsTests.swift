@@ -1,5 +1,6 @@
 import Foundation
-import Grading
+import Grades
+import Intake
 import Records
 import Testing
 import Weeks

@@ -1,6 +1,9 @@
 import Foundation
-import Grading
+import Grades
+import Intake
 import Records
+import Registrar
+import Submissions
 import Weeks
 
 /// An instructor's folder with submissions and a gradebook. Whatever is taken in is graded with 100 points.

@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Intake
 import Records
 import Testing
 

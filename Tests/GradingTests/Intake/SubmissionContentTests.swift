@@ -1,7 +1,7 @@
 import Foundation
-import Grading
 import Records
 import Runner
+import Submissions
 import Testing
 import Weeks
 

@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Grades
 import Records
 import Testing
 

@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Grader
 import Testing
 
 @Suite("Grading many at once")

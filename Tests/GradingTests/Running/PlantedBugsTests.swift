@@ -1,8 +1,8 @@
 import Foundation
-import Grading
 import Records
 import Runner
 import Testing
+import Verification
 import Weeks
 
 @Suite("What a submission fails like")

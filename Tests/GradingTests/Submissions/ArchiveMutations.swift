@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Submissions
 
 /// Archives that were changed at random, one after the other; the same ones for the same seed.
 struct ArchiveMutations {

@@ -1,6 +1,6 @@
 import Foundation
 import Glibc
-import Grading
+import Submissions
 import Testing
 
 @Suite("Folders")

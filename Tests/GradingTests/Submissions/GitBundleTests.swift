@@ -1,7 +1,7 @@
 import Foundation
-import Grading
 import Platform
 import Runner
+import Submissions
 import TestSupport
 import Testing
 

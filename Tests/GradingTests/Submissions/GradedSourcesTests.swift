@@ -1,6 +1,6 @@
 import Foundation
-import Grading
 import Runner
+import Submissions
 import Testing
 import Weeks
 

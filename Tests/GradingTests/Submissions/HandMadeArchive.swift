@@ -1,6 +1,6 @@
 import Foundation
 import Glibc
-import Grading
+import Submissions
 
 /// Archives as no honest program writes them, made byte by byte.
 enum HandMadeArchive {

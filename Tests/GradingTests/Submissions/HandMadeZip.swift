@@ -1,6 +1,6 @@
 import CZlib
 import Foundation
-import Grading
+import Submissions
 
 /// A zip file's entry with headers that may say anything.
 struct ZipEntry {

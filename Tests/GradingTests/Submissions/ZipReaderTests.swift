@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Submissions
 import Testing
 
 @Suite("Zip files")

@@ -1,7 +1,7 @@
 import Foundation
-import Grading
 import Runner
 import Testing
+import Verification
 import Weeks
 
 struct FailureSignatureTests {

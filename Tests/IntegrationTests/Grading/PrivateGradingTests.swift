@@ -1,7 +1,8 @@
 import Foundation
-import Grading
+import Intake
 import Platform
 import Records
+import Registrar
 import TestSupport
 import Testing
 import Weeks

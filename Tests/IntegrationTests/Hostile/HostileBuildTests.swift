@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Grader
 import Platform
 import Runner
 import Testing

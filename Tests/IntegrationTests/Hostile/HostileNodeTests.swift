@@ -1,6 +1,6 @@
 import struct Checkers.Violation
 import Foundation
-import Grading
+import Grader
 import Platform
 import Runner
 import Testing

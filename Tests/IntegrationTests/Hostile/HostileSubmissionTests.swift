@@ -1,7 +1,8 @@
 import Foundation
-import Grading
+import Grader
 import Platform
 import Runner
+import Submissions
 import TestSupport
 import Testing
 import Weeks

@@ -1,6 +1,6 @@
 import Foundation
-import Grading
 import Platform
+import Submissions
 import TestSupport
 import Testing
 

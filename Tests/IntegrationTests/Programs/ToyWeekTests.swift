@@ -1,5 +1,7 @@
 import Foundation
-import Grading
+import Grader
+import Grades
+import Intake
 import Platform
 import Records
 import Reports

@@ -1,6 +1,7 @@
 import Foundation
-import Grading
+import Intake
 import Records
+import Registrar
 import Runner
 import TestSupport
 import Testing

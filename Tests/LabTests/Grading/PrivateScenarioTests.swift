@@ -1,5 +1,6 @@
 import Foundation
-import Grading
+import Grades
+import Intake
 import Platform
 import Records
 import Runner

@@ -1,0 +1,151 @@
+import Foundation
+import Grades
+import Intake
+import Records
+import Reports
+import Runner
+
+/// What a student may know of a week's grade, whatever it is shown in.
+public struct StudentFeedback: Sendable, Equatable {
+  public struct Scenario: Sendable, Equatable {
+    public var id: String
+    public var title: String
+    public var isPassed: Bool
+    /// Whether the code that it tests is not written yet.
+    public var isNotImplemented: Bool
+    /// Its part of the stage's points in this course.
+    public var hundredths: Int
+    public var maxHundredths: Int
+    /// What went wrong, as far as the settings tell it.
+    public var words: String?
+    /// A run in which it goes wrong, once those have been released.
+    public var run: FailingRun?
+  }
+
+  /// A run that the student may see.
+  public struct FailingRun: Sendable, Equatable {
+    public var words: String
+    /// What the student types to see it happen; none where only the grader can bring it back.
+    public var command: String?
+    /// The name of the page that draws it, beside this one.
+    public var page: String?
+
+    /// The page as a link has it.
+    var pageAddress: String? {
+      page.flatMap { $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics.union(["-", ".", "_"])) }
+    }
+
+    public init(words: String, command: String?, page: String?) {
+      self.words = words
+      self.command = command
+      self.page = page
+    }
+
+    /// - Parameter isRepeatable: Whether the student's own `lab test` brings it back.
+    public init(_ trace: FailureTrace, isRepeatable: Bool, page: String?) {
+      self.init(
+        words: trace.message,
+        command: isRepeatable ? "lab test \(trace.scenario) --seed \(trace.seed) --seeds 1" : nil, page: page)
+    }
+  }
+
+  public var course: String
+  public var student: Student
+  public var week: CourseWeek
+  public var grade: WeekGrade
+  public var timeZone: TimeZone
+  /// By stage; none where the settings keep the scenarios of hidden runs to themselves.
+  public var scenarios: [String: [Scenario]] = [:]
+
+  /// - Parameters:
+  ///   - scores: How the scenarios ended for the submission that counts.
+  ///   - runs: Failing runs that the student may see, by scenario.
+  public init(
+    _ grades: ClassGrades, row: ClassGrades.Row, week: CourseWeek, scores: [ScenarioRecord],
+    runs: [String: FailingRun] = [:]
+  ) {
+    course = grades.settings.course
+    timeZone = grades.settings.timeZone
+    student = row.student
+    self.week = week
+    grade =
+      row.weeks.first { $0.week == week.week }
+      ?? WeekGrade(week: week.week, state: .notSubmitted, maxPoints: week.maxPoints)
+    let feedback = grades.settings.rules(of: week.week).feedback
+    for score in scores where feedback != .nothing || runs[score.scenario] != nil {
+      let isPassed = score.outcome == "passed"
+      guard let stage = grade.stages.first(where: { $0.id == score.stage }) else { continue }
+      scenarios[score.stage, default: []].append(
+        Scenario(
+          id: score.scenario, title: score.title, isPassed: isPassed,
+          isNotImplemented: score.outcome == Outcome.notImplemented.rawValue,
+          hundredths: stage.hundredths(for: score.points),
+          maxHundredths: stage.hundredths(for: score.maxPoints),
+          words: isPassed ? nil : Self.words(of: score, feedback, week: week),
+          run: isPassed ? nil : runs[score.scenario]))
+    }
+  }
+
+  /// A property by its name and its rule, which the handout has; never the evidence, unless everything may be told.
+  private static func words(
+    of score: ScenarioRecord, _ feedback: Feedback, week: CourseWeek
+  ) -> String {
+    let rules = week.rules
+    let outcome = Outcome(rawValue: score.outcome)?.words ?? score.outcome
+    guard let message = score.message.map(PropertyNames.of(week: week.week).updated), !message.isEmpty else {
+      return outcome
+    }
+    if feedback == .full { return message }
+    guard score.outcome == "failed" else { return outcome }
+    let known = rules.keys.filter { message.hasPrefix($0 + ":") }.max { $0.count < $1.count }
+    if let known, let rule = rules[known] { return "\(known): \(rule)" }
+    return message.firstIndex(of: ":").map { String(message[..<$0]) } ?? outcome
+  }
+
+  /// Why the submission as a whole came to nothing. It is about the student's own files.
+  public var message: String? {
+    isRefused || grade.result?.outcome == "didNotBuild" ? grade.result?.message : nil
+  }
+
+  var messageTitle: String { isRefused ? "It could not be read" : "It did not build" }
+  private var isRefused: Bool { grade.result?.outcome == AttemptEnd.refused }
+
+  /// "Ana Lee (s1)", or the identifier alone.
+  var studentWords: String { student.name.isEmpty ? student.id : "\(student.name) (\(student.id))" }
+
+  /// "85 of 100 points", or why there are none yet.
+  public var summary: String {
+    switch grade.state {
+    case .graded: "\(Decimals.text(hundredths: grade.hundredths ?? 0)) of \(grade.maxPoints) points"
+    case .waiting: "handed in, to be graded"
+    case .held: "not final: your instructor is checking the submission"
+    case .labError: "an error in the grader, not in your code: it will be graded again"
+    case .notSubmitted:
+      grade.hundredths.map { "nothing handed in, \(Decimals.text(hundredths: $0)) points" }
+        ?? "nothing handed in yet"
+    }
+  }
+
+  /// A stage's heading on the pages.
+  static func heading(of stage: StageGrade) -> String {
+    "\(stage.id) \(stage.title.localized)" + (stage.worth.isBonus ? " " + "(bonus stage)".localized : "")
+  }
+
+  /// What a part of the points is for.
+  static func label(of part: WeekGrade.Part) -> String {
+    part.words.localized + (part.kind == .bonus ? " " + "(bonus stage)".localized : "")
+  }
+
+  /// When the submission came.
+  public var received: String? {
+    grade.submission.map { ReceivedTime(of: $0).text(in: timeZone) }
+  }
+}
+
+extension [StudentFeedback.Scenario] {
+  /// Their points and their maximum: "2.5/4".
+  var score: String {
+    Decimals.text(hundredths: reduce(0) { $0 + $1.hundredths }) + "/"
+      + Decimals.text(hundredths: reduce(0) { $0 + $1.maxHundredths })
+  }
+}

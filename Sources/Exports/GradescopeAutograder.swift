@@ -1,0 +1,117 @@
+import Foundation
+import Grades
+import Intake
+import Platform
+import Records
+import Runner
+
+/// A folder that makes Gradescope grade with `lab`: packed as a zip, it is the autograder of an assignment.
+///
+/// Gradescope runs `setup.sh` once, in what becomes the image, and `run_autograder` for each submission, in a container of its
+/// own: the archive lies in `/autograder/source` then, what a student handed in in `/autograder/submission`, and the result is
+/// expected in `/autograder/results/results.json`.
+public struct GradescopeAutograder {
+  public let folder: URL
+  public let suite: Suite
+
+  public init(_ suite: Suite, in folder: URL) {
+    self.suite = suite
+    self.folder = folder
+  }
+
+  /// Writes the folder. Throws if it is there and is not empty.
+  ///
+  /// - Parameters:
+  ///   - key: What the seeds come from: the class's, so that all get the same.
+  ///   - privateScenarios: The text of the file of private scenarios.
+  ///   - checkout: The course's repository, whose sources are built there.
+  public func write(
+    _ settings: CourseSettings, key: SeedKey, privateScenarios: String = "", from checkout: URL
+  ) throws {
+    let files = FileManager.default
+    guard ((try? files.contentsOfDirectory(atPath: folder.path)) ?? []).isEmpty else {
+      throw GradebookError.refused("\(folder.path) is not empty. Name a folder that does not exist yet.")
+    }
+    do {
+      for part in ["Package.swift", "Package.resolved", "Sources", "Labs", "Tests"] {
+        try files.copySources(
+          at: checkout.appendingPathComponent(part), to: folder.appendingPathComponent("lab/\(part)"))
+      }
+      let place = folder.appendingPathComponent("class")
+      try files.createDirectory(at: place, withIntermediateDirectories: true)
+      try Gradebook(file: place.appendingPathComponent("gradebook.sqlite").path).adopt(key)
+      try Data(settings.autograderText(for: suite.week).utf8).write(
+        to: place.appendingPathComponent(SettingsFile.name))
+      try Data(privateScenarios.utf8).write(to: place.appendingPathComponent(PrivateScenarios.fileName))
+      for (name, script) in [("setup.sh", setup), ("run_autograder", run)] {
+        let file = folder.appendingPathComponent(name)
+        try Data(script.utf8).write(to: file)
+        try files.setAttributes([.posixPermissions: 0o755], ofItemAtPath: file.path)
+      }
+    } catch let error as CocoaError {
+      throw GradebookError.refused("cannot write \(folder.path): \(error.localizedDescription)")
+    }
+  }
+
+  private var setup: String {
+    """
+    #!/usr/bin/env bash
+    # Gradescope runs this once, in the image that all submissions of \(suite.week) are graded in.
+    set -euo pipefail
+    cd "$(dirname "$0")"
+    export DEBIAN_FRONTEND=noninteractive
+    apt-get update
+    apt-get install -y --no-install-recommends bubblewrap ca-certificates curl git libsqlite3-dev sqlite3 zlib1g-dev \\
+      build-essential libcurl4-openssl-dev libedit2 libncurses-dev libpython3-dev libxml2-dev pkg-config tzdata unzip
+    if ! command -v swift >/dev/null; then
+      . /etc/os-release
+      version=${SWIFT_VERSION:-6.3.1}
+      curl -fsSL "https://download.swift.org/swift-$version-release/ubuntu${VERSION_ID//./}/swift-$version-RELEASE/\\
+    swift-$version-RELEASE-ubuntu$VERSION_ID.tar.gz" | tar -xz --strip-components=1 -C /
+    fi
+    swift build --package-path lab -c release --product lab
+    # The course's own files are built now, once, and not for each submission.
+    grade() {
+      lab/.build/release/lab grade lab/Labs/\(suite.folder) --week \(suite.week) --seeds 1 --gradebook /tmp/setup.sqlite "$@"
+    }
+    grade || LAB_STUDENT_USER=nobody grade --unsandboxed
+
+    """
+  }
+
+  private var run: String {
+    """
+    #!/usr/bin/env bash
+    # Gradescope runs this for each submission of \(suite.week).
+    set -euo pipefail
+    cd "$(dirname "$0")"
+    lab=$PWD/source/lab/.build/release/lab
+    # The seeds and the results are in these two folders, which only their owner may enter.
+    chmod go-rwx .
+    work=$(mktemp -d)
+    trap 'rm -rf "$work"' EXIT
+    cp source/class/* "$work"
+    mkdir -p "$work/submissions" results
+    cp -R submission "$work/submissions/student"
+    grade() {
+      "$lab" grade "$work/submissions" --week \(suite.week) --gradebook "$work/gradebook.sqlite" --jobs 1 "$@"
+    }
+    # If the container allows no sandbox, the student's code is compiled and run as an unprivileged user.
+    status=0
+    grade || status=$?
+    if [ $status = 64 ]; then
+      status=0
+      LAB_STUDENT_USER=nobody grade --unsandboxed || status=$?
+    fi
+    # A file that cannot be read gets no points here, with the reason: the student sees it and can submit again.
+    if [ $status = 4 ]; then
+      "$lab" gradebook accept student \(suite.week) --gradebook "$work/gradebook.sqlite" --reason Gradescope
+    elif [ $status != 0 ]; then
+      exit $status
+    fi
+    "$lab" gradebook --gradebook "$work/gradebook.sqlite" --week \(suite.week) --student student \\
+      --export gradescope results/results.json
+
+    """
+  }
+}

@@ -1,0 +1,67 @@
+import Foundation
+
+/// What an instructor decides about a course. Read from `course.yaml`.
+public struct CourseSettings: Sendable, Equatable {
+  /// The name of the file that holds them.
+  public static let fileName: String = "course.yaml"
+
+  public var course = "Distributed Systems"
+  public var timeZone = TimeZone.gmt
+  /// How many late days a student may spend over the whole course before they cost points.
+  public var freeDays = 0
+  /// What holds in every week that says nothing else.
+  public var rules = WeekRules()
+  /// The rules of weeks that say something of their own, complete.
+  public var weeks: [String: WeekRules] = [:]
+  /// What the file says that may not be what its author meant, each with its line.
+  public var warnings: [String] = []
+
+  public init() {}
+
+  public func rules(of week: String) -> WeekRules { weeks[week] ?? rules }
+}
+
+/// What holds in one week.
+public struct WeekRules: Sendable, Equatable {
+  /// What the week is called in other systems; none for its own name.
+  public var title: String?
+  /// The last moment that is not late; none if nothing is ever late.
+  public var due: Date?
+  /// How long after the due date nothing is lost yet.
+  public var graceSeconds = 0
+  /// How much of the points earned each late day costs that has begun.
+  public var percentADay = 0.0
+  /// How long after the due date a submission still counts; none if it always does.
+  public var hardStopSeconds: Int?
+  /// Which of several submissions counts.
+  public var counts = CountingSubmission.latest
+  /// Whether bonus points are added to the others.
+  public var addsBonus = true
+  /// How many seeds each scenario is run with in grading; none for what `lab grade` takes by itself.
+  public var seedsPerScenario: Int?
+  public var feedback = Feedback.property
+  /// Whether students get pictures of their failing runs when these are released, and not only what brings them back.
+  public var showsPictures = true
+  /// Whether one submission may count for several students.
+  public var allowsTeams = false
+  /// The week's share of the total, relative to the other weeks.
+  public var weight: Weight?
+  /// What differs from the suite, by stage id.
+  public var stages: [String: StageRules] = [:]
+
+  public init() {}
+}
+
+public enum CountingSubmission: String, Sendable, CaseIterable {
+  case latest, best
+}
+
+/// What students are told of runs that they cannot see.
+public enum Feedback: String, Sendable, CaseIterable {
+  /// The points of each stage.
+  case nothing
+  /// Which scenarios failed, and the name of the property that broke.
+  case property
+  /// All that the grader's report says.
+  case full
+}

@@ -1,0 +1,15 @@
+/// What is wrong with a settings file, and where.
+public struct SettingsError: Error, Sendable, Equatable, CustomStringConvertible {
+  public let file: String
+  /// Counted from 1.
+  public let line: Int?
+  public let words: String
+
+  package init(file: String, line: Int?, words: String) {
+    self.file = file
+    self.line = line
+    self.words = words
+  }
+
+  public var description: String { "\(file)\(line.map { ":\($0)" } ?? ""): \(words)" }
+}

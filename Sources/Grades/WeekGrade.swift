@@ -1,0 +1,93 @@
+import Foundation
+import Records
+
+/// What a student has in a week, with every reason for every point.
+public struct WeekGrade: Sendable, Equatable {
+  public enum State: Sendable, Equatable {
+    case notSubmitted
+    /// Handed in, and still to be graded.
+    case waiting
+    /// Grading ended with an error in lab each time: no fault of the student's, and no points yet.
+    case labError
+    case graded
+    /// The instructor must decide something first: see `doubts`.
+    case held
+  }
+
+  /// Why a grade is held.
+  public enum Doubt: String, Sendable {
+    /// A file that is, or is likely to be, this student's is held.
+    case file
+    /// The student has no submission, and a file without an owner is held.
+    case unmatchedFile
+    /// The submission may be late, and its time is not known.
+    case time
+  }
+
+  /// A part of the points, and why.
+  public struct Part: Sendable, Equatable {
+    public enum Kind: Sendable { case stage, bonus, late, adjustment, floor }
+    public var kind: Kind
+    public var words: String
+    /// Hundredths of a point.
+    public var hundredths: Int
+    /// The most that this part can be, where there is a most.
+    public var maxHundredths: Int?
+  }
+
+  public var week: String
+  public var state: State
+  /// The submission that counts.
+  public var submission: Submission?
+  public var result: ClassRecords.Result?
+  /// The stages that are graded in this course.
+  public var stages: [StageGrade] = []
+  public var parts: [Part] = []
+  /// What else there is to say, and costs nothing: submissions that came too late, an extension.
+  public var notes: [String] = []
+  public var dueDate: Date?
+  /// Late days that cost nothing, taken from those that the student has for the course.
+  public var freeDaysSpent = 0
+  public var maxPoints: Int
+  /// When the week is over for this student: the hard stop, or else the due date; none without a due date.
+  public var lastMoment: Date?
+  /// Whether nothing can be handed in any more.
+  public var isClosed = false
+  /// Whether `lab grade` has read any submission of this week. Until then, a missing one means nothing.
+  public var isWeekGraded = true
+  public var doubts: Set<Doubt> = []
+
+  package init(week: String, state: State, maxPoints: Int) {
+    self.week = week
+    self.state = state
+    self.maxPoints = maxPoints
+  }
+
+  /// Whether something may have been handed in whose points are not known yet.
+  public var isPending: Bool { state != .graded && state != .notSubmitted }
+
+  /// The points in hundredths: the sum of all parts. None as long as they are not known; nothing handed in is 0 points
+  /// once the week is closed.
+  public var hundredths: Int? {
+    switch state {
+    case .graded: sum(of: { _ in true })
+    case .notSubmitted where (isClosed && isWeekGraded) || parts.contains { $0.kind == .adjustment }:
+      sum(of: { _ in true })
+    case .notSubmitted, .waiting, .labError, .held: nil
+    }
+  }
+
+  public func sum(of kinds: (Part.Kind) -> Bool) -> Int {
+    parts.reduce(0) { $0 + (kinds($1.kind) ? $1.hundredths : 0) }
+  }
+
+  /// The points, or why there are none, in a word that fits a column.
+  public var shortWords: String {
+    switch state {
+    case .waiting: "to grade"
+    case .labError: "lab error"
+    case .held: "held"
+    case .graded, .notSubmitted: hundredths.map { Decimals.text(hundredths: $0) } ?? "–"
+    }
+  }
+}

@@ -1,0 +1,328 @@
+import Foundation
+import Grades
+import Platform
+import Records
+import Runner
+import Submissions
+
+/// Takes a class's files into the gradebook: finds each one's owner, time and sources, and holds what is uncertain.
+public struct ClassIntake {
+  private typealias Opened = Result<GradedSources, SubmissionRefusal>
+
+  private struct OwnedFile {
+    let file: FoundFile
+    /// One of the owners. A team's file is taken once for each member.
+    let student: Student
+    let owners: [Student]
+    let basis: Ownership.Basis
+  }
+
+  private let gradebook: Gradebook
+  private let options: IntakeOptions
+  private let rules: WeekRules
+  private let week: String
+  private let opener: SubmissionOpener
+  private let files: [FoundFile]
+  private let students: [Student]
+  private let removed: Set<String>
+  private let matcher: OwnerMatcher
+  private let clock: SubmissionClock
+  private var recorder: SubmissionRecorder
+  private var report = IntakeReport()
+  private var holds: [Hold] = []
+  private var refusals: [(owned: OwnedFile, refusal: SubmissionRefusal)] = []
+
+  /// Reads the submissions at `paths`, or in the folders there, and records them.
+  ///
+  /// Throws if they are all for another week, which is a mistake in the command and not in the files.
+  public static func run(
+    _ paths: [String], terms: GradingTerms, options: IntakeOptions, into gradebook: Gradebook
+  ) throws -> IntakeReport {
+    var intake = try ClassIntake(paths, terms: terms, options: options, gradebook: gradebook)
+    try intake.takeAll()
+    return intake.report
+  }
+
+  private init(_ paths: [String], terms: GradingTerms, options: IntakeOptions, gradebook: Gradebook) throws {
+    self.gradebook = gradebook
+    self.options = options
+    week = terms.suite.week
+    rules = options.settings.rules(of: week)
+    opener = SubmissionOpener(for: terms.suite, course: options.course, isSandboxed: terms.isSandboxed)
+    recorder = try SubmissionRecorder(gradebook, terms: terms, settings: options.settings)
+    let inputs = try gradebook.inputs()
+    let tables = Set(inputs.filter { !$0.digest.isEmpty }.map(\.path))
+    files = try FoundFile.all(in: paths, week: week).filter { !tables.contains($0.path.absolutePath) }
+    let enrolled = try gradebook.students()
+    let removedStudents = try gradebook.removedStudents()
+    removed = Set(removedStudents.map(\.id))
+    let isOpen = !inputs.contains { $0.kind == InputFile.roster } && enrolled.allSatisfy(\.name.isEmpty)
+    let unlisted =
+      isOpen ? Set(files.map(\.name.studentID)).subtracting(enrolled.map(\.id)).map { Student(id: $0) } : []
+    let table = options.times?.matched(with: StudentDirectory(enrolled + removedStudents + unlisted))
+    report.remarks = table?.remarks ?? []
+    students = enrolled.map { student in
+      var student = student
+      if let participant = table?.participants[student.id] { student.otherIDs[.moodle] = participant }
+      return student
+    }
+    matcher = OwnerMatcher(
+      directory: StudentDirectory(students + removedStudents), isOpenEnrollment: isOpen,
+      allowsTeams: rules.allowsTeams,
+      assignments: try gradebook.assignments(week: week))
+    clock = SubmissionClock(
+      for: files.filter(\.canHoldCode), options: options, tableTimes: table?.times ?? [:], due: rules.due)
+  }
+
+  private mutating func takeAll() throws {
+    var owned: [OwnedFile] = []
+    for (file, ownership) in zip(files, try owners()) {
+      switch ownership {
+      case .known(let owners, let basis) where file.canHoldCode || !matcher.isOpenEnrollment:
+        let present = owners.filter { !removed.contains($0.id) }
+        if present.isEmpty { skip(file, "its student was removed from the class") }
+        owned += present.map { OwnedFile(file: file, student: $0, owners: present, basis: basis) }
+      case .uncertain(let reason, let candidates) where file.canHoldCode:
+        takeUnowned(file, reason, candidates)
+      case .ignored(let reason): skip(file, reason, isRemarkable: false)
+      case .known, .uncertain: skipAttachment(file)
+      }
+    }
+    for (_, own) in Dictionary(grouping: owned, by: \.student.id).sorted(by: { $0.key < $1.key }) {
+      try take(own)
+    }
+    try recordRefusals()
+    try finish(owned)
+  }
+
+  private mutating func owners() throws -> [Ownership] {
+    let owners = matcher.owners(of: files)
+    guard rules.allowsTeams, !matcher.isOpenEnrollment else { return owners }
+    var teams = DeclaredTeams(directory: matcher.directory, recorded: try gradebook.submissions(week: week))
+    let answers = files.map { $0.canHoldCode ? (try? open($0).get())?.form?.answers[.team] : nil }
+    defer { report.remarks += teams.remarks }
+    return teams.owners(owners, of: files, answers: answers)
+  }
+
+  // MARK: One student's files
+
+  /// Takes the newest file that has the week's code.
+  private mutating func take(_ own: [OwnedFile]) throws {
+    var rest = own.filter(\.file.canHoldCode).sorted { isNewer($0.file, than: $1.file) == true }[...]
+    let attachments = own.filter { !$0.file.canHoldCode }
+    guard !rest.isEmpty else {
+      guard !recorder.hasSubmission(from: own[0].student.id) else {
+        for owned in attachments { skipAttachment(owned.file) }
+        return
+      }
+      for owned in attachments {
+        hold(owned, "it is not a folder or an archive, and the student submitted nothing else")
+      }
+      return
+    }
+    for owned in attachments { add(owned, problem: "ignored: it is not a folder or an archive") }
+    var withoutCode: [(owned: OwnedFile, refusal: SubmissionRefusal)] = []
+    while let newest = rest.popFirst() {
+      switch open(newest.file) {
+      case .failure(let refusal) where refusal.isMissingSources || refusal.isOtherWeek:
+        withoutCode.append((newest, refusal))
+        continue
+      case .failure(let refusal):
+        refusals.append((newest, refusal))
+        for older in rest { try takeOlder(older, than: newest, isNeeded: true) }
+      case .success(let sources):
+        try take(newest, sources, before: rest)
+      }
+      for (owned, refusal) in withoutCode { skip(owned.file, "it \(refusal)", of: owned) }
+      return
+    }
+    refusals += withoutCode
+  }
+
+  private mutating func take(
+    _ newest: OwnedFile, _ sources: GradedSources, before older: ArraySlice<OwnedFile>
+  ) throws {
+    let rivals = older.filter { other in
+      isNewer(newest.file, than: other.file) == nil
+        && ((try? open(other.file).get().digest) ?? sources.digest) != sources.digest
+    }
+    guard rivals.isEmpty else {
+      for owned in [newest] + rivals {
+        hold(
+          owned, kind: .order,
+          "the student has \(rivals.count + 1) different files, and it is not known which is the newest")
+      }
+      return
+    }
+    for owned in older.reversed() {
+      try takeOlder(
+        owned, than: newest,
+        isNeeded: rules.counts == .best || rules.hardStopSeconds != nil || rules.hasStageDueDates)
+    }
+    try record(newest, sources, at: clock.time(of: newest.file, owners: newest.owners))
+  }
+
+  /// - Parameter isNeeded: Whether an older submission can count: the best one does, or the newest may not.
+  private mutating func takeOlder(_ older: OwnedFile, than newest: OwnedFile, isNeeded: Bool) throws {
+    let time = clock.ownTime(of: older.file)
+    let newestTime = clock.time(of: newest.file, owners: newest.owners)
+    let isBefore =
+      time.source == .canvasOnTime
+      ? clock.ownTime(of: newest.file).source == .canvasLate : time.date < newestTime.date
+    guard isNeeded, !time.source.isUncertain, isBefore, case .success(let sources) = open(older.file) else {
+      return skip(older.file, "\(older.student.id) submitted \(newest.file.source) later", of: older)
+    }
+    try record(older, sources, at: time)
+  }
+
+  /// Whether one file was handed in after another; nil if nothing says.
+  private func isNewer(_ file: FoundFile, than other: FoundFile) -> Bool? {
+    let (isChosen, isOtherChosen) = (
+      matcher.assignment(of: file) != nil, matcher.assignment(of: other) != nil
+    )
+    if case .canvas(_, _, let number, _, _) = file.name.platform,
+      case .canvas(_, _, let otherNumber, _, _) = other.name.platform, number != otherNumber
+    {
+      return number > otherNumber
+    }
+    let (time, otherTime) = (clock.ownTime(of: file), clock.ownTime(of: other))
+    let difference = time.date.timeIntervalSince(otherTime.date)
+    if abs(difference) >= 60
+      || (difference != 0 && [time, otherTime].allSatisfy { $0.source == .gradescope })
+    {
+      return difference > 0
+    }
+    let (copy, otherCopy) = (file.copyNumber(week: week), other.copyNumber(week: week))
+    if copy != otherCopy { return copy > otherCopy }
+    if isChosen != isOtherChosen { return isChosen }
+    return abs(difference) >= 2 && !time.source.isUncertain && !otherTime.source.isUncertain
+      ? difference > 0 : nil
+  }
+
+  private func open(_ file: FoundFile) -> Opened {
+    Result { () throws(SubmissionRefusal) in
+      try opener.sources(at: file.path, folder: matcher.assignment(of: file)?.folder)
+    }
+  }
+
+  // MARK: Results
+
+  private mutating func record(_ owned: OwnedFile, _ sources: GradedSources, at time: ReceivedTime) throws {
+    let submission = try recorder.record(sources, from: owned.file, of: owned.student.id, at: time)
+    report.received.append(submission)
+    add(owned, time: ReceivedTime(of: submission), problem: nil)
+  }
+
+  private mutating func recordRefusals() throws {
+    if report.received.isEmpty, refusals.count > 1, refusals.allSatisfy(\.refusal.isOtherWeek) {
+      throw GradebookError.refused(
+        "every file \(refusals[0].refusal.innermost). Check the folder and --week. No submission was recorded."
+      )
+    }
+    for (owned, refusal) in refusals {
+      let time = clock.time(of: owned.file, owners: owned.owners)
+      report.refused.append(try recorder.record(refusal, from: owned.file, of: owned.student.id, at: time))
+      if refusal.isCertain {
+        report.remarks.append("\(owned.student.id) gets no points for \(owned.file.path): it \(refusal)")
+        add(owned, time: time, problem: "refused: it \(refusal)")
+      } else {
+        hold(owned, "it \(refusal)")
+      }
+    }
+  }
+
+  private mutating func takeUnowned(_ file: FoundFile, _ reason: String, _ candidates: [Student]) {
+    // Folders of pages or results may be beside the submissions.
+    if candidates.isEmpty, file.name.platform == nil, case .failure(let refusal) = open(file),
+      refusal.isMissingSources
+    {
+      return skip(file, "it matches no student and has none of the week's code")
+    }
+    let students = candidates.map(\.id).filter { !removed.contains($0) }
+    holds.append(
+      Hold(
+        week: week, file: file.key, path: file.path.absolutePath, kind: .owner, reason: reason,
+        students: students))
+    report.rows.append(
+      IntakeReport.Row(path: file.path, students: [], basis: nil, time: nil, problem: "held: \(reason)"))
+  }
+
+  private mutating func hold(_ owned: OwnedFile, kind: Hold.Kind = .content, _ reason: String) {
+    holds.append(
+      Hold(
+        week: week, file: owned.file.key, path: owned.file.path.absolutePath, kind: kind, reason: reason,
+        students: owned.owners.map(\.id).sorted()))
+    add(owned, problem: "held: \(reason)")
+  }
+
+  private mutating func skipAttachment(_ file: FoundFile) {
+    // A gradebook, its settings and a roster may be beside the submissions.
+    let known = [
+      "csv", "xlsx", "yaml", "yml", "json", "sqlite", "sqlite-wal", "sqlite-shm", "sqlite-journal", "lock",
+    ]
+    guard !known.contains((file.path as NSString).pathExtension.lowercased()) else { return }
+    skip(file, "a submission is a folder or an archive", isRemarkable: file.name.platform == nil)
+  }
+
+  private mutating func skip(
+    _ file: FoundFile, _ reason: String, of owned: OwnedFile? = nil, isRemarkable: Bool = true
+  ) {
+    if isRemarkable { report.remarks.append("\(file.path) is not graded: \(reason)") }
+    report.rows.append(
+      IntakeReport.Row(
+        path: file.path, students: owned.map { [$0.student.id] } ?? [], basis: owned?.basis.rawValue,
+        time: nil,
+        problem: "ignored: \(reason)"))
+  }
+
+  private mutating func add(_ owned: OwnedFile, time: ReceivedTime? = nil, problem: String?) {
+    report.rows.append(
+      IntakeReport.Row(
+        path: owned.file.path, students: [owned.student.id], basis: owned.basis.rawValue, time: time,
+        problem: problem))
+  }
+
+  private mutating func finish(_ owned: [OwnedFile]) throws {
+    let paths = Set(files.map(\.path.absolutePath))
+    let keys = Set(files.map(\.key) + files.compactMap(\.folderName))
+    let fingerprints = Set(keys.compactMap(FoundFile.fingerprint(inKey:)))
+    try gradebook.replaceHolds(with: holds) { hold in
+      guard hold.week == week else { return false }
+      let isRenamed = FoundFile.fingerprint(inKey: hold.file).map(fingerprints.contains) ?? false
+      let isReplaced =
+        hold.kind == .content && hold.students.allSatisfy(recorder.studentsWithNewWork.contains)
+      return paths.contains(hold.path) || keys.contains(hold.file) || isRenamed || isReplaced
+    }
+    let submitted = Set(owned.map(\.file.path.absolutePath) + holds.map(\.path))
+    try gradebook.remember(submitted.map { InputFile(path: $0, kind: InputFile.submission) })
+    try gradebook.enrol(withCanvasIDs(from: owned))
+    report.remarks += recorder.remarks
+    let pending = Set(holds.flatMap(\.students))
+    let missing = students.filter { !recorder.hasSubmission(from: $0.id) && !pending.contains($0.id) }
+    if !missing.isEmpty {
+      report.remarks.append(
+        "no submission from \(missing.count.counted("student")): "
+          + "\(missing.map(\.label).abbreviated(to: 20))")
+    }
+    report.rows.sort { ($0.path, $0.students.first ?? "") < ($1.path, $1.students.first ?? "") }
+  }
+
+  /// The students with the Canvas ids that their files revealed, which Canvas's import needs to tell namesakes apart.
+  private func withCanvasIDs(from owned: [OwnedFile]) -> [Student] {
+    var users: [String: String] = [:]
+    for owned in owned where owned.owners.count == 1 {
+      guard case .canvas(let name, let user, _, _, _) = owned.file.name.platform else { continue }
+      let student = owned.student
+      let isNamed = (matcher.directory.students(named: name) + matcher.directory.students(namedLike: name))
+        .contains(student)
+      if isNamed, owned.basis == .hand || student.otherIDs[.canvas] == nil { users[student.id] = user }
+    }
+    let taken = Set(users.values)
+    return students.map { student in
+      var student = student
+      student.otherIDs[.canvas] =
+        users[student.id] ?? student.otherIDs[.canvas].flatMap { taken.contains($0) ? nil : $0 }
+      return student
+    }
+  }
+}

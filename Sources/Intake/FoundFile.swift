@@ -1,0 +1,155 @@
+import Foundation
+import Platform
+import Submissions
+
+/// A folder or file among the paths that the instructor named, before anything is known about its owner or content.
+struct FoundFile {
+  /// The path as the instructor would type it.
+  let path: String
+  /// The name that says whose it is: its own, or that of the folder which the platform made for it.
+  let name: SubmissionName
+  /// The folder that `name` came from, if it is not the file's own name.
+  let folderName: String?
+  /// Whether it is a folder or an archive, and not a report, a screenshot or Moodle's online text.
+  let canHoldCode: Bool
+  /// What Gradescope's metadata says about it.
+  let gradescope: GradescopeExport.Submission?
+  /// When it was last changed, according to the disk.
+  let modified: Date
+  /// Whether it is a git clone, whose files have the time of the clone.
+  let isClone: Bool
+  /// Identifies it in holds and assignments, also after another download.
+  let key: String
+
+  /// What the gradebook calls it.
+  var source: String { (folderName.map { $0 + "/" } ?? "") + (path as NSString).lastPathComponent }
+
+  /// Lists what is at the paths.
+  ///
+  /// An archive is a submission, and so is a folder that holds a week. Any other folder holds submissions.
+  static func all(in paths: [String], week: String) throws -> [FoundFile] {
+    var found: [FoundFile] = []
+    for path in paths {
+      // Only the instructor's own folder may lie behind a link.
+      let target = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
+      guard isFolder(target), !holdsWeek(target, week) else {
+        found.append(FoundFile(path, week: week, isNamedDirectly: true))
+        continue
+      }
+      let export = try GradescopeExport(in: path)
+      for entry in try entries(of: path) {
+        let name = (entry as NSString).lastPathComponent
+        if isSlurmFolder(entry) { continue }
+        // Moodle and Gradescope make a folder for the file that was handed in.
+        let inner = isFolder(entry) ? (try? entries(of: entry)) ?? [] : []
+        let archives = inner.filter(SubmissionName.isArchive)
+        // Beside a folder, an archive is opened only if the folder has no work.
+        if archives.isEmpty || inner.contains(where: isFolder) {
+          found.append(FoundFile(entry, week: week, gradescope: export.submissions[name]))
+        } else {
+          found += archives.map {
+            FoundFile($0, inFolder: name, week: week, gradescope: export.submissions[name])
+          }
+        }
+      }
+    }
+    var seen: Set<String> = []
+    return found.filter { seen.insert($0.path.absolutePath).inserted }
+  }
+
+  init(
+    _ path: String, inFolder folder: String? = nil, week: String,
+    gradescope: GradescopeExport.Submission? = nil,
+    isNamedDirectly: Bool = false
+  ) {
+    let url = URL(fileURLWithPath: path.absolutePath)
+    let ownName = url.lastPathComponent
+    let isFolder = Self.isFolder(path)
+    self.path = path
+    self.gradescope = gradescope
+    folderName =
+      folder
+      ?? (SubmissionName.isGeneric(ownName, week: week)
+        ? url.deletingLastPathComponent().lastPathComponent : nil)
+    let isAttachment = !isFolder && !isNamedDirectly && !SubmissionName.isArchive(ownName)
+    name = SubmissionName(
+      folderName ?? (isAttachment ? url.deletingPathExtension().lastPathComponent : ownName), week: week)
+    if case .moodle(_, _, isFile: false) = name.platform {
+      canHoldCode = false
+    } else {
+      canHoldCode = !isAttachment
+    }
+    modified = Self.lastChange(of: url, isFolder: isFolder)
+    isClone =
+      isFolder
+      && [".git", week + "/.git"].contains { FileManager.default.fileExists(atPath: path + "/" + $0) }
+    key =
+      ownName.precomposedStringWithCanonicalMapping
+      + (Self.fingerprint(ofFileAt: path).map { " [\($0)]" } ?? "")
+  }
+
+  /// The number that a browser gave to a repeated download of the file.
+  func copyNumber(week: String) -> Int {
+    folderName == nil
+      ? name.copyNumber : SubmissionName((path as NSString).lastPathComponent, week: week).copyNumber
+  }
+
+  /// The part of a key that depends on the file's content and not on its name; nil for a folder.
+  static func fingerprint(inKey key: String) -> Substring? {
+    key.hasSuffix("]") && key.dropLast(13).hasSuffix(" [") ? key.suffix(13) : nil
+  }
+
+  /// Many students call their file "homework.zip", so a decision about a file depends on its content too.
+  private static func fingerprint(ofFileAt path: String) -> Substring? {
+    guard let attributes = try? FileManager.default.attributesOfItem(atPath: path),
+      attributes[.type] as? FileAttributeType == .typeRegular, let file = FileHandle(forReadingAtPath: path)
+    else { return nil }
+    defer { try? file.close() }
+    let start = (try? file.read(upToCount: 1 << 20)) ?? Data()
+    return SHA256.hexadecimal(Data("\(attributes[.size] as? Int ?? 0)\n".utf8) + start).prefix(12)
+  }
+
+  private static func holdsWeek(_ folder: String, _ week: String) -> Bool {
+    ["Package.swift", "Sources", week + "/Sources"].contains {
+      FileManager.default.fileExists(atPath: folder + "/" + $0)
+    }
+  }
+
+  /// A link is not a folder, wherever it leads.
+  private static func isFolder(_ path: String) -> Bool {
+    (try? FileManager.default.attributesOfItem(atPath: path))?[.type] as? FileAttributeType == .typeDirectory
+  }
+
+  private static func entries(of folder: String) throws(SubmissionRefusal) -> [String] {
+    do {
+      return try FileManager.default.contentsOfDirectory(atPath: folder).filter { !EntryName.isHidden($0) }
+        .sorted()
+        .map { (folder as NSString).appendingPathComponent($0) }
+    } catch { throw .unreadable(reason: "\(folder): \(error.localizedDescription)") }
+  }
+
+  /// A folder has changed when the newest file in it has.
+  private static func lastChange(of place: URL, isFolder: Bool) -> Date {
+    let keys: Set<URLResourceKey> = [.contentModificationDateKey, .isRegularFileKey]
+    guard isFolder else {
+      return (try? place.resourceValues(forKeys: keys))?.contentModificationDate ?? .distantPast
+    }
+    var latest = Date.distantPast
+    let walk = FileManager.default.enumerator(
+      at: place, includingPropertiesForKeys: Array(keys), options: [.skipsHiddenFiles])
+    // A submission with more files is refused when it is read.
+    for case let file as URL in (walk?.prefix(SubmissionLimits().files * 2)).map(Array.init) ?? [] {
+      guard let values = try? file.resourceValues(forKeys: keys), values.isRegularFile == true else {
+        continue
+      }
+      latest = max(latest, values.contentModificationDate ?? .distantPast)
+    }
+    return latest
+  }
+
+  /// Whether a path is the shared folder of Slurm jobs, which may lie among the submissions.
+  private static func isSlurmFolder(_ path: String) -> Bool {
+    (path as NSString).lastPathComponent.hasPrefix("slurm-")
+      && FileManager.default.fileExists(atPath: path + "/jobs")
+  }
+}

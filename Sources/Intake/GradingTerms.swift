@@ -1,0 +1,82 @@
+import Foundation
+import Grades
+import LabKit
+import Platform
+import Records
+import Runner
+
+/// What all attempts of one `lab grade` have in common, and are known by.
+public struct GradingTerms: Sendable {
+  public let suite: Suite
+  /// What the seeds are made from.
+  public var key: SeedKey
+  /// How many seeds an ordinary scenario runs.
+  public var seeds: Int
+  /// Whether as many seeds as `lab test` runs are searched in addition.
+  public var searchesAllSeeds = false
+  public var isSandboxed: Bool
+  /// The text of the settings file.
+  public var settings: String
+  public var reason: String
+  public var rejudging: String?
+
+  public init(
+    _ suite: Suite, key: SeedKey, seeds: Int, isSandboxed: Bool, settings: String, reason: String,
+    rejudging: String? = nil
+  ) {
+    self.suite = suite
+    self.key = key
+    self.seeds = seeds
+    self.isSandboxed = isSandboxed
+    self.settings = settings
+    self.reason = reason
+    self.rejudging = rejudging
+  }
+
+  /// An attempt at a submission with this digest.
+  public func attempt(at digest: String) throws -> NewAttempt {
+    NewAttempt(
+      week: suite.week, digest: digest,
+      conditions: GradingConditions(
+        seedKey: key.id, seedsPerScenario: seeds,
+        suiteVersion: try Self.suiteVersion.get() + privateMark + (searchesAllSeeds ? Self.searchMark : ""),
+        isSandboxed: isSandboxed),
+      sandbox: isSandboxed
+        ? "bubblewrap, with a system call filter"
+        : (try? StudentUser.current()).map { "none, as user \($0.name)" } ?? "none",
+      labVersion: CourseVersion.lab, labKitVersion: "\(CourseVersion.labKit)",
+      stages: suite.stages.map(StageOutline.init),
+      settings: settings, reason: reason, rejudging: rejudging)
+  }
+
+  /// What came of some files under these terms. Newer attempts at them may have had other seeds, or belong to a rejudging.
+  public func result(at digest: String, in book: Gradebook) throws -> FinishedAttempt? {
+    var terms = self
+    terms.key = try book.seedKey(week: suite.week, digest: digest)
+    return try book.result(like: terms.attempt(at: digest))
+  }
+
+  /// Whether an attempt was made with `searchesAllSeeds`.
+  public static func searchedAllSeeds(_ conditions: GradingConditions) -> Bool {
+    conditions.suiteVersion.hasSuffix(searchMark)
+  }
+
+  /// Changes whenever a private scenario does.
+  private var privateMark: String {
+    let scenarios = suite.stages.flatMap(\.scenarios).compactMap { scenario in
+      scenario.variation.map { "\(scenario.id) \(scenario.points) \($0.fingerprint)" }
+    }
+    return scenarios.isEmpty
+      ? "" : "+private-" + String(stableHash(scenarios.joined(separator: "\n")), radix: 16)
+  }
+
+  /// The search is part of the suite's version, so that shard results keep their format.
+  private static let searchMark = "+search"
+
+  /// Two programs that are the same judge in the same way.
+  package static let suiteVersion = Result { () throws -> String in
+    let program = try Data(
+      contentsOf: URL(fileURLWithPath: CurrentProcess.programPath), options: .alwaysMapped)
+    return "\(CourseVersion.lab)-\(String(stableHash(program), radix: 16))"
+  }
+}

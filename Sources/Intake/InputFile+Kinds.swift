@@ -1,0 +1,16 @@
+import Foundation
+import Platform
+import Records
+
+extension InputFile {
+  /// The kind of a roster.
+  public static let roster = "a roster"
+  /// The kind of a table of times.
+  public static let times = "a table of submission times"
+  package static let submission = "a submission"
+
+  /// A table that was read, as the gradebook remembers it.
+  public static func input(at path: String, content: Data, kind: String) -> InputFile {
+    InputFile(path: path.absolutePath, kind: kind, digest: SHA256.hexadecimal(content))
+  }
+}

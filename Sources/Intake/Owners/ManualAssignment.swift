@@ -1,0 +1,60 @@
+import Foundation
+import Platform
+import Records
+import Runner
+import Submissions
+
+/// Records the instructor's decision about whose a file is.
+public struct ManualAssignment {
+  private let gradebook: Gradebook
+  private let suite: Suite
+
+  /// Prepares to assign files of a week.
+  public init(_ gradebook: Gradebook, suite: Suite) {
+    self.gradebook = gradebook
+    self.suite = suite
+  }
+
+  /// Assigns the file at `path`. If the file was recorded for other students, it is withdrawn from them.
+  ///
+  /// A held file can be ignored after it has been deleted, and ignoring a folder ignores all held files in it.
+  ///
+  /// - Returns: How many files were assigned.
+  public func assign(_ path: String, _ assignment: FileAssignment, reason: String) throws -> Int {
+    let absolute = path.absolutePath
+    let held = try gradebook.holds().filter { hold in
+      hold.week == suite.week
+        && (hold.path == absolute || (assignment.students.isEmpty && hold.path.hasPrefix(absolute + "/")))
+    }
+    let exists = FileManager.default.fileExists(atPath: path)
+    guard exists || (!held.isEmpty && assignment.students.isEmpty) else {
+      throw GradebookError.refused(
+        "there is no file or folder \"\(path)\". Give the path that lab grade printed.")
+    }
+    guard exists, held.allSatisfy({ $0.path == absolute }) else {
+      for hold in held {
+        try gradebook.assign(
+          assignment, toFile: hold.file, at: hold.path, submissions: [], week: suite.week, reason: reason)
+      }
+      return held.count
+    }
+    let file = FoundFile(path, week: suite.week)
+    try gradebook.assign(
+      assignment, toFile: file.key, at: absolute, submissions: recordedSubmissions(of: file),
+      week: suite.week, reason: reason)
+    return 1
+  }
+
+  private func recordedSubmissions(of file: FoundFile) throws -> [Int64] {
+    let url = URL(fileURLWithPath: file.path.absolutePath)
+    let inFolder = url.deletingLastPathComponent().lastPathComponent + "/" + url.lastPathComponent
+    let found = try Set([file.source, inFolder]).flatMap {
+      try gradebook.submissions(from: $0, week: suite.week)
+    }
+    // The name is enough unless it was used for different files. Bundles are read in the sandbox.
+    guard Set(found.map(\.digest)).count > 1,
+      let sources = try? SubmissionOpener(for: suite, isSandboxed: true).sources(at: file.path)
+    else { return found.map(\.id) }
+    return found.filter { $0.digest == sources.digest }.map(\.id)
+  }
+}

@@ -1,0 +1,153 @@
+import Foundation
+import Platform
+import Records
+import Submissions
+
+/// A class or a part of one, from a table as a spreadsheet, a registrar, Canvas, Moodle or GitHub Classroom saves it.
+public struct Roster: Sendable, Equatable {
+  /// In the order of the table.
+  public let students: [Student]
+  /// What the instructor should know about how the table was read, such as the columns that were ignored.
+  public private(set) var remarks: [String] = []
+  /// Whether it is a Moodle worksheet that also has the submission times.
+  public private(set) var hasTimes = false
+  private var name = "the roster"
+
+  /// Why a roster cannot be used. Says where, and what to do.
+  public struct Trouble: Error, Sendable, Equatable, CustomStringConvertible {
+    public let description: String
+
+    init(_ problem: Table.Problem, in file: String) {
+      description = "\(file)\(problem.line.map { ":\($0)" } ?? ""): \(problem.reason)"
+    }
+  }
+
+  public init(students: [Student]) { self.students = students }
+
+  /// Reads the file at `path`, up to the size limit for tables.
+  public static func contents(ofFile path: String) throws(Trouble) -> Data {
+    do { return try InputData.contents(ofFile: path) } catch { throw Trouble(error, in: path) }
+  }
+
+  /// - Parameters:
+  ///   - file: What the file holds.
+  ///   - name: What the file is called in messages.
+  public init(_ file: Data, name: String) throws(Trouble) {
+    self.name = name
+    do {
+      let table = try StudentTable(file)
+      students = try Self.students(in: table)
+      hasTimes = table.isMoodleWorksheet && table.timeHeader != nil
+      remarks = table.remarks
+      let ignored = table.ignoredHeaders + (hasTimes ? [] : [table.timeHeader].compactMap { $0 })
+      if !ignored.isEmpty { remarks.append("ignored columns: \(ignored.abbreviated(to: 20))") }
+      remarks = remarks.map { "\(name): \($0)" }
+    } catch { throw Trouble(error, in: name) }
+  }
+
+  private static func students(in table: StudentTable) throws(Table.Problem) -> [Student] {
+    var students: [Student] = []
+    var earlier: [String: StudentTable.Entry] = [:]
+    for entry in table.entries {
+      var student = entry.student
+      guard let id = student.id.isEmpty ? student.substituteIDs.first : student.id else {
+        let reason = "there is no id or e-mail address\(student.name.isEmpty ? "" : " for \(student.name)")"
+        throw Table.Problem(line: entry.line, reason: reason + ". Add one, under a header such as id or 학번")
+      }
+      student.id = id
+      // Results are written to files of that name.
+      guard let path = try? EntryName(Array(id.utf8)), path.parts == [id], path.passedOver == nil,
+        id.utf8.count <= 150
+      else {
+        throw Table.Problem(
+          line: entry.line, reason: "the id \"\(id.prefix(60))\" cannot be used as a file name")
+      }
+      if let before = earlier.updateValue(entry, forKey: EntryName.folded(id)) {
+        // A student in two sections has two rows.
+        if before.student.name == student.name, before.student.email == student.email { continue }
+        throw Table.Problem(line: entry.line, reason: "the id \(id) already appears in line \(before.line)")
+      }
+      students.append(student)
+    }
+    guard !students.isEmpty else { throw Table.Problem(line: nil, reason: "it lists no students") }
+    return students
+  }
+
+  /// Adds the students to a gradebook. Nobody leaves the class, and an empty cell erases nothing.
+  ///
+  /// - Returns: What the instructor should know, a line each.
+  public func enrol(in gradebook: Gradebook) throws -> [String] {
+    let removed = try gradebook.removedStudents()
+    let known = StudentDirectory(try gradebook.students() + removed)
+    let removedIDs = Set(removed.map(\.id))
+    var merged: [Student] = []
+    var (new, renamed, stillRemoved): ([Student], [String], [String]) = ([], [], [])
+    for student in students {
+      guard let before = known.student(sameAs: student) else {
+        new.append(student)
+        continue
+      }
+      if removedIDs.contains(before.id) { stillRemoved.append(before.id) }
+      if !before.name.isEmpty, !student.name.isEmpty, !known.students(named: student.name).contains(before) {
+        guard
+          before.email.isEmpty || student.email.isEmpty
+            || before.email.lowercased() == student.email.lowercased()
+        else {
+          let reason =
+            "the id \(student.id) is \(student.name) here, but \(before.name) in the gradebook, with another e-mail "
+            + "address. Give each student a different id; for the same person, change one of the two at a time"
+          throw Trouble(Table.Problem(line: nil, reason: reason), in: name)
+        }
+        renamed.append("\(before.label) → \(student.name)")
+      }
+      merged.append(before.updated(from: student))
+    }
+    try gradebook.enrol(merged + new)
+    var lines = ["\(name): \(students.count.counted("student")), \(new.count) new"] + remarks
+    let withoutID = new.filter(\.hasSubstituteID).map(\.id)
+    if !withoutID.isEmpty {
+      lines.append(
+        "\(name): there is no student id for these, so another identifier is used: \(withoutID.abbreviated(to: 3))"
+      )
+    }
+    if !renamed.isEmpty { lines.append("\(name): names that changed: \(renamed.abbreviated())") }
+    if !stillRemoved.isEmpty {
+      lines.append(
+        "\(name): removed earlier, and still not in the class: \(stillRemoved.abbreviated()). To "
+          + "restore a student: lab gradebook remove STUDENT --undo --reason \"…\"")
+    }
+    return lines
+  }
+}
+
+extension Student {
+  /// What can stand in for a missing id, the best first.
+  var substituteIDs: [String] {
+    [
+      email, otherIDs[.login], otherIDs[.github], otherIDs[.canvas],
+      otherIDs[.moodle].map { "participant-\($0)" },
+    ]
+    .compactMap { $0 }.filter { !$0.isEmpty }
+  }
+
+  /// Whether the id is missing, or is one of those substitutes.
+  var hasSubstituteID: Bool { id.isEmpty || substituteIDs.contains(id) }
+
+  /// The id that the university's own systems use.
+  package var universityID: String { otherIDs[.university] ?? id }
+
+  /// This student with what another table says. The id stays, because all records refer to it.
+  func updated(from other: Student) -> Student {
+    var student = self
+    for field in [\Student.name, \.email, \.section, \.team] where !other[keyPath: field].isEmpty {
+      student[keyPath: field] = other[keyPath: field]
+    }
+    student.otherIDs.merge(other.otherIDs) { $1 }
+    if !other.hasSubstituteID, other.id.count >= universityID.count || hasSubstituteID,
+      other.id.lowercased() != id.lowercased()
+    {
+      student.otherIDs[.university] = other.id
+    }
+    return student
+  }
+}

@@ -1,0 +1,78 @@
+import Foundation
+import Grades
+import Records
+
+/// When each student handed in, from Moodle's grading worksheet or any table with students and times.
+public struct SubmissionTimes: Sendable {
+  private let rows: [(student: Student, time: Date?)]
+  private let name: String
+  /// Moodle's worksheet or another table.
+  let source: TimeSource
+
+  /// Reads a table.
+  ///
+  /// - Parameters:
+  ///   - file: What the file holds.
+  ///   - name: What the file is called in messages.
+  ///   - timeZone: The zone of times that name none.
+  public init(_ file: Data, name: String, timeZone: TimeZone) throws(Roster.Trouble) {
+    self.name = name
+    do throws(Table.Problem) {
+      let table = try StudentTable(file)
+      guard table.timeHeader != nil else {
+        throw Table.Problem(
+          line: nil,
+          reason:
+            "there is no column with submission times. Name it \"submitted\", \"제출 시각\" or \"Last "
+            + "modified (submission)\"")
+      }
+      source = table.isMoodleWorksheet ? .moodle : .table
+      rows = try table.entries.map { (entry) throws(Table.Problem) in
+        (entry.student, entry.time.isEmpty ? nil : try Self.time(of: entry, in: timeZone))
+      }
+    } catch { throw Roster.Trouble(error, in: name) }
+  }
+
+  private static func time(of entry: StudentTable.Entry, in timeZone: TimeZone) throws(Table.Problem) -> Date
+  {
+    var text = entry.time
+    // A workbook stores a time as days since 1899-12-30, on the local clock.
+    if let days = Double(text), (36_526...73_050).contains(days) {
+      let clock = Date(timeIntervalSince1970: ((days - 25_569) * 86_400).rounded())
+      text = TimeWords.text(clock, in: .gmt) + ":" + TimeWords.seconds(of: clock)
+    }
+    do { return try TypedDate.parse(text, in: timeZone) } catch {
+      throw Table.Problem(line: entry.line, reason: "\"\(text.prefix(100))\" \(error)")
+    }
+  }
+
+  /// What the table says about a class.
+  struct Matched {
+    /// The latest time of each student, by id.
+    var times: [String: Date] = [:]
+    /// Moodle's participant numbers by student id. They differ between assignments.
+    var participants: [String: String] = [:]
+    var remarks: [String] = []
+  }
+
+  func matched(with directory: StudentDirectory) -> Matched {
+    var matched = Matched()
+    var strangers: [String] = []
+    for (row, student) in zip(rows, directory.students(describedBy: rows.map(\.student))) {
+      guard let student else {
+        if row.time != nil {
+          strangers.append(row.student.id.isEmpty ? row.student.details : row.student.label)
+        }
+        continue
+      }
+      matched.participants[student.id] = row.student.otherIDs[.moodle]
+      if let time = row.time { matched.times[student.id] = max(time, matched.times[student.id] ?? time) }
+    }
+    if !strangers.isEmpty {
+      matched.remarks = [
+        "\(name): rows that match no student, or several, are ignored: \(strangers.abbreviated())"
+      ]
+    }
+    return matched
+  }
+}

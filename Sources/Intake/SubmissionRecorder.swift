@@ -1,0 +1,104 @@
+import Foundation
+import Grades
+import Platform
+import Records
+import Runner
+import Submissions
+
+/// Writes submissions into the gradebook, and corrects the times of those that it has already.
+struct SubmissionRecorder {
+  private let gradebook: Gradebook
+  private let terms: GradingTerms
+  private let settings: CourseSettings
+  /// The week's submissions by student, in the order in which they were received.
+  private var recorded: [String: [Submission]]
+  /// The students with a readable submission that the gradebook did not have.
+  private(set) var studentsWithNewWork: Set<String> = []
+  /// The times that were corrected, and those that were not although the instructor gave another.
+  private(set) var remarks: [String] = []
+
+  private var week: String { terms.suite.week }
+
+  init(_ gradebook: Gradebook, terms: GradingTerms, settings: CourseSettings) throws {
+    self.gradebook = gradebook
+    self.terms = terms
+    self.settings = settings
+    recorded = Dictionary(grouping: try gradebook.submissions(week: terms.suite.week), by: \.student)
+  }
+
+  func hasSubmission(from student: String) -> Bool { recorded[student] != nil }
+
+  mutating func record(
+    _ sources: GradedSources, from file: FoundFile, of student: String, at time: ReceivedTime
+  ) throws -> Submission {
+    let count = recorded[student]?.count
+    let submission = try record(
+      NewSubmission(
+        student: student, week: week, digest: sources.digest, files: sources.files,
+        receivedMilliseconds: time.milliseconds,
+        dropped: Self.lines(for: sources.dropped), source: file.source, timeSource: time.source), from: file,
+      at: time)
+    if recorded[student]?.count != count { studentsWithNewWork.insert(student) }
+    return submission
+  }
+
+  /// Records a submission without its files, and an attempt that gives the reason.
+  mutating func record(
+    _ refusal: SubmissionRefusal, from file: FoundFile, of student: String, at time: ReceivedTime
+  ) throws -> Submission {
+    let reason = "\((file.path as NSString).lastPathComponent) \(refusal)"
+    // Files that cannot be read have no digest, so it is that of the refusal.
+    let digest = SHA256.hexadecimal("\(student)\n\(file.key)\n\(reason)".utf8)
+    let submission = try record(
+      NewSubmission(
+        student: student, week: week, digest: digest, files: [:], receivedMilliseconds: time.milliseconds,
+        source: file.source, timeSource: time.source), from: file, at: time)
+    var terms = terms
+    terms.key = try gradebook.seedKey(week: week, digest: digest)
+    guard case .begun(let attempt) = try gradebook.begin(terms.attempt(at: digest)) else { return submission }
+    // A disk that fails or a tool that is missing is not the student's fault.
+    let outcome =
+      if case .unreadable = refusal.innermost { Outcome.labError.rawValue } else { AttemptEnd.refused }
+    try gradebook.finish(attempt, AttemptEnd(outcome: outcome, message: reason))
+    return submission
+  }
+
+  private mutating func record(_ new: NewSubmission, from file: FoundFile, at time: ReceivedTime) throws
+    -> Submission
+  {
+    let own = recorded[new.student] ?? []
+    // Canvas gives every upload a name of its own. Elsewhere, earlier files may have been handed in again.
+    let isFromCanvas = if case .canvas = file.name.platform { true } else { false }
+    let known = own.last {
+      $0.digest == new.digest && ($0 == own.last || (isFromCanvas && $0.source == new.source))
+    }
+    var submission = try known ?? gradebook.receive(new)
+    // Earlier versions recorded an archive without the folder around it.
+    let isSameFile = [new.source, (new.source as NSString).lastPathComponent].contains(submission.source)
+    let (before, after) = (
+      ReceivedTime(of: submission).description(in: settings.timeZone), time.description(in: settings.timeZone)
+    )
+    if time.corrects(submission, isSameFile: isSameFile, due: settings.rules(of: week).due) {
+      submission = try gradebook.correctTime(
+        of: submission, toMilliseconds: time.milliseconds, source: time.source,
+        words: "\(submission.source): received \(after); before: \(before)", reason: "lab grade")
+      remarks.append("\(new.student): the time is corrected to \(after); before: \(before)")
+    } else if [.received, .table].contains(time.source),
+      abs(time.milliseconds - submission.receivedMilliseconds) >= 1_000
+    {
+      remarks.append(
+        "\(new.student): the time stays \(before). To change it: lab gradebook time \(new.student.asShellWord) \(week) TIME --reason \"…\""
+      )
+    }
+    recorded[new.student] = (own.filter { $0.id != submission.id } + [submission])
+      .sorted { ($0.receivedMilliseconds, $0.id) < ($1.receivedMilliseconds, $1.id) }
+    return submission
+  }
+
+  /// What was left out, a line each; handouts, notes and the like in one.
+  private static func lines(for dropped: [DroppedFile]) -> [String] {
+    let code = dropped.filter { $0.reason != .notSwift }.map { "\($0.path): \($0.reason.description)" }
+    let others = dropped.count - code.count
+    return code + (others > 0 ? ["\(others) files without Swift code"] : [])
+  }
+}

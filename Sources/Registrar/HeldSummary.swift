@@ -1,0 +1,84 @@
+import Foundation
+import Grades
+import Platform
+import Records
+import Submissions
+
+/// Everything that is held, each with the reason and the commands that resolve it.
+public struct HeldSummary {
+  /// The lines to show; none if nothing is held. They may contain students' text.
+  public private(set) var lines: [String] = []
+  private let option: String
+
+  /// Describes what is held in the weeks of `grades`.
+  ///
+  /// - Parameter option: What commands need to find the gradebook, after a space.
+  public init(_ grades: ClassGrades, option: String) {
+    self.option = option
+    let names = Dictionary(grades.rows.map { ($0.student.id, $0.student.label) }) { $1 }
+    for (index, week) in grades.weeks.enumerated() {
+      func rows(with doubt: WeekGrade.Doubt) -> [ClassGrades.Row] {
+        grades.rows.filter { $0.weeks[index].doubts.contains(doubt) }
+      }
+      let holds = grades.holds.filter { $0.week == week.week }
+      let untimed = rows(with: .time).compactMap { $0.weeks[index].submission }
+      guard holds.count + untimed.count > 0 else { continue }
+      let held = grades.rows.count { $0.weeks[index].state == .held }
+      lines.append(
+        "Held in \(week.week): \((holds.count + untimed.count).counted("file")). "
+          + "Exports leave \(held.counted("grade")) empty until you decide.")
+      for hold in holds { add(hold, names: names) }
+      let unmatched = rows(with: .unmatchedFile).map(\.student.id)
+      if !unmatched.isEmpty {
+        lines += [
+          "",
+          "  Students without a submission are held while a file has no owner: \(unmatched.abbreviated(to: 20))",
+        ]
+      }
+      add(
+        untimed.filter { $0.timeSource == .canvasLate }, "Canvas marks these as late, by an unknown amount",
+        names: names)
+      add(
+        untimed.filter { $0.timeSource != .canvasLate },
+        "These may be late: they have only the time of a download, copy or clone", names: names)
+    }
+  }
+
+  private mutating func add(_ hold: Hold, names: [String: String]) {
+    let path = hold.path.pathFromCurrentFolder
+    let students = hold.students.map { names[$0] ?? $0 }.abbreviated()
+    let owners = hold.students.map(\.asShellWord)
+    func assign(_ owners: String, _ more: String = "") -> String {
+      "lab gradebook assign \((path.hasPrefix("-") ? "./" + path : path).asShellWord) \(owners) --week \(hold.week)\(more)\(option)"
+    }
+    lines += ["", "  \(path)", "    \(hold.reason.prefix(1).uppercased())\(hold.reason.dropFirst())."]
+    switch hold.kind {
+    case .owner, .order:
+      if !students.isEmpty { lines.append("    Likely: \(students)") }
+      lines += [
+        "    assign:  " + assign(owners.count == 1 ? owners[0] : "STUDENT"), "    ignore:  " + assign("none"),
+      ]
+    case .content:
+      lines.append("    From \(students). Grade a corrected file, or:")
+      if hold.reason.contains(SubmissionRefusal.severalCopiesMark) {
+        lines.append("    choose:  " + assign(owners.joined(separator: " "), " --folder COPY"))
+      }
+      lines.append(
+        "    give no points for it:  lab gradebook accept \(owners.first ?? "STUDENT") \(hold.week)\(option) --reason \"…\""
+      )
+    case .assigned:
+      lines.append(
+        "    Repeat your lab grade command, or:  lab grade \(path.asShellWord) --week \(hold.week)\(option)")
+    }
+  }
+
+  private mutating func add(_ submissions: [Submission], _ reason: String, names: [String: String]) {
+    guard let first = submissions.first else { return }
+    lines +=
+      ["", "  \(reason)."] + submissions.map { "    \(names[$0.student] ?? $0.student): \($0.source)" }
+    lines += [
+      "    one student:  lab gradebook time \(first.student.asShellWord) \(first.week) \"YYYY-MM-DD HH:MM\"\(option) --reason \"…\"",
+      "    all:          repeat your lab grade command with --times TABLE, or with --received \"YYYY-MM-DD HH:MM\"",
+    ]
+  }
+}

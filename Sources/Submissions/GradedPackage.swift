@@ -1,0 +1,49 @@
+import CourseFiles
+import Foundation
+import Runner
+
+/// The package that graded sources are built in: the course's own, with the student's modules in it.
+public enum GradedPackage {
+  /// Makes a course folder what it must be to build some sources, by their paths in the week's package, and returns it.
+  ///
+  /// Manifest, entry point and LabKit are those that this `lab` brings. Files that are the same already are left alone, so
+  /// that a build can go on from the one before; all others of the week go.
+  public static func write(_ sources: [String: Data], for suite: Suite, to folder: URL) throws -> Course {
+    let files = FileManager.default
+    let course = Course(folder: folder)
+    let resources = try CourseFiles.folder()
+    try files.createDirectory(at: course.hidden, withIntermediateDirectories: true)
+    _ = try course.refreshLabKit(from: resources)
+    let starter = try suite.starterFolder()
+    var contents = sources
+    // The manifest names the tests, and is refused where they are missing.
+    for path in try Course.sourceFiles(in: starter)
+    where path == "Package.swift" || path.hasPrefix("Tests/") || path.hasPrefix("Sources/\(suite.product)/") {
+      contents[path] = try Data(contentsOf: starter.appendingPathComponent(path))
+    }
+    let week = course.folder(of: suite)
+    for path in (try? Course.sourceFiles(in: week)) ?? [] where contents[path] == nil {
+      try files.removeItem(at: week.appendingPathComponent(path))
+    }
+    for (path, content) in contents {
+      let file = week.appendingPathComponent(path)
+      if let present = try? Data(contentsOf: file), present == content { continue }
+      // An earlier submission may have left a folder of that name, and a link would lead elsewhere.
+      try? files.removeItem(at: file)
+      try files.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+      try content.write(to: file)
+    }
+    return course
+  }
+
+  /// The modules as students receive them.
+  package static func starter(of suite: Suite) throws -> [String: Data] {
+    let starter = try suite.starterFolder()
+    let folders = suite.modules.map { "Sources/\($0)/" }
+    var contents: [String: Data] = [:]
+    for path in try Course.sourceFiles(in: starter) where folders.contains(where: path.hasPrefix) {
+      contents[path] = try Data(contentsOf: starter.appendingPathComponent(path))
+    }
+    return contents
+  }
+}

@@ -1,0 +1,101 @@
+/// Why a submission is not graded, in words for whoever handed it in.
+public enum SubmissionRefusal: Error, Sendable, Equatable, CustomStringConvertible {
+  /// The file or folder cannot be read at all.
+  case unreadable(reason: String)
+  /// It is no archive that is taken; names the format if it is a known one.
+  case unknownFormat(String?)
+  /// The archive contradicts itself or ends too early.
+  case damaged(String)
+  /// It uses something that is not taken, with what to do instead.
+  case unsupported(String, instead: String)
+  case tooManyFiles(most: Int)
+  case tooManyEntries(most: Int)
+  case tooLarge(most: Int)
+  case unpacksTooLarge(most: Int)
+  case compressedTooMuch(most: Int)
+  /// A name that leads out of the submission, or could do harm where it is shown or written.
+  case unsafeName(String, reason: String)
+  /// Two names that are one on some systems.
+  case sameName(String, String)
+  /// A link, a device or the like where a source file is expected.
+  case notRegular(String, kind: EntryKind)
+  /// No source file of the week's modules; perhaps an archive that may hold them.
+  case noSources(expected: [String], archive: String?)
+  /// More than one copy of the week, and nothing that says which counts.
+  case severalCopies([String])
+  /// Code that would be a program of its own where a module is expected.
+  case entryPoints([EntryPoint])
+  /// It is a submission for another week.
+  case otherWeek(String, expected: String)
+  case tooManyArchives(most: Int)
+  /// An archive inside the submission was refused.
+  indirect case inArchive(String, SubmissionRefusal)
+
+  /// Whether the submission certainly breaks a rule. Any other refusal may be an accident of packing or downloading, and
+  /// is held for the instructor.
+  public var isCertain: Bool {
+    switch self {
+    case .entryPoints, .compressedTooMuch: true
+    case .inArchive(_, let refusal): refusal.isCertain
+    default: false
+    }
+  }
+
+  /// How the description of `severalCopies` begins.
+  package static let severalCopiesMark = "holds the week"
+
+  public var description: String {
+    switch self {
+    case .unreadable(let reason): "cannot be read: \(reason)"
+    case .unknownFormat(let format):
+      "is \(format ?? "not an archive"); submit a folder, .tar.gz, .tar, .zip or a git bundle"
+    case .damaged(let what): "is damaged: \(what). Pack it again"
+    case .unsupported(let what, let instead): "\(what). \(instead)"
+    case .tooManyFiles(let most): "contains more than \(most.grouped) files. Submit only the source files"
+    case .tooManyEntries(let most): "has more than \(most.grouped) entries. Submit only the source files"
+    case .tooLarge(let most): "contains more than \(most.megabytes). Submit only the source files"
+    case .unpacksTooLarge(let most):
+      "unpacks to more than \(most.megabytes). Submit only the source files, without .build"
+    case .compressedTooMuch(let most):
+      "unpacks to more than \(most) times its size, which is too much for source code"
+    case .unsafeName(let name, let reason): "has a file named \"\(name)\": \(reason)"
+    case .sameName(let first, let second):
+      first == second && first.utf8.elementsEqual(second.utf8)
+        ? "has \"\(first)\" twice"
+        : "has \"\(first)\" and \"\(second)\", which are the same file on some file systems. Rename one"
+    case .notRegular(let path, let kind):
+      "has \(kind.words) where a source file is expected: \(path). Replace it with a regular file"
+    case .noSources(let expected, let archive):
+      "has no Swift file in \(expected.joined(separator: " or ")). "
+        + (archive.map { "It contains the archive \($0). Submit that archive directly" }
+          ?? "Submit the week's folder, or the archive that lab submit creates")
+    case .severalCopies(let folders):
+      "\(Self.severalCopiesMark) \(folders.count) times: \(folders.joined(separator: ", ")). Keep "
+        + "only the copy to be graded"
+    case .entryPoints(let places):
+      "defines a program entry point, which is not allowed in the week's modules:\n"
+        + places.map { "  \($0)" }.joined(separator: "\n")
+    case .otherWeek(let week, let expected): "is a submission for \(week), not for \(expected)"
+    case .tooManyArchives(let most):
+      "contains more than \(most) archives. Submit only the one from lab submit"
+    case .inArchive(let name, let refusal): "contains \(name), which \(refusal)"
+    }
+  }
+}
+
+/// What an entry of a folder or an archive is.
+public enum EntryKind: Sendable, Equatable {
+  case file, folder, symbolicLink, hardLink, device, pipe, other
+
+  var words: String {
+    switch self {
+    case .file: "a file"
+    case .folder: "a folder"
+    case .symbolicLink: "a symbolic link"
+    case .hardLink: "a hard link"
+    case .device: "a device"
+    case .pipe: "a named pipe"
+    case .other: "a special file"
+    }
+  }
+}
