@@ -93,7 +93,8 @@ let package = Package(
     .target(
       name: "Exports",
       dependencies: [
-        "Grades", "Intake", "Platform", "Records", "Registrar", "Reports", "Runner", "Submissions",
+        "Grades", "Intake", "Localization", "Platform", "Records", "Registrar", "Reports", "Runner",
+        "Submissions",
       ]),
     .target(
       name: "Registrar", dependencies: ["Grades", "Intake", "Platform", "Records", "Reports", "Runner"]),
@@ -139,7 +140,8 @@ let package = Package(
     // All tests are linked into one program, and this with them.
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),
     .target(
-      name: "TestSupport", dependencies: ["Grader", "LabKit", "Platform", "Reports", "Runner", "Weeks"],
+      name: "TestSupport",
+      dependencies: ["Grader", "Registrar", "LabKit", "Platform", "Reports", "Runner", "Weeks"],
       path: "Tests/Support", swiftSettings: unoptimised),
     .target(name: "CheckerSupport", dependencies: ["Checkers"], path: "Tests/CheckerSupport"),
     .testTarget(

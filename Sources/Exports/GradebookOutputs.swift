@@ -14,13 +14,23 @@ package struct GradebookOutputs {
     case canvas, moodle, gradescope, autolab, nbgrader, csv, json
   }
 
-  package let open: OpenGradebook
-  package let week: CourseWeek?
-  private let protected: ProtectedFiles
+  /// What there is a column or a page for.
+  package enum Grouping: String, CaseIterable {
+    case week, assignment
+  }
 
-  package init(open: OpenGradebook, week: CourseWeek?) throws {
+  package let open: OpenGradebook
+  /// The week or assignment that was selected.
+  package let item: GradeItem?
+  private let grouping: Grouping?
+  let protected: ProtectedFiles
+
+  /// - Parameter grouping: By default, by assignment if the settings name any and nothing is selected.
+  package init(open: OpenGradebook, item: GradeItem?, grouping: Grouping? = nil) throws {
     self.open = open
-    self.week = week
+    self.item = item
+    self.grouping =
+      grouping ?? (item == nil && !open.settings.settings.assignments.isEmpty ? .assignment : nil)
     protected = try ProtectedFiles(of: open.gradebook)
   }
 
@@ -46,15 +56,15 @@ package struct GradebookOutputs {
     let exported: ExportedFile
     switch format {
     case .csv: exported = grades.commaSeparated()
-    case .canvas: exported = grades.canvas()
-    case .nbgrader: exported = grades.nbgrader()
+    case .canvas: exported = forPlatform(grades).canvas()
+    case .nbgrader: exported = forPlatform(grades).nbgrader()
     case .json: exported = try grades.json()
     case .moodle:
       if let worksheet {
         exported = try MoodleWorksheet(Roster.contents(ofFile: worksheet), name: worksheet).filled(
-          with: grades, week: neededWeek("--worksheet"))
+          with: grades, item: neededItem("--worksheet"))
       } else {
-        exported = grades.moodle()
+        exported = forPlatform(grades).moodle()
       }
     case .gradescope, .autolab:
       return try exportEach(format, grades, to: file, student: student)
@@ -67,30 +77,51 @@ package struct GradebookOutputs {
     try done("\(grades.rows.count) students are in \(file).", format.rawValue)
   }
 
+  /// Without the assignments that are not due yet: a platform would show their zeros to the students.
+  private func forPlatform(_ grades: ClassGrades) -> ClassGrades {
+    guard grouping == .assignment, item?.kind ?? .week == .week else {
+      let split = grades.columns.filter { $0.kind == .week && $0.parts.count > 1 }.map(\.name)
+      if grouping == nil, !split.isEmpty {
+        Screen.warn(
+          "One column holds several deadlines in \(split.joined(separator: ", ")). For a column per assignment, add: --by assignment"
+        )
+      }
+      return grades
+    }
+    let later = grades.columns.filter { $0.rules.due ?? .distantPast > grades.now }
+    if !later.isEmpty { Screen.warn("Not due yet, and left out: \(later.map(\.name).abbreviated())") }
+    return grades.showing(grades.columns.filter { !later.contains($0) })
+  }
+
   /// These formats know one submission at a time.
   private func exportEach(_ format: Format, _ grades: ClassGrades, to file: String, student: String?) throws {
-    let week = try neededWeek("--export \(format)")
+    let item = try neededItem("--export \(format)")
+    let grades = grades.only(item)
     func data(_ feedback: StudentFeedback) throws -> Data {
       format == .gradescope ? try feedback.gradescope() : Data((try feedback.autolab() + "\n").utf8)
     }
     if let student = try student.map(open.student) {
-      guard let feedback = try feedback(grades, week).first(where: { $0.student == student }),
+      guard let feedback = try feedback(grades, item).first(where: { $0.student == student }),
         feedback.grade.state == .graded
       else {
         throw UsageError(
-          "\(student.id) has no grade in \(week.week). See why: lab gradebook \(student.id.asShellWord)\(open.option)"
+          "\(student.id) has no grade in \(item.name). See why: lab gradebook \(student.id.asShellWord)\(open.option)"
         )
       }
       try write(data(feedback), to: file)
       if format == .autolab { warnAboutAutolab([feedback]) }
       return try done("The result of \(student.id) is in \(file).", format.rawValue)
     }
-    let graded = try feedback(grades, week).filter { $0.grade.state == .graded }
+    let graded = try feedback(grades, item).filter { $0.grade.state == .graded }
     try makeFolder(file)
     for feedback in graded {
       try write(data(feedback), to: "\(file)/\(feedback.student.id.asFileName).json")
     }
-    for warning in grades.unknownWarnings("No file was written for those students.") { Screen.warn(warning) }
+    let written = Set(graded.map(\.student.id))
+    for id in try knownIDs() where !written.contains(id) { try removeStale("\(file)/\(id.asFileName).json") }
+    for warning in grades.excusedWarning + grades.unknownWarnings("No file was written for those students.") {
+      Screen.warn(warning)
+    }
     if format == .autolab { warnAboutAutolab(graded) }
     try done("\(graded.count) results are in \(file), one file per student.", format.rawValue)
   }
@@ -112,31 +143,38 @@ package struct GradebookOutputs {
 
   package func report(to file: String) throws {
     let grades = try grades()
-    let statistics = try grades.weeks.map {
-      ScenarioStatistics(grades, week: $0.week, scores: try open.gradebook.countingScores(week: $0.week))
+    let statistics = try grades.columns.enumerated().map {
+      ScenarioStatistics(grades, column: $0, scores: try open.scores(of: $1))
     }
     try write(Data(ClassPage(grades, statistics: statistics).html().utf8), to: file)
     Screen.say("see:    \(file), in a browser. It contains names and grades, so keep it private.")
   }
 
   package func plagiarismFolder(_ path: String) throws {
-    let week = try neededWeek("--jplag")
-    let suite = try open.suite(of: week)
+    let item = try neededItem("--jplag")
+    let starter = try open.suites(of: item).reduce(into: [String: Data]()) {
+      $0.merge(try GradedPackage.starter(of: $1)) { $1 }
+    }
     let folder = PlagiarismFolder(folder: URL(fileURLWithPath: path))
     let count = try folder.write(
-      open.grades(of: week), week: week, from: open.gradebook, starter: GradedPackage.starter(of: suite))
+      open.grades(of: item), item: item, from: open.gradebook, starter: starter)
     try done("\(count) submissions are in \(path). Compare them with:", "JPlag")
     Screen.say(folder.command)
   }
 
   package func gradescopeAutograder(_ path: String) throws {
-    let week = try neededWeek("--gradescope-autograder")
-    let autograder = try GradescopeAutograder(open.suite(of: week), in: URL(fileURLWithPath: path))
+    let item = try neededItem("--gradescope-autograder")
+    let suites = try open.suites(of: item)
+    let scenarios = try open.privateScenarios()
+    for suite in suites.map(scenarios.added) {
+      try PrivateScenarios.requireAllThatWereUsed(in: suite.stages, of: suite, open.gradebook)
+    }
+    let autograder = GradescopeAutograder(for: item, suites: suites, in: URL(fileURLWithPath: path))
     try autograder.write(
-      open.settings.settings, key: open.gradebook.seedKey(week: week.week),
-      privateScenarios: open.privateScenarios().text, from: SolutionCourse.repository())
+      open.settings.settings, keys: item.weeks.map(open.gradebook.seedKey(week:)),
+      privateScenarios: scenarios.text, from: SolutionCourse.repository())
     Screen.say("Pack it, and upload the archive as the assignment's autograder:")
-    Screen.say("  (cd \(path.asShellWord) && zip -qr ../\(week.week)-autograder.zip .)")
+    Screen.say("  (cd \(path.asShellWord) && zip -qr ../\(item.name)-autograder.zip .)")
     Screen.say(
       "It contains the class's seeds, so keep it private. Export it again after lab grade "
         + "--release.")
@@ -144,24 +182,45 @@ package struct GradebookOutputs {
 
   // MARK: Parts
 
-  /// The class, with one week alone if one was named.
+  /// The class, with the columns that were selected.
   package func grades() throws -> ClassGrades {
-    try week.map { try open.grades(of: $0) } ?? open.grades()
+    let grades = try item.map { try open.grades(of: $0) } ?? open.grades()
+    guard grouping == .assignment else { return grades }
+    return grades.showing(item.map(grades.schedule.assignments(in:)) ?? grades.schedule.assignmentsWithPoints)
   }
 
-  private func feedback(_ grades: ClassGrades, _ week: CourseWeek) throws -> [StudentFeedback] {
-    let scores = try open.gradebook.countingScores(week: week.week)
+  private func feedback(_ grades: ClassGrades, _ item: GradeItem) throws -> [StudentFeedback] {
+    let (scores, released) = (try open.scores(of: item), try open.gradebook.releasedStages())
     return grades.rows.map { row in
-      let own = row.weeks.first { $0.week == week.week }?.scores(among: scores)
-      return StudentFeedback(grades, row: row, week: week, scores: own ?? [])
+      let due = row.pieces(of: item).filter { $0.isVisible(at: grades.now, released: released) }
+      let own = Grade(name: item.name, combining: due).scores(among: scores)
+      return StudentFeedback(grades, row: row, item: item, scores: own)
     }
   }
 
-  func neededWeek(_ option: String) throws -> CourseWeek {
-    guard let week else {
-      throw UsageError("\(option) applies to a single week: add --week \(open.exampleWeek)")
+  func neededItem(_ option: String) throws -> GradeItem {
+    guard let item else {
+      throw UsageError(
+        "\(option) applies to a single week or assignment: add --week \(open.exampleWeek), or --assignment NAME"
+      )
     }
-    return week
+    return item
+  }
+
+  /// Every id that a file may have been written for.
+  func knownIDs() throws -> [String] {
+    try (open.gradebook.students() + open.gradebook.removedStudents()).flatMap {
+      [$0.id, $0.otherIDs[.former]].compactMap { $0 }
+    }
+  }
+
+  /// Removes an earlier output, if it is there.
+  func removeStale(_ path: String) throws {
+    guard FileManager.default.fileExists(atPath: path) else { return }
+    try protected.check(path)
+    do { try FileManager.default.removeItem(atPath: path) } catch {
+      throw UsageError("cannot remove the outdated file \(path): \(error.localizedDescription)")
+    }
   }
 
   func makeFolder(_ path: String) throws {
@@ -175,7 +234,8 @@ package struct GradebookOutputs {
 
   /// Says what was written, and notes in the log that grades have left the gradebook, where that can be written.
   package func done(_ words: String, _ format: String) throws {
-    do { try open.gradebook.recordExport(week: week?.week, format) } catch GradebookError.readOnly {}
+    do { try open.gradebook.recordExport(of: item?.scope ?? .course, format) } catch GradebookError.readOnly {
+    }
     Screen.say(words)
   }
 }

@@ -12,21 +12,24 @@ import Runner
 /// expected in `/autograder/results/results.json`.
 public struct GradescopeAutograder {
   public let folder: URL
-  public let suite: Suite
+  public let item: GradeItem
+  /// The item's weeks.
+  public let suites: [Suite]
 
-  public init(_ suite: Suite, in folder: URL) {
-    self.suite = suite
+  public init(for item: GradeItem, suites: [Suite], in folder: URL) {
+    self.item = item
+    self.suites = suites
     self.folder = folder
   }
 
   /// Writes the folder. Throws if it is there and is not empty.
   ///
   /// - Parameters:
-  ///   - key: What the seeds come from: the class's, so that all get the same.
+  ///   - keys: What the seeds come from: the class's, so that all get the same.
   ///   - privateScenarios: The text of the file of private scenarios.
   ///   - checkout: The course's repository, whose sources are built there.
   public func write(
-    _ settings: CourseSettings, key: SeedKey, privateScenarios: String = "", from checkout: URL
+    _ settings: CourseSettings, keys: [SeedKey], privateScenarios: String = "", from checkout: URL
   ) throws {
     let files = FileManager.default
     guard ((try? files.contentsOfDirectory(atPath: folder.path)) ?? []).isEmpty else {
@@ -39,8 +42,9 @@ public struct GradescopeAutograder {
       }
       let place = folder.appendingPathComponent("class")
       try files.createDirectory(at: place, withIntermediateDirectories: true)
-      try Gradebook(file: place.appendingPathComponent("gradebook.sqlite").path).adopt(key)
-      try Data(settings.autograderText(for: suite.week).utf8).write(
+      let gradebook = try Gradebook(file: place.appendingPathComponent("gradebook.sqlite").path)
+      for key in keys { try gradebook.adopt(key) }
+      try Data(settings.autograderText(for: item).utf8).write(
         to: place.appendingPathComponent(SettingsFile.name))
       try Data(privateScenarios.utf8).write(to: place.appendingPathComponent(PrivateScenarios.fileName))
       for (name, script) in [("setup.sh", setup), ("run_autograder", run)] {
@@ -54,35 +58,38 @@ public struct GradescopeAutograder {
   }
 
   private var setup: String {
-    """
-    #!/usr/bin/env bash
-    # Gradescope runs this once, in the image that all submissions of \(suite.week) are graded in.
-    set -euo pipefail
-    cd "$(dirname "$0")"
-    export DEBIAN_FRONTEND=noninteractive
-    apt-get update
-    apt-get install -y --no-install-recommends bubblewrap ca-certificates curl git libsqlite3-dev sqlite3 zlib1g-dev \\
-      build-essential libcurl4-openssl-dev libedit2 libncurses-dev libpython3-dev libxml2-dev pkg-config tzdata unzip
-    if ! command -v swift >/dev/null; then
-      . /etc/os-release
-      version=${SWIFT_VERSION:-6.3.1}
-      curl -fsSL "https://download.swift.org/swift-$version-release/ubuntu${VERSION_ID//./}/swift-$version-RELEASE/\\
-    swift-$version-RELEASE-ubuntu$VERSION_ID.tar.gz" | tar -xz --strip-components=1 -C /
-    fi
-    swift build --package-path lab -c release --product lab
-    # The course's own files are built now, once, and not for each submission.
-    grade() {
-      lab/.build/release/lab grade lab/Labs/\(suite.folder) --week \(suite.week) --seeds 1 --gradebook /tmp/setup.sqlite "$@"
+    let builds = suites.map { "lab/Labs/\($0.folder) --week \($0.week)" }.map {
+      "grade \($0) || LAB_STUDENT_USER=nobody grade \($0) --unsandboxed"
     }
-    grade || LAB_STUDENT_USER=nobody grade --unsandboxed
+    return """
+      #!/usr/bin/env bash
+      # Gradescope runs this once, in the image that all submissions of \(item.name) are graded in.
+      set -euo pipefail
+      cd "$(dirname "$0")"
+      export DEBIAN_FRONTEND=noninteractive
+      apt-get update
+      apt-get install -y --no-install-recommends bubblewrap ca-certificates curl git libsqlite3-dev sqlite3 zlib1g-dev \\
+        build-essential libcurl4-openssl-dev libedit2 libncurses-dev libpython3-dev libxml2-dev pkg-config tzdata unzip
+      if ! command -v swift >/dev/null; then
+        . /etc/os-release
+        version=${SWIFT_VERSION:-6.3.1}
+        curl -fsSL "https://download.swift.org/swift-$version-release/ubuntu${VERSION_ID//./}/swift-$version-RELEASE/\\
+      swift-$version-RELEASE-ubuntu$VERSION_ID.tar.gz" | tar -xz --strip-components=1 -C /
+      fi
+      swift build --package-path lab -c release --product lab
+      # The course's own files are built now, once, and not for each submission.
+      grade() {
+        lab/.build/release/lab grade --seeds 1 --gradebook /tmp/setup.sqlite "$@"
+      }
+      \(builds.joined(separator: "\n"))
 
-    """
+      """
   }
 
   private var run: String {
     """
     #!/usr/bin/env bash
-    # Gradescope runs this for each submission of \(suite.week).
+    # Gradescope runs this for each submission of \(item.name).
     set -euo pipefail
     cd "$(dirname "$0")"
     lab=$PWD/source/lab/.build/release/lab
@@ -94,7 +101,7 @@ public struct GradescopeAutograder {
     mkdir -p "$work/submissions" results
     cp -R submission "$work/submissions/student"
     grade() {
-      "$lab" grade "$work/submissions" --week \(suite.week) --gradebook "$work/gradebook.sqlite" --jobs 1 "$@"
+      "$lab" grade "$work/submissions" \(item.scope.option) --gradebook "$work/gradebook.sqlite" --jobs 1 "$@"
     }
     # If the container allows no sandbox, the student's code is compiled and run as an unprivileged user.
     status=0
@@ -104,12 +111,9 @@ public struct GradescopeAutograder {
       LAB_STUDENT_USER=nobody grade --unsandboxed || status=$?
     fi
     # A file that cannot be read gets no points here, with the reason: the student sees it and can submit again.
-    if [ $status = 4 ]; then
-      "$lab" gradebook accept student \(suite.week) --gradebook "$work/gradebook.sqlite" --reason Gradescope
-    elif [ $status != 0 ]; then
-      exit $status
-    fi
-    "$lab" gradebook --gradebook "$work/gradebook.sqlite" --week \(suite.week) --student student \\
+    [ $status = 0 ] || [ $status = 4 ] || exit $status
+    "$lab" gradebook accept student \(item.name) --gradebook "$work/gradebook.sqlite" --reason Gradescope
+    "$lab" gradebook --gradebook "$work/gradebook.sqlite" \(item.scope.option) --student student \\
       --export gradescope results/results.json
 
     """

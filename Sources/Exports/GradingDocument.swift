@@ -7,13 +7,17 @@ import Runner
 public struct GradingDocument: Encodable {
   private let schema = 1
   private let week: String
+  private let assignment: String?
   private let labVersion = CourseVersion.lab
   private var submissions: [Submission] = []
 
-  public init(week: String) { self.week = week }
+  public init(week: String, assignment: String? = nil) {
+    self.week = week
+    self.assignment = assignment
+  }
 
   /// - Parameter attempt: the attempt at what the student handed in; nil if it came to no end.
-  public mutating func add(student: String, digest: String, _ attempt: FinishedAttempt?) {
+  public mutating func add(student: String, digest: String, week: String, _ attempt: FinishedAttempt?) {
     submissions.append(Submission(student: student, digest: digest, week: week, attempt))
   }
 

@@ -84,6 +84,7 @@ public struct ProtectedFiles {
     }
     if (resolved as NSString).lastPathComponent == GradescopeExport.fileName { return InputFile.times }
     if resolved.hasSuffix(".swift") { return "source code" }
+    if FeedbackUpload.wrote(file) { return nil }
     if (try? ArchiveFormat(of: OpenFile(file.fileDescriptor))) != nil { return "an archive or a workbook" }
     if (try? file.read(upToCount: 16)) == Data("SQLite format 3\0".utf8) { return "a database" }
     guard let content = try? InputData.contents(ofFile: resolved) else { return nil }

@@ -5,78 +5,86 @@ import Records
 public struct ClassGrades: Sendable {
   public struct Row: Sendable {
     public let student: Student
-    /// In the order of the course.
-    public let weeks: [WeekGrade]
+    /// Every part of every assignment, in the order of their due dates.
+    public let pieces: [PartGrade]
+    /// A grade for each of `ClassGrades.columns`.
+    public fileprivate(set) var cells: [Grade]
     /// The total of what is known, in hundredths.
-    public let hundredths: Int
-
-    init(student: Student, weeks: [WeekGrade], total: CourseTotal) {
-      self.student = student
-      self.weeks = weeks
-      hundredths = total.hundredths(of: Dictionary(weeks.map { ($0.week, $0.hundredths ?? 0) }) { $1 })
-    }
+    public fileprivate(set) var hundredths: Int
 
     /// The total as tables show it: none while a grade is pending, or no grade is known.
     public var total: Int? {
-      weeks.contains(where: \.isPending) || weeks.allSatisfy { $0.hundredths == nil } ? nil : hundredths
+      cells.contains(where: \.isPending) || cells.allSatisfy { $0.hundredths == nil } ? nil : hundredths
     }
+
+    /// The parts of a week or an assignment.
+    public func pieces(of item: GradeItem) -> [PartGrade] {
+      pieces.filter { item.scope.applies(to: $0.part) }
+    }
+
+    /// The grade in a week or an assignment.
+    public func grade(in item: GradeItem) -> Grade { Grade(name: item.name, combining: pieces(of: item)) }
   }
 
-  public let settings: CourseSettings
-  public let weeks: [CourseWeek]
-  /// How the weeks add up.
-  public let total: CourseTotal
-  public let rows: [Row]
+  public let schedule: Schedule
+  /// The moment that decided which assignments are closed.
+  public let now: Date
+  /// What the rows have grades for: the weeks, unless others were selected.
+  public private(set) var columns: [GradeItem]
+  /// How the weeks add up; nil if there is only one selected column.
+  public private(set) var total: CourseTotal?
+  public private(set) var rows: [Row]
   /// The files that wait for a decision.
-  public let holds: [Hold]
+  public private(set) var holds: [Hold]
 
-  /// - Parameter now: Decides which weeks are closed.
+  public var settings: CourseSettings { schedule.settings }
+  /// The maximum of the rows' totals.
+  public var maxPoints: Int { total?.maxPoints ?? columns.reduce(0) { $0 + $1.maxPoints } }
+
+  /// - Parameter now: Decides which assignments are closed.
   public init(_ records: ClassRecords, settings: CourseSettings, weeks: [CourseWeek], now: Date = Date()) {
-    let weeks = settings.graded(weeks)
-    let total = CourseTotal(weeks, settings: settings)
-    self.settings = settings
-    self.weeks = weeks
+    let schedule = Schedule(settings, weeks: weeks)
+    let total = CourseTotal(schedule.course, settings: settings)
+    self.schedule = schedule
+    self.now = now
     self.total = total
-    let submissions = Dictionary(grouping: records.submissions, by: \.student)
-    let extensions = Dictionary(grouping: records.extensions, by: \.student)
-    let adjustments = Dictionary(grouping: records.adjustments, by: \.student)
+    columns = schedule.weeks
     holds = records.holds
-    let heldFiles = Dictionary(
-      records.holds.flatMap { hold in hold.students.map { ($0, [hold]) } }, uniquingKeysWith: +)
-    let unmatchedWeeks = Set(records.holds.filter(\.mayBeAnyones).map(\.week))
-    let gradedWeeks = Set(records.submissions.map(\.week) + records.holds.map(\.week))
+    var own: [String: StudentGrader.OwnRecords] = [:]
+    for record in records.submissions { own[record.student, default: .init()].submissions.append(record) }
+    for record in records.extensions { own[record.student, default: .init()].extensions.append(record) }
+    for record in records.adjustments { own[record.student, default: .init()].adjustments.append(record) }
+    for record in records.overrides { own[record.student, default: .init()].overrides.append(record) }
+    for hold in records.holds {
+      for student in hold.students { own[student, default: .init()].holds.append(hold) }
+    }
+    let grader = StudentGrader(records, schedule: schedule, now: now)
     rows = records.students.map { student in
-      let grader = StudentGrader(
-        records: records, settings: settings, now: now, submissions: submissions[student.id] ?? [],
-        extensions: extensions[student.id] ?? [], adjustments: adjustments[student.id] ?? [],
-        holds: heldFiles[student.id] ?? [], unmatchedWeeks: unmatchedWeeks, gradedWeeks: gradedWeeks)
-      return Row(student: student, weeks: grader.grades(of: weeks), total: total)
+      var row = Row(
+        student: student, pieces: grader.grades(from: own[student.id] ?? .init()), cells: [], hundredths: 0)
+      row.cells = schedule.weeks.map(row.grade)
+      row.hundredths = total.hundredths(
+        of: Dictionary(row.cells.map { ($0.name, $0.hundredths ?? 0) }) { $1 },
+        excused: Set(row.cells.filter { $0.state == .excused }.map(\.name)))
+      return row
     }
   }
 
-  private init(settings: CourseSettings, weeks: [CourseWeek], rows: [Row], holds: [Hold]) {
-    self.holds = holds
-    self.settings = settings
-    self.weeks = weeks
-    self.rows = rows
-    total = CourseTotal(sumOf: weeks)
+  /// The same grades and totals with other columns.
+  public func showing(_ items: [GradeItem]) -> ClassGrades {
+    var grades = self
+    grades.columns = items
+    for index in rows.indices { grades.rows[index].cells = items.map(rows[index].grade) }
+    return grades
   }
 
-  /// The same grades of one week alone.
-  public func only(_ week: CourseWeek) -> ClassGrades {
-    ClassGrades(
-      settings: settings, weeks: [week],
-      rows: rows.map { row in
-        Row(
-          student: row.student, weeks: row.weeks.filter { $0.week == week.week },
-          total: CourseTotal(sumOf: [week]))
-      },
-      holds: holds.filter { $0.week == week.week })
-  }
-
-  /// What a week is called in other systems.
-  public func title(of week: CourseWeek) -> String {
-    settings.rules(of: week.week).title ?? "\(week.week) \(week.title)"
+  /// The grades of one week or assignment alone.
+  public func only(_ item: GradeItem) -> ClassGrades {
+    var grades = showing([item])
+    grades.total = nil
+    grades.holds = holds.filter { item.overlaps($0.scope) }
+    for index in rows.indices { grades.rows[index].hundredths = grades.rows[index].cells[0].hundredths ?? 0 }
+    return grades
   }
 
   public func row(of student: String) -> Row? { rows.first { $0.student.id == student } }

@@ -1,3 +1,4 @@
+import Platform
 import Records
 
 /// A week's weight, as the settings give it.
@@ -13,12 +14,6 @@ public struct CourseTotal: Sendable {
   /// Each week's percentage of the total; nil if the total is a plain sum.
   public let percentages: [String: Double]?
   private let weeks: [CourseWeek]
-
-  /// The plain sum of some weeks.
-  init(sumOf weeks: [CourseWeek]) {
-    self.weeks = weeks
-    percentages = nil
-  }
 
   /// Creates the total of a course's weeks.
   public init(_ weeks: [CourseWeek], settings: CourseSettings) {
@@ -48,13 +43,20 @@ public struct CourseTotal: Sendable {
   public var maxPoints: Int { percentages == nil ? weeks.reduce(0) { $0 + $1.maxPoints } : 100 }
 
   /// The total in hundredths, from each week's hundredths.
-  public func hundredths(of points: [String: Int]) -> Int {
-    guard let percentages else { return weeks.reduce(0) { $0 + (points[$1.week] ?? 0) } }
-    let sum: Double = weeks.reduce(0) { sum, week in
-      sum + (percentages[week.week] ?? 0) * Double(points[week.week] ?? 0) / Double(max(1, week.maxPoints))
+  ///
+  /// - Parameter excused: The weeks that do not count. The others are scaled up to the full total.
+  public func hundredths(of points: [String: Int], excused: Set<String> = []) -> Int {
+    var (sum, counted, all): (Double, Double, Double) = (0, 0, 0)
+    for week in weeks {
+      let share = percentages.map { $0[week.week] ?? 0 } ?? Double(week.maxPoints)
+      all += share
+      guard !excused.contains(week.week) else { continue }
+      counted += share
+      sum +=
+        Double(points[week.week] ?? 0) * (percentages == nil ? 1 : share / Double(max(1, week.maxPoints)))
     }
     // An exact half must round up, even if the division leaves it a little below.
-    return Int((sum + 1e-6).rounded())
+    return Int((sum * (counted > 0 ? all / counted : 1) + 1e-6).rounded())
   }
 
   /// A week's percentage in hundredths, for display; nil if the total is a plain sum.

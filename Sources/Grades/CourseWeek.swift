@@ -13,6 +13,8 @@ public struct CourseWeek: Sendable, Equatable {
   public var stages: [StageOutline] = []
   /// Whether it is part of a course only if the settings list it.
   public var isOptional = false
+  /// Whether it stands for an assignment that a person marks. That has a place in the total as a week has.
+  public var isMarked: Bool = false
 
   public init(week: String, title: String, maxPoints: Int, rules: [String: String] = [:]) {
     self.week = week
@@ -25,6 +27,12 @@ public struct CourseWeek: Sendable, Equatable {
     self.init(week: suite.week, title: suite.title, maxPoints: suite.maxPoints, rules: suite.rules)
     stages = suite.stages.map(StageOutline.init)
     isOptional = suite.kind != .core
+  }
+
+  init?(marked assignment: AssignmentRules) {
+    guard let points = assignment.points else { return nil }
+    self.init(week: assignment.name, title: assignment.rules.title ?? "", maxPoints: points)
+    isMarked = true
   }
 
   /// This week with the maximum that the settings give it.

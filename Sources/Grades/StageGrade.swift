@@ -11,11 +11,14 @@ public struct StageGrade: Sendable, Equatable {
   public let worth: StageWorth
   /// The submission that counts for this stage; nil if all came after its hard stop.
   public let digest: String?
+  /// The identity of the attempt that its points come from.
+  public let attempt: String?
   /// The points, in hundredths.
   public let hundredths: Int
   private let suitePoints: Int
 
-  init(_ outline: StageOutline, worth: StageWorth, earned: Int, digest: String?) {
+  init(_ outline: StageOutline, worth: StageWorth, earned: Int, digest: String?, attempt: String?) {
+    self.attempt = attempt
     (id, title, suitePoints) = (outline.id, outline.title, outline.maxPoints)
     self.worth = worth
     self.digest = digest
@@ -26,7 +29,7 @@ public struct StageGrade: Sendable, Equatable {
   package func hundredths(for points: Int) -> Int { worth.hundredths(for: points, of: suitePoints) }
 }
 
-extension WeekGrade {
+extension Grade {
   /// How the scenarios of the graded stages ended, each in the submission that counts for its stage.
   ///
   /// - Parameter scores: The week's scores, by the digest of the submission.

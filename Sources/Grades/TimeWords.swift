@@ -5,6 +5,7 @@ public enum TimeWords {
   /// A moment plus a duration whose whole days are calendar days: across a change to or from daylight saving time, a
   /// deadline stays at the same time of day.
   public static func adding(_ seconds: Int, to date: Date, in timeZone: TimeZone) -> Date {
+    guard seconds >= 86_400 else { return date.addingTimeInterval(TimeInterval(seconds)) }
     let days = calendar(timeZone).date(byAdding: .day, value: seconds / 86_400, to: date) ?? date
     return days.addingTimeInterval(TimeInterval(seconds % 86_400))
   }

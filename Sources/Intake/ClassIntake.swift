@@ -21,6 +21,8 @@ public struct ClassIntake {
   private let options: IntakeOptions
   private let rules: WeekRules
   private let week: String
+  private let scope: Scope
+  private let labels: [String]
   private let opener: SubmissionOpener
   private let files: [FoundFile]
   private let students: [Student]
@@ -28,6 +30,7 @@ public struct ClassIntake {
   private let matcher: OwnerMatcher
   private let clock: SubmissionClock
   private var recorder: SubmissionRecorder
+  private var teams: RecordedTeams
   private var report = IntakeReport()
   private var holds: [Hold] = []
   private var refusals: [(owned: OwnedFile, refusal: SubmissionRefusal)] = []
@@ -47,12 +50,15 @@ public struct ClassIntake {
     self.gradebook = gradebook
     self.options = options
     week = terms.suite.week
-    rules = options.settings.rules(of: week)
+    rules = options.rules(of: week)
+    scope = options.scope(in: week)
+    labels = options.labels(for: week)
+    teams = try RecordedTeams(gradebook, scope: scope, isUpdating: options.updatesTeams)
     opener = SubmissionOpener(for: terms.suite, course: options.course, isSandboxed: terms.isSandboxed)
-    recorder = try SubmissionRecorder(gradebook, terms: terms, settings: options.settings)
+    recorder = try SubmissionRecorder(gradebook, terms: terms, options: options)
     let inputs = try gradebook.inputs()
     let tables = Set(inputs.filter { !$0.digest.isEmpty }.map(\.path))
-    files = try FoundFile.all(in: paths, week: week).filter { !tables.contains($0.path.absolutePath) }
+    files = try FoundFile.all(in: paths, labels: labels).filter { !tables.contains($0.path.absolutePath) }
     let enrolled = try gradebook.students()
     let removedStudents = try gradebook.removedStudents()
     removed = Set(removedStudents.map(\.id))
@@ -72,6 +78,10 @@ public struct ClassIntake {
       assignments: try gradebook.assignments(week: week))
     clock = SubmissionClock(
       for: files.filter(\.canHoldCode), options: options, tableTimes: table?.times ?? [:], due: rules.due)
+  }
+
+  private var hasSeveralDeadlines: Bool {
+    options.assignment == nil && (rules.hasStageDueDates || !options.settings.assignments.isEmpty)
   }
 
   private mutating func takeAll() throws {
@@ -98,10 +108,19 @@ public struct ClassIntake {
   private mutating func owners() throws -> [Ownership] {
     let owners = matcher.owners(of: files)
     guard rules.allowsTeams, !matcher.isOpenEnrollment else { return owners }
-    var teams = DeclaredTeams(directory: matcher.directory, recorded: try gradebook.submissions(week: week))
-    let answers = files.map { $0.canHoldCode ? (try? open($0).get())?.form?.answers[.team] : nil }
-    defer { report.remarks += teams.remarks }
-    return teams.owners(owners, of: files, answers: answers)
+    var declared = DeclaredTeams(
+      directory: matcher.directory,
+      recorded: try gradebook.submissions(week: week).filter { $0.scope.overlaps(scope) })
+    let contents = files.map { file in
+      (file.canHoldCode ? try? open(file).get() : nil).map {
+        (digest: $0.digest, team: $0.form?.answers[.team])
+      }
+    }
+    defer { report.remarks += declared.remarks + teams.remarks }
+    let current = declared.owners(owners, of: files, answers: contents.map { $0?.team })
+    return files.indices.map {
+      teams.owners(of: files[$0], digest: contents[$0]?.digest, today: current[$0], matcher.directory)
+    }
   }
 
   // MARK: One student's files
@@ -133,7 +152,9 @@ public struct ClassIntake {
       case .success(let sources):
         try take(newest, sources, before: rest)
       }
-      for (owned, refusal) in withoutCode { skip(owned.file, "it \(refusal)", of: owned) }
+      for (owned, refusal) in withoutCode {
+        skip(owned.file, "it \(refusal)", of: owned, isRemarkable: !isForOtherPart(refusal))
+      }
       return
     }
     refusals += withoutCode
@@ -157,7 +178,7 @@ public struct ClassIntake {
     for owned in older.reversed() {
       try takeOlder(
         owned, than: newest,
-        isNeeded: rules.counts == .best || rules.hardStopSeconds != nil || rules.hasStageDueDates)
+        isNeeded: rules.counts == .best || rules.hardStopSeconds != nil || hasSeveralDeadlines)
     }
     try record(newest, sources, at: clock.time(of: newest.file, owners: newest.owners))
   }
@@ -173,6 +194,12 @@ public struct ClassIntake {
       return skip(older.file, "\(older.student.id) submitted \(newest.file.source) later", of: older)
     }
     try record(older, sources, at: time)
+  }
+
+  /// Whether a file has another week of the same assignment, where it is graded.
+  private func isForOtherPart(_ refusal: SubmissionRefusal) -> Bool {
+    guard case .otherWeek(let other, _) = refusal.innermost else { return false }
+    return options.assignment?.weeks.contains(other) ?? false
   }
 
   /// Whether one file was handed in after another; nil if nothing says.
@@ -192,7 +219,7 @@ public struct ClassIntake {
     {
       return difference > 0
     }
-    let (copy, otherCopy) = (file.copyNumber(week: week), other.copyNumber(week: week))
+    let (copy, otherCopy) = (file.copyNumber(labels: labels), other.copyNumber(labels: labels))
     if copy != otherCopy { return copy > otherCopy }
     if isChosen != isOtherChosen { return isChosen }
     return abs(difference) >= 2 && !time.source.isUncertain && !otherTime.source.isUncertain
@@ -209,6 +236,7 @@ public struct ClassIntake {
 
   private mutating func record(_ owned: OwnedFile, _ sources: GradedSources, at time: ReceivedTime) throws {
     let submission = try recorder.record(sources, from: owned.file, of: owned.student.id, at: time)
+    try teams.record(owned.owners, of: owned.file, digest: sources.digest, basis: owned.basis)
     report.received.append(submission)
     add(owned, time: ReceivedTime(of: submission), problem: nil)
   }
@@ -216,7 +244,7 @@ public struct ClassIntake {
   private mutating func recordRefusals() throws {
     if report.received.isEmpty, refusals.count > 1, refusals.allSatisfy(\.refusal.isOtherWeek) {
       throw GradebookError.refused(
-        "every file \(refusals[0].refusal.innermost). Check the folder and --week. No submission was recorded."
+        "every file \(refusals[0].refusal.innermost). Check the folder and \(scope.option). No submission was recorded for \(week)."
       )
     }
     for (owned, refusal) in refusals {
@@ -241,7 +269,7 @@ public struct ClassIntake {
     let students = candidates.map(\.id).filter { !removed.contains($0) }
     holds.append(
       Hold(
-        week: week, file: file.key, path: file.path.absolutePath, kind: .owner, reason: reason,
+        scope: scope, file: file.key, path: file.path.absolutePath, kind: .owner, reason: reason,
         students: students))
     report.rows.append(
       IntakeReport.Row(path: file.path, students: [], basis: nil, time: nil, problem: "held: \(reason)"))
@@ -250,7 +278,7 @@ public struct ClassIntake {
   private mutating func hold(_ owned: OwnedFile, kind: Hold.Kind = .content, _ reason: String) {
     holds.append(
       Hold(
-        week: week, file: owned.file.key, path: owned.file.path.absolutePath, kind: kind, reason: reason,
+        scope: scope, file: owned.file.key, path: owned.file.path.absolutePath, kind: kind, reason: reason,
         students: owned.owners.map(\.id).sorted()))
     add(owned, problem: "held: \(reason)")
   }
@@ -287,7 +315,7 @@ public struct ClassIntake {
     let keys = Set(files.map(\.key) + files.compactMap(\.folderName))
     let fingerprints = Set(keys.compactMap(FoundFile.fingerprint(inKey:)))
     try gradebook.replaceHolds(with: holds) { hold in
-      guard hold.week == week else { return false }
+      guard hold.scope.overlaps(scope) else { return false }
       let isRenamed = FoundFile.fingerprint(inKey: hold.file).map(fingerprints.contains) ?? false
       let isReplaced =
         hold.kind == .content && hold.students.allSatisfy(recorder.studentsWithNewWork.contains)

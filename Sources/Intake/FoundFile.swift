@@ -27,13 +27,15 @@ struct FoundFile {
   /// Lists what is at the paths.
   ///
   /// An archive is a submission, and so is a folder that holds a week. Any other folder holds submissions.
-  static func all(in paths: [String], week: String) throws -> [FoundFile] {
+  ///
+  /// - Parameter labels: The names of the weeks and assignments that the files may be for.
+  static func all(in paths: [String], labels: [String]) throws -> [FoundFile] {
     var found: [FoundFile] = []
     for path in paths {
       // Only the instructor's own folder may lie behind a link.
       let target = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
-      guard isFolder(target), !holdsWeek(target, week) else {
-        found.append(FoundFile(path, week: week, isNamedDirectly: true))
+      guard isFolder(target), !holdsWeek(target, labels) else {
+        found.append(FoundFile(path, labels: labels, isNamedDirectly: true))
         continue
       }
       let export = try GradescopeExport(in: path)
@@ -45,10 +47,10 @@ struct FoundFile {
         let archives = inner.filter(SubmissionName.isArchive)
         // Beside a folder, an archive is opened only if the folder has no work.
         if archives.isEmpty || inner.contains(where: isFolder) {
-          found.append(FoundFile(entry, week: week, gradescope: export.submissions[name]))
+          found.append(FoundFile(entry, labels: labels, gradescope: export.submissions[name]))
         } else {
           found += archives.map {
-            FoundFile($0, inFolder: name, week: week, gradescope: export.submissions[name])
+            FoundFile($0, inFolder: name, labels: labels, gradescope: export.submissions[name])
           }
         }
       }
@@ -58,7 +60,7 @@ struct FoundFile {
   }
 
   init(
-    _ path: String, inFolder folder: String? = nil, week: String,
+    _ path: String, inFolder folder: String? = nil, labels: [String],
     gradescope: GradescopeExport.Submission? = nil,
     isNamedDirectly: Bool = false
   ) {
@@ -69,11 +71,11 @@ struct FoundFile {
     self.gradescope = gradescope
     folderName =
       folder
-      ?? (SubmissionName.isGeneric(ownName, week: week)
+      ?? (SubmissionName.isGeneric(ownName, labels: labels)
         ? url.deletingLastPathComponent().lastPathComponent : nil)
     let isAttachment = !isFolder && !isNamedDirectly && !SubmissionName.isArchive(ownName)
     name = SubmissionName(
-      folderName ?? (isAttachment ? url.deletingPathExtension().lastPathComponent : ownName), week: week)
+      folderName ?? (isAttachment ? url.deletingPathExtension().lastPathComponent : ownName), labels: labels)
     if case .moodle(_, _, isFile: false) = name.platform {
       canHoldCode = false
     } else {
@@ -82,16 +84,18 @@ struct FoundFile {
     modified = Self.lastChange(of: url, isFolder: isFolder)
     isClone =
       isFolder
-      && [".git", week + "/.git"].contains { FileManager.default.fileExists(atPath: path + "/" + $0) }
+      && ([".git"] + labels.map { $0 + "/.git" }).contains {
+        FileManager.default.fileExists(atPath: path + "/" + $0)
+      }
     key =
       ownName.precomposedStringWithCanonicalMapping
       + (Self.fingerprint(ofFileAt: path).map { " [\($0)]" } ?? "")
   }
 
   /// The number that a browser gave to a repeated download of the file.
-  func copyNumber(week: String) -> Int {
+  func copyNumber(labels: [String]) -> Int {
     folderName == nil
-      ? name.copyNumber : SubmissionName((path as NSString).lastPathComponent, week: week).copyNumber
+      ? name.copyNumber : SubmissionName((path as NSString).lastPathComponent, labels: labels).copyNumber
   }
 
   /// The part of a key that depends on the file's content and not on its name; nil for a folder.
@@ -109,8 +113,8 @@ struct FoundFile {
     return SHA256.hexadecimal(Data("\(attributes[.size] as? Int ?? 0)\n".utf8) + start).prefix(12)
   }
 
-  private static func holdsWeek(_ folder: String, _ week: String) -> Bool {
-    ["Package.swift", "Sources", week + "/Sources"].contains {
+  private static func holdsWeek(_ folder: String, _ labels: [String]) -> Bool {
+    (["Package.swift", "Sources"] + labels.map { $0 + "/Sources" }).contains {
       FileManager.default.fileExists(atPath: folder + "/" + $0)
     }
   }

@@ -19,6 +19,11 @@ public struct GradingTerms: Sendable {
   public var settings: String
   public var reason: String
   public var rejudging: String?
+  /// The ids of the stages that run; nil for all.
+  public var onlyStages: [String]?
+
+  /// The stages that run.
+  public var stages: [Stage] { suite.stages.filter { onlyStages?.contains($0.id) ?? true } }
 
   public init(
     _ suite: Suite, key: SeedKey, seeds: Int, isSandboxed: Bool, settings: String, reason: String,
@@ -40,12 +45,12 @@ public struct GradingTerms: Sendable {
       conditions: GradingConditions(
         seedKey: key.id, seedsPerScenario: seeds,
         suiteVersion: try Self.suiteVersion.get() + privateMark + (searchesAllSeeds ? Self.searchMark : ""),
-        isSandboxed: isSandboxed),
+        isSandboxed: isSandboxed, onlyStages: onlyStages),
       sandbox: isSandboxed
         ? "bubblewrap, with a system call filter"
         : (try? StudentUser.current()).map { "none, as user \($0.name)" } ?? "none",
       labVersion: CourseVersion.lab, labKitVersion: "\(CourseVersion.labKit)",
-      stages: suite.stages.map(StageOutline.init),
+      stages: stages.map(StageOutline.init),
       settings: settings, reason: reason, rejudging: rejudging)
   }
 
@@ -63,7 +68,7 @@ public struct GradingTerms: Sendable {
 
   /// Changes whenever a private scenario does.
   private var privateMark: String {
-    let scenarios = suite.stages.flatMap(\.scenarios).compactMap { scenario in
+    let scenarios = stages.flatMap(\.scenarios).compactMap { scenario in
       scenario.variation.map { "\(scenario.id) \(scenario.points) \($0.fingerprint)" }
     }
     return scenarios.isEmpty

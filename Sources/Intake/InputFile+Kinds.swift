@@ -7,6 +7,7 @@ extension InputFile {
   public static let roster = "a roster"
   /// The kind of a table of times.
   public static let times = "a table of submission times"
+  package static let marks: String = "a table of marks"
   package static let submission = "a submission"
 
   /// A table that was read, as the gradebook remembers it.

@@ -1,5 +1,6 @@
 import Foundation
 import Grades
+import Records
 import Runner
 
 /// What the instructor says about the files of one `lab grade`.
@@ -14,6 +15,25 @@ public struct IntakeOptions: Sendable {
   public var times: SubmissionTimes?
   /// Whether modification times are submission times, even if they look like those of a download.
   public var trustsFileTimes = false
+  /// The assignment that the files were submitted for; nil if they are for the whole week.
+  public var assignment: GradeItem?
+  /// Whether files that were taken in before go to today's teams.
+  public var updatesTeams: Bool = false
+
+  /// The names that a file for a week may have at its end.
+  func labels(for week: String) -> [String] {
+    let assignments = Schedule(settings, weeks: course.map(CourseWeek.init)).assignments
+    return Set(
+      [week] + (assignment?.weeks ?? []) + assignments.filter { $0.weeks.contains(week) }.map(\.name)
+    ).sorted()
+  }
+
+  /// What a file is recorded for in a week.
+  func scope(in week: String) -> Scope {
+    assignment?.parts.first { $0.week == week }?.scope ?? Scope(week: week)
+  }
+
+  func rules(of week: String) -> WeekRules { assignment?.rules ?? settings.rules(of: week) }
 
   /// Creates options that say nothing about times.
   public init(settings: CourseSettings = CourseSettings(), course: [Suite] = []) {

@@ -9,8 +9,9 @@ import Submissions
 struct SubmissionRecorder {
   private let gradebook: Gradebook
   private let terms: GradingTerms
-  private let settings: CourseSettings
-  /// The week's submissions by student, in the order in which they were received.
+  private let options: IntakeOptions
+  private let scope: Scope
+  /// The submissions by student, in the order in which they were received.
   private var recorded: [String: [Submission]]
   /// The students with a readable submission that the gradebook did not have.
   private(set) var studentsWithNewWork: Set<String> = []
@@ -18,12 +19,19 @@ struct SubmissionRecorder {
   private(set) var remarks: [String] = []
 
   private var week: String { terms.suite.week }
+  private var settings: CourseSettings { options.settings }
 
-  init(_ gradebook: Gradebook, terms: GradingTerms, settings: CourseSettings) throws {
+  init(_ gradebook: Gradebook, terms: GradingTerms, options: IntakeOptions) throws {
     self.gradebook = gradebook
     self.terms = terms
-    self.settings = settings
-    recorded = Dictionary(grouping: try gradebook.submissions(week: terms.suite.week), by: \.student)
+    self.options = options
+    let scope = options.scope(in: terms.suite.week)
+    self.scope = scope
+    // A submission for the whole week is one for each of its assignments, but not the other way round.
+    let own = try gradebook.submissions(week: scope.week).filter {
+      scope.stages == nil ? $0.scope.stages == nil : $0.scope.overlaps(scope)
+    }
+    recorded = Dictionary(grouping: own, by: \.student)
   }
 
   func hasSubmission(from student: String) -> Bool { recorded[student] != nil }
@@ -36,7 +44,8 @@ struct SubmissionRecorder {
       NewSubmission(
         student: student, week: week, digest: sources.digest, files: sources.files,
         receivedMilliseconds: time.milliseconds,
-        dropped: Self.lines(for: sources.dropped), source: file.source, timeSource: time.source), from: file,
+        dropped: Self.lines(for: sources.dropped.filter { !isInOtherPart($0) }), source: file.source,
+        timeSource: time.source, assignment: scope.assignment, stages: scope.stages), from: file,
       at: time)
     if recorded[student]?.count != count { studentsWithNewWork.insert(student) }
     return submission
@@ -52,7 +61,8 @@ struct SubmissionRecorder {
     let submission = try record(
       NewSubmission(
         student: student, week: week, digest: digest, files: [:], receivedMilliseconds: time.milliseconds,
-        source: file.source, timeSource: time.source), from: file, at: time)
+        source: file.source, timeSource: time.source, assignment: scope.assignment, stages: scope.stages),
+      from: file, at: time)
     var terms = terms
     terms.key = try gradebook.seedKey(week: week, digest: digest)
     guard case .begun(let attempt) = try gradebook.begin(terms.attempt(at: digest)) else { return submission }
@@ -71,6 +81,7 @@ struct SubmissionRecorder {
     let isFromCanvas = if case .canvas = file.name.platform { true } else { false }
     let known = own.last {
       $0.digest == new.digest && ($0 == own.last || (isFromCanvas && $0.source == new.source))
+        && ($0.source == new.source || ($0.scope.stages == nil) == (scope.stages == nil))
     }
     var submission = try known ?? gradebook.receive(new)
     // Earlier versions recorded an archive without the folder around it.
@@ -78,7 +89,7 @@ struct SubmissionRecorder {
     let (before, after) = (
       ReceivedTime(of: submission).description(in: settings.timeZone), time.description(in: settings.timeZone)
     )
-    if time.corrects(submission, isSameFile: isSameFile, due: settings.rules(of: week).due) {
+    if time.corrects(submission, isSameFile: isSameFile, due: options.rules(of: week).due) {
       submission = try gradebook.correctTime(
         of: submission, toMilliseconds: time.milliseconds, source: time.source,
         words: "\(submission.source): received \(after); before: \(before)", reason: "lab grade")
@@ -87,12 +98,18 @@ struct SubmissionRecorder {
       abs(time.milliseconds - submission.receivedMilliseconds) >= 1_000
     {
       remarks.append(
-        "\(new.student): the time stays \(before). To change it: lab gradebook time \(new.student.asShellWord) \(week) TIME --reason \"…\""
+        "\(new.student): the time stays \(before). To change it: lab gradebook time \(new.student.asShellWord) \(scope.name) TIME --reason \"…\""
       )
     }
     recorded[new.student] = (own.filter { $0.id != submission.id } + [submission])
       .sorted { ($0.receivedMilliseconds, $0.id) < ($1.receivedMilliseconds, $1.id) }
     return submission
+  }
+
+  /// Whether a file is in the folder of another week of the same assignment.
+  private func isInOtherPart(_ file: DroppedFile) -> Bool {
+    file.reason == .outsideWeek
+      && file.path.split(separator: "/").contains { options.assignment?.weeks.contains(String($0)) == true }
   }
 
   /// What was left out, a line each; handouts, notes and the like in one.

@@ -10,22 +10,26 @@ public struct HeldSummary {
   public private(set) var lines: [String] = []
   private let option: String
 
-  /// Describes what is held in the weeks of `grades`.
+  /// Describes what is held in the columns of `grades`.
   ///
   /// - Parameter option: What commands need to find the gradebook, after a space.
   public init(_ grades: ClassGrades, option: String) {
     self.option = option
     let names = Dictionary(grades.rows.map { ($0.student.id, $0.student.label) }) { $1 }
-    for (index, week) in grades.weeks.enumerated() {
-      func rows(with doubt: WeekGrade.Doubt) -> [ClassGrades.Row] {
-        grades.rows.filter { $0.weeks[index].doubts.contains(doubt) }
+    for (index, item) in grades.columns.enumerated() {
+      func rows(with doubt: Grade.Doubt) -> [ClassGrades.Row] {
+        grades.rows.filter { $0.cells[index].doubts.contains(doubt) }
       }
-      let holds = grades.holds.filter { $0.week == week.week }
-      let untimed = rows(with: .time).compactMap { $0.weeks[index].submission }
+      let holds = grades.holds.filter { item.overlaps($0.scope) }
+      let untimed = rows(with: .time).flatMap { row in
+        row.cells[index].untimed.reduce(into: [Submission]()) { files, next in
+          if !files.contains(where: next.isFromSameFile) { files.append(next) }
+        }
+      }
       guard holds.count + untimed.count > 0 else { continue }
-      let held = grades.rows.count { $0.weeks[index].state == .held }
+      let held = grades.rows.count { $0.cells[index].state == .held }
       lines.append(
-        "Held in \(week.week): \((holds.count + untimed.count).counted("file")). "
+        "Held in \(item.name): \((holds.count + untimed.count).counted("file")). "
           + "Exports leave \(held.counted("grade")) empty until you decide.")
       for hold in holds { add(hold, names: names) }
       let unmatched = rows(with: .unmatchedFile).map(\.student.id)
@@ -49,7 +53,7 @@ public struct HeldSummary {
     let students = hold.students.map { names[$0] ?? $0 }.abbreviated()
     let owners = hold.students.map(\.asShellWord)
     func assign(_ owners: String, _ more: String = "") -> String {
-      "lab gradebook assign \((path.hasPrefix("-") ? "./" + path : path).asShellWord) \(owners) --week \(hold.week)\(more)\(option)"
+      "lab gradebook assign \((path.hasPrefix("-") ? "./" + path : path).asShellWord) \(owners) \(hold.scope.option)\(more)\(option)"
     }
     lines += ["", "  \(path)", "    \(hold.reason.prefix(1).uppercased())\(hold.reason.dropFirst())."]
     switch hold.kind {
@@ -64,21 +68,26 @@ public struct HeldSummary {
         lines.append("    choose:  " + assign(owners.joined(separator: " "), " --folder COPY"))
       }
       lines.append(
-        "    give no points for it:  lab gradebook accept \(owners.first ?? "STUDENT") \(hold.week)\(option) --reason \"…\""
+        "    give no points for it:  lab gradebook accept \(owners.first ?? "STUDENT") \(hold.scope.name)\(option) --reason \"…\""
       )
     case .assigned:
       lines.append(
-        "    Repeat your lab grade command, or:  lab grade \(path.asShellWord) --week \(hold.week)\(option)")
+        "    Repeat your lab grade command, or:  lab grade \(path.asShellWord) \(hold.scope.option)\(option)")
     }
   }
 
   private mutating func add(_ submissions: [Submission], _ reason: String, names: [String: String]) {
-    guard let first = submissions.first else { return }
-    lines +=
-      ["", "  \(reason)."] + submissions.map { "    \(names[$0.student] ?? $0.student): \($0.source)" }
-    lines += [
-      "    one student:  lab gradebook time \(first.student.asShellWord) \(first.week) \"YYYY-MM-DD HH:MM\"\(option) --reason \"…\"",
-      "    all:          repeat your lab grade command with --times TABLE, or with --received \"YYYY-MM-DD HH:MM\"",
-    ]
+    guard !submissions.isEmpty else { return }
+    lines += ["", "  \(reason)."]
+    for submission in submissions {
+      lines += [
+        "    \(names[submission.student] ?? submission.student): \(submission.source)",
+        "      lab gradebook time \(submission.student.asShellWord) \(submission.scope.name) \"YYYY-MM-DD HH:MM\" "
+          + "--submission \(submission.id)\(option) --reason \"…\"",
+      ]
+    }
+    lines.append(
+      "    For all of them, repeat your lab grade command with --times TABLE, or with --received \"YYYY-MM-DD HH:MM\""
+    )
   }
 }

@@ -11,7 +11,7 @@ import Runner
 package struct StudentSettings {
   /// The settings; the defaults if the student has none.
   package let settings: CourseSettings
-  private let weeks: [CourseWeek]
+  package let schedule: Schedule
   private let exists: Bool
 
   /// Reads `course.yaml` in the course folder, or else the one that came with the student archive.
@@ -23,8 +23,10 @@ package struct StudentSettings {
     .first(where: FileManager.default.fileExists)
     exists = path != nil
     settings = try path.map { try Self.settings(at: $0, weeks: all) } ?? CourseSettings()
-    weeks = settings.graded(all)
+    schedule = Schedule(settings, weeks: all)
   }
+
+  private var weeks: [CourseWeek] { schedule.course }
 
   private static func settings(at path: String, weeks: [CourseWeek]) throws -> CourseSettings {
     do {
@@ -58,46 +60,62 @@ package struct StudentSettings {
       "  Your tests give \(sum) of \(total.maxPoints) points in the course. Grading uses other seeds, and may add scenarios.",
     ]
     if let shares = total.shares { lines.append("  Weights: \(shares)") }
-    if weeks.contains(where: { !settings.rules(of: $0.week).addsBonus }) {
-      let names = weeks.filter { !settings.rules(of: $0.week).addsBonus }.map(\.week).joined(separator: ", ")
+    if weeks.contains(where: { !$0.isMarked && !settings.rules(of: $0.week).addsBonus }) {
+      let names = weeks.filter { !$0.isMarked && !settings.rules(of: $0.week).addsBonus }.map(\.week).joined(
+        separator: ", ")
       lines.append("  Bonus points do not count in \(names).")
     }
-    return lines + dueLines(now: now) + lateLines
+    return lines + dueLines(for: report, now: now) + lateLines
   }
 
-  private func dueLines(now: Date) -> [String] {
-    let deadlines: [(due: Date, work: String)] = weeks.flatMap { week -> [(due: Date, work: String)] in
-      let rules = settings.rules(of: week.week)
-      let dues = rules.dueDates(of: week)
-      return dues.compactMap { $0 }.map { due in
-        let ids = week.stages.filter { rules.due(ofStage: $0.id) == due && rules.worth(of: $0).points > 0 }
-          .map(\.id)
-        return (due, ([week.week] + (dues.count > 1 ? ids : [])).joined(separator: " "))
-      }
-    }.sorted { $0.due < $1.due }
-    guard let width = deadlines.map(\.work.count).max() else { return [] }
-    return ["", "Due dates (\(settings.timeZone.identifier))"]
-      + deadlines.map { due, work in
+  /// The first assignment with stages that is not due yet, among those that have a week.
+  package func nextAssignment(with week: String? = nil, now: Date = Date()) -> GradeItem? {
+    schedule.assignmentsWithPoints.first {
+      $0.kind != .marked && $0.rules.due ?? .distantPast > now && week.map($0.weeks.contains) ?? true
+    }
+  }
+
+  private func dueLines(for report: StatusReport, now: Date) -> [String] {
+    let points = Dictionary(
+      report.weeks.flatMap(\.stages).filter { !$0.worth.isBonus }.map { ($0.stage.id, $0.hundredths) }
+    ) { $1 }
+    let rows = schedule.assignmentsWithPoints.filter { $0.rules.due != nil || $0.scope.assignment != nil }.map
+    { item in
+      let earned =
+        item.kind == .marked
+        ? "–" : Decimals.text(hundredths: item.stages.reduce(0) { $0 + (points[$1] ?? 0) })
+      let work = [item.name] + (item.scope.stages ?? [])
+      return (due: item.rules.due, work: work.joined(separator: " "), points: "\(earned)/\(item.maxPoints)")
+    }
+    guard let width = rows.map(\.work.count).max() else { return [] }
+    let lines = rows.map { row in
+      let distance = row.due.map { due in
         let time = TimeWords.duration(seconds: Int(abs(due.timeIntervalSince(now))))
-        let distance = due < now ? "\(time) ago" : "\(time) from now"
-        return
-          "  \(TimeWords.text(due, in: settings.timeZone))  \(Screen.pad(work, width))  \(distance.localized)"
+        return due < now ? "\(time) ago" : "\(time) from now"
       }
+      let date = row.due.map { TimeWords.text($0, in: settings.timeZone) } ?? "–"
+      return
+        "  \(Screen.pad(date, 16))  \(Screen.pad(row.work, width))  \(Screen.pad(row.points, 9))  \(distance?.localized ?? "")"
+    }
+    let next =
+      nextAssignment(now: now).map { ["  Pack the next assignment with: lab submit \($0.name)"] } ?? []
+    return ["", "Assignments (\(settings.timeZone.identifier))"] + lines + next
   }
 
-  /// The weeks with the same policy share its lines.
+  /// The work with the same policy shares its lines.
   private var lateLines: [String] {
-    var groups: [(policy: [String], weeks: [String])] = []
-    for week in weeks where settings.rules(of: week.week).dueDates(of: week)[0] != nil {
-      let policy = policy(settings.rules(of: week.week))
-      if let index = groups.firstIndex(where: { $0.policy == policy }) {
-        groups[index].weeks.append(week.week)
-      } else {
-        groups.append((policy, [week.week]))
+    var groups: [(policy: [String], names: [String])] = []
+    for item in schedule.assignmentsWithPoints where item.rules.due != nil && item.kind != .marked {
+      let policy = policy(item.rules)
+      let name = settings.assignments.isEmpty ? item.scope.week : item.name
+      guard let index = groups.firstIndex(where: { $0.policy == policy }) else {
+        groups.append((policy, [name]))
+        continue
       }
+      if !groups[index].names.contains(name) { groups[index].names.append(name) }
     }
     return groups.flatMap {
-      ["", "Late work in \($0.weeks.joined(separator: ", "))"] + $0.policy.map { "  " + $0 }
+      ["", "Late work in \($0.names.joined(separator: ", "))"] + $0.policy.map { "  " + $0 }
     }
   }
 
@@ -106,6 +124,11 @@ package struct StudentSettings {
     if rules.percentADay > 0 {
       let percent = Decimals.text(hundredths: Int((rules.percentADay * 100).rounded()))
       lines.append("Each started day costs \(percent) % of the points that you earn.")
+      if rules.maxPenaltyPercent < 100 {
+        lines.append(
+          "Lateness costs at most \(Decimals.text(hundredths: Int((rules.maxPenaltyPercent * 100).rounded()))) % in all."
+        )
+      }
       if rules.graceSeconds > 0 {
         lines.append("There is a grace period of \(TimeWords.duration(seconds: rules.graceSeconds)).")
       }

@@ -29,9 +29,9 @@ package struct SubmissionName: Equatable {
   }
 
   /// Whether `lab submit` gives this name to every student's archive.
-  package static func isGeneric(_ file: String, week: String) -> Bool {
-    file.lowercased().hasPrefix(week + "-submission")
-      && SubmissionName(file, week: week).stem.count == week.count + 11
+  package static func isGeneric(_ file: String, labels: [String]) -> Bool {
+    let stem = SubmissionName(file, labels: labels).stem.lowercased()
+    return labels.contains { stem == $0.lowercased() + "-submission" }
   }
 
   /// Whom it belongs to if there is no roster.
@@ -43,8 +43,8 @@ package struct SubmissionName: Equatable {
     }
   }
 
-  /// - Parameter week: May stand at the end: `anna-week1.tar.gz`.
-  package init(_ file: String, week: String) {
+  /// - Parameter labels: The names of the week and of assignments. One may stand at the end: `anna-week1.tar.gz`.
+  package init(_ file: String, labels: [String]) {
     var stem = file.precomposedStringWithCanonicalMapping
     var copyNumber = 0
     if let ending = Self.endings.first(where: stem.lowercased().hasSuffix) {
@@ -62,7 +62,7 @@ package struct SubmissionName: Equatable {
     self.copyNumber = copyNumber
     platform = Self.platform(of: stem)
     var ids = [stem]
-    for ending in ["submission", week] {
+    for ending in ["submission"] + labels.map({ $0.lowercased() }).sorted(by: { $0.count > $1.count }) {
       guard let last = ids.last, last.lowercased().hasSuffix(ending) else { continue }
       let rest = last.dropLast(ending.count)
       guard let separator = rest.last, "-_. ".contains(separator), rest.count > 1 else { continue }

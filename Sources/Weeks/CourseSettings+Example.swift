@@ -15,6 +15,7 @@ extension CourseSettings {
 
     grace: 0                        # time after the due date without a penalty: 15 min, 2 h
     percent_a_day: 0                # percent of the earned points lost per started late day
+    max_penalty: 100%               # the most that lateness can cost, such as 30%
     hard_stop: never                # submissions later than this do not count, such as 7 days
     counts: latest                  # which of several submissions counts: latest, or best
     bonus: yes                      # whether bonus points are added to the total
@@ -28,7 +29,7 @@ extension CourseSettings {
                                     # with as many seeds as lab test runs
 
     free_days: 0                    # penalty-free late days per student for the whole course;
-                                    # they are used automatically, week by week
+                                    # they are used automatically, in the order of the due dates
 
     weeks:
       week1:
@@ -49,6 +50,17 @@ extension CourseSettings {
       week4:
         due: 2026-11-16 23:59
         hard_stop: 3 days           # overrides the course-wide setting for this week
+
+    # Each week has an assignment per deadline; lab gradebook assignments lists them. To group
+    # stages differently, or to add work that you mark yourself, name the assignments:
+    #
+    # assignments:
+    #   hw1:
+    #     stages: [1B, 2A]          # from any weeks
+    #     due: 2026-09-21 23:59
+    #     title: Homework 1 (4712)  # its name in exports
+    #   report:
+    #     points: 20                # import the marks with lab gradebook import
 
     """
 }

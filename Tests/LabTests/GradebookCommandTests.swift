@@ -63,7 +63,7 @@ struct GradebookCommandTests {
     #expect(silent.errors.contains("--reason"))
     let said = try LabProcess.run(
       "gradebook", "adjust", "ana lee", "week1", "-2.5", "--reason", "no demo", in: folder)
-    #expect(said.output == "s1 has 2.5 in week1; before: 5.\n", "\(said.errors)")
+    #expect(said.output.contains(/s1 +week1 5 → 2\.5.*no demo/), "\(said.errors)")
     for arguments in [["gradebook", "s1"], ["gradebook", "log"]] {
       #expect(try LabProcess(arguments, in: folder).wait().output.contains("no demo"))
     }

@@ -86,7 +86,7 @@ struct IntakeCommandTests {
 
   @Test func `A time is corrected, and Autolab's export says what it leaves out`() throws {
     let said = try lab("gradebook", "time", "20260003", "week1", "2027-01-30", "--reason", "came by mail")
-    #expect(said.output.contains("20260003 has 0 in week1; before: 110."), "\(said.output)\(said.errors)")
+    #expect(said.output.contains(/20260003 +week1 110 → 0/), "\(said.output)\(said.errors)")
     #expect(try lab("gradebook", "log").output.contains("came by mail"))
     let export = try lab("gradebook", "--export", "autolab", "out", "--week", "week1")
     #expect(

@@ -105,7 +105,7 @@ struct GradebookFaultTests {
       let gradebook = try Gradebook(reading: file)
       guard try gradebook.submissions(week: "week1").count == 1 else { exit(3) }
       do {
-        try gradebook.adjust("ana", week: "week1", hundredths: 100, reason: "")
+        try gradebook.adjust(["ana"], in: Scope(week: "week1"), hundredths: 100, reason: "")
         exit(4)
       } catch GradebookError.readOnly {}
       do {

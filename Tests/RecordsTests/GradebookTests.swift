@@ -15,23 +15,31 @@ struct GradebookTests {
     let key = try gradebook.seedKey(week: "week1")
     _ = try gradebook.receive(Samples.submission("ana", "d1"))
     try gradebook.grade("d1", [5])
-    try gradebook.extend("ana", week: "week1", dueMilliseconds: 5, words: "", reason: "ill")
-    try gradebook.adjust("ana", week: "week1", hundredths: -50, reason: "late demo")
+    try gradebook.extend(["ana"], in: Scope(week: "week1"), dueMilliseconds: 5, words: "", reason: "ill")
+    try gradebook.adjust(["ana"], in: Scope(week: "week1"), hundredths: -50, reason: "late demo")
     try gradebook.apply(try gradebook.rejudge(week: "week1", reason: "a"), reason: "b")
     #expect(key.secret.count == 32)
     let attempt = try #require(try gradebook.attempts(at: "d1", week: "week1").first)
     try gradebook.release(
-      [ReleasedRun(scenario: "1A.0", isRepeatable: true, trace: Data("{}".utf8))], of: attempt)
+      [ReleasedRun(scenario: "1A.0", isRepeatable: true, trace: Data("{}".utf8))], of: attempt.identity,
+      stages: ["1A"])
     let submission = try gradebook.submissions(week: "week1")[0]
     try gradebook.correctTime(of: submission, toMilliseconds: 7, source: .instructor, words: "")
     for students in [["ana"], []] {
       try gradebook.assign(
         FileAssignment(students: students), toFile: "a", at: "/a", submissions: [submission.id],
-        week: "week1",
+        in: Scope(week: "week1"),
         reason: "")
     }
     try gradebook.remember([InputFile(path: "/a", kind: "a roster")])
-    try gradebook.useSettings("seeds: 1", changing: [])
+    try gradebook.useSettings("seeds: 1")
+    try gradebook.record([
+      Override(student: "ana", scope: Scope(week: "week1"), kind: .excused, reason: "ill")
+    ])
+    try gradebook.record(
+      SubmittedFile(scope: Scope(week: "week1"), source: "a", digest: "d1", students: ["ana"]))
+    try gradebook.recordReport(of: ["ana": ["week1": ReportedGrade(value: "5", lastKnown: "5")]], logging: [])
+    try gradebook.changeID(of: Student(id: "ana"), to: Student(id: "anna"), reason: "typo")
 
     let queue = try DatabaseQueue(path: file)
     let tables = try queue.read { database in
@@ -39,7 +47,7 @@ struct GradebookTests {
         database,
         sql: "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('grdb_migrations')")
     }
-    #expect(tables.count == 23)
+    #expect(tables.count == 29)
     for table in tables {
       try queue.write { database in
         let count = try Int.fetchOne(database, sql: "SELECT COUNT(*) FROM \"\(table)\"") ?? 0
@@ -227,8 +235,8 @@ struct GradebookTests {
       try gradebook.record(Samples.score("1A.9", 5), attempt: last)
     }
     let result = try #require(try gradebook.classRecords().results[.init(week: "week1", digest: "d1")])
-    #expect(result.pointsByStage == ["1A": 15])
-    #expect(result.outcome == "passed")
+    #expect(result[0].pointsByStage == ["1A": 15])
+    #expect(result[0].outcome == "passed")
   }
 
   @Test("the newest attempt counts, but never one that an error in lab ended")
@@ -241,8 +249,7 @@ struct GradebookTests {
     try gradebook.grade("d1", [3])
     try gradebook.grade("d1", [5, 5], isRegrade: true)
     try gradebook.grade("d1", [], isRegrade: true, outcome: "labError")
-    #expect(try gradebook.classRecords().results[work]?.pointsByStage == ["1A": 10])
-    #expect(try gradebook.classRecords().labErrors == [])
+    #expect(try gradebook.classRecords().results[work]?.first?.pointsByStage == ["1A": 10])
     #expect(try gradebook.attempts(at: "d1", week: "week1").count == 4)
   }
 
@@ -252,7 +259,7 @@ struct GradebookTests {
     let works = ["d1", "d2"].map { ClassRecords.Work(week: "week1", digest: $0) }
     func points(_ assumed: Rejudging? = nil) throws -> [Int?] {
       let results = try gradebook.classRecords(assuming: assumed).results
-      return works.map { results[$0]?.pointsByStage["1A"] }
+      return works.map { results[$0]?.first?.pointsByStage["1A"] }
     }
     for digest in ["d1", "d2"] { try gradebook.grade(digest, [1]) }
 

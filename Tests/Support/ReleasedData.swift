@@ -1,14 +1,15 @@
 import Foundation
 
-/// The data that release 330e7f4 wrote.
+/// The data that releases wrote. Where none is named, it is 330e7f4.
 package enum ReleasedData {
   package static let folder: URL = LabProcess.repository.appendingPathComponent(
     "Tests/LabTests/Releases/330e7f4")
 
-  /// A copy of the instructor's folder: a gradebook of five students, its settings, its roster and one submission.
-  package static func instructorFolder() throws -> URL {
+  /// A copy of the instructor's folder: a gradebook, its settings and its roster.
+  package static func instructorFolder(of release: String = "330e7f4") throws -> URL {
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-release-\(UUID())")
-    try FileManager.default.copyItem(at: Self.folder.appendingPathComponent("gradebook"), to: folder)
+    try FileManager.default.copyItem(
+      at: Self.folder.deletingLastPathComponent().appendingPathComponent(release + "/gradebook"), to: folder)
     return folder
   }
 }

@@ -39,4 +39,8 @@ package enum SampleFiles {
         - repair, wait 50 ms
 
     """
+
+  /// The same scenario in stage 1C.
+  package static let privateScenarioIn1C: String = privateScenarios.replacing("1A.exile", with: "1C.exile")
+    .replacing("1A.reelect", with: "1C.churn").replacing("nodes: 3", with: "nodes: 5")
 }

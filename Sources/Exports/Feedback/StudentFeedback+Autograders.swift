@@ -9,7 +9,7 @@ extension StudentFeedback {
       score: Double(grade.hundredths ?? 0) / 100, output: outputText, output_format: "md",
       visibility: "visible", stdout_visibility: "hidden", tests: gradescopeTests,
       extra_data: GradescopeResult.Evidence(
-        digest: grade.submission?.digest, attempt: grade.result?.identity, week: week.week))
+        digest: grade.submission?.digest, attempt: grade.result?.identity, week: item.scope.week))
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
     return try encoder.encode(result)
@@ -17,14 +17,13 @@ extension StudentFeedback {
 
   private var outputText: String {
     var lines = [Self.plain(summary)]
-    if let message {
-      lines.append(
-        "\(messageTitle):\n\n" + message.split(separator: "\n").map { "    \($0)" }.joined(separator: "\n"))
+    lines += problems.map {
+      "\($0.title):\n\n" + $0.message.split(separator: "\n").map { "    \($0)" }.joined(separator: "\n")
     }
     lines += grade.parts.filter { $0.kind != .stage && $0.kind != .bonus }.map {
       "\(Decimals.text(hundredths: $0.hundredths)): \(Self.plain($0.words))"
     }
-    lines += grade.notes.map(Self.plain)
+    lines += remarks.map(Self.plain)
     if grade.result?.isSandboxed == false { lines.append("Graded without a sandbox.") }
     return lines.joined(separator: "\n\n")
   }

@@ -5,16 +5,13 @@ import Runner
 extension StudentFeedback {
   /// The page as Markdown.
   public func markdown() -> String {
-    let title = "\(week.week) \(week.title.localized)"
     var lines = [
       "# \(Self.plain(title)): \(summary.localized)", "", Self.plain("\(course), \(studentWords)"),
     ]
     if let received, let submission = grade.submission {
       lines += ["", "Submitted \(received), digest `\(submission.digest.prefix(12))`.".localized]
     }
-    if let message {
-      lines += ["", "\(messageTitle.localized):", "", Self.block(message)]
-    }
+    for problem in problems { lines += ["", "\(problem.title.localized):", "", Self.block(problem.message)] }
     if !grade.parts.isEmpty {
       lines += ["", "| points | of | for |".localized, "| ---: | ---: | --- |"]
       lines += grade.parts.map { part in
@@ -23,7 +20,7 @@ extension StudentFeedback {
           "| \(Decimals.text(hundredths: part.hundredths)) | \(most) | \(Self.cell(Self.label(of: part))) |"
       }
     }
-    lines += grade.notes.isEmpty ? [] : [""] + grade.notes.map { "- \(Self.plain($0.localized))" }
+    lines += remarks.isEmpty ? [] : [""] + remarks.map { "- \(Self.plain($0.localized))" }
     for stage in grade.stages {
       guard let scenarios = scenarios[stage.id], !scenarios.isEmpty else { continue }
       lines += ["", "## \(Self.plain(Self.heading(of: stage)))", ""]

@@ -9,9 +9,8 @@ extension StudentFeedback {
     if let received, let submission = grade.submission {
       setting.append("Submitted \(received), digest \(submission.digest.prefix(12)).")
     }
-    var body: [String] = []
-    if let message {
-      body.append("<section><h2>\(messageTitle)</h2><pre>\(PageText.markup(message))</pre></section>")
+    var body = problems.map {
+      "<section><h2>\(PageText.markup($0.title))</h2><pre>\(PageText.markup($0.message))</pre></section>"
     }
     if !grade.parts.isEmpty {
       let rows = grade.parts.map { part in
@@ -24,9 +23,9 @@ extension StudentFeedback {
         "<section><h2>Your points</h2>\(GradingPage.table(["points", "of", "for"], rows, numbers: [0, 1]))</section>"
       )
     }
-    if !grade.notes.isEmpty {
+    if !remarks.isEmpty {
       body.append(
-        "<section><ul>\(grade.notes.map { "<li>· \(PageText.markup($0))</li>" }.joined())</ul></section>")
+        "<section><ul>\(remarks.map { "<li>· \(PageText.markup($0))</li>" }.joined())</ul></section>")
     }
     for stage in grade.stages {
       guard let scenarios = scenarios[stage.id], !scenarios.isEmpty else { continue }
@@ -39,7 +38,7 @@ extension StudentFeedback {
         """)
     }
     return try GradingPage.html(
-      title: "\(week.week) \(week.title.localized): \(summary.localized)", setting: setting, body: body)
+      title: "\(title): \(summary.localized)", setting: setting, body: body)
   }
 
   /// A line per scenario, and one for all that are not implemented.

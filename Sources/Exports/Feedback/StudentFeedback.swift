@@ -5,7 +5,7 @@ import Records
 import Reports
 import Runner
 
-/// What a student may know of a week's grade, whatever it is shown in.
+/// What a student may know of the grade in a week or an assignment, whatever it is shown in.
 public struct StudentFeedback: Sendable, Equatable {
   public struct Scenario: Sendable, Equatable {
     public var id: String
@@ -49,10 +49,22 @@ public struct StudentFeedback: Sendable, Equatable {
     }
   }
 
+  /// A submission that could not be read or built.
+  public struct Problem: Sendable, Equatable {
+    /// What went wrong, and for which stages if others have another submission.
+    public var title: String
+    /// The reader's or the compiler's message.
+    public var message: String
+  }
+
   public var course: String
   public var student: Student
-  public var week: CourseWeek
-  public var grade: WeekGrade
+  public var item: GradeItem
+  public var grade: Grade
+  /// Which submission counts for which stages, and why the others do not.
+  public var explanations: [String]
+  /// Why a submission as a whole came to nothing. It is about the student's own files.
+  public var problems: [Problem]
   public var timeZone: TimeZone
   /// By stage; none where the settings keep the scenarios of hidden runs to themselves.
   public var scenarios: [String: [Scenario]] = [:]
@@ -60,19 +72,29 @@ public struct StudentFeedback: Sendable, Equatable {
   /// - Parameters:
   ///   - scores: How the scenarios ended for the submission that counts.
   ///   - runs: Failing runs that the student may see, by scenario.
+  ///   - shown: The parts of the item that the student may see; by default, all.
   public init(
-    _ grades: ClassGrades, row: ClassGrades.Row, week: CourseWeek, scores: [ScenarioRecord],
-    runs: [String: FailingRun] = [:]
+    _ grades: ClassGrades, row: ClassGrades.Row, item: GradeItem, scores: [ScenarioRecord],
+    runs: [String: FailingRun] = [:], shown: [PartGrade]? = nil
   ) {
     course = grades.settings.course
     timeZone = grades.settings.timeZone
     student = row.student
-    self.week = week
-    grade =
-      row.weeks.first { $0.week == week.week }
-      ?? WeekGrade(week: week.week, state: .notSubmitted, maxPoints: week.maxPoints)
-    let feedback = grades.settings.rules(of: week.week).feedback
-    for score in scores where feedback != .nothing || runs[score.scenario] != nil {
+    self.item = item
+    let all = row.pieces(of: item)
+    let pieces = shown ?? all
+    grade = Grade(name: item.name, combining: pieces)
+    let explanation = GradeExplanation(pieces, timeZone: timeZone)
+    (explanations, problems) = (explanation.lines, explanation.problems)
+    let later = all.filter { !pieces.contains($0) }.map(\.stageNames)
+    if !later.isEmpty {
+      explanations.append("not due yet, and not on this page: \(later.joined(separator: ", "))")
+    }
+    for score in scores {
+      let name = pieces.first { $0.grade.stages.contains { $0.id == score.stage } }?.part.week
+      guard let week = grades.schedule.course.first(where: { $0.week == name }) else { continue }
+      let feedback = grades.settings.rules(of: week.week).feedback
+      guard feedback != .nothing || runs[score.scenario] != nil else { continue }
       let isPassed = score.outcome == "passed"
       guard let stage = grade.stages.first(where: { $0.id == score.stage }) else { continue }
       scenarios[score.stage, default: []].append(
@@ -102,13 +124,11 @@ public struct StudentFeedback: Sendable, Equatable {
     return message.firstIndex(of: ":").map { String(message[..<$0]) } ?? outcome
   }
 
-  /// Why the submission as a whole came to nothing. It is about the student's own files.
-  public var message: String? {
-    isRefused || grade.result?.outcome == "didNotBuild" ? grade.result?.message : nil
-  }
+  /// The week or assignment, as the page's title has it.
+  var title: String { item.title.isEmpty ? item.name : "\(item.name) \(item.title.localized)" }
 
-  var messageTitle: String { isRefused ? "It could not be read" : "It did not build" }
-  private var isRefused: Bool { grade.result?.outcome == AttemptEnd.refused }
+  /// The grade's notes and the explanations.
+  var remarks: [String] { grade.notes + explanations }
 
   /// "Ana Lee (s1)", or the identifier alone.
   var studentWords: String { student.name.isEmpty ? student.id : "\(student.name) (\(student.id))" }
@@ -119,6 +139,7 @@ public struct StudentFeedback: Sendable, Equatable {
     case .graded: "\(Decimals.text(hundredths: grade.hundredths ?? 0)) of \(grade.maxPoints) points"
     case .waiting: "handed in, to be graded"
     case .held: "not final: your instructor is checking the submission"
+    case .excused: "excused from this work"
     case .labError: "an error in the grader, not in your code: it will be graded again"
     case .notSubmitted:
       grade.hundredths.map { "nothing handed in, \(Decimals.text(hundredths: $0)) points" }
@@ -132,7 +153,7 @@ public struct StudentFeedback: Sendable, Equatable {
   }
 
   /// What a part of the points is for.
-  static func label(of part: WeekGrade.Part) -> String {
+  static func label(of part: Grade.Part) -> String {
     part.words.localized + (part.kind == .bonus ? " " + "(bonus stage)".localized : "")
   }
 

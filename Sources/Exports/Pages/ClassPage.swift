@@ -7,7 +7,7 @@ import Runner
 /// The class on one page: how points are spread, what failed how often, and everybody's points.
 public struct ClassPage {
   let grades: ClassGrades
-  /// Of each week, in the order of the course.
+  /// Of each column.
   let statistics: [ScenarioStatistics]
 
   public init(_ grades: ClassGrades, statistics: [ScenarioStatistics]) {
@@ -16,36 +16,36 @@ public struct ClassPage {
   }
 
   public func html(now: Date = Date()) throws -> String {
-    let weeks = grades.weeks.indices.filter { index in
-      grades.rows.contains { $0.weeks[index].submission != nil }
+    let graded = grades.columns.indices.filter { index in
+      grades.rows.contains { $0.cells[index].submission != nil }
     }
     return try GradingPage.html(
       title: grades.settings.course,
       setting: [
         "\(grades.rows.count) students, \(TimeWords.text(now, in: grades.settings.timeZone)) "
           + grades.settings.timeZone.identifier
-      ], body: weeks.map(section) + [table])
+      ], body: graded.map(section) + [table])
   }
 
-  // MARK: A week
+  // MARK: A week or an assignment
 
   private func section(_ index: Int) -> String {
-    let week = grades.weeks[index]
+    let item = grades.columns[index]
     let spread = PointSpread(
-      grades.rows.compactMap { $0.weeks[index].submission == nil ? nil : $0.weeks[index].hundredths },
-      most: 100 * week.maxPoints)
-    let missing = grades.rows.count { $0.weeks[index].submission == nil }
+      grades.rows.compactMap { $0.cells[index].submission == nil ? nil : $0.cells[index].hundredths },
+      most: 100 * item.maxPoints)
+    let missing = grades.rows.count { $0.cells[index].submission == nil }
     return """
       <section>
-      <h2>\(PageText.markup("\(week.week) \(week.title)"))</h2>
+      <h2>\(PageText.markup(item.label))</h2>
       <p>\(PageText.markup(spread.summary(missing: missing)))</p>
-      \(spread.count > 0 ? figure(spread, week) : "")
+      \(spread.count > 0 ? figure(spread, item) : "")
       \(scenarios(statistics[index]))
       </section>
       """
   }
 
-  private func figure(_ spread: PointSpread, _ week: CourseWeek) -> String {
+  private func figure(_ spread: PointSpread, _ item: GradeItem) -> String {
     let (width, height, foot) = (600.0, 150.0, 34.0)
     let step = width / Double(spread.bins.count)
     let tallest = Double(max(1, spread.bins.map(\.count).max() ?? 1))
@@ -61,7 +61,7 @@ public struct ClassPage {
     let words = spread.bins.map { "\($0.label) points: \($0.count)" }.joined(separator: ", ")
     return """
       <figure>
-      <figcaption>Students by points in \(PageText.markup(week.week))</figcaption>
+      <figcaption>Students by points in \(PageText.markup(item.name))</figcaption>
       <svg viewBox="0 0 \(Int(width)) \(Int(height + foot))" role="img" aria-label="\(words)">
       <line class="axis" x1="0" x2="\(Int(width))" y1="\(Int(height))" y2="\(Int(height))"/>
       \(bars.joined(separator: "\n"))
@@ -109,7 +109,7 @@ public struct ClassPage {
     guard !stages.isEmpty else { return "" }
     let rows = stages.map { stage, lines in
       let students = Set(lines.flatMap { $0.others[key] ?? [] })
-      let title = grades.weeks.flatMap(\.stages).first { $0.id == stage }?.title ?? ""
+      let title = grades.schedule.course.flatMap(\.stages).first { $0.id == stage }?.title ?? ""
       return [
         "\(students.count)", stage, title + (lines[0].isBonus ? " (bonus)" : ""), "\(lines.count)",
         Self.names(students),
@@ -128,18 +128,18 @@ public struct ClassPage {
 
   private var table: String {
     let rows = grades.rows.map { row in
-      [row.student.id, row.student.name, row.student.section] + row.weeks.map(\.shortWords)
+      [row.student.id, row.student.name, row.student.section] + row.cells.map(\.shortWords)
         + [row.total.map(Decimals.text(hundredths:)) ?? "–"]
     }
     let header =
-      ["student", "name", "section"] + grades.weeks.map { "\($0.week) of \($0.maxPoints)" } + [
-        "total of \(grades.total.maxPoints)"
+      ["student", "name", "section"] + grades.columns.map { "\($0.name) of \($0.maxPoints)" } + [
+        "total of \(grades.maxPoints)"
       ]
     return """
       <section>
       <h2>All students</h2>
-      \(grades.total.shares.map { "<p>Weights: \(PageText.markup($0))</p>" } ?? "")
-      \(GradingPage.table(header, rows, numbers: Set(3..<(4 + grades.weeks.count))))
+      \(grades.shares.map { "<p>Weights: \(PageText.markup($0))</p>" } ?? "")
+      \(GradingPage.table(header, rows, numbers: Set(3..<(4 + grades.columns.count))))
       </section>
       """
   }

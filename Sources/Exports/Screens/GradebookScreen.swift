@@ -19,9 +19,9 @@ package struct GradebookScreen {
     self.columns = columns
   }
 
-  private var timeZone: TimeZone { grades.settings.timeZone }
+  var timeZone: TimeZone { grades.settings.timeZone }
   /// What the commands that are shown need to find this gradebook.
-  private var option: String { open.option }
+  var option: String { open.option }
 
   // MARK: The class
 
@@ -32,47 +32,49 @@ package struct GradebookScreen {
           + "\(open.exampleWeek)\(option)"
       )
     }
-    let points = 9
-    let names = max(16, min(columns, 110) - 9 - points * (grades.weeks.count + 1))
+    let widths = grades.columns.map { max(9, $0.name.count + 1) } + [9]
+    let names = max(16, min(columns, 110) - 9 - widths.reduce(0, +))
     func line(_ name: String, _ cells: [String]) -> String {
       Screen.pad(Screen.harmlessLine(name, columns: names), names + 1)
-        + cells.map { Self.right($0, points) }.joined()
+        + zip(cells, widths).map(Self.right).joined()
     }
+    Screen.say(Screen.paint(line(grades.settings.course, grades.columns.map(\.name) + ["total"]), .bold))
     Screen.say(
-      Screen.paint(line(grades.settings.course, grades.weeks.map(\.week) + ["total"]), .bold))
-    Screen.say(
-      Screen.paint(line("of", grades.weeks.map { "\($0.maxPoints)" } + ["\(grades.total.maxPoints)"]), .grey))
-    let shares = grades.weeks.compactMap { grades.total.percentageHundredths(of: $0.week) }
-    if !shares.isEmpty {
-      Screen.say(Screen.paint(line("weight", shares.map { Decimals.text(hundredths: $0) + "%" }), .grey))
+      Screen.paint(line("of", grades.columns.map { "\($0.maxPoints)" } + ["\(grades.maxPoints)"]), .grey))
+    if grades.shares != nil {
+      let shares = grades.columns.map { Decimals.text(hundredths: grades.percentageHundredths(of: $0)) + "%" }
+      Screen.say(Screen.paint(line("weight", shares), .grey))
     }
     for row in grades.rows {
       let name = row.student.name.isEmpty ? row.student.id : "\(row.student.id) \(row.student.name)"
-      Screen.say(line(name, row.weeks.map(\.shortWords) + [row.total.map(Decimals.text(hundredths:)) ?? "–"]))
+      Screen.say(line(name, row.cells.map(\.shortWords) + [row.total.map(Decimals.text(hundredths:)) ?? "–"]))
     }
     Screen.say()
-    for index in grades.weeks.indices { sayWeek(index) }
+    for index in grades.columns.indices { saySummary(index) }
     try sayNext()
   }
 
-  private func sayWeek(_ index: Int) {
-    let week = grades.weeks[index]
-    let handedIn = grades.rows.filter { $0.weeks[index].submission != nil }
+  private func saySummary(_ index: Int) {
+    let item = grades.columns[index]
+    let handedIn = grades.rows.filter {
+      $0.cells[index].submission != nil || $0.cells[index].state == .graded
+    }
     guard !handedIn.isEmpty else { return }
-    let spread = PointSpread(handedIn.compactMap { $0.weeks[index].hundredths }, most: 100 * week.maxPoints)
-    Screen.say("\(week.week) \(week.title): \(spread.summary(missing: grades.rows.count - handedIn.count))")
+    let spread = PointSpread(handedIn.compactMap { $0.cells[index].hundredths }, most: 100 * item.maxPoints)
+    Screen.say(
+      "\(Screen.harmless(item.label)): \(spread.summary(missing: grades.rows.count - handedIn.count))")
   }
 
   /// What is left to do, or what one may look at.
   private func sayNext() throws {
     var lines: [String] = []
-    for (index, week) in grades.weeks.enumerated() {
-      let states = grades.rows.map { $0.weeks[index].state }
+    for item in grades.schedule.assignments {
+      let states = grades.rows.map { $0.grade(in: item).state }
       let waiting = states.count { $0 == .waiting }
       let errors = states.count { $0 == .labError }
       let held = states.count { $0 == .held }
-      if held > 0 || grades.holds.contains(where: { $0.week == week.week }) {
-        lines.append("\(week.week): \(held.counted("grade")) held. See why: lab gradebook held\(option)")
+      if held > 0 || grades.holds.contains(where: { item.overlaps($0.scope) }) {
+        lines.append("\(item.name): \(held.counted("grade")) held. See why: lab gradebook held\(option)")
       }
       if waiting + errors > 0 {
         let words = [
@@ -80,8 +82,8 @@ package struct GradebookScreen {
           errors > 0 ? "\(errors) ended with an error in lab" : nil,
         ].compactMap { $0 }
         lines.append(
-          "\(week.week): \(words.joined(separator: ", ")). Run: lab grade submissions/ --week "
-            + "\(week.week)\(option)")
+          "\(item.name): \(words.joined(separator: ", ")). Run: lab grade submissions/ "
+            + "\(item.scope.option)\(option)")
       }
     }
     for rejudging in try open.gradebook.openRejudgings() {
@@ -90,6 +92,11 @@ package struct GradebookScreen {
           + "lab gradebook rejudging --week \(rejudging.week)\(option)")
     }
     if lines.isEmpty {
+      if grades.schedule.assignments.contains(where: { $0.scope.stages != nil }) {
+        lines.append(
+          "The course has \(grades.schedule.assignmentsWithPoints.count.counted("assignment")). List them with: lab gradebook assignments\(option)"
+        )
+      }
       lines.append(
         "Next: lab gradebook\(option) STUDENT explains a student's grade, --week \(open.exampleWeek) "
           + "lists failed scenarios, and --help shows all commands.")
@@ -98,16 +105,33 @@ package struct GradebookScreen {
     for line in lines { Screen.say(line) }
   }
 
-  // MARK: A week
+  // MARK: The assignments
 
-  package func showWeek(_ week: CourseWeek) throws {
-    guard let index = grades.weeks.firstIndex(of: week) else { return }
-    let statistics = ScenarioStatistics(
-      grades, week: week.week, scores: try open.gradebook.countingScores(week: week.week))
-    sayWeek(index)
+  package func showAssignments() {
+    let rows = grades.schedule.assignmentsWithPoints.map { item in
+      let own = grades.rows.map { $0.grade(in: item) }
+      let due = item.rules.due.map { TimeWords.text($0, in: timeZone) } ?? "–"
+      let points = "\(item.maxPoints)" + (item.maxBonusPoints > 0 ? " +\(item.maxBonusPoints)" : "")
+      let graded = "\(own.count { $0.state == .graded }) of \(own.count)"
+      return [
+        item.name, due, points, graded,
+        item.kind == .marked ? "imported marks" : item.stages.joined(separator: " "),
+      ]
+    }
+    Screen.say(table: [["assignment", "due (\(timeZone.identifier))", "points", "graded", "stages"]] + rows)
+  }
+
+  // MARK: A week or an assignment
+
+  /// Shows the failed scenarios of the only column.
+  package func showFailures() throws {
+    let item = grades.columns[0]
+    guard item.kind != .marked else { return try showClass() }
+    let statistics = ScenarioStatistics(grades, column: 0, scores: try open.scores(of: item))
+    saySummary(0)
     guard !statistics.lines.isEmpty else {
       return Screen.say(
-        "Nothing is graded in \(week.week). Run: lab grade submissions/ --week \(week.week)\(option)")
+        "Nothing is graded in \(item.name). Run: lab grade submissions/ \(item.scope.option)\(option)")
     }
     let failing = statistics.lines.filter { $0.failed > 0 }
     Screen.say()
@@ -133,21 +157,21 @@ package struct GradebookScreen {
         ?? "All graded students passed every scenario.")
   }
 
-  package func showScenario(_ name: String, in week: CourseWeek) throws {
-    let scores = try open.gradebook.countingScores(week: week.week)
+  package func showScenario(_ name: String) throws {
+    let item = grades.columns[0]
+    let scores = try open.scores(of: item)
     let known = Set(scores.values.flatMap { $0.map(\.scenario) })
     guard let scenario = known.first(where: { $0.lowercased() == name.lowercased() }) else {
       let near = NearestName.of(name, among: known.sorted())
       throw UsageError(
         "no student has a result for the scenario \"\(name)\"."
           + (near.map { " Did you mean: lab gradebook \($0)\(option)" }
-            ?? " To list them: lab gradebook --week \(week.week)\(option)"))
+            ?? " To list them: lab gradebook \(item.scope.option)\(option)"))
     }
     var passed = 0
     var lines: [String] = []
     for row in grades.rows {
-      guard let grade = row.weeks.first(where: { $0.week == week.week }),
-        let score = grade.scores(among: scores).first(where: { $0.scenario == scenario })
+      guard let score = row.cells[0].scores(among: scores).first(where: { $0.scenario == scenario })
       else { continue }
       if score.outcome == "passed" {
         passed += 1
@@ -160,101 +184,13 @@ package struct GradebookScreen {
     for line in lines { Screen.say(line) }
   }
 
-  // MARK: A student
-
-  package func showStudent(_ student: Student, week: CourseWeek?) throws {
-    guard let row = grades.row(of: student.id) else { return }
-    Screen.say(
-      Screen.paint(Screen.harmlessLine("\(student.id)  \(student.details)", columns: columns), .bold))
-    for (course, grade) in zip(grades.weeks, row.weeks) where week == nil || week == course {
-      try show(grade, of: student, in: course)
-    }
-    Screen.say()
-    let id = student.id.asShellWord
-    Screen.say("Change points:    lab gradebook adjust \(id) \(open.exampleWeek) -3\(option) --reason \"…\"")
-    Screen.say(
-      "Give more time:   lab gradebook extend \(id) \(open.exampleWeek) \"2 days\"\(option) --reason \"…\"")
-  }
-
-  private func show(_ grade: WeekGrade, of student: Student, in week: CourseWeek) throws {
-    let submissions = try open.gradebook.submissions(week: week.week, student: student.id)
-    guard !submissions.isEmpty || !grade.parts.isEmpty || !grade.notes.isEmpty || grade.state == .held else {
-      return
-    }
-    Screen.say()
-    Screen.say(
-      Screen.paint("\(week.week) \(week.title): \(grade.shortWords) of \(week.maxPoints)", .bold)
-        + (grade.dueDate.map { ", due \(TimeWords.text($0, in: timeZone))" } ?? ""))
-    for part in grade.parts {
-      let most = part.maxHundredths.map { " of \(Decimals.text(hundredths: $0))" } ?? ""
-      let points = Screen.pad(Self.right(Decimals.text(hundredths: part.hundredths), 8) + most, 16)
-      Screen.say("\(points) \(Screen.harmlessLine(StudentFeedback.label(of: part), columns: columns - 17))")
-    }
-    for note in grade.notes { Screen.say("         · \(Screen.harmlessLine(note, columns: columns - 11))") }
-    if grade.state == .held {
-      Screen.say("         · held; see why: lab gradebook held --week \(week.week)\(option)")
-    }
-    var told: Set<String> = []
-    for submission in submissions.reversed() {
-      let stages = grade.stages.filter { $0.digest == submission.digest }.map(\.id)
-      let isShared = !stages.isEmpty && stages.count < grade.stages.count
-      let mark =
-        isShared
-        ? ", counts for \(stages.joined(separator: ", "))"
-        : submission.id == grade.submission?.id ? ", counts" : ""
-      let words =
-        "submitted \(ReceivedTime(of: submission).description(in: timeZone))\(mark)"
-      Screen.say("  " + words)
-      Screen.say(
-        "    digest \(submission.digest.prefix(12)), "
-          + Screen.harmlessLine(submission.source, columns: columns - 25))
-      for dropped in submission.dropped {
-        Screen.say("    left out: " + Screen.harmlessLine(dropped, columns: columns - 14))
-      }
-      guard told.insert(submission.digest).inserted else { continue }
-      for attempt in try open.gradebook.attempts(at: submission.digest, week: week.week).reversed() {
-        show(attempt, counts: attempt.identity == grade.result?.identity)
-      }
-    }
-  }
-
-  private func show(_ attempt: FinishedAttempt, counts: Bool) {
-    let bonus = attempt.bonusPoints > 0 ? " and \(attempt.bonusPoints) bonus points" : " points"
-    let conditions = attempt.attempt.conditions
-    let head =
-      "graded \(moment(attempt.finishedMilliseconds)) by \(attempt.who): \(Self.words(attempt.end.outcome)), "
-      + "\(attempt.points)\(bonus)\(counts ? ", counts" : "")"
-    let seeds =
-      GradingTerms.searchedAllSeeds(conditions)
-      ? "all seeds" : "\(conditions.seedsPerScenario) seeds per scenario"
-    let how =
-      "\(attempt.attempt.reason); \(seeds), lab \(attempt.attempt.labVersion), "
-      + (conditions.isSandboxed ? attempt.attempt.sandbox : "WITHOUT A SANDBOX")
-    Screen.say("    " + Screen.harmlessLine(head, columns: columns - 4))
-    Screen.say(Screen.paint("      " + Screen.harmlessLine(how, columns: columns - 6), .grey))
-    let notes = [attempt.end.message].compactMap { $0 } + attempt.end.remarks.map { "! " + $0 }
-    for note in notes { Screen.say("      " + Screen.harmlessLine(note, columns: columns - 6)) }
-    let failing = attempt.scores.filter { $0.outcome != "passed" }
-    guard counts else {
-      // Of an attempt that does not count, the names are enough.
-      let names = failing.map(\.scenario).joined(separator: " ")
-      if !names.isEmpty { Screen.say("      ✘ " + Screen.harmlessLine(names, columns: columns - 8)) }
-      return
-    }
-    for score in failing {
-      let words =
-        "✘ \(score.scenario) \(score.points)/\(score.maxPoints) \(score.message ?? Self.words(score.outcome))"
-      Screen.say("      " + Screen.harmlessLine(words, columns: columns - 6))
-    }
-  }
-
   // MARK: Words
 
-  private func moment(_ milliseconds: Int) -> String {
+  func moment(_ milliseconds: Int) -> String {
     TimeWords.text(Date(timeIntervalSince1970: Double(milliseconds) / 1_000), in: timeZone)
   }
 
-  private static func words(_ outcome: String) -> String { Outcome(rawValue: outcome)?.words ?? outcome }
+  static func words(_ outcome: String) -> String { Outcome(rawValue: outcome)?.words ?? outcome }
 
   static func right(_ text: String, _ width: Int) -> String {
     String(repeating: " ", count: max(1, width - text.count)) + text

@@ -9,7 +9,7 @@ package struct GradedLine {
   /// - Parameters:
   ///   - trouble: What went wrong, in words.
   ///   - grade: What exports will hold. It is shown if it differs from the points for the code.
-  package init(_ student: String, _ attempt: FinishedAttempt?, _ trouble: String?, grade: WeekGrade?) {
+  package init(_ student: String, _ attempt: FinishedAttempt?, _ trouble: String?, grade: Grade?) {
     let name = Screen.pad(Screen.harmless(student), 16)
     guard let attempt, trouble == nil else {
       text = "\(name) \(Screen.paint("error in lab", .red)), \(trouble ?? "it has no result")"

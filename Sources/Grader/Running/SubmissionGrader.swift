@@ -102,7 +102,7 @@ public struct SubmissionGrader {
     var outcomes: [Outcome] = []
     var remarks: [String] = []
     var errors: [String] = []
-    for stage in suite.stages {
+    for stage in terms.stages {
       var isWritten = true
       let before = outcomes.count
       func count(_ outcome: Outcome) {

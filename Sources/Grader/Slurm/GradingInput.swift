@@ -48,6 +48,7 @@ package struct GradingInput: Codable {
     var terms = GradingTerms(
       suite, key: key, seeds: conditions.seedsPerScenario, isSandboxed: conditions.isSandboxed, settings: "",
       reason: attempt.reason)
+    terms.onlyStages = conditions.onlyStages
     terms.searchesAllSeeds = GradingTerms.searchedAllSeeds(conditions)
     let bench = try GradingBench.shared(for: suite, isSandboxed: conditions.isSandboxed)
     try bench.prepare()

@@ -6,13 +6,19 @@ extension CourseSettings {
     case course, time_zone, free_days, weeks
     case title, due, grace, percent_a_day, hard_stop, counts, bonus, seeds, feedback, pictures, teams
     case weight, stages, points, required
+    case assignments, max_penalty
 
     static let ofWeekAlone: [Key] = [.title, .due, .weight, .stages]
     static let ofStage: [Key] = [.points, .due, .required]
     static let ofWeek: [Key] =
       ofWeekAlone + [
-        .grace, .percent_a_day, .hard_stop, .counts, .bonus, .seeds, .feedback, .pictures, .teams,
+        .grace, .percent_a_day, .max_penalty, .hard_stop, .counts, .bonus, .seeds, .feedback, .pictures,
+        .teams,
       ]
+    static let ofAssignment: [Key] = [
+      .stages, .points, .title, .due, .weight, .grace, .percent_a_day, .max_penalty, .hard_stop, .counts,
+      .teams,
+    ]
     static let ofCourse = allCases.filter { !(ofWeekAlone + ofStage).contains($0) }
   }
 
@@ -30,7 +36,7 @@ extension CourseSettings {
   {
     self.init()
     let reader = SettingsReader(file: file, source: text)
-    let entries = try reader.entries(of: reader.document(text), among: Key.ofCourse)
+    let entries = try reader.entries(of: reader.document(), among: Key.ofCourse)
     // The time zone first, for dates mean nothing without it.
     for entry in entries where entry.key == .time_zone { timeZone = try reader.timeZone(entry) }
     for entry in entries {
@@ -39,12 +45,12 @@ extension CourseSettings {
         course = try reader.text(entry)
         warnings += reader.commentWarning(entry)
       case .free_days: freeDays = try reader.number(entry, in: 0...365)
-      case .time_zone, .weeks: break
+      case .time_zone, .weeks, .assignments: break
       default: try reader.read(entry, into: &rules, timeZone: timeZone)
       }
     }
-    guard let mapping = entries.first(where: { $0.key == .weeks }) else { return }
-    for (week, line, node) in try reader.pairs(of: mapping.value, line: mapping.line) {
+    let mapping = entries.first { $0.key == .weeks }
+    for (week, line, node) in try reader.pairs(of: mapping?.value, line: mapping?.line) {
       guard weeks.contains(week) else {
         throw reader.error(line, "there is no week \"\(week)\"" + reader.suggestion(week, among: weeks))
       }
@@ -55,23 +61,33 @@ extension CourseSettings {
         if entry.key == .stages {
           own.stages = try reader.stages(entry, among: stages[week] ?? [], timeZone: timeZone)
         }
-        if let weight = own.weight, entry.key == .weight, weight.hundredths > 0,
-          self.weeks.values.contains(where: {
-            $0.weight?.isPercentage == !weight.isPercentage && $0.weight?.hundredths != 0
-          })
-        {
-          throw reader.error(entry.line, "write all weights as percentages, or none of them")
-        }
+        if entry.key == .weight { try checkKind(of: own.weight, at: entry, reader) }
       }
       self.weeks[week] = own
     }
+    if let entry = entries.first(where: { $0.key == .assignments }) {
+      try readAssignments(entry, stages: weeks.map { ($0, stages[$0] ?? []) }, reader)
+    }
     if !entries.contains(where: { $0.key == .time_zone }),
-      self.weeks.values.contains(where: { $0.due != nil || $0.hasStageDueDates })
+      allRules.contains(where: { $0.due != nil || $0.hasStageDueDates })
     {
       warnings.append(
         "\(file) has due dates but no time zone, so UTC is assumed. Add a line such as: time_zone: Asia/Seoul"
       )
     }
+  }
+
+  private var allRules: [WeekRules] { weeks.values + assignments.map(\.rules) }
+
+  func checkKind(of weight: Weight?, at entry: SettingsReader.Entry, _ reader: SettingsReader)
+    throws(SettingsError)
+  {
+    guard let weight, weight.hundredths > 0,
+      allRules.contains(where: {
+        $0.weight?.isPercentage == !weight.isPercentage && $0.weight?.hundredths != 0
+      })
+    else { return }
+    throw reader.error(entry.line, "write all weights as percentages, or none of them")
   }
 
   /// Reads the settings for a course's weeks, and warns about weights that may not be what their author meant.
@@ -90,8 +106,9 @@ extension CourseSettings {
     }
   }
 
-  /// The weeks of a course as these settings shape them.
+  /// The weeks of a course as these settings shape them, then the work that a person marks.
   public func graded(_ course: [CourseWeek]) -> [CourseWeek] {
-    course.filter { !$0.isOptional || weeks[$0.week] != nil }.map { $0.following(self) }
+    course.filter { !$0.isMarked && (!$0.isOptional || weeks[$0.week] != nil) }.map { $0.following(self) }
+      + assignments.compactMap(CourseWeek.init(marked:))
   }
 }

@@ -12,23 +12,33 @@ extension CourseSettings {
     if !weeks.isEmpty { lines.append("weeks:") }
     for (week, own) in weeks.sorted(by: { $0.key < $1.key }) {
       var body = own.policyLines.filter { !rules.policyLines.contains($0) }
-      if let due = own.due { body.append("due: \(due.formatted(.iso8601))") }
-      if let weight = own.weight {
-        body.append(
-          "weight: \(Decimals.text(hundredths: weight.hundredths))\(weight.isPercentage ? "%" : "")")
-      }
+      body += own.dueAndWeightLines
       lines += ["  \(week):"] + (body + own.stageLines(withDueDates: true)).map { "    " + $0 }
+    }
+    if !assignments.isEmpty { lines.append("assignments:") }
+    for assignment in assignments {
+      let work =
+        assignment.points.map { "points: \($0)" } ?? "stages: [\(assignment.stages.joined(separator: ", "))]"
+      let policy = assignment.rules.lateLines
+      lines +=
+        ["  \(assignment.name):"] + ([work] + assignment.rules.dueAndWeightLines + policy).map { "    " + $0 }
     }
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// What decides the points for the code in one week, as YAML. Due dates and lateness are left to the platform.
-  package func autograderText(for week: String) -> String {
-    let rules = rules(of: week)
-    let lines =
-      ["bonus: \(rules.addsBonus.yesOrNo)", "feedback: \(rules.feedback.rawValue)"]
-      + (rules.seedsPerScenario.map { ["seeds: \($0)"] } ?? []) + ["weeks:", "  \(week):"]
-      + rules.stageLines(withDueDates: false).map { "    " + $0 }
+  /// What decides the points for the code in a week or an assignment, as YAML. Due dates and lateness are left to the platform.
+  package func autograderText(for item: GradeItem) -> String {
+    var lines = ["weeks:"]
+    for week in item.weeks {
+      let rules = rules(of: week)
+      let own =
+        ["bonus: \(rules.addsBonus.yesOrNo)", "feedback: \(rules.feedback.rawValue)"]
+        + (rules.seedsPerScenario.map { ["seeds: \($0)"] } ?? []) + rules.stageLines(withDueDates: false)
+      lines += ["  \(week):"] + own.map { "    " + $0 }
+    }
+    if let stages = item.scope.stages {
+      lines += ["assignments:", "  \(item.name):", "    stages: [\(stages.joined(separator: ", "))]"]
+    }
     return lines.joined(separator: "\n") + "\n"
   }
 
@@ -39,7 +49,17 @@ extension CourseSettings {
 }
 
 extension WeekRules {
-  fileprivate var policyLines: [String] {
+  fileprivate var dueAndWeightLines: [String] {
+    [
+      due.map { "due: \($0.formatted(.iso8601))" },
+      weight.map { "weight: \(Decimals.text(hundredths: $0.hundredths))\($0.isPercentage ? "%" : "")" },
+    ].compactMap { $0 }
+  }
+
+  fileprivate var policyLines: [String] { lateLines + ["bonus: \(addsBonus.yesOrNo)"] }
+
+  /// The keys that an assignment may have too.
+  fileprivate var lateLines: [String] {
     func duration(_ seconds: Int) -> String {
       let parts = [(seconds / 86_400, "d"), (seconds / 60 % 1_440, "min"), (seconds % 60, "s")].filter {
         $0.0 > 0
@@ -50,7 +70,8 @@ extension WeekRules {
       "grace: \(duration(graceSeconds))",
       "percent_a_day: \(Decimals.text(hundredths: Int((percentADay * 100).rounded())))%",
       "hard_stop: \(hardStopSeconds.map(duration) ?? "never")", "counts: \(counts.rawValue)",
-      "bonus: \(addsBonus.yesOrNo)", "teams: \(allowsTeams.yesOrNo)",
+      "max_penalty: \(Decimals.text(hundredths: Int((maxPenaltyPercent * 100).rounded())))%",
+      "teams: \(allowsTeams.yesOrNo)",
     ]
   }
 

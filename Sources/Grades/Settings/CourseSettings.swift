@@ -13,12 +13,16 @@ public struct CourseSettings: Sendable, Equatable {
   public var rules = WeekRules()
   /// The rules of weeks that say something of their own, complete.
   public var weeks: [String: WeekRules] = [:]
+  /// The assignments that the file names. Stages that are in none of them have one per week and deadline.
+  public var assignments: [AssignmentRules] = []
   /// What the file says that may not be what its author meant, each with its line.
   public var warnings: [String] = []
 
   public init() {}
 
-  public func rules(of week: String) -> WeekRules { weeks[week] ?? rules }
+  public func rules(of week: String) -> WeekRules {
+    weeks[week] ?? assignments.first { $0.name == week }?.rules ?? rules
+  }
 }
 
 /// What holds in one week.
@@ -31,6 +35,8 @@ public struct WeekRules: Sendable, Equatable {
   public var graceSeconds = 0
   /// How much of the points earned each late day costs that has begun.
   public var percentADay = 0.0
+  /// The largest share of the earned points that lateness can cost, in percent.
+  public var maxPenaltyPercent: Double = 100
   /// How long after the due date a submission still counts; none if it always does.
   public var hardStopSeconds: Int?
   /// Which of several submissions counts.
@@ -50,6 +56,18 @@ public struct WeekRules: Sendable, Equatable {
   public var stages: [String: StageRules] = [:]
 
   public init() {}
+}
+
+/// An assignment as the settings name it.
+public struct AssignmentRules: Sendable, Equatable {
+  /// What commands call it.
+  public var name: String
+  /// The ids of its stages; none if a person marks it.
+  public var stages: [String] = []
+  /// The maximum of work that a person marks.
+  public var points: Int?
+  /// Its title, due date and late policy.
+  public var rules: WeekRules
 }
 
 public enum CountingSubmission: String, Sendable, CaseIterable {

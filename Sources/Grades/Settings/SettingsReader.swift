@@ -16,7 +16,7 @@ package struct SettingsReader {
 
   package init(file: String, source: String) {
     self.file = file
-    self.source = source
+    self.source = PastedYAML.cleaned(source)
   }
 
   package func error(_ line: Int?, _ words: String) -> SettingsError {
@@ -30,8 +30,8 @@ package struct SettingsReader {
 
   // MARK: Structure
 
-  package func document(_ text: String) throws(SettingsError) -> Node? {
-    do { return try compose(yaml: text) } catch let error as YamlError {
+  package func document() throws(SettingsError) -> Node? {
+    do { return try compose(yaml: source) } catch let error as YamlError {
       switch error {
       case .scanner(_, let problem, let mark, _), .parser(_, let problem, let mark, _),
         .composer(_, let problem, let mark, _):
@@ -98,6 +98,10 @@ package struct SettingsReader {
     var entries: [Entry] = []
     for (name, line, value) in try pairs(of: node, line: line) {
       guard let key = known.first(where: { $0.rawValue == name }) else {
+        if known == CourseSettings.Key.ofAssignment, CourseSettings.Key(rawValue: name) != nil {
+          throw error(
+            line, "\"\(name)\" cannot differ between assignments. Set it for the course, a week or a stage")
+        }
         if ["points", "required"].contains(name) {
           throw error(line, "\"\(name)\" belongs in a stage, under a week's \"stages:\"")
         }
@@ -122,6 +126,7 @@ package struct SettingsReader {
     case .due: rules.due = try date(entry, timeZone: timeZone)
     case .grace: rules.graceSeconds = try isNone(entry) ? 0 : duration(entry)
     case .percent_a_day: rules.percentADay = try percentage(entry)
+    case .max_penalty: rules.maxPenaltyPercent = try isNone(entry) ? 100 : percentage(entry)
     case .hard_stop: rules.hardStopSeconds = try isNone(entry) ? nil : duration(entry)
     case .teams: rules.allowsTeams = try yesOrNo(entry)
     case .counts: rules.counts = try choice(entry)
@@ -130,7 +135,7 @@ package struct SettingsReader {
     case .feedback: rules.feedback = try choice(entry)
     case .pictures: rules.showsPictures = try yesOrNo(entry)
     case .weight: rules.weight = try weight(entry)
-    case .course, .time_zone, .free_days, .weeks, .stages, .points, .required: break
+    case .course, .time_zone, .free_days, .weeks, .stages, .points, .required, .assignments: break
     }
   }
 

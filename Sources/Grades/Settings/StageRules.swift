@@ -24,12 +24,6 @@ extension WeekRules {
   /// When a stage is due for the class; nil if it is never late.
   public func due(ofStage id: String) -> Date? { stages[id]?.due ?? due }
 
-  /// The different due dates of a week's graded stages, in order. Nil, which is never late, comes last.
-  public func dueDates(of week: CourseWeek) -> [Date?] {
-    let dates = Set(week.stages.filter { worth(of: $0).points > 0 }.map { due(ofStage: $0.id) })
-    return dates.isEmpty ? [due] : dates.sorted { $0 ?? .distantFuture < $1 ?? .distantFuture }
-  }
-
   /// Whether any stage has a due date of its own.
   package var hasStageDueDates: Bool { stages.values.contains { $0.due != nil } }
 }

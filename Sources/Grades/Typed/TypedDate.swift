@@ -121,7 +121,8 @@ public enum TypedDate {
     if let month { return (year, month, others[0]) }
     let (first, second) = (others[0], others[1])
     if yearIndex == 0 || second > 12 || first == second { return (year, first, second) }
-    guard first > 12 || min(first, second) == 0 else {
+    let hasDots = text.contains(/[0-9]\. ?[0-9]{1,2}\. ?[0-9]{4}/)
+    guard hasDots || first > 12 || min(first, second) == 0 else {
       throw TypingProblem(
         "is ambiguous: it can mean \(months[first - 1].capitalized) \(second) or \(first) "
           + "\(months[second - 1].capitalized). Write the year first, then the month: 2026-10-05 23:59")

@@ -11,8 +11,6 @@ struct DeclaredTeams {
   let digests: [String: Set<String>]
   private(set) var remarks: [String] = []
 
-  private static let nobody: Set<String> = ["none", "nobody", "alone", "solo", "no", "na", "없음", "혼자", ""]
-
   init(directory: StudentDirectory, recorded: [Submission]) {
     self.directory = directory
     digests = Dictionary(recorded.map { ($0.student, [$0.digest]) }) { $0.union($1) }
@@ -41,7 +39,7 @@ struct DeclaredTeams {
       let teammates = others.filter { other in
         let agrees =
           named[other.id].map { !$0.isDisjoint(with: students.map(\.id)) }
-          ?? (digests[other.id, default: []].isSubset(of: shared) && other.team.isEmpty)
+          ?? (digests[other.id, default: []].isSubset(of: shared) && TeamName.mayMeanNone(other.team))
         if !agrees {
           remarks.append(
             "\(files[index].path) names \(other.label) as a teammate, who has other work or another team, so it does not "
@@ -57,7 +55,7 @@ struct DeclaredTeams {
   private func members(in answer: String) -> (known: [Student], unknown: [String]) {
     var (known, unknown): ([Student], [String]) = ([], [])
     for part in answer.split(separator: /[,;&\n]|\sand\s/).prefix(50)
-    where !Self.nobody.contains(TableColumn.normalized(part)) {
+    where !TeamName.mayMeanNone(part) {
       let words = part.split { $0.isWhitespace || "()<>:*/".contains($0) }.map {
         $0.trimmingCharacters(in: [".", "-"])
       }

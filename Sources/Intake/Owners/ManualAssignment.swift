@@ -8,11 +8,28 @@ import Submissions
 public struct ManualAssignment {
   private let gradebook: Gradebook
   private let suite: Suite
+  private let scope: Scope
+  private let labels: [String]
 
-  /// Prepares to assign files of a week.
-  public init(_ gradebook: Gradebook, suite: Suite) {
+  /// Prepares to assign files of a week, or of an assignment's part of it.
+  public init(_ gradebook: Gradebook, suite: Suite, options: IntakeOptions = IntakeOptions()) {
+    scope = options.scope(in: suite.week)
+    labels = options.labels(for: suite.week)
     self.gradebook = gradebook
     self.suite = suite
+  }
+
+  /// Assigns a file in each week of an assignment. A file that was deleted may be held in only some of them.
+  ///
+  /// - Returns: How many files were assigned.
+  public static func assign(
+    _ path: String, _ assignment: FileAssignment, in suites: [Suite], options: IntakeOptions, reason: String,
+    _ gradebook: Gradebook
+  ) throws -> Int {
+    let weeks = suites.map { ManualAssignment(gradebook, suite: $0, options: options) }
+    let holding = try weeks.filter { try !$0.holds(at: path, assignment).isEmpty }
+    let chosen = FileManager.default.fileExists(atPath: path) || holding.isEmpty ? weeks : holding
+    return try chosen.map { try $0.assign(path, assignment, reason: reason) }.max() ?? 0
   }
 
   /// Assigns the file at `path`. If the file was recorded for other students, it is withdrawn from them.
@@ -22,10 +39,7 @@ public struct ManualAssignment {
   /// - Returns: How many files were assigned.
   public func assign(_ path: String, _ assignment: FileAssignment, reason: String) throws -> Int {
     let absolute = path.absolutePath
-    let held = try gradebook.holds().filter { hold in
-      hold.week == suite.week
-        && (hold.path == absolute || (assignment.students.isEmpty && hold.path.hasPrefix(absolute + "/")))
-    }
+    let held = try holds(at: path, assignment)
     let exists = FileManager.default.fileExists(atPath: path)
     guard exists || (!held.isEmpty && assignment.students.isEmpty) else {
       throw GradebookError.refused(
@@ -34,22 +48,30 @@ public struct ManualAssignment {
     guard exists, held.allSatisfy({ $0.path == absolute }) else {
       for hold in held {
         try gradebook.assign(
-          assignment, toFile: hold.file, at: hold.path, submissions: [], week: suite.week, reason: reason)
+          assignment, toFile: hold.file, at: hold.path, submissions: [], in: scope, reason: reason)
       }
       return held.count
     }
-    let file = FoundFile(path, week: suite.week)
+    let file = FoundFile(path, labels: labels)
     try gradebook.assign(
       assignment, toFile: file.key, at: absolute, submissions: recordedSubmissions(of: file),
-      week: suite.week, reason: reason)
+      in: scope, reason: reason)
     return 1
+  }
+
+  private func holds(at path: String, _ assignment: FileAssignment) throws -> [Hold] {
+    let absolute = path.absolutePath
+    return try gradebook.holds().filter { hold in
+      hold.scope.overlaps(scope)
+        && (hold.path == absolute || (assignment.students.isEmpty && hold.path.hasPrefix(absolute + "/")))
+    }
   }
 
   private func recordedSubmissions(of file: FoundFile) throws -> [Int64] {
     let url = URL(fileURLWithPath: file.path.absolutePath)
     let inFolder = url.deletingLastPathComponent().lastPathComponent + "/" + url.lastPathComponent
     let found = try Set([file.source, inFolder]).flatMap {
-      try gradebook.submissions(from: $0, week: suite.week)
+      try gradebook.submissions(from: $0, in: scope)
     }
     // The name is enough unless it was used for different files. Bundles are read in the sandbox.
     guard Set(found.map(\.digest)).count > 1,

@@ -12,6 +12,7 @@ enum Ownership {
     case login
     case gradescope = "Gradescope"
     case team
+    case formerTeam = "its team when it was graded"
     case name
     /// There is no roster.
     case fileName = "file name"

@@ -12,6 +12,8 @@ public struct Roster: Sendable, Equatable {
   /// Whether it is a Moodle worksheet that also has the submission times.
   public private(set) var hasTimes = false
   private var name = "the roster"
+  /// Whether it has a team column, so that an empty cell there means "no team".
+  private var hasTeams: Bool = false
 
   /// Why a roster cannot be used. Says where, and what to do.
   public struct Trouble: Error, Sendable, Equatable, CustomStringConvertible {
@@ -38,11 +40,24 @@ public struct Roster: Sendable, Equatable {
       let table = try StudentTable(file)
       students = try Self.students(in: table)
       hasTimes = table.isMoodleWorksheet && table.timeHeader != nil
+      hasTeams = table.hasTeams
       remarks = table.remarks
+      let notTeams = Set(table.entries.map(\.student.team).filter { !$0.isEmpty && TeamName.mayMeanNone($0) })
+      if !notTeams.isEmpty {
+        remarks.append(
+          "read as \"no team\": \(notTeams.sorted().abbreviated()). If one is a team's name, write \"Team\" before it"
+        )
+      }
       let ignored = table.ignoredHeaders + (hasTimes ? [] : [table.timeHeader].compactMap { $0 })
       if !ignored.isEmpty { remarks.append("ignored columns: \(ignored.abbreviated(to: 20))") }
       remarks = remarks.map { "\(name): \($0)" }
     } catch { throw Trouble(error, in: name) }
+  }
+
+  /// Whether a text can be an id. Results are written to files of that name.
+  package static func isUsable(id: String) -> Bool {
+    guard let path = try? EntryName(Array(id.utf8)) else { return false }
+    return path.parts == [id] && path.passedOver == nil && id.utf8.count <= 150
   }
 
   private static func students(in table: StudentTable) throws(Table.Problem) -> [Student] {
@@ -55,16 +70,20 @@ public struct Roster: Sendable, Equatable {
         throw Table.Problem(line: entry.line, reason: reason + ". Add one, under a header such as id or 학번")
       }
       student.id = id
-      // Results are written to files of that name.
-      guard let path = try? EntryName(Array(id.utf8)), path.parts == [id], path.passedOver == nil,
-        id.utf8.count <= 150
-      else {
+      if TeamName.mayMeanNone(student.team) { student.team = "" }
+      guard isUsable(id: id) else {
         throw Table.Problem(
           line: entry.line, reason: "the id \"\(id.prefix(60))\" cannot be used as a file name")
       }
       if let before = earlier.updateValue(entry, forKey: EntryName.folded(id)) {
         // A student in two sections has two rows.
-        if before.student.name == student.name, before.student.email == student.email { continue }
+        if before.student.name == student.name, before.student.email == student.email {
+          if !student.team.isEmpty, let index = students.firstIndex(where: { $0.id == id && $0.team.isEmpty })
+          {
+            students[index].team = student.team
+          }
+          continue
+        }
         throw Table.Problem(line: entry.line, reason: "the id \(id) already appears in line \(before.line)")
       }
       students.append(student)
@@ -73,15 +92,17 @@ public struct Roster: Sendable, Equatable {
     return students
   }
 
-  /// Adds the students to a gradebook. Nobody leaves the class, and an empty cell erases nothing.
+  /// Adds the students to a gradebook. Nobody leaves the class, and an empty cell erases nothing but a team.
   ///
+  /// - Parameter option: What commands need to find the gradebook, after a space.
   /// - Returns: What the instructor should know, a line each.
-  public func enrol(in gradebook: Gradebook) throws -> [String] {
+  public func enrol(in gradebook: Gradebook, option: String = "") throws -> [String] {
     let removed = try gradebook.removedStudents()
     let known = StudentDirectory(try gradebook.students() + removed)
     let removedIDs = Set(removed.map(\.id))
     var merged: [Student] = []
     var (new, renamed, stillRemoved): ([Student], [String], [String]) = ([], [], [])
+    var moved: [String] = []
     for student in students {
       guard let before = known.student(sameAs: student) else {
         new.append(student)
@@ -100,8 +121,14 @@ public struct Roster: Sendable, Equatable {
         }
         renamed.append("\(before.label) → \(student.name)")
       }
-      merged.append(before.updated(from: student))
+      var updated = before.updated(from: student)
+      if hasTeams { updated.team = student.team }
+      if !before.team.isEmpty, updated.team != before.team {
+        moved.append("\(before.id) \(before.team) → \(updated.team.isEmpty ? "no team" : updated.team)")
+      }
+      merged.append(updated)
     }
+    try requireNoCorrectedIDs(among: new, besides: merged, known, option: option)
     try gradebook.enrol(merged + new)
     var lines = ["\(name): \(students.count.counted("student")), \(new.count) new"] + remarks
     let withoutID = new.filter(\.hasSubstituteID).map(\.id)
@@ -111,12 +138,34 @@ public struct Roster: Sendable, Equatable {
       )
     }
     if !renamed.isEmpty { lines.append("\(name): names that changed: \(renamed.abbreviated())") }
+    if !moved.isEmpty {
+      lines.append("\(name): teams that changed, for later submissions: \(moved.abbreviated(to: 20))")
+    }
     if !stillRemoved.isEmpty {
       lines.append(
         "\(name): removed earlier, and still not in the class: \(stillRemoved.abbreviated()). To "
           + "restore a student: lab gradebook remove STUDENT --undo --reason \"…\"")
     }
     return lines
+  }
+
+  /// Throws if a new id has the e-mail address of a student whom this roster does not list otherwise.
+  private func requireNoCorrectedIDs(
+    among new: [Student], besides listed: [Student], _ known: StudentDirectory, option: String
+  ) throws(Trouble) {
+    let listed = Set(listed.map(\.id))
+    let commands = new.filter { $0.email.contains("@") }.compactMap { student -> String? in
+      guard let before = known.students(.email, student.email).only, !listed.contains(before.id) else {
+        return nil
+      }
+      return
+        "  lab gradebook rename \(before.id.asShellWord) \(student.id.asShellWord)\(option) --reason \"id corrected\"  # \(student.email)"
+    }
+    guard !commands.isEmpty else { return }
+    let reason =
+      "a new id has the e-mail address of a student in the gradebook, so the roster was not added. If they are two students, "
+      + "give each their own address. If the id was corrected, run this and add the roster again:\n"
+    throw Trouble(Table.Problem(line: nil, reason: reason + commands.joined(separator: "\n")), in: name)
   }
 }
 
@@ -137,14 +186,14 @@ extension Student {
   package var universityID: String { otherIDs[.university] ?? id }
 
   /// This student with what another table says. The id stays, because all records refer to it.
-  func updated(from other: Student) -> Student {
+  package func updated(from other: Student) -> Student {
     var student = self
     for field in [\Student.name, \.email, \.section, \.team] where !other[keyPath: field].isEmpty {
       student[keyPath: field] = other[keyPath: field]
     }
     student.otherIDs.merge(other.otherIDs) { $1 }
     if !other.hasSubstituteID, other.id.count >= universityID.count || hasSubstituteID,
-      other.id.lowercased() != id.lowercased()
+      other.id.lowercased() != id.lowercased(), other.id != otherIDs[.former]
     {
       student.otherIDs[.university] = other.id
     }

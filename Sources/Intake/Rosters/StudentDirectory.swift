@@ -21,8 +21,11 @@ package struct StudentDirectory {
 
   package init(_ students: [Student]) {
     self.students = students
+    let current = Set(students.flatMap { [$0.id, $0.universityID] })
     for (position, student) in students.enumerated() {
-      let ids = [student.id, student.universityID]
+      let ids =
+        [student.id, student.universityID]
+        + [student.otherIDs[.former]].compactMap { $0 }.filter { !current.contains($0) }
       let words = Self.words(of: student.name)
       let keys: [(Key, [String?])] = [
         (.id, ids), (.number, ids.map(Self.withoutZeros)), (.email, [student.email]),
@@ -31,7 +34,8 @@ package struct StudentDirectory {
           [student.otherIDs[.login], student.otherIDs[.github], String(student.email.prefix { $0 != "@" })]
         ),
         (.canvas, [student.otherIDs[.canvas]]), (.moodle, [student.otherIDs[.moodle]]),
-        (.team, [Self.words(of: student.team).joined()]), (.name, Self.spellings(of: words)),
+        (.team, [TeamName.mayMeanNone(student.team) ? nil : Self.words(of: student.team).joined()]),
+        (.name, Self.spellings(of: words)),
         (
           .partOfName,
           words.count > 2 ? words.flatMap { first in words.filter { $0 != first }.map { first + $0 } } : []
@@ -70,8 +74,13 @@ package struct StudentDirectory {
 
   /// The one student that a row of another roster describes.
   func student(sameAs other: Student) -> Student? {
-    if let student = students(.id, other.id).only { return student }
     let named = students(named: other.name)
+    if let student = students(.id, other.id).only {
+      // An id that was corrected may be another student's real one.
+      let isSame =
+        named.contains(student) || students(.email, other.email).contains(student) || other.name.isEmpty
+      if isSame || student.otherIDs[.former] != other.id { return student }
+    }
     if let student = students(numbered: other.id).only, named.contains(student) { return student }
     if let student = students(.canvas, other.otherIDs[.canvas]).only { return student }
     if let student = students(.id, other.otherIDs[.canvas]).only, named.contains(student) { return student }

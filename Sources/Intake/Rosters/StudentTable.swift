@@ -9,14 +9,17 @@ package struct StudentTable {
     /// Its id is empty if the table has no id from the university for this row.
     package let student: Student
     /// The submission time as it is written; empty if there is none.
-    package let time: String
+    let time: String
+    /// The cells under `ignoredHeaders`.
+    let otherCells: [String]
   }
 
   package private(set) var entries: [Entry] = []
   /// What the user should know about how the table was read.
   private(set) var remarks: [String]
   /// The headers of columns that mean nothing to `lab`.
-  private(set) var ignoredHeaders: [String] = []
+  var ignoredHeaders: [String] { ignoredColumns.map { Self.trimmed(header.cells[$0]) } }
+  private var ignoredColumns: [Int] = []
   /// The header of the column of submission times, if there is one.
   private(set) var timeHeader: String?
   private var columns: [TableColumn: Int] = [:]
@@ -28,17 +31,20 @@ package struct StudentTable {
     .universityID, .id, .identifier, .canvasID, .login, .github, .email, .name, .lastName,
   ]
 
+  /// Whether the table says who is in which team.
+  var hasTeams: Bool { columns[.team] != nil }
+
   /// Whether this is Moodle's grading worksheet.
   var isMoodleWorksheet: Bool {
     columns[.identifier] != nil && entries.contains { $0.student.otherIDs[.moodle] != nil }
   }
 
-  package init(_ file: Data) throws(Table.Problem) {
+  package init(_ file: Data, identifiedBy others: Set<TableColumn> = []) throws(Table.Problem) {
     let table = try Table(file)
     remarks = table.remarks
     let candidates = table.rows.prefix(30).map { row in
       let columns = Set(row.cells.compactMap(TableColumn.init(header:)))
-      return columns.isDisjoint(with: Self.identifying) ? 0 : columns.count
+      return columns.isDisjoint(with: Self.identifying.union(others)) ? 0 : columns.count
     }
     guard let best = candidates.max(), best > 0, let headerIndex = candidates.firstIndex(of: best) else {
       let found = table.rows.first.map {
@@ -67,7 +73,7 @@ package struct StudentTable {
     let names = header.cells.map(TableColumn.normalized)
     for (index, text) in header.cells.enumerated() where !names[index].isEmpty {
       guard let column = TableColumn(header: text) else {
-        ignoredHeaders.append(Self.trimmed(text))
+        ignoredColumns.append(index)
         continue
       }
       guard let earlier = columns[column] else {
@@ -82,9 +88,9 @@ package struct StudentTable {
         clockColumn = index
       } else if ["id", "name"].contains(names[index]), names[earlier] != names[index] {
         columns[column] = index
-        ignoredHeaders.append(Self.trimmed(header.cells[earlier]))
+        ignoredColumns.append(earlier)
       } else {
-        ignoredHeaders.append(Self.trimmed(text))
+        ignoredColumns.append(index)
       }
     }
     timeHeader = columns[.submissionTime].map { Self.trimmed(header.cells[$0]) }
@@ -189,7 +195,9 @@ package struct StudentTable {
       section: cell(columns[.section] == nil ? .groups : .section, in: row),
       otherIDs: ids.filter { !$0.value.isEmpty }, team: cell(.team, in: row))
     let time = [cell(.submissionTime, in: row), cell(at: clockColumn, in: row)].filter { !$0.isEmpty }
-    return Entry(line: row.line, student: student, time: time.joined(separator: " "))
+    return Entry(
+      line: row.line, student: student, time: time.joined(separator: " "),
+      otherCells: ignoredColumns.map { cell(at: $0, in: row) })
   }
 
   private func id(_ column: TableColumn, in row: Table.Row) throws(Table.Problem) -> String {

@@ -36,13 +36,33 @@ public struct PrivateScenarios: Sendable {
     self.text = text
     let reader = SettingsReader(file: file, source: text)
     let known = course.flatMap(\.stages).flatMap(\.scenarios)
-    for (id, line, node) in try reader.pairs(of: reader.document(text), line: nil) {
+    for (id, line, node) in try reader.pairs(of: reader.document(), line: nil) {
       scenarios.append(try Self.scenario(id, at: line, node, among: known, reader))
     }
   }
 
   /// A week's suite with its private scenarios.
   public func added(to suite: Suite) -> Suite { suite.adding(scenarios) }
+
+  /// Throws if one of these stages was last graded with a private scenario that the file no longer has.
+  ///
+  /// - Parameter suite: The week with today's private scenarios.
+  public static func requireAllThatWereUsed(in stages: [Stage], of suite: Suite, _ gradebook: Gradebook)
+    throws
+  {
+    let missing = try stages.flatMap { stage in
+      try gradebook.scenariosLastUsed(withPrivateOnesIn: stage.id, week: suite.week)
+        .filter { id in !stage.scenarios.contains { $0.id == id } }
+    }
+    guard !missing.isEmpty else { return }
+    let path = gradebook.pathBeside(fileName)
+    throw SettingsError(
+      file: path, line: nil,
+      words: (FileManager.default.fileExists(atPath: path)
+        ? "it lacks" : "there is no such file, and so there is no")
+        + " \(missing.joined(separator: ", ")), which earlier submissions were graded with. Restore the file. "
+        + "To drop a scenario for everybody, grade with --rejudge \"reason\" and apply the regrade")
+  }
 
   private static func scenario(
     _ id: String, at line: Int?, _ node: Node, among known: [Scenario], _ reader: SettingsReader

@@ -16,7 +16,13 @@ package struct Toolchain: Sendable {
     guard let command = Tool.find("swiftc") ?? Tool.find("swift") else {
       throw LabError("there is no `swift` on the PATH. Install a Swift 6 toolchain; `lab doctor` says more.")
     }
-    let answer = try Tool.output(of: [command.path, "-print-target-info"])
+    // The compiler driver leaves a folder in TMPDIR behind each time.
+    let scratch = FileManager.default.temporaryDirectory.appendingPathComponent("lab-swiftc-\(UUID())")
+    FileSystem.makePrivateFolder(scratch.path)
+    defer { try? FileManager.default.removeItem(at: scratch) }
+    let answer = try Tool.output(of: [
+      "/usr/bin/env", "TMPDIR=" + scratch.path, command.path, "-print-target-info",
+    ])
     guard let info = try? JSONDecoder().decode(TargetInfo.self, from: Data(answer.drop { $0 != "{" }.utf8))
     else {
       throw LabError(

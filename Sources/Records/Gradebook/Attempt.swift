@@ -6,8 +6,14 @@ public struct GradingConditions: Sendable, Hashable, Codable {
   /// Changes whenever a scenario does.
   public var suiteVersion: String
   public var isSandboxed: Bool
+  /// The ids of the stages that run; nil for the whole week.
+  public var onlyStages: [String]?
 
-  public init(seedKey: String, seedsPerScenario: Int, suiteVersion: String, isSandboxed: Bool) {
+  public init(
+    seedKey: String, seedsPerScenario: Int, suiteVersion: String, isSandboxed: Bool,
+    onlyStages: [String]? = nil
+  ) {
+    self.onlyStages = onlyStages
     self.seedKey = seedKey
     self.seedsPerScenario = seedsPerScenario
     self.suiteVersion = suiteVersion

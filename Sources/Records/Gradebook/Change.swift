@@ -6,6 +6,9 @@ public struct Change: Sendable, Equatable {
     case newKey = "new key"
     case settings, documented
     case removed, assigned, held, resolved, corrected
+    case overridden, accommodated, renamed, withdrawn
+    /// The effect of other changes on a grade.
+    case grade
   }
 
   public var id: Int64
@@ -14,6 +17,7 @@ public struct Change: Sendable, Equatable {
   public var action: String
   public var student: String?
   public var week: String?
+  public var assignment: String?
   public var words: String
   public var reason: String
 }

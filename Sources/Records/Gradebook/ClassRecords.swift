@@ -23,11 +23,14 @@ public struct ClassRecords: Sendable {
     public var pointsByStage: [String: Int]
     public var remarks: [String]
     public var isSandboxed: Bool
+    /// The ids of the stages that the attempt was limited to.
+    public var onlyStages: [String]?
 
     package init(
       identity: String, outcome: String, message: String?, stages: [StageOutline],
-      pointsByStage: [String: Int], remarks: [String], isSandboxed: Bool
+      pointsByStage: [String: Int], remarks: [String], isSandboxed: Bool, onlyStages: [String]? = nil
     ) {
+      self.onlyStages = onlyStages
       self.identity = identity
       self.outcome = outcome
       self.message = message
@@ -41,11 +44,13 @@ public struct ClassRecords: Sendable {
   public var students: [Student] = []
   /// In the order in which they were received.
   public var submissions: [Submission] = []
-  public var results: [Work: Result] = [:]
-  /// What was tried, but ended with an error in lab each time.
+  /// The newest first. A stage counts from the first that has it.
+  public var results: [Work: [Result]] = [:]
+  /// What was tried and ended with an error in lab. It matters only for a stage without a result.
   public var labErrors: Set<Work> = []
   public var extensions: [Extension] = []
   public var adjustments: [Adjustment] = []
+  public var overrides: [Override] = []
   /// The files that wait for a decision.
   public var holds: [Hold] = []
 
@@ -61,30 +66,34 @@ extension Gradebook {
     records.students = try students()
     records.extensions = try extensions()
     records.adjustments = try adjustments()
+    records.overrides = try overrides()
     records.holds = try holds()
     try read { database in
       let sql = "SELECT * FROM correctedSubmission ORDER BY receivedMilliseconds, id"
       records.submissions = try Row.fetchAll(database, sql: sql).map(Submission.init)
-      records.results = try results("SELECT id FROM countingAttempt", [], in: database)
+      records.results = try results(
+        "SELECT id FROM countingAttempt \(CountingAttempt.newestFirst)", [], in: database)
       if let rejudging {
         let newer = try results(
           """
           SELECT MAX(attempt.id) FROM attempt JOIN attemptEnd ON attemptEnd.attempt = attempt.id
-          WHERE rejudging = ? AND outcome <> 'labError' GROUP BY digest
+          WHERE rejudging = ? AND outcome <> 'labError' GROUP BY digest, onlyStages ORDER BY 1 DESC
           """, [rejudging.id], in: database)
-        records.results.merge(newer) { $1 }
+        records.results.merge(newer) { $1 + $0 }
       }
       let ended = try Row.fetchAll(
-        database, sql: "SELECT DISTINCT week, digest FROM attempt JOIN attemptEnd ON attempt = id")
+        database,
+        sql:
+          "SELECT DISTINCT week, digest FROM attempt JOIN attemptEnd ON attempt = id WHERE outcome = 'labError'"
+      )
       records.labErrors = Set(ended.map { ClassRecords.Work(week: $0[0], digest: $0[1]) })
-        .subtracting(records.results.keys)
     }
     return records
   }
 
   private func results(
     _ attempts: String, _ arguments: StatementArguments, in database: Database
-  ) throws -> [ClassRecords.Work: ClassRecords.Result] {
+  ) throws -> [ClassRecords.Work: [ClassRecords.Result]] {
     var points: [Int64: [String: Int]] = [:]
     let sums = try Row.fetchCursor(
       database,
@@ -100,57 +109,20 @@ extension Gradebook {
     let rows = try Row.fetchAll(
       database,
       sql: """
-        SELECT id, identity, week, digest, outcome, message, stages, remarks, isSandboxed
+        SELECT id, identity, week, digest, outcome, message, stages, remarks, isSandboxed, onlyStages
         FROM attempt JOIN attemptEnd ON attempt = id WHERE id IN (\(attempts))
         """, arguments: arguments)
-    var results: [ClassRecords.Work: ClassRecords.Result] = [:]
-    for row in rows {
-      results[ClassRecords.Work(week: row["week"], digest: row["digest"])] = ClassRecords.Result(
+    var results: [ClassRecords.Work: [ClassRecords.Result]] = [:]
+    let byID = Dictionary(rows.map { ($0["id"] as Int64, $0) }) { $1 }
+    for row in try Int64.fetchAll(database, sql: attempts, arguments: arguments).compactMap({ byID[$0] }) {
+      let result = ClassRecords.Result(
         identity: row["identity"], outcome: row["outcome"], message: row["message"],
         stages: outlines[row["stages"]] ?? [],
         pointsByStage: points[row["id"]] ?? [:],
         remarks: row["remarks"] == "[]" ? [] : try decoded([String].self, row["remarks"]),
-        isSandboxed: row["isSandboxed"])
+        isSandboxed: row["isSandboxed"], onlyStages: Scope.stages(in: row["onlyStages"]))
+      results[ClassRecords.Work(week: row["week"], digest: row["digest"]), default: []].append(result)
     }
     return results
-  }
-
-  /// How the scenarios of a week ended in the attempts that count, by the digest of the submission.
-  public func countingScores(week: String) throws -> [String: [ScenarioRecord]] {
-    try read { database in
-      // A class has many scores of few scenarios, so each of these is read once.
-      let scenarios = Dictionary(
-        uniqueKeysWithValues: try Row.fetchAll(
-          database, sql: "SELECT id, stage, name, title, maxPoints FROM scenario"
-        ).map { row -> (Int64, ScenarioRecord) in
-          let blank = ScenarioRecord(
-            stage: row[1], scenario: row[2], title: row[3], outcome: "", points: 0, maxPoints: row[4],
-            seedsRun: 0,
-            seedsFailed: 0, failingSeed: nil, message: nil, virtualMilliseconds: 0, wallMilliseconds: 0)
-          return (row[0], blank)
-        })
-      let rows = try Row.fetchCursor(
-        database,
-        sql: """
-          SELECT digest, scenario, outcome, points, seedsRun, seedsFailed, failingSeed, message, virtualMilliseconds,
-            wallMilliseconds
-          FROM countingAttempt JOIN score ON score.attempt = countingAttempt.id WHERE week = ?
-          ORDER BY score.attempt, scenario
-          """, arguments: [week])
-      var scores: [String: [ScenarioRecord]] = [:]
-      while let row = try rows.next() {
-        guard var score = scenarios[row[1]] else { throw GradebookError.damaged(file: file) }
-        score.outcome = row[2]
-        score.points = row[3]
-        score.seedsRun = row[4]
-        score.seedsFailed = row[5]
-        score.failingSeed = (row[6] as String?).flatMap { UInt64($0, radix: 16) }
-        score.message = row[7]
-        score.virtualMilliseconds = row[8]
-        score.wallMilliseconds = row[9]
-        scores[row[0], default: []].append(score)
-      }
-      return scores
-    }
   }
 }

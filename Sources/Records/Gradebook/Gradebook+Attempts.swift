@@ -92,12 +92,12 @@ extension Gradebook {
         SELECT attempt.id FROM attempt JOIN attemptEnd ON attemptEnd.attempt = attempt.id
           LEFT JOIN rejudgingEnd ON rejudgingEnd.rejudging = attempt.rejudging
         WHERE week = ? AND digest = ? AND seedKey = ? AND seedsPerScenario = ? AND suiteVersion = ? AND isSandboxed = ?
-          AND (attempt.rejudging IS ? OR (? IS NULL AND rejudgingEnd.isApplied))
+          AND onlyStages = ? AND (attempt.rejudging IS ? OR (? IS NULL AND rejudgingEnd.isApplied))
         ORDER BY outcome = 'labError', finishedMilliseconds DESC, attempt.id DESC LIMIT 1
         """,
       arguments: [
         new.week, new.digest, conditions.seedKey, conditions.seedsPerScenario, conditions.suiteVersion,
-        conditions.isSandboxed, new.rejudging, new.rejudging,
+        conditions.isSandboxed, Scope.column(for: conditions.onlyStages), new.rejudging, new.rejudging,
       ])
     return try id.map { try attempt($0, in: database) }
   }
@@ -111,12 +111,17 @@ extension Gradebook {
 
   /// Whether an attempt gives its files their points. It does not if they were graded under other conditions since.
   private func givesPoints(_ attempt: FinishedAttempt, in database: Database) throws -> Bool {
-    let sql = """
-      SELECT identity FROM attempt WHERE id = (SELECT id FROM countingAttempt WHERE week = ? AND digest = ?)
-      """
-    let holding = try String.fetchOne(
-      database, sql: sql, arguments: [attempt.attempt.week, attempt.attempt.digest])
-    return holding == attempt.identity
+    let new = attempt.attempt
+    let own = Scope(week: new.week, stages: new.conditions.onlyStages)
+    let counting = try CountingAttempt.all(
+      where: "week = ? AND digest = ?", [new.week, new.digest], in: database)
+    for other in counting where other.scope.overlaps(own) {
+      var newer = try self.attempt(other.id, in: database)
+      if newer.identity == attempt.identity { return true }
+      newer.attempt.conditions.onlyStages = new.conditions.onlyStages
+      guard newer.attempt.conditions == new.conditions else { return false }
+    }
+    return false
   }
 
   /// The attempts like this one that have not ended, the newest first.
@@ -129,14 +134,15 @@ extension Gradebook {
         WITH alike AS (
           SELECT id, processID, processStart, id IN (SELECT attempt FROM attemptEnd) AS hasEnded FROM attempt
           WHERE week = ? AND digest = ? AND seedKey = ? AND seedsPerScenario = ? AND suiteVersion = ?
-            AND isSandboxed = ? AND rejudging IS ?
+            AND isSandboxed = ? AND onlyStages = ? AND rejudging IS ?
         )
         SELECT id, processID, processStart FROM alike
         WHERE NOT hasEnded AND id > COALESCE((SELECT MAX(id) FROM alike WHERE hasEnded), 0) ORDER BY id DESC
         """,
       arguments: [
         new.week, new.digest, new.conditions.seedKey, new.conditions.seedsPerScenario,
-        new.conditions.suiteVersion, new.conditions.isSandboxed, new.rejudging,
+        new.conditions.suiteVersion, new.conditions.isSandboxed, Scope.column(for: new.conditions.onlyStages),
+        new.rejudging,
       ]
     ).map { ($0[0], ProcessIdentity(number: $0[1], startTicks: $0[2])) }
   }
@@ -157,8 +163,8 @@ extension Gradebook {
       sql: """
         INSERT INTO attempt (identity, week, digest, rejudging, seedKey, seedsPerScenario, suiteVersion, isSandboxed,
           sandbox, labVersion, labKitVersion, settings, stages, who, reason, processID, processStart,
-          startedMilliseconds)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+          startedMilliseconds, onlyStages)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """,
       arguments: [
         identity, new.week, new.digest, new.rejudging, new.conditions.seedKey,
@@ -167,7 +173,7 @@ extension Gradebook {
         new.labKitVersion, try document(new.settings, kind: .settings, in: database),
         try document(stages, kind: .stages, in: database), who, new.reason, process.number,
         process.startTicks,
-        startedMilliseconds,
+        startedMilliseconds, Scope.column(for: new.conditions.onlyStages),
       ])
     return database.lastInsertedRowID
   }
@@ -227,7 +233,7 @@ extension Gradebook {
     guard let row else { throw GradebookError.damaged(file: file) }
     let conditions = GradingConditions(
       seedKey: row["seedKey"], seedsPerScenario: row["seedsPerScenario"], suiteVersion: row["suiteVersion"],
-      isSandboxed: row["isSandboxed"])
+      isSandboxed: row["isSandboxed"], onlyStages: Scope.stages(in: row["onlyStages"]))
     let attempt = NewAttempt(
       week: row["week"], digest: row["digest"], conditions: conditions, sandbox: row["sandbox"],
       labVersion: row["labVersion"], labKitVersion: row["labKitVersion"],

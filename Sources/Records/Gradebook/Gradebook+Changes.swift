@@ -1,10 +1,10 @@
 import GRDB
 
-/// A due date that one student has for a week.
+/// More time for one student. For the whole course, it is a standing accommodation.
 public struct Extension: Sendable, Equatable {
   public var student: String
-  public var week: String
-  /// None if an extension was taken back.
+  public var scope: Scope
+  /// The due date that the student was given.
   public var dueMilliseconds: Int?
   /// How much longer than the class, if it was given as a duration.
   public var seconds: Int?
@@ -12,21 +12,24 @@ public struct Extension: Sendable, Equatable {
   public var who: String
 
   package init(
-    student: String, week: String, dueMilliseconds: Int?, seconds: Int? = nil, reason: String, who: String
+    student: String, scope: Scope, dueMilliseconds: Int?, seconds: Int? = nil, reason: String, who: String
   ) {
     self.seconds = seconds
     self.student = student
-    self.week = week
+    self.scope = scope
     self.dueMilliseconds = dueMilliseconds
     self.reason = reason
     self.who = who
   }
+
+  /// Whether it takes back the earlier extensions in its scope.
+  public var isRevocation: Bool { dueMilliseconds == nil && seconds == nil }
 }
 
 /// Points that somebody gave or took.
 public struct Adjustment: Sendable, Equatable {
   public var student: String
-  public var week: String
+  public var scope: Scope
   /// Hundredths of a point.
   public var hundredths: Int
   public var reason: String
@@ -34,10 +37,10 @@ public struct Adjustment: Sendable, Equatable {
   public var milliseconds: Int
 
   package init(
-    student: String, week: String, hundredths: Int, reason: String, who: String, milliseconds: Int
+    student: String, scope: Scope, hundredths: Int, reason: String, who: String, milliseconds: Int
   ) {
     self.student = student
-    self.week = week
+    self.scope = scope
     self.hundredths = hundredths
     self.reason = reason
     self.who = who
@@ -46,71 +49,64 @@ public struct Adjustment: Sendable, Equatable {
 }
 
 extension Gradebook {
-  /// Gives a student a due date of their own for a week; nil gives back that of the class. The newest holds.
+  /// Gives several students the same extension, all or none. Without a date and a duration, it takes theirs back.
   ///
   /// - Parameter words: the change as the log tells it.
   public func extend(
-    _ student: String, week: String, dueMilliseconds: Int?, seconds: Int? = nil, words: String,
+    _ students: [String], in scope: Scope, dueMilliseconds: Int?, seconds: Int? = nil, words: String,
     reason: String
-  ) throws {
-    try extend(
-      [student], week: week, dueMilliseconds: dueMilliseconds, seconds: seconds, words: words, reason: reason)
-  }
-
-  /// Gives several students the same extension, all or none.
-  public func extend(
-    _ students: [String], week: String, dueMilliseconds: Int?, seconds: Int?, words: String, reason: String
   ) throws {
     try write { database in
       for student in students {
         try demand(student, in: database)
-        let change = try log(.extended, student: student, week: week, words, reason: reason, in: database)
+        let change = try log(
+          scope == .course ? .accommodated : .extended, student: student, in: scope, words, reason: reason,
+          in: database)
         try database.execute(
-          sql:
-            "INSERT INTO extension (change, student, week, dueMilliseconds, seconds) VALUES (?, ?, ?, ?, ?)",
-          arguments: [change, student, week, dueMilliseconds, seconds])
+          sql: """
+            INSERT INTO extension (change, student, dueMilliseconds, seconds, isCumulative, week, assignment, stages)
+            VALUES (?, ?, ?, ?, 1, ?, ?, ?)
+            """, arguments: [change, student, dueMilliseconds, seconds] + scope.columns)
       }
     }
   }
 
-  /// Gives or takes points by hand. Adjustments add up; one is taken back by its opposite.
-  public func adjust(_ student: String, week: String, hundredths: Int, reason: String) throws {
-    try adjust([student], week: week, hundredths: hundredths, reason: reason)
-  }
-
-  /// Gives several students the same adjustment, all or none.
-  public func adjust(_ students: [String], week: String, hundredths: Int, reason: String) throws {
+  /// Gives several students the same adjustment, all or none. Adjustments add up; one is taken back by its opposite.
+  public func adjust(_ students: [String], in scope: Scope, hundredths: Int, reason: String) throws {
     let points = "\(hundredths < 0 ? "−" : "+")\(Decimals.text(hundredths: abs(hundredths))) points"
     try write { database in
       for student in students {
         try demand(student, in: database)
-        let change = try log(.adjusted, student: student, week: week, points, reason: reason, in: database)
+        let change = try log(.adjusted, student: student, in: scope, points, reason: reason, in: database)
         try database.execute(
-          sql: "INSERT INTO adjustment (change, student, week, hundredths) VALUES (?, ?, ?, ?)",
-          arguments: [change, student, week, hundredths])
+          sql:
+            "INSERT INTO adjustment (change, student, hundredths, week, assignment, stages) VALUES (?, ?, ?, ?, ?, ?)",
+          arguments: [change, student, hundredths] + scope.columns)
       }
     }
   }
 
-  private func demand(_ student: String, in database: Database) throws {
+  func demand(_ student: String, in database: Database) throws {
     let sql = "SELECT EXISTS (SELECT 1 FROM studentEntry WHERE student = ?)"
     guard try Bool.fetchOne(database, sql: sql, arguments: [student]) == true else {
       throw GradebookError.refused("there is no student \"\(student)\" in \(file).")
     }
   }
 
-  /// The extensions that hold.
+  /// The extensions and their revocations, the oldest first.
   public func extensions() throws -> [Extension] {
     try read { database in
-      try Row.fetchAll(
+      let ids = try IDHistory(in: database)
+      return try Row.fetchAll(
         database,
         sql: """
           SELECT extension.*, change.reason, change.who FROM extension JOIN change ON change.id = extension.change
-          WHERE extension.id IN (SELECT MAX(id) FROM extension GROUP BY student, week)
+          WHERE isCumulative OR extension.id IN (SELECT MAX(id) FROM extension WHERE NOT isCumulative GROUP BY student, week)
+          ORDER BY extension.id
           """
       ).map {
         Extension(
-          student: $0["student"], week: $0["week"], dueMilliseconds: $0["dueMilliseconds"],
+          student: ids.student(of: $0), scope: Scope($0), dueMilliseconds: $0["dueMilliseconds"],
           seconds: $0["seconds"], reason: $0["reason"], who: $0["who"])
       }
     }
@@ -119,7 +115,8 @@ extension Gradebook {
   /// All adjustments, the oldest first.
   public func adjustments() throws -> [Adjustment] {
     try read { database in
-      try Row.fetchAll(
+      let ids = try IDHistory(in: database)
+      return try Row.fetchAll(
         database,
         sql: """
           SELECT adjustment.*, change.reason, change.who, change.milliseconds
@@ -127,36 +124,9 @@ extension Gradebook {
           """
       ).map {
         Adjustment(
-          student: $0["student"], week: $0["week"], hundredths: $0["hundredths"], reason: $0["reason"],
+          student: ids.student(of: $0), scope: Scope($0), hundredths: $0["hundredths"], reason: $0["reason"],
           who: $0["who"], milliseconds: $0["milliseconds"])
       }
     }
-  }
-
-  // MARK: The log
-
-  /// Writes down that grades have left the gradebook, and how.
-  public func recordExport(week: String?, _ words: String) throws {
-    try write { database in _ = try log(.exported, week: week, words, in: database) }
-  }
-
-  /// The changes, the newest first, of one student and week if they are named.
-  public func changes(student: String? = nil, week: String? = nil, limit: Int = .max) throws -> [Change] {
-    try read { database in
-      try Row.fetchAll(
-        database,
-        sql: """
-          SELECT * FROM change WHERE (? IS NULL OR student = ?) AND (? IS NULL OR week = ?) ORDER BY id DESC LIMIT ?
-          """, arguments: [student, student, week, week, limit]
-      ).map(Change.init)
-    }
-  }
-}
-
-extension Change {
-  init(_ row: Row) {
-    self.init(
-      id: row["id"], milliseconds: row["milliseconds"], who: row["who"], action: row["action"],
-      student: row["student"], week: row["week"], words: row["words"], reason: row["reason"])
   }
 }

@@ -30,22 +30,14 @@ extension Gradebook {
         """)
   }
 
-  /// Records that other settings are in use, and logs what that did to each grade.
-  public func useSettings(_ text: String, changing grades: [(student: String, week: String?, words: String)])
-    throws
-  {
+  /// Records that other settings are in use.
+  public func useSettings(_ text: String) throws {
     try write { database in
       guard try Self.latestSettings(in: database) != text else { return }
       let document = try document(text, kind: .settings, in: database)
-      let change = try log(
-        .settings, "the settings changed, and with them \(grades.count) grades", in: database)
+      let change = try log(.settings, "the settings changed", in: database)
       try database.execute(
         sql: "INSERT INTO settingsUse (change, document) VALUES (?, ?)", arguments: [change, document])
-      for grade in grades {
-        try log(
-          .settings, student: grade.student, week: grade.week, grade.words, reason: "the settings changed",
-          in: database)
-      }
     }
   }
 }

@@ -23,7 +23,8 @@ extension Gradebook {
         NewSubmission(
           student: $0.student, week: $0.week, digest: $0.digest, files: files,
           receivedMilliseconds: $0.receivedMilliseconds, dropped: $0.dropped, source: $0.source,
-          timeSource: $0.timeSource == .unrecorded ? nil : $0.timeSource)
+          timeSource: $0.timeSource == .unrecorded ? nil : $0.timeSource, assignment: $0.scope.assignment,
+          stages: $0.scope.stages)
       })
   }
 
@@ -50,9 +51,10 @@ extension Gradebook {
             "\(file.name) belongs to a rejudging that is not in this gradebook.")
         }
       }
-      var students: Set<String> = []
-      for submission in file.submissions {
-        let cameBefore = !students.insert(submission.student).inserted
+      var seen: Set<[String]> = []
+      for var submission in file.submissions {
+        submission.student = try Self.localID(for: submission.student, in: database)
+        let cameBefore = !seen.insert([submission.student] + (submission.stages ?? [])).inserted
         if try Self.holds(submission, in: database) { continue }
         if try !cameBefore && mergeTime(of: submission, in: database) { continue }
         // Between the same files of one student others came, which may be merged only later.
@@ -77,9 +79,9 @@ extension Gradebook {
     let row = try Row.fetchOne(
       database,
       sql: """
-        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND digest = ? AND source = ?
+        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND stages = ? AND digest = ? AND source = ?
         ORDER BY id DESC LIMIT 1
-        """, arguments: [new.student, new.week, new.digest, new.source])
+        """, arguments: new.key + [new.digest, new.source])
     guard let known = row.map(Submission.init), let source = new.timeSource else { return false }
     if known.timeSource.isUncertain && !source.isUncertain {
       _ = try correctTime(

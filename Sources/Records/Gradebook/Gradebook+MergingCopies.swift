@@ -15,10 +15,15 @@ public struct MergeSummary: Sendable, Equatable {
 extension Gradebook {
   /// A change that a person made, with the values of its own table.
   private struct Decision {
-    let change: Change
+    var change: Change
+    let stages: String?
+    let isCumulative: Bool?
     let hundredths: Int?
     let dueMilliseconds: Int?
     let seconds: Int?
+
+    /// Whether it is an extension that ends earlier ones, so that their order matters.
+    var replacesOthers: Bool { isCumulative != true || (dueMilliseconds == nil && seconds == nil) }
 
     /// The same in every copy, because a merge keeps a change's author and time.
     var identity: [String] {
@@ -29,18 +34,23 @@ extension Gradebook {
     }
   }
 
-  /// Brings in a week's results, adjustments and extensions from another copy. Twice is the same as once.
-  public func merge(_ other: Gradebook, week: String) throws -> MergeSummary {
+  /// Brings in some weeks' results, adjustments and extensions from another copy. Twice is the same as once.
+  public func merge(_ other: Gradebook, weeks: [String]) throws -> MergeSummary {
     var summary = MergeSummary()
-    try mergeResults(of: other, week: week, into: &summary)
+    for week in weeks { try mergeResults(of: other, week: week, into: &summary) }
     let theirs = try other.read(Self.decisions)
     try write { database in
       let own = try Self.decisions(in: database)
+      let theirs = try theirs.map { decision in
+        var decision = decision
+        decision.change.student = try decision.change.student.map { try Self.localID(for: $0, in: database) }
+        return decision
+      }
       let known = Set(own.map(\.identity))
       let students = try String.fetchSet(database, sql: "SELECT student FROM studentEntry")
       let extended = Dictionary(
-        own.filter { $0.change.action == Change.Action.extended.rawValue && $0.change.week == week }
-          .map { ($0.change.student, $0.change.milliseconds) }, uniquingKeysWith: max)
+        own.filter { $0.change.action == Change.Action.extended.rawValue }
+          .map { ([$0.change.student, $0.change.week], $0.change.milliseconds) }, uniquingKeysWith: max)
       for decision in theirs where !known.contains(decision.identity) {
         let change = decision.change
         let action = Change.Action(rawValue: change.action)
@@ -50,11 +60,13 @@ extension Gradebook {
         }
         if action != .adjusted && action != .extended {
           leaveOut("repeat it here")
-        } else if change.week != week {
+        } else if !weeks.contains(change.week ?? "") {
           leaveOut("merge again with --week \(change.week ?? "")")
         } else if !students.contains(change.student ?? "") {
           leaveOut("this student is not in \(file)")
-        } else if action == .extended, extended[change.student] ?? .min > change.milliseconds {
+        } else if action == .extended, decision.replacesOthers,
+          extended[[change.student, change.week]] ?? .min > change.milliseconds
+        {
           leaveOut("\(file) has a newer extension")
         } else {
           try insert(decision, in: database)
@@ -81,19 +93,25 @@ extension Gradebook {
 
   /// The changes that a person made with a reason, oldest first.
   private static func decisions(in database: Database) throws -> [Decision] {
-    try Row.fetchAll(
+    let ids = try IDHistory(in: database)
+    return try Row.fetchAll(
       database,
       sql: """
-        SELECT change.*, hundredths, dueMilliseconds, seconds FROM change
+        SELECT change.*, hundredths, dueMilliseconds, seconds, isCumulative,
+          COALESCE(adjustment.stages, extension.stages) AS stages FROM change
         LEFT JOIN adjustment ON adjustment.change = change.id LEFT JOIN extension ON extension.change = change.id
-        WHERE action IN ('adjusted', 'extended', 'assigned', 'removed', 'applied', 'dropped')
+        WHERE action IN ('adjusted', 'extended', 'assigned', 'removed', 'applied', 'dropped', 'overridden', 'accommodated',
+            'renamed')
           OR change.id IN (SELECT change FROM timeCorrection WHERE timeSource = 'instructor')
           OR change.id IN (SELECT change FROM holdEnd WHERE isAccepted)
         ORDER BY change.id
         """
     ).map {
-      Decision(
-        change: Change($0), hundredths: $0["hundredths"], dueMilliseconds: $0["dueMilliseconds"],
+      var change = Change($0)
+      change.student = change.student.map { ids.current($0, asOf: change.id) }
+      return Decision(
+        change: change, stages: $0["stages"], isCumulative: $0["isCumulative"], hundredths: $0["hundredths"],
+        dueMilliseconds: $0["dueMilliseconds"],
         seconds: $0["seconds"])
     }
   }
@@ -101,21 +119,29 @@ extension Gradebook {
   private func insert(_ decision: Decision, in database: Database) throws {
     let change = decision.change
     try database.execute(
-      sql:
-        "INSERT INTO change (milliseconds, who, action, student, week, words, reason) VALUES (?, ?, ?, ?, ?, ?, ?)",
+      sql: """
+        INSERT INTO change (milliseconds, who, action, student, week, assignment, words, reason)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+        """,
       arguments: [
-        change.milliseconds, change.who, change.action, change.student, change.week, change.words,
+        change.milliseconds, change.who, change.action, change.student, change.week, change.assignment,
+        change.words,
         change.reason,
       ])
-    let id = database.lastInsertedRowID
+    let shared: StatementArguments = [
+      database.lastInsertedRowID, change.student, change.week, change.assignment, decision.stages,
+    ]
     if let hundredths = decision.hundredths {
       try database.execute(
-        sql: "INSERT INTO adjustment (change, student, week, hundredths) VALUES (?, ?, ?, ?)",
-        arguments: [id, change.student, change.week, hundredths])
+        sql:
+          "INSERT INTO adjustment (change, student, week, assignment, stages, hundredths) VALUES (?, ?, ?, ?, ?, ?)",
+        arguments: shared + [hundredths])
     } else {
       try database.execute(
-        sql: "INSERT INTO extension (change, student, week, dueMilliseconds, seconds) VALUES (?, ?, ?, ?, ?)",
-        arguments: [id, change.student, change.week, decision.dueMilliseconds, decision.seconds])
+        sql: """
+          INSERT INTO extension (change, student, week, assignment, stages, dueMilliseconds, seconds, isCumulative)
+          VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+          """, arguments: shared + [decision.dueMilliseconds, decision.seconds, decision.isCumulative])
     }
   }
 }

@@ -17,25 +17,33 @@ public struct ReleasedRun: Sendable, Equatable {
 }
 
 extension Gradebook {
-  /// Keeps the failing runs of an attempt for the students whose submission it is. Once released, they stay as they are.
-  public func release(_ runs: [ReleasedRun], of attempt: FinishedAttempt) throws {
+  /// Keeps the failing runs of some stages of an attempt for the students whose submission it is. Once released, they stay as they are.
+  public func release(_ runs: [ReleasedRun], of attempt: String, stages: [String]) throws {
     try write { database in
-      let number = "SELECT id FROM attempt WHERE identity = ?"
-      guard let id = try Int64.fetchOne(database, sql: number, arguments: [attempt.identity]) else {
-        throw GradebookError.refused("the attempt \(attempt.identity) is not in \(file).")
+      let find = "SELECT id, week, digest FROM attempt WHERE identity = ?"
+      guard let row = try Row.fetchOne(database, sql: find, arguments: [attempt]) else {
+        throw GradebookError.refused("the attempt \(attempt) is not in \(file).")
       }
-      let known = "SELECT EXISTS (SELECT 1 FROM release WHERE attempt = ?)"
-      guard try Bool.fetchOne(database, sql: known, arguments: [id]) != true else { return }
+      let id: Int64 = row["id"]
+      let known = try String.fetchSet(
+        database, sql: "SELECT stage FROM releasedStage WHERE attempt = ?", arguments: [id])
+      let stages = stages.filter { !known.contains($0) }
+      guard !stages.isEmpty else { return }
       let change = try log(
-        .released, week: attempt.attempt.week,
-        "\(attempt.attempt.digest.prefix(12)): \(runs.count) failing runs", in: database)
+        .released, week: row["week"],
+        "\((row["digest"] as String).prefix(12)), \(stages.joined(separator: " ")): \(runs.count) failing runs",
+        in: database)
       try database.execute(
-        sql: "INSERT INTO release (attempt, change) VALUES (?, ?)", arguments: [id, change])
+        sql: "INSERT OR IGNORE INTO release (attempt, change) VALUES (?, ?)", arguments: [id, change])
+      for stage in stages {
+        try database.execute(
+          sql: "INSERT INTO releasedStage (attempt, stage) VALUES (?, ?)", arguments: [id, stage])
+      }
       for run in runs {
         let packed = SourceEncoding.pack(run.trace)
         try database.execute(
           sql: """
-            INSERT INTO releasedRun (attempt, scenario, isRepeatable, encoding, size, content)
+            INSERT OR IGNORE INTO releasedRun (attempt, scenario, isRepeatable, encoding, size, content)
             VALUES (?, ?, ?, ?, ?, ?)
             """,
           arguments: [
@@ -61,6 +69,15 @@ extension Gradebook {
           else { throw GradebookError.damaged(file: file) }
           return (row[0], ReleasedRun(scenario: row[0], isRepeatable: row[1], trace: trace))
         })
+    }
+  }
+
+  /// The ids of the stages that were released, by the identity of their attempt.
+  public func releasedStages() throws -> [String: Set<String>] {
+    try read { database in
+      let rows = try Row.fetchAll(
+        database, sql: "SELECT identity, stage FROM releasedStage JOIN attempt ON id = attempt")
+      return Dictionary(rows.map { ($0[0], [$0[1]]) }) { $0.union($1) }
     }
   }
 }

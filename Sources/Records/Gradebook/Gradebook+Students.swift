@@ -31,7 +31,7 @@ extension Gradebook {
       let change = try log(
         isRemoved ? .removed : .enrolled, student: student.id,
         isRemoved ? "removed from the class" : "back in the class", reason: reason, in: database)
-      try insert(student, isRemoved: isRemoved, change, in: database)
+      try insert(student, isEnrolled: !isRemoved, isRemoved: isRemoved, change, in: database)
     }
   }
 
@@ -39,10 +39,12 @@ extension Gradebook {
     var words = student.details
     if let before, before.isEnrolled { words += "; before: \(before.student.details)" }
     let change = try log(.enrolled, student: student.id, words, in: database)
-    try insert(student, isRemoved: false, change, in: database)
+    try insert(student, isEnrolled: true, isRemoved: false, change, in: database)
   }
 
-  private func insert(_ student: Student, isRemoved: Bool, _ change: Int64, in database: Database) throws {
+  func insert(_ student: Student, isEnrolled: Bool, isRemoved: Bool, _ change: Int64, in database: Database)
+    throws
+  {
     try database.execute(
       sql: """
         INSERT INTO studentEntry (change, student, name, email, section, otherIDs, team, isEnrolled, isRemoved)
@@ -50,7 +52,7 @@ extension Gradebook {
         """,
       arguments: [
         change, student.id, student.name, student.email, student.section, Self.json(student.otherIDs),
-        student.team, !isRemoved, isRemoved,
+        student.team, isEnrolled, isRemoved,
       ])
   }
 

@@ -23,27 +23,28 @@ extension Gradebook {
   static func holds(_ new: NewSubmission, in database: Database) throws -> Bool {
     let sql = """
       SELECT EXISTS (
-        SELECT 1 FROM submission WHERE student = ? AND week = ? AND receivedMilliseconds = ? AND digest = ?)
+        SELECT 1 FROM submission WHERE student = ? AND week = ? AND stages = ? AND receivedMilliseconds = ? AND digest = ?)
       """
     return try Bool.fetchOne(
-      database, sql: sql, arguments: [new.student, new.week, new.receivedMilliseconds, new.digest]) == true
+      database, sql: sql, arguments: new.key + [new.receivedMilliseconds, new.digest]) == true
   }
 
   /// Writes a submission down, whatever came before it.
   func keep(_ new: NewSubmission, in database: Database) throws -> Submission {
     try enrolIfUnknown(new.student, in: database)
     let change = try log(
-      .received, student: new.student, week: new.week,
+      .received, student: new.student, in: new.scope,
       "\(new.source), \(new.files.count) files, digest \(new.digest.prefix(12))", in: database)
     try database.execute(
       sql: """
-        INSERT INTO submission (change, student, week, digest, receivedMilliseconds, source, dropped, timeSource)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO submission (change, student, digest, receivedMilliseconds, source, dropped, timeSource, week, assignment,
+          stages)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """,
       arguments: [
-        change, new.student, new.week, new.digest, new.receivedMilliseconds, new.source,
+        change, new.student, new.digest, new.receivedMilliseconds, new.source,
         new.dropped.joined(separator: "\n"), (new.timeSource ?? .unrecorded).rawValue,
-      ])
+      ] + new.scope.columns)
     let id = database.lastInsertedRowID
     let sql = "SELECT EXISTS (SELECT 1 FROM sourceFile WHERE digest = ?)"
     if try Bool.fetchOne(database, sql: sql, arguments: [new.digest]) != true {
@@ -55,7 +56,7 @@ extension Gradebook {
       }
     }
     return Submission(
-      id: id, student: new.student, week: new.week, digest: new.digest,
+      id: id, student: new.student, scope: new.scope, digest: new.digest,
       receivedMilliseconds: new.receivedMilliseconds, source: new.source, dropped: new.dropped,
       timeSource: new.timeSource ?? .unrecorded)
   }
@@ -66,16 +67,16 @@ extension Gradebook {
     let corrected = try Row.fetchOne(
       database,
       sql: """
-        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND digest = ? AND originalMilliseconds = ?
-          AND receivedMilliseconds <> originalMilliseconds
-        """, arguments: [new.student, new.week, new.digest, new.receivedMilliseconds])
+        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND stages = ? AND digest = ?
+          AND originalMilliseconds = ? AND receivedMilliseconds <> originalMilliseconds
+        """, arguments: new.key + [new.digest, new.receivedMilliseconds])
     if let corrected { return Submission(corrected) }
     let before = try Row.fetchOne(
       database,
       sql: """
-        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND receivedMilliseconds <= ?
+        SELECT * FROM correctedSubmission WHERE student = ? AND week = ? AND stages = ? AND receivedMilliseconds <= ?
         ORDER BY receivedMilliseconds DESC, id DESC LIMIT 1
-        """, arguments: [new.student, new.week, new.receivedMilliseconds])
+        """, arguments: new.key + [new.receivedMilliseconds])
     return before.map(Submission.init).flatMap { $0.digest == new.digest ? $0 : nil }
   }
 
@@ -98,7 +99,7 @@ extension Gradebook {
     in database: Database
   ) throws -> Submission {
     let change = try log(
-      .corrected, student: submission.student, week: submission.week, words, reason: reason, in: database)
+      .corrected, student: submission.student, in: submission.scope, words, reason: reason, in: database)
     try database.execute(
       sql:
         "INSERT INTO timeCorrection (change, submission, receivedMilliseconds, timeSource) VALUES (?, ?, ?, ?)",
@@ -143,9 +144,14 @@ extension Submission {
   init(_ row: Row) {
     let dropped: String = row["dropped"]
     self.init(
-      id: row["id"], student: row["student"], week: row["week"], digest: row["digest"],
+      id: row["id"], student: row["student"], scope: Scope(row), digest: row["digest"],
       receivedMilliseconds: row["receivedMilliseconds"], source: row["source"],
       dropped: dropped.isEmpty ? [] : dropped.components(separatedBy: "\n"),
       timeSource: TimeSource(rawValue: row["timeSource"]) ?? .unrecorded)
   }
+}
+
+extension NewSubmission {
+  /// The values of the columns `student`, `week` and `stages`.
+  var key: StatementArguments { [student, week, Scope.column(for: stages)] }
 }

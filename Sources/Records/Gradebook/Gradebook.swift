@@ -52,7 +52,7 @@ public struct Gradebook: Sendable {
     guard FileManager.default.fileExists(atPath: file) else { throw GradebookError.missing(file: file) }
     do {
       self = try Gradebook(file: file)
-    } catch GradebookError.readOnly {
+    } catch GradebookError.readOnly, GradebookError.full {
       self = try Gradebook(copying: file)
       isReadOnly = true
     }
@@ -165,15 +165,28 @@ public struct Gradebook: Sendable {
   /// Writes down a change, and returns its number for the rows that it brings.
   @discardableResult
   func log(
-    _ action: Change.Action, student: String? = nil, week: String? = nil, _ words: String,
+    _ action: Change.Action, student: String? = nil, week: String? = nil, assignment: String? = nil,
+    _ words: String,
     reason: String = "",
     in database: Database
   ) throws -> Int64 {
     try database.execute(
       sql: """
-        INSERT INTO change (milliseconds, who, action, student, week, words, reason) VALUES (?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO change (milliseconds, who, action, student, week, assignment, words, reason)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
         """,
-      arguments: [Self.nowMilliseconds, who, action.rawValue, student, week, words, reason])
+      arguments: [Self.nowMilliseconds, who, action.rawValue, student, week, assignment, words, reason])
     return database.lastInsertedRowID
+  }
+
+  @discardableResult
+  func log(
+    _ action: Change.Action, student: String?, in scope: Scope, _ words: String, reason: String = "",
+    in database: Database
+  ) throws -> Int64 {
+    try log(
+      action, student: student, week: scope == .course ? nil : scope.week, assignment: scope.assignment,
+      words,
+      reason: reason, in: database)
   }
 }

@@ -33,6 +33,7 @@ enum GradebookSchema {
           """)
       try protect("settingsUse", in: database)
     }
+    migrator.registerMigration("gradebook 5", migrate: addAssignments)
     return migrator
   }
 
@@ -44,7 +45,7 @@ enum GradebookSchema {
     "attempt", "attemptEnd", "scenario", "score", "extension", "adjustment",
   ]
 
-  private static func protect(_ table: String, in database: Database) throws {
+  static func protect(_ table: String, in database: Database) throws {
     for action in ["UPDATE", "DELETE"] {
       try database.execute(
         sql: """

@@ -12,8 +12,8 @@ public struct Hold: Sendable, Hashable {
     case assigned
   }
 
-  /// The week that the file was handed in for.
-  public var week: String
+  /// What the file was submitted for, within one week.
+  public var scope: Scope
   /// Identifies the file within the week, also after another download.
   public var file: String
   /// The absolute path at which it was found.
@@ -26,14 +26,17 @@ public struct Hold: Sendable, Hashable {
   public var students: [String]
 
   /// Creates a hold that is not recorded yet.
-  public init(week: String, file: String, path: String, kind: Kind, reason: String, students: [String]) {
-    self.week = week
+  public init(scope: Scope, file: String, path: String, kind: Kind, reason: String, students: [String]) {
+    self.scope = scope
     self.file = file
     self.path = path
     self.kind = kind
     self.reason = reason
     self.students = students
   }
+
+  /// The week that the file was submitted for.
+  public var week: String { scope.week }
 
   /// Whether the file may belong to any student who has no submission.
   public var mayBeAnyones: Bool { kind == .owner }

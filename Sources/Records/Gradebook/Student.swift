@@ -3,6 +3,8 @@ public struct Student: Sendable, Hashable, Codable {
   /// A system in which a student has an id of its own.
   public enum IDKind: String, Sendable, CaseIterable, Codable, CodingKeyRepresentable {
     case university, canvas, moodle, login, github
+    /// The id before `lab gradebook rename`, which older files may still have.
+    case former
   }
 
   public var id: String

@@ -15,11 +15,21 @@ public struct NewSubmission: Sendable, Equatable, Codable {
   public var source: String
   /// Where the time came from; nil in the shard results of earlier versions.
   public var timeSource: TimeSource?
+  /// The assignment that it is for; nil if it is for the whole week.
+  public var assignment: String?
+  /// That assignment's stages in this week.
+  public var stages: [String]?
+
+  /// What it was submitted for.
+  public var scope: Scope { Scope(week: week, assignment: assignment, stages: stages) }
 
   public init(
     student: String, week: String, digest: String, files: [String: Data], receivedMilliseconds: Int,
-    dropped: [String] = [], source: String, timeSource: TimeSource? = nil
+    dropped: [String] = [], source: String, timeSource: TimeSource? = nil, assignment: String? = nil,
+    stages: [String]? = nil
   ) {
+    self.assignment = assignment
+    self.stages = stages
     self.timeSource = timeSource
     self.student = student
     self.week = week
@@ -35,7 +45,8 @@ public struct NewSubmission: Sendable, Equatable, Codable {
 public struct Submission: Sendable, Equatable {
   public var id: Int64
   public var student: String
-  public var week: String
+  /// What it was submitted for, within one week.
+  public var scope: Scope
   public var digest: String
   public var receivedMilliseconds: Int
   public var source: String
@@ -43,14 +54,16 @@ public struct Submission: Sendable, Equatable {
   /// Where the time came from.
   public var timeSource: TimeSource
 
+  public var week: String { scope.week }
+
   package init(
-    id: Int64, student: String, week: String, digest: String, receivedMilliseconds: Int, source: String,
+    id: Int64, student: String, scope: Scope, digest: String, receivedMilliseconds: Int, source: String,
     dropped: [String], timeSource: TimeSource = .unrecorded
   ) {
     self.timeSource = timeSource
     self.id = id
     self.student = student
-    self.week = week
+    self.scope = scope
     self.digest = digest
     self.receivedMilliseconds = receivedMilliseconds
     self.source = source

@@ -2,10 +2,12 @@ import CZlib
 import Foundation
 
 /// Writes a tar archive (POSIX.1-2001) that depends on its files alone: no times, no owners.
-struct TarWriter {
+package struct TarWriter {
   private(set) var bytes: [UInt8] = []
 
-  mutating func add(_ path: String, _ content: Data) {
+  package init() {}
+
+  package mutating func add(_ path: String, _ content: Data) {
     let name = Array(path.utf8)
     if name.count > 100 {
       // "30 path=a/long/name", with its own length before it; a digit more may make it a digit longer.
@@ -18,7 +20,7 @@ struct TarWriter {
   }
 
   /// The whole archive, ended as it must be.
-  func finished() -> [UInt8] { bytes + [UInt8](repeating: 0, count: 1_024) }
+  package func finished() -> [UInt8] { bytes + [UInt8](repeating: 0, count: 1_024) }
 
   private mutating func append(_ name: String, type: Character, _ content: some Collection<UInt8>) {
     append(Array(name.utf8)[...], type: type, content)

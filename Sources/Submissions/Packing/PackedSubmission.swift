@@ -5,8 +5,17 @@ import Runner
 /// What a student hands in: the sources that are graded, what the student says of them, and a list of both.
 public struct PackedSubmission: Sendable {
   public let sources: GradedSources
+  private var entries: [(path: String, content: Data)] = []
+
   /// A tar archive packed with gzip. The same files give the same bytes.
-  public let archive: Data
+  public var archive: Data { Self.archive(of: [self]) }
+
+  /// One archive with a folder for each week.
+  public static func archive(of weeks: [PackedSubmission]) -> Data {
+    var writer = TarWriter()
+    for (path, content) in weeks.flatMap(\.entries) { writer.add(path, content) }
+    return gzipped(writer.finished())
+  }
 
   /// What `manifest.json` holds: with what was packed, and the digest of each file.
   struct Manifest: Codable, Equatable {
@@ -36,12 +45,10 @@ public struct PackedSubmission: Sendable {
       })
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    var writer = TarWriter()
-    writer.add("\(suite.week)/manifest.json", try encoder.encode(manifest) + Data("\n".utf8))
+    entries.append(("\(suite.week)/manifest.json", try encoder.encode(manifest) + Data("\n".utf8)))
     if let form = submitted.files[SubmissionForm.fileName] {
-      writer.add("\(suite.week)/\(SubmissionForm.fileName)", form)
+      entries.append(("\(suite.week)/\(SubmissionForm.fileName)", form))
     }
-    for (path, content) in files { writer.add("\(suite.week)/\(path)", content) }
-    archive = gzipped(writer.finished())
+    entries += files.map { ("\(suite.week)/\($0.key)", $0.value) }
   }
 }

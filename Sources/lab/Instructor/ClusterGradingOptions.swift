@@ -34,16 +34,4 @@ struct ClusterGradingOptions: ParsableArguments {
   func options(jobs: Int?) throws -> SlurmOptions {
     try SlurmOptions(partition: partition, account: account, time: time, throttle: throttle ?? jobs)
   }
-
-  func folder(week: String, gradebook: String) throws -> SharedFolder {
-    let parent =
-      shared.map { URL(fileURLWithPath: $0) } ?? URL(fileURLWithPath: gradebook).deletingLastPathComponent()
-    let url = parent.standardizedFileURL.appendingPathComponent("slurm-\(week)")
-    guard !url.path.contains(where: { "\"\\%".contains($0) || $0.isNewline }) else {
-      throw UsageError(
-        "Slurm cannot use a path with a quote, a backslash, % or a line break. Name another folder with --shared"
-      )
-    }
-    return SharedFolder(url, week: week)
-  }
 }

@@ -80,9 +80,7 @@ struct DiagnoseCommand: ParsableCommand {
   private func signatureOfStudent(_ suite: Suite) throws -> FailureSignature {
     let open = try options.read()
     let student = try open.student(submission)
-    let grade = try open.grades(of: open.week(suite.week)).row(of: student.id)?.weeks.first {
-      $0.week == suite.week
-    }
+    let grade = try open.grades(of: open.item(for: suite)).row(of: student.id)?.cells.first
     guard let digest = grade?.submission?.digest, grade?.result != nil else {
       throw UsageError("\(student.id) has no graded submission in \(suite.week)")
     }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Exports
 import Foundation
+import Grader
 import Intake
 import Platform
 import Records
@@ -16,6 +17,7 @@ struct GradeCommand: ParsableCommand {
     discussion: """
       lab grade submissions/ --week week1 --roster class.csv --dry-run
       lab grade submissions/ --week week1 --roster class.csv
+      lab grade submissions/ --assignment hw3
       lab grade submissions/ --week week1 --rejudge "1C.votes was too strict"
       lab grade submissions/ --week week1 --shard 3/16 --results results/
       lab grade submissions/ --week week1 --on slurm --partition short
@@ -31,7 +33,11 @@ struct GradeCommand: ParsableCommand {
       """)
 
   @Argument(help: "Submissions, or folders that contain them.") var paths: [String] = []
-  @Option(help: "The week to grade.") var week: String
+  @Option(help: "The week to grade. Its files count for all of its deadlines.") var week: String?
+  @Option(
+    help: ArgumentHelp(
+      "The assignment to grade. Only its stages run. See: lab gradebook assignments", valueName: "name"))
+  var assignment: String?
   @Option(
     help: ArgumentHelp(
       "Students to add to the class: a CSV or xlsx table with ids and names. May be repeated.",
@@ -50,6 +56,8 @@ struct GradeCommand: ParsableCommand {
   var times: String?
   @Flag(help: "Use file modification times as submission times, even if they look like download times.")
   var fileTimes = false
+  @Flag(help: "Give files that were graded before to today's teams. By default, a file keeps its team.")
+  var updateTeams: Bool = false
   @Flag(help: "Show each file's student and time. Nothing is built or recorded.") var dryRun = false
   @Option(help: "The number of submissions to grade in parallel. By default, one per core.") var jobs: Int?
   @Option(help: "Run only this many seeds per scenario. By default, as many as lab test runs.")
@@ -73,12 +81,12 @@ struct GradeCommand: ParsableCommand {
   var merge: String?
   @Flag(
     help: ArgumentHelp(
-      "After the week ends, let students see their own failing runs. Later submissions are graded "
+      "After a deadline, let students see their own failing runs. Later submissions are graded "
         + "with new seeds."))
   var release = false
   @Option(
     help: ArgumentHelp(
-      "With --release: release the runs before the week ends and log this reason.", valueName: "reason")
+      "With --release: release the runs before the deadline and log this reason.", valueName: "reason")
   )
   var early: String?
   @Flag(help: "Print all results as one JSON document.") var json = false
@@ -89,9 +97,15 @@ struct GradeCommand: ParsableCommand {
   var unsandboxed = false
   @OptionGroup(title: "Grading on a cluster") var cluster: ClusterGradingOptions
 
-  static let ordinarySeeds = 20
+  /// What other commands need to mean the same work in the same gradebook.
+  private var selection: String {
+    (assignment.map { "--assignment \($0)" } ?? "--week \(week ?? "")") + OpenGradebook.words(for: gradebook)
+  }
 
   func validate() throws {
+    guard (week == nil) != (assignment == nil) else {
+      throw ValidationError("Name what to grade, with either --week or --assignment")
+    }
     if let jobs, jobs < 1 { throw ValidationError("--jobs must be at least 1, not \(jobs)") }
     if let seeds, seeds < 1 { throw ValidationError("--seeds must be at least 1, not \(seeds)") }
     if dryRun && (release || json || merge != nil || paths.isEmpty) {
@@ -102,95 +116,70 @@ struct GradeCommand: ParsableCommand {
     if release && !(paths.isEmpty && merge == nil && rejudge == nil) {
       throw ValidationError(
         "--release uses the results in the gradebook, so it takes no submissions, --merge or "
-          + "--rejudge. Run: lab grade --release --week \(week)\(gradebookOption)")
+          + "--rejudge. Run: lab grade --release \(selection)")
     }
     if cluster.place == .slurm && release {
       throw ValidationError("--release runs on this machine only: leave out --on")
     }
     if paths.isEmpty && merge == nil && !release && !cluster.cancel {
-      throw ValidationError("Name the submissions: lab grade submissions/ --week \(week)\(gradebookOption)")
+      throw ValidationError("Name the submissions: lab grade submissions/ \(selection)")
     }
   }
 
   func run() throws {
-    let suite = try Lab.suite(week)
+    _ = try week.map(Lab.suite)
     for path in paths where !FileManager.default.fileExists(atPath: path) {
       throw UsageError(
         "there is no file or folder \"\(path)\". Name the submissions, or a folder that contains them"
       )
     }
-    if dryRun { return try showIntake(of: suite) }
-    if cluster.cancel { return try cancelJobs(of: suite) }
-    if cluster.place == .slurm {
-      _ = try cluster.options(jobs: jobs)
-    } else if (release || !paths.isEmpty) && !unsandboxed {
-      try checkSandbox()
+    do { try perform(options()) } catch let failure as GradingRun.Failure {
+      switch failure {
+      case .nothingToGrade: throw ExitCodes.nothingRun
+      case .errorsInLab: throw ExitCodes.errorInLab
+      case .cancelled: throw ExitCodes.resumable
+      }
     }
-    if release { return try releaseRuns(of: suite) }
+  }
+
+  private func perform(_ options: GradingOptions) throws {
+    func run(in open: OpenGradebook) throws -> GradingRun {
+      let host = GradingHost(
+        checkPrivateScenarios: PrivateScenarioCheck.run, install: { try Lab.installTree.write(to: $0) },
+        resumableExitCode: ExitCodes.resumable.rawValue)
+      return try GradingRun(
+        open.neededItem(week: week, assignment: assignment), in: open, options: options, host: host)
+    }
+    if dryRun { return try run(in: OpenGradebook(Gradebook(copying: gradebook))).showIntake() }
+    if cluster.cancel {
+      return try run(in: OpenGradebook(Gradebook(copying: gradebook), warns: false)).cancelJobs()
+    }
+    if cluster.place == .local, release || !paths.isEmpty, !unsandboxed { try GradingRun.requireSandbox() }
+    if release, !FileManager.default.fileExists(atPath: gradebook) {
+      throw GradebookError.missing(file: gradebook)
+    }
     let open = try OpenGradebook(Gradebook(file: gradebook))
-    if let merge { try self.merge(merge, week: suite.week, into: open.gradebook) }
-    guard !paths.isEmpty else { return sayNext() }
-
-    if !open.weeks.contains(where: { $0.week == suite.week }) {
-      Screen.warn(
-        "\(suite.week) counts in no total, and is exported only with --week, until \(SettingsFile.name) lists it under \"weeks:\""
-      )
+    let grading = try run(in: open)
+    if release { return try grading.release(early: early) }
+    var next: String? = "lab gradebook" + open.option
+    try open.reportingChanges(on: json ? .error : .output) {
+      if let merge { try grading.merge(merge) }
+      if !paths.isEmpty { next = try grading.grade() }
     }
-    var terms = try terms(for: suite, open)
-    try PrivateScenarioCheck.run(terms.suite)
-    let intake = try takeIn(terms, open)
-    var seen: Set<String> = []
-    let digests = intake.received.map(\.digest).filter {
-      seen.insert($0).inserted && shard?.holds($0) ?? true
-    }
-    let rejudging = try rejudge.map { try open.gradebook.rejudge(week: suite.week, reason: $0) }
-    terms.rejudging = rejudging?.id
-    if digests.isEmpty && !intake.received.isEmpty { Screen.note("this shard has nothing to grade") }
-    let grading = Result { if !digests.isEmpty { try grade(digests, intake, terms, open) } }
-    // What could not be graded for an error in lab is in it, too.
-    if json { try printDocument(of: intake, terms, open.gradebook) }
-    try sayHeld(in: suite, open)
-    try grading.get()
-    try requireSubmissions(intake)
-    if !json && !digests.isEmpty { sayNext(rejudging) }
+    if let next { Screen.say("\nNext: " + next) }
   }
 
-  private func printDocument(
-    of intake: IntakeReport, _ terms: GradingTerms, _ gradebook: Gradebook
-  ) throws {
-    let week = terms.suite.week
-    let graded = try intake.received.map { ($0, try terms.result(at: $0.digest, in: gradebook)) }
-    // A refusal is the same under all terms.
-    let refused = try intake.refused.map { ($0, try gradebook.attempts(at: $0.digest, week: week).last) }
-    var document = GradingDocument(week: week)
-    for (submission, attempt) in (graded + refused).sorted(by: { $0.0.student < $1.0.student })
-    where shard?.holds(submission.digest) ?? true {
-      document.add(student: submission.student, digest: submission.digest, attempt)
-    }
-    try Screen.write(document.json(), to: .output)
-  }
-
-  private func sayNext(_ rejudging: Rejudging? = nil) {
-    let part = rejudging.map { " rejudging --week \($0.week)" } ?? ""
-    Screen.say("\nNext: lab gradebook\(part)\(gradebookOption)")
-  }
-
-  /// What other commands need to find the same gradebook.
-  var gradebookOption: String { OpenGradebook.words(for: gradebook) }
-
-  func workers(for count: Int) -> Int {
-    min(jobs ?? max(1, ProcessInfo.processInfo.activeProcessorCount), count)
-  }
-
-  private func checkSandbox() throws {
-    do { _ = try SandboxProbe.check() } catch let error as SandboxError {
-      throw UsageError(
-        """
-        \(error).
-        Without a sandbox, students' code would run with all of your permissions on this machine.
-        \(SandboxRemedy.advice(for: error))
-        To grade anyway, use --unsandboxed. Every result is then marked as unsandboxed.
-        """)
-    }
+  private func options() throws -> GradingOptions {
+    var options = GradingOptions()
+    (options.paths, options.rosters, options.received, options.times) = (paths, roster, received, times)
+    (options.trustsFileTimes, options.updatesTeams) = (fileTimes, updateTeams)
+    (options.jobs, options.seeds, options.rejudge, options.results) = (jobs, seeds, rejudge, results)
+    if let shard { options.isInShard = shard.holds }
+    options.printsJSON = json
+    // A dry run builds nothing, so a machine without a sandbox can check its files too.
+    options.isSandboxed = !unsandboxed && (!dryRun || (try? SandboxProbe.check()) != nil)
+    options.slurm = cluster.place == .slurm ? try cluster.options(jobs: jobs) : nil
+    options.sharedFolder = cluster.shared
+    return options
   }
 }

@@ -18,6 +18,7 @@ struct GradeOneCommand: ParsableCommand {
   @Option var week: String
   @Option var seeds: Int
   @Option var rejudging: String?
+  @Option var stage: [String] = []
   @Flag var search = false
   @Flag var unsandboxed = false
 
@@ -32,6 +33,7 @@ struct GradeOneCommand: ParsableCommand {
       isSandboxed: !unsandboxed,
       settings: open.settings.text, reason: "lab grade", rejudging: rejudging)
     terms.searchesAllSeeds = search
+    terms.onlyStages = stage.isEmpty ? nil : stage
     let grader = SubmissionGrader(bench: bench, terms: terms)
     let attempt = try terms.attempt(at: digest)
     while true {

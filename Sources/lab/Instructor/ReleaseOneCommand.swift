@@ -14,6 +14,7 @@ struct ReleaseOneCommand: ParsableCommand {
 
   @Argument var attempt: String
   @Option var gradebook: String
+  @Option var stage: [String] = []
   @Flag var unsandboxed = false
 
   func run() throws {
@@ -28,7 +29,10 @@ struct ReleaseOneCommand: ParsableCommand {
     }
     let suite = try PrivateScenarios(beside: book, course: Lab.suites).added(to: Lab.suite(new.week))
     let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
-    let runs = try FailingRuns(bench: bench, key: key).runs(of: file.attempt, sources: sources)
-    try book.release(runs, of: file.attempt)
+    let stages = stage.isEmpty ? new.stages.map(\.id) : stage
+    var due = file.attempt
+    due.scores.removeAll { !stages.contains($0.stage) }
+    let runs = try FailingRuns(bench: bench, key: key).runs(of: due, sources: sources)
+    try book.release(runs, of: attempt, stages: stages)
   }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Grades
 import Platform
 import Records
 import Reports
@@ -13,74 +14,83 @@ struct SubmitCommand: ParsableCommand {
     discussion: """
       Writes week1-submission.tar.gz beside the week's folder: your modules' sources and SUBMISSION.md, in which you say \
       with whom and with what you worked. Nothing is sent anywhere: you hand the file in yourself.
+
+      With the name of an assignment, as lab status shows it, the file has that name and contains every week that the \
+      assignment has stages of.
       """)
 
-  @Argument(help: "The week, where it is not clear from the folder.") var week: String?
+  @Argument(help: "The week or the assignment. By default, the week whose folder you are in.") var week:
+    String?
+  @Option(help: ArgumentHelp("The assignment, in place of <week>.", valueName: "name")) var assignment:
+    String?
   @Flag(help: "Read the archive back and build it as the grader will.") var check = false
 
   func run() throws {
     let course = try Lab.openCourse()
-    if week == nil { try requireOneWeek(in: course) }
-    let suite = try Lab.suite(in: course, named: week)
-    let folder = course.folder(of: suite)
-    let packed: PackedSubmission
+    let settings = try StudentSettings(in: course, suites: Lab.suites)
+    let item = try chosenAssignment(settings.schedule)
+    if week == nil, item == nil { try requireOneWeek(in: course, settings) }
+    let suites =
+      try item?.weeks.map { try Lab.suite(in: course, named: $0) } ?? [Lab.suite(in: course, named: week)]
+    let name = item?.name ?? suites[0].week
+    let form = FormCheck(
+      course: course, work: name, asksForTeam: (item?.rules ?? settings.settings.rules(of: name)).allowsTeams)
+    let packed = try suites.map { try pack($0, in: course, form) }
+    let archive = course.folder.appendingPathComponent("\(name)-submission.tar.gz")
+    do { try PackedSubmission.archive(of: packed).write(to: archive, options: .atomic) } catch {
+      throw CourseError.notWritable(path: archive.path, reason: error.localizedDescription)
+    }
+    for (suite, packed) in zip(suites, packed) {
+      if suites.count > 1 { Screen.say("\n" + Screen.paint(suite.week + "/", .bold)) }
+      for line in try Self.lines(packed, suite, in: course.folder(of: suite)) { Screen.say(line) }
+      if check { try checkArchive(archive, packed.sources.digest, suite, course) }
+    }
+    if let item { Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))") }
+    Screen.say("\nHand in this file: \(archive.path)")
+    if !check { Screen.say("To see that it builds for the grader, too: lab submit \(name) --check") }
+    if item == nil, let next = settings.nextAssignment(with: name), next.weeks.count > 1 {
+      Screen.warn("\(next.name) has stages of other weeks too. To pack all of it: lab submit \(next.name)")
+    }
+  }
+
+  /// The assignment that was named; nil if a week is meant.
+  private func chosenAssignment(_ schedule: Schedule) throws -> GradeItem? {
+    guard assignment == nil || week == nil else { throw UsageError("give either a week or --assignment") }
+    guard let word = assignment ?? week else { return nil }
+    let names = schedule.assignments.filter { $0.kind != .marked }.map(\.name)
+    guard let item = schedule.assignment(named: word) else {
+      let isWeek =
+        (try? Lab.suite(word)) != nil || schedule.assignments.allSatisfy { $0.scope.assignment == nil }
+      if assignment == nil, isWeek { return nil }
+      throw UsageError("there is no assignment \"\(word)\". The course has: \(names.joined(separator: ", "))")
+    }
+    guard item.kind != .marked else {
+      throw UsageError("\(item.name) has no stages, so there is no code to pack")
+    }
+    return item
+  }
+
+  private func pack(_ suite: Suite, in course: Course, _ form: FormCheck) throws -> PackedSubmission {
     do {
       var reader = SubmissionReader()
       reader.readsCodeAlone = true
-      let submitted = try reader.read(folder.path)
-      try requireForm(submitted, suite, course)
-      packed = try PackedSubmission(submitted, of: suite)
+      let submitted = try reader.read(course.folder(of: suite).path)
+      try form.require(in: submitted, of: suite)
+      return try PackedSubmission(submitted, of: suite)
     } catch let refusal as SubmissionRefusal {
       throw UsageError("\(suite.week)/ \(refusal)\nNothing was packed.")
     }
-    let archive = course.folder.appendingPathComponent("\(suite.week)-submission.tar.gz")
-    do { try packed.archive.write(to: archive, options: .atomic) } catch {
-      throw CourseError.notWritable(path: archive.path, reason: error.localizedDescription)
-    }
-    for line in try Self.lines(packed, suite, in: folder) { Screen.say(line) }
-    if check { try checkArchive(archive, packed.sources.digest, suite, course) }
-    Screen.say("\nHand in this file: \(archive.path)")
-    if !check { Screen.say("To see that it builds for the grader, too: lab submit \(suite.week) --check") }
   }
 
   /// Throws if several weeks are started, and the current folder is none of them: nobody hands in the wrong one by chance.
-  private func requireOneWeek(in course: Course) throws {
+  private func requireOneWeek(in course: Course, _ settings: StudentSettings) throws {
     let started = Lab.startedSuites(in: course).map(\.week)
     guard started.count > 1, Lab.currentFolder.standardizedFileURL == course.folder.standardizedFileURL else {
       return
     }
-    throw UsageError("which week? Type: lab submit \(started.joined(separator: ", or: lab submit "))")
-  }
-
-  /// Throws unless the form is filled in; writes an empty one where there is none.
-  private func requireForm(_ submitted: SubmittedFiles, _ suite: Suite, _ course: Course) throws {
-    let file = course.folder(of: suite).appendingPathComponent(SubmissionForm.fileName)
-    let name = "\(suite.week)/\(SubmissionForm.fileName)"
-    guard let written = submitted.files[SubmissionForm.fileName] else {
-      let spent = try StatusReport(ProgressStore(file: course.database), suites: [suite]).weeks[0].stages
-        .reduce(0) { $0 + $1.spentMilliseconds }
-      let form = SubmissionForm.empty(
-        suite, course.language, hours: spent == 0 ? nil : Double(spent) / 3_600_000,
-        asksForTeam: try StudentSettings(in: course, suites: Lab.suites).settings.rules(of: suite.week)
-          .allowsTeams)
-      do { try form.write(to: file, atomically: true, encoding: .utf8) } catch {
-        throw CourseError.notWritable(path: file.path, reason: error.localizedDescription)
-      }
-      throw UsageError(
-        """
-        nothing was packed yet: say first with whom and with what you worked.
-        Fill in \(name), which has just been written for you, then type again: lab submit \(suite.week)
-        """)
-    }
-    let open = SubmissionForm(written).open
-    guard open.isEmpty else {
-      let titles = open.map { "\"\($0.title(course.language))\"" }.joined(separator: ", ")
-      throw UsageError(
-        """
-        nothing was packed: \(name) has no answer below \(titles).
-        Fill it in, then type again: lab submit \(suite.week)
-        """)
-    }
+    let next = [settings.nextAssignment()?.name].compactMap { $0 }.filter { !started.contains($0) }
+    throw UsageError(
+      "which week? Type: lab submit \((next + started).joined(separator: ", or: lab submit "))")
   }
 
   private static func lines(_ packed: PackedSubmission, _ suite: Suite, in folder: URL) throws -> [String] {

@@ -30,22 +30,24 @@ struct ClassGradesTests {
     ) {
       records.submissions.append(
         Submission(
-          id: Int64(records.submissions.count), student: "ana", week: week, digest: digest,
+          id: Int64(records.submissions.count), student: "ana", scope: Scope(week: week), digest: digest,
           receivedMilliseconds: Int(hours * 3_600_000), source: "a.zip", dropped: []))
       records.submissions.sort { $0.receivedMilliseconds < $1.receivedMilliseconds }
       guard let points else { return }
-      records.results[.init(week: week, digest: digest)] = ClassRecords.Result(
-        identity: digest, outcome: "passed", message: nil,
-        stages: [
-          StageOutline(id: "1A", title: "A", maxPoints: 100, isBonus: false),
-          StageOutline(id: "1F", title: "F", maxPoints: 10, isBonus: true),
-        ], pointsByStage: ["1A": points, "1F": bonus], remarks: [], isSandboxed: true)
+      records.results[.init(week: week, digest: digest)] = [
+        ClassRecords.Result(
+          identity: digest, outcome: "passed", message: nil,
+          stages: [
+            StageOutline(id: "1A", title: "A", maxPoints: 100, isBonus: false),
+            StageOutline(id: "1F", title: "F", maxPoints: 10, isBonus: true),
+          ], pointsByStage: ["1A": points, "1F": bonus], remarks: [], isSandboxed: true)
+      ]
     }
 
-    func grade(_ week: Int = 0) -> WeekGrade {
+    func grade(_ week: Int = 0) -> Grade {
       ClassGrades(
         records, settings: settings, weeks: weeks, now: Date(timeIntervalSince1970: now * 86_400)
-      ).rows[0].weeks[week]
+      ).rows[0].cells[week]
     }
     func points(_ week: Int = 0) -> String? { grade(week).hundredths.map { Decimals.text(hundredths: $0) } }
   }
@@ -57,7 +59,8 @@ struct ClassGradesTests {
     #expect(sample.points() == nil, "nobody's submission was read yet")
     sample.records.submissions = [
       Submission(
-        id: 9, student: "bo", week: "week1", digest: "b", receivedMilliseconds: 0, source: "", dropped: [])
+        id: 9, student: "bo", scope: Scope(week: "week1"), digest: "b", receivedMilliseconds: 0, source: "",
+        dropped: [])
     ]
     #expect(sample.points() == "0")
     sample.now = -1
@@ -73,9 +76,11 @@ struct ClassGradesTests {
   func refused() {
     var sample = Sample()
     func refuse(_ digest: String) {
-      sample.records.results[.init(week: "week1", digest: digest)] = ClassRecords.Result(
-        identity: digest, outcome: AttemptEnd.refused, message: "\(digest).zip is damaged", stages: [],
-        pointsByStage: [:], remarks: [], isSandboxed: true)
+      sample.records.results[.init(week: "week1", digest: digest)] = [
+        ClassRecords.Result(
+          identity: digest, outcome: AttemptEnd.refused, message: "\(digest).zip is damaged", stages: [],
+          pointsByStage: [:], remarks: [], isSandboxed: true)
+      ]
     }
     sample.submit("first", hours: -9, points: 0)
     refuse("first")
@@ -114,7 +119,8 @@ struct ClassGradesTests {
     #expect(sample.points() == "40")
     #expect(sample.grade().notes.contains { $0.contains("1 submitted after the hard stop") })
     sample.records.extensions = [
-      Extension(student: "ana", week: "week1", dueMilliseconds: 7_200_000, reason: "ill", who: "otto")
+      Extension(
+        student: "ana", scope: Scope(week: "week1"), dueMilliseconds: 7_200_000, reason: "ill", who: "otto")
     ]
     #expect(sample.points() == "90")
     sample.records.extensions[0].dueMilliseconds = nil
@@ -168,7 +174,8 @@ struct ClassGradesTests {
     func adjust(_ hundredths: Int) {
       sample.records.adjustments.append(
         Adjustment(
-          student: "ana", week: "week1", hundredths: hundredths, reason: "demo", who: "otto", milliseconds: 0)
+          student: "ana", scope: Scope(week: "week1"), hundredths: hundredths, reason: "demo", who: "otto",
+          milliseconds: 0)
       )
     }
     adjust(-250)

@@ -27,7 +27,7 @@ struct ExportFidelityTests {
   func `A worksheet's other cells come back unchanged`(header: String) throws {
     let sheet = header + "\nParticipant 11,Ana Lee,,-,\"- good log \"\n"
     let export = try MoodleWorksheet(Data(sheet.utf8), name: "sheet.csv")
-      .filled(with: SampleClass.grades(SampleClass.gradebook()), week: SampleClass.weeks[0])
+      .filled(with: SampleClass.grades(SampleClass.gradebook()), item: SampleClass.week1)
     #expect(
       try commaSeparatedRows(export.text)[1] == ["Participant 11", "Ana Lee", "19.50", "-", "- good log "])
   }

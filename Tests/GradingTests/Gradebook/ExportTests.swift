@@ -41,7 +41,7 @@ struct ExportTests {
       """
     let grades = try SampleClass.grades(SampleClass.gradebook())
     let exported = try MoodleWorksheet(Data(sheet.utf8), name: "sheet.csv")
-      .filled(with: grades, week: SampleClass.weeks[0])
+      .filled(with: grades, item: SampleClass.week1)
     var assignment = MoodleAssignment(most: 20, grades: [42: 3])
     try assignment.upload(exported.text)
     // An empty grade is passed over: what stood there stays.
@@ -63,7 +63,7 @@ struct ExportTests {
       "Participant 45",Stranger,,4.00,-
       """
     let exported = try MoodleWorksheet(Data(sheet.utf8), name: "sheet.csv")
-      .filled(with: SampleClass.grades(gradebook), week: SampleClass.weeks[0])
+      .filled(with: SampleClass.grades(gradebook), item: SampleClass.week1)
     #expect(try commaSeparatedRows(exported.text)[1][3] == "4.00")
   }
 
@@ -155,8 +155,8 @@ struct ExportTests {
     let gradebook = try SampleClass.gradebook()
     var document = GradingDocument(week: "week1")
     document.add(
-      student: "s2", digest: "d2", try gradebook.attempts(at: "d2", week: "week1").last)
-    document.add(student: "s3", digest: "d3", nil)
+      student: "s2", digest: "d2", week: "week1", try gradebook.attempts(at: "d2", week: "week1").last)
+    document.add(student: "s3", digest: "d3", week: "week1", nil)
     let data = Data(try document.json().utf8)
     let top = try #require(try JSONSerialization.jsonObject(with: data) as? [String: Any])
     #expect(Set(top.keys) == ["schema", "week", "labVersion", "submissions"])
@@ -217,8 +217,8 @@ struct ExportTests {
     settings.weeks["week1"]?.feedback = told
     let grades = try SampleClass.grades(gradebook, settings)
     let row = try #require(grades.row(of: student))
-    let scores = try gradebook.countingScores(week: "week1")[row.weeks[0].submission?.digest ?? ""] ?? []
-    return StudentFeedback(grades, row: row, week: SampleClass.weeks[0], scores: scores, runs: runs)
+    let scores = try gradebook.countingScores(week: "week1")[row.cells[0].submission?.digest ?? ""] ?? []
+    return StudentFeedback(grades, row: row, item: SampleClass.week1, scores: scores, runs: runs)
   }
 
   @Test("students are told as much as the settings allow, in every form, and never a seed")
@@ -248,7 +248,8 @@ struct ExportTests {
     let grades = try SampleClass.grades(gradebook)
     let scores = try gradebook.countingScores(week: "week1")
     let page = try ClassPage(
-      grades, statistics: grades.weeks.map { ScenarioStatistics(grades, week: $0.week, scores: scores) }
+      grades,
+      statistics: grades.columns.indices.map { ScenarioStatistics(grades, column: $0, scores: scores) }
     ).html()
     #expect(page.contains("=HYPERLINK(&quot;x&quot;)"))
     #expect(page.contains("1B.crash"))
@@ -263,15 +264,15 @@ struct ExportTests {
     let export = PlagiarismFolder(folder: folder)
     let starter = ["Sources/Raft/Raft.swift": Data("start".utf8)]
     let grades = try SampleClass.grades(gradebook)
-    let week = SampleClass.weeks[0]
-    #expect(try export.write(grades, week: week, from: gradebook, starter: starter) == 3)
+    let week = SampleClass.week1
+    #expect(try export.write(grades, item: week, from: gradebook, starter: starter) == 3)
     let submissions = folder.appendingPathComponent("submissions")
     #expect(
       try FileManager.default.contentsOfDirectory(atPath: submissions.path).sorted() == ["s1", "s2", "s3"])
     let file = submissions.appendingPathComponent("s2/Sources/Raft/Raft.swift")
     #expect(try String(contentsOf: file, encoding: .utf8) == "// d2")
     #expect(throws: GradebookError.self) {
-      try export.write(grades, week: week, from: gradebook, starter: starter)
+      try export.write(grades, item: week, from: gradebook, starter: starter)
     }
   }
 }

@@ -10,6 +10,7 @@ enum SampleClass {
       rules: ["One vote per term": "A node votes for one candidate a term."]),
     CourseWeek(week: "week2", title: "Store", maxPoints: 100),
   ]
+  static var week1: GradeItem { Schedule(settings(), weeks: weeks).weeks[0] }
   static let students = [
     Student(id: "s1", name: "Lee, Ana", email: "ana@example.org", section: "A"),
     Student(id: "s2", name: "=HYPERLINK(\"x\")", email: "bo@example.org", section: "B, late"),
@@ -35,7 +36,7 @@ enum SampleClass {
     }
     try grade("d1", [10, 10], in: gradebook)
     try grade("d2", [10, 0], in: gradebook)
-    try gradebook.adjust("s1", week: "week1", hundredths: -50, reason: "no demo")
+    try gradebook.adjust(["s1"], in: Scope(week: "week1"), hundredths: -50, reason: "no demo")
     return gradebook
   }
 

@@ -91,14 +91,14 @@ final class ClassFolder {
 
   /// Each student's grade as the screen shows it.
   func points() throws -> [String: String] {
-    Dictionary(uniqueKeysWithValues: try grades().rows.map { ($0.student.id, $0.weeks[0].shortWords) })
+    Dictionary(uniqueKeysWithValues: try grades().rows.map { ($0.student.id, $0.cells[0].shortWords) })
   }
 
   /// The code of each student's submission that counts, which by default is the name of its file.
   func counting() throws -> [String: String] {
     var code: [String: String] = [:]
     for row in try grades().rows {
-      guard let digest = row.weeks[0].submission?.digest,
+      guard let digest = row.cells[0].submission?.digest,
         let file = try gradebook.files(of: digest).values.first
       else { continue }
       code[row.student.id] = String(decoding: file.dropFirst(3), as: UTF8.self)

@@ -94,7 +94,8 @@ struct SubmissionContentTests {
     let export = try course.grades().commaSeparated()
     #expect(export.text.hasSuffix("s1,Ana,,,,\r\n"))
     #expect(export.warnings.joined().contains("held"))
-    #expect(try course.gradebook.acceptHolds(student: "s1", week: "week1", reason: "asked twice") == 1)
+    #expect(
+      try course.gradebook.acceptHolds(student: "s1", in: Scope(week: "week1"), reason: "asked twice") == 1)
     try course.grade()
     #expect(try course.points() == ["s1": "0"])
 

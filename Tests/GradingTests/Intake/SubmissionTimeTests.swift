@@ -93,14 +93,15 @@ struct SubmissionTimeTests {
     try course.handIn("s2.zip", at: "2020-12-25 10:00")
     try course.grade()
     try course.gradebook.extend(
-      "s2", week: "week1", dueMilliseconds: course.date("2020-12-22").milliseconds, seconds: seconds,
+      ["s2"], in: Scope(week: "week1"), dueMilliseconds: course.date("2020-12-22").milliseconds,
+      seconds: seconds,
       words: "", reason: "ill")
     #expect(try course.points()["s2"] == "70")
     let moved = try course.date("2020-12-25")
     course.settings.weeks["week1"]?.due = moved
     #expect(try course.points()["s2"] == "100")
     #expect(
-      try course.grades().rows[1].weeks[0].dueDate
+      try course.grades().rows[1].cells[0].dueDate
         == course.date(seconds == nil ? "2020-12-25" : "2020-12-27"))
   }
 

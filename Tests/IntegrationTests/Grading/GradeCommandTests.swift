@@ -79,7 +79,7 @@ struct GradeCommandTests {
     let attempts = try gradebook.attempts(at: ada.digest, week: "week1")
     #expect(attempts.count == 1)
 
-    try gradebook.adjust("ada", week: "week1", hundredths: -2_000, reason: "no demo")
+    try gradebook.adjust(["ada"], in: Scope(week: "week1"), hundredths: -2_000, reason: "no demo")
     let third = try grade().wait()
     #expect(third.output.contains("→ grade: 95 (adjustment)"), "\(third.output)")
     #expect(points(third.output) == points(second.output))

@@ -37,7 +37,7 @@ struct PrivateGradingTests {
     let grades = try OpenGradebook(
       .init(reading: folder.path + "/gradebook.sqlite"), suites: Suites.all, warns: false
     ).grades()
-    let part = try #require(grades.rows[0].weeks[0].parts.first)
+    let part = try #require(grades.rows[0].cells[0].parts.first)
     #expect(part.maxHundredths == 100 * worth)
     #expect(part.hundredths == Int((Double(100 * earned * worth) / Double(worth + 5)).rounded()))
   }

@@ -126,6 +126,6 @@ struct ToyWeekTests {
     }
     let grades = ClassGrades(
       try gradebook.classRecords(), settings: CourseSettings(), weeks: [CourseWeek(suite)])
-    return Dictionary(uniqueKeysWithValues: grades.rows.map { ($0.student.id, $0.weeks[0].shortWords) })
+    return Dictionary(uniqueKeysWithValues: grades.rows.map { ($0.student.id, $0.cells[0].shortWords) })
   }
 }

@@ -61,7 +61,7 @@ struct OwnCourseTests {
   }
 
   private func points() throws -> [String] {
-    try OpenGradebook(book(), suites: Suites.all, warns: false).grades().rows.map(\.weeks[0].shortWords)
+    try OpenGradebook(book(), suites: Suites.all, warns: false).grades().rows.map(\.cells[0].shortWords)
   }
 
   /// Of week 1's 80 points:
@@ -142,7 +142,7 @@ struct OwnCourseTests {
     try write(SampleFiles.settings.replacing("1B: {points: 20}", with: "1B: {points: 40}"), to: "course.yaml")
     let first = try lab("gradebook")
     #expect(first.contains("week1 has 100 points; before: 80"))
-    #expect(first.contains(/ana +week1 90 → 110, total 67\.5 → 66\n/), "\(first)")
+    #expect(first.contains(/ana .*week1 90 → 110, total 67\.5 → 66\s/), "\(first)")
     #expect(try !lab("gradebook").contains("has changed"))
     #expect(try lab("gradebook", "log", "cy").contains("week1: 19 → 35"))
     try write(SampleFiles.settings, to: "course.yaml")
@@ -159,8 +159,10 @@ struct OwnCourseTests {
       try lab("gradebook", "extend", "all", "week1", "1 day", "--reason", "outage").contains(
         "longer extension: cy"))
     #expect(try points() == ["90", "90", "31", "32"])
-    // A date between the deadlines extends the first alone: 30 × 0.5 + 20 × 0.8 + 2.
+    // A date between the deadlines extends the first alone, and the second keeps its 2 days: 30 × 0.5 + 20 + 2.
     try lab("gradebook", "extend", "cy", "week1", "2020-03-12", "--reason", "ill")
+    #expect(try points()[2] == "37")
+    try lab("gradebook", "extend", "cy", "week1-1B", "none", "--reason", "only 1A")
     #expect(try points()[2] == "33")
     let wrong = try LabProcess.run(
       "gradebook", "adjust", "section:C", "week1", "1", "--reason", "x", in: folder)
@@ -177,12 +179,13 @@ struct OwnCourseTests {
     #expect(copy.wait().status == 0)
     let assistant = try book("ta.sqlite", who: "ta")
     for _ in 1...2 {
-      try assistant.adjust("dee", week: "week1", hundredths: 150, reason: "demo")
+      try assistant.adjust(["dee"], in: Scope(week: "week1"), hundredths: 150, reason: "demo")
       usleep(2_000)
     }
-    try assistant.adjust("dee", week: "week2", hundredths: 100, reason: "demo")
+    try assistant.adjust(["dee"], in: Scope(week: "week2"), hundredths: 100, reason: "demo")
     try assistant.extend(
-      "cy", week: "week1", dueMilliseconds: nil, seconds: 2 * 86_400, words: "later", reason: "ill")
+      ["cy"], in: Scope(week: "week1"), dueMilliseconds: nil, seconds: 2 * 86_400, words: "later",
+      reason: "ill")
     try assistant.setRemoved(true, student: Student(id: "bo"), reason: "left")
 
     #expect(

@@ -1,0 +1,65 @@
+import Foundation
+import Grades
+import Records
+import Registrar
+import Reports
+import Runner
+
+/// The feedback pages of a class for one week or assignment.
+struct FeedbackPages {
+  /// One student's page, and the diagrams that it links to.
+  struct Page {
+    let feedback: StudentFeedback
+    /// By file name.
+    let diagrams: [String: Data]
+  }
+
+  let grades: ClassGrades
+  let item: GradeItem
+  private let gradebook: Gradebook
+  private let scores: [String: [ScenarioRecord]]
+  private let released: [String: Set<String>]
+
+  init(_ grades: ClassGrades, item: GradeItem, from open: OpenGradebook) throws {
+    self.grades = grades
+    self.item = item
+    gradebook = open.gradebook
+    scores = try open.scores(of: item)
+    released = try gradebook.releasedStages()
+  }
+
+  /// Whether a student has results that are not shown because they are not due.
+  func withholds(from row: ClassGrades.Row) -> Bool {
+    row.pieces(of: item).contains {
+      $0.grade.submission != nil && !$0.isVisible(at: grades.now, released: released)
+    }
+  }
+
+  /// A student's page; nil if there is nothing to tell them yet.
+  ///
+  /// - Parameter name: What the names of the diagrams begin with.
+  func page(for row: ClassGrades.Row, named name: String) throws -> Page? {
+    let shown = row.pieces(of: item).filter { $0.isVisible(at: grades.now, released: released) }
+    guard shown.contains(where: { $0.grade.isClassGraded || $0.grade.state != .notSubmitted }) else {
+      return nil
+    }
+    var (runs, diagrams): ([String: StudentFeedback.FailingRun], [String: Data]) = ([:], [:])
+    for piece in shown {
+      let scenarios = piece.grade.scores(among: scores)
+      for result in piece.results where released[result.identity] != nil {
+        let stages = piece.grade.stages.filter { $0.attempt == result.identity }.map(\.id)
+        for (id, run) in try gradebook.releasedRuns(of: result.identity) ?? [:]
+        where scenarios.contains(where: { $0.scenario == id && stages.contains($0.stage) }) {
+          let trace = try FailureTrace(json: run.trace)
+          let file = grades.settings.rules(of: piece.part.week).showsPictures ? "\(name)-\(id).html" : nil
+          if let file { diagrams[file] = Data(try SpaceTimeDiagram.html(trace.picture).utf8) }
+          runs[id] = StudentFeedback.FailingRun(trace, isRepeatable: run.isRepeatable, page: file)
+        }
+      }
+    }
+    let feedback = StudentFeedback(
+      grades, row: row, item: item, scores: shown.flatMap { $0.grade.scores(among: scores) }, runs: runs,
+      shown: shown)
+    return Page(feedback: feedback, diagrams: diagrams)
+  }
+}

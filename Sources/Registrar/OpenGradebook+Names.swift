@@ -1,0 +1,88 @@
+import Foundation
+import Grades
+import Intake
+import Platform
+import Records
+import Reports
+import Runner
+
+/// What the words in an instructor's command mean.
+extension OpenGradebook {
+  /// A week, even if it is not part of the course.
+  package func item(for suite: Suite) -> GradeItem {
+    let schedule = schedule(with: suite.week)
+    return schedule.weeks[schedule.weeks.firstIndex { $0.name == suite.week } ?? 0]
+  }
+
+  /// The assignment with this name, or with the stage of this id.
+  package func assignment(_ word: String) throws -> GradeItem {
+    if let found = schedule.assignment(named: word) { return found }
+    let names = schedule.assignments.filter { $0.weeks.contains(word.lowercased()) }.map(\.name)
+    guard names.isEmpty else {
+      throw UsageError(
+        "\(word) is a week. Use --week \(word), or name one of its assignments: \(names.joined(separator: ", "))"
+      )
+    }
+    let all = schedule.assignments.map(\.name)
+    throw UsageError(
+      "there is no assignment \"\(word)\". "
+        + (NearestName.of(word, among: all).map { "Did you mean: \($0)" }
+          ?? "The course has: \(all.joined(separator: ", "))"))
+  }
+
+  /// The student that a word means: the identifier, the e-mail or the name, in any case.
+  package func student(_ word: String) throws -> Student { try student(word, among: gradebook.students()) }
+
+  package func student(_ word: String, among students: [Student]) throws -> Student {
+    if let exact = students.first(where: { $0.id == word }) { return exact }
+    let wanted = word.lowercased()
+    let found = students.filter {
+      ([$0.id, $0.email, $0.name] + $0.otherIDs.values).contains { $0.lowercased() == wanted }
+    }
+    if found.count == 1 { return found[0] }
+    guard found.isEmpty else {
+      throw UsageError(
+        "\"\(word)\" matches several students: \(found.map(\.id).joined(separator: ", ")). Use the "
+          + "student's id")
+    }
+    let near = NearestName.of(word, among: students.flatMap { [$0.id, $0.name] }.filter { !$0.isEmpty })
+    throw UsageError(
+      "there is no student \"\(word)\" in \(gradebook.file)."
+        + (near.map { " Did you mean: \($0)" } ?? " To list them: lab gradebook\(option)"))
+  }
+
+  /// The students that a word means: one student, `all`, `section:NAME` or `team:NAME`.
+  package func students(_ word: String) throws -> [Student] {
+    let all = try gradebook.students()
+    if let exact = all.first(where: { $0.id == word }) { return [exact] }
+    if word.lowercased() == "all" { return all }
+    guard let match = word.wholeMatch(of: /(section|team):\s*(.+)/.ignoresCase()) else {
+      return [try student(word, among: all)]
+    }
+    let kind = match.1.lowercased()
+    func groups(of student: Student) -> [String] {
+      // Canvas and Moodle put all of a student's sections into one cell.
+      kind == "team"
+        ? [TeamName.mayMeanNone(student.team) ? "" : student.team]
+        : [student.section]
+          + student.section.replacing(", and ", with: ", ").replacing(" and ", with: ", ").components(
+            separatedBy: ", ")
+    }
+    let found = all.filter { groups(of: $0).contains { $0.lowercased() == match.2.lowercased() } }
+    guard found.isEmpty else { return found }
+    let known = Set(all.flatMap(groups)).subtracting([""]).sorted()
+    throw UsageError(
+      "there is no \(kind) \"\(match.2)\". "
+        + (known.isEmpty
+          ? "The roster has no \(kind) column" : "The roster has: \(known.abbreviated(to: 20))"))
+  }
+
+  /// The moment that the instructor typed, in the course's time zone.
+  ///
+  /// - Parameter option: What precedes the error message.
+  package func date(_ text: String, option: String = "") throws -> Date {
+    do { return try TypedDate.parse(text, in: settings.settings.timeZone) } catch {
+      throw UsageError("\(option)\"\(text)\" \(error)")
+    }
+  }
+}

@@ -1,0 +1,91 @@
+import ArgumentParser
+import Foundation
+import Records
+import Registrar
+import Reports
+
+struct GradebookAdjustCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "adjust", abstract: "Add or subtract points manually.",
+    discussion: """
+      Adjustments add up. To undo one, add its opposite: 3 undoes -3. A student's last adjustment is not \
+      added again with the same reason. For a grade that later submissions must not change, use set.
+      """)
+
+  @OptionGroup var arguments: DecisionArguments
+  @Argument(help: "The points to add or subtract, such as 2, -3 or -0.5.") var points: String?
+  @Flag(help: "Accept more points than the work can give.") var force: Bool = false
+
+  func run() throws {
+    try arguments.decide([points].compactMap { $0 }) { decision, text in
+      guard let hundredths = Decimals.hundredths(text), hundredths != 0 else {
+        throw UsageError("\"\(text)\" is not a valid number of points. Use a number such as 2, -3 or -0.5")
+      }
+      return try decision.adjust(by: hundredths, isForced: force)
+    }
+  }
+}
+
+struct GradebookSetCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "set", abstract: "Set a grade so that it stays.",
+    discussion:
+      "Submissions, regrades, lateness and adjustments do not change it until you run the command with --undo."
+  )
+
+  @OptionGroup var arguments: DecisionArguments
+  @Argument(help: "The grade in points, such as 0 or 87.5.") var points: String?
+  @Flag(help: "Compute the grade from the submissions again.") var undo: Bool = false
+  @Flag(help: "Accept more points than the work can give.") var force: Bool = false
+
+  func run() throws {
+    try arguments.decide([points].compactMap { $0 }) { decision, text in
+      if undo, text.isEmpty { return try decision.clear() }
+      guard !undo, let hundredths = Decimals.hundredths(text), hundredths >= 0 else {
+        throw UsageError("give either the points, such as 0 or 87.5, or --undo")
+      }
+      return try decision.set(to: hundredths, isForced: force)
+    }
+  }
+}
+
+struct GradebookExcuseCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "excuse", abstract: "Excuse a student from a week or an assignment.",
+    discussion:
+      "The student's other work is scaled up to the full points, first within the week and then in the total."
+  )
+
+  @OptionGroup var arguments: DecisionArguments
+  @Flag(help: "Count the work again.") var undo: Bool = false
+
+  func run() throws {
+    try arguments.decide([]) { decision, text in
+      guard text.isEmpty else { throw UsageError("give either a week or --assignment") }
+      return try undo ? decision.clear() : decision.excuse()
+    }
+  }
+}
+
+struct GradebookImportCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "import", abstract: "Import marks for a report or a code review from a table.",
+    discussion: """
+      The assignment needs "points:" in course.yaml. The table has a column that identifies students or teams, \
+      one with the marks, and optionally one named "comment". An empty cell changes nothing, and EX excuses \
+      the student. If any row cannot be used, nothing is imported.
+      """)
+
+  @OptionGroup var options: GradebookOptions
+  @Argument(help: "A CSV or xlsx table.") var table: String
+  @Option(help: ArgumentHelp("The assignment that was marked.", valueName: "name")) var assignment: String
+  @Option(help: ArgumentHelp("The header of the marks, if lab cannot tell.", valueName: "header")) var column:
+    String?
+  @Flag(help: "Accept marks above the assignment's points.") var force: Bool = false
+
+  func run() throws {
+    try options.change {
+      try $0.importMarks(from: table, for: $0.assignment(assignment), column: column, isForced: force)
+    }
+  }
+}

@@ -1,0 +1,49 @@
+import ArgumentParser
+import Foundation
+import Grades
+import Records
+import Registrar
+import Reports
+import Runner
+
+struct GradebookCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "gradebook", abstract: "Show, explain, change and export grades.",
+    discussion: """
+      lab gradebook                        the whole class
+      lab gradebook assignments            what is due when
+      lab gradebook --week week1           a week's failed scenarios, with counts
+      lab gradebook --assignment hw3       the same for an assignment
+      lab gradebook 1C.votes               who failed a scenario, and why
+      lab gradebook STUDENT                a student's attempts and points, explained
+      lab gradebook --export canvas FILE   grades for Canvas; or moodle, gradescope,
+                                           autolab, nbgrader, csv, json
+      lab gradebook --report FILE          a class report as an HTML page
+      lab gradebook --feedback FOLDER      a page for each student
+      lab gradebook --jplag FOLDER --week week1    submissions for JPlag to compare
+      lab gradebook --settings             an example course.yaml with comments
+
+      Points are computed from the recorded results and from course.yaml, next to the gradebook. Nothing \
+      in the gradebook is ever overwritten, and every change is logged. A command that changes a grade prints the old and the new value.
+      """,
+    subcommands: [
+      GradebookShowCommand.self, GradebookAssignmentsCommand.self, GradebookAdjustCommand.self,
+      GradebookSetCommand.self,
+      GradebookExcuseCommand.self, GradebookImportCommand.self, GradebookExtendCommand.self,
+      GradebookAccommodateCommand.self,
+      GradebookChooseCommand.self,
+      GradebookHeldCommand.self, GradebookAssignCommand.self, GradebookTimeCommand.self,
+      GradebookAcceptCommand.self, GradebookRosterCommand.self, GradebookRenameCommand.self,
+      GradebookRemoveCommand.self,
+      GradebookRejudgingCommand.self, GradebookLogCommand.self,
+    ], defaultSubcommand: GradebookShowCommand.self)
+
+  /// The arguments with the name of the subcommand before `--gradebook FILE`, where the parser looks for it.
+  static func ordered(_ arguments: [String]) -> [String] {
+    let names = configuration.subcommands.compactMap { $0.configuration.commandName }
+    guard arguments.count > 3, arguments[0] == configuration.commandName, arguments[1] == "--gradebook",
+      names.contains(arguments[3])
+    else { return arguments }
+    return [arguments[0], arguments[3], arguments[1], arguments[2]] + arguments[4...]
+  }
+}

@@ -1,0 +1,102 @@
+import ArgumentParser
+import Foundation
+import Grades
+import Records
+import Registrar
+import Reports
+
+/// Where the gradebook is, and what is in it.
+struct GradebookOptions: ParsableArguments {
+  @Option(name: .customLong("gradebook"), help: "The gradebook file.") var file: String = OpenGradebook
+    .usualFile
+
+  /// Opens the gradebook for a change, prints the lines that `body` returns, and then the grades that changed.
+  ///
+  /// - Parameter creates: Whether a missing gradebook is created.
+  func change(creates: Bool = false, _ body: (OpenGradebook) throws -> [String]) throws {
+    guard creates || FileManager.default.fileExists(atPath: file) else {
+      throw GradebookError.missing(file: file)
+    }
+    let open = try OpenGradebook(Gradebook(file: file))
+    try open.reportingChanges {
+      for line in try body(open) { Screen.say(Screen.harmless(line)) }
+    }
+  }
+
+  /// Opens the gradebook to look into it alone, which goes where nothing can be written.
+  func read() throws -> OpenGradebook { try OpenGradebook(Gradebook(reading: file)) }
+}
+
+/// The options that select a week or an assignment.
+struct ItemOptions: ParsableArguments {
+  @Option(help: "Only this week, such as week1.") var week: String?
+  @Option(help: ArgumentHelp("Only this assignment.", valueName: "name")) var assignment: String?
+
+  func item(in open: OpenGradebook) throws -> GradeItem? {
+    week == nil && assignment == nil ? nil : try open.neededItem(week: week, assignment: assignment)
+  }
+}
+
+/// The arguments that the commands for a decision begin with.
+struct DecisionArguments: ParsableArguments {
+  @OptionGroup var options: GradebookOptions
+  @Argument(help: "A student. For adjust, set, excuse and extend, also: all, section:NAME or team:NAME.")
+  var student: String
+  @Argument(help: "The week, such as week1, or an assignment.") var week: String?
+  @Option(help: ArgumentHelp("The assignment, in place of <week>.", valueName: "name")) var assignment:
+    String?
+  @Option(help: "The reason, which is kept in the log. Students see it if it explains their grade.")
+  var reason: String?
+
+  /// Runs a decision.
+  ///
+  /// - Parameters:
+  ///   - rest: The command's other arguments. With `--assignment`, the parser took the first of them for the week.
+  ///   - takesGroups: Whether it may be about several students.
+  ///   - body: Gets those arguments as one text, and returns the lines to print.
+  func decide(_ rest: [String], takesGroups: Bool = true, _ body: (Decision, String) throws -> [String])
+    throws
+  {
+    try options.change { open in
+      let students = takesGroups ? try open.students(student) : [try open.student(student)]
+      guard let name = assignment ?? week else {
+        throw UsageError("name the week or the assignment after the student")
+      }
+      let item = assignment == nil ? try open.item(named: name) : try open.assignment(name)
+      let words = (assignment == nil ? [] : [week].compactMap { $0 }) + rest
+      let decision = Decision(about: students, in: item, reason: try GradebookReason.needed(reason), open)
+      return try body(decision, words.joined(separator: " "))
+    }
+  }
+}
+
+enum GradebookReason {
+  /// Changes without a reason cannot be explained a year later.
+  static func needed(_ reason: String?) throws -> String {
+    guard let reason = reason?.trimmingCharacters(in: .whitespacesAndNewlines), !reason.isEmpty else {
+      throw UsageError("give a short reason: --reason \"…\"")
+    }
+    return reason
+  }
+}
+
+extension OpenGradebook {
+  init(_ gradebook: Gradebook, warns: Bool = true) throws {
+    try self.init(gradebook, suites: Lab.suites, warns: warns)
+  }
+
+  /// What `--week` or `--assignment` selects.
+  func neededItem(week: String?, assignment: String?) throws -> GradeItem {
+    if let week, assignment == nil { return item(for: try Lab.suite(week)) }
+    guard let assignment, week == nil else { throw UsageError("give either --week or --assignment") }
+    return try self.assignment(assignment)
+  }
+
+  /// The week or assignment that a word means. An assignment that is a whole week is that week.
+  func item(named word: String) throws -> GradeItem {
+    if let found = schedule.assignment(named: word), found.scope.assignment != nil { return found }
+    let hasOwnNames = schedule.assignments.contains { $0.scope.assignment != nil }
+    guard hasOwnNames, (try? Lab.suite(word)) == nil else { return item(for: try Lab.suite(word)) }
+    return try assignment(word)
+  }
+}

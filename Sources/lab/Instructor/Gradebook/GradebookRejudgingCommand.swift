@@ -1,0 +1,68 @@
+import ArgumentParser
+import Records
+import Registrar
+import Reports
+
+struct GradebookRejudgingCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "rejudging", abstract: "Preview a regrade (lab grade --rejudge), then apply or drop it.",
+    discussion: "Points do not change until you apply the regrade. A dropped regrade stays on record.")
+
+  @OptionGroup var options: GradebookOptions
+  @Option(help: "The week, if several weeks have a pending regrade.") var week: String?
+  @Flag(help: "Apply the new points to all students at once.") var apply = false
+  @Flag(help: "Discard the regrade and keep the current points.") var drop = false
+  @Option(help: "The reason for applying or dropping the regrade.") var reason: String?
+
+  func run() throws {
+    guard !(apply && drop) else { throw UsageError("use either --apply or --drop, not both") }
+    guard apply || drop else {
+      let open = try options.read()
+      return try show(pending(in: open), open)
+    }
+    try options.change { open in
+      let (rejudging, reason) = (try pending(in: open), try GradebookReason.needed(reason))
+      if apply {
+        try open.gradebook.apply(rejudging, reason: reason)
+      } else {
+        try open.gradebook.drop(rejudging, reason: reason)
+      }
+      return [apply ? "The new points have been applied." : "The regrade was dropped. No points changed."]
+    }
+  }
+
+  private func pending(in open: OpenGradebook) throws -> Rejudging {
+    let week = try week.map { try Lab.suite($0).week }
+    let found = try open.gradebook.openRejudgings().filter { week == nil || $0.week == week }
+    guard let rejudging = found.first else {
+      throw UsageError("there is no pending regrade\(week.map { " in \($0)" } ?? "")")
+    }
+    guard found.count == 1 else {
+      throw UsageError(
+        "several weeks have a pending regrade: add --week "
+          + "\(found.map(\.week).joined(separator: " or "))")
+    }
+    return rejudging
+  }
+
+  private func show(_ rejudging: Rejudging, _ open: OpenGradebook) throws {
+    Screen.say("\(rejudging.week), regraded by \(rejudging.who): \(rejudging.reason)")
+    let before = try open.grades()
+    let after = try open.grades(assuming: rejudging)
+    var changed = 0
+    for (old, new) in zip(before.rows, after.rows) {
+      for (oldWeek, newWeek) in zip(old.cells, new.cells) where oldWeek.hundredths != newWeek.hundredths {
+        changed += 1
+        let difference = (newWeek.hundredths ?? 0) - (oldWeek.hundredths ?? 0)
+        Screen.say(
+          "  \(Screen.pad(old.student.id, 20)) \(newWeek.name)  \(Screen.pad(oldWeek.shortWords, 8)) → "
+            + "\(Screen.pad(newWeek.shortWords, 8)) \(difference > 0 ? "+" : "")\(Decimals.text(hundredths: difference))"
+        )
+      }
+    }
+    Screen.say(changed == 0 ? "No grade would change." : "\(changed) grades would change.")
+    Screen.say(
+      "Next: lab gradebook rejudging --week \(rejudging.week)\(open.option) --apply --reason \"…\", "
+        + "or --drop --reason \"…\"")
+  }
+}

@@ -1,0 +1,129 @@
+import ArgumentParser
+import Exports
+import Foundation
+import Grades
+import Records
+import Registrar
+import Reports
+import Runner
+import Weeks
+
+struct GradebookShowCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "show",
+    abstract: "Show the class, a week, an assignment, a scenario or a student; write exports and pages."
+  )
+
+  @OptionGroup var options: GradebookOptions
+  @Argument(help: "A student or a scenario; with --export, the file to write.") var name: String?
+  @OptionGroup var selection: ItemOptions
+  @Option(
+    help: ArgumentHelp(
+      "What there is a column or a page for. By default, assignment if course.yaml names any.",
+      valueName: "unit"))
+  var by: GradebookOutputs.Grouping?
+  @Option(
+    help: ArgumentHelp(
+      "Write grades for another system: canvas, moodle, gradescope, autolab, nbgrader, csv or json.",
+      valueName: "format"))
+  var export: String?
+  @Option(
+    help: ArgumentHelp(
+      "With --export gradescope or autolab: export only this student, to a single file instead of "
+        + "a folder."))
+  var student: String?
+  @Option(
+    help: "With --export moodle or --upload moodle: the assignment's downloaded grading worksheet.")
+  var worksheet: String?
+  @Option(help: ArgumentHelp("Write a class report as an HTML page.", valueName: "file")) var report: String?
+  @Option(help: ArgumentHelp("Write a page for each student, as HTML and Markdown.", valueName: "folder"))
+  var feedback: String?
+  @Option(
+    help: ArgumentHelp(
+      "With --feedback FILE.zip: write the zip for this platform's bulk feedback upload.",
+      valueName: "platform"))
+  var upload: FeedbackUpload.Platform?
+  @Option(help: "With --feedback: the language of the pages, en or ko.") var language: String?
+  @Option(help: ArgumentHelp("Write a week's submissions for JPlag to compare.", valueName: "folder"))
+  var jplag: String?
+  @Option(
+    help: ArgumentHelp(
+      "Write a week's autograder for Gradescope. Zip the folder's contents and upload the zip file.",
+      valueName: "folder"))
+  var gradescopeAutograder: String?
+  @Flag(help: "Print an example course.yaml that explains every key.") var settings = false
+
+  func run() throws {
+    if settings { return Screen.say(CourseSettings.example.trimmingCharacters(in: .newlines)) }
+    if language != nil || upload != nil, feedback == nil {
+      throw UsageError("--language and --upload need --feedback")
+    }
+    if upload == nil, feedback?.lowercased().hasSuffix(".zip") == true {
+      throw UsageError("--feedback names a folder. For a zip, add --upload canvas or --upload moodle")
+    }
+    // Who lets Gradescope grade may have no gradebook yet.
+    let open =
+      try gradescopeAutograder == nil ? options.read() : OpenGradebook(Gradebook(file: options.file))
+    let item = try selection.item(in: open)
+    let outputs = try GradebookOutputs(open: open, item: item, grouping: by)
+    let language = try Lab.language(language) ?? .english
+    if let export { return try outputs.export(export, to: name, student: student, worksheet: worksheet) }
+    if let feedback, let upload {
+      return try outputs.feedback(toUpload: feedback, on: upload, worksheet: worksheet, in: language)
+    }
+    guard student == nil, worksheet == nil else {
+      throw UsageError(
+        "--student and --worksheet need --export. To see a student: lab gradebook\(open.option) "
+          + "STUDENT")
+    }
+    if let report { return try outputs.report(to: report) }
+    if let feedback { return try outputs.feedback(into: feedback, in: language) }
+    if let gradescopeAutograder { return try outputs.gradescopeAutograder(gradescopeAutograder) }
+    if let jplag { return try outputs.plagiarismFolder(jplag) }
+    try show(item, outputs, open)
+    if let remark = open.settings.remark { Screen.note(remark) }
+  }
+
+  private func show(_ item: GradeItem?, _ outputs: GradebookOutputs, _ open: OpenGradebook) throws {
+    func screen(_ grades: ClassGrades) -> GradebookScreen {
+      GradebookScreen(open: open, grades: grades, columns: Screen.columns() ?? 80)
+    }
+    guard let name else {
+      if let item, by == nil { return try screen(open.grades(of: item)).showFailures() }
+      // A terminal has no room for a column per assignment, unless the instructor asks for them.
+      return try screen(by == nil ? open.grades() : outputs.grades()).showClass()
+    }
+    if let suite = Lab.suite(withStage: name), name.contains(".") {
+      return try screen(open.grades(of: open.item(for: suite))).showScenario(name)
+    }
+    let word = name.lowercased().trimmingCharacters(in: ["/"])
+    let isStudent = (try? open.student(name)) != nil
+    if let named = (open.schedule.weeks + (isStudent ? [] : open.schedule.assignments)).first(where: {
+      $0.name.lowercased() == word
+    }) {
+      return try screen(open.grades(of: named)).showFailures()
+    }
+    try screen(outputs.grades()).showStudent(open.student(name))
+  }
+}
+
+struct GradebookAssignmentsCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "assignments", abstract: "List the assignments, with their due dates, points and stages.",
+    discussion:
+      "Stages that are in no assignment of course.yaml have one per week and deadline. See: lab read assignments"
+  )
+
+  @OptionGroup var options: GradebookOptions
+
+  func run() throws {
+    // The settings are enough, before anything is graded.
+    let exists = FileManager.default.fileExists(atPath: options.file)
+    let open = exists ? try options.read() : try OpenGradebook(Gradebook(copying: options.file))
+    GradebookScreen(open: open, grades: try open.grades(), columns: Screen.columns() ?? 80).showAssignments()
+    if let remark = open.settings.remark { Screen.note(remark) }
+  }
+}
+
+extension GradebookOutputs.Grouping: ExpressibleByArgument {}
+extension FeedbackUpload.Platform: ExpressibleByArgument {}
