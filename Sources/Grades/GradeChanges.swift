@@ -28,15 +28,19 @@ public struct GradeChanges: Sendable {
 
   /// Compares grades that have the weeks as their columns with those that were reported.
   ///
-  /// - Parameter formerNames: The weeks and marked assignments that the settings may have dropped since.
+  /// - Parameters:
+  ///   - unlisted: The same class's grades in weeks that are not part of the course.
+  ///   - formerNames: The weeks and marked assignments that the settings may have dropped since.
   public init(
-    _ grades: ClassGrades, since reported: [String: [String: ReportedGrade]], formerNames: [String] = []
+    _ grades: ClassGrades, unlisted: [ClassGrades], since reported: [String: [String: ReportedGrade]],
+    formerNames: [String] = []
   ) {
     let assignments = grades.schedule.assignments.filter { item in
       !grades.columns.contains { $0.name == item.name }
     }
-    let dropped = formerNames.filter { name in !(assignments + grades.columns).contains { $0.name == name } }
-    for row in grades.rows {
+    let items = assignments + grades.columns + unlisted.flatMap(\.columns)
+    let dropped = formerNames.filter { name in !items.contains { $0.name == name } }
+    for (index, row) in grades.rows.enumerated() {
       let old = reported[row.student.id] ?? [:]
       var entries: [Entry] = []
       var own: [String: ReportedGrade] = [:]
@@ -47,7 +51,8 @@ public struct GradeChanges: Sendable {
         own[name] = ReportedGrade(value: value, lastKnown: lastKnown)
         if let before = old[name] { entries.append(Entry(name: name, item: item, old: before, new: value)) }
       }
-      for (item, grade) in zip(assignments + grades.columns, assignments.map(row.grade) + row.cells) {
+      let cells = assignments.map(row.grade) + row.cells + unlisted.flatMap { $0.rows[index].cells }
+      for (item, grade) in zip(items, cells) {
         compare(
           item.name, item, grade.shortWords, isKnown: grade.hundredths != nil || grade.state == .excused)
       }

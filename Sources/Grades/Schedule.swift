@@ -35,6 +35,13 @@ public struct Schedule: Sendable {
     }
   }
 
+  /// Creates the schedule of a week that is not part of the course. It does not spend the free days of the course's weeks.
+  public init(_ settings: CourseSettings, unlisted week: String, among all: [CourseWeek]) {
+    var settings = settings
+    (settings.weeks[week], settings.assignments) = (settings.rules, [])
+    self.init(settings, weeks: all.filter { $0.week == week })
+  }
+
   /// The assignments without those of weeks whose stages were all dropped.
   public var assignmentsWithPoints: [GradeItem] {
     assignments.filter { $0.maxPoints + $0.maxBonusPoints > 0 }

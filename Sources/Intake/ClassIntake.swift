@@ -28,6 +28,8 @@ public struct ClassIntake {
   private let students: [Student]
   private let removed: Set<String>
   private let matcher: OwnerMatcher
+  /// For each of `files`.
+  private let submitters: [Ownership]
   private let clock: SubmissionClock
   private var recorder: SubmissionRecorder
   private var teams: RecordedTeams
@@ -76,8 +78,10 @@ public struct ClassIntake {
       directory: StudentDirectory(students + removedStudents), isOpenEnrollment: isOpen,
       allowsTeams: rules.allowsTeams,
       assignments: try gradebook.assignments(week: week))
+    submitters = matcher.submitters(of: files)
     clock = SubmissionClock(
-      for: files.filter(\.canHoldCode), options: options, tableTimes: table?.times ?? [:], due: rules.due)
+      for: zip(files, submitters).filter(\.0.canHoldCode).map { ($0, $1.students.only) }, options: options,
+      tableTimes: table?.times ?? [:], due: rules.due)
   }
 
   private var hasSeveralDeadlines: Bool {
@@ -106,7 +110,7 @@ public struct ClassIntake {
   }
 
   private mutating func owners() throws -> [Ownership] {
-    let owners = matcher.owners(of: files)
+    let owners = submitters.map(matcher.withTeammates)
     guard rules.allowsTeams, !matcher.isOpenEnrollment else { return owners }
     var declared = DeclaredTeams(
       directory: matcher.directory,
@@ -185,13 +189,14 @@ public struct ClassIntake {
 
   /// - Parameter isNeeded: Whether an older submission can count: the best one does, or the newest may not.
   private mutating func takeOlder(_ older: OwnedFile, than newest: OwnedFile, isNeeded: Bool) throws {
-    let time = clock.ownTime(of: older.file)
+    let time = clock.uploadTime(of: older.file) ?? clock.ownTime(of: older.file)
     let newestTime = clock.time(of: newest.file, owners: newest.owners)
     let isBefore =
       time.source == .canvasOnTime
       ? clock.ownTime(of: newest.file).source == .canvasLate : time.date < newestTime.date
     guard isNeeded, !time.source.isUncertain, isBefore, case .success(let sources) = open(older.file) else {
-      return skip(older.file, "\(older.student.id) submitted \(newest.file.source) later", of: older)
+      let owner = (newest.owners.count > 1 ? "the team of " : "") + older.student.id
+      return skip(older.file, "\(owner) submitted \(newest.file.source) later", of: older)
     }
     try record(older, sources, at: time)
   }
@@ -211,6 +216,9 @@ public struct ClassIntake {
       case .canvas(_, _, let otherNumber, _, _) = other.name.platform, number != otherNumber
     {
       return number > otherNumber
+    }
+    if let time = clock.uploadTime(of: file), let otherTime = clock.uploadTime(of: other), time != otherTime {
+      return time.date > otherTime.date
     }
     let (time, otherTime) = (clock.ownTime(of: file), clock.ownTime(of: other))
     let difference = time.date.timeIntervalSince(otherTime.date)
@@ -312,7 +320,7 @@ public struct ClassIntake {
 
   private mutating func finish(_ owned: [OwnedFile]) throws {
     let paths = Set(files.map(\.path.absolutePath))
-    let keys = Set(files.map(\.key) + files.compactMap(\.folderName))
+    let keys = Set(files.map(\.key) + files.map(\.contentKey) + files.compactMap(\.folderName))
     let fingerprints = Set(keys.compactMap(FoundFile.fingerprint(inKey:)))
     try gradebook.replaceHolds(with: holds) { hold in
       guard hold.scope.overlaps(scope) else { return false }

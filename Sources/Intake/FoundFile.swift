@@ -18,8 +18,13 @@ struct FoundFile {
   let modified: Date
   /// Whether it is a git clone, whose files have the time of the clone.
   let isClone: Bool
+  /// Its own name, with a fingerprint of its content.
+  let contentKey: String
+  /// `contentKey` with the name of the folder that it is in, because two students can have the same file in their folders.
+  let keyInFolder: String
+
   /// Identifies it in holds and assignments, also after another download.
-  let key: String
+  var key: String { folderName == nil ? contentKey : keyInFolder }
 
   /// What the gradebook calls it.
   var source: String { (folderName.map { $0 + "/" } ?? "") + (path as NSString).lastPathComponent }
@@ -87,9 +92,12 @@ struct FoundFile {
       && ([".git"] + labels.map { $0 + "/.git" }).contains {
         FileManager.default.fileExists(atPath: path + "/" + $0)
       }
-    key =
+    contentKey =
       ownName.precomposedStringWithCanonicalMapping
       + (Self.fingerprint(ofFileAt: path).map { " [\($0)]" } ?? "")
+    keyInFolder =
+      url.deletingLastPathComponent().lastPathComponent.precomposedStringWithCanonicalMapping + "/"
+      + contentKey
   }
 
   /// The number that a browser gave to a repeated download of the file.

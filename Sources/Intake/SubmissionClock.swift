@@ -5,6 +5,8 @@ import Records
 struct SubmissionClock {
   private let options: IntakeOptions
   private let tableTimes: [String: Date]
+  /// The table's times by path, for the students who sent one file.
+  private var uploadTimes: [String: Date] = [:]
   private let due: Date?
   private let now = Date()
   /// The paths of files whose times are so close together that a download or a copy set them.
@@ -15,9 +17,16 @@ struct SubmissionClock {
   private static let earliest = Date(timeIntervalSince1970: 946_684_800)
 
   /// - Parameters:
-  ///   - files: The files that can hold code.
+  ///   - uploads: The files that can hold code, each with the student who sent it, if that is known.
   ///   - tableTimes: The times from `options.times`, by student id.
-  init(for files: [FoundFile], options: IntakeOptions, tableTimes: [String: Date], due: Date?) {
+  init(
+    for uploads: [(file: FoundFile, sender: Student?)], options: IntakeOptions, tableTimes: [String: Date],
+    due: Date?
+  ) {
+    let files = uploads.map(\.file)
+    for (sender, own) in Dictionary(grouping: uploads, by: \.sender?.id) where own.count == 1 {
+      uploadTimes[own[0].file.path] = sender.flatMap { tableTimes[$0] }
+    }
     self.options = options
     self.tableTimes = tableTimes
     self.due = due
@@ -45,6 +54,11 @@ struct SubmissionClock {
     if own.source == .canvasLate, isLate == false { return own }
     if own.source == .canvasOnTime, isLate == true, !isSingleFile { return own }
     return ReceivedTime(received, .received)
+  }
+
+  /// The table's time for the student who sent a file, which orders the files of teammates.
+  func uploadTime(of file: FoundFile) -> ReceivedTime? {
+    options.times.flatMap { table in uploadTimes[file.path].map { ReceivedTime($0, table.source) } }
   }
 
   /// The time according to the file and its platform alone.

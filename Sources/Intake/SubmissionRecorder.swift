@@ -57,7 +57,7 @@ struct SubmissionRecorder {
   ) throws -> Submission {
     let reason = "\((file.path as NSString).lastPathComponent) \(refusal)"
     // Files that cannot be read have no digest, so it is that of the refusal.
-    let digest = SHA256.hexadecimal("\(student)\n\(file.key)\n\(reason)".utf8)
+    let digest = SHA256.hexadecimal("\(student)\n\(file.contentKey)\n\(reason)".utf8)
     let submission = try record(
       NewSubmission(
         student: student, week: week, digest: digest, files: [:], receivedMilliseconds: time.milliseconds,

@@ -36,7 +36,7 @@ public struct ProgressStore: Sendable {
   private static func inspect(_ file: String) throws {
     let size = (try? FileManager.default.attributesOfItem(atPath: file)[.size] as? Int) ?? 0
     // SQLite writes its log beside the file, and even a reader makes files there, in the mode that the file has.
-    let folder = (file as NSString).deletingLastPathComponent
+    let folder = file.parentPath
     for path in [file, folder] where !FileManager.default.isWritableFile(atPath: path) {
       throw RecordsError.readOnly(file: file)
     }

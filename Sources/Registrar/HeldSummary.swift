@@ -60,7 +60,9 @@ public struct HeldSummary {
     case .owner, .order:
       if !students.isEmpty { lines.append("    Likely: \(students)") }
       lines += [
-        "    assign:  " + assign(owners.count == 1 ? owners[0] : "STUDENT"), "    ignore:  " + assign("none"),
+        "    assign:  "
+          + assign(owners.count == 1 || hold.kind == .order ? owners.joined(separator: " ") : "STUDENT"),
+        "    ignore:  " + assign("none"),
       ]
     case .content:
       lines.append("    From \(students). Grade a corrected file, or:")

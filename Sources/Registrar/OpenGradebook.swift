@@ -89,9 +89,6 @@ package struct OpenGradebook {
   /// The course's schedule; for a week that is not part of the course, one with that week alone.
   package func schedule(with week: String) -> Schedule {
     guard !schedule.course.contains(where: { $0.week == week }) else { return schedule }
-    // It must not spend the free days of the course's own weeks.
-    var settings = settings.settings
-    (settings.weeks[week], settings.assignments) = (settings.rules, [])
-    return Schedule(settings, weeks: suites.filter { $0.week == week }.map(CourseWeek.init))
+    return Schedule(settings.settings, unlisted: week, among: suites.map(CourseWeek.init))
   }
 }

@@ -26,6 +26,13 @@ package struct StudentSettings {
     schedule = Schedule(settings, weeks: all)
   }
 
+  /// The settings of a course without `course.yaml`.
+  package init(defaultsFor suites: [Suite]) {
+    exists = false
+    settings = CourseSettings()
+    schedule = Schedule(settings, weeks: suites.map(CourseWeek.init))
+  }
+
   private var weeks: [CourseWeek] { schedule.course }
 
   private static func settings(at path: String, weeks: [CourseWeek]) throws -> CourseSettings {

@@ -100,13 +100,15 @@ package struct Term {
 
   /// Grades a folder for a week or an assignment, and returns the remarks and the report.
   @discardableResult package func grade(
-    _ place: String, for name: String = "week1", received: String? = nil, updatesTeams: Bool = false
+    _ place: String, for name: String = "week1", received: String? = nil, times: String? = nil,
+    updatesTeams: Bool = false
   ) throws -> String {
     var remarks: [String] = []
     let report = try change { open in
       let item = try Suites.all.first { $0.week == name }.map(open.item(for:)) ?? open.assignment(name)
       var options = open.intakeOptions(for: item)
       options.received = try received.map { try open.date($0) }
+      options.times = try times.map { try SubmissionTimes(Data($0.utf8), name: "times.csv", timeZone: .gmt) }
       options.updatesTeams = updatesTeams
       let host = GradingHost(checkPrivateScenarios: { _ in }, install: { _ in }, resumableExitCode: 75)
       for terms in try GradingRun(item, in: open, options: GradingOptions(), host: host).terms() {

@@ -8,8 +8,9 @@ extension StudentFeedback {
     var lines = [
       "# \(Self.plain(title)): \(summary.localized)", "", Self.plain("\(course), \(studentWords)"),
     ]
-    if let received, let submission = grade.submission {
-      lines += ["", "Submitted \(received), digest `\(submission.digest.prefix(12))`.".localized]
+    if let digest = grade.submission?.digest.prefix(12) {
+      let line = received.map { "Submitted \($0), digest `\(digest)`." } ?? "Submission digest `\(digest)`."
+      lines += ["", line.localized]
     }
     for problem in problems { lines += ["", "\(problem.title.localized):", "", Self.block(problem.message)] }
     if !grade.parts.isEmpty {

@@ -6,8 +6,8 @@ extension StudentFeedback {
   /// The page as HTML, in one file that needs nothing else.
   public func page() throws -> String {
     var setting = ["\(course), \(studentWords)"]
-    if let received, let submission = grade.submission {
-      setting.append("Submitted \(received), digest \(submission.digest.prefix(12)).")
+    if let digest = grade.submission?.digest.prefix(12) {
+      setting.append(received.map { "Submitted \($0), digest \(digest)." } ?? "Submission digest \(digest).")
     }
     var body = problems.map {
       "<section><h2>\(PageText.markup($0.title))</h2><pre>\(PageText.markup($0.message))</pre></section>"

@@ -157,9 +157,9 @@ public struct StudentFeedback: Sendable, Equatable {
     part.words.localized + (part.kind == .bonus ? " " + "(bonus stage)".localized : "")
   }
 
-  /// When the submission came.
+  /// When the submission came; nil if only an upper bound is known, such as the time of a download.
   public var received: String? {
-    grade.submission.map { ReceivedTime(of: $0).text(in: timeZone) }
+    grade.submission.map(ReceivedTime.init(of:)).flatMap { $0.isExact ? $0.text(in: timeZone) : nil }
   }
 }
 

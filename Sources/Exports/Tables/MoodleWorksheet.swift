@@ -10,6 +10,8 @@ public struct MoodleWorksheet {
   /// Who each row is about, by its line.
   private let students: [Int: Student]
   private let gradeColumn: Int
+  /// The assignment's maximum in Moodle, in hundredths.
+  private let maximum: Int?
 
   /// The columns that Moodle's importer requires, each in English and Korean.
   private static let required = [
@@ -36,6 +38,10 @@ public struct MoodleWorksheet {
         return position
       }
       gradeColumn = positions[1]
+      let maximumColumn = headers.firstIndex(
+        where: ["Maximum Grade", "최고 성적", "최대 성적"].map(TableColumn.normalized).contains)
+      maximum = maximumColumn.flatMap { table.rows.dropFirst().first?.cells.dropFirst($0).first }
+        .flatMap { Decimals.hundredths($0.replacing(",", with: ".")) }
       students = Dictionary(try StudentTable(file).entries.map { ($0.line, $0.student) }) { $1 }
     } catch { throw SettingsError(file: name, line: error.line, words: error.reason) }
   }
@@ -66,6 +72,11 @@ public struct MoodleWorksheet {
     var warnings =
       grades.unknownWarnings() + grades.excusedWarning
       + grades.aboveMostWarning("Moodle skips grades above the assignment's maximum.")
+    if let maximum, maximum != 100 * item.maxPoints, maximum != 100 * (item.maxPoints + item.maxBonusPoints) {
+      warnings.append(
+        "The worksheet's maximum grade is \(Decimals.text(hundredths: maximum)), but \(item.name) has \(item.maxPoints) points, "
+          + "and they are not scaled. Check that it is this assignment's worksheet.")
+    }
     if !strangers.isEmpty {
       warnings.append(
         "Rows that match no student, or several, are left as they were: \(strangers.abbreviated(to: 20))")

@@ -10,17 +10,27 @@ import Runner
 extension GradingRun {
   private static let ordinarySeeds = 20
 
-  /// The terms of each week. Throws if a private scenario has gone missing.
+  /// The terms of each week. Warns if they are weaker than `lab test`, and throws if a private scenario has gone missing.
   package func terms() throws -> [GradingTerms] {
     let scenarios = try open.privateScenarios()
     let terms = try suites.map { try self.terms(for: scenarios.added(to: $0)) }
+    if let weakest = terms.filter({ !$0.searchesAllSeeds }).max(by: { $0.missingSeeds < $1.missingSeeds }),
+      weakest.missingSeeds > 0
+    {
+      let origin =
+        options.seeds == nil
+        ? "\"seeds: \(weakest.seeds)\" in \(SettingsFile.name)" : "--seeds \(weakest.seeds)"
+      Screen.warn(
+        "\(origin) is too few: lab test runs up to \(weakest.seeds + weakest.missingSeeds) seeds per scenario, so bugs that it finds can get full "
+          + "points. Leave it out to grade as strictly as lab test.")
+    }
     for terms in terms where options.rejudge == nil {
       try PrivateScenarios.requireAllThatWereUsed(in: terms.stages, of: terms.suite, open.gradebook)
     }
     return terms
   }
 
-  /// The terms that the options and the settings ask for. Warns if they are weaker than `lab test`.
+  /// The terms that the options and the settings ask for.
   private func terms(for suite: Suite) throws -> GradingTerms {
     let asked = options.seeds ?? open.settings.settings.rules(of: suite.week).seedsPerScenario
     var terms = GradingTerms(
@@ -29,13 +39,6 @@ extension GradingRun {
     terms.searchesAllSeeds = asked == nil
     let due = suite.stages.map(\.id).filter(item.stages.contains)
     if item.kind != .week, (1..<suite.stages.count).contains(due.count) { terms.onlyStages = due }
-    let full = terms.stages.flatMap(\.scenarios).map(\.seeds).max() ?? 0
-    if let asked, asked < full {
-      let origin = options.seeds == nil ? "\"seeds: \(asked)\" in \(SettingsFile.name)" : "--seeds \(asked)"
-      Screen.warn(
-        "\(origin) is too few: lab test runs up to \(full) seeds per scenario, so bugs that it finds can get full "
-          + "points. Leave it out to grade as strictly as lab test.")
-    }
     return terms
   }
 
@@ -98,4 +101,9 @@ extension GradingRun {
         : "nothing can be graded")
     throw Failure.nothingToGrade
   }
+}
+
+extension GradingTerms {
+  /// How many more seeds `lab test` runs in the scenario that has the most.
+  fileprivate var missingSeeds: Int { (stages.flatMap(\.scenarios).map(\.seeds).max() ?? 0) - seeds }
 }

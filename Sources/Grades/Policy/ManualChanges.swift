@@ -47,7 +47,8 @@ struct ManualChanges {
       piece.grade.state = .graded
       piece.grade.parts = [
         Grade.Part(
-          kind: .mark, words: cause, hundredths: hundredths, maxHundredths: 100 * piece.part.maxPoints)
+          kind: .mark, words: override.reason.isEmpty ? "marked by \(override.who)" : cause,
+          hundredths: hundredths, maxHundredths: 100 * piece.part.maxPoints)
       ]
     case .set(let hundredths):
       let share = share(of: hundredths, at: index, among: pieces, in: override.scope)

@@ -8,7 +8,8 @@ extension CourseSettings {
       "course: \(Self.quoted(course))", "time_zone: \(Self.quoted(timeZone.identifier))",
       "free_days: \(freeDays)",
     ]
-    lines += rules.policyLines
+    // An earlier lab refuses this key, so its default is left out.
+    lines += rules.policyLines.filter { $0 != "max_penalty: 100%" }
     if !weeks.isEmpty { lines.append("weeks:") }
     for (week, own) in weeks.sorted(by: { $0.key < $1.key }) {
       var body = own.policyLines.filter { !rules.policyLines.contains($0) }

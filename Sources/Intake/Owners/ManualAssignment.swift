@@ -52,7 +52,7 @@ public struct ManualAssignment {
       }
       return held.count
     }
-    let file = FoundFile(path, labels: labels)
+    let file = try file(at: path)
     try gradebook.assign(
       assignment, toFile: file.key, at: absolute, submissions: recordedSubmissions(of: file),
       in: scope, reason: reason)
@@ -67,12 +67,22 @@ public struct ManualAssignment {
     }
   }
 
+  /// The file as intake sees it. Its path does not say whether its folder is one student's, so the records decide.
+  private func file(at path: String) throws -> FoundFile {
+    let folder = (path.absolutePath.parentPath as NSString).lastPathComponent
+    let inFolder = FoundFile(path, inFolder: folder, labels: labels)
+    if case .moodle = inFolder.name.platform { return inFolder }
+    let isInOwnFolder =
+      try gradebook.holds().contains { $0.file == inFolder.key }
+      || gradebook.assignments(week: scope.week)[inFolder.key] != nil
+      || !gradebook.submissions(from: inFolder.source, in: scope).isEmpty
+    return isInOwnFolder ? inFolder : FoundFile(path, labels: labels)
+  }
+
   private func recordedSubmissions(of file: FoundFile) throws -> [Int64] {
-    let url = URL(fileURLWithPath: file.path.absolutePath)
-    let inFolder = url.deletingLastPathComponent().lastPathComponent + "/" + url.lastPathComponent
-    let found = try Set([file.source, inFolder]).flatMap {
-      try gradebook.submissions(from: $0, in: scope)
-    }
+    // A file that was graded by its own path is recorded without its folder.
+    let sources = Set([file.source, (file.path as NSString).lastPathComponent])
+    let found = try sources.flatMap { try gradebook.submissions(from: $0, in: scope) }
     // The name is enough unless it was used for different files. Bundles are read in the sandbox.
     guard Set(found.map(\.digest)).count > 1,
       let sources = try? SubmissionOpener(for: suite, isSandboxed: true).sources(at: file.path)

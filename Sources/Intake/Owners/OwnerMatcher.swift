@@ -12,11 +12,12 @@ struct OwnerMatcher {
   let assignments: [String: FileAssignment]
 
   func assignment(of file: FoundFile) -> FileAssignment? {
-    assignments[file.key] ?? file.folderName.flatMap { assignments[$0.precomposedStringWithCanonicalMapping] }
+    assignments[file.keyInFolder] ?? assignments[file.contentKey]
+      ?? file.folderName.flatMap { assignments[$0.precomposedStringWithCanonicalMapping] }
   }
 
-  /// The owners of files that were downloaded together. Each file is evidence about the others.
-  func owners(of files: [FoundFile]) -> [Ownership] {
+  /// The owners of files that were downloaded together, without their teammates. Each file is evidence about the others.
+  func submitters(of files: [FoundFile]) -> [Ownership] {
     let byID = files.map(ownerByID)
     var evidence = Evidence()
     for (file, owner) in zip(files, byID) {
@@ -29,7 +30,7 @@ struct OwnerMatcher {
       }
     }
     let owners = zip(files, byID).map { $1 ?? ownerByName($0, evidence) }
-    return withoutMistypedIDs(withoutRivals(owners, files), files).map(withTeammates)
+    return withoutMistypedIDs(withoutRivals(owners, files), files)
   }
 
   /// What the files with an id say about the rest.
@@ -238,7 +239,7 @@ struct OwnerMatcher {
     }
   }
 
-  private func withTeammates(_ owner: Ownership) -> Ownership {
+  func withTeammates(_ owner: Ownership) -> Ownership {
     guard allowsTeams, case .known(let students, let basis) = owner, basis != .hand else { return owner }
     return .known((students + students.flatMap { directory.team($0.team) }).uniqued(), basis)
   }

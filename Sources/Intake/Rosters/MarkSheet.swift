@@ -58,6 +58,12 @@ public struct MarkSheet: Sendable {
       where !entry.otherCells[points].isEmpty {
         let hundredths = try Self.hundredths(
           entry.otherCells[points], of: item, allowsExtra: allowsExtra, line: entry.line)
+        let named = directory.students(named: entry.student.name)
+        if let found, !named.isEmpty, !named.contains(found) {
+          throw Table.Problem(
+            line: entry.line,
+            reason: "this row matches \(found.label), but has the name of \(named[0].label). Correct the row")
+        }
         let owners = if let found { [found] } else { try Self.team(of: entry, in: directory) }
         for student in owners {
           if let earlier = lines.updateValue((entry.line, hundredths), forKey: student.id) {

@@ -59,7 +59,7 @@ extension DecodedText {
 extension Gradebook {
   /// The path of a file in the gradebook's folder.
   package func pathBeside(_ name: String) -> String {
-    let folder = (file as NSString).deletingLastPathComponent
+    let folder = file.parentPath
     return folder.isEmpty ? name : "\(folder)/\(name)"
   }
 }

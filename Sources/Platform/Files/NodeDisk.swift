@@ -70,7 +70,7 @@ package struct NodeDisk: ~Copyable {
     descriptor = next
     isDirty = false
     // The new name, too, must outlive the machine.
-    let folder = open((file as NSString).deletingLastPathComponent, O_RDONLY | O_CLOEXEC)
+    let folder = open(file.parentPath, O_RDONLY | O_CLOEXEC)
     guard folder >= 0 else { return }
     fsync(folder)
     close(folder)

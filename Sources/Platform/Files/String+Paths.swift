@@ -1,9 +1,16 @@
 import Foundation
 
 extension String {
+  /// This path without its last component; empty for a bare name.
+  package var parentPath: String {
+    // Foundation traps on a relative path of one character.
+    let isBareName = !isEmpty && !hasPrefix("/") && utf8.split(separator: UInt8(ascii: "/")).count == 1
+    return isBareName ? "" : (self as NSString).deletingLastPathComponent
+  }
+
   /// This path from the root, with the links resolved that lead to its folder.
   package var absolutePath: String {
-    let (folder, name) = ((self as NSString).deletingLastPathComponent, (self as NSString).lastPathComponent)
+    let (folder, name) = (parentPath, (self as NSString).lastPathComponent)
     let isOwnName = ![".", "..", "/", ""].contains(name)
     // Foundation drops ".." before it follows links, which can lead somewhere else than the system does.
     guard let resolved = FileSystem.realPath(isOwnName ? (folder.isEmpty ? "." : folder) : self) else {

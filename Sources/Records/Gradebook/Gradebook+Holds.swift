@@ -66,7 +66,8 @@ extension Gradebook {
           sql: "INSERT INTO withdrawal (change, submission, isWithdrawn) VALUES (?, ?, ?)",
           arguments: [change, id, !assignment.students.contains(student ?? "")])
       }
-      for (id, hold) in try holds(.open, in: database) where hold.scope.overlaps(scope) && hold.file == file {
+      for (id, hold) in try holds(.open, in: database)
+      where hold.scope.overlaps(scope) && (hold.file == file || hold.path == path) {
         try end(id, hold, isAccepted: false, reason: reason, in: database)
       }
       guard !assignment.students.isEmpty else { return }

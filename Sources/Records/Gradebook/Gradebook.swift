@@ -101,7 +101,7 @@ public struct Gradebook: Sendable {
   private static func inspect(_ file: String) throws {
     let size = (try? FileManager.default.attributesOfItem(atPath: file)[.size] as? Int) ?? 0
     // SQLite writes its log beside the file, and even a reader makes files there.
-    let folder = (file as NSString).deletingLastPathComponent
+    let folder = file.parentPath
     for path in [file, folder.isEmpty ? "." : folder] where !FileSystem.isWritable(path) {
       throw GradebookError.readOnly(file: file)
     }

@@ -1,3 +1,4 @@
+import Foundation
 import Grades
 import Platform
 import Records
@@ -11,7 +12,7 @@ struct ChangeReport {
   private(set) var log: [(student: String, scope: Scope, words: String, cause: String)] = []
 
   /// - Parameter option: What commands need to find the gradebook.
-  init(_ changes: GradeChanges, cause: (String, [GradeChanges.Entry]) -> String, option: String) {
+  init(_ changes: GradeChanges, cause: (String, [GradeChanges.Entry]) -> String, now: Date, option: String) {
     let drops = changes.students.filter { $0.entries.contains(where: \.isDrop) }
     for (row, entries) in changes.students.filter({ !$0.entries.contains(where: \.isDrop) }) + drops {
       let id = row.student.id
@@ -19,7 +20,7 @@ struct ChangeReport {
       let values = entries.map { "\($0.name) \(Self.values(of: $0))" }.joined(separator: ", ")
       lines.append(
         "\(entries.contains(where: \.isDrop) ? "!" : " ") \(Screen.pad(id, 16)) \(values) — \(cause)")
-      if let advice = Self.advice(for: row, entries, option: option) { lines.append("    " + advice) }
+      lines += Self.advice(for: row, entries, now: now, option: option).map { "    " + $0 }
       log += entries.map { entry in
         (
           id, entry.item?.scope ?? .course,
@@ -35,18 +36,23 @@ struct ChangeReport {
       + " → \(entry.new)"
   }
 
-  /// For a grade that fell because a worse submission counts now.
-  private static func advice(for row: ClassGrades.Row, _ entries: [GradeChanges.Entry], option: String)
-    -> String?
+  /// A line per assignment that lost points because a worse submission counts. Before the deadline, the student can send another.
+  private static func advice(
+    for row: ClassGrades.Row, _ entries: [GradeChanges.Entry], now: Date, option: String
+  )
+    -> [String]
   {
-    for item in entries.filter(\.isDrop).compactMap(\.item).reversed() {
-      guard let piece = row.pieces(of: item).last(where: { $0.better != nil && !$0.isFixed }),
-        let better = piece.better
-      else { continue }
+    let dropped = Set(entries.filter(\.isDrop).map(\.name))
+    var advised: Set<String> = []
+    return row.pieces.compactMap { piece in
+      let name = piece.grade.name
+      guard dropped.contains(name), !piece.isFixed, let better = piece.better,
+        piece.grade.dueDate ?? .distantPast < now,
+        advised.insert(name).inserted
+      else { return nil }
       let isBroken = piece.grade.result?.outcome == Outcome.didNotBuild.rawValue
       return (isBroken ? "The latest submission does not build. " : "")
-        + "To count the earlier one: lab gradebook choose \(row.student.id.asShellWord) \(better.scope.name) \(better.id)\(option) --reason \"…\""
+        + "To count the earlier one: lab gradebook choose \(row.student.id.asShellWord) \(name) \(better.id)\(option) --reason \"…\""
     }
-    return nil
   }
 }

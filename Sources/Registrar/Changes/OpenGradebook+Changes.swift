@@ -29,24 +29,23 @@ extension OpenGradebook {
     let course = suites.map(CourseWeek.init)
     let current = ClassGrades(records, settings: settings.settings, weeks: course, now: now)
     let text = try gradebook.latestSettings()
-    guard text ?? "" != settings.text else { return try report(current, since: &last, to: show) }
+    guard text ?? "" != settings.text else { return try report(current, records, since: &last, to: show) }
 
     // What happened under the earlier settings comes first, so that each change gets its own cause.
     let former = (try? CourseSettings(text ?? "", file: SettingsFile.name, course: course)).map {
       ClassGrades(records, settings: $0, weeks: course, now: now)
     }
-    if let former { try report(former, since: &last, to: show) }
-    let changes = GradeChanges(current, since: last.grades, formerNames: former?.columns.map(\.name) ?? [])
-    let report = ChangeReport(changes, cause: { _, _ in "\(SettingsFile.name) changed" }, option: option)
+    if let former { try report(former, records, since: &last, to: show) }
+    let changes = GradeChanges(
+      current, unlisted: unlistedWeeks(beside: current, records), since: last.grades,
+      formerNames: former?.columns.map(\.name) ?? [])
+    let edit = SettingsChange(from: former, to: current, overrides: records.overrides)
+    let report = ChangeReport(changes, cause: edit.cause, now: now, option: option)
     if !changes.students.isEmpty || (text != nil && former?.settings != current.settings) {
       show(
         "\(SettingsFile.name) has changed, and with it the grades of \(changes.students.count.counted("student"))."
       )
-      for week in current.columns {
-        let before = former?.columns.first { $0.name == week.name }?.maxPoints ?? 0
-        if before != week.maxPoints { show("  \(week.name) has \(week.maxPoints) points; before: \(before)") }
-      }
-      for line in report.lines + [""] { show(line) }
+      for line in edit.lines + report.lines + [""] { show(line) }
     }
     try ifWritable {
       try gradebook.useSettings(settings.text)
@@ -54,9 +53,12 @@ extension OpenGradebook {
     }
   }
 
-  private func report(_ grades: ClassGrades, since last: inout LastReport, to show: (String) -> Void) throws {
-    let changes = GradeChanges(grades, since: last.grades)
-    let report = ChangeReport(changes, cause: ChangeCauses(last.changes ?? []).cause, option: option)
+  private func report(
+    _ grades: ClassGrades, _ records: ClassRecords, since last: inout LastReport, to show: (String) -> Void
+  ) throws {
+    let changes = GradeChanges(grades, unlisted: unlistedWeeks(beside: grades, records), since: last.grades)
+    let report = ChangeReport(
+      changes, cause: ChangeCauses(last.changes ?? []).cause, now: grades.now, option: option)
     if !changes.students.isEmpty {
       for line in ["", "Grades changed for \(changes.students.count.counted("student")):"] + report.lines {
         show(line)
@@ -65,6 +67,19 @@ extension OpenGradebook {
     guard !changes.updates.isEmpty || last.changes?.isEmpty != true else { return }
     try ifWritable { try gradebook.recordReport(of: changes.updates, logging: report.log) }
     last.grades.merge(changes.updates) { $0.merging($1) { $1 } }
+  }
+
+  /// The grades in the optional weeks that have records, although the settings do not list them.
+  private func unlistedWeeks(beside grades: ClassGrades, _ records: ClassRecords) -> [ClassGrades] {
+    let used = Set(
+      records.submissions.map(\.week) + records.adjustments.map(\.scope.week)
+        + records.overrides.map(\.scope.week)
+    )
+    .subtracting(grades.columns.map(\.name))
+    return suites.filter { used.contains($0.week) }.map { suite in
+      let schedule = Schedule(grades.settings, unlisted: suite.week, among: [CourseWeek(suite)])
+      return ClassGrades(records, settings: schedule.settings, weeks: schedule.course, now: grades.now)
+    }
   }
 
   /// A gradebook that cannot be written reports the same changes again next time.

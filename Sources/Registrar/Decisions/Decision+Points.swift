@@ -7,17 +7,18 @@ extension Decision {
   /// Adds or subtracts points.
   package func adjust(by hundredths: Int, isForced: Bool = false) throws -> [String] {
     try requirePlausible(hundredths, isForced: isForced)
-    let last = Dictionary(
-      try gradebook.adjustments().filter { $0.scope == item.scope }.map { ($0.student, $0) }
-    ) { $1 }
-    let repeated = Set(
-      last.values.filter { $0.hundredths == hundredths && $0.reason == reason }.map(\.student))
+    var repeated: Set<String> = []
+    for earlier in try gradebook.adjustments() where earlier.scope == item.scope {
+      if earlier.hundredths == hundredths, earlier.reason == reason { repeated.insert(earlier.student) }
+      // The opposite undoes it.
+      if earlier.hundredths == -hundredths { repeated.remove(earlier.student) }
+    }
     let ids = students.map(\.id)
     try gradebook.adjust(
       ids.filter { !repeated.contains($0) }, in: item.scope, hundredths: hundredths, reason: reason)
     var lines = unchanged(
       ids.filter(repeated.contains),
-      "this is their last adjustment already. To add it again, give another reason")
+      "they have this adjustment already. To add it again, give another reason")
     let rows = try rows()
     let fixed = rows.filter { $0.pieces(of: item).allSatisfy(\.isFixed) }.map(\.student.id)
     if !fixed.isEmpty {
@@ -45,24 +46,38 @@ extension Decision {
   /// Leaves the work out of the students' totals.
   package func excuse() throws -> [String] { try decideGrade(.excused) }
 
-  /// Undoes `set` and `excuse`.
-  package func clear() throws -> [String] { try decideGrade(.cleared) }
+  /// Undoes `set`, or else `excuse`. A decision of the other kind stays.
+  package func undo(isExcuse: Bool) throws -> [String] {
+    try record(skipping: isExcuse ? "they are not excused" : "the grade is not set") { student, current in
+      let parts = zip(item.parts, current).filter { _, decision in
+        if case .set = decision?.kind { !isExcuse } else { isExcuse && decision?.kind == .excused }
+      }
+      let scopes = parts.count == item.parts.count ? [item.scope] : parts.map(\.0.scope)
+      return scopes.map { Override(student: student, scope: $0, kind: .cleared, reason: reason) }
+    }
+  }
 
   private func decideGrade(_ kind: Override.Kind) throws -> [String] {
+    try record(skipping: "this is decided already") { student, current in
+      let new = Override(student: student, scope: item.scope, kind: kind, reason: reason)
+      return current.allSatisfy { $0?.says(theSameAs: new) == true } ? [] : [new]
+    }
+  }
+
+  /// - Parameter decide: Gives a student's new overrides, from the one that applies in each part of the item now.
+  private func record(skipping words: String, _ decide: (String, [Override?]) -> [Override]) throws
+    -> [String]
+  {
     let overrides = Dictionary(grouping: try gradebook.overrides().filter(\.kind.decidesGrade), by: \.student)
-    let new = students.map { Override(student: $0.id, scope: item.scope, kind: kind, reason: reason) }.filter
-    { new in
-      item.parts.contains { part in
-        let last = overrides[new.student]?.last { $0.scope.applies(to: part) }
-        return kind == .cleared ? last?.kind ?? .cleared != .cleared : last?.says(theSameAs: new) != true
-      }
+    let new = students.flatMap { student in
+      decide(
+        student.id, item.parts.map { part in overrides[student.id]?.last { $0.scope.applies(to: part) } })
     }
     try gradebook.record(new)
     let recorded = Set(new.map(\.student))
-    let skipped = students.map(\.id).filter { !recorded.contains($0) }
-    let words = kind == .cleared ? "the grade is not set or excused" : "this is decided already"
-    return try unchanged(skipped, words)
-      + (students.count == 1 ? status() : ["Recorded for \(new.count.counted("student")) in \(item.name)."])
+    return try unchanged(students.map(\.id).filter { !recorded.contains($0) }, words)
+      + (students.count == 1
+        ? status() : ["Recorded for \(recorded.count.counted("student")) in \(item.name)."])
   }
 }
 

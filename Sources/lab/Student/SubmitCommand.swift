@@ -27,7 +27,7 @@ struct SubmitCommand: ParsableCommand {
 
   func run() throws {
     let course = try Lab.openCourse()
-    let settings = try StudentSettings(in: course, suites: Lab.suites)
+    let settings = try settings(in: course)
     let item = try chosenAssignment(settings.schedule)
     if week == nil, item == nil { try requireOneWeek(in: course, settings) }
     let suites =
@@ -35,7 +35,13 @@ struct SubmitCommand: ParsableCommand {
     let name = item?.name ?? suites[0].week
     let form = FormCheck(
       course: course, work: name, asksForTeam: (item?.rules ?? settings.settings.rules(of: name)).allowsTeams)
-    let packed = try suites.map { try pack($0, in: course, form) }
+    // Every week is tried, so that the student sees all that is missing at once.
+    let results = suites.map { suite in Result { try pack(suite, in: course, form) } }
+    let problems = results.compactMap {
+      if case .failure(let error as UsageError) = $0 { "\(error)" } else { nil }
+    }
+    guard problems.isEmpty else { throw UsageError(problems.joined(separator: "\n")) }
+    let packed = try results.map { try $0.get() }
     let archive = course.folder.appendingPathComponent("\(name)-submission.tar.gz")
     do { try PackedSubmission.archive(of: packed).write(to: archive, options: .atomic) } catch {
       throw CourseError.notWritable(path: archive.path, reason: error.localizedDescription)
@@ -50,6 +56,15 @@ struct SubmitCommand: ParsableCommand {
     if !check { Screen.say("To see that it builds for the grader, too: lab submit \(name) --check") }
     if item == nil, let next = settings.nextAssignment(with: name), next.weeks.count > 1 {
       Screen.warn("\(next.name) has stages of other weeks too. To pack all of it: lab submit \(next.name)")
+    }
+  }
+
+  /// A mistake in the settings must not keep a student from packing a week.
+  private func settings(in course: Course) throws -> StudentSettings {
+    do { return try StudentSettings(in: course, suites: Lab.suites) } catch let error as SettingsError {
+      guard assignment == nil, week.map({ (try? Lab.suite($0)) != nil }) ?? true else { throw error }
+      Screen.warn("\(error)")
+      return StudentSettings(defaultsFor: Lab.suites)
     }
   }
 

@@ -63,12 +63,15 @@ struct RandomTerm {
       return decision("adjust \(points)", [student], index, reason: reason) { try $0.adjust(by: points) }
     case 17:
       let value = pick([nil, TermModel.Value.excused, .points(0), .points(777)])
-      model.fixed[[student, index]] = value
+      let undoesExcuse = pick([false, true])
+      if value != nil || (model.fixed[[student, index]] == .excused) == undoesExcuse {
+        model.fixed[[student, index]] = value
+      }
       return decision("fix \(String(describing: value))", [student], index) {
         if case .points(let points) = value {
           try $0.set(to: points)
         } else if value == nil {
-          try $0.clear()
+          try $0.undo(isExcuse: undoesExcuse)
         } else {
           try $0.excuse()
         }

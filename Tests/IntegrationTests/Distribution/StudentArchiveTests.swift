@@ -151,8 +151,8 @@ struct StudentArchiveTests {
     // The same as dee in `OwnCourseTests`.
     for part in [
       "30 of 80 points and 0 of 10 bonus points", "22.5 of 100 points in the course",
-      "2020-03-08 23:59  week1 1A  ",
-      "2020-03-15 23:59  week1 1B 1C 1E", "Each started day costs 10 %", "not graded", "Systems: spring",
+      "2020-03-08 23:59  week1-1A 1A  ",
+      "2020-03-15 23:59  week1-1B 1B 1C 1E", "Each started day costs 10 %", "not graded", "Systems: spring",
     ] {
       #expect(status.contains(part), "\(status)")
     }

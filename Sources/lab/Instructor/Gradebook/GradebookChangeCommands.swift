@@ -8,8 +8,8 @@ struct GradebookAdjustCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "adjust", abstract: "Add or subtract points manually.",
     discussion: """
-      Adjustments add up. To undo one, add its opposite: 3 undoes -3. A student's last adjustment is not \
-      added again with the same reason. For a grade that later submissions must not change, use set.
+      Adjustments add up. To undo one, add its opposite: 3 undoes -3. The same points with the same reason \
+      are added only once. For a grade that later submissions must not change, use set.
       """)
 
   @OptionGroup var arguments: DecisionArguments
@@ -40,7 +40,7 @@ struct GradebookSetCommand: ParsableCommand {
 
   func run() throws {
     try arguments.decide([points].compactMap { $0 }) { decision, text in
-      if undo, text.isEmpty { return try decision.clear() }
+      if undo, text.isEmpty { return try decision.undo(isExcuse: false) }
       guard !undo, let hundredths = Decimals.hundredths(text), hundredths >= 0 else {
         throw UsageError("give either the points, such as 0 or 87.5, or --undo")
       }
@@ -62,7 +62,7 @@ struct GradebookExcuseCommand: ParsableCommand {
   func run() throws {
     try arguments.decide([]) { decision, text in
       guard text.isEmpty else { throw UsageError("give either a week or --assignment") }
-      return try undo ? decision.clear() : decision.excuse()
+      return try undo ? decision.undo(isExcuse: true) : decision.excuse()
     }
   }
 }

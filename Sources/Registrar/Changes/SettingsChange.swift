@@ -1,0 +1,50 @@
+import Grades
+import Intake
+import Platform
+import Records
+
+/// What an edit of the settings means for the records that were made before it.
+struct SettingsChange {
+  private let former: ClassGrades?
+  private let current: ClassGrades
+  private let decisions: [String: [Override]]
+
+  init(from former: ClassGrades?, to current: ClassGrades, overrides: [Override]) {
+    self.former = former
+    self.current = current
+    decisions = Dictionary(grouping: overrides.filter(\.kind.decidesGrade), by: \.student)
+  }
+
+  /// The maximums that changed, and the marks that exceed theirs now.
+  var lines: [String] {
+    current.columns.enumerated().flatMap { index, week -> [String] in
+      let before = former?.columns.first { $0.name == week.name }?.maxPoints ?? 0
+      guard before != week.maxPoints else { return [] }
+      let above = current.rows.filter {
+        week.kind == .marked && $0.cells[index].hundredths ?? 0 > 100 * week.maxPoints
+      }
+      .map(\.student.id)
+      return ["  \(week.name) has \(week.maxPoints) points; before: \(before)"]
+        + (above.isEmpty
+          ? []
+          : ["  Marks are not scaled. Above the maximum of \(week.name) now: \(above.abbreviated(to: 20))"])
+    }
+  }
+
+  /// Names the decisions that reach further than they did, because their stages are due with others now.
+  func cause(for student: String, _ entries: [GradeChanges.Entry]) -> String {
+    let parts = Set(entries.flatMap { $0.item?.parts.map(\.scope) ?? [] })
+    let widened = current.schedule.assignments.flatMap { item in
+      item.parts.filter { parts.contains($0.scope) }.compactMap { part -> String? in
+        guard let decision = decisions[student]?.last(where: { $0.scope.applies(to: part) }),
+          decision.kind != .cleared,
+          let stages = decision.scope.stages, !part.stages.allSatisfy(stages.contains)
+        else { return nil }
+        let (name, command) = decision.kind == .excused ? ("excuse", "excuse") : ("grade that was set", "set")
+        return
+          "the \(name) for \(decision.scope.name) now covers more stages of \(item.name) (lab gradebook \(command) --undo ends it)"
+      }
+    }
+    return (["\(SettingsFile.name) changed"] + widened).joined(separator: "; ")
+  }
+}
