@@ -7,19 +7,19 @@ import Testing
 
 /// Decisions and files that are easy to apply to the wrong work or student.
 struct TermMistakeTests {
-  @Test(arguments: [["Ana Lee_1_assignsubmission_file", "Bo Kim_2_assignsubmission_file"], ["ana", "bo"]])
-  func `Assigning a file leaves its copy in another student's folder alone`(folders: [String]) throws {
+  @Test func `Assigning a file leaves its copy in another student's folder alone`() throws {
     let term = try Term()
-    for folder in folders { try term.upload("in/\(folder)/raft.tar.gz") }
+    let moodle = "Ana Lee_1_assignsubmission_file"
+    for folder in [moodle, "bo", "unknown"] { try term.upload("in/\(folder)/raft.tar.gz") }
+    try term.lab("gradebook assign 'in/\(moodle)/raft.tar.gz' cy --week week1")
     try term.grade("in", received: "2020-09-01")
-    for (owner, expected) in [("none", ["0", "115", "0"]), ("cy", ["0", "115", "115"])] {
-      try term.lab("gradebook assign 'in/\(folders[0])/raft.tar.gz' \(owner) --week week1")
-      try term.grade("in", received: "2020-09-01")
-      #expect(try ["ana", "bo", "cy"].map { try term.points()[$0] } == expected)
+    #expect(try term.points() == ["ana": "held", "bo": "115", "cy": "115", "dee": "held"])
+    try term.lab("gradebook assign in/unknown/raft.tar.gz dee --week week1")
+    for place in ["in/unknown/raft.tar.gz", "in"] {
+      try term.grade(place, received: "2020-09-01")
+      #expect(try term.points() == ["ana": "0", "bo": "115", "cy": "115", "dee": "115"])
     }
-    try term.lab("gradebook assign 'in/\(folders[1])/raft.tar.gz' dee --week week1")
-    try term.grade("in/\(folders[1])/raft.tar.gz", received: "2020-09-01")
-    #expect(try term.points() == ["ana": "0", "bo": "0", "cy": "115", "dee": "115"])
+    #expect(try term.open().gradebook.submissions(week: "week1").count == 3)
   }
 
   @Test func `A table's times order the files of teammates`() throws {
