@@ -60,9 +60,10 @@ public struct ClassIntake {
     recorder = try SubmissionRecorder(gradebook, terms: terms, options: options)
     let inputs = try gradebook.inputs()
     let tables = Set(inputs.filter { !$0.digest.isEmpty }.map(\.path))
-    files = try FoundFile.all(in: paths, labels: labels).filter { !tables.contains($0.path.absolutePath) }
     let enrolled = try gradebook.students()
     let removedStudents = try gradebook.removedStudents()
+    files = try FoundFile.all(in: paths, labels: labels).filter { !tables.contains($0.path.absolutePath) }
+      .withPlatforms(StudentDirectory(enrolled + removedStudents))
     removed = Set(removedStudents.map(\.id))
     let isOpen = !inputs.contains { $0.kind == InputFile.roster } && enrolled.allSatisfy(\.name.isEmpty)
     let unlisted =
@@ -77,7 +78,7 @@ public struct ClassIntake {
     matcher = OwnerMatcher(
       directory: StudentDirectory(students + removedStudents), isOpenEnrollment: isOpen,
       allowsTeams: rules.allowsTeams,
-      assignments: try gradebook.assignments(week: week))
+      assignments: try gradebook.assignments(week: week), participantNames: table?.participantNames ?? [:])
     submitters = matcher.submitters(of: files)
     clock = SubmissionClock(
       for: zip(files, submitters).filter(\.0.canHoldCode).map { ($0, $1.students.only) }, options: options,
@@ -223,7 +224,7 @@ public struct ClassIntake {
     let (time, otherTime) = (clock.ownTime(of: file), clock.ownTime(of: other))
     let difference = time.date.timeIntervalSince(otherTime.date)
     if abs(difference) >= 60
-      || (difference != 0 && [time, otherTime].allSatisfy { $0.source == .gradescope })
+      || (difference != 0 && [time, otherTime].allSatisfy { $0.source.isRecordedPerUpload })
     {
       return difference > 0
     }

@@ -7,7 +7,9 @@ struct FoundFile {
   /// The path as the instructor would type it.
   let path: String
   /// The name that says whose it is: its own, or that of the folder which the platform made for it.
-  let name: SubmissionName
+  var name: SubmissionName
+  /// Whether a platform wrote the name, and not a student who imitates one. Only then does it say when the file was sent.
+  var isNamedByPlatform: Bool = false
   /// The folder that `name` came from, if it is not the file's own name.
   let folderName: String?
   /// Whether it is a folder or an archive, and not a report, a screenshot or Moodle's online text.

@@ -62,7 +62,7 @@ extension TimeSource {
     case .unrecorded: 2
     case .canvasLate, .canvasOnTime: 3
     case .received: 4
-    case .moodle, .gradescope, .table: 5
+    case .moodle, .gradescope, .blackboard, .brightspace, .table: 5
     case .instructor: 6
     }
   }

@@ -1,4 +1,5 @@
 import Foundation
+import Grades
 import Records
 
 /// Decides when each file was handed in.
@@ -48,7 +49,7 @@ struct SubmissionClock {
       return ReceivedTime(time, source)
     }
     let own = ownTime(of: file)
-    guard let received = options.received, own.source != .gradescope else { return own }
+    guard let received = options.received, !own.source.isRecordedPerUpload else { return own }
     // One time for many files does not overrule what Canvas says about each.
     let isLate = due.map { received > $0 }
     if own.source == .canvasLate, isLate == false { return own }
@@ -64,10 +65,15 @@ struct SubmissionClock {
   /// The time according to the file and its platform alone.
   func ownTime(of file: FoundFile) -> ReceivedTime {
     if let created = file.gradescope?.created { return ReceivedTime(created, .gradescope) }
+    if let platform = file.name.platform, file.isNamedByPlatform,
+      let date = platform.time.flatMap({ try? TypedDate.parse($0, in: options.settings.timeZone) })
+    {
+      return ReceivedTime(date, platform.kind == .blackboard ? .blackboard : .brightspace)
+    }
     let isPossible = file.modified > Self.earliest && file.modified < now.addingTimeInterval(86_400)
     let time = isPossible ? file.modified : now
     if options.trustsFileTimes, isPossible { return ReceivedTime(time, .file) }
-    if case .canvas(let name, _, _, let isLate, _) = file.name.platform, !name.allSatisfy(\.isNumber) {
+    if case .canvas(_, _, _, let isLate, _) = file.name.platform, file.isNamedByPlatform {
       return ReceivedTime(time, isLate ? .canvasLate : .canvasOnTime)
     }
     let isFromPlatform = file.name.platform != nil || file.gradescope != nil

@@ -77,10 +77,10 @@ struct SubmissionRecorder {
     -> Submission
   {
     let own = recorded[new.student] ?? []
-    // Canvas gives every upload a name of its own. Elsewhere, earlier files may have been handed in again.
-    let isFromCanvas = if case .canvas = file.name.platform { true } else { false }
+    // Most platforms give every upload a name of its own. Elsewhere, earlier files may have been handed in again.
+    let hasOwnName = file.name.platform.map { $0.kind != .moodle } ?? false
     let known = own.last {
-      $0.digest == new.digest && ($0 == own.last || (isFromCanvas && $0.source == new.source))
+      $0.digest == new.digest && ($0 == own.last || (hasOwnName && $0.source == new.source))
         && ($0.source == new.source || ($0.scope.stages == nil) == (scope.stages == nil))
     }
     var submission = try known ?? gradebook.receive(new)

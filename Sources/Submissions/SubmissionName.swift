@@ -2,19 +2,14 @@ import Foundation
 
 /// What the name of a file or folder says about whose submission it is.
 package struct SubmissionName: Equatable {
-  /// The platform that named the file.
-  package enum Platform: Equatable {
-    /// "leeanna_LATE_12345_67890_week1": a student's or group's name, a user id, an attachment id, the student's file name.
-    case canvas(name: String, user: String, attachment: Int, isLate: Bool, ownName: String)
-    /// "Anna Lee_12345_assignsubmission_file": a name, a participant number, and the kind of submission.
-    case moodle(name: String, participant: String, isFile: Bool)
-  }
-
   /// The name without its extension and copy number.
   package let stem: String
   /// The stem, then the stem without "submission" and without the week at its end.
   package let ids: [String]
-  package let platform: Platform?
+  /// The ways to read it as a platform's name.
+  package let readings: [PlatformName]
+  /// The reading that applies; by default, the first.
+  package var platform: PlatformName?
   /// The number that a browser gave to a repeated download: 1 for "a (1).zip"; 0 if there is none.
   package let copyNumber: Int
 
@@ -39,6 +34,8 @@ package struct SubmissionName: Equatable {
     switch platform {
     case .canvas(let name, let user, _, _, _): "\(name)_\(user)"
     case .moodle(let name, let participant, _): "\(name)_\(participant)"
+    case .blackboard(let text, _): String(text.split(separator: "_").last ?? "")
+    case .brightspace(let user, let names, _): "\(names.last ?? "")_\(user)"
     case nil: ids.last ?? stem
     }
   }
@@ -60,7 +57,8 @@ package struct SubmissionName: Equatable {
     }
     self.stem = stem
     self.copyNumber = copyNumber
-    platform = Self.platform(of: stem)
+    readings = PlatformName.readings(of: stem)
+    platform = readings.first
     var ids = [stem]
     for ending in ["submission"] + labels.map({ $0.lowercased() }).sorted(by: { $0.count > $1.count }) {
       guard let last = ids.last, last.lowercased().hasSuffix(ending) else { continue }
@@ -69,27 +67,5 @@ package struct SubmissionName: Equatable {
       ids.append(String(rest.dropLast()))
     }
     self.ids = ids
-  }
-
-  /// The platform's part comes first and the student's own last, so nobody can name a file to pass for another's.
-  private static func platform(of stem: String) -> Platform? {
-    let parts = stem.split(separator: "_", omittingEmptySubsequences: false).map(String.init)
-    func isNumber(_ index: Int) -> Bool {
-      !parts[index].isEmpty && parts[index].allSatisfy { $0.isASCII && $0.isNumber }
-    }
-    for index in parts.indices.dropFirst().dropLast(2) where isNumber(index) {
-      if parts[index + 1] == "assignsubmission" {
-        return .moodle(
-          name: parts[..<index].joined(separator: "_"), participant: parts[index],
-          isFile: parts[index + 2] == "file")
-      }
-      guard isNumber(index + 1) else { continue }
-      let isLate = index > 1 && parts[index - 1].lowercased() == "late"
-      return .canvas(
-        name: parts[..<(isLate ? index - 1 : index)].joined(separator: "_"), user: parts[index],
-        attachment: Int(parts[index + 1]) ?? 0, isLate: isLate,
-        ownName: parts[(index + 2)...].joined(separator: "_"))
-    }
-    return nil
   }
 }

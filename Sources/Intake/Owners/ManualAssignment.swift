@@ -71,7 +71,7 @@ public struct ManualAssignment {
   private func file(at path: String) throws -> FoundFile {
     let folder = (path.absolutePath.parentPath as NSString).lastPathComponent
     let inFolder = FoundFile(path, inFolder: folder, labels: labels)
-    if case .moodle = inFolder.name.platform { return inFolder }
+    if [.moodle, .brightspace].contains(inFolder.name.platform?.kind) { return inFolder }
     let isInOwnFolder =
       try gradebook.holds().contains { $0.file == inFolder.key }
       || gradebook.assignments(week: scope.week)[inFolder.key] != nil

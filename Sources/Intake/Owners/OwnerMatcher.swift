@@ -10,6 +10,8 @@ struct OwnerMatcher {
   let isOpenEnrollment: Bool
   let allowsTeams: Bool
   let assignments: [String: FileAssignment]
+  /// The names in this assignment's Moodle worksheet, by participant number.
+  let participantNames: [String: String]
 
   func assignment(of file: FoundFile) -> FileAssignment? {
     assignments[file.keyInFolder] ?? assignments[file.contentKey]
@@ -23,7 +25,7 @@ struct OwnerMatcher {
     for (file, owner) in zip(files, byID) {
       guard case .known(let students, let basis) = owner else { continue }
       evidence.identified.formUnion(students.map(\.id))
-      if let account = file.account, let student = students.only { evidence.accounts[student.id] = account }
+      if let account = file.name.platform?.account, let student = students.only { evidence.accounts[student.id] = account }
       if case .canvas(let name, _, _, _, _) = file.name.platform, basis == .id {
         evidence.idsAreCanvasIDs =
           evidence.idsAreCanvasIDs || directory.students(named: name).contains(students[0])
@@ -71,12 +73,9 @@ struct OwnerMatcher {
       return canvasOwner(name: name, user: user, ownName: ownName, account: file.name.studentID)
     case .moodle(let name, let participant, _):
       if let student = directory.students(.id, file.name.studentID).only { return .known([student], .id) }
-      // Participant numbers belong to one assignment, and the roster's may be from another.
-      let named = directory.students(named: name)
-      guard let student = directory.students(.moodle, participant).only,
-        named.isEmpty || named.contains(student)
-      else { return nil }
-      return .known([student], .moodleID)
+      return moodleOwner(name: name, participant: participant)
+    case .blackboard(let text, _): return blackboardOwner(titleAndUser: text)
+    case .brightspace(_, let names, _): return names.lazy.compactMap(owner(withUsername:)).first
     case nil: break
     }
     for id in file.name.ids {
@@ -121,34 +120,6 @@ struct OwnerMatcher {
       reason: "Gradescope's submitter \(stranger.label) is not on the roster", candidates: named.uniqued())
   }
 
-  private func canvasOwner(name: String, user: String, ownName: String, account: String) -> Ownership? {
-    let byCanvasID = directory.students(.canvas, user).only
-    let byID = directory.students(.id, user).filter { $0.otherIDs[.canvas] == nil }.only
-    // A gradebook that began without a roster knows the student as "name_user".
-    guard let student = byCanvasID ?? byID ?? directory.students(.id, account).only else { return nil }
-    let basis: Ownership.Basis = byCanvasID == nil ? .id : .canvasID
-    guard allowsTeams else {
-      let team = directory.team(name)
-      guard team.count > 1, team.contains(student) else { return .known([student], basis) }
-      return .uncertain(
-        reason:
-          "it is a group's file, and the course does not allow teams (to allow them, set \"teams: "
-          + "yes\" in \(SettingsFile.name))",
-        candidates: team)
-    }
-    let mentioned = NameMentions(in: ownName, directory).byID
-    if mentioned.count > 1, mentioned.contains(student) { return .known(mentioned, basis) }
-    let isOwnName = (directory.students(named: name) + directory.students(namedLike: name)).contains(student)
-    guard isOwnName || !student.team.isEmpty else {
-      // Canvas names a group's file after the group, with the id of one member.
-      return .uncertain(
-        reason:
-          "it may be the file of a group \"\(name)\" with \(student.label), and the roster has no team column",
-        candidates: [])
-    }
-    return .known([student], basis)
-  }
-
   // MARK: By name
 
   private func ownerByName(_ file: FoundFile, _ evidence: Evidence) -> Ownership {
@@ -169,12 +140,19 @@ struct OwnerMatcher {
       let named = directory.students(named: name).filter {
         evidence.accounts[$0.id] ?? participant == participant
       }
+      if named.isEmpty, case let team = directory.team(name), !team.isEmpty { return owner(named: [], team: team, like: []) }
       // Many sites put the university's id into the full name, and a group's name before it.
       let mentions = NameMentions(in: name, directory)
       if named.isEmpty, let student = mentions.byID.only { return .known([student], .id) }
       let like = directory.students(namedLike: name) + mentions.byName
+        + directory.students(.moodle, participant)
+      return owner(named: named, team: [], like: like.filter { !evidence.identified.contains($0.id) })
+    case .blackboard:
+      return .uncertain(reason: "no student has the username in its name. Add a roster with a column \"Username\"", candidates: [])
+    case .brightspace(_, let names, _):
       return owner(
-        named: named, team: directory.team(name), like: like.filter { !evidence.identified.contains($0.id) })
+        named: names.flatMap(directory.students(named:)).uniqued(), team: names.lazy.map(directory.team).first { !$0.isEmpty } ?? [],
+        like: names.flatMap(directory.students(namedLike:)))
     case nil:
       let mentions = NameMentions(in: file.name.stem, directory)
       let named = (mentions.byLogin.isEmpty ? mentions.byName : mentions.byLogin).uniqued()
@@ -189,12 +167,13 @@ struct OwnerMatcher {
     }
   }
 
-  private func owner(named: [Student], team: [Student], like: [Student]) -> Ownership {
+  func owner(named: [Student], team: [Student], like: [Student]) -> Ownership {
     if let student = named.only { return .known([student], .name) }
     guard named.isEmpty else {
       return .uncertain(reason: "its name is ambiguous: it matches several students", candidates: named)
     }
     if allowsTeams, Set(team.map(\.team)).count == 1 { return .known(team.uniqued(), .team) }
+    if !allowsTeams, !team.isEmpty { return .uncertain(reason: Self.teamsNotAllowed, candidates: team) }
     return .uncertain(
       reason: "no student on the roster matches its name", candidates: (team + like).uniqued())
   }
@@ -205,7 +184,7 @@ struct OwnerMatcher {
   private func withoutRivals(_ owners: [Ownership], _ files: [FoundFile]) -> [Ownership] {
     func claim(_ owner: Ownership, _ file: FoundFile) -> (student: Student, account: String)? {
       guard case .known(let students, let basis) = owner, let student = students.only else { return nil }
-      if basis == .name, let account = file.account { return (student, account) }
+      if basis == .name || file.name.platform?.kind == .blackboard && basis != .hand, let account = file.name.platform?.account { return (student, account) }
       // "raft-lab-john" and "raft-lab-big-john" both end in the login "john".
       let isPartOfName = basis == .login && file.isClone
       return isPartOfName ? (student, file.name.stem.lowercased()) : nil
@@ -242,17 +221,6 @@ struct OwnerMatcher {
   func withTeammates(_ owner: Ownership) -> Ownership {
     guard allowsTeams, case .known(let students, let basis) = owner, basis != .hand else { return owner }
     return .known((students + students.flatMap { directory.team($0.team) }).uniqued(), basis)
-  }
-}
-
-extension FoundFile {
-  /// The Canvas user id or Moodle participant number that it came from.
-  fileprivate var account: String? {
-    switch name.platform {
-    case .canvas(_, let user, _, _, _): user
-    case .moodle(_, let participant, _): participant
-    case nil: nil
-    }
   }
 }
 

@@ -22,6 +22,7 @@ package struct StudentTable {
   private var ignoredColumns: [Int] = []
   /// The header of the column of submission times, if there is one.
   private(set) var timeHeader: String?
+  let epoch: WorkbookEpoch
   private var columns: [TableColumn: Int] = [:]
   private let header: Table.Row
   /// The column with the time of day, where the date has a column of its own.
@@ -30,6 +31,9 @@ package struct StudentTable {
   private static let identifying: Set<TableColumn> = [
     .universityID, .id, .identifier, .canvasID, .login, .github, .email, .name, .lastName,
   ]
+
+  private static let dateHeaders: Set<String> = ["date", "submissiondate", "submitted", "received", "제출일"]
+  private static let clockHeaders: Set<String> = ["time", "submissiontime", "제출시각", "제출시간"]
 
   /// Whether the table says who is in which team.
   var hasTeams: Bool { columns[.team] != nil }
@@ -42,6 +46,7 @@ package struct StudentTable {
   package init(_ file: Data, identifiedBy others: Set<TableColumn> = []) throws(Table.Problem) {
     let table = try Table(file)
     remarks = table.remarks
+    epoch = table.epoch
     let candidates = table.rows.prefix(30).map { row in
       let columns = Set(row.cells.compactMap(TableColumn.init(header:)))
       return columns.isDisjoint(with: Self.identifying.union(others)) ? 0 : columns.count
@@ -84,8 +89,10 @@ package struct StudentTable {
         throw Table.Problem(
           line: header.line, reason: "there are two columns \"\(text)\". Remove or rename one")
       }
-      if names[earlier] == "date", names[index] == "time" {
+      if Self.dateHeaders.contains(names[earlier]), Self.clockHeaders.contains(names[index]) {
         clockColumn = index
+      } else if Self.clockHeaders.contains(names[earlier]), Self.dateHeaders.contains(names[index]) {
+        (columns[column], clockColumn) = (index, earlier)
       } else if ["id", "name"].contains(names[index]), names[earlier] != names[index] {
         columns[column] = index
         ignoredColumns.append(earlier)
@@ -94,6 +101,10 @@ package struct StudentTable {
       }
     }
     timeHeader = columns[.submissionTime].map { Self.trimmed(header.cells[$0]) }
+    // Korean has one word for a worksheet's "Group" and a participant list's "Groups".
+    if names.contains("식별자"), columns[.team] == nil, columns[.groups].map({ names[$0] }) != "groups" {
+      columns[.team] = columns.removeValue(forKey: .groups)
+    }
     // In Korean, "이름" is the given name when it stands beside "성".
     if columns[.lastName] != nil, columns[.firstName] == nil, columns[.name].map({ names[$0] }) == "이름" {
       columns[.firstName] = columns.removeValue(forKey: .name)
@@ -122,6 +133,8 @@ package struct StudentTable {
     if text.count > 1, text.hasPrefix("'"), text.dropFirst().allSatisfy(\.isNumber) {
       return String(text.dropFirst())
     }
+    // Brightspace marks identifiers as text in this way.
+    if text.hasPrefix("#"), header.cells.last == "End-of-Line Indicator" { return String(text.dropFirst()) }
     return text == "-" ? "" : text
   }
 
@@ -194,7 +207,9 @@ package struct StudentTable {
       id: primary, name: name(in: row), email: email,
       section: cell(columns[.section] == nil ? .groups : .section, in: row),
       otherIDs: ids.filter { !$0.value.isEmpty }, team: cell(.team, in: row))
-    let time = [cell(.submissionTime, in: row), cell(at: clockColumn, in: row)].filter { !$0.isEmpty }
+    var time = [cell(.submissionTime, in: row), cell(at: clockColumn, in: row)].filter { !$0.isEmpty }
+    // One of the two columns may have both the date and the time.
+    if let whole = time.last(where: { $0.contains(":") && $0.contains(/[0-9]{4}/) }) { time = [whole] }
     return Entry(
       line: row.line, student: student, time: time.joined(separator: " "),
       otherCells: ignoredColumns.map { cell(at: $0, in: row) })

@@ -28,19 +28,18 @@ public struct SubmissionTimes: Sendable {
       }
       source = table.isMoodleWorksheet ? .moodle : .table
       rows = try table.entries.map { (entry) throws(Table.Problem) in
-        (entry.student, entry.time.isEmpty ? nil : try Self.time(of: entry, in: timeZone))
+        (entry.student, entry.time.isEmpty ? nil : try Self.time(of: entry, epoch: table.epoch, in: timeZone))
       }
     } catch { throw Roster.Trouble(error, in: name) }
   }
 
-  private static func time(of entry: StudentTable.Entry, in timeZone: TimeZone) throws(Table.Problem) -> Date
+  private static func time(of entry: StudentTable.Entry, epoch: WorkbookEpoch, in timeZone: TimeZone) throws(Table.Problem) -> Date
   {
-    var text = entry.time
-    // A workbook stores a time as days since 1899-12-30, on the local clock.
-    if let days = Double(text), (36_526...73_050).contains(days) {
-      let clock = Date(timeIntervalSince1970: ((days - 25_569) * 86_400).rounded())
-      text = TimeWords.text(clock, in: .gmt) + ":" + TimeWords.seconds(of: clock)
-    }
+    // A spreadsheet shows a date that has lost its format as a number of days, and a time as a fraction of one.
+    let numbers = entry.time.split(separator: " ").map { Double($0) ?? .nan }
+    let days = numbers.reduce(0, +)
+    let isSerial = numbers.count <= 2 && (35_000...73_050).contains(days)
+    let text = isSerial ? epoch.text(ofDays: days, showsTime: numbers.count == 2) : entry.time
     do { return try TypedDate.parse(text, in: timeZone) } catch {
       throw Table.Problem(line: entry.line, reason: "\"\(text.prefix(100))\" \(error)")
     }
@@ -52,6 +51,8 @@ public struct SubmissionTimes: Sendable {
     var times: [String: Date] = [:]
     /// Moodle's participant numbers by student id. They differ between assignments.
     var participants: [String: String] = [:]
+    /// The names that Moodle shows, by participant number.
+    var participantNames: [String: String] = [:]
     var remarks: [String] = []
   }
 
@@ -66,6 +67,7 @@ public struct SubmissionTimes: Sendable {
         continue
       }
       matched.participants[student.id] = row.student.otherIDs[.moodle]
+      if let number = row.student.otherIDs[.moodle] { matched.participantNames[number] = row.student.name }
       if let time = row.time { matched.times[student.id] = max(time, matched.times[student.id] ?? time) }
     }
     if !strangers.isEmpty {

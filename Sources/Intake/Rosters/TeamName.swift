@@ -8,7 +8,7 @@ package enum TeamName {
     "tba", "tbc", "tbd",
     "alone", "solo", "self", "single", "individual", "individually", "없음", "팀없음", "조없음", "해당없음", "무", "미정",
     "미배정",
-    "개인", "혼자", "단독",
+    "기본그룹", "기본모둠", "개인", "혼자", "단독",
   ]
 
   package static func mayMeanNone(_ text: some StringProtocol) -> Bool {

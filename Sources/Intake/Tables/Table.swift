@@ -25,12 +25,15 @@ package struct Table {
   package let rows: [Row]
   /// What the user should know about how the file was read.
   let remarks: [String]
+  /// What its numbers of days count from.
+  private(set) var epoch: WorkbookEpoch = .from1900
 
   package init(_ file: Data) throws(Problem) {
     guard file.count <= Self.maxBytes else { throw Self.tooLarge }
     if file.starts(with: "PK\u{3}\u{4}".utf8) {
       let workbook = try Workbook(file)
       rows = workbook.rows
+      epoch = workbook.epoch
       remarks = workbook.sheetCount > 1 ? ["only the first sheet, \"\(workbook.sheetName)\", is read"] : []
       return
     }

@@ -16,7 +16,7 @@ package enum TableColumn: CaseIterable {
     case .universityID:
       [
         "studentid", "studentnumber", "studentno", "studentidnumber", "idnumber", "sisid", "sisuserid", "sid",
-        "universityid", "matriculationnumber", "rosteridentifier", "학번", "학생번호", "id번호",
+        "universityid", "orgdefinedid", "matriculationnumber", "rosteridentifier", "학번", "학생번호", "id번호",
       ]
     case .id: ["id", "userid"]
     case .identifier: ["identifier", "식별자"]
@@ -33,7 +33,7 @@ package enum TableColumn: CaseIterable {
     case .role: ["role", "roles", "역할"]
     case .submissionTime:
       [
-        "lastmodifiedsubmission", "최종수정제출", "최종수정제출물", "마지막수정제출", "submissiontime", "submissiontimestamp",
+        "lastmodifiedsubmission", "최종수정제출", "최종수정제출물", "마지막수정제출", "마지막수정됨제출", "submissiontime", "submissiontimestamp",
         "submissiondate", "submittedat", "submitted", "received", "receivedat", "timestamp", "time", "date",
         "제출시각",
         "제출시간", "제출일시", "제출일", "타임스탬프",

@@ -1,5 +1,4 @@
 import Foundation
-import FoundationXML
 import Submissions
 
 /// The first visible sheet of an xlsx workbook (ECMA-376), as the values that its cells show or store.
@@ -7,6 +6,7 @@ struct Workbook {
   private(set) var rows: [Table.Row] = []
   let sheetName: String
   let sheetCount: Int
+  let epoch: WorkbookEpoch
 
   private static let notWorkbook = Table.Problem(
     line: nil, reason: "it is a zip file, but not an xlsx workbook. Save it as .xlsx or CSV")
@@ -18,9 +18,12 @@ struct Workbook {
       throw Table.Problem(line: nil, reason: "the workbook \(reason). Save the roster's sheet as CSV")
     }
     var sheets: [[String: String]] = []
+    var epoch = WorkbookEpoch.from1900
     try XMLWalk.read(parts["xl/workbook.xml"] ?? Data()) { name, attributes, _ in
       if name == "sheet", attributes["state"] ?? "visible" == "visible" { sheets.append(attributes) }
+      if name == "workbookPr", ["1", "true"].contains(attributes["date1904"]) { epoch = .from1904 }
     }
+    self.epoch = epoch
     guard let sheet = sheets.first else { throw Self.notWorkbook }
     sheetName = sheet["name"] ?? ""
     sheetCount = sheets.count
@@ -32,7 +35,7 @@ struct Workbook {
     guard let cells = parts[target.hasPrefix("/") ? String(target.dropFirst()) : "xl/" + target] else {
       throw Self.notWorkbook
     }
-    try readRows(cells, strings: Self.sharedStrings(parts["xl/sharedStrings.xml"]))
+    try readRows(cells, strings: Self.sharedStrings(parts["xl/sharedStrings.xml"]), formats: NumberFormat.all(inStyles: parts["xl/styles.xml"] ?? Data()))
   }
 
   private static func sharedStrings(_ part: Data?) throws(Table.Problem) -> [String] {
@@ -47,19 +50,24 @@ struct Workbook {
     return strings
   }
 
-  private mutating func readRows(_ sheet: Data, strings: [String]) throws(Table.Problem) {
+  private mutating func readRows(_ sheet: Data, strings: [String], formats: [NumberFormat]) throws(Table.Problem) {
     var rows: [Table.Row] = []
     var cells: [String] = []
     var value = ""
     var nextColumn = 0
     var size = 0
+    let epoch = epoch
     try XMLWalk.read(sheet) { (name, attributes, text) throws(Table.Problem) in
       switch name {
       case "v", "t": value += text
       case "c":
         let column = attributes["r"].flatMap(Self.column) ?? nextColumn
         nextColumn = column + 1
-        let text = Self.text(of: value, type: attributes["t"], strings: strings)
+        let format = attributes["s"].flatMap { Int($0) }.flatMap { formats.indices.contains($0) ? formats[$0] : nil }
+        let number = attributes["t"] ?? "n" == "n" ? Double(value) : nil
+        let text =
+          number.flatMap { format?.text(of: $0, epoch: epoch) }
+          ?? Self.unescaped(Self.text(of: value, type: attributes["t"], strings: strings))
         value = ""
         guard !text.isEmpty, column >= cells.count else { return }
         guard column < Table.maxColumns else { throw Table.tooManyColumns }
@@ -87,56 +95,17 @@ struct Workbook {
     }
   }
 
+  /// A workbook writes a control character as "_x000D_".
+  private static func unescaped(_ text: String) -> String {
+    guard text.contains("_x") else { return text }
+    return text.replacing(/_x([0-9A-Fa-f]{4})_/) { match in
+      UInt32(match.1, radix: 16).flatMap(Unicode.Scalar.init).map(String.init) ?? String(match.0)
+    }
+  }
+
   /// The zero-based column of a reference such as "AB12".
   private static func column(of reference: String) -> Int? {
     let letters = reference.utf8.prefix { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) }.prefix(4)
     return letters.isEmpty ? nil : letters.reduce(0) { $0 * 26 + Int($1 - UInt8(ascii: "A")) + 1 } - 1
-  }
-}
-
-/// Reports each element of an XML document when it ends.
-private final class XMLWalk: NSObject, XMLParserDelegate {
-  typealias Visit = (_ name: String, _ attributes: [String: String], _ text: String) throws(Table.Problem) ->
-    Void
-
-  private var visit: Visit?
-  private var open: [(name: String, attributes: [String: String])] = []
-  private var text = ""
-  private var problem: Table.Problem?
-
-  /// Reads a document. Empty data has no elements.
-  static func read(_ document: Data, visit: @escaping Visit) throws(Table.Problem) {
-    guard !document.isEmpty else { return }
-    let damaged = Table.Problem(line: nil, reason: "the workbook is damaged. Save it again, or as CSV")
-    // A document type could define entities that expand without bound. No spreadsheet writes one, or UTF-16.
-    guard !document.contains(0), document.range(of: Data("<!DOCTYPE".utf8)) == nil else { throw damaged }
-    let walk = XMLWalk()
-    walk.visit = visit
-    let parser = XMLParser(data: document)
-    parser.delegate = walk
-    let isRead = parser.parse()
-    if let problem = walk.problem { throw problem }
-    guard isRead, parser.parserError == nil, walk.open.isEmpty else { throw damaged }
-  }
-
-  func parser(
-    _ parser: XMLParser, didStartElement elementName: String, namespaceURI: String?, qualifiedName: String?,
-    attributes: [String: String]
-  ) {
-    open.append((String(elementName.split(separator: ":").last ?? ""), attributes))
-    text = ""
-  }
-
-  func parser(_ parser: XMLParser, foundCharacters string: String) { text += string }
-
-  func parser(
-    _ parser: XMLParser, didEndElement elementName: String, namespaceURI: String?, qualifiedName: String?
-  ) {
-    // "rPh" holds the pronunciation of a cell, not its text.
-    guard let element = open.popLast(), open.last?.name != "rPh", problem == nil else { return }
-    do { try visit?(element.name, element.attributes, text) } catch {
-      problem = error
-      parser.abortParsing()
-    }
   }
 }

@@ -16,6 +16,10 @@ public enum TimeSource: String, Sendable, Codable {
   case moodle
   /// Gradescope's `submission_metadata.yml`.
   case gradescope
+  /// The time in the name of a file from Blackboard.
+  case blackboard
+  /// The time in the name of a file from Brightspace.
+  case brightspace
   /// A table of times from the instructor.
   case table
   /// Set by the instructor for this one submission.
@@ -23,6 +27,9 @@ public enum TimeSource: String, Sendable, Codable {
 
   /// Whether the time is only an upper bound, and the submission may be late.
   public var isUncertain: Bool { self == .download || self == .canvasLate }
+
+  /// Whether a platform recorded the time of this very file.
+  public var isRecordedPerUpload: Bool { [.gradescope, .blackboard, .brightspace].contains(self) }
 
   /// The source as screens and the log name it.
   public var description: String {
@@ -35,6 +42,8 @@ public enum TimeSource: String, Sendable, Codable {
     case .received: "--received"
     case .moodle: "Moodle worksheet"
     case .gradescope: "Gradescope"
+    case .blackboard: "Blackboard"
+    case .brightspace: "Brightspace"
     case .table: "table of times"
     case .instructor: "set by the instructor"
     }

@@ -60,11 +60,11 @@ final class ClassFolder {
       .assign(path(name), FileAssignment(students: students, folder: folder), reason: "test")
   }
 
-  func grade(received: String? = nil, times: String? = nil) throws {
+  func grade(received: String? = nil, times: String? = nil, table: Data? = nil) throws {
     var options = IntakeOptions(settings: settings, course: Suites.all)
     options.received = try received.map(date)
-    options.times = try times.map {
-      try SubmissionTimes(Data($0.utf8), name: "times.csv", timeZone: settings.timeZone)
+    options.times = try (table ?? times.map { Data($0.utf8) }).map {
+      try SubmissionTimes($0, name: "times.csv", timeZone: settings.timeZone)
     }
     let terms = GradingTerms(
       Suites.week1, key: try gradebook.seedKey(week: "week1"), seeds: 1, isSandboxed: false, settings: "",
