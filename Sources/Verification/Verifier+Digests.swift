@@ -16,8 +16,7 @@ extension Verifier {
     let program =
       try program.map { URL(fileURLWithPath: $0).path }
       ?? SwiftBuild(suite, in: SolutionCourse.make(suite), .release).build()
-    var runner = SuiteRunner(program: program, baseSeed: base)
-    runner.isApart = apart
+    let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(isApart: apart))
     let pool = runner.makePool()
     for scenario in scenarios {
       for number in 0..<min(seeds ?? 20, scenario.seeds) {

@@ -19,8 +19,7 @@ extension Verifier {
       let course = try SolutionCourse.make(suite, patch: patch)
       let program = try SwiftBuild(suite, in: course, .release).build()
       Screen.note("measuring \(design)")
-      var runner = SuiteRunner(program: program, baseSeed: base)
-      runner.keepsMeasurements = true
+      let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(keeping: .measurements))
       for scenario in try scenarios(for: patch, suite) {
         // A scenario that measures nothing in its first run has no budget.
         guard !runner.run(scenario, seeds: 1).measurements.isEmpty else { continue }

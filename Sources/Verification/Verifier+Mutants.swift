@@ -21,7 +21,7 @@ extension Verifier {
           program = try SwiftBuild(suite, in: course, .release).build()
         }
         return try firstCatch(
-          scenarios, SuiteRunner(program: program, baseSeed: SuiteRunner.seed(run, base: base)))
+          scenarios, of: suite, SuiteRunner(program: program, baseSeed: SuiteRunner.seed(run, base: base)))
       }
       let keepsPicture = try self.keepsPicture(
         patch, suite, SuiteRunner(program: program, baseSeed: base))
@@ -64,21 +64,18 @@ extension Verifier {
   /// The first scenario that fails, and the time from the first scenario on.
   ///
   /// - Throws: A `LabError` if the suite could not judge: that catches nobody.
-  func firstCatch(_ scenarios: [Scenario], _ runner: SuiteRunner) throws -> (
+  func firstCatch(_ scenarios: [Scenario], of suite: Suite, _ runner: SuiteRunner) throws -> (
     result: ScenarioResult, wallMilliseconds: Int
   )? {
-    var wall = 0
-    for scenario in scenarios {
-      let result = runner.run(scenario, seeds: seeds)
-      wall += result.wallMilliseconds
-      if result.outcome == .labError {
-        throw LabError("\(scenario.id): \(result.message ?? result.outcome.words)")
-      }
-      guard result.outcome != .passed && result.outcome != .notExercised else { continue }
-      try requireSameAgain(result, runner)
-      return (result, wall)
+    var session = SuiteSession(suite: suite, runner: runner, only: scenarios.map(\.id), seeds: seeds, runsAll: true)
+    session.endsAfter = { $0.outcome != .passed && $0.outcome != .notExercised }
+    let results = try session.run(scenarios)
+    guard let result = results.last, session.endsAfter(result) else { return nil }
+    if result.outcome == .labError {
+      throw LabError("\(result.scenario.id): \(result.message ?? result.outcome.words)")
     }
-    return nil
+    try requireSameAgain(result, runner)
+    return (result, results.reduce(0) { $0 + $1.wallMilliseconds })
   }
 
   /// What a student is shown is the run once more, with all that can be kept of it: that must break in the same way.

@@ -14,14 +14,12 @@ extension Verifier {
       guard !chosen.isEmpty else { continue }
       Screen.say(patch?.deletingPathExtension().lastPathComponent ?? "the solution")
       let program = try SwiftBuild(suite, in: SolutionCourse.make(suite, patch: patch), .release).build()
-      var runner = SuiteRunner(program: program, baseSeed: base)
-      runner.isApart = apart
-      for scenario in chosen {
-        let result = runner.run(scenario, seeds: scenario.seeds(whereOthersRun: seeds ?? 10_000))
-        results.append(result)
+      let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(isApart: apart))
+      results += try SuiteSession(suite: suite, runner: runner, seeds: seeds ?? 10_000, runsAll: true) { event in
+        guard case .scenarioEnded(_, let result) = event else { return }
         Screen.say(TestScreen().line(for: result))
         if result.outcome != .passed { Screen.say("    " + Self.failure(result)) }
-      }
+      }.run(chosen)
     }
     guard !results.isEmpty else {
       throw UsageError(

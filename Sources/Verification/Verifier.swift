@@ -27,11 +27,9 @@ package struct Verifier {
     let program = try SwiftBuild(suite, in: course, .release).build()
     try Canary.check(suite, program: program, baseSeed: base)
     let started = ContinuousClock.now
-    var runner = SuiteRunner(program: program, baseSeed: base)
-    runner.isApart = isApart
-    runner.keepsCoverage = showsCoverage
     let screen = TestScreen()
-    runner.seedEnded = { screen.progress.advance(to: $0) }
+    let mode = RunMode.verification(isApart: isApart, keeping: showsCoverage ? .coverage : nil)
+    let runner = SuiteRunner(program: program, baseSeed: base, mode: mode) { screen.progress.advance(to: $0) }
     let session = SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true) { screen.show($0) }
     let results = try session.run()
     let wall = Int((ContinuousClock.now - started) / .milliseconds(1))
@@ -92,8 +90,7 @@ package struct Verifier {
     try PatchBench.forEach(covering, of: suite) { patch, course in
       let program = try SwiftBuild(suite, in: course, configuration).build()
       let runner = SuiteRunner(program: program, baseSeed: base)
-      return try scenarios(for: patch, suite)
-        .map { runner.run($0, seeds: seeds.map($0.seeds(whereOthersRun:))) }
+      return try SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true).run(scenarios(for: patch, suite))
         .filter { $0.outcome != .passed }
     } tell: { patch, failed in
       let name = patch.deletingPathExtension().lastPathComponent

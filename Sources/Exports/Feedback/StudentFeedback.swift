@@ -117,7 +117,8 @@ public struct StudentFeedback: Sendable, Equatable {
     guard let message = score.message.map(PropertyNames.of(week: week.week).updated), !message.isEmpty else {
       return outcome
     }
-    if feedback == .full { return message }
+    // A limit's message says nothing about the hidden runs.
+    if feedback == .full || [Outcome.incomplete, .skipped].map(\.rawValue).contains(score.outcome) { return message }
     guard score.outcome == "failed" else { return outcome }
     let known = rules.keys.filter { message.hasPrefix($0 + ":") }.max { $0.count < $1.count }
     if let known, let rule = rules[known] { return "\(known): \(rule)" }

@@ -32,7 +32,7 @@ public struct FailingRuns {
 
   /// Whether there is a run to show of how a scenario ended. Of what is not written yet there is none.
   public static func explain(_ score: ScenarioRecord) -> Bool {
-    let silent: [Outcome] = [.passed, .notImplemented, .notExercised, .undecided, .labError, .skipped]
+    let silent: [Outcome] = [.passed, .notImplemented, .notExercised, .undecided, .incomplete, .labError, .skipped]
     return score.failingSeed != nil && !silent.map(\.rawValue).contains(score.outcome)
   }
 
@@ -47,13 +47,10 @@ public struct FailingRuns {
   private func run(
     of scenario: Scenario, like score: ScenarioRecord, seed: UInt64, _ program: String
   ) throws -> ReleasedRun? {
-    var runner = SuiteRunner(program: program, baseSeed: seed)
-    runner.workers = 1
-    runner.isSandboxed = bench.isSandboxed
-    runner.kept = KeptPools()
+    let first = SuiteRunner(program: program, baseSeed: seed, mode: .diagnosis(isSandboxed: bench.isSandboxed).sequential)
     let end = SuspendingClock.now + Self.patience
     for number in 0..<Self.mostTries where SuspendingClock.now < end {
-      runner.baseSeed = SuiteRunner.seed(number, base: seed)
+      let runner = first.seeded(SuiteRunner.seed(number, base: seed))
       let result = runner.run(scenario, seeds: 1)
       guard result.outcome.rawValue == score.outcome,
         Self.property(result.message)
@@ -65,9 +62,7 @@ public struct FailingRuns {
       let again = runner.replay(scenario, seed: runner.baseSeed, recorded: result.outcome)
       return try release(again, scenario, runner.baseSeed)
     }
-    var graded = SubmissionGrader.runner(
-      for: program, in: bench.suite, secret, isSandboxed: bench.isSandboxed)
-    graded.deadline = SuspendingClock.now + Self.patience * 3
+    let graded = SuiteRunner(program: program, baseSeed: seed, mode: .grading(secret, isSandboxed: bench.isSandboxed))
     let result = graded.runSeed(scenario, seed, graded.makePool(), recording: .trace)
     guard result.outcome.rawValue == score.outcome else { return nil }
     return try release(result, scenario, seed, isRepeatable: false)

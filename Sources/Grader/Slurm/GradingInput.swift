@@ -34,7 +34,7 @@ package struct GradingInput: Codable {
 
   /// How long its grader may take before it counts as hung.
   package var patience: Duration {
-    .seconds(SubmissionGrader.Limits(seeds: attempt.conditions.seedsPerScenario).graderSeconds)
+    GradingLimits(seeds: attempt.conditions.seedsPerScenario).submissionWallTime
   }
 
   /// Builds and runs the submission on this machine.

@@ -68,7 +68,7 @@ extension GradingRun {
   ) throws {
     progress.begin("building the course's shared files (only once)")
     try GradingBench.shared(for: terms.suite, isSandboxed: options.isSandboxed).prepare()
-    let patience = Duration.seconds(SubmissionGrader.Limits(seeds: terms.seeds).graderSeconds)
+    let patience = GradingLimits(seeds: terms.seeds).submissionWallTime
     var arguments = [
       "--gradebook", open.gradebook.file, "--week", terms.suite.week, "--seeds", "\(terms.seeds)",
     ]

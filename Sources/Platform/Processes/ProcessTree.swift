@@ -19,6 +19,11 @@ package enum ProcessTree {
     return members
   }
 
+  /// The processes that the main thread of a process has started.
+  package static func children(of pid: pid_t) -> [pid_t] {
+    KernelFile.lines(of: "/proc/\(pid)/task/\(pid)/children").flatMap { $0.split(separator: " ") }.compactMap { pid_t($0) }
+  }
+
   /// The memory that the process and all below it hold.
   package static func residentBytes(under pid: pid_t) -> Int {
     members(under: pid).reduce(0) { $0 + residentBytes(of: $1) }

@@ -10,6 +10,8 @@ public struct SandboxedCommand: Sendable {
       case signaled(Int32)
       /// It took longer than it may.
       case tookTooLong(processorSeconds: Int)
+      /// It reached the wall-clock limit within its processor time, which is the machine's fault.
+      case stalled
       case tookTooMuchMemory(bytes: Int)
     }
     public let end: End
@@ -72,9 +74,8 @@ public struct SandboxedCommand: Sendable {
         if got == 0 { return (text, nil) }
       }
       let used = ProcessTree.processorSeconds(under: pid)
-      if used > processorSeconds || started.duration(to: .now) > patience {
-        return (text, .tookTooLong(processorSeconds: used))
-      }
+      if used > processorSeconds { return (text, .tookTooLong(processorSeconds: used)) }
+      if started.duration(to: .now) > patience { return (text, .stalled) }
       let resident = ProcessTree.residentBytes(under: pid)
       if resident > residentBytes { return (text, .tookTooMuchMemory(bytes: resident)) }
     }

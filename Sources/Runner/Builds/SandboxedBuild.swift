@@ -12,7 +12,9 @@ public struct SandboxedBuild: Sendable {
   /// A build that uses more of the processors is ended.
   public var processorSeconds = 300
   /// And so is one whose processes take more memory together.
-  public var residentBytes = 6 << 30
+  public var residentBytes = maxResidentBytes
+  /// The default of `residentBytes`.
+  public static let maxResidentBytes = 6 << 30
 
   public init(_ suite: Suite, in course: Course, _ configuration: SwiftBuild.Configuration) {
     self.suite = suite
@@ -50,6 +52,9 @@ public struct SandboxedBuild: Sendable {
       try log.write(contentsOf: Data(result.text.utf8))
       switch result.end {
       case .exited(0): break
+      case .stalled: throw LabError("the build did not finish, although it had processor time left. Is the machine overloaded?")
+      case _ where Self.wasKilled(result):
+        throw LabError("the compiler was killed (signal 9), perhaps because the system ran out of memory")
       case .exited, .signaled:
         let log = BuildLog(text: result.text, folder: URL(fileURLWithPath: "\(Self.place)/\(suite.week)"))
         throw failure(log.errors)
@@ -69,6 +74,15 @@ public struct SandboxedBuild: Sendable {
     let intruders = uses.filter { $0.kind == .interposition }
     guard intruders.isEmpty else { throw failure(intruders.map(\.description)) }
     return BuiltProgram(path: program.path, forbiddenUses: uses)
+  }
+
+  /// Whether the system killed the compiler or one of its tools. The driver reports that only in its output.
+  private static func wasKilled(_ result: SandboxedCommand.Result) -> Bool {
+    if [.signaled(Signal.kill.number), .exited(128 + Signal.kill.number)].contains(result.end) { return true }
+    guard case .exited = result.end else { return false }
+    return result.text.split(separator: "\n").contains {
+      $0.prefixMatch(of: /(?:<unknown>:0: |clang: )?error: (?:\S+ command failed due to signal 9\b|unable to execute command: Killed)/) != nil
+    }
   }
 }
 

@@ -92,12 +92,3 @@ public final class TieredBuild: @unchecked Sendable {
     }
   }
 }
-
-extension SuiteRunner {
-  /// This runner with the unoptimised build alone, whose trap messages and call stacks are exact.
-  public var unoptimised: SuiteRunner {
-    var runner = self
-    runner.tiers = nil
-    return runner
-  }
-}

@@ -55,8 +55,7 @@ public struct DeterminismSurvey: Sendable {
       // Four seeds a scenario, again and again: a trace must be the same on any day of the process's life.
       let seed = SuiteRunner.seed(round / scenarios.count % 4, base: baseSeed)
       for way in Self.ways {
-        var runner = SuiteRunner(program: program, baseSeed: seed)
-        runner.isApart = way.isApart
+        let runner = SuiteRunner(program: program, baseSeed: seed, mode: .verification(isApart: way.isApart))
         let tunables = way.usesEveryInstruction ? nil : Self.withoutFusedMultiplyAdd
         let pool = ProcessPool(program: program, tunables: tunables, worker: round)
         let result = runner.runSeed(scenario, seed, pool)

@@ -30,8 +30,7 @@ public struct IsolationCheck: Sendable {
   private func run(_ scenario: Scenario, _ seed: UInt64, _ way: Way, recording: Recording = .nothing)
     -> SuiteRunner.SeedResult
   {
-    var runner = runner
-    runner.isApart = way != .together
+    let runner = runner.running(apart: way != .together)
     let pool = runner.makePool(usesRandomHashing: way == .scattered)
     return runner.runSeed(scenario, seed, pool, recording: recording)
   }
@@ -105,8 +104,7 @@ public struct IsolationCheck: Sendable {
   private func remembering(
     _ scenario: Scenario, _ seed: UInt64, _ fresh: SuiteRunner.SeedResult, _ way: Way
   ) -> Finding {
-    var runner = runner
-    runner.isApart = way != .together
+    let runner = runner.running(apart: way != .together)
     let pool = runner.makePool()
     var used = fresh
     for number in 1...3 where used.digest == fresh.digest {

@@ -2,8 +2,7 @@ extension SuiteRunner {
   /// Names the line behind the first effect that depends on hash order; nil if no such effect is found.
   func firstOrderDependence(in scenario: Scenario, seed: UInt64) -> String? {
     // Call stacks are recorded only when the nodes share a process.
-    var runner = unoptimised
-    runner.isApart = false
+    let runner = unoptimised.running(apart: false)
     func effects(usesRandomHashing: Bool) -> [Inspection.Effect] {
       runner.inspect(scenario, seed: seed, usesRandomHashing: usesRandomHashing).inspection?.handlers
         .flatMap(\.effects) ?? []

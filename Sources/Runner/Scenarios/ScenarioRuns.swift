@@ -3,9 +3,11 @@ final class ScenarioRuns {
   private let runner: SuiteRunner
   private let earlierFailures: [String: UInt64]
   private var queues: [String: SeedQueue] = [:]
+  private var search: SeedSearch?
 
   /// - Parameter earlierFailures: By scenario, a seed that runs before all others and counts only if it fails again.
-  init(runner: SuiteRunner, earlierFailures: [String: UInt64]) {
+  init(runner: SuiteRunner, week: String, earlierFailures: [String: UInt64]) {
+    search = SeedSearch(after: runner, week: week)
     self.runner = runner
     self.earlierFailures = earlierFailures
   }
@@ -23,10 +25,11 @@ final class ScenarioRuns {
       let exact = Self.run(scenario, seed: seed, with: runner.unoptimised)
       if exact.outcome == .crashed { result.message = exact.message }
     }
-    if result.outcome == .incomplete, let slowest = runner.slowestHandler(in: scenario) {
+    if result.outcome == .incomplete, runner.mode.limits == nil, let slowest = runner.slowestHandler(in: scenario) {
       result.message = (result.message ?? "") + "\n" + slowest
     }
-    return result
+    guard limit == .max, result.outcome == .passed || result.pooled != nil else { return result }
+    return search?.search(after: result) ?? result
   }
 
   /// The wall time that the remaining seeds will take, judging by those that have run.
@@ -49,8 +52,7 @@ final class ScenarioRuns {
   }
 
   private static func run(_ scenario: Scenario, seed: UInt64, with runner: SuiteRunner) -> ScenarioResult {
-    var runner = runner
-    runner.baseSeed = seed
+    let runner = runner.seeded(seed)
     let queue = runner.makeQueue(scenario, seeds: 1)
     runner.run(queue, below: 1)
     return queue.result

@@ -37,6 +37,9 @@ final class SeedQueue: @unchecked Sendable {
   /// How many seeds have not been handed out.
   var remaining: Int { lock.withLock { isClosed || isDecided ? 0 : count - taken } }
 
+  /// What the seeds that were added have used.
+  var usedProcessorSeconds: Double { lock.withLock { processorSeconds } }
+
   func next(below limit: Int) -> Int? {
     lock.withLock {
       guard taken < min(count, limit), !isClosed, !isDecided else { return nil }

@@ -5,7 +5,7 @@ extension Suite {
     public let scenarios: [Scenario]
 
     /// Whether scenarios were asked for by their own names.
-    var isPart: Bool { scenarios.count < stage.scenarios.count }
+    let isPart: Bool
   }
 
   /// The scenarios that some names mean; all of them if there is no name.
@@ -17,7 +17,7 @@ extension Suite {
     for name in names { chosen.formUnion(try identifiers(meantBy: name)) }
     return stages.compactMap { stage in
       let scenarios = stage.scenarios.filter { names.isEmpty || chosen.contains($0.id) }
-      return scenarios.isEmpty ? nil : Selection(stage: stage, scenarios: scenarios)
+      return scenarios.isEmpty ? nil : Selection(stage: stage, scenarios: scenarios, isPart: scenarios.count < stage.scenarios.count)
     }
   }
 

@@ -54,8 +54,7 @@ extension SuiteRunner {
     of scenario: Scenario, seed: UInt64, outcome: Outcome, _ alterations: Alterations = .none,
     isTimed: Bool = false
   ) -> (words: String, trace: [UInt8])? {
-    var runner = self
-    runner.isApart = true
+    let runner = running(apart: true)
     let pool = makePool()
     if isTimed { pool.scrutiny = .timing }
     let again = runner.runSeed(scenario, seed, pool, recording: .trace, alterations: alterations)

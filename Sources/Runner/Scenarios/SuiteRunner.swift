@@ -5,35 +5,59 @@ import Platform
 
 /// Runs scenarios over seeds, on all cores, against a built program.
 public struct SuiteRunner: Sendable {
-  public var program: String
+  public let program: String
   /// Replaces `program` between two seeds, once its optimised build is ready.
-  public var tiers: TieredBuild?
-  public var baseSeed: UInt64
-  public var workers = max(1, ProcessInfo.processInfo.activeProcessorCount)
-  public var isApart = false
-  /// Whether the student's programs are kept from everything but `lab`.
-  public var isSandboxed = false
-  /// Keeps the seeds of runs apart from the nodes in them, and gives every boot of a node a fresh process: nothing that a
-  /// node is told lets it foresee its world, and nothing outlives a crash but its disk.
-  public var secret: SecretKey?
-  /// Whether a run is ended at the deadline, or when it fills the memory, even if there is no `secret`.
-  public var isUntrusted = false
+  public private(set) var tiers: TieredBuild?
+  public private(set) var baseSeed: UInt64
+  /// How far the program is trusted, and what it may use.
+  public private(set) var mode: RunMode
+  public let workers: Int
   /// Keeps programs running from one scenario to the next.
-  public var kept: KeptPools?
-  /// Told, on any thread, how many seeds of the running scenario have ended.
-  public var seedEnded: (@Sendable (_ count: Int) -> Void)?
-  /// Whether results hold what the scenarios measured.
-  public var keepsMeasurements = false
-  /// Whether results hold what their runs exercised.
-  public var keepsCoverage = false
-  /// The processor time that the student's program may use for a scenario. One that needs more ends as incomplete.
-  public var processorBudget: Duration?
-  /// No seed is begun after this instant. The time that a machine sleeps does not count, here and in all limits of work.
-  public var deadline: SuspendingClock.Instant?
+  private let kept: KeptPools?
+  private let seedEnded: (@Sendable (_ count: Int) -> Void)?
 
-  public init(program: String, baseSeed: UInt64) {
+  var isApart: Bool { mode.isApart }
+
+  /// - Parameters:
+  ///   - workers: How many seeds run at once; by default, one per core.
+  ///   - seedEnded: Told, on any thread, how many seeds of the running scenario have ended.
+  public init(
+    program: String, baseSeed: UInt64, mode: RunMode = .verification(), workers: Int? = nil, tiers: TieredBuild? = nil,
+    seedEnded: (@Sendable (_ count: Int) -> Void)? = nil
+  ) {
     self.program = program
     self.baseSeed = baseSeed
+    self.mode = mode
+    self.workers = mode.isSequential ? 1 : workers ?? max(1, ProcessInfo.processInfo.activeProcessorCount)
+    self.tiers = tiers
+    self.seedEnded = seedEnded
+    kept = mode.isSequential ? KeptPools() : nil
+  }
+
+  /// A runner of the same program in another mode. It reports no progress.
+  public func switched(to mode: RunMode) -> SuiteRunner {
+    SuiteRunner(program: program, baseSeed: baseSeed, mode: mode, workers: workers, tiers: tiers)
+  }
+
+  /// This runner with another base seed.
+  public func seeded(_ seed: UInt64) -> SuiteRunner {
+    var runner = self
+    runner.baseSeed = seed
+    return runner
+  }
+
+  /// This runner with a process per node, or with all nodes in one.
+  func running(apart: Bool) -> SuiteRunner {
+    var runner = self
+    runner.mode.isApart = apart
+    return runner
+  }
+
+  /// This runner with the unoptimised build alone, whose trap messages and call stacks are exact.
+  public var unoptimised: SuiteRunner {
+    var runner = self
+    runner.tiers = nil
+    return runner
   }
 
   /// The first seed is the base itself, so that `--seed S --seeds 1` runs exactly S.
@@ -53,76 +77,29 @@ public struct SuiteRunner: Sendable {
       firstMembers: members, program: scenario.program)
   }
 
-  /// What one seed came to.
-  public struct SeedResult: Sendable {
-    public var outcome: Outcome
-    public var message: String?
-    public var virtualMilliseconds = 0
-    public var calls = 0
-    public var digest: UInt64 = 0
-    public var trace: [UInt8] = []
-    /// The property that broke, if one did.
-    public var violation: Violation?
-    /// How many records of the trace the judge had seen when the seed ended.
-    public var recordsSeen = 0
-    /// How many of them are something that happened to a node.
-    public var eventsSeen = 0
-    /// How many of these came after the first fault, the fault itself among them.
-    public var eventsSinceFault = 0
-    /// What the clients asked for, by the number of the request, if the trace was recorded.
-    public var requestBodies: [Int: [UInt8]] = [:]
-    public var measurements: [BoundedQuantity] = []
-    /// What it adds to the sum over all seeds.
-    public var tally = Tally()
-    /// Whether it had to hold whatever the scenario did or left out.
-    public var isUnconditional = false
-    /// What the scenario did that a smaller run may do without.
-    public var steps: [Step] = []
-    /// All that was sent to the program, if the trace was recorded and the nodes ran together.
-    public var framesSent: [[UInt8]]?
-    /// Where two runs of the seed part, if it is not deterministic.
-    public var parting: TraceDivergence?
-    /// What the clients of a key-value service did, if the seed did not pass; empty if there were none.
-    public var clientOperations: [Checkers.Operation<KeyValueInput, KeyValueOutput>] = []
-    /// When the checkers themselves changed the network, to look at a node.
-    public var probeMicroseconds: [Int] = []
-    /// What the run's requests were about, if the alterations ask for that.
-    public var subjects: [String] = []
-    /// The program's processor time, as far as it counts against the runner's budget.
-    public var processorSeconds = 0.0
-    /// Whether the program has called `print`, in this run or an earlier one.
-    public var hasPrinted = false
-    /// What happened inside the nodes, if the run was inspected.
-    public var inspection: Inspection?
-    /// More about a handler that hung, if the run was inspected or timed.
-    public var diagnosis: String?
-    /// What the run exercised, if it passed and the runner keeps that.
-    public var coverage: Coverage?
-
-    /// The name of the property that broke.
-    public var property: String? { violation?.property }
-  }
-
   /// Runs a scenario over seeds; stops at the first seed that does not pass, unless told to keep going.
   ///
   /// For an inconclusive seed another is drawn. After ten of them, and more of them than others, the scenario is not
   /// exercised.
-  public func run(_ scenario: Scenario, seeds: Int? = nil, keepsGoing: Bool = false) -> ScenarioResult {
+  ///
+  /// - Parameter deadline: No seed begins after it. The time that a machine sleeps does not count, here or in any other limit.
+  public func run(_ scenario: Scenario, seeds: Int? = nil, keepsGoing: Bool = false, until deadline: SuspendingClock.Instant? = nil) -> ScenarioResult {
     let queue = makeQueue(scenario, seeds: seeds, keepsGoing: keepsGoing)
-    run(queue)
+    run(queue, until: deadline)
     return queue.result
   }
 
   func makeQueue(_ scenario: Scenario, seeds: Int?, keepsGoing: Bool = false) -> SeedQueue {
     SeedQueue(
       scenario, count: seeds ?? scenario.seeds, keepsGoing: keepsGoing,
-      processorBudget: processorBudget.map { $0 / .seconds(1) })
+      processorBudget: mode.processorBudget.map { $0 / .seconds(1) })
   }
 
   /// Runs the seeds that remain in a queue, or those of them whose number is below `limit`.
-  func run(_ queue: SeedQueue, below limit: Int = .max) {
+  func run(_ queue: SeedQueue, below limit: Int = .max, until deadline: SuspendingClock.Instant? = nil) {
     let (scenario, started) = (queue.scenario, SuspendingClock.now)
     let workers = min(workers, queue.remaining, limit)
+    let whole = mode.limits.map(RunBudget.Allowance.init)
     Self.sideBySide(workers) { worker in
       var pool = kept?.pool(of: worker, makePool) ?? makePool(worker: worker)
       while deadline.map({ SuspendingClock.now < $0 }) ?? true {
@@ -133,11 +110,13 @@ public struct SuiteRunner: Sendable {
         guard let number = queue.next(below: limit) else { break }
         if pool.program != bestProgram { pool = makePool(worker: worker) }
         let seed = Self.seed(number, base: baseSeed)
-        let before = processorBudget == nil ? 0 : pool.processorSeconds
+        var allowance = whole
+        allowance?.processorSeconds -= queue.usedProcessorSeconds
+        let before = mode.processorBudget == nil ? 0 : pool.processorSeconds
         var result = SameAddresses.give(if: isApart && !scenario.isScattered) {
-          runSeed(scenario, seed, pool)
+          runSeed(scenario, seed, pool, within: allowance)
         }
-        if processorBudget != nil {
+        if mode.processorBudget != nil {
           result.processorSeconds =
             max(0, pool.processorSeconds - before) * (tiers?.cost(of: pool.program) ?? 1)
         }
@@ -165,8 +144,8 @@ public struct SuiteRunner: Sendable {
   /// Programs for one worker.
   public func makePool(worker: Int = 0, usesRandomHashing: Bool = false) -> ProcessPool {
     let pool = ProcessPool(program: bestProgram, usesRandomHashing: usesRandomHashing, worker: worker)
-    pool.isSandboxed = isSandboxed
-    pool.forks = secret != nil
+    pool.isSandboxed = mode.isSandboxed
+    pool.forks = mode.secret != nil
     return pool
   }
 
@@ -175,17 +154,24 @@ public struct SuiteRunner: Sendable {
     _ scenario: Scenario, _ seed: UInt64, _ pool: ProcessPool, recording: Recording = .nothing,
     alterations: Alterations = .none
   ) -> SeedResult {
+    runSeed(scenario, seed, pool, recording: recording, alterations: alterations, within: mode.limits.map(RunBudget.Allowance.init))
+  }
+
+  func runSeed(
+    _ scenario: Scenario, _ seed: UInt64, _ pool: ProcessPool, recording: Recording = .nothing,
+    alterations: Alterations = .none, within allowance: RunBudget.Allowance?
+  ) -> SeedResult {
     guard isApart || scenario.isScattered else {
-      return runSeedHere(scenario, seed, pool, recording, alterations)
+      return runSeedHere(scenario, seed, pool, recording, alterations, allowance)
     }
     return OneProcessor.keep(number: pool.worker) {
-      runSeedHere(scenario, seed, pool, recording, alterations)
+      runSeedHere(scenario, seed, pool, recording, alterations, allowance)
     }
   }
 
   private func runSeedHere(
     _ scenario: Scenario, _ seed: UInt64, _ pool: ProcessPool, _ recording: Recording,
-    _ alterations: Alterations
+    _ alterations: Alterations, _ allowance: RunBudget.Allowance?
   ) -> SeedResult {
     let configuration = Self.configuration(scenario, seed: seed, alterations: alterations)
     let isApart = isApart || scenario.isScattered
@@ -198,7 +184,7 @@ public struct SuiteRunner: Sendable {
     }
     func result(_ outcome: Outcome, _ message: String? = nil, _ violation: Violation? = nil) -> SeedResult {
       var result = SeedResult(outcome, message, violation, of: trial)
-      if keepsMeasurements { result.measurements = trial?.measurements ?? [] }
+      if mode.extra == .measurements { result.measurements = trial?.measurements ?? [] }
       result.framesSent = together?.framesSent
       result.hasPrinted = processes.contains(where: \.hasPrinted)
       result.inspection = inspection()
@@ -209,11 +195,11 @@ public struct SuiteRunner: Sendable {
     do {
       processes = try pool.processes(
         isApart ? configuration.nodes - configuration.givenNodes : 1, areScattered: scenario.isScattered)
-      let budget = secret != nil || isUntrusted ? RunBudget(deadline: deadline) : nil
+      let budget = mode.limits.flatMap { limits in allowance.map { RunBudget($0, of: limits, for: pool) } }
       let world: any SimulatedWorld
       if isApart {
         world = try ApartWorld(
-          processes, configuration, secret: secret, budget: budget)
+          processes, configuration, secret: mode.secret, budget: budget)
       } else {
         let beside = try TogetherWorld(
           processes[0], configuration, keepsFrames: recording != .nothing, budget: budget)
@@ -223,7 +209,7 @@ public struct SuiteRunner: Sendable {
       let running = Trial(
         world: world, configuration: configuration, recording: recording, alterations: alterations)
       trial = running
-      if keepsCoverage { running.coverageRecorder = CoverageRecorder() }
+      if mode.extra == .coverage { running.coverageRecorder = CoverageRecorder() }
       try scenario.run(running)
       var passed = result(.passed)
       passed.coverage = running.coverageRecorder?.coverage

@@ -1,7 +1,7 @@
-/// One run of a suite against a built program: goes as far as the stages allow, and tells what happens.
+/// One run of a suite against a built program, for a student, the grader or verification. The runner's mode says which.
 public struct SuiteSession {
   public let suite: Suite
-  public var runner: SuiteRunner
+  public let runner: SuiteRunner
   /// Names of stages and scenarios; all if there are none.
   public var only: [String]
   /// How many seeds each scenario runs, instead of its own number. Those whose runs are long run fewer, unless they are named.
@@ -15,6 +15,10 @@ public struct SuiteSession {
   public var previews = false
   /// By scenario, the seed that failed last time. It runs before all others.
   public var earlierFailures: [String: UInt64] = [:]
+  /// The outcomes of scenarios that an interrupted session finished, by id. They do not run again.
+  public var finished: [String: Outcome] = [:]
+  /// Whether the session ends after a result.
+  public var endsAfter: (ScenarioResult) -> Bool = { _ in false }
   /// Told of everything as it happens.
   public var tell: (SuiteEvent) throws -> Void
 
@@ -31,10 +35,20 @@ public struct SuiteSession {
   }
 
   /// Runs the selection and returns every scenario's result, those that were skipped among them.
-  public func run() throws -> [StageResult] {
+  public func run() throws -> [StageResult] { try run(suite.selection(only)) }
+
+  /// Runs some of the suite's scenarios in the given order. Those that `only` names run exactly `seeds` seeds.
+  public func run(_ scenarios: [Scenario]) throws -> [ScenarioResult] {
+    let selection = scenarios.compactMap { scenario in
+      suite.stages.first { $0.scenarios.contains { $0.id == scenario.id } }
+        .map { Suite.Selection(stage: $0, scenarios: [scenario], isPart: only.contains(scenario.id)) }
+    }
+    return try run(selection).flatMap(\.scenarios)
+  }
+
+  private func run(_ selection: [Suite.Selection]) throws -> [StageResult] {
     var results: [StageResult] = []
-    let selection = try suite.selection(only)
-    let runs = ScenarioRuns(runner: runner, earlierFailures: earlierFailures)
+    let runs = ScenarioRuns(runner: runner, week: suite.week, earlierFailures: earlierFailures)
     let early = previews ? try preview(selection, runs) : nil
     for selected in selection {
       let stage = selected.stage
@@ -59,12 +73,13 @@ public struct SuiteSession {
         let seeds = seeds(of: scenario, in: selected)
         try tell(.scenarioBegan(scenario, seeds: seeds ?? scenario.seeds))
         var result =
-          early.flatMap { $0.scenario.id == scenario.id ? $0 : nil } ?? runs.run(scenario, seeds: seeds)
+          early.flatMap { $0.scenario.id == scenario.id ? $0 : nil } ?? known(scenario, after: results.flatMap(\.scenarios) + ended) ?? runs.run(scenario, seeds: seeds)
         if checksIsolation, scenario.id != early?.scenario.id {
           result = doubted(result, checksIsolation: checked.contains(scenario.id))
         }
         ended.append(result)
         try tell(.scenarioEnded(stage, result))
+        if endsAfter(result) { return results + [StageResult(stage: stage, scenarios: ended)] }
       }
       let rest = selected.scenarios.dropFirst(ended.count).map(Self.skipped)
       if let last = ended.last, !rest.isEmpty {
@@ -75,6 +90,16 @@ public struct SuiteSession {
     return results
   }
 
+  /// The result of a scenario that need not run.
+  private func known(_ scenario: Scenario, after earlier: [ScenarioResult]) -> ScenarioResult? {
+    if let outcome = finished[scenario.id] { return ScenarioResult(scenario: scenario, outcome: outcome) }
+    guard runner.mode.limits != nil, earlier.count >= GradingLimits.maxHangs, earlier.allSatisfy({ $0.outcome == .hung })
+    else { return nil }
+    var result = ScenarioResult(scenario: scenario, outcome: .hung)
+    result.message = "not run: the program has hung in all scenarios before"
+    return result
+  }
+
   /// How many seeds a scenario runs, if not its own number.
   func seeds(of scenario: Scenario, in selected: Suite.Selection) -> Int? {
     seeds.map { selected.isPart ? $0 : scenario.seeds(whereOthersRun: $0) }
@@ -83,9 +108,7 @@ public struct SuiteSession {
   /// Whether the first scenario finds its function written. Nobody owes a bonus: one that is not begun is no failure.
   private func isBegun(_ selected: Suite.Selection) -> Bool {
     guard let first = selected.scenarios.first else { return false }
-    var runner = runner
-    runner.seedEnded = nil
-    return runner.run(first, seeds: 1).outcome != .notImplemented
+    return runner.switched(to: runner.mode).run(first, seeds: 1).outcome != .notImplemented
   }
 
   private static func skipped(_ scenario: Scenario) -> ScenarioResult {

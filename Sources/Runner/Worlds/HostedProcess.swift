@@ -24,6 +24,8 @@ public final class HostedProcess {
   private let scrutiny: Scrutiny
   private var inspectedHandlers: [Inspection.Handler] = []
   private let process: ChildProcess
+  /// In a sandbox, `process` is bubblewrap, and the program is its child.
+  private var programPID: Int32
   /// Whether every boot of a node has a process of its own.
   let forks: Bool
   public private(set) var programs: [String] = []
@@ -72,7 +74,9 @@ public final class HostedProcess {
         executable: program, environment: environment, limits: limits,
         under: (StudentUser.current()?.launcher ?? []) + launcher, forks: forks, prints: prints)
     }
+    programPID = process.pid
     var reader = WireReader(try receive())
+    if isSandboxed { programPID = ProcessTree.children(of: process.pid).first ?? programPID }
     guard try reader.byte() == HostAnswer.hello.rawValue else {
       throw ProgramTrouble(
         outcome: .exited, message: "the program did not connect to lab; leave main.swift as it is")
@@ -86,7 +90,9 @@ public final class HostedProcess {
   }
 
   /// Processor time that the program has used.
-  var processorSeconds: Double { ProcessorTime.seconds(of: process.pid) }
+  var processorSeconds: Double {
+    forks ? ProcessorTime.seconds(withChildrenOf: programPID) : ProcessorTime.seconds(of: programPID)
+  }
 
   /// Frames in both directions, and their bytes.
   public var traffic: (frames: Int, bytes: Int) { process.traffic }
@@ -168,6 +174,10 @@ public final class HostedProcess {
 
   private func explained(_ trouble: ChildProcess.Trouble) -> ProgramTrouble {
     switch trouble {
+    // In grading, the program's own memory limit ends it first. So the machine, or the job's limit, was too small.
+    case .ended(.signaled(Signal.kill.number)) where forks:
+      return ProgramTrouble(
+        outcome: .labError, message: "the process was killed (signal 9), perhaps because the system ran out of memory")
     case .ended(.signaled(Signal.kill.number)):
       return ProgramTrouble(
         outcome: .crashed,

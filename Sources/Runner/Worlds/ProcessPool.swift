@@ -12,6 +12,7 @@ public final class ProcessPool {
   /// Whether every boot of a node has a process of its own.
   var forks = false
   var scrutiny = HostedProcess.Scrutiny.none
+  private var discardedSeconds = 0.0
   private var running: [HostedProcess] = []
   /// Those with random hashing, for scenarios that ask for it.
   private var scattered: [HostedProcess] = []
@@ -38,23 +39,22 @@ public final class ProcessPool {
     return self[keyPath: list]
   }
 
-  /// What its running processes have used.
-  var processorSeconds: Double { (running + scattered).reduce(0) { $0 + $1.processorSeconds } }
+  /// What its processes have used, also those that were discarded.
+  var processorSeconds: Double { (running + scattered).reduce(discardedSeconds) { $0 + $1.processorSeconds } }
 
   /// Ends the processes: nothing of theirs is used again.
   func discard() {
+    discardedSeconds = processorSeconds
     running = []
     scattered = []
   }
 }
 
 /// Programs that run on from one scenario to the next: to start one in a sandbox takes as long as a short run.
-public final class KeptPools: @unchecked Sendable {
+final class KeptPools: @unchecked Sendable {
   // Every access to the pools holds the lock; each pool itself is used by the one worker that it belongs to.
   private let lock = NSLock()
   private var pools: [Int: ProcessPool] = [:]
-
-  public init() {}
 
   func pool(of worker: Int, _ make: (Int) -> ProcessPool) -> ProcessPool {
     lock.withLock {

@@ -33,8 +33,7 @@ final class FirstFailure {
   func explain(_ result: ScenarioResult, with runner: SuiteRunner) throws {
     let scenario = result.scenario
     screen.progress.begin("shrinking the failing run of \(scenario.id)")
-    var runner = runner
-    (runner.seedEnded, runner.processorBudget) = (nil, nil)
+    let runner = runner.switched(to: .student(isApart: run.isApart))
     let number = recorder.failure(of: scenario.id)
     let explanation = Explanation(result, runner: runner, shrinkingFor: run.shrinkDuration)
     Interrupt.stopHereIfPending()
@@ -68,9 +67,7 @@ final class FirstFailure {
   /// How many seeds of a scenario fail, of those that run in a moment.
   private func share(of scenario: Scenario, _ runner: SuiteRunner) -> (failed: Int, run: Int)? {
     guard scenario.isShrunk, run.seeds != 1 else { return nil }
-    var runner = runner
-    runner.deadline = .now + .milliseconds(250)
-    let result = runner.run(scenario, seeds: run.seeds, keepsGoing: true)
+    let result = runner.run(scenario, seeds: run.seeds, keepsGoing: true, until: .now + .milliseconds(250))
     return (result.seedsFailed, result.seedsRun)
   }
 }

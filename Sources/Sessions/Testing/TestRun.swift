@@ -62,14 +62,11 @@ package struct TestRun {
     let warnings = SwiftBuild.forbiddenUses(of: program).map(\.description)
     for warning in warnings { screen.warn(warning) }
 
-    var runner = SuiteRunner(program: program, baseSeed: seed)
-    runner.isApart = isApart
-    runner.tiers = tiers
     // A process per node takes about twelve times as long.
-    if seeds == nil, soakDuration == nil {
-      runner.processorBudget = Self.processorBudget * (isApart ? 12 : 1)
+    let budget = seeds == nil && soakDuration == nil ? Self.processorBudget * (isApart ? 12 : 1) : nil
+    let runner = SuiteRunner(program: program, baseSeed: seed, mode: .student(isApart: isApart, budget: budget), tiers: tiers) {
+      [screen] in screen.progress.advance(to: $0)
     }
-    runner.seedEnded = { [screen] in screen.progress.advance(to: $0) }
     let first = FirstFailure(of: self, recorder: recorder, screen: screen)
     var report = recorder.report(of: try results(with: runner, recorder, first, screen))
     report.warnings = warnings + report.stages.flatMap(\.scenarios).compactMap(\.result.namedRemark)

@@ -32,16 +32,13 @@ public struct FailureSignature: Codable, Sendable, Equatable {
     }
     let scenarios = scenarios.filter { $0.pool == nil }
     for scenario in scenarios {
-      var runner = runner
-      runner.workers = 1
-      runner.kept = KeptPools()
+      let runner = runner.switched(to: runner.mode.sequential)
       let base = runner.baseSeed
       let end = SuspendingClock.now + .milliseconds(300)
       var ways: Set<String> = []
       var (failed, run) = (0, 0)
       while run < Self.mostRuns, failed < Self.mostFailures, run == 0 || SuspendingClock.now < end {
-        runner.baseSeed = SuiteRunner.seed(run, base: base)
-        let result = runner.run(scenario, seeds: 1)
+        let result = runner.seeded(SuiteRunner.seed(run, base: base)).run(scenario, seeds: 1)
         run += 1
         guard Self.tells(result.outcome) else { continue }
         failed += 1

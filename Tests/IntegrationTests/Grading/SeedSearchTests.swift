@@ -27,28 +27,32 @@ struct SeedSearchTests {
       sources["Sources/Raft/" + name] = try Data(contentsOf: file.appendingPathComponent(name))
     }
     try bench.withProgram(of: sources) { program in
-      func search(failing runs: Set<Int>, seconds: Int = 600) -> SeedSearch.Finding {
+      func search(failing runs: Set<Int>, seconds: Int = 600) throws -> ScenarioResult {
         let counter = Counter()
         let scenario = Scenario(
           "rare", "", points: 3, seeds: 60, program: suite.stages[0].scenarios[0].program, clusterSizes: [3]
         ) { _ in
-          counter.runs += 1
+          // The first run is the trusted one.
+          defer { counter.runs += 1 }
           if runs.contains(counter.runs) {
             throw Violation(property: "Rare", section: "test", evidence: "run \(counter.runs)")
           }
         }
-        return SeedSearch(program: program.path, suite: suite, secret: SecretKey(), isSandboxed: true)
-          .search(
-            after: ScenarioResult(scenario: scenario, outcome: .passed), until: .now + .seconds(seconds))
+        var limits = GradingLimits()
+        limits.searchProcessorTime = .seconds(seconds)
+        let runner = SuiteRunner(program: program.path, baseSeed: 1, mode: .grading(SecretKey(), limits: limits, searches: true))
+        let own = Suite(
+          week: "w", folder: "", title: "", product: "", modules: [], stages: [Stage("0", "", needs: [], hours: 1, scenarios: [scenario])])
+        return try SuiteSession(suite: own, runner: runner, seeds: 1).run()[0].scenarios[0]
       }
-      let confirmed = search(failing: [50, 51]).result
-      #expect(confirmed.points == 0 && confirmed.seedsRun == 50 && confirmed.failingSeed != nil)
+      let confirmed = try search(failing: [50, 51])
+      #expect(confirmed.points == 0 && confirmed.seedsRun == 51 && confirmed.failingSeed != nil)
       #expect(confirmed.message?.contains("run 51") == true)
-      let unconfirmed = search(failing: [50])
-      #expect(unconfirmed.result.points == 3 && unconfirmed.result.seedsRun == 60)
+      let unconfirmed = try search(failing: [50])
+      #expect(unconfirmed.points == 3 && unconfirmed.seedsRun == 61)
       #expect(unconfirmed.remark?.contains("not with a process per node") == true)
-      let cutShort = search(failing: [1, 2], seconds: 0)
-      #expect(cutShort.result.points == 3 && cutShort.remark?.contains("ran out of time") == true)
+      let cutShort = try search(failing: [1, 2], seconds: 0)
+      #expect(cutShort.points == 3 && cutShort.remark?.contains("ran out of processor time") == true)
     }
   }
 }

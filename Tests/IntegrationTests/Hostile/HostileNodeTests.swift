@@ -48,7 +48,7 @@ struct HostileNodeTests {
         to: course.folder(of: suite).appendingPathComponent("Sources/\(suite.product)/main.swift"))
       let program = try SandboxedBuild(suite, in: course, .debug).run()
       for attack in attacks {
-        let result = SubmissionGrader.runner(for: program.path, in: suite, secret)
+        let result = SuiteRunner(program: program.path, baseSeed: 1, mode: .grading(secret))
           .run(Self.scenario(for: attack.name), seeds: 1)
         let end = "\(attack.name), \(attack.tries): \(result.outcome) \(result.message ?? "")"
         #expect(attack.outcomes.contains(result.outcome), "\(end)")

@@ -19,8 +19,7 @@ struct InspectionTests {
     let student = try StudentCourse()
     try student.write(#"let filler = String(repeating: "x", count: 2_000_000)"#, to: "Filler.swift")
     try student.inHeartbeat(#"print("beat \(id) \(currentTerm)"); print(filler)"#)
-    var runner = SuiteRunner(program: try student.build(), baseSeed: 1)
-    runner.isApart = isApart
+    let runner = SuiteRunner(program: try student.build(), baseSeed: 1, mode: .student(isApart: isApart))
     let scenario = try student.scenario("1A.elect")
     let result = runner.run(scenario, seeds: 3)
     #expect(result.outcome == .passed && result.hasPrinted)

@@ -140,8 +140,7 @@ struct StudentProgramTests {
   func traceEquality() throws {
     let program = try SolutionProgram.path()
     let together = SuiteRunner(program: program, baseSeed: 1)
-    var apart = together
-    apart.isApart = true
+    let apart = together.switched(to: .verification(isApart: true))
     let (first, second) = (ProcessPool(program: program), ProcessPool(program: program))
     let ids = ["1A.reelect", "1B.rejoin", "1B.copies", "1C.between", "1C.churn"]
     for scenario in try ids.map(scenario) + [Self.watching] {
@@ -223,11 +222,10 @@ struct StudentProgramTests {
 
   @Test("seeds in which nothing came about are no pass, however few of them there was time for")
   func neverExercised() throws {
-    var runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 1)
+    let runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 1)
     let scenario = slowScenario { throw NotExercised("nobody led") }
     let result = runner.run(scenario, seeds: 20)
     #expect(result.outcome == .notExercised && result.idleSeed == 1 && result.failingSeed == nil)
-    runner.deadline = .now + .milliseconds(50)
-    #expect(runner.run(scenario, seeds: 20).outcome == .notExercised)
+    #expect(runner.run(scenario, seeds: 20, until: .now + .milliseconds(50)).outcome == .notExercised)
   }
 }

@@ -7,8 +7,7 @@ import Weeks
 struct SwarmTests {
   private func runner() throws -> (StudentCourse, SuiteRunner) {
     let student = try StudentCourse()
-    var runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 42)
-    runner.keepsCoverage = true
+    let runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 42, mode: .verification(keeping: .coverage))
     return (student, runner)
   }
 

@@ -22,8 +22,7 @@ struct TieredRunTests {
     try student.inHeartbeat("if log.members.count == 7 { _ = [0][currentTerm] } // \(UUID())")
     let tiers = try TieredBuild(student.suite, in: student.course)
     #expect(tiers.optimised == nil)
-    var runner = SuiteRunner(program: tiers.unoptimised, baseSeed: 1)
-    runner.tiers = tiers
+    let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: 1, tiers: tiers)
     func results() throws -> [String] {
       try SuiteSession(suite: student.suite, runner: runner, only: ["1A.seven", "1B.agree"], seeds: 1).run()
         .flatMap(\.scenarios).map { "\($0.outcome) \($0.sample?.digest ?? 0) \($0.message ?? "")" }
@@ -47,8 +46,7 @@ struct TieredRunTests {
   @Test func `A scenario over its budget is incomplete, earns nothing, and names the slow handler`() throws {
     let student = try StudentCourse()
     try student.inHeartbeat("let start = clock(); while clock() - start < 2_000 {}", importing: ["Glibc"])
-    var runner = SuiteRunner(program: try student.build(), baseSeed: 1)
-    runner.processorBudget = .milliseconds(300)
+    let runner = SuiteRunner(program: try student.build(), baseSeed: 1, mode: .student(budget: .milliseconds(300)))
     let result = try SuiteSession(suite: student.suite, runner: runner, only: ["1A.elect"]).run()[0]
       .scenarios[0]
     #expect(result.outcome == .incomplete && result.points == 0 && result.seedsRun < 100)
@@ -56,8 +54,7 @@ struct TieredRunTests {
   }
 
   @Test func `Waiting does not count against the budget, and a late seed is not overtaken`() throws {
-    var runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 1)
-    (runner.processorBudget, runner.workers) = (.milliseconds(200), 4)
+    let runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 1, mode: .student(budget: .milliseconds(200)), workers: 4)
     let waiting = runner.run(scenario("0.waits") { _ in Thread.sleep(forTimeInterval: 0.1) })
     #expect(waiting.outcome == .passed && waiting.seedsRun == 20)
 
@@ -84,8 +81,7 @@ struct TieredRunTests {
     let suite = Suite(
       week: "week1", folder: "", title: "", product: "", modules: [],
       stages: [Stage("0", "", needs: [], hours: 1, scenarios: scenarios)])
-    var runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 1)
-    runner.workers = 1
+    let runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 1, workers: 1)
     var session = SuiteSession(suite: suite, runner: runner) { event in
       if case .failureFound = event { log.entries.withLock { $0.append("found") } }
     }

@@ -77,8 +77,7 @@ struct TrapTests {
       _ = trial.request(RaftRequest.propose(Command(id: 1, payload: [trap.number])), to: 2)
       try trial.advance(milliseconds: 1_000)
     }
-    var runner = SuiteRunner(program: program, baseSeed: 1)
-    runner.isApart = isApart
+    let runner = SuiteRunner(program: program, baseSeed: 1, mode: .student(isApart: isApart))
     return runner.runSeed(scenario, 1, ProcessPool(program: program))
   }
 
