@@ -162,19 +162,26 @@ package struct GradebookOutputs {
     Screen.say(folder.command)
   }
 
-  package func gradescopeAutograder(_ path: String) throws {
+  package func gradescopeAutograder(_ path: String, minutes: Int) throws {
     let item = try neededItem("--gradescope-autograder")
     let suites = try open.suites(of: item)
     let scenarios = try open.privateScenarios()
     for suite in suites.map(scenarios.added) {
       try PrivateScenarios.requireAllThatWereUsed(in: suite.stages, of: suite, open.gradebook)
     }
-    let autograder = GradescopeAutograder(for: item, suites: suites, in: URL(fileURLWithPath: path))
+    let autograder = GradescopeAutograder(
+      for: item, suites: suites, in: URL(fileURLWithPath: path), minutes: minutes)
     try autograder.write(
       open.settings.settings, keys: item.weeks.map(open.gradebook.seedKey(week:)),
       privateScenarios: scenarios.text, from: SolutionCourse.repository())
     Screen.say("Pack it, and upload the archive as the assignment's autograder:")
     Screen.say("  (cd \(path.asShellWord) && zip -qr ../\(item.name)-autograder.zip .)")
+    Screen.say(
+      "In the assignment's settings, choose a timeout of \(minutes) minutes, and a container with at least 3 GB."
+    )
+    Screen.say(
+      "Its scores have no late penalty. For final grades, export the submissions and run lab grade. See: lab read gradescope"
+    )
     Screen.say(
       "It contains the class's seeds, so keep it private. Export it again after lab grade "
         + "--release.")

@@ -15,8 +15,14 @@ public struct GradescopeAutograder {
   public let item: GradeItem
   /// The item's weeks.
   public let suites: [Suite]
+  /// The autograder's timeout on Gradescope.
+  public let minutes: Int
 
-  public init(for item: GradeItem, suites: [Suite], in folder: URL) {
+  /// Gradescope's default timeout.
+  public static let defaultMinutes = 10
+
+  public init(for item: GradeItem, suites: [Suite], in folder: URL, minutes: Int = defaultMinutes) {
+    self.minutes = minutes
     self.item = item
     self.suites = suites
     self.folder = folder
@@ -100,15 +106,27 @@ public struct GradescopeAutograder {
     cp source/class/* "$work"
     mkdir -p "$work/submissions" results
     cp -R submission "$work/submissions/student"
+    # Gradescope gives 0 points after its timeout, so grading stops early enough to report what is finished.
+    minutes=\(minutes)
+    stop=$((minutes * 60 - 45))
     grade() {
-      "$lab" grade "$work/submissions" \(item.scope.option) --gradebook "$work/gradebook.sqlite" --jobs 1 "$@"
+      timeout --signal=KILL "$1" "$lab" grade "$work/submissions" \(item.scope.option) --gradebook "$work/gradebook.sqlite" \\
+        --jobs 1 "${@:2}"
     }
-    # If the container allows no sandbox, the student's code is compiled and run as an unprivileged user.
     status=0
-    grade || status=$?
+    options=()
+    grade $stop || status=$?
+    # If the container allows no sandbox, the student's code is compiled and run as an unprivileged user.
     if [ $status = 64 ]; then
       status=0
-      LAB_STUDENT_USER=nobody grade --unsandboxed || status=$?
+      export LAB_STUDENT_USER=nobody
+      options=(--unsandboxed)
+      grade $((stop > SECONDS ? stop - SECONDS : 1)) "${options[@]}" || status=$?
+    fi
+    # Killed for time or memory, or an error in lab, which includes a compiler or a node that ran out of memory.
+    if [ $status = 137 ] || [ $status = 70 ]; then
+      status=0
+      grade 30 --partial "${options[@]}" || status=$?
     fi
     # A file that cannot be read gets no points here, with the reason: the student sees it and can submit again.
     [ $status = 0 ] || [ $status = 4 ] || exit $status

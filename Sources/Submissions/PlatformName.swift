@@ -27,7 +27,9 @@ package enum PlatformName: Equatable {
   /// What is the same in all files of one student or group.
   package var account: String {
     switch self {
-    case .canvas(_, let user, _, _, _), .moodle(_, let user, _), .blackboard(let user, _), .brightspace(let user, _, _): user
+    case .canvas(_, let user, _, _, _), .moodle(_, let user, _), .blackboard(let user, _),
+      .brightspace(let user, _, _):
+      user
     }
   }
 
@@ -43,17 +45,22 @@ package enum PlatformName: Equatable {
   static func readings(of stem: String) -> [PlatformName] {
     let parts = stem.split(separator: "_", omittingEmptySubsequences: false).map(String.init)
     return [brightspace(stem)].compactMap { $0 }
-      + parts.indices.dropFirst().compactMap { blackboard(parts, $0) ?? moodle(parts, $0) ?? canvas(parts, $0) }
+      + parts.indices.dropFirst().compactMap {
+        blackboard(parts, $0) ?? moodle(parts, $0) ?? canvas(parts, $0)
+      }
   }
 
-  private static func isNumber(_ text: String) -> Bool { !text.isEmpty && text.allSatisfy { $0.isASCII && $0.isNumber } }
+  private static func isNumber(_ text: String) -> Bool {
+    !text.isEmpty && text.allSatisfy { $0.isASCII && $0.isNumber }
+  }
 
   private static func canvas(_ parts: [String], _ index: Int) -> PlatformName? {
     guard index + 2 < parts.count, isNumber(parts[index]), isNumber(parts[index + 1]) else { return nil }
     let isLate = index > 1 && parts[index - 1].lowercased() == "late"
     return .canvas(
       name: parts[..<(isLate ? index - 1 : index)].joined(separator: "_"), user: parts[index],
-      attachment: Int(parts[index + 1]) ?? 0, isLate: isLate, ownName: parts[(index + 2)...].joined(separator: "_"))
+      attachment: Int(parts[index + 1]) ?? 0, isLate: isLate,
+      ownName: parts[(index + 2)...].joined(separator: "_"))
   }
 
   private static func moodle(_ parts: [String], _ index: Int) -> PlatformName? {
@@ -67,7 +74,8 @@ package enum PlatformName: Equatable {
 
   /// The word "attempt" is in the site's language.
   private static func blackboard(_ parts: [String], _ index: Int) -> PlatformName? {
-    guard index > 1, index + 1 < parts.count, parts[index + 1].utf8.count == 19, parts[index].allSatisfy(\.isLetter),
+    guard index > 1, index + 1 < parts.count, parts[index + 1].utf8.count == 19,
+      parts[index].allSatisfy(\.isLetter),
       parts[index + 1].wholeMatch(of: /20[0-9]{2}(?:-[0-9]{2}){5}/) != nil
     else { return nil }
     let stamp = parts[index + 1]
@@ -83,7 +91,8 @@ package enum PlatformName: Equatable {
     let form = /(.*20[0-9]{2}.*?)\s([0-9]{1,2})[:_.h]?([0-9]{2})(\s*\D{0,8})/
     for index in 2..<min(parts.count, 5) {
       guard let date = parts[index].wholeMatch(of: form) else { continue }
-      return .brightspace(user: String(ids.1), names: Array(parts[1..<index]), time: "\(date.1) \(date.2):\(date.3)\(date.4)")
+      return .brightspace(
+        user: String(ids.1), names: Array(parts[1..<index]), time: "\(date.1) \(date.2):\(date.3)\(date.4)")
     }
     return nil
   }

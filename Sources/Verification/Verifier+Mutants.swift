@@ -67,7 +67,8 @@ extension Verifier {
   func firstCatch(_ scenarios: [Scenario], of suite: Suite, _ runner: SuiteRunner) throws -> (
     result: ScenarioResult, wallMilliseconds: Int
   )? {
-    var session = SuiteSession(suite: suite, runner: runner, only: scenarios.map(\.id), seeds: seeds, runsAll: true)
+    var session = SuiteSession(
+      suite: suite, runner: runner, only: scenarios.map(\.id), seeds: seeds, runsAll: true)
     session.endsAfter = { $0.outcome != .passed && $0.outcome != .notExercised }
     let results = try session.run(scenarios)
     guard let result = results.last, session.endsAfter(result) else { return nil }

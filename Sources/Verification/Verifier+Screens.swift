@@ -31,7 +31,9 @@ extension Verifier {
         return .notMeasured(reason: "its patch changes no statement")
       }
       let runner = SuiteRunner(program: program, baseSeed: base)
-      guard let caught = try firstCatch(ordered(scenarios(for: patch, suite), for: patch), of: suite, runner)?.result
+      guard
+        let caught = try firstCatch(ordered(scenarios(for: patch, suite), for: patch), of: suite, runner)?
+          .result
       else {
         return .notMeasured(reason: "survives")
       }

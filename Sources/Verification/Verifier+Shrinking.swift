@@ -15,7 +15,9 @@ extension Verifier {
       let program = try SwiftBuild(suite, in: course).build()
       let runner = SuiteRunner(program: program, baseSeed: base)
       let scenarios = try ordered(scenarios(for: patch, suite), for: patch)
-      guard let caught = try firstCatch(scenarios, of: suite, runner)?.result else { return .unshrunk("survives") }
+      guard let caught = try firstCatch(scenarios, of: suite, runner)?.result else {
+        return .unshrunk("survives")
+      }
       guard let seed = caught.failingSeed else {
         return .unshrunk(
           "\(Screen.pad(caught.scenario.id, 15)) fails on the total over all seeds: no single run to "

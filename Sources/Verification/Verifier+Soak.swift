@@ -15,7 +15,8 @@ extension Verifier {
       Screen.say(patch?.deletingPathExtension().lastPathComponent ?? "the solution")
       let program = try SwiftBuild(suite, in: SolutionCourse.make(suite, patch: patch), .release).build()
       let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(isApart: apart))
-      results += try SuiteSession(suite: suite, runner: runner, seeds: seeds ?? 10_000, runsAll: true) { event in
+      results += try SuiteSession(suite: suite, runner: runner, seeds: seeds ?? 10_000, runsAll: true) {
+        event in
         guard case .scenarioEnded(_, let result) = event else { return }
         Screen.say(TestScreen().line(for: result))
         if result.outcome != .passed { Screen.say("    " + Self.failure(result)) }

@@ -90,8 +90,10 @@ package struct Verifier {
     try PatchBench.forEach(covering, of: suite) { patch, course in
       let program = try SwiftBuild(suite, in: course, configuration).build()
       let runner = SuiteRunner(program: program, baseSeed: base)
-      return try SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true).run(scenarios(for: patch, suite))
-        .filter { $0.outcome != .passed }
+      return try SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true).run(
+        scenarios(for: patch, suite)
+      )
+      .filter { $0.outcome != .passed }
     } tell: { patch, failed in
       let name = patch.deletingPathExtension().lastPathComponent
       if failed.isEmpty { return Screen.say("✔ \(name)") }

@@ -94,12 +94,16 @@ package struct FeedbackUpload {
   /// Canvas takes the first two numbers in a name for a user and an attachment of that user's current submission. It shows the
   /// file under that attachment's name (`infer_comment_context_from_filename`), so the file must have the attachment's format.
   mutating func addForCanvas() throws {
-    let canvasIDs = Dictionary(pages.grades.rows.map { ($0.student.id, $0.student.otherIDs[.canvas] ?? $0.student.id) }) { $1 }
+    let canvasIDs = Dictionary(
+      pages.grades.rows.map { ($0.student.id, $0.student.otherIDs[.canvas] ?? $0.student.id) }
+    ) { $1 }
     var newest: [String: (attachment: Int, user: String, file: SubmittedFile)] = [:]
     for file in files {
       // A group's name may end in a number, which looks like a user id.
       let name = Self.name(of: file)
-      let reading = name.readings.first { reading in file.students.contains { canvasIDs[$0] == reading.account } }
+      let reading = name.readings.first { reading in
+        file.students.contains { canvasIDs[$0] == reading.account }
+      }
       guard case .canvas(_, let user, let attachment, _, _) = reading ?? name.platform else { continue }
       for id in file.students where attachment >= newest[id]?.attachment ?? 0 {
         newest[id] = (attachment, user, file)

@@ -31,8 +31,12 @@ struct GradeExplanation {
   }
 
   private static func title(of result: ClassRecords.Result) -> String? {
-    result.outcome == AttemptEnd.refused
-      ? "It could not be read" : result.outcome == Outcome.didNotBuild.rawValue ? "It did not build" : nil
+    switch result.outcome {
+    case AttemptEnd.refused: "It could not be read"
+    case Outcome.didNotBuild.rawValue: "It did not build"
+    case Outcome.skipped.rawValue: "This result is not complete"
+    default: nil
+    }
   }
 
   private func reasons(for piece: PartGrade, namesSubmission: Bool) -> [String] {

@@ -118,7 +118,9 @@ public struct StudentFeedback: Sendable, Equatable {
       return outcome
     }
     // A limit's message says nothing about the hidden runs.
-    if feedback == .full || [Outcome.incomplete, .skipped].map(\.rawValue).contains(score.outcome) { return message }
+    if feedback == .full || [Outcome.incomplete, .skipped].map(\.rawValue).contains(score.outcome) {
+      return message
+    }
     guard score.outcome == "failed" else { return outcome }
     let known = rules.keys.filter { message.hasPrefix($0 + ":") }.max { $0.count < $1.count }
     if let known, let rule = rules[known] { return "\(known): \(rule)" }

@@ -15,7 +15,8 @@ public struct MoodleWorksheet {
 
   /// The columns that Moodle's importer requires, each in English and Korean.
   private static let required = [
-    ["Identifier", "식별자"], ["Grade", "성적", "점수"], ["Last modified (grade)", "최종 수정 (성적)", "마지막 수정됨(성적)", "마지막 수정(성적)"],
+    ["Identifier", "식별자"], ["Grade", "성적", "점수"],
+    ["Last modified (grade)", "최종 수정 (성적)", "마지막 수정됨(성적)", "마지막 수정(성적)"],
   ]
 
   /// - Parameters:

@@ -32,7 +32,9 @@ public struct FailingRuns {
 
   /// Whether there is a run to show of how a scenario ended. Of what is not written yet there is none.
   public static func explain(_ score: ScenarioRecord) -> Bool {
-    let silent: [Outcome] = [.passed, .notImplemented, .notExercised, .undecided, .incomplete, .labError, .skipped]
+    let silent: [Outcome] = [
+      .passed, .notImplemented, .notExercised, .undecided, .incomplete, .labError, .skipped,
+    ]
     return score.failingSeed != nil && !silent.map(\.rawValue).contains(score.outcome)
   }
 
@@ -47,7 +49,8 @@ public struct FailingRuns {
   private func run(
     of scenario: Scenario, like score: ScenarioRecord, seed: UInt64, _ program: String
   ) throws -> ReleasedRun? {
-    let first = SuiteRunner(program: program, baseSeed: seed, mode: .diagnosis(isSandboxed: bench.isSandboxed).sequential)
+    let first = SuiteRunner(
+      program: program, baseSeed: seed, mode: .diagnosis(isSandboxed: bench.isSandboxed).sequential)
     let end = SuspendingClock.now + Self.patience
     for number in 0..<Self.mostTries where SuspendingClock.now < end {
       let runner = first.seeded(SuiteRunner.seed(number, base: seed))
@@ -62,7 +65,8 @@ public struct FailingRuns {
       let again = runner.replay(scenario, seed: runner.baseSeed, recorded: result.outcome)
       return try release(again, scenario, runner.baseSeed)
     }
-    let graded = SuiteRunner(program: program, baseSeed: seed, mode: .grading(secret, isSandboxed: bench.isSandboxed))
+    let graded = SuiteRunner(
+      program: program, baseSeed: seed, mode: .grading(secret, isSandboxed: bench.isSandboxed))
     let result = graded.runSeed(scenario, seed, graded.makePool(), recording: .trace)
     guard result.outcome.rawValue == score.outcome else { return nil }
     return try release(result, scenario, seed, isRepeatable: false)

@@ -73,25 +73,37 @@ public struct SubmissionGrader {
     let secret = try SecretKey(terms.key)
     let runner = SuiteRunner(
       program: program, baseSeed: secret.number(for: [stableHash(suite.week)]),
-      mode: .grading(secret, isSandboxed: bench.isSandboxed, limits: limits, searches: terms.searchesAllSeeds))
-    let finished = Dictionary(earlier.map { ($0.scenario, Outcome(rawValue: $0.outcome) ?? .labError) }) { $1 }
+      mode: .grading(secret, isSandboxed: bench.isSandboxed, limits: limits, searches: terms.searchesAllSeeds)
+    )
+    let finished = Dictionary(earlier.map { ($0.scenario, Outcome(rawValue: $0.outcome) ?? .labError) }) {
+      $1
+    }
     let stages = try withoutActuallyEscaping(record) { record in
-      var session = SuiteSession(suite: suite, runner: runner, only: terms.stages.map(\.id), seeds: terms.seeds, runsAll: true) { event in
+      var session = SuiteSession(
+        suite: suite, runner: runner, only: terms.stages.map(\.id), seeds: terms.seeds, runsAll: true
+      ) { event in
         guard let (stage, results) = Self.results(in: event) else { return }
-        for result in results where finished[result.scenario.id] == nil { try record(ScenarioRecord(result, in: stage)) }
+        for result in results where finished[result.scenario.id] == nil {
+          try record(ScenarioRecord(result, in: stage))
+        }
       }
       session.finished = finished
       session.endsAfter = { $0.outcome == .labError }
       return try session.run()
     }
     let results = stages.flatMap(\.scenarios)
-    let errors = results.filter { $0.outcome == .labError }.map { "\($0.scenario.id): \($0.message ?? "no message")" }
+    let errors = results.filter { $0.outcome == .labError }.map {
+      "\($0.scenario.id): \($0.message ?? "no message")"
+    }
     let compared = stages.filter { errors.isEmpty && $0.scenarios.contains { $0.outcome == .passed } }
     // An unwritten bonus is no failure.
     let outcomes = stages.flatMap { stage in
       stage.scenarios.map(\.outcome).filter { !stage.stage.isBonus || $0 != .notImplemented }
     }
-    return (outcomes, results.compactMap(\.namedRemark) + compared.compactMap { comparison(in: $0.stage, runner) }, errors)
+    return (
+      outcomes, results.compactMap(\.namedRemark) + compared.compactMap { comparison(in: $0.stage, runner) },
+      errors
+    )
   }
 
   private static func results(in event: SuiteEvent) -> (Stage, [ScenarioResult])? {
@@ -107,7 +119,8 @@ public struct SubmissionGrader {
   /// the instructor to see, for there are innocent reasons.
   private func comparison(in stage: Stage, _ runner: SuiteRunner) -> String? {
     // Without the secret, because nodes that are given other random numbers do other things.
-    let runner = runner.switched(to: .diagnosis(isSandboxed: bench.isSandboxed, limits: limits)).seeded(.random(in: .min ... .max))
+    let runner = runner.switched(to: .diagnosis(isSandboxed: bench.isSandboxed, limits: limits)).seeded(
+      .random(in: .min ... .max))
     guard let scenario = stage.scenarios.first(where: { !$0.isScattered && $0.pool == nil }) else {
       return nil
     }

@@ -10,12 +10,37 @@ enum Slurm {
     let jobID: String
     /// Nil for a job that is not an array.
     let index: Int?
-    let isRunning: Bool
-    /// Why it waits, if that is more than a busy cluster.
-    let obstacle: String?
+    let state: String
+    let reason: String
 
+    /// What Slurm's commands call it.
+    var id: String { jobID + (index.map { "_\($0)" } ?? "") }
+    var isProbe: Bool { jobName.hasSuffix("-probe") }
+    var isRunning: Bool {
+      ["RUNNING", "COMPLETING", "CONFIGURING", "SIGNALING", "STAGE_OUT", "RESIZING"].contains(state)
+    }
+    /// Whether it waits for a person.
+    var isHeld: Bool {
+      ["REQUEUE_HOLD", "SPECIAL_EXIT", "RESV_DEL_HOLD", "STOPPED"].contains(state)
+        || reason.hasPrefix("JobHeld")
+    }
+    /// Why it waits, if that is more than a busy cluster.
+    var obstacle: String? {
+      let usual = ["None", "Priority", "Resources", "JobArrayTaskLimit", "BeginTime"]
+      return state != "PENDING" || isHeld || usual.contains(reason) ? nil : reason
+    }
     /// Whether Slurm has put it on hold after a failed launch. It would wait forever.
-    var isStuck: Bool { obstacle?.contains("requeued held") == true }
+    var isStuck: Bool { reason.contains("requeued held") }
+  }
+
+  /// `sbatch` did not accept a job.
+  struct Refusal: Error {
+    let message: String
+
+    /// Whether the user or the cluster has too many jobs, which changes as jobs end.
+    var isQueueFull: Bool { message.contains(/(?:Max|Grp)SubmitJob|Resource temporarily unavailable/) }
+    /// Whether the array is larger than the site allows.
+    var isArrayTooLarge: Bool { message.contains("Invalid job array specification") }
   }
 
   /// The controller did not answer. It may be restarting.
@@ -26,9 +51,21 @@ enum Slurm {
     "REVOKED",
     "TIMEOUT",
   ]
-  private static let usualReasons: Set<Substring> = [
-    "None", "Priority", "Resources", "JobArrayTaskLimit", "BeginTime",
+  /// Slurm's own messages for a controller that cannot be reached. A site's plugin prints its refusal in the lines before.
+  private static let connectionErrors: [String] = [
+    "Unable to contact slurm controller", "Socket timed out on send/recv",
+    "Zero Bytes were transmitted or received",
+    "Slurm backup controller in standby mode", "Controller is in standby mode", "Unexpected message received",
+    "Unexpected missing socket error", "Communication connection failure", "Message receive failure",
+    "Message send failure",
+    "Connection refused", "Connection reset by peer", "Connection timed out",
   ]
+
+  /// The user's variables that would override a script's options, or hide jobs from `squeue` and `scancel`.
+  static var ignoredVariables: [String] {
+    ProcessInfo.processInfo.environment.keys.filter { $0.prefixMatch(of: /S(?:BATCH|QUEUE|CANCEL)_/) != nil }
+      .sorted()
+  }
 
   /// Throws unless this machine can submit jobs.
   static func requireCommands() throws {
@@ -38,8 +75,14 @@ enum Slurm {
   }
 
   /// Submits a script that has all of its options, and returns the job's id.
+  ///
+  /// - Throws: `Refusal` or `Unreachable`.
   static func submit(_ script: URL) throws -> String {
-    String(try run(["sbatch", "--parsable", script.path]).prefix(while: \.isNumber))
+    do {
+      // A site's wrapper may print a banner first.
+      let lines = try run(["sbatch", "--parsable", script.path]).split(separator: "\n")
+      return String(lines.last?.prefix(while: \.isNumber) ?? "")
+    } catch let error as UsageError { throw Refusal(message: error.description) }
   }
 
   /// This user's tasks whose job's name begins with `prefix`.
@@ -55,8 +98,7 @@ enum Slurm {
       }
       return Task(
         jobName: String(fields[0]), jobID: String(fields[1]), index: Int(fields[2]),
-        isRunning: fields[3] != "PENDING",
-        obstacle: fields[3] == "PENDING" && !usualReasons.contains(fields[4]) ? String(fields[4]) : nil)
+        state: String(fields[3]), reason: String(fields[4]))
     }
   }
 
@@ -67,14 +109,15 @@ enum Slurm {
 
   /// Ends one task of an array.
   static func cancel(_ task: Task) throws {
-    _ = try run(["scancel", task.jobID + (task.index.map { "_\($0)" } ?? "")])
+    _ = try run(["scancel", task.id])
   }
 
   private static func run(_ words: [String]) throws -> String {
-    do { return try Tool.output(of: words) } catch let error as LabError {
-      let passing =
-        /unable to contact|timed out|connection|zero bytes|temporarily|standby|try again|unexpected message/
-      if error.description.lowercased().contains(passing) { throw Unreachable() }
+    do {
+      return try Tool.output(of: ["env"] + ignoredVariables.flatMap { ["-u", $0] } + words, named: words[0])
+    } catch let error as LabError {
+      let last = error.description.split(separator: "\n").last ?? ""
+      if connectionErrors.contains(where: { last.contains(": " + $0) }) { throw Unreachable() }
       throw UsageError(error.description)
     }
   }

@@ -81,6 +81,11 @@ package struct SlurmGrader {
 
     var queue = SlurmQueue(
       shared: shared, options: options, program: try program(install), progress: progress)
+    if case let ignored = Slurm.ignoredVariables.filter({ $0.hasPrefix("SBATCH_") }), !ignored.isEmpty {
+      queue.note(
+        "ignored: \(ignored.joined(separator: ", ")). Use --partition, --account, --qos, --reservation, --constraint, --memory or --time"
+      )
+    }
     try Self.reachingController {
       let tasks = try Slurm.tasks(named: shared.jobPrefix)
       let queued = queue.inputs(of: tasks)
@@ -94,12 +99,14 @@ package struct SlurmGrader {
     var schedule = PollingSchedule()
     var state = ""
     while !pending.isEmpty {
-      if schedule.isDue(), let tasks = try queue.tasks()?.filter({ $0.index != nil }) {
+      if schedule.isDue(), let tasks = try queue.tasks()?.filter({ !$0.isProbe }) {
         // A task may have ended since the last look at the results.
         try collect(ended)
-        try submitMissing(besides: tasks, to: queue)
+        try submitMissing(besides: tasks, to: &queue)
+        let (running, held) = (tasks.count(where: \.isRunning), tasks.count(where: \.isHeld))
         state =
-          "; tasks: \(tasks.count(where: \.isRunning)) running, \(tasks.count { !$0.isRunning }) waiting"
+          "; tasks: \(running) running, \(tasks.count - running - held) waiting"
+          + (held > 0 ? ", \(held) held" : "")
       }
       progress.begin("grading on Slurm  \(digests.count - pending.count)/\(digests.count)\(state)")
       Thread.sleep(forTimeInterval: 0.2 + Double(digests.count) / 1_000)
@@ -139,7 +146,7 @@ package struct SlurmGrader {
   }
 
   /// Submits the inputs that were in no task at two successive looks. A network file system may show a result late.
-  private mutating func submitMissing(besides tasks: [Slurm.Task], to queue: SlurmQueue) throws {
+  private mutating func submitMissing(besides tasks: [Slurm.Task], to queue: inout SlurmQueue) throws {
     let missing = Set(pending.keys).subtracting(queue.inputs(of: tasks))
     let lost = missing.intersection(suspects)
     suspects = missing
@@ -152,9 +159,11 @@ package struct SlurmGrader {
     }
     let inputs = lost.filter { pending[$0] != nil }.sorted()
     guard !inputs.isEmpty else { return }
-    if !ended.isEmpty { queue.note("resubmitting \(inputs.count.counted("submission")) without a result") }
-    shards += try queue.submit(inputs, besides: tasks.count)
-    suspects = []
+    let again = ended.joined().count(where: Set(inputs).contains)
+    if again > 0 { queue.note("resubmitting \(again.counted("submission")) without a result") }
+    let submitted = try queue.submit(inputs, besides: tasks.count)
+    shards += submitted
+    suspects.subtract(submitted.joined())
   }
 
   private mutating func fail(_ input: String, _ reason: String) {

@@ -39,31 +39,31 @@ struct SlurmJob {
 
   private func shardFile(_ index: Int) -> URL { folder.appendingPathComponent("shard-\(index).txt") }
 
-  /// Writes an array that grades some inputs, and returns its shards.
-  func writeArray(_ inputs: [String], program: URL, _ options: SlurmOptions, throttle: Int?) throws
-    -> [[String]]
-  {
-    // Small shards balance the load and lose little. Larger ones spare the scheduler, and a node's first build.
-    let size = max(min(5, 1 + inputs.count / 100), (inputs.count + Self.maxTasks - 1) / Self.maxTasks)
-    let shards = stride(from: 0, to: inputs.count, by: size).map {
+  /// Divides inputs among tasks. Small shards balance the load and lose little. Larger ones spare the scheduler, and a node's first build.
+  static func shards(of inputs: [String]) -> [[String]] {
+    let size = max(min(5, 1 + inputs.count / 100), (inputs.count + maxTasks - 1) / maxTasks)
+    return stride(from: 0, to: inputs.count, by: size).map {
       Array(inputs[$0..<min($0 + size, inputs.count)])
     }
+  }
+
+  /// Writes a job with a task per shard. A single task is no array, because a site may allow none.
+  func writeGrading(_ shards: [[String]], program: URL, _ options: SlurmOptions, throttle: Int?) throws {
     for (index, shard) in shards.enumerated() {
       try Data((shard.joined(separator: "\n") + "\n").utf8).write(to: shardFile(index))
     }
+    let isArray = shards.count > 1
+    let array = ["--array=0-\(shards.count - 1)\(throttle.map { "%\($0)" } ?? "")", "--output=task-%a.log"]
     try write(
-      "Grades \(inputs.count.counted("submission")) of \(shared.week). Each task grades those in its shard file.",
+      "Grades \(shards.joined().count.counted("submission")) of \(shared.week). Each task grades those in its shard file.",
       options,
-      lines: [
-        "--array=0-\(shards.count - 1)\(throttle.map { "%\($0)" } ?? "")",
-        "--time=\(options.time(forSubmissions: size))",
-        "--output=task-%a.log",
+      lines: (isArray ? array : ["--output=task-0.log"]) + [
+        "--time=\(options.time(forSubmissions: shards[0].count))"
       ],
       body: """
-        mapfile -t inputs < "shard-$SLURM_ARRAY_TASK_ID.txt"
+        mapfile -t inputs < "shard-\(isArray ? "$SLURM_ARRAY_TASK_ID" : "0").txt"
         exec \(program.path.asShellWord) grade-task --shared ../.. --week \(shared.week) "${inputs[@]}"
         """)
-    return shards
   }
 
   /// Writes a job that reports what a compute node lacks.
@@ -84,11 +84,7 @@ struct SlurmJob {
 
   private func write(_ purpose: String, _ options: SlurmOptions, lines: [String], body: String) throws {
     let directives =
-      ["--job-name=\(shared.jobPrefix)\(label)", "--chdir=\"\(folder.path)\""] + lines + [
-        "--cpus-per-task=1", "--mem=2G",
-      ]
-      + [options.partition.map { "--partition=\($0)" }, options.account.map { "--account=\($0)" }].compactMap
-    { $0 }
+      ["--job-name=\(shared.jobPrefix)\(label)", "--chdir=\"\(folder.path)\""] + lines + options.directives
     let text = """
       #!/bin/bash
       # \(purpose)

@@ -9,6 +9,9 @@ struct SlurmQueue {
   let program: URL
   let progress: ProgressLine
   private var told: Set<String> = []
+  /// How many tasks to try in the next job. The site's limits are not asked for, because they depend on the user's other jobs too.
+  private var nextSize: Int = .max
+  private var maxArraySize: Int = .max
 
   init(shared: SharedFolder, options: SlurmOptions, program: URL, progress: ProgressLine) {
     self.shared = shared
@@ -27,6 +30,12 @@ struct SlurmQueue {
       for reason in Set(tasks.compactMap(\.obstacle)) {
         noteOnce("Slurm holds tasks back, with the reason: \(reason)")
       }
+      let held = Dictionary(grouping: tasks.filter(\.isHeld)) { "\($0.state), reason: \($0.reason)" }
+      for (cause, tasks) in held.sorted(by: { $0.key < $1.key }) {
+        noteOnce(
+          "held by Slurm (\(cause)): \(tasks.map(\.id).abbreviated()). lab waits until they are released (scontrol release ID), "
+            + "or submits their work again if you end them (scancel ID)")
+      }
       return tasks
     } catch is Slurm.Unreachable {
       noteOnce("Slurm's controller does not answer. Waiting for it; results are still merged as they arrive.")
@@ -36,36 +45,78 @@ struct SlurmQueue {
 
   /// The inputs of some tasks.
   func inputs(of tasks: [Slurm.Task]) -> Set<String> {
-    Set(tasks.flatMap { task in task.index.map(SlurmJob(of: task, in: shared).shard) ?? [] })
+    Set(tasks.flatMap { SlurmJob(of: $0, in: shared).shard($0.index ?? 0) })
   }
 
-  /// Submits an array, and returns its shards. There are none if the controller did not answer.
-  func submit(_ inputs: [String], besides running: Int) throws -> [[String]] {
-    let job = try SlurmJob(creating: "grade", in: shared)
-    let shards = try job.writeArray(
-      inputs, program: program, options, throttle: options.throttle.map { $0 - running })
-    do {
-      note(
-        "job \(try Slurm.submit(job.script)): \(inputs.count.counted("submission")) in \(shards.count.counted("task")); \(job.script.path.pathFromCurrentFolder)"
-      )
-      return shards
-    } catch is Slurm.Unreachable { return [] }
+  /// Submits as many inputs as the site and the throttle allow now, and returns their shards.
+  ///
+  /// - Parameter queued: How many tasks are in the queue already.
+  mutating func submit(_ inputs: [String], besides queued: Int) throws -> [[String]] {
+    var rest = SlurmJob.shards(of: inputs)[...]
+    var submitted: [[String]] = []
+    while !rest.isEmpty, queued + submitted.count < options.throttle ?? .max {
+      let shards = Array(rest.prefix(min(nextSize, maxArraySize)))
+      let job = try SlurmJob(creating: "grade", in: shared)
+      try job.writeGrading(
+        shards, program: program, options, throttle: options.throttle.map { $0 - queued - submitted.count })
+      do {
+        note(
+          "job \(try Slurm.submit(job.script)): \(shards.joined().count.counted("submission")) in \(shards.count.counted("task")); \(job.script.path.pathFromCurrentFolder)"
+        )
+        submitted += shards
+        rest = rest.dropFirst(shards.count)
+        if shards.count == nextSize { nextSize *= 2 }
+      } catch is Slurm.Unreachable {
+        break
+      } catch let refusal as Slurm.Refusal {
+        try? FileManager.default.removeItem(at: job.folder)
+        nextSize = max(1, shards.count / 2)
+        if refusal.isArrayTooLarge { maxArraySize = nextSize }
+        guard shards.count == 1 else { continue }
+        // A site can word its limit in any way. If it is about our own jobs, it ends when they do.
+        try wait(after: refusal, canEnd: queued + submitted.count > 0)
+        break
+      }
+    }
+    return submitted
+  }
+
+  /// Says that `lab` waits for room in the queue. Throws if waiting cannot help.
+  private mutating func wait(after refusal: Slurm.Refusal, canEnd: Bool = false) throws {
+    guard refusal.isQueueFull || canEnd else { throw UsageError(refusal.message) }
+    noteOnce(
+      "Slurm accepts no more jobs now, so lab submits the rest as jobs end. Keep it running, or run it again later. "
+        + refusal.message.replacing("\n", with: " "))
+  }
+
+  private mutating func submitProbe(_ job: SlurmJob) throws {
+    var schedule = PollingSchedule()
+    while true {
+      Thread.sleep(forTimeInterval: 0.1)
+      guard schedule.isDue() else { continue }
+      do { return note("job \(try Slurm.submit(job.script)): checking a compute node") } catch let refusal
+        as Slurm.Refusal
+      {
+        try wait(after: refusal)
+        _ = try tasks()
+      }
+    }
   }
 
   /// Runs a probe job, or waits for the one that is queued. Throws if a compute node lacks something.
   mutating func probe(isSandboxed: Bool, among tasks: [Slurm.Task]) throws {
-    let queued = tasks.first { $0.index == nil }.map { SlurmJob(of: $0, in: shared) }
+    let queued = tasks.first(where: \.isProbe).map { SlurmJob(of: $0, in: shared) }
     let job = try queued ?? SlurmJob(creating: "probe", in: shared)
     if queued == nil {
       try job.writeProbe(program: program, options, isSandboxed: isSandboxed)
-      note("job \(try Slurm.submit(job.script)): checking a compute node")
+      try submitProbe(job)
     }
     progress.begin("waiting for the probe job")
     var (schedule, absences) = (PollingSchedule(), 0)
     while !FileManager.default.fileExists(atPath: job.findings.path) {
       Thread.sleep(forTimeInterval: 0.1)
       guard schedule.isDue(), let tasks = try self.tasks() else { continue }
-      absences = tasks.contains { $0.index == nil } ? 0 : absences + 1
+      absences = tasks.contains(where: \.isProbe) ? 0 : absences + 1
       // A network file system may show a new file only after a while.
       guard absences < 8 else {
         throw UsageError(

@@ -21,6 +21,8 @@ package struct GradingOptions {
   package var results: String?
   package var printsJSON: Bool = false
   package var isSandboxed: Bool = true
+  /// Whether to run nothing, and record what an earlier command has finished as the result.
+  package var recordsPartialResults: Bool = false
   /// Nil grades on this machine.
   package var slurm: SlurmOptions?
   /// The folder that the compute nodes see too.

@@ -40,7 +40,10 @@ extension GradingRun {
       }
     }
 
-    if let slurm = options.slurm {
+    if options.recordsPartialResults {
+      for digest in digests { try PartialResult.record(at: digest, terms: terms, in: open.gradebook) }
+      try report(digests.map { ($0, nil) })
+    } else if let slurm = options.slurm {
       try gradeOnSlurm(digests, terms, slurm, progress, ended: report)
     } else {
       try gradeHere(digests, terms, progress, ended: report)

@@ -45,7 +45,7 @@ package struct GradingRun {
       )
     }
     let terms = try terms()
-    for terms in terms { try host.checkPrivateScenarios(terms.suite) }
+    for terms in terms where !options.recordsPartialResults { try host.checkPrivateScenarios(terms.suite) }
     var batches = try takeIn(terms)
     var (failure, count): ((any Error)?, Int) = (nil, 0)
     for index in batches.indices {

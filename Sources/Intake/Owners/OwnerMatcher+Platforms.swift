@@ -42,7 +42,8 @@ extension OwnerMatcher {
     let isAnonymous = ["participant", "참가자", "참여자"].contains(name.lowercased())
     let fits =
       isAnonymous || !listed.students(named: name).isEmpty
-      || (directory.students(namedLike: name) + mentions.byID + mentions.byLogin + mentions.byName).contains(student)
+      || (directory.students(namedLike: name) + mentions.byID + mentions.byLogin + mentions.byName).contains(
+        student)
     return fits ? .known([student], .moodleID) : nil
   }
 

@@ -25,7 +25,9 @@ struct OwnerMatcher {
     for (file, owner) in zip(files, byID) {
       guard case .known(let students, let basis) = owner else { continue }
       evidence.identified.formUnion(students.map(\.id))
-      if let account = file.name.platform?.account, let student = students.only { evidence.accounts[student.id] = account }
+      if let account = file.name.platform?.account, let student = students.only {
+        evidence.accounts[student.id] = account
+      }
       if case .canvas(let name, _, _, _, _) = file.name.platform, basis == .id {
         evidence.idsAreCanvasIDs =
           evidence.idsAreCanvasIDs || directory.students(named: name).contains(students[0])
@@ -140,18 +142,24 @@ struct OwnerMatcher {
       let named = directory.students(named: name).filter {
         evidence.accounts[$0.id] ?? participant == participant
       }
-      if named.isEmpty, case let team = directory.team(name), !team.isEmpty { return owner(named: [], team: team, like: []) }
+      if named.isEmpty, case let team = directory.team(name), !team.isEmpty {
+        return owner(named: [], team: team, like: [])
+      }
       // Many sites put the university's id into the full name, and a group's name before it.
       let mentions = NameMentions(in: name, directory)
       if named.isEmpty, let student = mentions.byID.only { return .known([student], .id) }
-      let like = directory.students(namedLike: name) + mentions.byName
+      let like =
+        directory.students(namedLike: name) + mentions.byName
         + directory.students(.moodle, participant)
       return owner(named: named, team: [], like: like.filter { !evidence.identified.contains($0.id) })
     case .blackboard:
-      return .uncertain(reason: "no student has the username in its name. Add a roster with a column \"Username\"", candidates: [])
+      return .uncertain(
+        reason: "no student has the username in its name. Add a roster with a column \"Username\"",
+        candidates: [])
     case .brightspace(_, let names, _):
       return owner(
-        named: names.flatMap(directory.students(named:)).uniqued(), team: names.lazy.map(directory.team).first { !$0.isEmpty } ?? [],
+        named: names.flatMap(directory.students(named:)).uniqued(),
+        team: names.lazy.map(directory.team).first { !$0.isEmpty } ?? [],
         like: names.flatMap(directory.students(namedLike:)))
     case nil:
       let mentions = NameMentions(in: file.name.stem, directory)
@@ -184,7 +192,11 @@ struct OwnerMatcher {
   private func withoutRivals(_ owners: [Ownership], _ files: [FoundFile]) -> [Ownership] {
     func claim(_ owner: Ownership, _ file: FoundFile) -> (student: Student, account: String)? {
       guard case .known(let students, let basis) = owner, let student = students.only else { return nil }
-      if basis == .name || file.name.platform?.kind == .blackboard && basis != .hand, let account = file.name.platform?.account { return (student, account) }
+      if basis == .name || file.name.platform?.kind == .blackboard && basis != .hand,
+        let account = file.name.platform?.account
+      {
+        return (student, account)
+      }
       // "raft-lab-john" and "raft-lab-big-john" both end in the login "john".
       let isPartOfName = basis == .login && file.isClone
       return isPartOfName ? (student, file.name.stem.lowercased()) : nil

@@ -33,7 +33,8 @@ public struct SubmissionTimes: Sendable {
     } catch { throw Roster.Trouble(error, in: name) }
   }
 
-  private static func time(of entry: StudentTable.Entry, epoch: WorkbookEpoch, in timeZone: TimeZone) throws(Table.Problem) -> Date
+  private static func time(of entry: StudentTable.Entry, epoch: WorkbookEpoch, in timeZone: TimeZone)
+    throws(Table.Problem) -> Date
   {
     // A spreadsheet shows a date that has lost its format as a number of days, and a time as a fraction of one.
     let numbers = entry.time.split(separator: " ").map { Double($0) ?? .nan }

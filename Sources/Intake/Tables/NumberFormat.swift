@@ -7,7 +7,8 @@ enum WorkbookEpoch {
 
   /// A number of days as `TypedDate` reads it. A whole number is a date alone, unless the cell shows a time.
   func text(ofDays days: Double, showsTime: Bool) -> String {
-    let date = Date(timeIntervalSince1970: ((days - (self == .from1900 ? 25_569 : 24_107)) * 86_400).rounded())
+    let date = Date(
+      timeIntervalSince1970: ((days - (self == .from1900 ? 25_569 : 24_107)) * 86_400).rounded())
     let text = TimeWords.text(date, in: .gmt) + ":" + TimeWords.seconds(of: date)
     return showsTime || days != days.rounded() ? text : String(text.prefix(10))
   }
@@ -72,7 +73,8 @@ enum NumberFormat {
   /// The number as text; nil if this format does not change it.
   func text(of number: Double, epoch: WorkbookEpoch) -> String? {
     switch self {
-    case .date(let showsTime) where (1...100_000).contains(number): return epoch.text(ofDays: number, showsTime: showsTime)
+    case .date(let showsTime) where (1...100_000).contains(number):
+      return epoch.text(ofDays: number, showsTime: showsTime)
     case .timeOfDay where (0...100_000).contains(number):
       let text = epoch.text(ofDays: number < 1 ? 40_000 + number : number, showsTime: true)
       return number < 1 ? String(text.suffix(8)) : text

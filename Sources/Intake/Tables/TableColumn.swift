@@ -33,7 +33,8 @@ package enum TableColumn: CaseIterable {
     case .role: ["role", "roles", "역할"]
     case .submissionTime:
       [
-        "lastmodifiedsubmission", "최종수정제출", "최종수정제출물", "마지막수정제출", "마지막수정됨제출", "submissiontime", "submissiontimestamp",
+        "lastmodifiedsubmission", "최종수정제출", "최종수정제출물", "마지막수정제출", "마지막수정됨제출", "submissiontime",
+        "submissiontimestamp",
         "submissiondate", "submittedat", "submitted", "received", "receivedat", "timestamp", "time", "date",
         "제출시각",
         "제출시간", "제출일시", "제출일", "타임스탬프",

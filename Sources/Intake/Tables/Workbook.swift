@@ -35,7 +35,9 @@ struct Workbook {
     guard let cells = parts[target.hasPrefix("/") ? String(target.dropFirst()) : "xl/" + target] else {
       throw Self.notWorkbook
     }
-    try readRows(cells, strings: Self.sharedStrings(parts["xl/sharedStrings.xml"]), formats: NumberFormat.all(inStyles: parts["xl/styles.xml"] ?? Data()))
+    try readRows(
+      cells, strings: Self.sharedStrings(parts["xl/sharedStrings.xml"]),
+      formats: NumberFormat.all(inStyles: parts["xl/styles.xml"] ?? Data()))
   }
 
   private static func sharedStrings(_ part: Data?) throws(Table.Problem) -> [String] {
@@ -50,7 +52,9 @@ struct Workbook {
     return strings
   }
 
-  private mutating func readRows(_ sheet: Data, strings: [String], formats: [NumberFormat]) throws(Table.Problem) {
+  private mutating func readRows(_ sheet: Data, strings: [String], formats: [NumberFormat]) throws(Table
+    .Problem)
+  {
     var rows: [Table.Row] = []
     var cells: [String] = []
     var value = ""
@@ -63,7 +67,9 @@ struct Workbook {
       case "c":
         let column = attributes["r"].flatMap(Self.column) ?? nextColumn
         nextColumn = column + 1
-        let format = attributes["s"].flatMap { Int($0) }.flatMap { formats.indices.contains($0) ? formats[$0] : nil }
+        let format = attributes["s"].flatMap { Int($0) }.flatMap {
+          formats.indices.contains($0) ? formats[$0] : nil
+        }
         let number = attributes["t"] ?? "n" == "n" ? Double(value) : nil
         let text =
           number.flatMap { format?.text(of: $0, epoch: epoch) }

@@ -21,7 +21,8 @@ package enum ProcessTree {
 
   /// The processes that the main thread of a process has started.
   package static func children(of pid: pid_t) -> [pid_t] {
-    KernelFile.lines(of: "/proc/\(pid)/task/\(pid)/children").flatMap { $0.split(separator: " ") }.compactMap { pid_t($0) }
+    KernelFile.lines(of: "/proc/\(pid)/task/\(pid)/children").flatMap { $0.split(separator: " ") }.compactMap
+    { pid_t($0) }
   }
 
   /// The memory that the process and all below it hold.

@@ -11,7 +11,8 @@ package enum ProcessorTime {
 
   /// What a process and its children have used, also those that have ended. The latter are counted in clock ticks.
   package static func seconds(withChildrenOf process: pid_t) -> Double {
-    let fields = KernelFile.lines(of: "/proc/\(process)/stat").last?.utf8.split(separator: UInt8(ascii: ")")).last?
+    let fields = KernelFile.lines(of: "/proc/\(process)/stat").last?.utf8.split(separator: UInt8(ascii: ")"))
+      .last?
       .split(separator: UInt8(ascii: " "))
     let ticks = (fields ?? []).dropFirst(13).prefix(2).compactMap { Int(Substring($0)) }.reduce(0, +)
     return Double(ticks) / Double(max(1, sysconf(Int32(_SC_CLK_TCK))))

@@ -38,8 +38,11 @@ package enum Tool {
 
   /// Runs a command, and returns what it prints on standard output.
   ///
+  /// - Parameter name: What errors call the command; by default, its first word.
   /// - Throws: A `LabError` with the command's error output if it fails.
-  @discardableResult package static func output(of words: [String]) throws -> String {
+  @discardableResult package static func output(of words: [String], named name: String? = nil) throws
+    -> String
+  {
     let (output, errors) = (try memoryFile(), try memoryFile())
     let ending = try Subprocess(resolved(words), output: output.fileDescriptor, errors: errors.fileDescriptor)
       .wait()
@@ -47,7 +50,7 @@ package enum Tool {
       try text(of: output), try text(of: errors).trimmingCharacters(in: .whitespacesAndNewlines)
     )
     guard ending == .exited(0) else {
-      throw LabError("\(words[0]) failed: \(reason.isEmpty ? "\(ending)" : reason)")
+      throw LabError("\(name ?? words[0]) failed: \(reason.isEmpty ? "\(ending)" : reason)")
     }
     return answer
   }

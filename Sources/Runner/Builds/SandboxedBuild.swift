@@ -52,7 +52,9 @@ public struct SandboxedBuild: Sendable {
       try log.write(contentsOf: Data(result.text.utf8))
       switch result.end {
       case .exited(0): break
-      case .stalled: throw LabError("the build did not finish, although it had processor time left. Is the machine overloaded?")
+      case .stalled:
+        throw LabError(
+          "the build did not finish, although it had processor time left. Is the machine overloaded?")
       case _ where Self.wasKilled(result):
         throw LabError("the compiler was killed (signal 9), perhaps because the system ran out of memory")
       case .exited, .signaled:
@@ -78,10 +80,15 @@ public struct SandboxedBuild: Sendable {
 
   /// Whether the system killed the compiler or one of its tools. The driver reports that only in its output.
   private static func wasKilled(_ result: SandboxedCommand.Result) -> Bool {
-    if [.signaled(Signal.kill.number), .exited(128 + Signal.kill.number)].contains(result.end) { return true }
+    if [.signaled(Signal.kill.number), .exited(128 + Signal.kill.number)].contains(result.end) {
+      return true
+    }
     guard case .exited = result.end else { return false }
     return result.text.split(separator: "\n").contains {
-      $0.prefixMatch(of: /(?:<unknown>:0: |clang: )?error: (?:\S+ command failed due to signal 9\b|unable to execute command: Killed)/) != nil
+      $0.prefixMatch(
+        of:
+          /(?:<unknown>:0: |clang: )?error: (?:\S+ command failed due to signal 9\b|unable to execute command: Killed)/
+      ) != nil
     }
   }
 }

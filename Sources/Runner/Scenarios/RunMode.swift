@@ -30,10 +30,12 @@ public struct RunMode: Sendable {
 
   /// The runs that give points: the engine is in `lab`, and each node is in a sandbox of its own.
   public static func grading(
-    _ secret: SecretKey, isSandboxed: Bool = true, limits: GradingLimits = GradingLimits(), searches: Bool = false
+    _ secret: SecretKey, isSandboxed: Bool = true, limits: GradingLimits = GradingLimits(),
+    searches: Bool = false
   ) -> RunMode {
     RunMode(
-      isApart: true, isSandboxed: isSandboxed, secret: secret, limits: limits, processorBudget: limits.scenarioProcessorTime,
+      isApart: true, isSandboxed: isSandboxed, secret: secret, limits: limits,
+      processorBudget: limits.scenarioProcessorTime,
       isSequential: true, searches: searches)
   }
 

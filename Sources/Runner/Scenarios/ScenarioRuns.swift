@@ -25,7 +25,9 @@ final class ScenarioRuns {
       let exact = Self.run(scenario, seed: seed, with: runner.unoptimised)
       if exact.outcome == .crashed { result.message = exact.message }
     }
-    if result.outcome == .incomplete, runner.mode.limits == nil, let slowest = runner.slowestHandler(in: scenario) {
+    if result.outcome == .incomplete, runner.mode.limits == nil,
+      let slowest = runner.slowestHandler(in: scenario)
+    {
       result.message = (result.message ?? "") + "\n" + slowest
     }
     guard limit == .max, result.outcome == .passed || result.pooled != nil else { return result }

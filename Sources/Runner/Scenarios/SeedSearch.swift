@@ -9,7 +9,9 @@ import Platform
 struct SeedSearch {
   /// After this many failures that are not confirmed, the rest of a scenario's seeds run with a process per node.
   private static let maxUnconfirmed: Int = 3
-  private static let failures: Set<Outcome> = [.failed, .crashed, .hung, .exited, .exhausted, .notImplemented]
+  private static let failures: Set<Outcome> = [
+    .failed, .crashed, .hung, .exited, .exhausted, .notImplemented,
+  ]
 
   private let runner: SuiteRunner
   private let confirmer: SuiteRunner
@@ -19,7 +21,9 @@ struct SeedSearch {
 
   /// The search that follows a runner's seeds; nil if its mode has none.
   init?(after trusted: SuiteRunner, week: String) {
-    guard trusted.mode.searches, let secret = trusted.mode.secret, let limits = trusted.mode.limits else { return nil }
+    guard trusted.mode.searches, let secret = trusted.mode.secret, let limits = trusted.mode.limits else {
+      return nil
+    }
     // The program sees these seeds, so they must reveal nothing about the trusted ones.
     runner = trusted.switched(to: .diagnosis(isSandboxed: trusted.mode.isSandboxed, limits: limits))
       .seeded(secret.number(for: [stableHash(week), stableHash("search")]))
@@ -44,7 +48,8 @@ struct SeedSearch {
       allowance.processorSeconds = available - used
       var run = SuiteRunner.SeedResult(outcome: .incomplete)
       if used < available {
-        run = (isSearched ? runner : confirmer).runSeed(scenario, seed, isSearched ? inProcess : apart, within: allowance)
+        run = (isSearched ? runner : confirmer).runSeed(
+          scenario, seed, isSearched ? inProcess : apart, within: allowance)
       }
       let needsConfirmation = isSearched && (Self.failures.contains(run.outcome) || run.outcome == .labError)
       if needsConfirmation { run = confirmer.runSeed(scenario, seed, apart, within: whole) }

@@ -44,7 +44,8 @@ public struct Soak {
         for scenario in selected.scenarios where sums[scenario.id]?.outcome != .notImplemented {
           guard SuspendingClock.now < deadline else { break }
           try tell(.scenarioBegan(scenario, round: round))
-          let result = runner.seeded(SuiteRunner.seed(round, base: runner.baseSeed)).run(scenario, until: deadline)
+          let result = runner.seeded(SuiteRunner.seed(round, base: runner.baseSeed)).run(
+            scenario, until: deadline)
           guard result.seedsRun > 0 else { break }
           isGoingOn = true
           if let property = result.brokenProperty, seen.insert("\(scenario.id) \(property)").inserted {

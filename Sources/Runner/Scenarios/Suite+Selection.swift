@@ -17,7 +17,8 @@ extension Suite {
     for name in names { chosen.formUnion(try identifiers(meantBy: name)) }
     return stages.compactMap { stage in
       let scenarios = stage.scenarios.filter { names.isEmpty || chosen.contains($0.id) }
-      return scenarios.isEmpty ? nil : Selection(stage: stage, scenarios: scenarios, isPart: scenarios.count < stage.scenarios.count)
+      return scenarios.isEmpty
+        ? nil : Selection(stage: stage, scenarios: scenarios, isPart: scenarios.count < stage.scenarios.count)
     }
   }
 

@@ -22,7 +22,8 @@ public struct SuiteRunner: Sendable {
   ///   - workers: How many seeds run at once; by default, one per core.
   ///   - seedEnded: Told, on any thread, how many seeds of the running scenario have ended.
   public init(
-    program: String, baseSeed: UInt64, mode: RunMode = .verification(), workers: Int? = nil, tiers: TieredBuild? = nil,
+    program: String, baseSeed: UInt64, mode: RunMode = .verification(), workers: Int? = nil,
+    tiers: TieredBuild? = nil,
     seedEnded: (@Sendable (_ count: Int) -> Void)? = nil
   ) {
     self.program = program
@@ -83,7 +84,10 @@ public struct SuiteRunner: Sendable {
   /// exercised.
   ///
   /// - Parameter deadline: No seed begins after it. The time that a machine sleeps does not count, here or in any other limit.
-  public func run(_ scenario: Scenario, seeds: Int? = nil, keepsGoing: Bool = false, until deadline: SuspendingClock.Instant? = nil) -> ScenarioResult {
+  public func run(
+    _ scenario: Scenario, seeds: Int? = nil, keepsGoing: Bool = false,
+    until deadline: SuspendingClock.Instant? = nil
+  ) -> ScenarioResult {
     let queue = makeQueue(scenario, seeds: seeds, keepsGoing: keepsGoing)
     run(queue, until: deadline)
     return queue.result
@@ -154,7 +158,9 @@ public struct SuiteRunner: Sendable {
     _ scenario: Scenario, _ seed: UInt64, _ pool: ProcessPool, recording: Recording = .nothing,
     alterations: Alterations = .none
   ) -> SeedResult {
-    runSeed(scenario, seed, pool, recording: recording, alterations: alterations, within: mode.limits.map(RunBudget.Allowance.init))
+    runSeed(
+      scenario, seed, pool, recording: recording, alterations: alterations,
+      within: mode.limits.map(RunBudget.Allowance.init))
   }
 
   func runSeed(

@@ -73,7 +73,8 @@ public struct SuiteSession {
         let seeds = seeds(of: scenario, in: selected)
         try tell(.scenarioBegan(scenario, seeds: seeds ?? scenario.seeds))
         var result =
-          early.flatMap { $0.scenario.id == scenario.id ? $0 : nil } ?? known(scenario, after: results.flatMap(\.scenarios) + ended) ?? runs.run(scenario, seeds: seeds)
+          early.flatMap { $0.scenario.id == scenario.id ? $0 : nil } ?? known(
+            scenario, after: results.flatMap(\.scenarios) + ended) ?? runs.run(scenario, seeds: seeds)
         if checksIsolation, scenario.id != early?.scenario.id {
           result = doubted(result, checksIsolation: checked.contains(scenario.id))
         }
@@ -93,7 +94,8 @@ public struct SuiteSession {
   /// The result of a scenario that need not run.
   private func known(_ scenario: Scenario, after earlier: [ScenarioResult]) -> ScenarioResult? {
     if let outcome = finished[scenario.id] { return ScenarioResult(scenario: scenario, outcome: outcome) }
-    guard runner.mode.limits != nil, earlier.count >= GradingLimits.maxHangs, earlier.allSatisfy({ $0.outcome == .hung })
+    guard runner.mode.limits != nil, earlier.count >= GradingLimits.maxHangs,
+      earlier.allSatisfy({ $0.outcome == .hung })
     else { return nil }
     var result = ScenarioResult(scenario: scenario, outcome: .hung)
     result.message = "not run: the program has hung in all scenarios before"

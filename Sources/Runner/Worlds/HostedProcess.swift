@@ -177,7 +177,8 @@ public final class HostedProcess {
     // In grading, the program's own memory limit ends it first. So the machine, or the job's limit, was too small.
     case .ended(.signaled(Signal.kill.number)) where forks:
       return ProgramTrouble(
-        outcome: .labError, message: "the process was killed (signal 9), perhaps because the system ran out of memory")
+        outcome: .labError,
+        message: "the process was killed (signal 9), perhaps because the system ran out of memory")
     case .ended(.signaled(Signal.kill.number)):
       return ProgramTrouble(
         outcome: .crashed,

@@ -46,18 +46,23 @@ public final class RunBudget {
     unseenBytes = 0
     let resident = ProcessTree.residentBytes(of: CurrentProcess.id)
     guard resident > Self.maxResidentBytes else { return }
-    throw ProgramTrouble(outcome: .exhausted, message: "messages: \(resident >> 20) MiB are in flight or were replies")
+    throw ProgramTrouble(
+      outcome: .exhausted, message: "messages: \(resident >> 20) MiB are in flight or were replies")
   }
 
   private func checkTime(at now: SuspendingClock.Instant) throws {
     if pool.processorSeconds - startSeconds > allowance.processorSeconds {
       throw ProgramTrouble(
         outcome: .incomplete,
-        message: "Your code used up the \(limits.scenarioProcessorTime.components.seconds) s of processor time that it may use per scenario.")
+        message:
+          "Your code used up the \(limits.scenarioProcessorTime.components.seconds) s of processor time that it may use per scenario."
+      )
     }
     guard now > allowance.deadline else { return }
     throw ProgramTrouble(
       outcome: .labError,
-      message: "not finished after \(limits.scenarioWallTime.components.seconds) s of wall-clock time: the machine is overloaded, or the code sleeps")
+      message:
+        "not finished after \(limits.scenarioWallTime.components.seconds) s of wall-clock time: the machine is overloaded, or the code sleeps"
+    )
   }
 }

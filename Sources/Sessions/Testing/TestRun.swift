@@ -64,7 +64,9 @@ package struct TestRun {
 
     // A process per node takes about twelve times as long.
     let budget = seeds == nil && soakDuration == nil ? Self.processorBudget * (isApart ? 12 : 1) : nil
-    let runner = SuiteRunner(program: program, baseSeed: seed, mode: .student(isApart: isApart, budget: budget), tiers: tiers) {
+    let runner = SuiteRunner(
+      program: program, baseSeed: seed, mode: .student(isApart: isApart, budget: budget), tiers: tiers
+    ) {
       [screen] in screen.progress.advance(to: $0)
     }
     let first = FirstFailure(of: self, recorder: recorder, screen: screen)

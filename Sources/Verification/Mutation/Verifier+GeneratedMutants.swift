@@ -98,9 +98,11 @@ extension Verifier {
     var preview = self
     preview.seeds = Self.previewSeeds
     let found =
-      try preview.firstCatch(scenarios.filter(\.isShrunk), of: suite, SuiteRunner(program: unoptimised, baseSeed: base))
+      try preview.firstCatch(
+        scenarios.filter(\.isShrunk), of: suite, SuiteRunner(program: unoptimised, baseSeed: base))
       ?? firstCatch(
-        scenarios, of: suite, SuiteRunner(program: SwiftBuild(suite, in: course, .release).build(), baseSeed: base))
+        scenarios, of: suite,
+        SuiteRunner(program: SwiftBuild(suite, in: course, .release).build(), baseSeed: base))
     return found.map { .caught(by: $0.result.scenario.id) } ?? .survived
   }
 }

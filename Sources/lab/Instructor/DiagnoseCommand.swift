@@ -97,7 +97,9 @@ struct DiagnoseCommand: ParsableCommand {
     let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
     try bench.prepare()
     return try bench.withProgram(of: sources.files) { program in
-      let runner = SuiteRunner(program: program.path, baseSeed: .random(in: .min ... .max), mode: .diagnosis(isSandboxed: bench.isSandboxed))
+      let runner = SuiteRunner(
+        program: program.path, baseSeed: .random(in: .min ... .max),
+        mode: .diagnosis(isSandboxed: bench.isSandboxed))
       return FailureSignature(of: suite.stages.flatMap(\.scenarios), runner)
     }
   }

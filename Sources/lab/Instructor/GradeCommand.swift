@@ -95,6 +95,8 @@ struct GradeCommand: ParsableCommand {
       "Run without a sandbox, and mark every result as unsandboxed. Use this only for code that "
         + "you trust."))
   var unsandboxed = false
+  /// For Gradescope's autograder, whose gradebook is temporary.
+  @Flag(help: .private) var partial: Bool = false
   @OptionGroup(title: "Grading on a cluster") var cluster: ClusterGradingOptions
 
   /// What other commands need to mean the same work in the same gradebook.
@@ -175,7 +177,7 @@ struct GradeCommand: ParsableCommand {
     (options.trustsFileTimes, options.updatesTeams) = (fileTimes, updateTeams)
     (options.jobs, options.seeds, options.rejudge, options.results) = (jobs, seeds, rejudge, results)
     if let shard { options.isInShard = shard.holds }
-    options.printsJSON = json
+    (options.printsJSON, options.recordsPartialResults) = (json, partial)
     // A dry run builds nothing, so a machine without a sandbox can check its files too.
     options.isSandboxed = !unsandboxed && (!dryRun || (try? SandboxProbe.check()) != nil)
     options.slurm = cluster.place == .slurm ? try cluster.options(jobs: jobs) : nil

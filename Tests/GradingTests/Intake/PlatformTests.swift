@@ -30,12 +30,20 @@ struct PlatformTests {
   @Test(arguments: [
     ("Raft_bkim_attempt_2020-12-21-22-10-11_20270003.tar.gz", "20270002 2020-12-21 22:10 (Blackboard)"),
     ("HW_1_c_park_attempt_2020-12-21-09-10-11_a_1_2_b.zip", "20270003 2020-12-21 09:10 (Blackboard)"),
-    ("과제_20270001_시도_2020-12-21-09-10-11_x_bkim_attempt_2020-01-01-00-00-00.zip", "20270001 2020-12-21 09:10 (Blackboard)"),
+    (
+      "과제_20270001_시도_2020-12-21-09-10-11_x_bkim_attempt_2020-01-01-00-00-00.zip",
+      "20270001 2020-12-21 09:10 (Blackboard)"
+    ),
     ("35244-46138 - Anna Lee - Dec 21, 2020 919 PM/w.tar.gz", "20270001 2020-12-21 21:19 (Brightspace)"),
-    ("135245-246138 - Bo Kim - Dec 21, 2020 1205 AM - 20270003 - w.zip", "20270002 2020-12-21 00:05 (Brightspace)"),
+    (
+      "135245-246138 - Bo Kim - Dec 21, 2020 1205 AM - 20270003 - w.zip",
+      "20270002 2020-12-21 00:05 (Brightspace)"
+    ),
     ("20270003-1 - bkim - B. K. - 21 December 2020 2119/", "20270002 2020-12-21 21:19 (Brightspace)"),
   ])
-  func `A name from Blackboard or Brightspace gives the owner and the time`(name: String, expected: String) throws {
+  func `A name from Blackboard or Brightspace gives the owner and the time`(name: String, expected: String)
+    throws
+  {
     let course = try ClassFolder(roster: Self.roster)
     try course.handIn(name)
     try course.grade(received: ClassFolder.onTime)
@@ -110,7 +118,8 @@ struct PlatformTests {
     try course.handIn("빨강_5_assignsubmission_file/w.tar.gz")
     try course.grade(times: worksheet)
     let grades = try course.grades()
-    let filled = try MoodleWorksheet(Data(worksheet.utf8), name: "ws.csv").filled(with: grades, item: grades.columns[0])
+    let filled = try MoodleWorksheet(Data(worksheet.utf8), name: "ws.csv").filled(
+      with: grades, item: grades.columns[0])
     #expect(filled.text.matches(of: /빨강,90.00,100.00/).count == 2, "\(filled.text)")
   }
 

@@ -6,11 +6,16 @@ import Testing
 
 struct WorkbookFormatTests {
   /// A header and one row, whose cells are numbers with a format's code or a built-in format's id.
-  private func workbook(_ header: [String], _ cells: [(value: String, format: String)], is1904: Bool = false) throws -> Data {
+  private func workbook(_ header: [String], _ cells: [(value: String, format: String)], is1904: Bool = false)
+    throws -> Data
+  {
     let formats = cells.enumerated().map { "<numFmt numFmtId='\(164 + $0)' formatCode='\($1.format)'/>" }
-    let styles = cells.enumerated().map { "<xf numFmtId='\($1.format.hasPrefix("id") ? $1.format.dropFirst(2) : "\(164 + $0)")'/>" }
+    let styles = cells.enumerated().map {
+      "<xf numFmtId='\($1.format.hasPrefix("id") ? $1.format.dropFirst(2) : "\(164 + $0)")'/>"
+    }
     let parts = [
-      "workbook.xml": "<workbook xmlns:r='r'><workbookPr date1904='\(is1904)'/><sheet name='a' r:id='1'/></workbook>",
+      "workbook.xml":
+        "<workbook xmlns:r='r'><workbookPr date1904='\(is1904)'/><sheet name='a' r:id='1'/></workbook>",
       "_rels/workbook.xml.rels": "<all><Relationship Id='1' Target='sheet.xml'/></all>",
       "styles.xml":
         "<all>\(formats.joined())<cellStyleXfs><xf numFmtId='14'/></cellStyleXfs><cellXfs>\(styles.joined())</cellXfs></all>",
@@ -23,15 +28,21 @@ struct WorkbookFormatTests {
   }
 
   @Test(arguments: [
-    (["44839.3958333333"], ["yyyy-mm-dd hh:mm"], true, "09:30"), (["44839.3958333333"], ["General"], true, "09:30"),
-    (["46301"], ["yyyy\\-mm\\-dd"], false, "23:59"), (["46301"], ["id14"], false, "23:59"), (["46301"], ["id0"], false, "23:59"),
+    (["44839.3958333333"], ["yyyy-mm-dd hh:mm"], true, "09:30"),
+    (["44839.3958333333"], ["General"], true, "09:30"),
+    (["46301"], ["yyyy\\-mm\\-dd"], false, "23:59"), (["46301"], ["id14"], false, "23:59"),
+    (["46301"], ["id0"], false, "23:59"),
     (["46301"], ["id22"], false, "00:00"), (["46301.3958333333"], ["[$-409]d-mmm;@"], false, "09:30"),
     (["46301", "0.3958333333333333"], ["yyyy-mm-dd", "hh:mm"], false, "09:30"),
-    (["44839", "0.3958333333333333"], ["id14", "id20"], true, "09:30"), (["46301", "0.3958333333333333"], ["id0", "id0"], false, "09:30"),
+    (["44839", "0.3958333333333333"], ["id14", "id20"], true, "09:30"),
+    (["46301", "0.3958333333333333"], ["id0", "id0"], false, "09:30"),
   ])
-  func `A time is read as the workbook means it`(values: [String], formats: [String], is1904: Bool, clock: String) throws {
+  func `A time is read as the workbook means it`(
+    values: [String], formats: [String], is1904: Bool, clock: String
+  ) throws {
     let file = try workbook(
-      ["id"] + ["date", "time"].prefix(values.count), [("1", "id0")] + zip(values, formats).map { ($0, $1) }, is1904: is1904)
+      ["id"] + ["date", "time"].prefix(values.count), [("1", "id0")] + zip(values, formats).map { ($0, $1) },
+      is1904: is1904)
     let course = try ClassFolder(roster: "id,name\n1,Ana Lee\n")
     try course.handIn("1.zip")
     try course.grade(table: file)
@@ -40,7 +51,8 @@ struct WorkbookFormatTests {
   }
 
   @Test(arguments: [
-    ("42", "00000000", "00000042"), ("20270042", "0000\\-0000", "2027-0042"), ("42", "\"S\"0000", "S0042"), ("12345", "000", "12345"),
+    ("42", "00000000", "00000042"), ("20270042", "0000\\-0000", "2027-0042"), ("42", "\"S\"0000", "S0042"),
+    ("12345", "000", "12345"),
     ("42", "0.00", "42"), ("42", "0_);[Red](0)", "42"),
   ])
   func `An id is read as it is shown`(value: String, format: String, id: String) throws {

@@ -48,6 +48,7 @@ final class LoopbackSlurm {
       SlurmdPidFile=\(path)/node.pid
       SlurmdParameters=config_overrides
       MessageTimeout=3
+      MaxArraySize=4
       MailProg=/bin/true
       ProctrackType=proctrack/linuxproc
       TaskPlugin=task/none

@@ -40,9 +40,11 @@ struct SeedSearchTests {
         }
         var limits = GradingLimits()
         limits.searchProcessorTime = .seconds(seconds)
-        let runner = SuiteRunner(program: program.path, baseSeed: 1, mode: .grading(SecretKey(), limits: limits, searches: true))
+        let runner = SuiteRunner(
+          program: program.path, baseSeed: 1, mode: .grading(SecretKey(), limits: limits, searches: true))
         let own = Suite(
-          week: "w", folder: "", title: "", product: "", modules: [], stages: [Stage("0", "", needs: [], hours: 1, scenarios: [scenario])])
+          week: "w", folder: "", title: "", product: "", modules: [],
+          stages: [Stage("0", "", needs: [], hours: 1, scenarios: [scenario])])
         return try SuiteSession(suite: own, runner: runner, seeds: 1).run()[0].scenarios[0]
       }
       let confirmed = try search(failing: [50, 51])

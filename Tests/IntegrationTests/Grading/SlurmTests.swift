@@ -47,8 +47,15 @@ struct SlurmTests {
     throws
   {
     let slurm = try LoopbackSlurm()
+    // The cluster allows arrays of four, and each of these would break a job or hide it.
+    let variables = [
+      "SBATCH_PARTITION", "SBATCH_JOB_NAME", "SBATCH_TIMELIMIT", "SBATCH_CLUSTERS", "SBATCH_ACCOUNT",
+      "SQUEUE_NAMES", "SQUEUE_PARTITION",
+      "SQUEUE_ACCOUNT", "SQUEUE_QOS", "SCANCEL_NAME",
+    ]
+    let environment = slurm.environment.merging(variables.map { ($0, "other") }) { $1 }
     func start(_ more: String...) throws -> LabProcess {
-      try LabProcess(grade + ["--on", "slurm"] + more, in: folder, environment: slurm.environment)
+      try LabProcess(grade + ["--on", "slurm"] + more, in: folder, environment: environment)
     }
     func wait(for lab: LabProcess, until condition: () throws -> Bool) throws {
       let isMet = try LabProcess.waitUntil(seconds: 900, stepMicroseconds: 200_000) {
@@ -74,7 +81,7 @@ struct SlurmTests {
     #expect(
       !inputs.isEmpty
         && (inputs + [shared]).allSatisfy { ((try? FileStatus(atPath: $0).mode) ?? 0) & 0o077 == 0 })
-    #expect(try start("--cancel").wait().output.contains("tasks cancelled"))
+    #expect(try start("--cancel").wait().output.contains(/[1-9] tasks? cancelled/))
     #expect(cancelled.wait().status == 75)
     #expect(
       try LabProcess.waitUntil(seconds: 120, stepMicroseconds: 200_000) {
@@ -100,7 +107,9 @@ struct SlurmTests {
     try wait(for: attached) { attached.errorsSoFar.contains("does not answer") }
     try slurm.startController()
     let said = attached.wait()
-    #expect(said.status == 0 && said.errors.contains(/job \d+: \d+ submission/), "\(said.errors)")
+    #expect(
+      said.status == 0 && said.errors.contains("ignored: SBATCH_ACCOUNT")
+        && said.errors.contains(/job \d+: \d+ submission/), "\(said.errors)")
 
     let book = try Gradebook(file: folder.path + "/gradebook.sqlite")
     let local = try Gradebook(file: folder.path + "/local.sqlite")

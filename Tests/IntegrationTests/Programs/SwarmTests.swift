@@ -7,7 +7,8 @@ import Weeks
 struct SwarmTests {
   private func runner() throws -> (StudentCourse, SuiteRunner) {
     let student = try StudentCourse()
-    let runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 42, mode: .verification(keeping: .coverage))
+    let runner = SuiteRunner(
+      program: try SolutionProgram.path(), baseSeed: 42, mode: .verification(keeping: .coverage))
     return (student, runner)
   }
 

@@ -46,7 +46,8 @@ struct TieredRunTests {
   @Test func `A scenario over its budget is incomplete, earns nothing, and names the slow handler`() throws {
     let student = try StudentCourse()
     try student.inHeartbeat("let start = clock(); while clock() - start < 2_000 {}", importing: ["Glibc"])
-    let runner = SuiteRunner(program: try student.build(), baseSeed: 1, mode: .student(budget: .milliseconds(300)))
+    let runner = SuiteRunner(
+      program: try student.build(), baseSeed: 1, mode: .student(budget: .milliseconds(300)))
     let result = try SuiteSession(suite: student.suite, runner: runner, only: ["1A.elect"]).run()[0]
       .scenarios[0]
     #expect(result.outcome == .incomplete && result.points == 0 && result.seedsRun < 100)
@@ -54,7 +55,9 @@ struct TieredRunTests {
   }
 
   @Test func `Waiting does not count against the budget, and a late seed is not overtaken`() throws {
-    let runner = SuiteRunner(program: try SolutionProgram.path(), baseSeed: 1, mode: .student(budget: .milliseconds(200)), workers: 4)
+    let runner = SuiteRunner(
+      program: try SolutionProgram.path(), baseSeed: 1, mode: .student(budget: .milliseconds(200)), workers: 4
+    )
     let waiting = runner.run(scenario("0.waits") { _ in Thread.sleep(forTimeInterval: 0.1) })
     #expect(waiting.outcome == .passed && waiting.seedsRun == 20)
 

@@ -51,9 +51,16 @@ struct GradebookShowCommand: ParsableCommand {
       "Write a week's autograder for Gradescope. Zip the folder's contents and upload the zip file.",
       valueName: "folder"))
   var gradescopeAutograder: String?
+  @Option(
+    help: ArgumentHelp(
+      "The autograder's timeout on Gradescope, up to 40. By default, 10.", valueName: "minutes"))
+  var autograderTimeout: Int?
   @Flag(help: "Print an example course.yaml that explains every key.") var settings = false
 
   func run() throws {
+    if let autograderTimeout, gradescopeAutograder == nil || !(1...40).contains(autograderTimeout) {
+      throw UsageError("--autograder-timeout takes 1 to 40 minutes, and needs --gradescope-autograder")
+    }
     if settings { return Screen.say(CourseSettings.example.trimmingCharacters(in: .newlines)) }
     if language != nil || upload != nil, feedback == nil {
       throw UsageError("--language and --upload need --feedback")
@@ -78,7 +85,10 @@ struct GradebookShowCommand: ParsableCommand {
     }
     if let report { return try outputs.report(to: report) }
     if let feedback { return try outputs.feedback(into: feedback, in: language) }
-    if let gradescopeAutograder { return try outputs.gradescopeAutograder(gradescopeAutograder) }
+    if let gradescopeAutograder {
+      return try outputs.gradescopeAutograder(
+        gradescopeAutograder, minutes: autograderTimeout ?? GradescopeAutograder.defaultMinutes)
+    }
     if let jplag { return try outputs.plagiarismFolder(jplag) }
     try show(item, outputs, open)
     if let remark = open.settings.remark { Screen.note(remark) }
