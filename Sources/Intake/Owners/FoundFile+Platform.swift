@@ -9,14 +9,10 @@ extension [FoundFile] {
       file.folderName == nil ? file.path.parentPath : file.path.parentPath.parentPath
     }
     let downloads = Dictionary(grouping: filter { $0.canHoldCode || !$0.name.readings.isEmpty }, by: folder)
-    let majorities = downloads.mapValues { files in
-      PlatformName.Kind.allCases.filter { kind in
-        2 * files.count { $0.name.readings.contains { $0.kind == kind } } > files.count
-      }
-    }
+    let platforms = downloads.mapValues(\.likeliestPlatforms)
     return map { file in
       var file = file
-      let fitting = file.name.readings.filter { majorities[folder(of: file), default: []].contains($0.kind) }
+      let fitting = file.name.readings.filter { platforms[folder(of: file), default: []].contains($0.kind) }
       let readings = fitting.isEmpty ? file.name.readings : fitting
       // A group's name may end in a number, which looks like Canvas's user id.
       let ofTeam = readings.first { $0.kind == readings[0].kind && $0.isOfCanvasTeam(in: directory) }
@@ -29,6 +25,18 @@ extension [FoundFile] {
       }
       return file
     }
+  }
+
+  /// The platforms that fit most of a download's names, and more than half of them.
+  ///
+  /// Blackboard's "Lab_1_20270001_attempt_…" fits Canvas too, but as the files of one user, so the number of users breaks a tie.
+  fileprivate var likeliestPlatforms: [PlatformName.Kind] {
+    let fits = PlatformName.Kind.allCases.map { kind in
+      let accounts = compactMap { $0.name.readings.first { $0.kind == kind }?.account }
+      return (kind: kind, score: (files: accounts.count, users: Set(accounts).count))
+    }
+    guard let best = fits.max(by: { $0.score < $1.score })?.score, 2 * best.files > count else { return [] }
+    return fits.filter { $0.score == best }.map(\.kind)
   }
 }
 
