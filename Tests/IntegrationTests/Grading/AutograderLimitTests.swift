@@ -47,12 +47,12 @@ struct AutograderLimitTests {
     #expect(try results(minutes: 10).score == 115)
   }
 
-  /// Only the later scenarios have seven nodes.
-  @Test(arguments: [(2, "usleep(1_000_000)"), (10, "kill(getpid(), SIGKILL)")])
+  /// Only the later stages take snapshots.
+  @Test(arguments: [(3, "usleep(1_000_000)"), (10, "kill(getpid(), SIGKILL)")])
   func `Before time or memory runs out, the finished scenarios are reported`(minutes: Int, code: String)
     throws
   {
-    let results = try results(minutes: minutes, code: "if log.members.count == 7 { \(code) }")
+    let results = try results(minutes: minutes, code: "if log.snapshotIndex > 0 { \(code) }")
     #expect(results.score > 0 && results.score < 115 && results.output.contains("not complete"), "\(results)")
   }
 }

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 import Weeks
 
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"), .courseFolder)
 struct GradingLimitTests {
   /// In clusters of 3 nodes a heartbeat sleeps, in those of 5 it computes, and in those of 7 it is killed.
   private static let heartbeat = """
