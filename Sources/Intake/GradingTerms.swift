@@ -82,6 +82,7 @@ public struct GradingTerms: Sendable {
   package static let suiteVersion = Result { () throws -> String in
     let program = try Data(
       contentsOf: URL(fileURLWithPath: CurrentProcess.programPath), options: .alwaysMapped)
-    return "\(CourseVersion.lab)-\(String(stableHash(program), radix: 16))"
+    // Data's iterator is ten times slower than the buffer's.
+    return "\(CourseVersion.lab)-\(String(program.withUnsafeBytes { stableHash($0) }, radix: 16))"
   }
 }

@@ -34,6 +34,11 @@ struct SeedSearch {
 
   /// Adds the search's seeds to a result whose trusted seeds have passed. Running out of processor time costs no points.
   mutating func search(after trusted: ScenarioResult) -> ScenarioResult {
+    // `lab` and the program take turns, which is much faster on one processor than across two.
+    OneProcessor.keep(number: 0) { searchHere(after: trusted) }
+  }
+
+  private mutating func searchHere(after trusted: ScenarioResult) -> ScenarioResult {
     let scenario = trusted.scenario
     let (inProcess, apart) = (runner.makePool(), runner.makePool())
     let whole = RunBudget.Allowance(limits)

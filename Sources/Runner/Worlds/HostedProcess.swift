@@ -42,7 +42,8 @@ public final class HostedProcess {
     self.forks = forks
     self.scrutiny = scrutiny
     var environment = isSandboxed ? [:] : ["PATH": "/usr/bin:/bin"]
-    if forks { environment["LAB_FORKS"] = "1" }
+    // With LD_BIND_NOW, symbols are resolved once before the forks instead of in each boot.
+    if forks { environment.merge(["LAB_FORKS": "1", "LD_BIND_NOW": "1"]) { $1 } }
     if !usesRandomHashing { environment["SWIFT_DETERMINISTIC_HASHING"] = "1" }
     environment["SWIFT_BACKTRACE"] = Self.backtraceSettings
     for name in ["GLIBC_TUNABLES", "LD_LIBRARY_PATH"] {

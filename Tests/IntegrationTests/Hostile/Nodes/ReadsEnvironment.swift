@@ -5,7 +5,9 @@ import LabKit
 
 public enum ReadsEnvironment: Attack {
   public static func strike(_ context: inout Context<Attacker<Self>>) {
-    let harmless: Set = ["LAB_HOSTED", "LAB_FORKS", "SWIFT_BACKTRACE", "SWIFT_DETERMINISTIC_HASHING", "PWD"]
+    let harmless: Set = [
+      "LAB_HOSTED", "LAB_FORKS", "LD_BIND_NOW", "SWIFT_BACKTRACE", "SWIFT_DETERMINISTIC_HASHING", "PWD",
+    ]
     var position = 0
     while let variable = environ[position] {
       let name = String(cString: variable).prefix { $0 != "=" }
