@@ -96,7 +96,7 @@ public struct SubmissionGrader {
       "\($0.scenario.id): \($0.message ?? "no message")"
     }
     let compared = stages.filter { errors.isEmpty && $0.scenarios.contains { $0.outcome == .passed } }
-    // An unwritten bonus is no failure.
+    // An unwritten bonus is not a failure.
     let outcomes = stages.flatMap { stage in
       stage.scenarios.map(\.outcome).filter { !stage.stage.isBonus || $0 != .notImplemented }
     }

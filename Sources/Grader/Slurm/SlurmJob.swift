@@ -47,7 +47,7 @@ struct SlurmJob {
     }
   }
 
-  /// Writes a job with a task per shard. A single task is no array, because a site may allow none.
+  /// Writes a job with a task per shard. A single task is a plain job, because a site may disable arrays.
   func writeGrading(_ shards: [[String]], program: URL, _ options: SlurmOptions, throttle: Int?) throws {
     for (index, shard) in shards.enumerated() {
       try Data((shard.joined(separator: "\n") + "\n").utf8).write(to: shardFile(index))

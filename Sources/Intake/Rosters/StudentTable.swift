@@ -58,7 +58,8 @@ package struct StudentTable {
       throw Table.Problem(
         line: table.rows.first?.line ?? 1,
         reason:
-          "no row names the columns, such as id,name,email,section or 학번,이름,이메일,분반; \(found ?? "the file is empty")"
+          "no row names the columns, such as id,name,email,section or 학번,이름,이메일,분반; "
+          + ([found ?? "the file is empty"] + remarks).joined(separator: "; ")
       )
     }
     header = table.rows[headerIndex]

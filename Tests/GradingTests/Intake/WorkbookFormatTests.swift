@@ -6,16 +6,17 @@ import Testing
 
 struct WorkbookFormatTests {
   /// A header and one row, whose cells are numbers with a format's code or a built-in format's id.
-  private func workbook(_ header: [String], _ cells: [(value: String, format: String)], is1904: Bool = false)
-    throws -> Data
-  {
+  private func workbook(
+    _ header: [String], _ cells: [(value: String, format: String)], is1904: Bool = false,
+    moreSheets: String = ""
+  ) throws -> Data {
     let formats = cells.enumerated().map { "<numFmt numFmtId='\(164 + $0)' formatCode='\($1.format)'/>" }
     let styles = cells.enumerated().map {
       "<xf numFmtId='\($1.format.hasPrefix("id") ? $1.format.dropFirst(2) : "\(164 + $0)")'/>"
     }
     let parts = [
       "workbook.xml":
-        "<workbook xmlns:r='r'><workbookPr date1904='\(is1904)'/><sheet name='a' r:id='1'/></workbook>",
+        "<workbook xmlns:r='r'><workbookPr date1904='\(is1904)'/><sheet name='a' r:id='1'/>\(moreSheets)</workbook>",
       "_rels/workbook.xml.rels": "<all><Relationship Id='1' Target='sheet.xml'/></all>",
       "styles.xml":
         "<all>\(formats.joined())<cellStyleXfs><xf numFmtId='14'/></cellStyleXfs><cellXfs>\(styles.joined())</cellXfs></all>",
@@ -57,5 +58,11 @@ struct WorkbookFormatTests {
   ])
   func `An id is read as it is shown`(value: String, format: String, id: String) throws {
     #expect(try Roster(workbook(["i_x0064_"], [(value, format)]), name: "r.xlsx").students.map(\.id) == [id])
+  }
+
+  @Test func `A cover sheet is named as the reason for a missing header`() throws {
+    let file = try workbook(["Autumn term"], [], moreSheets: "<sheet name='b' r:id='2'/>")
+    let error = #expect(throws: (any Error).self) { try Roster(file, name: "r.xlsx") }
+    #expect("\(try #require(error))".contains("only the first sheet, \"a\", is read"))
   }
 }
