@@ -82,7 +82,7 @@ public struct GradingTerms: Sendable {
   package static let suiteVersion = Result { () throws -> String in
     let program = try Data(
       contentsOf: URL(fileURLWithPath: CurrentProcess.programPath), options: .alwaysMapped)
-    // Data's iterator is ten times slower than the buffer's.
+    // Data's iterator is much slower than the buffer's.
     return "\(CourseVersion.lab)-\(String(program.withUnsafeBytes { stableHash($0) }, radix: 16))"
   }
 }
