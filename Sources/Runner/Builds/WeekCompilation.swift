@@ -99,8 +99,6 @@ struct WeekCompilation {
       "\(place)/\(labKit.path)", "-module-cache-path", "\(products)/ModuleCache",
       // Without it nobody can say which functions were at work when an optimised program trapped.
       "-Xcc", "-fno-omit-frame-pointer",
-      // Finding a type by its mangled name scans all conformances, and in grading every boot would do that again.
-      "-Xfrontend", "-disable-concrete-type-metadata-mangled-name-accessors",
       // What traps in one configuration traps in the other, with the same words.
       "-DDEBUG", "-assert-config", "Debug", configuration == .debug ? "-Onone" : "-O",
     ]
