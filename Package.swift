@@ -69,8 +69,8 @@ let package = Package(
         "LabKit",
       ]),
     .target(name: "LabKit", path: "Labs/LabKit/Sources/LabKit", swiftSettings: optimisedInDebug),
-    .target(name: "Localization", dependencies: ["CourseFiles"], swiftSettings: optimisedInDebug),
-    .target(name: "Checkers", swiftSettings: optimisedInDebug),
+    .target(name: "Localization"),
+    .target(name: "Checkers", dependencies: ["Localization"], swiftSettings: optimisedInDebug),
     .target(name: "Histories", dependencies: ["Checkers"]),
     .target(
       name: "Runner",
@@ -80,7 +80,7 @@ let package = Package(
     .executableTarget(
       name: "checkers-benchmark", dependencies: ["Checkers", "Histories", "Platform"]),
     .target(
-      name: "Platform", dependencies: ["LinuxCalls", "LabKit"],
+      name: "Platform", dependencies: ["LinuxCalls", "LabKit", "Localization"],
       exclude: ["LinuxCalls"]),
     .target(name: "LinuxCalls", path: "Sources/Platform/LinuxCalls"),
     .systemLibrary(name: "CZlib"),

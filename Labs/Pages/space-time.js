@@ -18,8 +18,6 @@ const translations = new Map(Object.entries(JSON.parse(find("messages").textCont
 function t(text, ...values) {
   return (translations.get(text) ?? text).replace(/\{(\d+)\}/g, (placeholder, index) => values[index] ?? placeholder);
 }
-// The data has the property's name in English; the heading has it in the page's language.
-const propertyName = document.querySelector("h1 .broken").nextSibling.textContent.trim();
 
 // ---- What each event did
 
@@ -61,7 +59,7 @@ function headline(event) {
   case "receive": return "← " + event.label + " n" + event.from;
   case "lost": return t("lost: {0} from n{1}", event.label, event.from);
   case "timer": return t("timer {0} fires", event.label);
-  case "request": return event.label;
+  case "request": return event.request ?? event.label;
   case "start": return event.boot > 1 ? t("restarts") : t("starts");
   case "crash": return t("crashes");
   case "pause": return t("is paused");
@@ -343,7 +341,7 @@ for (const fault of picture.faults) {
   if (fault.kind === "crashed" || fault.kind === "paused" || fault.kind === "clock" || fault.kind === "byzantine") {
     nodeSpans.push({ node: fault.node, from: fault.startEvent, to: fault.endEvent, kind: fault.kind,
       words: fault.kind === "crashed" ? t("down") : fault.kind === "paused" ? t("paused")
-        : fault.kind === "byzantine" ? t("faulty") : fault.words.replace(/^n\d+: /, "") });
+        : fault.kind === "byzantine" ? t("faulty") : fault.words });
   }
 }
 {
@@ -791,8 +789,8 @@ function drawViolationLine() {
   pen.stroke();
   pen.setLineDash([]);
   pen.font = "700 12px system-ui, sans-serif";
-  const words = facts.property.startsWith("No progress")
-    ? t("{0} (up to here)", propertyName) : t("{0}: violated here", propertyName);
+  const words = document.body.dataset.isProgress === "true"
+    ? t("{0} (up to here)", facts.property) : t("{0}: violated here", facts.property);
   haloed("✘ " + words, gutter(), y + 35, colours.broken, width - gutter() - 20);
 }
 
@@ -808,7 +806,7 @@ function drawHead() {
   for (const [node, column] of columns) {
     const isConcerned = concerned.has(node);
     pen.fillStyle = isConcerned ? colours.broken : colours.ink;
-    const given = (facts.faultyNodes || []).includes(node) ? t("faulty") : (facts.givenNodes || [])[node - 1];
+    const given = (facts.faultyNodes || []).includes(node) ? t("faulty") : t(facts.givenNodes?.[node - 1] ?? "");
     const name = given && columnWidth > 90 ? "n" + node + " (" + given + ")" : "n" + node;
     pen.fillText(name + (isConcerned ? " ✘" : ""), column.line - 6, headHeight / 2, columnWidth);
   }
@@ -889,7 +887,7 @@ function describe(event) {
   if (event.message != null) {
     const message = messages[event.message];
     parts.push(element("p", t("Message: {0}.", wayOf(message))));
-    if (message.contents && !event.words.includes(message.contents)) parts.push(element("pre", message.contents));
+    if (message.contents) parts.push(element("pre", message.contents));
   }
   const operation = operationOf.get(event.id);
   if (operation) {

@@ -8,13 +8,13 @@ public struct Contradiction: Sendable, Hashable, Codable {
     public var callMicroseconds: Int
     public var returnMicroseconds: Int?
     /// What was asked for and answered: `put("x", "1") → done`.
-    public var words: String
+    public var words: Text
     /// The state after it in the order found, if it is part of that.
-    public var stateAfter: String?
+    public var stateAfter: Text?
 
     public init(
-      id: Int, client: Int, callMicroseconds: Int, returnMicroseconds: Int?, words: String,
-      stateAfter: String? = nil
+      id: Int, client: Int, callMicroseconds: Int, returnMicroseconds: Int?, words: Text,
+      stateAfter: Text? = nil
     ) {
       self.id = id
       self.client = client

@@ -77,8 +77,9 @@ extension HistoryError {
   }
 }
 
-extension HistoryError: CustomStringConvertible {
-  public var description: String {
+extension HistoryError: TextConvertible {
+  /// What is wrong, in a sentence.
+  public var text: Text {
     switch self {
     case .duplicateIdentifier(let operation):
       "Two operations are numbered \(operation)."

@@ -1,3 +1,5 @@
+@_exported import Localization
+
 /// What a checker says about a run.
 public enum Verdict: Sendable, Equatable {
   /// The property held everywhere.
@@ -5,13 +7,18 @@ public enum Verdict: Sendable, Equatable {
   /// The property broke, and this is the evidence.
   case violated(Violation)
   /// The checker ran out before it could tell.
-  case undecided(reason: String)
+  case undecided(reason: Text)
+
+  /// The verdict of a reusable checker, with any violation citing a week's own requirement.
+  public func citing(_ requirement: Requirement) -> Verdict {
+    if case .violated(let violation) = self { .violated(violation.citing(requirement)) } else { self }
+  }
 }
 
 /// A property that broke, in the field's words, with the evidence.
 public struct Violation: Error, Sendable, Equatable {
   /// What sort of promise was broken.
-  public enum Kind: Sendable {
+  public enum Kind: String, Sendable, Codable {
     /// Something happened that must never happen.
     case safety
     /// Something did not happen that must happen in time.
@@ -30,38 +37,52 @@ public struct Violation: Error, Sendable, Equatable {
     case event(node: Int, microseconds: Int)
   }
 
-  public var kind: Kind
-  /// The property's name, such as "Election safety".
-  public var property: String
-  /// Where the property is stated, such as "Raft, Figure 3".
-  public var section: String
-  /// One or two plain sentences that name nodes (n1, n2, …), terms and indices.
-  public var evidence: String
-  /// The nodes concerned, counted from 0.
+  /// The requirement that was broken.
+  public var requirement: Requirement
+  /// What a correct program would have done in this run; nil if the requirement's sentence says it all.
+  public var expected: Text?
+  /// What happened instead, in one or two sentences.
+  public var seen: Text
+  /// The data that it is about, the most specific first.
+  public var subjects: [Subject]
+  /// The nodes concerned, counted from 0. The one that is wrong or stuck comes first.
   public var nodes: [Int]
   public var witnesses: [Witness]
   /// The part of a history that no order can explain, where a history was judged.
   public var contradiction: Contradiction?
-  /// The rule that was broken, if the checker knows a more specific one than the property's.
-  public var rule: String?
 
-  /// - Parameter kind: by the property's name if nil: "No progress: …" is one of progress, all others of safety.
+  /// The requirement's kind.
+  public var kind: Kind { requirement.kind }
+  /// The property's English name, such as "Election safety", as JSON and records have it.
+  public var property: String { requirement.title.english }
+  /// The requirement's source in English.
+  public var section: String { requirement.source.english }
+  /// What was seen, in English.
+  public var evidence: String { seen.english }
+
+  /// Creates a violation of a requirement.
   public init(
-    property: String, section: String, evidence: String, nodes: [Int] = [], witnesses: [Witness] = [],
-    kind: Kind? = nil, contradiction: Contradiction? = nil, rule: String? = nil
+    _ requirement: Requirement, expected: Text? = nil, seen: Text, subjects: [Subject] = [],
+    nodes: [Int] = [], witnesses: [Witness] = [], contradiction: Contradiction? = nil
   ) {
-    self.kind = kind ?? (property.hasPrefix("No progress") ? .progress : .safety)
-    self.property = property
-    self.section = section
-    self.evidence = evidence
+    self.requirement = requirement
+    self.expected = expected
+    self.seen = seen
+    self.subjects = subjects
     self.nodes = nodes
     self.witnesses = witnesses
     self.contradiction = contradiction
-    self.rule = rule
+  }
+
+  /// The finding of a reusable checker, as a violation of a week's own requirement.
+  public func citing(_ requirement: Requirement) -> Violation {
+    var violation = self
+    violation.requirement = requirement
+    return violation
   }
 }
 
-extension Violation: CustomStringConvertible {
+extension Violation: TextConvertible {
   /// The property and its evidence in one line.
-  public var description: String { "\(property): \(evidence) (\(section))" }
+  public var text: Text { "\(requirement.title): \(seen) (\(requirement.source))" }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import LabKit
+import Localization
 
 /// What a live cluster is made of.
 public struct ClusterPlan: Sendable {
@@ -8,7 +9,7 @@ public struct ClusterPlan: Sendable {
 
   /// "week1", and its title.
   public let week: String
-  public let title: String
+  public let title: Text
   /// The file of the built program.
   public let program: String
   public let service: any LiveService
@@ -21,7 +22,7 @@ public struct ClusterPlan: Sendable {
 
   /// - Parameter nodes: how many nodes run the student's program; those that the course provides come before them.
   public init(
-    week: String, title: String, program: String, service: any LiveService, nodes: Int, folder: URL
+    week: String, title: Text, program: String, service: any LiveService, nodes: Int, folder: URL
   ) {
     self.week = week
     self.title = title

@@ -105,7 +105,7 @@ public final class ClusterServer: Sendable {
     if node.number == 1 {
       if request.path == "/" {
         return request.method == .GET
-          ? ClusterPage.response(token: token, title: cluster.plan.title) : .notAllowed("GET")
+          ? ClusterPage.response(token: token, title: cluster.plan.title.english) : .notAllowed("GET")
       }
       if request.path.hasPrefix("/_lab/") {
         guard request.method == .GET || request.headers["X-Lab-Token"].first == token else {

@@ -100,7 +100,7 @@ public final class LiveCluster: Sendable {
     guard plan.kind(of: node.number) == ClusterPlan.member,
       let words = plan.service.change(from: before, to: now)
     else { return }
-    chronicle.note(.status, "n\(node.number) \(words)", node: node.number)
+    chronicle.note(.status, "n\(node.number) \(words.english)", node: node.number)
   }
 
   /// From now on `listener` is told when a node has come up or gone down.

@@ -47,12 +47,12 @@ package enum Doctor {
     report(
       Finding(
         topic: "debugger", status: debugger.runs ? .passed : .warning, text: debugger.said,
-        advice: debugger.runs ? nil : DebuggerCheck.mending(debugger.said)))
+        advice: debugger.runs ? nil : DebuggerCheck.mending(debugger.said).english))
   }
 
   private static func check(_ topic: String, _ advice: String, _ test: () throws -> String) -> Finding {
     do { return Finding(topic: topic, status: .passed, text: try test()) } catch {
-      let text = "\(error)".replacing("; `lab doctor` says more.", with: ".")
+      let text = (error as? LabError)?.doctorFinding ?? "\(error)"
       return Finding(topic: topic, status: .failed, text: text, advice: advice)
     }
   }

@@ -1,6 +1,7 @@
 import Foundation
 import Platform
 import Reports
+import Runner
 
 /// The one file that students receive: `lab` with its libraries and the course files, and no solutions.
 package struct StudentArchive {
@@ -29,8 +30,7 @@ package struct StudentArchive {
     try tree.write(to: layout)
     try strip(layout)
     try DevContainer.writeDefinition(to: layout.prefix.appendingPathComponent("devcontainer"))
-    let guide = layout.courseFiles.appendingPathComponent("Manual/install.md")
-    try files.copyItem(at: guide, to: layout.prefix.appendingPathComponent("INSTALL.md"))
+    try writeInstallPages(to: layout)
     try Tool.output(of: [
       "tar", "--create", output.pathExtension == "xz" ? "--xz" : "--gzip", "--sort=name", "--owner=0",
       "--group=0",
@@ -55,6 +55,18 @@ package struct StudentArchive {
     }
     guard !FileManager.default.fileExists(atPath: output.path + "/.") else {
       throw UsageError("--output: \(output.path) is a folder. Name a file, such as lab.tar.gz")
+    }
+  }
+
+  /// Copies the installation page to the top folder in each language, with links that lead into the manual.
+  private func writeInstallPages(to layout: InstallLayout) throws {
+    let manual = layout.courseFiles.appendingPathComponent("Manual")
+    let path = manual.pathComponents.dropFirst(layout.prefix.pathComponents.count).joined(separator: "/")
+    for language in CourseLanguage.allCases {
+      let page = manual.appendingPathComponent(language.fileName("install"))
+      let text = try String(contentsOf: page, encoding: .utf8)
+        .replacing(/\]\(([\w.-]+\.md)/) { "](\(path)/\($0.output.1)" }
+      try Data(text.utf8).write(to: layout.prefix.appendingPathComponent(language.fileName("INSTALL")))
     }
   }
 

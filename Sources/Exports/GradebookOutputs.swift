@@ -73,7 +73,7 @@ package struct GradebookOutputs {
       throw UsageError("--student requires --export gradescope or --export autolab")
     }
     try write(Data(exported.text.utf8), to: file)
-    for warning in exported.warnings { Screen.warn(warning) }
+    for warning in exported.warnings { Screen.warn(Text(verbatim: warning)) }
     try done("\(grades.rows.count) students are in \(file).", format.rawValue)
   }
 
@@ -120,7 +120,7 @@ package struct GradebookOutputs {
     let written = Set(graded.map(\.student.id))
     for id in try knownIDs() where !written.contains(id) { try removeStale("\(file)/\(id.asFileName).json") }
     for warning in grades.excusedWarning + grades.unknownWarnings("No file was written for those students.") {
-      Screen.warn(warning)
+      Screen.warn(Text(verbatim: warning))
     }
     if format == .autolab { warnAboutAutolab(graded) }
     try done("\(graded.count) results are in \(file), one file per student.", format.rawValue)
@@ -159,7 +159,7 @@ package struct GradebookOutputs {
     let count = try folder.write(
       open.grades(of: item), item: item, from: open.gradebook, starter: starter)
     try done("\(count) submissions are in \(path). Compare them with:", "JPlag")
-    Screen.say(folder.command)
+    Screen.say(verbatim: folder.command)
   }
 
   package func gradescopeAutograder(_ path: String, minutes: Int) throws {
@@ -243,6 +243,6 @@ package struct GradebookOutputs {
   package func done(_ words: String, _ format: String) throws {
     do { try open.gradebook.recordExport(of: item?.scope ?? .course, format) } catch GradebookError.readOnly {
     }
-    Screen.say(words)
+    Screen.say(verbatim: words)
   }
 }

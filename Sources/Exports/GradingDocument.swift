@@ -60,7 +60,7 @@ private struct Submission: Encodable {
     maxPoints = sum(isBonus: false)
     maxBonusPoints = sum(isBonus: true)
     wallSeconds = seconds(attempt?.end.wallMilliseconds ?? 0)
-    buildErrors = attempt?.end.message?.components(separatedBy: "\n") ?? []
+    buildErrors = attempt?.end.message?.english.components(separatedBy: "\n") ?? []
     warnings = attempt?.end.remarks ?? []
     let scores = Dictionary(grouping: attempt?.scores ?? [], by: \.stage)
     stages = outlines.compactMap { outline in scores[outline.id].map { Stage(outline, $0) } }
@@ -92,6 +92,7 @@ private struct Scenario: Encodable {
   @Explicit var failingSeed: String?
   @Explicit var nodes: Int?
   @Explicit var violation: String?
+  @Explicit var details: String?
   @Explicit var failure: Int?
   let virtualSeconds, wallSeconds: Double
   @Explicit var bands: String?
@@ -104,7 +105,7 @@ private struct Scenario: Encodable {
     maxPoints = score.maxPoints
     seedsRun = score.seedsRun
     seedsFailed = score.seedsFailed
-    violation = score.message
+    violation = score.message?.english
     virtualSeconds = seconds(score.virtualMilliseconds)
     wallSeconds = seconds(score.wallMilliseconds)
   }

@@ -1,3 +1,4 @@
+import Checkers
 import Records
 import Runner
 
@@ -5,34 +6,46 @@ import Runner
 public struct CourseWeek: Sendable, Equatable {
   /// "week1"
   public var week: String
-  public var title: String
+  public var title: Text
   public var maxPoints: Int
-  /// The properties that scenarios check, each as a rule in a sentence, by their names.
-  public var rules: [String: String]
+  /// What the scenarios check.
+  public var requirements: [Requirement]
   /// The stages as the suite has them.
   public var stages: [StageOutline] = []
   /// Whether it is part of a course only if the settings list it.
   public var isOptional = false
   /// Whether it stands for an assignment that a person marks. That has a place in the total as a week has.
   public var isMarked: Bool = false
+  /// The titles of the suite's stages and scenarios, by their ids.
+  private var titles: [String: Text] = [:]
 
-  public init(week: String, title: String, maxPoints: Int, rules: [String: String] = [:]) {
+  public init(week: String, title: Text, maxPoints: Int, requirements: [Requirement] = []) {
     self.week = week
     self.title = title
     self.maxPoints = maxPoints
-    self.rules = rules
+    self.requirements = requirements
   }
 
   public init(_ suite: Suite) {
-    self.init(week: suite.week, title: suite.title, maxPoints: suite.maxPoints, rules: suite.rules)
+    self.init(
+      week: suite.week, title: suite.title, maxPoints: suite.maxPoints, requirements: suite.requirements)
     stages = suite.stages.map(StageOutline.init)
     isOptional = suite.kind != .core
+    for stage in suite.stages {
+      titles[stage.id] = stage.title
+      for scenario in stage.scenarios { titles[scenario.id] = scenario.title }
+    }
   }
 
   init?(marked assignment: AssignmentRules) {
     guard let points = assignment.points else { return nil }
-    self.init(week: assignment.name, title: assignment.rules.title ?? "", maxPoints: points)
+    self.init(week: assignment.name, title: Text(verbatim: assignment.rules.title ?? ""), maxPoints: points)
     isMarked = true
+  }
+
+  /// The recorded title of a stage or scenario, which can be translated if the suite still has it.
+  package func title(of id: String, recorded: String) -> Text {
+    titles[id].flatMap { $0.english == recorded ? $0 : nil } ?? Text(verbatim: recorded)
   }
 
   /// This week with the maximum that the settings give it.
@@ -48,7 +61,7 @@ public struct CourseWeek: Sendable, Equatable {
 
 extension StageOutline {
   package init(_ stage: Stage) {
-    self.init(id: stage.id, title: stage.title, maxPoints: stage.maxPoints, isBonus: stage.isBonus)
+    self.init(id: stage.id, title: stage.title.english, maxPoints: stage.maxPoints, isBonus: stage.isBonus)
     if stage.scenarios.contains(where: \.isPrivate) {
       publicPoints = stage.scenarios.filter { !$0.isPrivate }.reduce(0) { $0 + $1.points }
     }

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Records
 
 /// What a student has in a week or an assignment, with every reason for every point.
@@ -40,7 +41,7 @@ public struct Grade: Sendable, Equatable {
       case carried
     }
     public var kind: Kind
-    public var words: String
+    public var words: Text
     /// Hundredths of a point.
     public var hundredths: Int
     /// The most that this part can be, where there is a most.
@@ -57,7 +58,7 @@ public struct Grade: Sendable, Equatable {
   public var stages: [StageGrade] = []
   public var parts: [Part] = []
   /// What else there is to say, and costs nothing: submissions that came too late, an extension.
-  public var notes: [String] = []
+  public var notes: [Text] = []
   public var dueDate: Date?
   /// Late days that cost nothing, taken from those that the student has for the course.
   public var freeDaysSpent = 0

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Records
 
 /// A week or an assignment: what a student has a grade in, and an export has a column for.
@@ -33,7 +34,7 @@ public struct GradeItem: Sendable, Equatable {
   /// What commands call it: "week1", "week1-1A", "hw3".
   public let name: String
   /// What follows the name on screens and pages; may be empty.
-  public let title: String
+  public let title: Text
   /// What other systems call it.
   public let exportTitle: String
   /// What a record about it applies to.
@@ -50,7 +51,7 @@ public struct GradeItem: Sendable, Equatable {
   /// The ids of the stages that give points.
   public var stages: [String] { parts.flatMap(\.stages) }
   /// The name with the title.
-  public var label: String { title.isEmpty ? name : "\(name) \(title)" }
+  public var label: String { title.isEmpty ? name : "\(name) \(title.english)" }
   /// The weeks that its stages are from.
   public var weeks: [String] { kind == .week ? [name] : parts.map(\.week) }
   /// What a submission is recorded for, in each of its weeks.

@@ -91,13 +91,15 @@ extension Grade {
         merged.append(part)
       }
     }
-    return all.filter { $0.kind == .stage || $0.kind == .bonus }.sorted { $0.words < $1.words }
+    return all.filter { $0.kind == .stage || $0.kind == .bonus }.sorted {
+      $0.words.english < $1.words.english
+    }
       + all.filter { $0.kind == .late } + all.filter { $0.kind == .adjustment }
       + merged.filter { $0.kind != .carried || $0.hundredths != 0 }
   }
 
   /// Each note says which stages it is about, unless all parts of one assignment have it.
-  private static func notes(of pieces: [PartGrade]) -> [String] {
+  private static func notes(of pieces: [PartGrade]) -> [Text] {
     let isOneAssignment = pieces.allSatisfy { $0.grade.name == pieces[0].grade.name }
     let shared = pieces[0].grade.notes.filter { note in
       isOneAssignment && pieces.allSatisfy { $0.grade.notes.contains(note) }

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Records
 
 /// What is due when: the weeks of a course, and the assignments that the settings make of their stages.
@@ -68,7 +69,7 @@ public struct Schedule: Sendable {
   }
 
   private static func exportTitle(of week: CourseWeek, _ settings: CourseSettings) -> String {
-    settings.rules(of: week.week).title ?? "\(week.week) \(week.title)"
+    settings.rules(of: week.week).title ?? "\(week.week) \(week.title.english)"
   }
 
   private static func assignment(_ own: AssignmentRules, in course: [CourseWeek], _ settings: CourseSettings)
@@ -86,7 +87,8 @@ public struct Schedule: Sendable {
     let stages = parts.flatMap(\.stages)
     return GradeItem(
       kind: own.points == nil ? .assignment : .marked, name: own.name,
-      title: own.rules.title ?? stages.joined(separator: ", "), exportTitle: own.rules.title ?? own.name,
+      title: Text(verbatim: own.rules.title ?? stages.joined(separator: ", ")),
+      exportTitle: own.rules.title ?? own.name,
       scope: own.points == nil ? Scope(week: first.week, assignment: own.name, stages: stages) : first.scope,
       parts: parts, rules: own.rules)
   }
@@ -105,8 +107,8 @@ public struct Schedule: Sendable {
       let part = part(stages, of: week, in: isWhole ? nil : name, settings)
       let ids = part.stages.joined(separator: ", ")
       return GradeItem(
-        kind: .assignment, name: name, title: isWhole ? week.title : ids,
-        exportTitle: isWhole ? exportTitle(of: week, settings) : "\(week.week) \(week.title): \(ids)",
+        kind: .assignment, name: name, title: isWhole ? week.title : Text(verbatim: ids),
+        exportTitle: isWhole ? exportTitle(of: week, settings) : "\(week.week) \(week.title.english): \(ids)",
         scope: part.scope, parts: [part], rules: rules)
     }
   }

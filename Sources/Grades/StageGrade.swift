@@ -6,7 +6,7 @@ public struct StageGrade: Sendable, Equatable {
   /// "1A"
   public let id: String
   /// The stage's title when it was graded.
-  public let title: String
+  public let title: Text
   /// What the stage is worth in this course.
   public let worth: StageWorth
   /// The submission that counts for this stage; nil if all came after its hard stop.
@@ -17,9 +17,11 @@ public struct StageGrade: Sendable, Equatable {
   public let hundredths: Int
   private let suitePoints: Int
 
-  init(_ outline: StageOutline, worth: StageWorth, earned: Int, digest: String?, attempt: String?) {
+  init(
+    _ outline: StageOutline, title: Text, worth: StageWorth, earned: Int, digest: String?, attempt: String?
+  ) {
     self.attempt = attempt
-    (id, title, suitePoints) = (outline.id, outline.title, outline.maxPoints)
+    (id, self.title, suitePoints) = (outline.id, title, outline.maxPoints)
     self.worth = worth
     self.digest = digest
     hundredths = worth.hundredths(for: earned, of: outline.maxPoints)

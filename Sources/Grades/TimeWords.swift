@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 
 /// Times as people write and read them.
 public enum TimeWords {
@@ -35,11 +36,11 @@ public enum TimeWords {
   }
 
   /// "3 days 4 h", "25 min": the two largest units, rounded down.
-  public static func duration(seconds: Int) -> String {
+  public static func duration(seconds: Int) -> Text {
     let (days, hours, minutes) = (seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60)
-    let whole = days == 1 ? "1 day" : "\(days) days"
+    let whole: Text = days == 1 ? "1 day" : "\(days) days"
     if days > 0 { return hours > 0 ? "\(whole) \(hours) h" : whole }
-    if hours > 0 { return "\(hours) h" + (minutes > 0 ? " \(minutes) min" : "") }
+    if hours > 0 { return minutes > 0 ? "\(hours) h \(minutes) min" : "\(hours) h" }
     return minutes > 0 ? "\(minutes) min" : "\(seconds) s"
   }
 

@@ -16,12 +16,12 @@ struct CallsAndEnds<Input: Sendable & Equatable, Output: Sendable> {
 
   let file: String
   /// An operation in words.
-  let describe: (Input) -> String
+  let describe: (Input) -> Text
   private var operations: [Operation<Input, Output>] = []
   private var clients: [Int: Client] = [:]
   private var time = 0
 
-  init(file: String, describe: @escaping (Input) -> String) {
+  init(file: String, describe: @escaping (Input) -> Text) {
     self.file = file
     self.describe = describe
   }
@@ -43,7 +43,7 @@ struct CallsAndEnds<Input: Sendable & Equatable, Output: Sendable> {
   /// Ends the client's operation; `words` says what the line says of it, and `fits` whether that was called.
   mutating func end(
     by client: Int, line: Int, _ outcome: Outcome<Output>, freesClient: Bool = true,
-    words: @autoclosure () -> String,
+    words: @autoclosure () -> Text,
     fits: (Input) -> Bool
   ) throws(HistoryFileError) {
     guard let open = clients[client], open.isOpen else {
@@ -80,6 +80,6 @@ func numberedLines(of text: String) -> some Sequence<(number: Int, line: Substri
 }
 
 /// What an error says was found: the text in quotes, or its beginning.
-func found(_ text: some StringProtocol) -> String {
+func found(_ text: some StringProtocol) -> Text {
   text.isEmpty ? "nothing" : text.count > 60 ? "\"\(text.prefix(60))…\"" : "\"\(text)\""
 }

@@ -5,15 +5,15 @@ public struct HistoryFileError: Error, Sendable, Equatable {
   /// What is wrong.
   public enum Problem: Sendable, Equatable {
     /// Something else stands where `expected` should.
-    case malformed(expected: String, found: String)
+    case malformed(expected: Text, found: Text)
     /// A client's operation ended that it had not called.
-    case returnWithoutCall(client: Int, operation: String)
+    case returnWithoutCall(client: Int, operation: Text)
     /// A client called an operation while its earlier one, called in line `earlierLine`, was open.
-    case callWhileOpen(client: Int, operation: String, earlier: String, earlierLine: Int)
+    case callWhileOpen(client: Int, operation: Text, earlier: Text, earlierLine: Int)
     /// A client called an operation after one, called in line `earlierLine`, whose end it never learned.
-    case callAfterUnknown(client: Int, operation: String, earlier: String, earlierLine: Int)
+    case callAfterUnknown(client: Int, operation: Text, earlier: Text, earlierLine: Int)
     /// What ended is not what the client had called in line `callLine`.
-    case endOfAnother(client: Int, ended: String, called: String, callLine: Int)
+    case endOfAnother(client: Int, ended: Text, called: Text, callLine: Int)
     /// The operations are no history.
     case notAHistory(HistoryError)
     /// The transactions cannot be checked.
@@ -37,30 +37,38 @@ public struct HistoryFileError: Error, Sendable, Equatable {
   }
 }
 
-extension HistoryFileError: CustomStringConvertible {
-  public var description: String {
+extension HistoryFileError: TextConvertible {
+  /// What is wrong, for a person.
+  public var text: Text {
     "\(file)\(line.map { ":\($0)" } ?? ""): \(problem)"
   }
 }
 
-extension HistoryFileError.Problem: CustomStringConvertible {
-  public var description: String {
+extension HistoryFileError.Problem: TextConvertible {
+  /// What is wrong, for a person.
+  public var text: Text {
     switch self {
     case .malformed(let expected, let found):
       "expected \(expected), found \(found)"
     case .returnWithoutCall(let client, let operation):
       "client \(client)'s \(operation) ended, but the client had called nothing; expected its call before"
     case .callWhileOpen(let client, let operation, let earlier, let earlierLine):
-      "client \(client) called \(operation) while its \(earlier) of line \(earlierLine) was open; "
-        + "expected that to end before"
+      """
+      client \(client) called \(operation) while its \(earlier) of line \(earlierLine) was open; \
+      expected that to end before
+      """
     case .callAfterUnknown(let client, let operation, let earlier, let earlierLine):
-      "client \(client) called \(operation), but never learned how its \(earlier) of line \(earlierLine) ended; "
-        + "expected another client's number"
+      """
+      client \(client) called \(operation), but never learned how its \(earlier) of line \(earlierLine) \
+      ended; expected another client's number
+      """
     case .endOfAnother(let client, let ended, let called, let callLine):
-      "client \(client)'s \(ended) ended, but in line \(callLine) it had called \(called); "
-        + "expected that to end"
-    case .notAHistory(let error): error.description
-    case .invalidTransactions(let error): error.description
+      """
+      client \(client)'s \(ended) ended, but in line \(callLine) it had called \(called); expected that \
+      to end
+      """
+    case .notAHistory(let error): error.text
+    case .invalidTransactions(let error): error.text
     case .noOperations(let format): "expected operations in the format \(format), found none"
     case .otherModel(let found, let expected): "expected a history of the model \(expected), found \(found)"
     }

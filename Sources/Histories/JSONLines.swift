@@ -41,7 +41,7 @@ enum JSONLines {
 
   static func history(in text: String, named file: String) throws(HistoryFileError) -> RecordedHistory {
     let lines = numberedLines(of: text).filter { !$0.line.allSatisfy(\.isWhitespace) }
-    let expected = "{\"history\": 1, \"model\": …} in the first line"
+    let expected: Text = "{\"history\": 1, \"model\": …} in the first line"
     guard let first = lines.first else { throw malformed(expected, "", 1, file) }
     let header: Header = try decode(first.line, expected, first.number, file)
     guard header.history == 1 else {
@@ -92,14 +92,14 @@ enum JSONLines {
   }
 
   private static func decode<Value: Decodable>(
-    _ text: Substring, _ expected: String, _ number: Int, _ file: String
+    _ text: Substring, _ expected: Text, _ number: Int, _ file: String
   ) throws(HistoryFileError) -> Value {
     do { return try JSONDecoder().decode(Value.self, from: Data(text.utf8)) } catch {
       throw malformed(expected + reason(error), text, number, file)
     }
   }
 
-  private static func reason(_ error: any Error) -> String {
+  private static func reason(_ error: any Error) -> Text {
     switch error as? DecodingError {
     case .keyNotFound(let key, _): " (\(key.stringValue) is missing)"
     case .typeMismatch(_, let context), .valueNotFound(_, let context):
@@ -109,7 +109,7 @@ enum JSONLines {
   }
 
   private static func malformed(
-    _ expected: String, _ text: some StringProtocol, _ number: Int, _ file: String
+    _ expected: Text, _ text: some StringProtocol, _ number: Int, _ file: String
   ) -> HistoryFileError {
     HistoryFileError(file: file, line: number, problem: .malformed(expected: expected, found: found(text)))
   }
@@ -117,7 +117,7 @@ enum JSONLines {
 
 /// What a line lacks.
 struct LineError: Error {
-  var expected: String
+  var expected: Text
 }
 
 extension JSONLines.Line {
@@ -132,9 +132,9 @@ extension JSONLines.Line {
     }
   }
 
-  private func noSuch(_ names: String) -> LineError { LineError(expected: "\(names) as the operation") }
+  private func noSuch(_ names: Text) -> LineError { LineError(expected: "\(names) as the operation") }
 
-  private func need<Value>(_ value: Value?, _ expected: String) throws(LineError) -> Value {
+  private func need<Value>(_ value: Value?, _ expected: Text) throws(LineError) -> Value {
     guard let value else { throw LineError(expected: expected) }
     return value
   }

@@ -22,10 +22,12 @@ private struct Untold: Error {
   /// An operation that is neither a read nor the first to write its value; nil if the model has no such operations.
   var operation: Int?
 
-  var reason: String {
-    "It was not found to be linearizable. Weaker guarantees can be checked only for a register "
-      + "or a key-value store whose clients just read and write, and write no value to a key twice"
-      + (operation.map { "; operation \($0) does otherwise." } ?? ".")
+  var reason: Text {
+    let limit: Text = """
+      It was not found to be linearizable. Weaker guarantees can be checked only for a register or a \
+      key-value store whose clients just read and write, and write no value to a key twice
+      """
+    return operation.map { "\(limit); operation \($0) does otherwise." } ?? "\(limit)."
   }
 }
 

@@ -3,24 +3,24 @@ import Checkers
 extension RecordedHistory {
   /// The operations or transactions that a violation names as T1, T2 and so on, for a report to draw.
   public func operations(namedIn violation: Violation) -> [Contradiction.Operation] {
-    let named = Set(violation.evidence.matches(of: /\bT(\d+)/).compactMap { Int($0.1) })
+    let named = Set(violation.seen.values)
     func shown<Model: SequentialModel>(_ history: History<Model.Input, Model.Output>, _ model: Model)
       -> [Contradiction.Operation]
     {
-      history.operations.filter { named.contains($0.id) }.map {
+      history.operations.filter { named.contains("T\($0.id)") }.map {
         Contradiction.Operation(
           id: $0.id, client: $0.client, callMicroseconds: $0.call, returnMicroseconds: $0.return,
-          words: "T\($0.id): " + model.describe($0.input, returning: $0.output))
+          words: Text(verbatim: "T\($0.id): ") + model.describe($0.input, returning: $0.output))
       }
     }
     func shown<Step>(_ history: TransactionHistory<Step>, _ words: (Step) -> String) -> [Contradiction
       .Operation]
     {
-      history.transactions.filter { named.contains($0.id) }.map {
+      history.transactions.filter { named.contains("T\($0.id)") }.map {
         Contradiction.Operation(
           id: $0.id, client: $0.client, callMicroseconds: $0.call, returnMicroseconds: $0.return,
-          words: "T\($0.id): " + $0.steps.map(words).joined(separator: ", ")
-            + ($0.outcome == .committed ? "" : " (\($0.outcome))"))
+          words: Text(verbatim: "T\($0.id): " + $0.steps.map(words).joined(separator: ", "))
+            + $0.outcome.remark)
       }
     }
     return switch self {
@@ -29,6 +29,16 @@ extension RecordedHistory {
     case .set, .queue, .log: []
     case .listAppend(let history): shown(history, \.words)
     case .readWriteRegister(let history): shown(history, \.words)
+    }
+  }
+}
+
+extension TransactionOutcome {
+  fileprivate var remark: Text {
+    switch self {
+    case .committed: ""
+    case .aborted: " (aborted)"
+    case .unknown: " (unknown)"
     }
   }
 }

@@ -263,7 +263,8 @@ public struct ClassIntake {
         report.remarks.append("\(owned.student.id) gets no points for \(owned.file.path): it \(refusal)")
         add(owned, time: time, problem: "refused: it \(refusal)")
       } else {
-        hold(owned, "it \(refusal)")
+        let hasCopies = if case .severalCopies = refusal.innermost { true } else { false }
+        hold(owned, "it \(refusal)", hasSeveralCopies: hasCopies)
       }
     }
   }
@@ -284,11 +285,13 @@ public struct ClassIntake {
       IntakeReport.Row(path: file.path, students: [], basis: nil, time: nil, problem: "held: \(reason)"))
   }
 
-  private mutating func hold(_ owned: OwnedFile, kind: Hold.Kind = .content, _ reason: String) {
+  private mutating func hold(
+    _ owned: OwnedFile, kind: Hold.Kind = .content, _ reason: String, hasSeveralCopies: Bool = false
+  ) {
     holds.append(
       Hold(
         scope: scope, file: owned.file.key, path: owned.file.path.absolutePath, kind: kind, reason: reason,
-        students: owned.owners.map(\.id).sorted()))
+        students: owned.owners.map(\.id).sorted(), hasSeveralCopies: hasSeveralCopies))
     add(owned, problem: "held: \(reason)")
   }
 

@@ -1,5 +1,6 @@
 import Foundation
 import Grades
+import Localization
 import Records
 
 /// When a submission came in, and how that is known.
@@ -26,12 +27,15 @@ public struct ReceivedTime: Sendable, Equatable {
   package var isExact: Bool { !source.isUncertain && source != .canvasOnTime }
 
   /// "2026-12-20 23:00", or "by 2026-12-26 09:12" for an upper bound.
-  public func text(in timeZone: TimeZone) -> String {
-    (isExact ? "" : "by ") + TimeWords.text(date, in: timeZone)
+  public func text(in timeZone: TimeZone) -> Text {
+    let time = TimeWords.text(date, in: timeZone)
+    return isExact ? Text(verbatim: time) : "by \(time)"
   }
 
   /// The time with its source.
-  public func description(in timeZone: TimeZone) -> String { "\(text(in: timeZone)) (\(source.description))" }
+  public func description(in timeZone: TimeZone) -> String {
+    "\(text(in: timeZone).english) (\(source.description))"
+  }
 
   /// Whether this is better knowledge about a recorded submission of the same files.
   ///

@@ -55,9 +55,9 @@ struct SubmissionRecorder {
   mutating func record(
     _ refusal: SubmissionRefusal, from file: FoundFile, of student: String, at time: ReceivedTime
   ) throws -> Submission {
-    let reason = "\((file.path as NSString).lastPathComponent) \(refusal)"
+    let reason = refusal.text(about: (file.path as NSString).lastPathComponent)
     // Files that cannot be read have no digest, so it is that of the refusal.
-    let digest = SHA256.hexadecimal("\(student)\n\(file.contentKey)\n\(reason)".utf8)
+    let digest = SHA256.hexadecimal("\(student)\n\(file.contentKey)\n\(reason.english)".utf8)
     let submission = try record(
       NewSubmission(
         student: student, week: week, digest: digest, files: [:], receivedMilliseconds: time.milliseconds,

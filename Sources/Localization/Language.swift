@@ -1,33 +1,32 @@
-import CourseFiles
 import Foundation
 import Synchronization
 
-/// The language in which this process shows text.
-///
-/// Code, databases and JSON are always in English. Text is translated when it is laid out for a screen or a page, so that a
-/// recorded failure can be shown in any language.
+/// The language in which this process shows text. JSON for scripts is always in English.
 package enum Language {
   private static let selected: Mutex<Translator?> = Mutex(nil)
+  @TaskLocal private static var scoped: Translator?
 
   /// The translator of the selected language; nil for English.
-  package static var translator: Translator? { selected.withLock { $0 } }
+  package static var translator: Translator? { scoped ?? selected.withLock { $0 } }
 
-  /// Selects a language by its code. One without catalogs is English.
-  package static func select(_ code: String) {
-    let catalog = ((try? CourseFiles.folder()).map { catalogFiles(of: code, in: $0) } ?? [])
+  /// Selects a language by its code. One without catalogs in the course files is English.
+  package static func select(_ code: String, courseFiles folder: URL) {
+    let translator = translator(for: code, courseFiles: folder)
+    selected.withLock { $0 = translator }
+  }
+
+  /// Uses a translator on the current task, for the duration of `body`.
+  package static func using<Result>(_ translator: Translator, _ body: () throws -> Result) rethrows -> Result
+  {
+    try $scoped.withValue(translator, operation: body)
+  }
+
+  /// A translator with the runner's catalog and each week's; nil if the language has none.
+  package static func translator(for code: String, courseFiles folder: URL) -> Translator? {
+    let weeks = (try? FileManager.default.contentsOfDirectory(atPath: folder.path).sorted()) ?? []
+    let catalog = (["."] + weeks).map { folder.appendingPathComponent("\($0)/Messages/\(code).po") }
       .compactMap { try? String(contentsOf: $0, encoding: .utf8) }
       .reduce(into: [String: String]()) { $0.merge(Catalog.entries(in: $1)) { first, _ in first } }
-    selected.withLock { $0 = catalog.isEmpty ? nil : Translator(language: code, catalog: catalog) }
+    return catalog.isEmpty ? nil : Translator(language: code, catalog: catalog)
   }
-
-  /// The runner's catalog, then each week's.
-  private static func catalogFiles(of code: String, in folder: URL) -> [URL] {
-    let weeks = (try? FileManager.default.contentsOfDirectory(atPath: folder.path).sorted()) ?? []
-    return (["."] + weeks).map { folder.appendingPathComponent("\($0)/Messages/\(code).po") }
-  }
-}
-
-extension String {
-  /// The text in the selected language.
-  package var localized: String { Language.translator?.translate(self) ?? self }
 }

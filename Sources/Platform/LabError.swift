@@ -1,5 +1,19 @@
 /// An error in lab itself or in what surrounds it, in words for the person at the terminal.
-public struct LabError: Error, Sendable, CustomStringConvertible {
-  public let description: String
-  public init(_ description: String) { self.description = description }
+public struct LabError: Error, Sendable, TextConvertible {
+  /// The message.
+  public let text: Text
+  /// The message as `lab doctor` shows it, if `text` refers to that command.
+  package private(set) var doctorFinding: String?
+
+  /// Creates an internal error, which is in English.
+  public init(_ description: String) { text = Text(verbatim: description) }
+
+  /// Creates an error that a student can meet in ordinary use.
+  public init(translatable text: Text) { self.text = text }
+
+  /// Creates an error that refers to `lab doctor`. The finding has no final period.
+  init(doctorFinding finding: String) {
+    self.init(finding + "; `lab doctor` says more.")
+    doctorFinding = finding + "."
+  }
 }

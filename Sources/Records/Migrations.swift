@@ -75,6 +75,14 @@ enum Migrations {
     migrator.registerMigration("5 smaller runs of failures") { database in
       try database.alter(table: "failure") { table in table.add(column: "shrunk", .text) }
     }
+    migrator.registerMigration("6 message templates and property ids") { database in
+      for name in ["scenarioResult", "failure"] {
+        try database.alter(table: name) { table in
+          table.add(column: "messageTemplate", .text)
+          table.add(column: "requirementID", .text)
+        }
+      }
+    }
     return migrator
   }
 }

@@ -99,12 +99,13 @@ public struct ProgressStore: Sendable {
       try database.execute(
         sql: """
           INSERT INTO scenarioResult (run, stage, scenario, title, outcome, points, maxPoints, seedsRun, seedsFailed,
-            failingSeed, message, virtualMilliseconds, wallMilliseconds)
-          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            failingSeed, message, messageTemplate, requirementID, virtualMilliseconds, wallMilliseconds)
+          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
           """,
         arguments: [
           run, result.stage, result.scenario, result.title, result.outcome, result.points, result.maxPoints,
-          result.seedsRun, result.seedsFailed, result.failingSeed.map(hexadecimal), result.message,
+          result.seedsRun, result.seedsFailed, result.failingSeed.map(hexadecimal), result.englishMessage,
+          result.messageTemplate, result.requirementID,
           result.virtualMilliseconds, result.wallMilliseconds,
         ])
     }
@@ -175,13 +176,16 @@ public struct ProgressStore: Sendable {
     try write { database in
       try database.execute(
         sql: """
-          INSERT INTO failure (run, week, scenario, seed, nodeCount, outcome, message, sourceDigest, createdMilliseconds)
-          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+          INSERT INTO failure (run, week, scenario, seed, nodeCount, outcome, message, messageTemplate, requirementID,
+            sourceDigest, createdMilliseconds)
+          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
           """,
         arguments: [
           failure.run, failure.week, failure.scenario, hexadecimal(failure.seed), failure.nodeCount,
           failure.outcome,
-          failure.message, failure.sourceDigest, failure.createdMilliseconds,
+          failure.message.english, failure.message.storedTemplate, failure.requirementID,
+          failure.sourceDigest,
+          failure.createdMilliseconds,
         ])
       return database.lastInsertedRowID
     }
@@ -218,7 +222,9 @@ public struct ProgressStore: Sendable {
         FailureRecord(
           id: row["id"], run: row["run"], week: row["week"], scenario: row["scenario"],
           seed: number(row["seed"]),
-          nodeCount: row["nodeCount"], outcome: row["outcome"], message: row["message"],
+          nodeCount: row["nodeCount"], outcome: row["outcome"],
+          message: Text(stored: row["message"], template: row["messageTemplate"]),
+          requirementID: row["requirementID"],
           sourceDigest: row["sourceDigest"], createdMilliseconds: row["createdMilliseconds"],
           shrunk: row["shrunk"])
       }

@@ -1,24 +1,26 @@
 import GRDB
+import Localization
 
 /// Why the records cannot be used. Nothing was changed in any of these cases.
-public enum RecordsError: Error, Sendable, Equatable, CustomStringConvertible {
+public enum RecordsError: Error, Sendable, Equatable, TextConvertible {
   case damaged(file: String)
   case readOnly(file: String)
   case newer(file: String)
   case busy(file: String)
   case unreachable(file: String, reason: String)
 
-  public var description: String {
+  /// What is wrong, and what to do.
+  public var text: Text {
     switch self {
     case .damaged(let file):
-      "the records in \(file) are damaged and were left unchanged. Move the file elsewhere to "
-        + "start new records."
+      """
+      the records in \(file) are damaged and were left unchanged. Move the file elsewhere to start new \
+      records.
+      """
     case .readOnly(let file):
-      "the records in \(file) cannot be written. Make the file and its folder writable by your "
-        + "user."
+      "the records in \(file) cannot be written. Make the file and its folder writable by your user."
     case .newer(let file):
-      "the records in \(file) were created by a newer lab and were left unchanged. Install the "
-        + "newer lab."
+      "the records in \(file) were created by a newer lab and were left unchanged. Install the newer lab."
     case .busy(let file):
       "the records in \(file) are locked by another program. Close that program, or try again."
     case .unreachable(let file, let reason):

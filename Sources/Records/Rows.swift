@@ -1,3 +1,5 @@
+import Localization
+
 /// A run that is about to begin.
 public struct NewRun: Sendable {
   public var week: String
@@ -32,14 +34,26 @@ public struct ScenarioRecord: Sendable, Equatable, Codable {
   public var seedsRun: Int
   public var seedsFailed: Int
   public var failingSeed: UInt64?
-  public var message: String?
+  /// What went wrong. It is decoded on demand, because most readers of a class's scores need only the points.
+  public var message: Text? { englishMessage.map { Text(stored: $0, template: messageTemplate) } }
+  var englishMessage: String?
+  var messageTemplate: String?
+  /// The id of the requirement that was violated; nil for other outcomes, and in records of earlier releases.
+  public var requirementID: String?
   public var virtualMilliseconds: Int
   public var wallMilliseconds: Int
+
+  private enum CodingKeys: String, CodingKey {
+    case stage, scenario, title, outcome, points, maxPoints, seedsRun, seedsFailed, failingSeed
+    case englishMessage = "message"
+    case messageTemplate, requirementID, virtualMilliseconds, wallMilliseconds
+  }
 
   public init(
     stage: String, scenario: String, title: String, outcome: String, points: Int, maxPoints: Int,
     seedsRun: Int,
-    seedsFailed: Int, failingSeed: UInt64?, message: String?, virtualMilliseconds: Int, wallMilliseconds: Int
+    seedsFailed: Int, failingSeed: UInt64?, message: Text?, requirementID: String? = nil,
+    virtualMilliseconds: Int, wallMilliseconds: Int
   ) {
     self.stage = stage
     self.scenario = scenario
@@ -50,7 +64,9 @@ public struct ScenarioRecord: Sendable, Equatable, Codable {
     self.seedsRun = seedsRun
     self.seedsFailed = seedsFailed
     self.failingSeed = failingSeed
-    self.message = message
+    englishMessage = message?.english
+    messageTemplate = message?.storedTemplate
+    self.requirementID = requirementID
     self.virtualMilliseconds = virtualMilliseconds
     self.wallMilliseconds = wallMilliseconds
   }
@@ -97,7 +113,9 @@ public struct FailureRecord: Sendable, Equatable {
   public var seed: UInt64
   public var nodeCount: Int
   public var outcome: String
-  public var message: String
+  public var message: Text
+  /// The id of the requirement that was violated; nil for other outcomes, and in records of earlier releases.
+  public var requirementID: String?
   public var sourceDigest: String
   public var createdMilliseconds: Int
   /// The smaller run that fails in the same way, as a document of whoever found it; nil if there is none.
@@ -105,7 +123,7 @@ public struct FailureRecord: Sendable, Equatable {
 
   public init(
     id: Int64?, run: Int64?, week: String, scenario: String, seed: UInt64, nodeCount: Int, outcome: String,
-    message: String,
+    message: Text, requirementID: String? = nil,
     sourceDigest: String, createdMilliseconds: Int, shrunk: String? = nil
   ) {
     self.id = id
@@ -116,6 +134,7 @@ public struct FailureRecord: Sendable, Equatable {
     self.nodeCount = nodeCount
     self.outcome = outcome
     self.message = message
+    self.requirementID = requirementID
     self.sourceDigest = sourceDigest
     self.createdMilliseconds = createdMilliseconds
     self.shrunk = shrunk

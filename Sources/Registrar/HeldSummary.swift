@@ -2,7 +2,6 @@ import Foundation
 import Grades
 import Platform
 import Records
-import Submissions
 
 /// Everything that is held, each with the reason and the commands that resolve it.
 public struct HeldSummary {
@@ -66,7 +65,7 @@ public struct HeldSummary {
       ]
     case .content:
       lines.append("    From \(students). Grade a corrected file, or:")
-      if hold.reason.contains(SubmissionRefusal.severalCopiesMark) {
+      if hold.hasSeveralCopies {
         lines.append("    choose:  " + assign(owners.joined(separator: " "), " --folder COPY"))
       }
       lines.append(

@@ -22,7 +22,7 @@ package struct OpenGradebook {
     settings = try SettingsFile(beside: gradebook, weeks: suites.map(CourseWeek.init))
     schedule = Schedule(settings.settings, weeks: suites.map(CourseWeek.init))
     guard warns else { return }
-    for warning in settings.settings.warnings { Screen.warn(warning) }
+    for warning in settings.settings.warnings { Screen.warn(Text(verbatim: warning)) }
     try reportChanges(on: .error)
   }
 

@@ -17,7 +17,7 @@ package struct RosterFile {
 
   package func enrol(in gradebook: Gradebook) throws {
     for line in try roster.enrol(in: gradebook, option: OpenGradebook.words(for: gradebook.file)) {
-      Screen.note(Screen.harmless(line))
+      Screen.note(Text(verbatim: Screen.harmless(line)))
     }
     try gradebook.remember([InputFile.input(at: path, content: content, kind: InputFile.roster)])
   }

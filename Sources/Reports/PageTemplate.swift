@@ -5,17 +5,23 @@ import Platform
 /// The HTML, CSS and JavaScript in `Labs/Pages`, put together into pages that need no other file.
 public enum PageTemplate {
   /// Fills a template. `{{name}}` stands for the markup in `values`, and `{{name.css}}` or `{{name.js}}` for that file.
+  /// `{{t:Some text}}` is a message to translate, and `{{language}}` is the code of the user's language.
   ///
   /// What is inserted is not searched for placeholders, so users' text stays text. The caller escapes it.
   public static func fill(_ template: String, with values: [String: String]) throws -> String {
     let parts = try text(of: template).components(separatedBy: "{{")
-    let page = try parts.dropFirst().reduce(parts[0]) { page, part in
+    return try parts.dropFirst().reduce(parts[0]) { page, part in
       guard let end = part.range(of: "}}") else { throw LabError("\(template) has a {{ without }}") }
       let name = String(part[..<end.lowerBound])
-      return try page + (values[name] ?? text(of: name).trimmingCharacters(in: .newlines))
+      return try page + (values[name] ?? markup(for: name))
         + part[end.upperBound...]
     }
-    return Language.translator.map { PageTranslation(translator: $0).page(page) } ?? page
+  }
+
+  private static func markup(for name: String) throws -> String {
+    if name == "language" { return PageText.markup(Language.translator?.language ?? "en") }
+    if name.hasPrefix("t:") { return PageText.markup(Text(template: String(name.dropFirst(2)))) }
+    return try text(of: name).trimmingCharacters(in: .newlines)
   }
 
   /// The content of one file.

@@ -7,23 +7,23 @@ public struct PoolTable: Sendable {
   /// Nil if the seeds were not judged together.
   public init?(_ result: ScenarioResult) {
     guard let pool = result.scenario.pool, let verdict = result.pooled else { return nil }
-    var rows = [
+    var texts: [[Text]] = [
       ["over all \(result.seedsRun) seeds", "yours"] + pool.bands.indices.map { "band \($0 + 1)" }
     ]
     for (position, quantity) in pool.quantities.enumerated() {
       let value = verdict.values[position]
-      let limits = pool.bands.map { band in
-        band.limits[position].map { limit in
+      let limits = pool.bands.map { band -> Text in
+        band.limits[position].map { limit -> Text in
           let mark = pool.isMet(limit, by: value, of: quantity) ? "✔" : "✘"
           return "\(quantity.isToBeGreat ? "≥" : "≤") \(limit) \(mark)"
         } ?? ""
       }
-      rows.append([quantity.title, value.map { "\($0)" } ?? "none"] + limits)
+      texts.append([quantity.title, value.map { "\($0)" } ?? "none"] + limits)
     }
-    rows.append(
+    texts.append(
       ["points", "\(verdict.points)"]
         + pool.bands.indices.map { "\(pool.bands[$0].points) \($0 < verdict.reached ? "✔" : "✘")" })
-    rows = rows.map { $0.map(\.localized) }
+    let rows = texts.map { $0.map(\.localized) }
     let widths = (rows.first ?? []).indices.map { column in rows.map { $0[column].displayColumns }.max() ?? 0
     }
     let remarks = verdict.remarks.map { "      " + $0.localized }

@@ -15,7 +15,8 @@ public final class ProgressLine: Sendable {
   public init(isOn: Bool = Screen.moves) { self.isOn = isOn }
 
   /// Shows a new line, with so many steps to come.
-  public func begin(_ text: String, total: Int = 0) {
+  public func begin(_ message: Text, total: Int = 0) {
+    let text = message.localized
     state.withLock {
       $0.text = text
       $0.total = total
@@ -42,8 +43,8 @@ public final class ProgressLine: Sendable {
 
   private func draw(_ state: inout State, _ text: String) {
     guard isOn else { return }
-    let fitting = text.shortened(toColumns: (Screen.columns(of: .error) ?? 80) - 1)
-    try? Screen.write("\r\u{1B}[K" + Screen.paint(fitting, .grey, on: .error), to: .error)
+    let fitting = text.cut(toColumns: (Screen.columns(of: .error) ?? 80) - 1)
+    try? Screen.write("\r\u{1B}[K" + Screen.paint(verbatim: fitting, .grey, on: .error), to: .error)
     state.isDrawn = true
     state.drawn = .now
   }

@@ -55,7 +55,7 @@ extension StageReport: Encodable {
 extension ScenarioReport: Encodable {
   private enum Key: String, CodingKey {
     case id, title, outcome, points, maxPoints, seedsRun, seedsFailed, failingSeed, nodes, violation, failure,
-      virtualSeconds, wallSeconds, bands
+      virtualSeconds, wallSeconds, bands, details
   }
 
   public func encode(to encoder: any Encoder) throws {
@@ -70,6 +70,7 @@ extension ScenarioReport: Encodable {
     try container.encode(result.failingSeed.map(Screen.seed), forKey: .failingSeed)
     try container.encode(result.failingSeed == nil ? nil : result.nodeCount, forKey: .nodes)
     try container.encode(result.message.map(Screen.harmless), forKey: .violation)
+    try container.encode(result.violation.map(ViolationDetails.init), forKey: .details)
     try container.encode(failure, forKey: .failure)
     try container.encode(seconds(result.virtualMilliseconds), forKey: .virtualSeconds)
     try container.encode(seconds(result.wallMilliseconds), forKey: .wallSeconds)
@@ -93,7 +94,7 @@ private struct BandsReport: Encodable {
 /// A smaller run of the first failure.
 private struct ShrunkReport: Encodable {
   let nodes, events, eventsBefore, faults, requests: Int
-  let violation: String
+  let violation: Text
 
   init(_ run: ShrunkRun) {
     nodes = run.after.nodes

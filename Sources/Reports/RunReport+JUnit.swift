@@ -18,7 +18,7 @@ extension RunReport {
     for stage in stages {
       let results = stage.result.scenarios
       let milliseconds = results.reduce(0) { $0 + $1.wallMilliseconds }
-      let name = escaped("\(stage.result.stage.id) \(stage.result.stage.title)")
+      let name = escaped("\(stage.result.stage.id) \(stage.result.stage.title.english)")
       lines.append("  <testsuite name=\"\(name)\"\(counts(of: results, milliseconds: milliseconds))>")
       for scenario in stage.scenarios { lines += testCase(scenario, in: stage.result.stage) }
       lines.append("  </testsuite>")
@@ -34,13 +34,13 @@ extension RunReport {
       + "time=\"\(seconds(result.wallMilliseconds))\""
     guard result.outcome != .passed else { return [start + "/>"] }
     guard let element = result.outcome.junitElement else {
-      return [start + ">", "      <skipped message=\"\(result.outcome.words)\"/>", "    </testcase>"]
+      return [start + ">", "      <skipped message=\"\(result.outcome.words.english)\"/>", "    </testcase>"]
     }
-    let words = [result.message, scenario.commandAgain.map { "again: \($0)" }].compactMap { $0 }
+    let words = [result.message?.english, scenario.commandAgain.map { "again: \($0)" }].compactMap { $0 }
     let text = escaped(words.joined(separator: "\n"))
     return [
       start + ">",
-      "      <\(element) type=\"\(result.outcome.rawValue)\" message=\"\(result.outcome.words)\">\(text)</\(element)>",
+      "      <\(element) type=\"\(result.outcome.rawValue)\" message=\"\(result.outcome.words.english)\">\(text)</\(element)>",
       "    </testcase>",
     ]
   }

@@ -27,7 +27,7 @@ public struct RunReport: Sendable {
   public var maxBonusPoints: Int { sum(\.maxPoints, isBonus: true) }
 
   /// "85 of 100 points", and those of a bonus if there is one.
-  public var pointsInWords: String {
+  public var pointsInWords: Text {
     Screen.points(points, of: maxPoints, bonus: bonusPoints, of: maxBonusPoints)
   }
 
@@ -38,6 +38,11 @@ public struct RunReport: Sendable {
   /// Every scenario that ran and did not pass, in order.
   public var failures: [ScenarioReport] {
     stages.flatMap(\.scenarios).filter { $0.result.outcome != .passed && $0.result.outcome != .skipped }
+  }
+
+  /// The failure to work on: the one that was explained, or else the first.
+  package func mainFailure(explained: FailureStory?) -> ScenarioReport? {
+    failures.first { $0.result.scenario.id == explained?.scenario } ?? failures.first
   }
 
   /// - Parameter failures: the numbers under which failures can be replayed, by scenario.

@@ -1,6 +1,6 @@
 extension Screen {
   /// Prints a warning on standard error. It may contain users' text.
-  public static func warn(_ line: String) { note("! " + harmless(line)) }
+  public static func warn(_ line: Text) { note("! " + harmless(line)) }
 
   /// Prints rows of users' text in aligned columns. The last cell of a row may be of any length.
   public static func say(table rows: [[String]]) {
@@ -12,8 +12,8 @@ extension Screen {
       }
     }
     for row in rows {
-      let padded = row.dropLast().enumerated().map { pad($1, widths[$0] ?? 0) }
-      say((padded + row.suffix(1)).joined(separator: "  "))
+      let padded = row.dropLast().enumerated().map { pad(verbatim: $1, widths[$0] ?? 0) }
+      say(verbatim: (padded + row.suffix(1)).joined(separator: "  "))
     }
   }
 }

@@ -38,7 +38,7 @@ public enum Screen {
   // MARK: Writing
 
   /// Writes a line in the user's language.
-  public static func say(_ line: String = "", on stream: Stream = .output) {
+  public static func say(_ line: Text = "", on stream: Stream = .output) {
     say(verbatim: line.localized, on: stream)
   }
 
@@ -59,9 +59,9 @@ public enum Screen {
     }
   }
 
-  public static func note(_ line: String) { say(line, on: .error) }
+  public static func note(_ line: Text) { say(line, on: .error) }
 
-  public static func complain(_ line: String) { say(verbatim: "lab: " + line.localized, on: .error) }
+  public static func complain(_ line: Text) { say(verbatim: "lab: " + line.localized, on: .error) }
 
   /// Writes everything, or throws what the system said.
   public static func write(_ text: String, to stream: Stream) throws(WriteFailure) {
@@ -71,18 +71,21 @@ public enum Screen {
   }
 
   /// Standard output or standard error could not be written.
-  public struct WriteFailure: Error, CustomStringConvertible {
+  public struct WriteFailure: Error, TextConvertible {
     let reason: String
-    public var description: String { "cannot write the output: \(reason)" }
+    /// The failure with the system's reason.
+    public var text: Text { "cannot write the output: \(reason)" }
   }
 
   // MARK: Words
 
-  public static func paint(_ text: String, _ colour: Colour, on stream: Stream = .output) -> String {
-    paint(verbatim: text.localized, colour, on: stream)
+  public static func paint(_ text: Text, _ colour: Colour, on stream: Stream = .output) -> Text {
+    guard hasColour(on: stream) else { return text }
+    return Text(verbatim: "\u{1B}[\(colour.rawValue)m") + text + Text(verbatim: "\u{1B}[0m")
   }
 
-  private static func paint(verbatim text: String, _ colour: Colour, on stream: Stream) -> String {
+  /// Colours data, or text that is already translated.
+  public static func paint(verbatim text: String, _ colour: Colour, on stream: Stream = .output) -> String {
     hasColour(on: stream) ? "\u{1B}[\(colour.rawValue)m\(text)\u{1B}[0m" : text
   }
 
@@ -93,21 +96,25 @@ public enum Screen {
         text.unicodeScalars.map { $0 == "\n" || !$0.steersTerminal ? $0 : "\u{FFFD}" }))
   }
 
+  /// A message without control characters. Its templates are cleaned too, because they may come from a file.
+  public static func harmless(_ text: Text) -> Text {
+    text.mappingValues(harmless).mappingTemplates(harmless)
+  }
+
   /// A student's words as one line of so many columns.
   public static func harmlessLine(_ text: String, columns: Int) -> String {
     // A line end of two characters is one to `replacing`, until it is harmless.
-    harmless(text).replacing("\n", with: " ").shortened(toColumns: columns)
+    harmless(text).replacing("\n", with: " ").cut(toColumns: columns)
   }
 
   /// "85 of 100 points and 3 of 15 bonus points", without the part of which there is none.
-  public static func points(_ points: Int, of most: Int, bonus: Int, of mostBonus: Int) -> String {
+  public static func points(_ points: Int, of most: Int, bonus: Int, of mostBonus: Int) -> Text {
     self.points(hundredths: 100 * points, of: most, bonusHundredths: 100 * bonus, of: mostBonus)
   }
 
-  static func points(hundredths: Int, of most: Int, bonusHundredths: Int, of mostBonus: Int) -> String {
+  static func points(hundredths: Int, of most: Int, bonusHundredths: Int, of mostBonus: Int) -> Text {
     let (points, bonus) = (Decimals.text(hundredths: hundredths), Decimals.text(hundredths: bonusHundredths))
-    let ordinary = "\(points) of \(most) points"
-    if mostBonus == 0 { return ordinary }
+    if mostBonus == 0 { return "\(points) of \(most) points" }
     return most == 0
       ? "\(bonus) of \(mostBonus) bonus points"
       : "\(points) of \(most) points and \(bonus) of \(mostBonus) bonus points"
@@ -115,9 +122,11 @@ public enum Screen {
 
   public static func seed(_ seed: UInt64) -> String { "0x" + String(seed, radix: 16) }
 
-  public static func pad(_ text: String, _ width: Int) -> String {
-    let text = text.localized
-    return text + String(repeating: " ", count: max(0, width - text.displayColumns))
+  public static func pad(_ text: Text, _ width: Int) -> String { pad(verbatim: text.localized, width) }
+
+  /// Fills data, or text that is already translated, with spaces to a width in columns.
+  public static func pad(verbatim text: String, _ width: Int) -> String {
+    text + String(repeating: " ", count: max(0, width - text.displayColumns))
   }
 
   public static func seconds(_ milliseconds: Int) -> String {

@@ -48,7 +48,7 @@ public struct StatusReport: Sendable {
   public let weeks: [Week]
   public let recent: [RunSummary]
   /// The level that is reached over all weeks, in words; nil until a week is started that the second level needs.
-  public let level: String?
+  public let level: Text?
 
   /// Reads the records of some weeks.
   ///
@@ -84,12 +84,13 @@ public struct StatusReport: Sendable {
     let needed = Set(levels.first { !$0.stages.isEmpty }?.stages.map(\.id) ?? [])
     level = MaturityLevel.reached(stages.contains { needed.contains($0.stage.id) } ? levels : []) { stage in
       stages.first { $0.stage.id == stage.id }?.points ?? 0
-    }.map { level, next, missing in
-      "Level \(level.number) of \(levels.count), \(level.title)."
-        + (next.map {
-          " Level \($0.number), \($0.title), requires: \(missing.map(\.id).joined(separator: ", "))."
-        } ?? "")
-        + " What the levels mean: lab read maturity"
+    }.map { level, next, missing -> Text in
+      var text: Text = "Level \(level.number) of \(levels.count), \(level.title)."
+      if let next {
+        text +=
+          " Level \(next.number), \(next.title), requires: \(missing.map(\.id).joined(separator: ", "))."
+      }
+      return text + " What the levels mean: lab read maturity"
     }
   }
 }
@@ -99,32 +100,31 @@ extension StatusReport {
   ///
   /// - Parameter course: lines about the whole course, which follow the weeks.
   public func lines(course: [String] = []) -> [String] {
-    var lines: [String] = []
+    var lines: [Text] = []
     for week in weeks {
       let minutes = week.stages.filter(week.isNeeded).reduce(0) { $0 + $1.stage.minutes }
       let spent = week.stages.reduce(0) { $0 + $1.spentMilliseconds }
-      lines.append(
-        Screen.paint("\(week.suite.week) \(week.suite.title.localized)", .bold)
-          + ", "
-          + Screen.points(
-            hundredths: week.hundredths, of: week.maxPoints(isBonus: false),
-            bonusHundredths: week.bonusHundredths,
-            of: week.maxPoints(isBonus: true)
-          ).localized
-          + ", " + Self.progress(Self.duration(spent), ofMinutes: minutes))
+      let title = Screen.paint("\(week.suite.week) \(week.suite.title)", .bold)
+      let points = Screen.points(
+        hundredths: week.hundredths, of: week.maxPoints(isBonus: false),
+        bonusHundredths: week.bonusHundredths, of: week.maxPoints(isBonus: true))
+      lines.append([title, points, Self.progress(Self.duration(spent), ofMinutes: minutes)].joined(by: ", "))
       let width = week.stages.map(\.stage.title.localized.displayColumns).max() ?? 0
-      let pointsWidth = max(6, week.stages.map(Self.points(of:)).map(\.displayColumns).max() ?? 0)
+      let pointsWidth = max(6, week.stages.map(Self.points(of:)).map(\.localized.displayColumns).max() ?? 0)
       lines += week.stages.map { Self.line($0, titleColumns: width, pointsColumns: pointsWidth) }
     }
     if weeks.contains(where: { $0.stages.contains(where: \.isOutdated) }) {
       lines.append(
         Screen.paint("  * Your code or lab has changed since then. lab test runs it again.", .grey))
     }
+    if let short = weeks.flatMap(\.stages).first(where: { $0.latest == nil && $0.attempts > 0 }) {
+      lines.append("  " + Screen.paint(Stage.shortRunAdvice(for: [short.stage.id]), .grey))
+    }
     if weeks.contains(where: { $0.stages.contains { $0.spentMilliseconds > 0 } }) {
       lines.append(
         Screen.paint("  Time is measured between runs, without breaks of 30 minutes or more.", .grey))
     }
-    if !course.isEmpty { lines += [""] + course }
+    if !course.isEmpty { lines += [""] + course.map { Text(verbatim: $0) } }
     for week in weeks {
       lines += [
         "",
@@ -134,16 +134,16 @@ extension StatusReport {
     }
     if let level { lines += ["", level] }
     if !recent.isEmpty { lines += ["", "Recent runs"] + recent.map(Self.line) }
-    return lines
+    return lines.map(\.localized)
   }
 
-  private static func points(of status: StageStatus) -> String {
-    guard status.worth.points > 0 else { return "not graded".localized }
+  private static func points(of status: StageStatus) -> Text {
+    guard status.worth.points > 0 else { return "not graded" }
     return
       "\(status.worth.isBonus ? "+" : "")\(Decimals.text(hundredths: status.hundredths))/\(status.worth.points)"
   }
 
-  private static func line(_ status: StageStatus, titleColumns: Int, pointsColumns: Int) -> String {
+  private static func line(_ status: StageStatus, titleColumns: Int, pointsColumns: Int) -> Text {
     let isDone = status.points == status.stage.maxPoints
     let mark =
       switch status.latest {
@@ -151,34 +151,37 @@ extension StatusReport {
       case .passed: isDone ? Screen.paint("✔", .green) : Screen.paint("·", .yellow)
       default: Screen.paint("✘", .red)
       }
-    let state =
+    let state: Text =
       switch status.latest {
       case nil: status.attempts == 0 ? "not started" : "too few seeds"
       case .passed: isDone ? "passed" : "partly passed"
       case let outcome?: outcome.words
       }
-    let attempts = status.attempts == 0 ? "" : status.attempts == 1 ? "1 run" : "\(status.attempts) runs"
+    let attempts: Text =
+      status.attempts == 0 ? "" : status.attempts == 1 ? "1 run" : "\(status.attempts) runs"
     let spent = status.spentMilliseconds == 0 ? "–" : duration(status.spentMilliseconds)
     return
-      "  \(mark) \(Screen.pad(status.stage.id, 3)) \(Screen.pad(status.stage.title, titleColumns)) "
-      + "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state.localized + (status.isOutdated ? " *" : ""), 17)) "
+      "  \(mark) \(Screen.pad(verbatim: status.stage.id, 3)) \(Screen.pad(status.stage.title, titleColumns)) "
+      + "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state + (status.isOutdated ? " *" : ""), 17)) "
       + "\(Screen.pad(attempts, 9)) \(progress(spent, ofMinutes: status.stage.minutes))"
   }
 
-  private static func line(_ run: RunSummary) -> String {
-    let points = run.points.flatMap { points in run.maxPoints.map { "\(points)/\($0) points" } } ?? ""
-    let outcome = run.outcome.flatMap { Outcome(rawValue: $0)?.words } ?? run.state
+  private static func line(_ run: RunSummary) -> Text {
+    let points: Text = run.points.flatMap { points in run.maxPoints.map { "\(points)/\($0) points" } } ?? ""
+    let outcome: Text =
+      run.outcome.flatMap { Outcome(rawValue: $0)?.words }
+      ?? (run.state == "running" ? "running" : "interrupted")
     let what = run.arguments.isEmpty ? run.week : Screen.harmless(run.arguments)
     return
-      "  #\(Screen.pad(String(run.id), 4)) \(Screen.pad(outcome, 16)) \(Screen.pad(points, 13)) "
-      + "\(Screen.pad("seed \(Screen.seed(run.seed))", 23)) \(what.shortened(toColumns: 30))"
+      "  #\(Screen.pad(verbatim: String(run.id), 4)) \(Screen.pad(outcome, 16)) \(Screen.pad(points, 13)) "
+      + "\(Screen.pad("seed \(Screen.seed(run.seed))", 23)) \(what.cut(toColumns: 30))"
   }
 
-  private static func progress(_ spent: String, ofMinutes minutes: Int) -> String {
-    (minutes < 60 ? "\(spent) of about \(minutes) min" : "\(spent) of about \(minutes / 60) h").localized
+  private static func progress(_ spent: Text, ofMinutes minutes: Int) -> Text {
+    minutes < 60 ? "\(spent) of about \(minutes) min" : "\(spent) of about \(minutes / 60) h"
   }
 
-  private static func duration(_ milliseconds: Int) -> String {
+  private static func duration(_ milliseconds: Int) -> Text {
     let minutes = milliseconds / 60_000
     return minutes < 60 ? "\(minutes) min" : "\(minutes / 60) h \(minutes % 60) min"
   }
@@ -186,9 +189,15 @@ extension StatusReport {
 
 extension Stage {
   /// Sends a student to the stage that comes next.
-  public var invitation: String { invitation(isBonus: isBonus) }
+  public var invitation: Text { invitation(isBonus: isBonus) }
 
-  fileprivate func invitation(isBonus: Bool) -> String {
-    "Next: \(id) \(title)\(isBonus ? ", a bonus" : ""). Read it with: lab read \(id)   Test it with: lab test \(id)"
+  /// Explains why stages that passed with only some of their seeds are not done.
+  package static func shortRunAdvice(for stages: [String]) -> Text {
+    "Short runs do not count. To earn the points, run all seeds: lab test \(stages.joined(separator: " "))"
+  }
+
+  fileprivate func invitation(isBonus: Bool) -> Text {
+    let next: Text = isBonus ? "Next: \(id) \(title), a bonus." : "Next: \(id) \(title)."
+    return next + " Read it with: lab read \(id)   Test it with: lab test \(id)"
   }
 }

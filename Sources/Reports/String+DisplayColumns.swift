@@ -1,12 +1,9 @@
 extension String {
   /// The columns that the text takes on a terminal: Korean and other wide characters take two.
-  var displayColumns: Int { reduce(0) { $0 + $1.displayColumns } }
+  package var displayColumns: Int { reduce(0) { $0 + $1.displayColumns } }
 
-  /// The text in the user's language, cut to so many columns, with a mark if something is missing.
-  func shortened(toColumns limit: Int) -> String { localized.cut(toColumns: limit) }
-
-  /// The same without translating it.
-  func cut(toColumns limit: Int) -> String {
+  /// The text cut to so many columns, with a mark if something is missing.
+  package func cut(toColumns limit: Int) -> String {
     guard displayColumns > limit else { return self }
     var kept = ""
     var used = 0
@@ -17,6 +14,11 @@ extension String {
     }
     return kept + "…"
   }
+}
+
+extension Text {
+  /// The message in the user's language, cut to so many columns.
+  func shortened(toColumns limit: Int) -> String { localized.cut(toColumns: limit) }
 }
 
 extension Character {

@@ -20,23 +20,25 @@ public struct TestScreen: Sendable {
 
   public func show(_ event: SuiteEvent) {
     switch event {
-    case .stageBegan(let stage): say("\n" + paint("\(stage.id) \(stage.title.localized)", .bold))
+    case .stageBegan(let stage): say("\n" + paint("\(stage.id) \(stage.title)", .bold))
     case .stageSkipped(let stage, let missing):
       say("\n\(stage.id) \(stage.title): skipped, because \(missing) must pass first")
     case .bonusNotBegun(let stage):
       say(
-        "\n\(stage.id) \(stage.title): a bonus, not started; lab test \(stage.id) tests what you "
-          + "have so far")
+        "\n\(stage.id) \(stage.title): a bonus, not started; lab test \(stage.id) tests what you have so far")
     case .restSkipped(_, let count, let missing):
-      let rest = count == 1 ? "1 more scenario waits" : "\(count) more scenarios wait"
-      say("  … " + paint("\(rest) for the function that \(missing.id) needs", .grey))
+      let rest: Text =
+        count == 1
+        ? "1 more scenario waits for the function that \(missing.id) needs"
+        : "\(count) more scenarios wait for the function that \(missing.id) needs"
+      say("  … " + paint(rest, .grey))
     case .previewing(let scenario): progress.begin("a quick look for failures: \(scenario.id)")
     case .failureFound: break
     case .scenarioBegan(let scenario, let seeds):
-      progress.begin("  … \(scenario.id)  \(scenario.title.localized)", total: seeds)
+      progress.begin("  … \(scenario.id)  \(scenario.title)", total: seeds)
     case .scenarioEnded(_, let result):
       say(line(for: result))
-      for line in PoolTable(result)?.lines ?? [] { say(line) }
+      for line in PoolTable(result)?.lines ?? [] { say(Text(verbatim: line)) }
       if let remark = result.namedRemark { warn(remark) }
     }
   }
@@ -48,12 +50,12 @@ public struct TestScreen: Sendable {
     case .found(_, let result):
       let seed = result.failingSeed.map(Screen.seed) ?? "-"
       say(
-        "\(paint("found", .red)) \(result.scenario.id) \(result.outcome.words.localized), \("seed \(seed)".localized)"
+        "\(paint("found", .red)) \(result.scenario.id) \(result.outcome.words), " + "seed \(seed)"
       )
       say("  " + Screen.harmless(result.message ?? ""))
     case .scenarioEnded(let stage, let result):
       if result.scenario.id == stage.scenarios.first?.id {
-        say("\n" + paint("\(stage.id) \(stage.title.localized)", .bold))
+        say("\n" + paint("\(stage.id) \(stage.title)", .bold))
       }
       say(line(for: result, share: ", \(result.seedsFailed) of \(result.seedsRun) seeds"))
     }
@@ -62,23 +64,25 @@ public struct TestScreen: Sendable {
   /// One scenario on one line.
   ///
   /// - Parameter share: what to say after the outcome if it did not pass.
-  public func line(for result: ScenarioResult, share: String = "") -> String {
-    let mark =
+  public func line(for result: ScenarioResult, share: Text = "") -> Text {
+    let mark: Text =
       switch result.outcome {
       case .passed: paint("✔", .green)
       // A soak that ended before its turn came says nothing about it.
       case .skipped: "·"
       default: paint("✘", .red)
       }
-    let rate =
+    let rate: Text =
       "\(result.seedsRun) seeds, \(result.virtualMilliseconds / 1_000) virtual s in \(Screen.seconds(result.wallMilliseconds))"
-    let end = (result.outcome == .passed ? rate : result.outcome.words + share).localized
+    let end = result.outcome == .passed ? rate : result.outcome.words + share
     let points = "\(result.points)/\(result.scenario.points)"
-    let before = "  \(mark) \(Screen.pad(result.scenario.id, 14)) \(Screen.pad(points, 5)) "
+    let before: Text =
+      "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: points, 5)) "
     // A narrow terminal gets a shorter title rather than a broken line.
-    let room = Screen.columns(of: stream).map { max(12, $0 - 25 - end.displayColumns - 1) }
+    let room = Screen.columns(of: stream).map { max(12, $0 - 25 - end.localized.displayColumns - 1) }
     let whole = result.scenario.title
-    let title = Screen.pad(room.map(whole.shortened(toColumns:)) ?? whole, min(room ?? 52, 52))
+    let title = Screen.pad(
+      verbatim: room.map(whole.shortened(toColumns:)) ?? whole.localized, min(room ?? 52, 52))
     return before + "\(title) " + paint(end, .grey)
   }
 
@@ -97,27 +101,29 @@ public struct TestScreen: Sendable {
   /// The end: the failures once more, then the points and the next step.
   ///
   /// - Parameter explained: The failure whose screen was shown during the run. A terminal gets it again if it may have scrolled away.
-  public func finish(_ report: RunReport, explained: FailureStory? = nil, next: String) {
-    let first = report.failures.first
-    var story = first.map { FailureStory($0.result) }
-    story?.failure = first?.failure
+  public func finish(_ report: RunReport, explained: FailureStory? = nil, next: Text) {
+    let main = report.mainFailure(explained: explained)
+    var story = main.map { FailureStory($0.result) }
+    story?.failure = main?.failure
     story?.weekFolder = weekFolder
     let count = report.stages.flatMap(\.scenarios).count { $0.result.outcome != .skipped }
     if let explained, explained.scenario == story?.scenario {
       story = Screen.isTerminal(stream) && count > Self.scenariosInSight ? explained : nil
     }
-    let others = report.failures.dropFirst(story == nil && count > 1 ? 0 : 1)
+    let listsMain = story == nil && count > 1
+    let others = report.failures.filter { listsMain || $0.result.scenario.id != main?.result.scenario.id }
     if !others.isEmpty {
       say("\n" + paint(others.count == report.failures.count ? "Failures" : "Other failures", .bold))
     }
     for failure in others {
       let result = failure.result
       let what =
-        result.brokenProperty.map { _ in Screen.harmless(result.shortMessage) } ?? result.outcome.words
+        result.requirement.map { _ in Screen.harmless(result.shortMessage) } ?? result.outcome.words
       let look = failure.failure.map { "lab replay \($0)" } ?? ""
-      say(
-        "  \(Screen.pad(result.scenario.id, 14)) \(Screen.pad(what.shortened(toColumns: 44), 44)) \(look)"
-          .trimmedAtEnd)
+      let line =
+        "  \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: what.shortened(toColumns: 44), 44)) \(look)"
+        .trimmedAtEnd
+      say(Text(verbatim: line))
     }
     if let story { show(story) }
     let colour: Screen.Colour = report.outcome == .passed ? .green : .red
@@ -146,16 +152,17 @@ public struct TestScreen: Sendable {
   }
 
   /// Something noticed that costs no points.
-  public func warn(_ text: String) {
-    say(paint("!", .yellow) + " " + Screen.harmless(text).localized.locatingSources(in: weekFolder))
+  public func warn(_ text: Text) {
+    say(
+      paint("!", .yellow) + " " + Screen.harmless(text).mappingValues { $0.locatingSources(in: weekFolder) })
   }
 
-  public func say(_ line: String) {
+  public func say(_ line: Text) {
     progress.erase()
     if !isSilent { Screen.say(line, on: stream) }
   }
 
-  private func paint(_ text: String, _ colour: Screen.Colour) -> String {
+  private func paint(_ text: Text, _ colour: Screen.Colour) -> Text {
     Screen.paint(text, colour, on: stream)
   }
 }

@@ -1,5 +1,5 @@
 /// Something typed that means nothing, in words that say what would.
-package struct UsageError: Error, CustomStringConvertible {
-  package let description: String
-  package init(_ description: String) { self.description = description }
+package struct UsageError: Error, TextConvertible {
+  package let text: Text
+  package init(_ text: Text) { self.text = text }
 }

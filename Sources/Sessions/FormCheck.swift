@@ -28,7 +28,7 @@ package struct FormCheck {
         suite, course.language, hours: spent == 0 ? nil : Double(spent) / 3_600_000,
         asksForTeam: asksForTeam)
       do { try form.write(to: file, atomically: true, encoding: .utf8) } catch {
-        throw CourseError.notWritable(path: file.path, reason: error.localizedDescription)
+        throw CourseError.notWritable(path: file.path, reason: Text(verbatim: error.localizedDescription))
       }
       throw UsageError(
         """

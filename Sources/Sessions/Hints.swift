@@ -6,7 +6,7 @@ import Runner
 package enum Hints {
   /// The next hint, remembered as seen.
   package static func lines(_ name: String?, _ suite: Suite, _ course: Course, again: Bool = false) throws
-    -> [String]
+    -> [Text]
   {
     let store = try ProgressStore(file: course.database)
     let stage: Stage
@@ -18,17 +18,16 @@ package enum Hints {
     } else {
       return [
         "Every stage of \(suite.week) is done. A stage's hints: lab hint \(suite.stages[0].id) --again"
-          .localized
       ]
     }
     let hints = try Handout(suite, course.language).hints(stage)
     guard !hints.isEmpty else {
-      return ["There are no hints on \(stage.id). Its part of the handout: lab read \(stage.id)".localized]
+      return ["There are no hints on \(stage.id). Its part of the handout: lab read \(stage.id)"]
     }
     let seen = min(hints.count, try store.hintsShown(week: suite.week, stage: stage.id))
     if again {
       guard seen > 0 else {
-        return ["You have not seen a hint on \(stage.id). The first one: lab hint \(stage.id)".localized]
+        return ["You have not seen a hint on \(stage.id). The first one: lab hint \(stage.id)"]
       }
       return (0..<seen).flatMap { text(hints, $0, stage) + [""] }.dropLast()
     }
@@ -36,20 +35,20 @@ package enum Hints {
       return [
         "You have seen all \(hints.count) hints on \(stage.id). Once more: lab hint \(stage.id) --again",
         "Next, try lab replay, or a breakpoint in a test of your own.",
-      ].map(\.localized)
+      ]
     }
     try store.recordHints(seen + 1, week: suite.week, stage: stage.id)
     let left = hints.count - seen - 1
     return text(hints, seen, stage)
-      + ["", left == 0 ? "That was the last hint on \(stage.id)." : "\(left) more: lab hint \(stage.id)"].map(
-        \.localized)
+      + ["", left == 0 ? "That was the last hint on \(stage.id)." : "\(left) more: lab hint \(stage.id)"]
   }
 
-  private static func text(_ hints: [Hint], _ index: Int, _ stage: Stage) -> [String] {
+  private static func text(_ hints: [Hint], _ index: Int, _ stage: Stage) -> [Text] {
     let hint = hints[index]
-    let head = "Hint \(index + 1) of \(hints.count) on \(stage.id): \(hint.title)"
+    let head: Text = "Hint \(index + 1) of \(hints.count) on \(stage.id): \(hint.title)"
     return [Screen.paint(head, .bold), ""]
       + Markdown.lines(
-        hint.text, columns: min(100, Screen.columns() ?? 100), hasColour: Screen.hasColour(on: .output))
+        hint.text, columns: min(100, Screen.columns() ?? 100), hasColour: Screen.hasColour(on: .output)
+      ).map { Text(verbatim: $0) }
   }
 }

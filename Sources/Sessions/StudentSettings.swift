@@ -62,8 +62,8 @@ package struct StudentSettings {
       )
     }
     let sum = Decimals.text(hundredths: total.hundredths(of: Dictionary(points) { $1 }))
-    var lines = [
-      Screen.paint(Screen.harmless(settings.course), .bold),
+    var lines: [Text] = [
+      Screen.paint(Text(verbatim: Screen.harmless(settings.course)), .bold),
       "  Your tests give \(sum) of \(total.maxPoints) points in the course. Grading uses other seeds, and may add scenarios.",
     ]
     if let shares = total.shares { lines.append("  Weights: \(shares)") }
@@ -72,7 +72,7 @@ package struct StudentSettings {
         separator: ", ")
       lines.append("  Bonus points do not count in \(names).")
     }
-    return lines + dueLines(for: report, now: now) + lateLines
+    return (lines + dueLines(for: report, now: now) + lateLines).map(\.localized)
   }
 
   /// The first assignment with stages that is not due yet, among those that have a week.
@@ -82,7 +82,7 @@ package struct StudentSettings {
     }
   }
 
-  private func dueLines(for report: StatusReport, now: Date) -> [String] {
+  private func dueLines(for report: StatusReport, now: Date) -> [Text] {
     let points = Dictionary(
       report.weeks.flatMap(\.stages).filter { !$0.worth.isBonus }.map { ($0.stage.id, $0.hundredths) }
     ) { $1 }
@@ -95,23 +95,23 @@ package struct StudentSettings {
       return (due: item.rules.due, work: work.joined(separator: " "), points: "\(earned)/\(item.maxPoints)")
     }
     guard let width = rows.map(\.work.count).max() else { return [] }
-    let lines = rows.map { row in
-      let distance = row.due.map { due in
+    let lines = rows.map { row -> Text in
+      let distance = row.due.map { due -> Text in
         let time = TimeWords.duration(seconds: Int(abs(due.timeIntervalSince(now))))
         return due < now ? "\(time) ago" : "\(time) from now"
       }
       let date = row.due.map { TimeWords.text($0, in: settings.timeZone) } ?? "–"
       return
-        "  \(Screen.pad(date, 16))  \(Screen.pad(row.work, width))  \(Screen.pad(row.points, 9))  \(distance?.localized ?? "")"
+        "  \(Screen.pad(verbatim: date, 16))  \(Screen.pad(verbatim: row.work, width))  \(Screen.pad(verbatim: row.points, 9))  \(distance ?? "")"
     }
-    let next =
+    let next: [Text] =
       nextAssignment(now: now).map { ["  Pack the next assignment with: lab submit \($0.name)"] } ?? []
     return ["", "Assignments (\(settings.timeZone.identifier))"] + lines + next
   }
 
   /// The work with the same policy shares its lines.
-  private var lateLines: [String] {
-    var groups: [(policy: [String], names: [String])] = []
+  private var lateLines: [Text] {
+    var groups: [(policy: [Text], names: [String])] = []
     for item in schedule.assignmentsWithPoints where item.rules.due != nil && item.kind != .marked {
       let policy = policy(item.rules)
       let name = settings.assignments.isEmpty ? item.scope.week : item.name
@@ -126,8 +126,8 @@ package struct StudentSettings {
     }
   }
 
-  private func policy(_ rules: WeekRules) -> [String] {
-    var lines: [String] = []
+  private func policy(_ rules: WeekRules) -> [Text] {
+    var lines: [Text] = []
     if rules.percentADay > 0 {
       let percent = Decimals.text(hundredths: Int((rules.percentADay * 100).rounded()))
       lines.append("Each started day costs \(percent) % of the points that you earn.")

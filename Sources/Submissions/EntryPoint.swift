@@ -1,7 +1,8 @@
 import Foundation
+import Localization
 
 /// A place where a module would be a program of its own.
-public struct EntryPoint: Sendable, Equatable, CustomStringConvertible {
+public struct EntryPoint: Sendable, Equatable, TextConvertible {
   public enum Kind: Sendable, Equatable {
     /// `@main`
     case attribute
@@ -18,7 +19,8 @@ public struct EntryPoint: Sendable, Equatable, CustomStringConvertible {
     self.kind = kind
   }
 
-  public var description: String {
+  /// Where it is, and what to do.
+  public var text: Text {
     switch kind {
     case .attribute: "\(file):\(line): @main. Remove the attribute"
     case .topLevelCode:

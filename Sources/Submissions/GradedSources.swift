@@ -62,7 +62,7 @@ public struct GradedSources: Sendable, Equatable {
 
 /// A file that is handed in but not graded.
 public struct DroppedFile: Sendable, Equatable {
-  public enum Reason: Sendable, Equatable {
+  public enum Reason: Sendable, Equatable, TextConvertible {
     /// `Package.swift` and `Package@swift-6.swift`: the grader brings its own.
     case manifest
     case tests
@@ -76,7 +76,8 @@ public struct DroppedFile: Sendable, Equatable {
     case outsideWeek
     case notRegular(EntryKind)
 
-    public var description: String {
+    /// Why the file is not graded.
+    public var text: Text {
       switch self {
       case .manifest: "the course's own package manifest is used"
       case .tests: "your own tests are not graded"
@@ -84,7 +85,7 @@ public struct DroppedFile: Sendable, Equatable {
       case .otherTarget: "not in a module of the week"
       case .notSwift: "not Swift code"
       case .outsideWeek: "not in the week's folder"
-      case .notRegular(let kind): "\(kind.words)"
+      case .notRegular(let kind): kind.words
       }
     }
 

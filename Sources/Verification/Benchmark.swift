@@ -37,12 +37,12 @@ package enum Benchmark {
       Double(apart.calls) / (apart.programProcessorSeconds + apart.labProcessorSeconds)
       / (Double(apart.echoes) / apart.echoProcessorSeconds)
     Screen.say(
-      "\(Screen.pad("apart/echo", 11)) \(Self.rounded(wall)) by wall time, \(Self.rounded(processor)) by processor time"
+      "\(Screen.pad(verbatim: "apart/echo", 11)) \(Self.rounded(wall)) by wall time, \(Self.rounded(processor)) by processor time"
     )
   }
 
   private static func row(_ name: String, _ count: Int, per seconds: Double, _ words: String) {
-    Screen.say("\(Screen.pad(name, 11)) \(Int(Double(count) / max(0.001, seconds))) \(words)")
+    Screen.say("\(Screen.pad(verbatim: name, 11)) \(Int(Double(count) / max(0.001, seconds))) \(words)")
   }
 
   private static func ratio(_ count: Int, _ other: Int) -> String {

@@ -9,7 +9,8 @@ import Sessions
 /// A scenario that fails on every program. If its failure did not reach the screen, the records and the exit code, no
 /// other verdict could be believed.
 enum Canary {
-  private static let property = "Canary"
+  private static let requirement: Requirement = Requirement(
+    "canary", stage: nil, title: "Canary", source: "none", sentence: "A failure must be reported.")
 
   /// `program` is any of the week's.
   private static func stage(_ program: String) -> Stage {
@@ -22,7 +23,7 @@ enum Canary {
         ) { trial in
           trial.boot(trial.nodes)
           try trial.advance(milliseconds: 100)
-          throw Violation(property: property, section: "none", evidence: "this scenario fails on purpose")
+          throw Violation(requirement, seen: "this scenario fails on purpose")
         }
       ])
   }
@@ -39,7 +40,7 @@ enum Canary {
     }
     let cage = Suite(
       week: suite.week, folder: suite.folder, title: suite.title, product: suite.product,
-      modules: suite.modules, stages: [stage(anyScenario.program)])
+      modules: suite.modules, stages: [stage(anyScenario.program)], requirements: [requirement])
     let recorder = try RunRecorder(
       course: course, suite: cage, names: [], seed: baseSeed, isApart: false, sourceDigest: "")
     var lines: [String] = []
@@ -47,7 +48,7 @@ enum Canary {
       event in
       guard case .scenarioEnded(let stage, let result) = event else { return }
       try recorder.record(result, in: stage)
-      lines.append(TestScreen().line(for: result))
+      lines.append(TestScreen().line(for: result).english)
     }.run()
     var report = recorder.report(of: results)
     try recorder.finish(&report)
@@ -61,7 +62,7 @@ enum Canary {
     try require(lines.count == 1 && lines[0].contains("✘"), "the screen")
     try require(report.outcome.exitCode == 1, "the exit code")
     let store = try ProgressStore(file: course.database)
-    try require(store.latestFailure()?.message.hasPrefix(property) == true, "the failure records")
+    try require(store.latestFailure()?.requirementID == requirement.id, "the failure records")
     try require(store.recentRuns(limit: 1).first?.outcome == Outcome.failed.rawValue, "the run records")
   }
 }

@@ -60,7 +60,7 @@ struct PatchProbe {
     among sites: [(path: String, candidates: [Insertion])], blamedBy failure: BuildFailure
   ) -> Set<Int> {
     let nearest = failure.errors.compactMap { error -> Int? in
-      let parts = error.split(separator: ":")
+      let parts = error.english.split(separator: ":")
       guard parts.count > 2, let line = Int(parts[1]) else { return nil }
       return sites.indices.filter { sites[$0].path == parts[0] }
         .min { abs(sites[$0].candidates[0].line - line) < abs(sites[$1].candidates[0].line - line) }

@@ -24,9 +24,9 @@ package enum StudentWait {
       (test.names, test.runsAll, test.baseSeed) = (names, true, 1)
       let report = try test.perform(on: TestScreen(isSilent: true))
       guard report.outcome == .passed else {
-        throw LabError("the solution did not pass: \(report.outcome.words)")
+        throw LabError("the solution did not pass: \(report.outcome.words.english)")
       }
-      Screen.say("\(Screen.pad(name, 11)) \(Screen.seconds(report.wallMilliseconds)) \(meaning)")
+      Screen.say("\(Screen.pad(verbatim: name, 11)) \(Screen.seconds(report.wallMilliseconds)) \(meaning)")
     }
   }
 

@@ -15,10 +15,11 @@ extension Verifier {
     let rows = survey.rows(of: scenarios, runs: runs) { progress.advance(to: $0) }
     progress.erase()
     Screen.say(
-      "\(Screen.pad("nodes", 32)) \(Screen.pad("runs", 6)) \(Screen.pad("handlers", 12)) traces that differ")
+      "\(Screen.pad(verbatim: "nodes", 32)) \(Screen.pad(verbatim: "runs", 6)) \(Screen.pad(verbatim: "handlers", 12)) traces that differ"
+    )
     for row in rows {
       Screen.say(
-        "\(Screen.pad(row.way.description, 32)) \(Screen.pad("\(row.runs)", 6)) \(Screen.pad("\(row.calls)", 12)) "
+        "\(Screen.pad(verbatim: row.way.description, 32)) \(Screen.pad(verbatim: "\(row.runs)", 6)) \(Screen.pad(verbatim: "\(row.calls)", 12)) "
           + "\(row.differing.count)")
     }
     for row in rows {

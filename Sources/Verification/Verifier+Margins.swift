@@ -29,9 +29,10 @@ extension Verifier {
       }
     }
     Screen.say(
-      "\(Screen.pad("scenario", 12)) \(Screen.pad("quantity", 44)) \(Screen.pad("bound", 10)) "
-        + "\(Screen.pad("solution", 9)) \(Screen.pad("worst", 7)) \(Screen.pad("margin", 7)) of")
-    let quantities = Dictionary(grouping: needs) { "\($0.scenario) \($0.measurement.quantity)" }
+      "\(Screen.pad(verbatim: "scenario", 12)) \(Screen.pad(verbatim: "quantity", 44)) \(Screen.pad(verbatim: "bound", 10)) "
+        + "\(Screen.pad(verbatim: "solution", 9)) \(Screen.pad(verbatim: "worst", 7)) \(Screen.pad(verbatim: "margin", 7)) of"
+    )
+    let quantities = Dictionary(grouping: needs) { "\($0.scenario) \($0.measurement.quantity.english)" }
     for (_, needs) in quantities.sorted(by: { $0.key < $1.key }) {
       guard let first = needs.first else { continue }
       let worst = needs.dropFirst().reduce(first) {
@@ -40,9 +41,9 @@ extension Verifier {
       let (bound, margin) = Self.describe(worst.measurement)
       let own = needs.first { $0.design == "solution" }.map { "\($0.measurement.value)" } ?? "-"
       Screen.say(
-        "\(Screen.pad(first.scenario, 12)) \(Screen.pad(first.measurement.quantity, 44)) \(Screen.pad(bound, 10)) "
-          + "\(Screen.pad(own, 9)) \(Screen.pad("\(worst.measurement.value)", 7)) \(Screen.pad(margin, 7)) "
-          + worst.design)
+        "\(Screen.pad(verbatim: first.scenario, 12)) \(Screen.pad(first.measurement.quantity, 44)) \(Screen.pad(verbatim: bound, 10)) "
+          + "\(Screen.pad(verbatim: own, 9)) \(Screen.pad(verbatim: "\(worst.measurement.value)", 7)) \(Screen.pad(verbatim: margin, 7)) "
+          + Text(verbatim: worst.design))
     }
   }
 

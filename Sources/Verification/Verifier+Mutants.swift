@@ -9,8 +9,9 @@ extension Verifier {
   package func verifyMutants(_ suite: Suite, _ base: UInt64) throws {
     var survivors = 0
     var stalePictures = 0
+    var unlisted: Set<String> = []
     Screen.say(
-      "\(Screen.pad("mutant", 34)) caught  by              seeds, most  seconds, most   what broke")
+      "\(Screen.pad(verbatim: "mutant", 34)) caught  by              seeds, most  seconds, most   what broke")
     try PatchBench.forEach(patches("Mutants", suite), of: suite) { patch, course in
       var program = try SwiftBuild(suite, in: course).build()
       let scenarios = try ordered(scenarios(for: patch, suite), for: patch)
@@ -29,6 +30,9 @@ extension Verifier {
     } tell: { patch, found in
       if found.catches.count < runs { survivors += 1 }
       if !found.keepsPicture { stalePictures += 1 }
+      let cited = found.catches.compactMap(\.result.requirement)
+      unlisted.formUnion(cited.filter { !suite.requirements.contains($0) }.map(\.id))
+      let broken = found.catches.first.map { $0.result.requirement?.title ?? $0.result.outcome.words }
       let columns = [
         (patch.deletingPathExtension().lastPathComponent, 34),
         ("\(found.catches.count)/\(runs)", 7),
@@ -37,8 +41,8 @@ extension Verifier {
         (Self.medianAndMost(found.catches.map(\.wallMilliseconds), Screen.seconds), 15),
       ]
       Screen.say(
-        columns.map { Screen.pad($0, $1) }.joined(separator: " ") + " "
-          + Self.property(found.catches.first?.result.message)
+        verbatim: columns.map { Screen.pad(verbatim: $0, $1) }.joined(separator: " ") + " "
+          + (broken?.english ?? "")
           + (found.keepsPicture ? "" : "   ITS DIAGRAM IS OUT OF DATE"))
     }
     if stalePictures > 0 {
@@ -47,7 +51,10 @@ extension Verifier {
           + "--pictures --write")
     }
     Screen.say(survivors == 0 ? "\nevery mutant is caught" : "\n\(survivors) mutants survive")
-    if survivors + stalePictures > 0 { throw VerificationFailure() }
+    for id in unlisted.sorted() {
+      Screen.say("✘ a violation cites \(id), which is not among the requirements of \(suite.week)'s suite")
+    }
+    if survivors + stalePictures + unlisted.count > 0 { throw VerificationFailure() }
   }
 
   /// The scenario that is expected to find the bug comes first: whatever `lab test` would say before, it would come to that
@@ -73,7 +80,7 @@ extension Verifier {
     let results = try session.run(scenarios)
     guard let result = results.last, session.endsAfter(result) else { return nil }
     if result.outcome == .labError {
-      throw LabError("\(result.scenario.id): \(result.message ?? result.outcome.words)")
+      throw LabError("\(result.scenario.id): \((result.message ?? result.outcome.words).english)")
     }
     try requireSameAgain(result, runner)
     return (result, results.reduce(0) { $0 + $1.wallMilliseconds })
@@ -88,19 +95,13 @@ extension Verifier {
     guard again.outcome != result.outcome || again.message != result.message else { return }
     throw LabError(
       "\(result.scenario.id), seed \(Screen.seed(seed)): "
-        + "\(result.message ?? result.outcome.words)\nReplaying the run with recording gives a "
-        + "different result: \(again.message ?? again.outcome.words)")
+        + "\((result.message ?? result.outcome.words).english)\nReplaying the run with recording gives a "
+        + "different result: \((again.message ?? again.outcome.words).english)")
   }
 
   private static func medianAndMost(_ values: [Int], _ words: (Int) -> String) -> String {
     guard let most = values.max() else { return "" }
     let median = values.sorted()[(values.count - 1) / 2]
     return values.count == 1 ? words(most) : "\(words(median)), \(words(most))"
-  }
-
-  /// What broke, without the evidence.
-  private static func property(_ message: String?) -> String {
-    guard let message else { return "" }
-    return String(message.prefix { $0 != ":" })
   }
 }

@@ -16,7 +16,7 @@ extension Verifier {
       let name = "\(mistake.stage).\(mistake.number) \(patch.deletingPathExtension().lastPathComponent)"
       let present = try MistakePicture.all(of: stage, in: suite).first { $0.number == mistake.number }
       let now = try present.flatMap { try redrawn($0.trace, suite, runner) }
-      if let now, now.picture == present?.trace.picture {
+      if let now, let present, try Self.isUpToDate(present.trace, now) {
         Screen.say("✔ \(name): \(now.picture.facts.property), \(now.picture.events.count) events")
         continue
       }
@@ -26,9 +26,13 @@ extension Verifier {
           "✘ \(name): " + (present == nil ? "has no diagram" : "the diagram no longer matches the run"))
         continue
       }
-      // The same run is kept as long as it shows the mistake.
-      let isKept = now != nil && propertyID(now) == propertyID(present?.trace)
-      guard let drawn = try isKept ? now : drawn(patch, stage, suite, runner) else {
+      // The same run is kept as long as it shows the mistake: it breaks the same property, or fails at the same event.
+      let endsAlike =
+        now?.outcome == present?.trace.outcome
+        && now?.picture.events.map(\.timeMicroseconds)
+          == present?.trace.picture.events.map(\.timeMicroseconds)
+      let isKept = now != nil && (endsAlike || propertyID(now) == propertyID(present?.trace))
+      guard let drawn = try isKept ? now : drawn(patch, stage, suite, in: course, base) else {
         stale += 1
         Screen.say("✘ \(name): no run of \(stage.id) violates a property")
         continue
@@ -37,11 +41,18 @@ extension Verifier {
       let file = MistakePicture.file(mistake.stage, mistake.number, in: week)
       try FileManager.default.createDirectory(
         at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-      try drawn.json().write(to: file, options: .atomic)
+      try drawn.json(texts: .templates).write(to: file, options: .atomic)
       Screen.say(
         "+ \(name): \(drawn.scenario), \(drawn.picture.facts.property), \(drawn.picture.events.count) events")
     }
     if stale > 0 { throw VerificationFailure() }
+  }
+
+  /// Compares the encoded bytes, because messages that are equal in English may have different templates.
+  package static func isUpToDate(_ stored: FailureTrace, _ redrawn: FailureTrace) throws -> Bool {
+    let encoder = JSONEncoder(texts: .templates)
+    return try encoder.encode(stored.picture) == encoder.encode(redrawn.picture)
+      && encoder.encode(stored.message) == encoder.encode(redrawn.message)
   }
 
   /// Whether the run behind a mistake still breaks the same property; true where a patch is for no mistake.
@@ -54,7 +65,7 @@ extension Verifier {
   }
 
   private func propertyID(_ trace: FailureTrace?) -> String? {
-    trace.map { PropertyNames.of(week: $0.picture.facts.week).id(of: $0.picture.facts.property) }
+    trace.map { PropertyNames.of(week: $0.picture.facts.week).id(of: $0.picture.facts.property.english) }
   }
 
   /// The same run as it goes now; nil if there is no such scenario.
@@ -86,13 +97,15 @@ extension Verifier {
       picture, alterations, outcome: result.outcome, message: result.message ?? "",
       labVersion: CourseVersion.lab)
     // As it is when it is read back: not all that is known of a run is kept.
-    return try FailureTrace(json: trace.json())
+    return try FailureTrace(json: trace.json(texts: .templates))
   }
 
   /// A small run in which the bug breaks something, of its stage if it can be; one that breaks what must always hold, if there is.
-  private func drawn(_ patch: URL, _ stage: Stage, _ suite: Suite, _ runner: SuiteRunner) throws
+  private func drawn(_ patch: URL, _ stage: Stage, _ suite: Suite, in course: Course, _ base: UInt64) throws
     -> FailureTrace?
   {
+    // Only a search runs long enough to repay an optimised build.
+    let runner = SuiteRunner(program: try SwiftBuild(suite, in: course, .release).build(), baseSeed: base)
     var best: (scenario: Scenario, seed: UInt64, run: ShrunkRun)?
     func rank(_ run: ShrunkRun) -> (Int, Int) { (run.result.isUnconditional ? 0 : 1, run.after.events) }
     // What its own stage does not bring out, a later one may.
@@ -104,12 +117,14 @@ extension Verifier {
       if best != nil, !stage.scenarios.contains(where: { $0.id == scenario.id }) { break }
       let result = runner.run(scenario, seeds: seeds)
       guard result.outcome == .failed, let seed = result.failingSeed,
-        let run = Shrinker(runner, scenario, seed: seed, for: .seconds(5)).shrink()
+        let run = Shrinker(runner, scenario, seed: seed, effort: .thorough).shrink()
       else { continue }
       if best.map({ rank(run) < rank($0.run) }) ?? true { best = (scenario, seed, run) }
       // Good enough to be drawn: the others would take their time, and tell no more.
       if run.result.isUnconditional, run.after.events <= (scenario.id == aimed ? 300 : 80) { break }
     }
-    return try best.map { try trace($0.scenario, $0.seed, $0.run.alterations, suite, runner) }
+    // It is drawn with the build that later checks it.
+    let unoptimised = SuiteRunner(program: try SwiftBuild(suite, in: course).build(), baseSeed: base)
+    return try best.map { try trace($0.scenario, $0.seed, $0.run.alterations, suite, unoptimised) }
   }
 }

@@ -23,8 +23,6 @@ extension Verifier {
   /// Prints for how many mutants the failure screen shows an event in which the patched code ran, and every fault.
   package func verifyScreens(_ suite: Suite, _ base: UInt64) throws {
     var checks: [ScreenCheck] = []
-    // Two searches would take each other's time.
-    let shrinking = NSLock()
     try PatchBench.forEach(patches("Mutants", suite), of: suite) { patch, course -> ScreenResult in
       let probe = try PatchProbe(UnifiedPatch(file: patch), in: course.folder(of: suite))
       guard let program = try probe.build(with: SwiftBuild(suite, in: course)) else {
@@ -37,12 +35,12 @@ extension Verifier {
       else {
         return .notMeasured(reason: "survives")
       }
-      let explanation = shrinking.withLock { Explanation(caught, runner: runner, shrinkingFor: .seconds(5)) }
+      let explanation = Explanation(caught, runner: runner, effort: .standard)
       return try explanation.flatMap { try Self.check($0, of: caught.scenario, in: suite) }.map(
         ScreenResult.checked)
         ?? .notMeasured(reason: "has no single failing run")
     } tell: { patch, result in
-      let name = Screen.pad(patch.deletingPathExtension().lastPathComponent, 40)
+      let name = Screen.pad(verbatim: patch.deletingPathExtension().lastPathComponent, 40)
       switch result {
       case .notMeasured(let reason): Screen.say("· \(name) \(reason)")
       case .checked(let check):
@@ -52,7 +50,8 @@ extension Verifier {
           + (check.showsAllFaults ? "" : "  a fault is not shown")
         let size = check.size.map { "\($0.eventsSinceFault) events since a fault" } ?? "not shrunk"
         Screen.say(
-          "\(check.showsCause ? "✔" : "✘") \(name) \(Screen.pad(check.scenario, 16)) \(size)\(missing)")
+          "\(check.showsCause ? "✔" : "✘") \(name) \(Screen.pad(verbatim: check.scenario, 16)) \(size)\(missing)"
+        )
       }
     }
     let sizes = checks.compactMap(\.size?.eventsSinceFault).filter { $0 > 0 }.sorted()

@@ -6,7 +6,7 @@ extension Verifier {
   /// Shrinks the first failing run of each planted bug, and prints how far.
   package func verifyShrinking(_ suite: Suite, _ base: UInt64) throws {
     Screen.say(
-      "\(Screen.pad("mutant", 34)) by              events           since a fault    drawn  nodes  faults     requests   time   what broke"
+      "\(Screen.pad(verbatim: "mutant", 34)) by              events           since a fault    drawn  nodes  faults     requests   time   what broke"
     )
     var shares: [Share] = []
     // Builds and searches go on beside it, but two would take each other's time.
@@ -20,12 +20,12 @@ extension Verifier {
       }
       guard let seed = caught.failingSeed else {
         return .unshrunk(
-          "\(Screen.pad(caught.scenario.id, 15)) fails on the total over all seeds: no single run to "
+          "\(Screen.pad(verbatim: caught.scenario.id, 15)) fails on the total over all seeds: no single run to "
             + "shrink")
       }
       return try shrinking.withLock { try shrink(caught, seed, runner, suite) }
     } tell: { (patch, found: Shrinking) in
-      let name = Screen.pad(patch.deletingPathExtension().lastPathComponent, 34)
+      let name = Screen.pad(verbatim: patch.deletingPathExtension().lastPathComponent, 34)
       switch found {
       case .unshrunk(let reason): Screen.say("\(name) \(reason)")
       case .shrunk(let share):
@@ -45,8 +45,8 @@ extension Verifier {
   {
     let scenario = caught.scenario
     let started = ContinuousClock.now
-    guard let run = Shrinker(runner, scenario, seed: seed, for: .seconds(Self.shrinkSeconds)).shrink() else {
-      return .unshrunk("\(Screen.pad(scenario.id, 15)) \(caught.outcome.words): not shrunk")
+    guard let run = Shrinker(runner, scenario, seed: seed, effort: .standard).shrink() else {
+      return .unshrunk("\(Screen.pad(verbatim: scenario.id, 15)) \(caught.outcome.words.english): not shrunk")
     }
     let milliseconds = Int((ContinuousClock.now - started) / .milliseconds(1))
     let facts = RunFacts(
@@ -70,14 +70,14 @@ extension Verifier {
 
     var columns: String {
       [
-        Screen.pad(scenario, 15), change(\.events, 16), change(\.eventsSinceFault, 16),
-        Screen.pad("\(drawn)", 6), change(\.nodes, 6), change(\.faults, 10), change(\.requests, 10),
-        Screen.pad(Screen.seconds(milliseconds), 6), run.result.property ?? "",
+        Screen.pad(verbatim: scenario, 15), change(\.events, 16), change(\.eventsSinceFault, 16),
+        Screen.pad(verbatim: "\(drawn)", 6), change(\.nodes, 6), change(\.faults, 10), change(\.requests, 10),
+        Screen.pad(verbatim: Screen.seconds(milliseconds), 6), run.result.property ?? "",
       ].joined(separator: " ")
     }
 
     private func change(_ size: KeyPath<RunSize, Int>, _ width: Int) -> String {
-      Screen.pad("\(run.before[keyPath: size]) → \(run.after[keyPath: size])", width)
+      Screen.pad(verbatim: "\(run.before[keyPath: size]) → \(run.after[keyPath: size])", width)
     }
   }
 
@@ -92,6 +92,4 @@ extension Verifier {
         + "\(Screen.seconds(median(shares.map(\.milliseconds))))"
     )
   }
-
-  private static var shrinkSeconds: Int { 5 }
 }

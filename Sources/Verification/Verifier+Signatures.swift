@@ -27,7 +27,8 @@ extension Verifier {
         // After each: an interrupt costs the last ones alone.
         try bugs.write(to: folder)
         let count = signature.failures.count
-        Screen.say("\(Screen.pad(name, 34)) fails \(count) \(count == 1 ? "scenario" : "scenarios")")
+        Screen.say(
+          "\(Screen.pad(verbatim: name, 34)) fails \(count) \(count == 1 ? "scenario" : "scenarios")")
       } catch { Screen.complain("\(name): \(error)") }
     }
   }

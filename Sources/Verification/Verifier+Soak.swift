@@ -12,7 +12,7 @@ extension Verifier {
     for patch in designs {
       let chosen = try scenarios(for: patch, suite)
       guard !chosen.isEmpty else { continue }
-      Screen.say(patch?.deletingPathExtension().lastPathComponent ?? "the solution")
+      Screen.say(verbatim: patch?.deletingPathExtension().lastPathComponent ?? "the solution")
       let program = try SwiftBuild(suite, in: SolutionCourse.make(suite, patch: patch), .release).build()
       let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(isApart: apart))
       results += try SuiteSession(suite: suite, runner: runner, seeds: seeds ?? 10_000, runsAll: true) {

@@ -39,7 +39,8 @@ package struct Verifier {
     let sum = Screen.points(
       points(isBonus: false), of: suite.maxPoints, bonus: points(isBonus: true), of: suite.maxBonusPoints)
     if showsCoverage {
-      Screen.say("\n" + CoverageReport(suite, results.flatMap(\.scenarios)).lines.joined(separator: "\n"))
+      Screen.say(
+        verbatim: "\n" + CoverageReport(suite, results.flatMap(\.scenarios)).lines.joined(separator: "\n"))
     }
     Screen.say("\n\(sum) in \(Screen.seconds(wall))")
     for result in results.flatMap(\.scenarios) where result.outcome != .passed {
@@ -49,7 +50,7 @@ package struct Verifier {
   }
 
   /// What broke in a scenario, with the seed that brings it back.
-  package static func failure(_ result: ScenarioResult) -> String {
+  package static func failure(_ result: ScenarioResult) -> Text {
     let seed = result.failingSeed.map(Screen.seed) ?? "-"
     return "\(result.scenario.id) \(result.outcome.words), seed \(seed): \(result.message ?? "")"
   }

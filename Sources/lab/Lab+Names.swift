@@ -1,4 +1,5 @@
 import ArgumentParser
+import Checkers
 import Foundation
 import Reports
 import Runner
@@ -30,16 +31,16 @@ extension Lab {
   static func suite(_ word: String) throws(UsageError) -> Suite {
     let wanted = word.lowercased().trimmingCharacters(in: ["/"])
     let found = Suites.all.first { suite in
-      [suite.week, suite.title, suite.folder].contains { $0.lowercased() == wanted }
+      [suite.week, suite.title.english, suite.folder].contains { $0.lowercased() == wanted }
         || suite.week == "week" + wanted
     }
     if let found { return found }
-    let weeks = Suites.all.map { "\($0.week) (\($0.title))" }.joined(separator: ", ")
+    let weeks = Suites.all.map { "\($0.week) (\($0.title))" }.joined(by: ", ")
     // An unknown number is equally close to every week.
     let candidates = wanted.wholeMatch(of: /week[0-9]/) == nil ? Suites.all : []
-    let near = NearestName.of(word, among: candidates.map(\.week) + candidates.map(\.title))
-    throw UsageError(
-      "there is no week \"\(word)\".\(near.map { " Did you mean \($0)?" } ?? "") There is: \(weeks)")
+    let near = NearestName.of(word, among: candidates.map(\.week) + candidates.map(\.title.english))
+    let suggestion: Text = near.map { " Did you mean \($0)?" } ?? ""
+    throw UsageError("there is no week \"\(word)\".\(suggestion) There is: \(weeks)")
   }
 
   /// The course folder that the user is in. From here on, messages are in its language.
@@ -81,7 +82,7 @@ extension Lab {
   static func language(_ text: String?) throws(UsageError) -> CourseLanguage? {
     guard let text else { return nil }
     guard let language = CourseLanguage(rawValue: text.lowercased()) else {
-      let known = CourseLanguage.allCases.map { "\($0.rawValue) (\($0.name))" }.joined(separator: " and ")
+      let known = list(CourseLanguage.allCases.map { "\($0.rawValue) (\($0.name))" })
       throw UsageError("--language: handouts come in \(known), not in \"\(text)\"")
     }
     return language

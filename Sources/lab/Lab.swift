@@ -43,12 +43,12 @@ import Verification
     } catch is VerificationFailure {
       exit(withError: ExitCodes.failed)
     } catch let error as any CustomStringConvertible & Error where exitCode(ofOwn: error) != nil {
-      Screen.complain(error.description)
+      Screen.complain(Text(describing: error))
       exit(withError: exitCode(ofOwn: error))
     } catch {
       if !(error is ExitCode) && exitCode(for: error) == .failure {
         // Such as a disk that is full. The argument parser would leave with 1, as if a test had failed.
-        Screen.complain(message(for: error))
+        Screen.complain((error as? any TextConvertible)?.text ?? Text(verbatim: message(for: error)))
         exit(withError: ExitCodes.errorInLab)
       }
       exit(withError: error)

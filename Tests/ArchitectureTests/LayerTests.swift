@@ -8,8 +8,8 @@ struct LayerTests {
     ["lab", "checkers-benchmark"], ["Weeks", "Verification", "Distribution"],
     ["Grader", "Cluster", "Sessions"], ["Exports"], ["Registrar"], ["Intake"], ["Grades", "Submissions"],
     ["Reports"],
-    ["Runner", "Histories", "Localization"], ["Checkers", "Records", "CourseFiles"], ["Platform"],
-    ["LabKit", "CZlib", "LinuxCalls"],
+    ["Runner", "Histories"], ["Checkers", "Records", "CourseFiles"], ["Platform"],
+    ["LabKit", "CZlib", "LinuxCalls", "Localization"],
   ]
   private static let labKit = "Labs/LabKit/Sources/LabKit"
 

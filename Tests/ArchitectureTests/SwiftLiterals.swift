@@ -1,12 +1,14 @@
+import Foundation
+
 /// Finds the messages in Swift source: its string literals, as a catalog lists them.
 ///
-/// Literals joined by `+` are one message, each line is one, and interpolations become `{0}`, `{1}` and so on.
+/// Each literal is one message, without the whitespace around it. Its interpolations become `{0}`, `{1}` and so on.
 struct SwiftLiterals {
   private let source: [UInt8]
   private var index = 0
   private var found: [String] = []
 
-  /// Stands for an interpolation until the lines are numbered.
+  /// Stands for an interpolation until it is numbered.
   private static let hole: UInt8 = 1
   /// What the argument parser prints itself, always in English.
   private static let parserLabels = [
@@ -18,14 +20,12 @@ struct SwiftLiterals {
   static func messages(in source: String) -> [String] {
     var scanner = SwiftLiterals(source: Array(source.utf8))
     scanner.scanCode(untilClosingParenthesis: false)
-    return scanner.found.map(withoutTags).flatMap { $0.split(separator: "\n") }.map(numbered).filter {
-      !$0.isEmpty
-    }
+    return scanner.found.map(numbered).filter { !$0.isEmpty }
   }
 
   /// Whether a message needs a translation: a word of English beside something else. Commands and keys do not.
   static func isProse(_ message: String) -> Bool {
-    let words = message.split(separator: " ")
+    let words = withoutTags(message).split(whereSeparator: \.isWhitespace)
     return words.count > 1
       && words.contains { word in
         let bare = word.drop { "(\"".contains($0) }.reversed().drop { ".,:;!?)\"".contains($0) }
@@ -34,15 +34,13 @@ struct SwiftLiterals {
       }
   }
 
-  /// In HTML, each text between tags is a message.
-  private static func withoutTags(_ text: String) -> String {
-    text.contains("<") ? text.replacing(/<[\/!?]?[a-zA-Z\u{1}][^>]*(>|$)/, with: "\n") : text
+  /// A literal without its HTML tags.
+  static func withoutTags(_ text: String) -> String {
+    text.contains("<") ? text.replacing(/<[\/!?]?[a-zA-Z{][^>]*(>|$)/, with: "") : text
   }
 
-  private static func numbered(_ line: Substring) -> String {
-    let isEdge = { (character: Character) in " ,;:".contains(character) }
-    var text = line.drop(while: isEdge)
-    while let last = text.last, isEdge(last) { text.removeLast() }
+  private static func numbered(_ literal: String) -> String {
+    let text = literal.trimmingCharacters(in: .whitespacesAndNewlines)
     let parts = text.split(separator: Character(Unicode.Scalar(hole)), omittingEmptySubsequences: false)
     return parts.dropFirst().enumerated().reduce(String(parts[0])) { $0 + "{\($1.offset)}" + $1.element }
   }
@@ -90,40 +88,54 @@ struct SwiftLiterals {
 
   private mutating func scanJoinedLiterals() {
     let before = String(decoding: source[..<index].suffix(40).filter { $0 > 32 }, as: UTF8.self)
-    var text = scanLiteral()
+    var texts = [scanLiteral()]
     while true {
       skipSpace()
       guard sees("+"), !sees("+=") else { break }
       index += 1
       skipSpace()
       guard sees("\"") else { break }
-      text += scanLiteral()
+      texts.append(scanLiteral())
     }
     if Self.parserLabels.contains(where: before.hasSuffix) { return }
-    found.append(String(decoding: text, as: UTF8.self))
+    found += texts
   }
 
-  private mutating func scanLiteral() -> [UInt8] {
+  private mutating func scanLiteral() -> String {
     let end = sees("\"\"\"") ? "\"\"\"" : "\""
     index += end.utf8.count
     var text: [UInt8] = []
     while index + 1 < source.count, !sees(end) {
-      guard source[index] == UInt8(ascii: "\\") else {
-        text.append(source[index])
-        index += 1
-        continue
-      }
-      index += 2
-      switch Unicode.Scalar(source[index - 1]) {
-      case "(":
+      if sees("\\(") {
+        index += 2
         scanCode(untilClosingParenthesis: true)
         text.append(Self.hole)
-      case "\n": skipSpace()
-      case "n": text.append(UInt8(ascii: "\n"))
-      default: text.append(source[index - 1])
+      } else {
+        let length = sees("\\") ? 2 : 1
+        text += source[index..<index + length]
+        index += length
       }
     }
     index = min(source.count, index + end.utf8.count)
-    return text
+    let body = String(decoding: text, as: UTF8.self)
+    return Self.unescaped(end.count == 1 ? body : Self.unindented(body))
+  }
+
+  /// The lines of a multi-line literal, without the indentation of its closing quotes.
+  private static func unindented(_ body: String) -> String {
+    let lines = body.split(separator: "\n", omittingEmptySubsequences: false)
+    return lines.dropFirst().dropLast().map { $0.dropFirst(lines.last?.count ?? 0) }.joined(separator: "\n")
+  }
+
+  private static func unescaped(_ body: String) -> String {
+    guard body.utf8.contains(UInt8(ascii: "\\")) else { return body }
+    let escapes: [Substring: String] = ["n": "\n", "t": "\t", "\n": ""]
+    return body.replacing(/\\(u\{(\w+)\}|.|\n)/) { match -> String in
+      guard let digits = match.2, let value = UInt32(digits, radix: 16), let scalar = Unicode.Scalar(value)
+      else {
+        return escapes[match.1] ?? String(match.1)
+      }
+      return String(scalar)
+    }
   }
 }

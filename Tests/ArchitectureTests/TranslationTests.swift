@@ -23,7 +23,10 @@ struct TranslationTests {
     "Sources/lab/Student/SubmitCommand.swift",
     "Sources/lab/Student/TestCommand.swift",
     "Sources/lab/Lab+Names.swift",
-    "Sources/Submissions/Packing",
+    "Sources/Submissions",
+    "Sources/Records/RecordsError.swift",
+    "Sources/Intake/ReceivedTime.swift",
+    "Sources/Grader/Running/PartialResult.swift",
     "Sources/Exports/Feedback/StudentFeedback+Markdown.swift",
     "Sources/Exports/Feedback/StudentFeedback.swift",
     "Sources/Exports/Feedback/StudentFeedback+Page.swift",
@@ -46,27 +49,110 @@ struct TranslationTests {
     try Catalog.entries(in: SourceFile.text(of: folder + "/Messages/ko.po"))
   }
 
+  private func entries() throws -> [(key: String, value: String)] {
+    try Self.catalogs.flatMap { try catalog(in: $0.0) }
+  }
+
+  private func messages(in sources: [String]) throws -> [String] {
+    try sources.flatMap { try SourceFile.paths(in: $0, endingWith: ".swift") }
+      .flatMap { try SwiftLiterals.messages(in: SourceFile.text(of: $0)) }
+  }
+
+  /// The texts that the pages' scripts and templates mark for translation.
+  private func pageMessages() throws -> [String] {
+    let pattern = try NSRegularExpression(pattern: #"(?<=\bt\(")[^"]+|(?<=\{\{t:)[^}]+"#)
+    return try [".js", ".html"].flatMap { try SourceFile.paths(in: "Labs/Pages", endingWith: $0) }
+      .flatMap { try matches(of: pattern, in: SourceFile.text(of: $0)) }
+  }
+
+  private func matches(of pattern: NSRegularExpression, in text: String) -> Set<String> {
+    let string = NSString(string: text)
+    return Set(
+      pattern.matches(in: text, range: NSRange(location: 0, length: string.length)).map {
+        string.substring(with: $0.range)
+      })
+  }
+
+  @Test func `Each literal is one key, without the whitespace around it`() {
+    let source = #"""
+      say("  n\(id) is \(isUp ? "up" : "down"): " + ", \"late\"\n") // "comment"
+      say("""
+        one \
+        line\u{21}
+          two
+        """)
+      @Flag(help: "English " + "only")
+      """#
+    #expect(
+      SwiftLiterals.messages(in: source) == ["up", "down", "n{0} is {1}:", ", \"late\"", "one line!\n  two"])
+  }
+
   @Test(arguments: catalogs)
   func `Every message has a Korean translation`(folder: String, sources: [String]) throws {
     let catalog = try catalog(in: folder)
-    let messages = try sources.flatMap { try SourceFile.paths(in: $0, endingWith: ".swift") }
-      .flatMap { try SwiftLiterals.messages(in: SourceFile.text(of: $0)) }.filter(SwiftLiterals.isProse)
+    let messages = try messages(in: sources).filter(SwiftLiterals.isProse)
     #expect(messages.count > 10)
     #expect(
       Set(messages.filter { catalog[$0] == nil }).sorted() == [], "add them to \(folder)/Messages/ko.po")
-    for (english, korean) in catalog where korean.contains("{") {
-      let known = english.matches(of: /\{(\d+)/).map(\.1)
-      #expect(korean.matches(of: /\{(\d+)/).allSatisfy { known.contains($0.1) }, "\(english)")
-    }
   }
 
   @Test func `Every text of the failure page has a Korean translation`() throws {
-    let catalog = try catalog(in: "Labs")
-    let script = try ["space-time", "node-contents"].map { try SourceFile.text(of: "Labs/Pages/\($0).js") }
-      .joined().matches(of: /\bt\("([^"]+)"/).map {
-        String($0.1)
-      }
-    #expect(script.count > 30)
-    #expect(script.filter { catalog[$0] == nil } == [])
+    let (catalog, messages) = try (catalog(in: "Labs"), pageMessages())
+    #expect(messages.count > 30 && messages.contains("Event table"))
+    #expect(messages.filter { catalog[$0] == nil } == [])
+  }
+
+  @Test(arguments: catalogs)
+  func `No entry is unused`(folder: String, sources: [String]) throws {
+    let used =
+      try folder == "Labs"
+      ? messages(in: ["Sources", "Labs/LabKit/Sources"]) + pageMessages() : messages(in: sources)
+    #expect(try Set(catalog(in: folder).keys).subtracting(used) == [])
+  }
+
+  @Test func `A translation keeps its template's placeholders, commands and code`() throws {
+    let placeholder = try NSRegularExpression(pattern: #"\{\d[^}]*\}"#)
+    let code = try NSRegularExpression(pattern: "`[^`]+`")
+    let command = try NSRegularExpression(
+      pattern:
+        #"\blab (?:start|test|status|replay|hint|read|submit|cluster|chaos|chart|check-history|doctor|install)\b"#
+        + #"(?: --[a-z-]+| \{\d+\}| \d\w*| week\d|(?<=read) [a-z-]+$)*"#)
+    for (english, korean) in try entries() {
+      #expect(matches(of: placeholder, in: korean) == matches(of: placeholder, in: english), "\(english)")
+      #expect(matches(of: code, in: korean) == matches(of: code, in: english), "\(english)")
+      #expect(matches(of: command, in: english).filter { !korean.contains($0) } == [], "\(english)")
+    }
+  }
+
+  // They are merged at run time.
+  @Test func `The catalogs agree on shared keys`() throws {
+    let differing = try Dictionary(grouping: entries(), by: \.key).filter {
+      Set($0.value.map(\.value)).count > 1
+    }
+    #expect(differing.keys.sorted() == [])
+  }
+
+  @Test func `A particle has two forms only where one is chosen at run time`() throws {
+    let resolved = try NSRegularExpression(pattern: #"이\(가\)|을\(를\)|은\(는\)|과\(와\)|\(으\)로"#)
+    let unknown = try NSRegularExpression(pattern: #"\((?:이|을|은|과|으로)\)|\(으\)(?!로)"#)
+    let onPages = try Set(pageMessages())
+    for (english, korean) in try entries() {
+      // Particles are resolved from the first placeholder on, and never by a page's script.
+      let fixed = onPages.contains(english) ? korean : String(korean.prefix { $0 != "{" })
+      #expect(matches(of: resolved, in: fixed).union(matches(of: unknown, in: korean)) == [], "\(english)")
+    }
+  }
+
+  @Test(arguments: [
+    ("course", "과목|과정|코스", "강좌"), ("handout", "안내문|핸드아웃|유인물|설명서|교재", "안내서"),
+    ("effects|(an|the|one|each|this|its) effect", "효과", "이펙트"), ("decisive|key event", "결정적", "핵심 이벤트"),
+    ("requirement", "요구사항|요건", "요구 사항"), ("coordinator", "조정자", "코디네이터"),
+  ])
+  func `One thing has one name in Korean`(term: String, avoided: String, name: String) throws {
+    let english = try NSRegularExpression(pattern: term, options: .caseInsensitive)
+    let korean = try NSRegularExpression(pattern: avoided)
+    for entry in try entries() where !matches(of: english, in: entry.key).isEmpty {
+      #expect(matches(of: korean, in: entry.value) == [], "write \(name): \(entry.key)")
+    }
   }
 }

@@ -46,7 +46,10 @@ struct WordingTests {
   @Test func `Messages use the standard terms`() throws {
     for path in try ["Sources", "Labs/LabKit"].flatMap({ try SourceFile.paths(in: $0, endingWith: ".swift") })
     {
-      let messages = try SwiftLiterals.messages(in: SourceFile.text(of: path)).filter(SwiftLiterals.isProse)
+      let messages = try SwiftLiterals.messages(in: SourceFile.text(of: path)).map(SwiftLiterals.withoutTags)
+        .flatMap { $0.components(separatedBy: "\n") }.map { $0.trimmingCharacters(in: .whitespaces) }.filter(
+          SwiftLiterals.isProse
+        )
         // SQL comments, a settings key and a migration, which are stored.
         .filter { !$0.contains("-- ") && !$0.hasPrefix("pictures:") && !$0.hasPrefix("5 smaller") }
       #expect(try dialect(in: messages.joined(separator: "\n")) == [], "\(path)")

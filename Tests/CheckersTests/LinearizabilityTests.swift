@@ -48,7 +48,8 @@ struct LinearizabilityTests {
       verdict
         == .violated(
           Violation(
-            property: "Linearizability", section: "Herlihy and Wing 1990, section 2", evidence: evidence,
+            .linearizableHistory, seen: Text(verbatim: evidence),
+            subjects: [Subject(.key, "x"), Subject(.value, "1")],
             witnesses: [
               .operation(client: 1, callMicroseconds: 0, returnMicroseconds: 10),
               .operation(client: 2, callMicroseconds: 20, returnMicroseconds: 1_030),

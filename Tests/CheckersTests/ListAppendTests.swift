@@ -278,8 +278,10 @@ struct ListAppendTests {
         + "T2 comes before T1 (rw): T2 read y = [] without what T1 appended: 1.")
     #expect(ListAppendIsolation(.serializable).anomalies(in: history) == [expected])
     let violation = Violation(
-      property: "Serializability", section: "Adya 1999, section 4.2",
-      evidence: "G-single (read skew), which already snapshot isolation forbids. " + expected.evidence)
+      IsolationLevel.serializable.requirement(source: "Adya 1999, section 4.2"),
+      seen: "G-single (read skew), which already snapshot isolation forbids. " + expected.seen,
+      subjects: [Subject(.key, "x"), Subject(.key, "y")])
+    #expect(violation.property == "Serializability")
     #expect(ListAppendIsolation(.serializable).check(history) == .violated(violation))
     #expect(ListAppendIsolation(.readCommitted).check(history) == .holds)
   }

@@ -29,7 +29,7 @@ struct ConsistencyOfHistoriesTests {
   }
 
   private func doubt(_ verdict: Verdict) -> String? {
-    if case .undecided(let reason) = verdict { reason } else { nil }
+    if case .undecided(let reason) = verdict { reason.english } else { nil }
   }
 
   @Test("are all kept by a store whose only fault is a read that comes late")

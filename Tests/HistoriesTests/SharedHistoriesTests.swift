@@ -43,7 +43,7 @@ struct SharedHistoriesTests {
         let contradiction = try #require(violation.contradiction)
         #expect(Set(contradiction.returned).isSubset(of: contradiction.order), "\(file)")
         #expect(!contradiction.order.contains(contradiction.culprit), "\(file)")
-      case .undecided(let reason): Issue.record("\(file): \(reason)")
+      case .undecided(let reason): Issue.record("\(file): \(reason.english)")
       }
     }
   }

@@ -61,6 +61,16 @@ struct ManualTests {
     }
   }
 
+  @Test(arguments: ["install", "student-guide"])
+  func `A Korean page has the English page's commands, and is not listed separately`(page: String) throws {
+    let (english, korean) = (try text(of: "\(page).md"), try text(of: "\(page).ko.md"))
+    func commands(_ text: String) -> [Substring] { text.matches(of: /(?m)^\$ .*$/).map(\.output) }
+    func code(_ text: String) -> Set<Substring> { Set(text.matches(of: /`[^`\n]+`/).map(\.output)) }
+    #expect(commands(korean) == commands(english))
+    #expect(code(korean).symmetricDifference(code(english)) == [])
+    #expect(Manual.pages.filter { $0.hasPrefix(page) } == [page])
+  }
+
   @Test func `No message points to a file in Sources`() throws {
     let sources = LabProcess.repository.appendingPathComponent("Sources")
     let modules = try FileManager.default.contentsOfDirectory(atPath: sources.path).map {

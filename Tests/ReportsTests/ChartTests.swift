@@ -147,7 +147,8 @@ struct ChartTests {
     "no words of a chart become part of its page",
     arguments: ["</script><b>", "<img src=x onerror=alert(1)>", "\"><script>", "'&lt;", "</style></svg>"])
   func markup(_ words: String) throws {
-    func page(_ words: String) throws -> String {
+    func page(_ text: String) throws -> String {
+      let words = Text(verbatim: text)
       let panel = Chart.Panel(
         title: words, remark: words, parts: [words], columns: [words],
         rows: [Chart.Row(words, [.bar(1, words: words)]), Chart.Row(words, [.words(words)])])
@@ -199,7 +200,8 @@ struct ChartTests {
       afterGoing: (0..<10_000).map { $0 % 11 == 10 ? 11 : $0 % 10 == 2 ? 4 : $0 % 10 + 1 }))
 
   private func cells(_ panel: Int, _ row: String) throws -> [String] {
-    try #require(Self.sharding.panels[panel].rows.first { $0.title == row }).cells.map(\.words)
+    try #require(Self.sharding.panels[panel].rows.first { $0.title.english == row }).cells.map(
+      \.words.english)
   }
 
   @Test("ranges hold the newest keys on one node, a directory deals them out")

@@ -10,7 +10,7 @@ import Weeks
 @Suite("A failure in words")
 struct FailureStoryTests {
   private func facts(
-    _ property: String, kind: Violation.Kind, evidence: String, concerned: [Int] = [], rule: String? = nil
+    _ property: Text, kind: Violation.Kind, evidence: Text, concerned: [Int] = [], rule: Text? = nil
   ) -> RunFacts {
     var facts = RunFacts(
       week: "week1", scenario: "1A.toy", title: "a toy", seed: 1, nodeCount: 3, program: "raft",
@@ -82,7 +82,7 @@ struct FailureStoryTests {
 
   @Test("where messages never end and room is short, a restart that lost something goes before an election")
   func endlessAfterLoss() throws {
-    let long = String(repeating: "It would have gone on. ", count: 20)
+    let long = Text(verbatim: String(repeating: "It would have gone on. ", count: 20))
     let facts = facts("Messages come to an end", kind: .endless, evidence: long, rule: long)
     let trace = try PictureWorld.trace([(50, .crash(node: 2)), (60, .boot(node: 2)), (70, .crash(node: 1))])
     let lines = try story(trace, facts).lines(columns: 90).map(\.text)
@@ -116,11 +116,14 @@ struct FailureStoryTests {
   func partingBeside() throws {
     let schedules: [[(milliseconds: Int, command: WorldCommand)]] = [[], [(7, .crash(node: 2))]]
     let traces = try schedules.map { try PictureWorld.trace($0) }
-    let parting = try #require(
+    var parting = try #require(
       try TraceDivergence(between: traces[0], and: traces[1], of: Suites.week1.stages[0].scenarios[0]))
     var story = FailureStory(
       scenario: "1A.toy", outcome: .nonDeterministic,
       message: "Two runs of this seed differ. Does a node read the clock?\n\(parting.description)\nThe end.")
+    (parting.introduction, parting.advice) = (
+      "Two runs of this seed differ. Does a node read the clock?", "The end."
+    )
     story.parting = parting
     story.again = "lab test 1A.toy --seed 0x1 --seeds 1"
     try expect(story, looksLike: "non-deterministic-beside")
@@ -150,6 +153,16 @@ struct FailureStoryTests {
     }
   }
 
+  @Test func `Prints that differ only in numbers are folded, and a single other line stays`() throws {
+    var picture = try RunPicture(
+      trace: PictureWorld.busyTrace(events: 600), about: facts("Broken", kind: .progress, evidence: ""))
+    for id in picture.events.indices { picture.events[id].prints = [id == 300 ? "surprise" : "tick \(id)"] }
+    let lines = PrintListing.foldedLines(of: picture).map(\.text)
+    #expect(lines.count < 40 && PrintListing.lines(of: picture).count > 500)
+    #expect(lines.count { $0.contains("similar lines until") } == 3)
+    #expect(lines.contains { $0.hasSuffix("surprise") })
+  }
+
   // MARK: Whatever the run
 
   @Test(
@@ -170,7 +183,7 @@ struct FailureStoryTests {
 
   @Test("no screen is longer or wider than it may be", arguments: [40, 80, 110])
   func size(columns: Int) throws {
-    let long = String(repeating: "a word and another, ", count: 200)
+    let long = Text(verbatim: String(repeating: "a word and another, ", count: 200))
     for kind in [Violation.Kind.safety, .progress, .budget, .endless] {
       for trace in [try PictureWorld.trace(), try PictureWorld.busyTrace(events: 3_000)] {
         let lines = try story(

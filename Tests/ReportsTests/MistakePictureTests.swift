@@ -33,10 +33,9 @@ struct MistakePictureTests {
     for picture in try pictures(of: id) {
       let facts = picture.trace.picture.facts
       #expect(suite.stages.flatMap(\.scenarios).map(\.id).contains(facts.scenario), "\(picture.page)")
-      // A checker may quote a more specific rule than the property's own.
       #expect(
-        suite.rules[facts.property] != nil && facts.rule != nil,
-        "\(picture.page): \(facts.property)")
+        suite.requirements.contains { $0.title == facts.property && $0.sentence == facts.rule },
+        "\(picture.page): \(facts.property.english)")
       #expect(picture.trace.picture.violation.event != nil, "\(picture.page)")
       #expect(picture.trace.picture.events.count <= 400)
       // The code is a solution's: its lines are nobody's business.

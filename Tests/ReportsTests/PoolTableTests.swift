@@ -1,3 +1,4 @@
+import Checkers
 import Reports
 import Runner
 import Testing
@@ -5,7 +6,8 @@ import Testing
 @Suite("Bands on the screen")
 struct PoolTableTests {
   private static let pool = Pool(
-    property: "It is quick", leastSeeds: 1,
+    requirement: Requirement("quick", stage: "1A", title: "It is quick", sentence: "Answer quickly."),
+    leastSeeds: 1,
     quantities: [
       Pool.Quantity("answers", isToBeGreat: true) { $0.count("answers") },
       Pool.Quantity("median, ms") { $0.percentile("time", permille: 500) },

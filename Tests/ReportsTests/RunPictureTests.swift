@@ -23,7 +23,7 @@ struct RunPictureTests {
       trace: PictureWorld.trace(milliseconds: milliseconds, schedule), about: facts(concerned: concerned))
   }
 
-  private func words(_ picture: RunPicture, _ events: [Int]) -> Set<String> {
+  private func words(_ picture: RunPicture, _ events: [Int]) -> Set<Text> {
     Set(events.map { picture.events[$0].words })
   }
 
@@ -36,13 +36,13 @@ struct RunPictureTests {
   @Test("the past of a violation holds what led to it, and nothing else")
   func past() throws {
     let picture = try picture()
-    let led: Set = [
+    let led: Set<Text> = [
       "n1 starts", "n2 starts", "n1: timer go fires", "n2 receives ask from n1",
       "n1 receives answer from n2",
     ]
     #expect(words(picture, picture.violation.past) == led)
     #expect(picture.violation.event.map { picture.events[$0].words } == "n1 receives answer from n2")
-    let turns = led.filter { !$0.hasSuffix("starts") }
+    let turns = led.filter { !$0.english.hasSuffix("starts") }
     #expect(words(picture, picture.violation.decisive) == turns)
   }
 

@@ -1,14 +1,16 @@
+import Checkers
 import Foundation
 import Reports
 import Runner
+import TestSupport
 import Testing
 
 @Suite("Reports of a run")
 struct RunReportTests {
-  private func result(_ id: String, _ outcome: Outcome, message: String? = nil) -> ScenarioResult {
+  private func result(_ id: String, _ outcome: Runner.Outcome, message: String? = nil) -> ScenarioResult {
     let scenario = Scenario(id, "title of \(id)", points: 3, program: "p", clusterSizes: [3]) { _ in }
     var result = ScenarioResult(scenario: scenario, outcome: outcome)
-    result.message = message
+    result.message = message.map { Text(verbatim: $0) }
     if outcome != .passed && outcome != .skipped {
       result.failingSeed = 0xAB
       result.nodeCount = 3
@@ -52,11 +54,11 @@ struct RunReportTests {
 
   @Test("an error in lab comes before a failure, a failure before what is undecided")
   func combined() {
-    #expect(Outcome.combined([.failed, .passed, .labError]) == .labError)
-    #expect(Outcome.combined([.passed, .undecided, .hung, .failed]) == .hung)
-    #expect(Outcome.combined([.passed, .notExercised, .undecided]) == .undecided)
-    #expect(Outcome.combined([.passed, .passed]) == .passed)
-    #expect(Outcome.combined([]) == .notExercised)
+    #expect(Runner.Outcome.combined([.failed, .passed, .labError]) == .labError)
+    #expect(Runner.Outcome.combined([.passed, .undecided, .hung, .failed]) == .hung)
+    #expect(Runner.Outcome.combined([.passed, .notExercised, .undecided]) == .undecided)
+    #expect(Runner.Outcome.combined([.passed, .passed]) == .passed)
+    #expect(Runner.Outcome.combined([]) == .notExercised)
   }
 
   @Test("JSON writes what has no value as null")
@@ -69,12 +71,30 @@ struct RunReportTests {
     #expect(scenario["failingSeed"] is NSNull)
     #expect(document["seed"] as? String == "0xffffffffffffffff")
     #expect(scenario["bands"] is NSNull)
+    #expect(scenario["details"] is NSNull)
+  }
+
+  @Test func `JSON has a violation as data, in English`() throws {
+    var failed = result("1A.bad", .failed)
+    failed.violation = Violation(
+      Requirement("kept", stage: "1A", title: "Durability", sentence: "Keep it."), expected: "a value",
+      seen: "nothing", subjects: [Subject(.key, "k3")])
+    let json = try Language.using(Translator(language: "ko", catalog: ["nothing": "없음"])) {
+      try report([failed]).json()
+    }
+    let details = try #require(try Document(json).scenarios.first?["details"] as? [String: Any])
+    #expect(
+      details["requirement"] as? [String: String] == ["id": "kept", "stage": "1A", "sentence": "Keep it."])
+    #expect(details["subjects"] as? [[String: String]] == [["kind": "key", "name": "k3"]])
+    #expect(details["expected"] as? String == "a value")
+    #expect(details["seen"] as? String == "nothing")
   }
 
   @Test("JSON tells what all seeds came to together, and which bands that reaches")
   func bands() throws {
     let pool = Pool(
-      property: "It is quick", leastSeeds: 1,
+      requirement: Requirement("quick", stage: "1A", title: "It is quick", sentence: "Answer quickly."),
+      leastSeeds: 1,
       quantities: [Pool.Quantity("answers", isToBeGreat: true) { $0.count("answers") }],
       bands: [Pool.Band(points: 1, [10]), Pool.Band(points: 2, [20])])
     let scenario = Scenario(

@@ -170,7 +170,7 @@ struct RunWalkTests {
 
   @Test("the help fits 80 columns")
   func help() {
-    for line in WalkCommand.helpLines { #expect(line.count <= 80, "\(line)") }
+    for line in WalkCommand.helpLines.map(\.english) { #expect(line.count <= 80, "\(line)") }
   }
 
   @Test("in 12,000 events every step is instant, and a state is the same from either side")

@@ -28,7 +28,7 @@ struct ScreenTests {
   func notRun() {
     let scenario = Scenario("1A.elect", "a title", points: 3, program: "p", clusterSizes: [3]) { _ in }
     let marks = [Outcome.passed, .failed, .skipped].map { outcome in
-      TestScreen().line(for: ScenarioResult(scenario: scenario, outcome: outcome)).first { $0 != " " }
+      TestScreen().line(for: ScenarioResult(scenario: scenario, outcome: outcome)).english.first { $0 != " " }
     }
     #expect(marks == ["✔", "✘", "·"])
   }

@@ -8,12 +8,15 @@ import Weeks
 @Suite("The space-time diagram's page")
 struct SpaceTimeDiagramTests {
   private func page(_ text: String, rule: String? = nil) throws -> String {
+    let words = Text(verbatim: text)
     var facts = RunFacts(
-      week: "week1", scenario: text, title: text, seed: 1, nodeCount: 1, program: "raft", property: text,
-      section: text, evidence: text, concernedNodes: [1], descriptions: Suites.week1.descriptions)
-    facts.rule = rule
-    return try SpaceTimeDiagram.html(
-      RunPicture(trace: PictureWorld.trace(named: text), about: facts))
+      week: "week1", scenario: text, title: words, seed: 1, nodeCount: 1, program: "raft", property: words,
+      section: words, evidence: words, concernedNodes: [1], descriptions: Suites.week1.descriptions)
+    facts.rule = rule.map { Text(verbatim: $0) }
+    facts.expected = words
+    var picture = try RunPicture(trace: PictureWorld.trace(named: text), about: facts)
+    picture.violation.findings = [words]
+    return try SpaceTimeDiagram.html(picture)
   }
 
   /// The JSON in the page, as the browser finds it: up to the first end of a script element.
@@ -36,7 +39,7 @@ struct SpaceTimeDiagramTests {
     // As many tags as without the attack.
     #expect(attacked.count { $0 == "<" } == plain.count { $0 == "<" })
     let picture = try picture(in: attacked)
-    #expect(picture.facts.property == text)
+    #expect(picture.facts.property.english == text)
     #expect(picture.messages.first?.label == text)
   }
 
@@ -69,7 +72,8 @@ struct SpaceTimeDiagramTests {
   @Test("a text of 100 kB is cut, and says so")
   func long() throws {
     let page = try page(String(repeating: "<é", count: 50_000))
-    #expect(page.utf8.count < 250_000)
+    // A single copy that is not cut would take 300 kB.
+    #expect(page.utf8.count < 280_000)
     let label = try #require(try picture(in: page).messages.first?.label)
     #expect(label.hasPrefix("<é<é") && label.hasSuffix("… (98000 more characters)"))
     #expect(label.count < 2_100)
@@ -85,6 +89,24 @@ struct SpaceTimeDiagramTests {
     }
   }
 
+  @Test func `What was expected is above the rule, and the findings are below it`() throws {
+    let markup = """
+      <p class="expected">Expected: name</p>
+      <p class="rule"><b>The rule</b> Keep it.</p>
+      <ul class="findings"><li>name</li></ul>
+      """
+    #expect(try page("name", rule: "Keep it.").contains(markup))
+  }
+
+  @Test func `A page translates and escapes its own texts, and leaves equal data alone`() throws {
+    let page = try Language.using(Translator(language: "ko", catalog: ["Nodes": "<노드>"])) {
+      try self.page("Nodes")
+    }
+    #expect(page.contains("<html lang=\"ko\">") && page.contains("<legend>&lt;노드&gt;</legend>"))
+    #expect(page.contains("<p class=\"evidence\">Nodes</p>"))
+    #expect(try picture(in: page).messages.first?.label == "Nodes")
+  }
+
   @Test("what broke is there before any script runs")
   func headline() throws {
     let page = try page("Election safety")
@@ -98,7 +120,7 @@ struct SpaceTimeDiagramTests {
 struct HistoryDiagramTests {
   private typealias Call = Contradiction.Operation
 
-  private func page(words: String = "get(\"x\") → \"1\"") throws -> String {
+  private func page(words: Text = "get(\"x\") → \"1\"") throws -> String {
     var facts = RunFacts(
       week: "week1", scenario: "1E.toy", title: "a toy", seed: 1, nodeCount: 3, program: "raft",
       property: "Linearizability", evidence: "no order fits", descriptions: Suites.week1.descriptions)

@@ -60,9 +60,18 @@ struct StatusReportTests {
     #expect(status.points == 0 && text.contains("too few seeds"))
   }
 
+  @Test func `A short pass replaces not implemented, and says how to make it count`() throws {
+    try run(stage.scenarios, .notImplemented, code: "a")
+    #expect(try self.status(code: "a").stage.latest == .notImplemented)
+    try run(stage.scenarios, .passed, seeds: 1, code: "b")
+    let (status, text) = try status(code: "b")
+    #expect(status.points == 0 && text.contains("too few seeds") && !text.contains("not implemented"))
+    #expect(text.contains("run all seeds: lab test 1A"))
+  }
+
   @Test func `The maturity level appears with the weeks that it is about`() throws {
     let level = try StatusReport(store, suites: [Suites.week1, Suites.week3], levels: Suites.maturityLevels)
       .level
-    #expect(level?.hasPrefix("Level 1 of 3") == true)
+    #expect(level?.english.hasPrefix("Level 1 of 3") == true)
   }
 }

@@ -41,12 +41,12 @@ struct StoreWordsTests {
   /// The words of all events and effects of a world that is asked these things.
   private func words<N: Node>(_ type: N.Type, _ requests: [some WireValue]) throws -> String {
     try picture(type, requests).events.flatMap { [$0.words] + $0.effects.map(\.words) }
-      .joined(separator: "\n")
+      .map(\.english).joined(separator: "\n")
   }
 
   /// Client 1 asks n1 for one thing after the other, a millisecond apart.
   private func picture<N: Node>(
-    _ type: N.Type, _ requests: [some WireValue], evidence: String = "n1.",
+    _ type: N.Type, _ requests: [some WireValue], evidence: Text = "n1.", subjects: [Subject] = [],
     witnesses: [Violation.Witness] = []
   ) throws -> RunPicture {
     let world = World<N.Message>(type, count: 2, seed: 1)
@@ -55,6 +55,7 @@ struct StoreWordsTests {
       week: "week2", scenario: "2A.toy", title: "a toy", seed: 1, nodeCount: 2, program: "toy",
       property: "Broken", evidence: evidence, descriptions: Suites.week2.descriptions)
     facts.witnesses = witnesses
+    facts.subjects = subjects
     for (number, request) in requests.enumerated() {
       facts.requestBodies[number + 1] = request.wireBytes
       try world.perform(
@@ -99,17 +100,17 @@ struct StoreWordsTests {
     #expect(clock.events[event].timeMicroseconds == 1_000 && clock.violation.named == [event])
   }
 
-  @Test("events that speak of what the evidence names are told, each saying once, and what the node did next")
+  @Test("events about the violation's subjects are told, each saying once, and what the node did next")
   func mentions() throws {
     let requests = ["k22", "a/k2", "k2", "k1", "k2"].map { StoreRequest.locate($0) }
-    let picture = try picture(ToyStore.self, requests, evidence: "Of k2, n1 says nothing; k9 is lost.")
+    let picture = try picture(ToyStore.self, requests, subjects: [Subject(.key, "k2"), Subject(.key, "k9")])
     let named = try #require(picture.violation.named)
     let words = [
       "client 1 asks n1: locate the replicas of k2", "client 1 asks n1: locate the replicas of k1",
     ]
-    #expect(named.map { picture.events[$0].words } == words)
+    #expect(named.map { picture.events[$0].words.english } == words)
     #expect(picture.violation.decisive.contains(named[0]))
-    #expect(try self.picture(ToyStore.self, requests, evidence: "n1 says nothing.").violation.named == nil)
+    #expect(try self.picture(ToyStore.self, requests, evidence: "n1 lost k2.").violation.named == nil)
   }
 
   @Test("a placement's requests and answers are told in words")
@@ -161,5 +162,22 @@ struct StoreWordsTests {
     #expect(words.contains("view 7: members n1 n2, next members n1 n3"))
     #expect(words.contains("view 7 is settled"))
     #expect(words.contains("get tea, linearizable"))
+  }
+
+  @Test("a put says where its context came from, and a cart's reply lists its items")
+  func contextsAndCarts() throws {
+    let descriptions = Suites.week2.descriptions
+    let put = StoreRequest.put(
+      "tea", StoreVersion(WriteID(client: 1, number: 4), "cup"), CausalContext(7), .strict(2))
+    let request = try #require(descriptions.request(put.wireBytes, in: "store"))
+    #expect(request.words.english == "put tea as c1.4, W = 2, context of its last get")
+    #expect(request.subjects == [Subject(.value, "c1.4"), Subject(.key, "tea")])
+    let change = CartRequest.change([3], add: ["tea"], remove: [])
+    #expect(
+      descriptions.request(change.wireBytes, in: "cart")?.words.english == "copy version 3, add item tea")
+    for version in 1...130 {
+      let reply = CartReply(version: version, items: ["tea"])
+      #expect(descriptions.reply(reply.wireBytes, in: "cart")?.english == "version \(version) holds { tea }")
+    }
   }
 }

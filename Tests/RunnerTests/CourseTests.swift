@@ -52,7 +52,7 @@ struct CourseTests {
     let report = try Course.start(suite, in: folder)
     #expect(try text("week1/Sources/Raft/Raft.swift") == "// my own work")
     #expect(files.fileExists(atPath: path("week1/Package.swift").path))
-    #expect(report.last?.contains("1 missing ones added") == true)
+    #expect(report.last?.english.contains("1 missing ones added") == true)
   }
 
   @Test("a week is started beside files that are there already")
@@ -101,7 +101,7 @@ struct CourseTests {
     let report = try Course.start(suite, in: folder, language: .korean)
     #expect(try Course.containing(folder).language == .korean)
     #expect(try Course.sourceFiles(in: folder).map(text) == before)
-    #expect(report.last?.contains("Korean from now on") == true)
+    #expect(report.last?.english.contains("Korean from now on") == true)
     _ = try Course.start(suite, in: folder)
     #expect(try Course.containing(folder).language == .korean)
   }

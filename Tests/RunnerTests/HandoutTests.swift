@@ -102,8 +102,8 @@ struct HandoutTests {
       }
     })
 
-  private func translated(_ text: String, _ language: CourseLanguage) -> String {
-    language == .english ? text : Self.korean.translate(text)
+  private func translated(_ text: Text, _ language: CourseLanguage) -> String {
+    text.rendered(by: language == .english ? nil : Self.korean)
   }
 
   private func table(_ rows: [[String]]) -> String {
@@ -111,14 +111,17 @@ struct HandoutTests {
       .joined(separator: "\n")
   }
 
-  /// Expects a generated block in a page. When updating, it takes the place of its placeholder.
+  /// Expects a generated block in a page. When updating, it takes the place of its placeholder, or of the table with its header.
   private func expect(_ block: String, as placeholder: String, in page: HandoutPage) throws {
     if isUpdating {
-      return try page.text.replacing(placeholder, with: block).write(
+      let header = block.prefix { $0 != "\n" }
+      let table = block.components(separatedBy: "\n\n")[0]
+      let parts = page.text.components(separatedBy: "\n\n").map { $0.hasPrefix(header) ? table : $0 }
+      return try parts.joined(separator: "\n\n").replacing(placeholder, with: block).write(
         to: page.file, atomically: true, encoding: .utf8)
     }
     let advice =
-      "Put \(placeholder) in place of the old table, and run: LAB_UPDATE_HANDOUTS=1 Tests/run --quick --filter HandoutTests"
+      "Put \(placeholder) where a new table belongs, and run: LAB_UPDATE_HANDOUTS=1 Tests/run --quick --filter HandoutTests"
     #expect(page.text.contains(block) && !page.text.contains("{{"), "\(page): \(advice)")
   }
 
@@ -135,10 +138,28 @@ struct HandoutTests {
         translated(scenario.title, language), scenario.bound.map { translated($0, language) } ?? progress,
       ]
       #expect(isEnglish || texts.allSatisfy { $0.contains(/\p{Hangul}/) }, "\(scenario.id)")
-      #expect(Set(numbers(in: texts[1])).isSuperset(of: numbers(in: scenario.bound ?? "")), "\(scenario.id)")
+      #expect(
+        Set(numbers(in: texts[1])).isSuperset(of: numbers(in: scenario.bound?.english ?? "")),
+        "\(scenario.id)")
       return ["`\(scenario.id)`"] + texts + ["\(scenario.seeds)", "\(scenario.points)"]
     }
     try expect(table([head] + rows), as: "{{scenarios}}", in: page(id, language))
+  }
+
+  @Test(arguments: Suites.all.map(\.week), CourseLanguage.allCases)
+  func `Every requirement is on the page of its stage`(week: String, language: CourseLanguage) throws {
+    let suite = try suite(week)
+    #expect(Set(suite.requirements.map(\.id)).count == suite.requirements.count)
+    // One without a stage holds from the first stage on.
+    let pages = Dictionary(grouping: suite.requirements) {
+      suite.kind == .introduction ? "README" : "Handout/" + ($0.stage ?? suite.stages[0].id)
+    }
+    for (name, requirements) in pages {
+      let head = language == .english ? ["Requirement", "What the tests check"] : ["요구 사항", "테스트가 검사하는 내용"]
+      let rows = requirements.map { ["`\($0.id)`", translated($0.sentence, language)] }
+      #expect(language == .english || rows.allSatisfy { $0[1].contains(/\p{Hangul}/) })
+      try expect(table([head] + rows), as: "{{requirements}}", in: HandoutPage(name, of: suite, language))
+    }
   }
 
   @Test("a scenario that is judged over all seeds together has its bands on the page", arguments: pages)

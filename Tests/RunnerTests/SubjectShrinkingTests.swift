@@ -24,7 +24,7 @@ struct SubjectShrinkingTests {
     #expect(throws: Violation.self) {
       try trial.always {
         #expect(trial.working(100) == 0)
-        throw Violation(property: "A rule", section: "", evidence: "", kind: kind)
+        throw Violation(Requirement("rule", stage: nil, kind: kind, title: "A rule", sentence: ""), seen: "")
       }
     }
     #expect(trial.isUnconditional == isRequired)

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import Testing
@@ -39,7 +40,7 @@ struct TallyTests {
 @Suite("Bands over all seeds")
 struct PoolTests {
   private static let pool = Pool(
-    property: "It is quick", leastSeeds: 2,
+    requirement: Requirement("quick", stage: nil, title: "It is quick", sentence: ""), leastSeeds: 2,
     quantities: [
       Pool.Quantity("answers", isToBeGreat: true) { $0.count("answers") },
       Pool.Quantity("median") { $0.percentile("time", permille: 500) },
@@ -84,9 +85,10 @@ struct PoolTests {
     #expect(result([10, 9]).outcome == .failed && result([10, 9]).points == 3)
     #expect(
       result([10, 9]).failingSeed == nil
-        && result([10, 9]).message?.hasPrefix("It is quick: reached band 2") == true)
+        && result([10, 9]).message?.english.hasPrefix("It is quick: reached band 2") == true)
     #expect(
-      result([10, 9]).brokenProperty == "failed It is quick" && result([10, 10]).brokenProperty == nil)
+      result([10, 9]).brokenProperty == "failed quick" && result([10, 10]).brokenProperty == nil)
+    #expect(result([10, 9]).shortMessage == "It is quick")
     #expect(result([100]).outcome == .notExercised && result([100]).points == 0)
   }
 

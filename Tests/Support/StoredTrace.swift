@@ -83,9 +83,7 @@ package struct StoredTrace: Codable {
 
   /// Writes a compressed file, whose name must end in `.gz`.
   package func write(to file: URL) throws {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = .sortedKeys
-    try encoder.encode(self).write(to: file.deletingPathExtension())
+    try JSONEncoder(texts: .templates).encode(self).write(to: file.deletingPathExtension())
     try Tool.output(of: ["gzip", "-9", "--force", "--no-name", file.deletingPathExtension().path])
   }
 
@@ -105,7 +103,7 @@ package struct StoredTrace: Codable {
       world: world, configuration: configuration(of: failure), recording: .traceWithSources,
       alterations: failure.alterations())
     do { try failure.scenario().run(trial) } catch let violation as Violation {
-      return SuiteRunner.SeedResult(.failed, violation.description, violation, of: trial)
+      return SuiteRunner.SeedResult(.failed, violation.text, violation, of: trial)
     }
     return SuiteRunner.SeedResult(.passed, nil, nil, of: trial)
   }

@@ -27,7 +27,8 @@ struct GatewayRulesTests {
     var rules = rules()
     for number in 2...500 { rules.asked(number, "p\(number)", for: "u1", at: 200) }
     let violation = #expect(throws: Violation.self) { try rules.requireAnswers(at: 1_000) }
-    #expect(violation?.evidence.hasPrefix("p1 must be served") == true)
+    #expect(violation?.evidence.hasPrefix("p1 (page of u1) must be served") == true)
+    #expect(violation?.subjects == [Subject(.key, "u1")])
   }
 
   @Test("fresh is what was answered after the page was asked for")

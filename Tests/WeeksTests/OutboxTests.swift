@@ -37,8 +37,10 @@ struct OutboxTests {
   private typealias Request = IdempotentRequests.Request
   private typealias Effect = IdempotentRequests.Effect
 
+  private func key(of user: String) -> IdempotentRequests.UserKey { .init(user: user, key: "k") }
+
   private func request(_ name: String, _ body: String, _ answer: Request.Answer?, at call: Int) -> Request {
-    var request = Request(name: name, body: body, call: call)
+    var request = Request(name: key(of: name), body: body, call: call)
     request.answer = answer
     request.time = call + 5
     return request
@@ -50,7 +52,9 @@ struct OutboxTests {
       request("a", "tea", .done(id: "1"), at: 0), request("a", "tea", .done(id: "1"), at: 10),
       request("a", "book", .conflict, at: 20), request("b", "book", nil, at: 30),
     ]
-    let effects = [Effect(id: "1", name: "a", body: "tea"), Effect(id: "2", name: "b", body: "book")]
+    let effects = [
+      Effect(id: "1", name: key(of: "a"), body: "tea"), Effect(id: "2", name: key(of: "b"), body: "book"),
+    ]
     #expect(IdempotentRequests().check(requests, effects: effects) == .holds)
   }
 
@@ -75,7 +79,20 @@ struct OutboxTests {
     let asked = requests.enumerated().map { number, asked in
       request(asked.0, asked.1, asked.2.isEmpty ? .conflict : .done(id: asked.2), at: 10 * number)
     }
-    let there = effects.map { Effect(id: $0.0, name: $0.1, body: $0.2) }
+    let there = effects.map { Effect(id: $0.0, name: key(of: $0.1), body: $0.2) }
     #expect(property(IdempotentRequests().check(asked, effects: there)) == name)
+  }
+
+  @Test(
+    "only a key that two users share is blamed on its scope",
+    arguments: [("k", "idempotency-keys-are-scoped-per-user"), ("other", "an-order-id-stays-with-its-key")])
+  func foreignOrder(ownerKey: String, requirement: String) {
+    let owner = IdempotentRequests.UserKey(user: "b", key: ownerKey)
+    let verdict = IdempotentRequests().check(
+      [request("a", "tea", .done(id: "o1"), at: 0), Request(name: owner, body: "tea", call: 10)],
+      effects: [Effect(id: "o1", name: owner, body: "tea")])
+    let violation: Violation? = if case .violated(let violation) = verdict { violation } else { nil }
+    #expect(violation?.requirement.id == requirement)
+    #expect(violation?.subjects == [Subject(.order, "o1"), Subject(.key, "k")])
   }
 }

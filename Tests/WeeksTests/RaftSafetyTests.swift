@@ -24,6 +24,33 @@ struct RaftSafetyTests {
     let found = violation(in: cluster, body)
     #expect(found?.property == property, sourceLocation: location)
     #expect(found?.evidence == evidence, sourceLocation: location)
+    #expect(Suites.week1.requirements.contains { $0.id == found?.requirement.id }, sourceLocation: location)
+  }
+
+  // MARK: - Requirements
+
+  @Test("distinguishes removing a committed entry from committing past the end of the log")
+  func citedRequirement() throws {
+    let removed = violation(in: try Cluster.settled()) { cluster throws(Violation) in
+      try cluster.write(1, from: 3, terms: [])
+    }
+    #expect(removed?.requirement.id == "committed-entries-are-never-lost")
+    #expect(removed?.subjects == [Subject(.entry, 3)])
+    let pastEnd = violation(in: try Cluster.settled()) { cluster throws(Violation) in
+      try cluster.commit(1, 5)
+    }
+    #expect(pastEnd?.requirement.id == "commit-index-is-within-the-log")
+  }
+
+  @Test(
+    "blames persistence for a lost entry, unless the crash interrupted a handler", arguments: [false, true])
+  func lostInRestart(isCutShort: Bool) throws {
+    let found = violation(in: try Cluster.settled()) { cluster throws(Violation) in
+      cluster.restart(1, cuttingShort: isCutShort)
+      try cluster.write(1, from: 3, terms: [])
+      try cluster.elect(1, term: 2, voters: [1, 2])
+    }
+    #expect(found?.requirement.id == (isCutShort ? "leader-completeness" : "entries-survive-restarts"))
   }
 
   // MARK: - Elections

@@ -206,6 +206,92 @@ struct VersionedStoreTests {
     #expect(teller.broken() == "A failed write never takes effect")
   }
 
+  // MARK: Which requirement is cited
+
+  private func finding(_ teller: Teller, changes: [MembershipChange] = []) throws -> Violation {
+    var checker = VersionedStore(.siblings, replicas: 3)
+    checker.changes = changes
+    let found: Violation? =
+      if case .violated(let violation) = checker.check(teller.history) { violation } else { nil }
+    let violation = try #require(found)
+    #expect(Suites.week2.requirements.contains(violation.requirement))
+    return violation
+  }
+
+  @Test("R + W > N is cited only for a read with a quorum", arguments: [false, true])
+  func citedMechanism(returnsSuperseded: Bool) throws {
+    var teller = Teller()
+    let first = teller.write("tea")
+    if returnsSuperseded { teller.write(nil, client: 2, knowing: teller.read(first)) }
+    let probe = teller.read(returnsSuperseded ? [first] : [])
+    let suffix = returnsSuperseded ? "-supersedes" : ""
+    #expect(try finding(teller).requirement.sentence.english.contains("R + W > N"))
+    teller.history.reads[probe].quorum = nil
+    #expect(try finding(teller).requirement.id == "anti-entropy" + suffix)
+    for index in teller.history.writes.indices { teller.history.writes[index].isSloppy = true }
+    #expect(try finding(teller).requirement.id == "hinted-handoff" + suffix)
+  }
+
+  @Test("a missing repair points at the read that should have made it")
+  func missingRepair() throws {
+    var teller = Teller()
+    let repair = teller.read(teller.write("tea"), client: 3)
+    let probe = teller.read(quorum: nil)
+    teller.history.reads[probe].repairedBy = repair
+    let violation = try finding(teller)
+    #expect(violation.requirement.id == "read-repair")
+    #expect(
+      violation.expected?.english == "n1, which coordinated the earlier read, repairs its own record too")
+    #expect(violation.subjects == [Subject(.value, "c1.1"), Subject(.key, "cart")])
+    #expect(
+      violation.witnesses.contains(.operation(client: 3, callMicroseconds: 2_000, returnMicroseconds: 2_500)))
+  }
+
+  @Test("a write that is lost in a membership change names the old and new replicas, if the key moved")
+  func missingTransfer() throws {
+    var teller = Teller()
+    teller.write("tea")
+    teller.read()
+    var change = MembershipChange(view: 3, from: [0, 1, 2], to: [0, 1, 2, 3], openedMicroseconds: 1_600)
+    #expect(try finding(teller, changes: [change]).requirement.id == "joint-quorum")
+    (change.closedMicroseconds, change.settledMicroseconds) = (1_800, [1: 1_700])
+    (change.oldReplicas, change.newReplicas) = (["cart": [0, 1, 2]], ["cart": [0, 1, 3]])
+    let violation = try finding(teller, changes: [change])
+    #expect(violation.requirement.id == "transfer")
+    #expect(violation.evidence.contains("View 3 moved cart from n1, n2 and n3 to n1, n2 and n4."))
+    #expect(violation.nodes == [3, 0, 1, 2])
+    #expect(violation.witnesses.contains(.event(node: 1, microseconds: 1_700)))
+    change.newReplicas = change.oldReplicas
+    #expect(try finding(teller, changes: [change]).requirement.id == "acknowledged-writes-visible")
+  }
+
+  @Test("a superseded sibling names the read that the put's context came from")
+  func contextOrigin() throws {
+    var teller = Teller()
+    let first = teller.write("tea")
+    let second = teller.write("soap", client: 2, knowing: teller.read(first, client: 2))
+    teller.read(first, second)
+    let violation = try finding(teller)
+    #expect(violation.evidence.hasSuffix("context of client 2's read through n1, which returned c1.1."))
+    #expect(
+      violation.witnesses.contains(.operation(client: 2, callMicroseconds: 2_000, returnMicroseconds: 2_500)))
+  }
+
+  @Test(
+    "of replicas that differ, the one that missed a write or a deletion comes first",
+    arguments: [false, true])
+  func staleReplica(isDeleted: Bool) throws {
+    var teller = Teller()
+    let first = teller.write("tea")
+    let missed = isDeleted ? teller.write(nil, knowing: teller.read(first)) : first
+    teller.read(first, quorum: nil)
+    let empty = teller.read(quorum: nil)
+    teller.history.reads[empty].node = 1
+    let violation = teller.history.explaining(divergence: try finding(teller), probes: 2)
+    #expect(violation.nodes == (isDeleted ? [0, 1] : [1, 0]))
+    #expect(violation.expected?.values.first == missed)
+  }
+
   // MARK: Random histories
 
   /// One copy that keeps exactly the versions that nobody has superseded, and clients that know more or less of it.

@@ -16,14 +16,25 @@ public struct CausalConsistency: Sendable {
 
   public init(_ strength: Strength) { self.strength = strength }
 
-  private static let section = "Bouajjani and others 2017, section 3"
+  private var requirement: Requirement {
+    let source: Text = "Bouajjani and others 2017, section 3"
+    return switch strength {
+    case .causal:
+      Requirement(
+        "causal-consistency", stage: nil, title: "Causal consistency", source: source,
+        sentence: "A client that sees a write also sees every write that causally precedes it.")
+    case .convergent:
+      Requirement(
+        "causal-convergence", stage: nil, title: "Causal convergence", source: source,
+        sentence: "All clients see the writes in one order, which respects causality.")
+    }
+  }
 
   /// Whether the store kept its promise. A history of single operations is one of transactions of one step each.
   public func check(_ history: TransactionHistory<RegisterStep>) -> Verdict {
-    let name = strength.rawValue.prefix(1).uppercased() + strength.rawValue.dropFirst()
     if history.isTooWideForClocks { return .undecided(reason: CausalPast.tooWide) }
     guard let anomaly = anomaly(in: history) else { return .holds }
-    return .violated(anomaly.violation(of: name, section: Self.section))
+    return .violated(anomaly.violation(citing: requirement))
   }
 
   /// What happened that cannot be explained, nil if all can.

@@ -7,20 +7,21 @@
 public struct SequentialConsistency: Sendable {
   public init() {}
 
-  private static let section = "Lamport 1979"
+  private static let requirement: Requirement = Requirement(
+    "sequential-consistency", stage: nil, title: "Sequential consistency", source: "Lamport 1979",
+    sentence: "One order of all operations explains every read, and keeps each client's own order.")
 
   /// Decides within `budget` configurations, fewer if they would take too much memory. A history of single operations is one of transactions of one step each.
   public func check(_ history: TransactionHistory<RegisterStep>, budget: Int = 1_000_000) -> Verdict {
-    let property = "Sequential consistency"
     if let known = RegisterIsolation(.strongSessionSerializable).anomalies(in: history).first {
-      return .violated(known.violation(of: property, section: Self.section))
+      return .violated(known.violation(citing: Self.requirement))
     }
     var search = SequentialSearch(RegisterVersions(history))
     switch search.run(budget: budget) {
     case true?: return .holds
     case nil: return .undecided(reason: "no order was found within \(budget) configurations")
     case false?:
-      return .violated(Violation(property: property, section: Self.section, evidence: search.evidence))
+      return .violated(Violation(Self.requirement, seen: search.evidence))
     }
   }
 }
@@ -193,14 +194,16 @@ private struct SequentialSearch {
   }
 
   /// How far the best order comes, and what cannot follow it.
-  var evidence: String {
-    let next = lines.indices.compactMap { line -> String? in
+  var evidence: Text {
+    let next = lines.indices.compactMap { line -> Text? in
       let position = Int(furthest[line])
       guard position < lines[line].calls.count else { return nil }
-      return history.name(lines[line].calls[position].place)
+      return Text(verbatim: history.name(lines[line].calls[position].place))
     }
     return
-      "At most \(furthestCount) of \(total) operations can be put in an order that keeps each client's own; "
-      + "\(list(next, last: "or")) cannot be put next without making a later read wrong."
+      """
+      At most \(furthestCount) of \(total) operations can be put in an order that keeps each client's \
+      own; \(alternatives(next)) cannot be put next without making a later read wrong.
+      """
   }
 }

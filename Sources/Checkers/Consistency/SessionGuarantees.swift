@@ -27,12 +27,9 @@ public struct SessionGuarantees: Sendable {
 
   /// Whether the store kept its promises. A history of single operations is one of transactions of one step each.
   public func check(_ history: TransactionHistory<RegisterStep>) -> Verdict {
-    let names = list(SessionGuarantee.allCases.filter(guarantees.contains).map(\.rawValue))
     if SessionOrder.isTooWide(history) { return .undecided(reason: CausalPast.tooWide) }
     guard let anomaly = anomaly(in: history) else { return .holds }
-    return .violated(
-      anomaly.violation(
-        of: names.prefix(1).uppercased() + names.dropFirst(), section: "Terry and others 1994, section 3"))
+    return .violated(anomaly.violation(citing: guarantees.requirement))
   }
 
   /// What happened that the guarantees exclude, nil if all can be explained.
@@ -44,9 +41,9 @@ public struct SessionGuarantees: Sendable {
 
 extension Anomaly {
   /// The anomaly as evidence against a property that is no isolation level.
-  func violation(of property: String, section: String) -> Violation {
-    let name = cycle.isEmpty && kind != .causalityViolation ? "\(kind.rawValue): " : ""
-    return Violation(property: property, section: section, evidence: name + evidence)
+  func violation(citing requirement: Requirement) -> Violation {
+    let isNamed = cycle.isEmpty && kind != .causalityViolation
+    return Violation(requirement, seen: isNamed ? "\(kind.text): \(seen)" : seen, subjects: subjects)
   }
 }
 
@@ -156,11 +153,13 @@ private struct SessionOrder {
     }
   }
 
-  private func reason(_ kind: EdgeKind, _ from: Int, _ to: Int, _ step: Int) -> String {
+  private func reason(_ kind: EdgeKind, _ from: Int, _ to: Int, _ step: Int) -> Text {
     guard kind == .writeRead else { return versions.reason(kind, from, to, step) }
     let client = history.transactions[to].client
     return
-      "client \(client) had read \(versions.shown(Int32(step))), which \(history.name(from)) wrote, when it called "
-      + "\(history.name(to))"
+      """
+      client \(client) had read \(versions.shown(Int32(step))), which \(history.name(from)) wrote, when \
+      it called \(history.name(to))
+      """
   }
 }

@@ -62,19 +62,19 @@ public struct KeyValueModel: SequentialModel {
   }
 
   /// What was asked for, in words.
-  public func describe(_ input: KeyValueInput) -> String {
+  public func describe(_ input: KeyValueInput) -> Text {
     switch input {
-    case .get(let key): "get(\"\(key)\")"
-    case .put(let key, let value): "put(\"\(key)\", \"\(value)\")"
-    case .append(let key, let suffix): "append(\"\(key)\", \"\(suffix)\")"
-    case .delete(let key): "delete(\"\(key)\")"
+    case .get(let key): callText("get", quoted(key))
+    case .put(let key, let value): callText("put", quoted(key), quoted(value))
+    case .append(let key, let suffix): callText("append", quoted(key), quoted(suffix))
+    case .delete(let key): callText("delete", quoted(key))
     case .compareAndSet(let key, let expected, let new):
-      "compareAndSet(\"\(key)\", \(describe(state: expected)), \"\(new)\")"
+      callText("compareAndSet", quoted(key), describe(state: expected), quoted(new))
     }
   }
 
-  public func describe(_ input: KeyValueInput, returning output: KeyValueOutput?) -> String {
-    let answer =
+  public func describe(_ input: KeyValueInput, returning output: KeyValueOutput?) -> Text {
+    let answer: Text =
       switch output {
       case .value(let value): describe(state: value)
       case .done: "done"
@@ -84,5 +84,5 @@ public struct KeyValueModel: SequentialModel {
     return "\(describe(input)) → \(answer)"
   }
 
-  public func describe(state: String?) -> String { state.map { "\"\($0)\"" } ?? "nothing" }
+  public func describe(state: String?) -> Text { quoted(state) }
 }

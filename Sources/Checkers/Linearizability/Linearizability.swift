@@ -83,9 +83,10 @@ public struct Linearizability<Model: SequentialModel>: Sendable {
     return parts
   }
 
-  private func reason(_ bound: String, _ open: ArraySlice<ObjectHistory<Model>>) -> String {
-    let names = open.compactMap(\.name).map { "\"\($0)\"" }
-    let subject = names.isEmpty ? "the history" : names.count == 1 ? "key \(names[0])" : "keys \(list(names))"
+  private func reason(_ bound: Text, _ open: ArraySlice<ObjectHistory<Model>>) -> Text {
+    let names = open.compactMap(\.name).map(quoted)
+    let subject: Text =
+      names.isEmpty ? "the history" : names.count == 1 ? "key \(names[0])" : "keys \(list(names))"
     return "The \(bound) ran out before \(subject) could be checked."
   }
 

@@ -58,25 +58,33 @@ public struct LogModel: SequentialModel {
     }
   }
 
-  public func describe(_ input: LogInput, returning output: LogOutput?) -> String {
-    let call =
+  public func describe(_ input: LogInput, returning output: LogOutput?) -> Text {
+    let call: Text =
       switch input {
-      case .append(let entry): "append(\"\(entry)\")"
-      case .read(let offset): "read(at: \(offset))"
-      case .readAll: "readAll"
+      case .append(let entry): callText("append", quoted(entry))
+      case .read(let offset): callText("read", Text(verbatim: "at: \(offset)"))
+      case .readAll: callText("readAll")
       }
-    let answer =
+    let answer: Text =
       switch output {
       case .done: "done"
-      case .appended(let offset): "at \(offset)"
-      case .entry(let entry): entry.map { "\"\($0)\"" } ?? "nothing"
+      case .appended(let offset): Text(verbatim: "at \(offset)")
+      case .entry(let entry): quoted(entry)
       case .entries(let entries): describe(state: entries)
       case nil: "no answer"
       }
     return "\(call) → \(answer)"
   }
 
-  public func describe(state: [String]) -> String {
-    "[\(state.map { "\"\($0)\"" }.joined(separator: ", "))]"
+  public func describe(state: [String]) -> Text {
+    "[\(state.map(quoted).joined(by: ", "))]"
+  }
+
+  /// The value that is written or read.
+  public func value(of input: LogInput, returning output: LogOutput?) -> String? {
+    switch (input, output) {
+    case (.append(let entry), _), (.read, .entry(let entry?)): entry
+    default: nil
+    }
   }
 }

@@ -30,10 +30,18 @@ public protocol SequentialModel: Sendable {
   func rulesOut(_ state: State, _ input: Input, returning output: Output) -> Bool
 
   /// The operation in words, such as `get("a") → "1"`; an `output` of nil was never seen.
-  func describe(_ input: Input, returning output: Output?) -> String
+  func describe(_ input: Input, returning output: Output?) -> Text
 
   /// The state in words.
-  func describe(state: State) -> String
+  func describe(state: State) -> Text
+
+  /// The value that the operation writes or reads, for a report to follow; nil if it has none.
+  func value(of input: Input, returning output: Output?) -> String?
+
+  /// The index of the write that `output` visibly contradicts, among writes in the order in which they took effect.
+  ///
+  /// It only chooses what a report points at. With nil, that is the last write.
+  func write(contradictedBy output: Output, among writes: [Input]) -> Int?
 }
 
 extension SequentialModel {
@@ -43,9 +51,16 @@ extension SequentialModel {
 
   public func rulesOut(_ state: State, _ input: Input, returning output: Output) -> Bool { false }
 
-  public func describe(_ input: Input, returning output: Output?) -> String {
-    "\(input) → \(output.map { "\($0)" } ?? "no answer")"
+  public func describe(_ input: Input, returning output: Output?) -> Text {
+    let answer: Text = output.map { Text(describing: $0) } ?? "no answer"
+    return "\(input) → \(answer)"
   }
 
-  public func describe(state: State) -> String { "\(state)" }
+  public func describe(state: State) -> Text { "\(state)" }
+
+  /// Names no value.
+  public func value(of input: Input, returning output: Output?) -> String? { nil }
+
+  /// Singles out no write.
+  public func write(contradictedBy output: Output, among writes: [Input]) -> Int? { nil }
 }

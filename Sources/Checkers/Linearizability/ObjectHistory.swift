@@ -13,39 +13,79 @@ struct ObjectHistory<Model: SequentialModel> {
   /// What a judge that found a contradiction has to show.
   func violation() -> Violation {
     let end = judge.deadEnd()
-    var evidence = name.map { "Key \"\($0)\": " } ?? ""
-    let last = end.returned.last.map { describe(operations[$0]) } ?? ""
-    switch end.returned.count {
-    case 0: evidence += "no operation had returned before"
-    case 1: evidence += "one operation had returned before, \(last)"
-    case let count:
-      evidence += "the \(count) operations that had returned before can be put in order"
-      evidence += ", the last of them \(last)"
-    }
-    evidence += end.orders.isEmpty ? "" : "; the value is then \(possibleStates(after: end.orders))"
-    let culprit = describe(operations[end.culprit])
-    evidence += ". "
-    evidence +=
-      end.returned.count > 1
-      ? "No such order can be followed by \(culprit)." : "That cannot be followed by \(culprit)."
-    if !end.open.isEmpty {
-      let shown = end.open.prefix(Self.openToShow).map { describe(operations[$0]) }
-      let others = end.open.count - shown.count
-      evidence += " Open at its return: \(list(shown + (others > 0 ? ["\(others) more"] : [])))."
-    }
+    let write = contradictedWrite(end)
+    let values = [end.culprit, write].compactMap { $0.flatMap(value) }.filter { !$0.isEmpty }
     let named = end.returned.suffix(1) + [end.culprit] + end.open.prefix(Self.openToShow)
+    let unnamed = [source(of: end.culprit), write].compactMap { $0 }.filter { !named.contains($0) }
     func identifiers(_ indices: [Int]) -> [Int] { indices.map { operations[$0].id } }
     return Violation(
-      property: "Linearizability", section: "Herlihy and Wing 1990, section 2", evidence: evidence,
-      witnesses: named.map { operations[$0].witness },
+      .linearizableHistory,
+      expected: write.flatMap { write -> Text? in
+        named.contains(write) ? nil : "a result that is consistent with \(describe(operations[write]))"
+      }, seen: evidence(end),
+      subjects: (name.map { [Subject(.key, $0)] } ?? []) + values.withoutRepeats.map { Subject(.value, $0) },
+      witnesses: (unnamed.withoutRepeats + named).map { operations[$0].witness },
       contradiction: Contradiction(
         key: name, returned: identifiers(end.returned), order: identifiers(end.orders.first ?? []),
         culprit: operations[end.culprit].id, open: identifiers(end.open), operations: told(end)))
   }
 
+  private func isWrite(_ index: Int) -> Bool {
+    !model.isReadOnly(operations[index].input, returning: operations[index].output)
+  }
+
+  private func value(_ index: Int) -> String? {
+    model.value(of: operations[index].input, returning: operations[index].output)
+  }
+
+  /// The write that the culprit contradicts. One that had returned before the culprit's call is the clearest.
+  private func contradictedWrite(_ end: DeadEnd) -> Int? {
+    let culprit = operations[end.culprit]
+    guard let output = culprit.output else { return nil }
+    let all = (end.orders.first ?? end.returned).filter { $0 != end.culprit && isWrite($0) }
+    let finished = all.lastIndex { operations[$0].interval.return ?? .max <= culprit.call }
+    for writes in [finished.map { Array(all[...$0]) } ?? [], all] {
+      if let index = model.write(contradictedBy: output, among: writes.map { operations[$0].input }) {
+        return writes[index]
+      }
+    }
+    // If the result fits every write in the order, it can only contradict an open one that another client has seen.
+    return end.returned.last.flatMap(source) ?? all.last
+  }
+
+  /// The write whose value a read returned.
+  private func source(of read: Int) -> Int? {
+    guard !isWrite(read), let seen = value(read), let end = operations[read].return else { return nil }
+    return operations.indices.last { operations[$0].call <= end && isWrite($0) && value($0) == seen }
+  }
+
+  private func evidence(_ end: DeadEnd) -> Text {
+    let last = end.returned.last.map { describe(operations[$0]) } ?? ""
+    var text: Text =
+      switch end.returned.count {
+      case 0: "no operation had returned before"
+      case 1: "one operation had returned before, \(last)"
+      case let count:
+        "the \(count) operations that had returned before can be put in order, the last of them \(last)"
+      }
+    if !end.orders.isEmpty { text = "\(text); the value is then \(possibleStates(after: end.orders))" }
+    if let name { text = "Key \"\(name)\": \(text)" }
+    let culprit = describe(operations[end.culprit])
+    text += ". "
+    text +=
+      end.returned.count > 1
+      ? "No such order can be followed by \(culprit)." : "That cannot be followed by \(culprit)."
+    guard !end.open.isEmpty else { return text }
+    let shown = end.open.prefix(Self.openToShow).map { describe(operations[$0]) }
+    let others = end.open.count - shown.count
+    return others > 0
+      ? text + " Open at its return: \(shown.joined(by: ", ")) and \(others) more."
+      : text + " Open at its return: \(list(shown))."
+  }
+
   /// The operations that the dead end names, with the states that its first order leads through.
   private func told(_ end: DeadEnd) -> [Contradiction.Operation] {
-    var states: [Int: String] = [:]
+    var states: [Int: Text] = [:]
     var state = model.initial
     for index in end.orders.first ?? [] {
       state = model.step(state, operations[index].input, returning: operations[index].output) ?? state
@@ -61,7 +101,7 @@ struct ObjectHistory<Model: SequentialModel> {
     }
   }
 
-  private func possibleStates(after orders: [[Int]]) -> String {
+  private func possibleStates(after orders: [[Int]]) -> Text {
     var states: [Model.State] = []
     for order in orders {
       let state = order.reduce(model.initial) { state, index in
@@ -70,12 +110,20 @@ struct ObjectHistory<Model: SequentialModel> {
       if !states.contains(state) { states.append(state) }
     }
     let shown = states.prefix(Self.statesToShow).map { model.describe(state: $0) }
-    return list(shown, last: "or") + (states.count > shown.count ? " or another" : "")
+    return states.count > shown.count ? "\(alternatives(shown)) or another" : alternatives(shown)
   }
 
-  private func describe(_ operation: Operation<Model.Input, Model.Output>) -> String {
+  private func describe(_ operation: Operation<Model.Input, Model.Output>) -> Text {
     let call = model.describe(operation.input, returning: operation.output)
-    let time = operation.return.map { "\(milliseconds(operation.call)) to \(milliseconds($0))" }
-    return "\(call) by client \(operation.client) (\(time ?? "from \(milliseconds(operation.call))"))"
+    let start = milliseconds(operation.call)
+    guard let end = operation.return else { return "\(call) by client \(operation.client) (from \(start))" }
+    return "\(call) by client \(operation.client) (\(start) to \(milliseconds(end)))"
   }
+}
+
+extension Requirement {
+  /// What `Linearizability` cites. A week cites its own requirement instead.
+  public static let linearizableHistory: Requirement = Requirement(
+    "linearizability", stage: nil, title: "Linearizability", source: "Herlihy and Wing 1990, section 2",
+    sentence: "Each operation appears to take effect at one instant between its call and its return.")
 }

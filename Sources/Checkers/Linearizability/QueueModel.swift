@@ -34,22 +34,30 @@ public struct QueueModel: SequentialModel {
     input == .dequeue && output == .element(nil)
   }
 
-  public func describe(_ input: QueueInput, returning output: QueueOutput?) -> String {
-    let call =
+  public func describe(_ input: QueueInput, returning output: QueueOutput?) -> Text {
+    let call: Text =
       switch input {
-      case .enqueue(let element): "enqueue(\"\(element)\")"
-      case .dequeue: "dequeue"
+      case .enqueue(let element): callText("enqueue", quoted(element))
+      case .dequeue: callText("dequeue")
       }
-    let answer =
+    let answer: Text =
       switch output {
       case .done: "done"
-      case .element(let element): element.map { "\"\($0)\"" } ?? "nothing"
+      case .element(let element): quoted(element)
       case nil: "no answer"
       }
     return "\(call) → \(answer)"
   }
 
-  public func describe(state: [String]) -> String {
-    "[\(state.map { "\"\($0)\"" }.joined(separator: ", "))]"
+  public func describe(state: [String]) -> Text {
+    "[\(state.map(quoted).joined(by: ", "))]"
+  }
+
+  /// The value that is written or read.
+  public func value(of input: QueueInput, returning output: QueueOutput?) -> String? {
+    switch (input, output) {
+    case (.enqueue(let element), _), (.dequeue, .element(let element?)): element
+    default: nil
+    }
   }
 }

@@ -42,16 +42,16 @@ public struct RegisterModel: SequentialModel {
   }
 
   /// What was asked for, in words.
-  public func describe(_ input: RegisterInput) -> String {
+  public func describe(_ input: RegisterInput) -> Text {
     switch input {
-    case .read: "read"
-    case .write(let value): "write(\(value))"
-    case .compareAndSet(let expected, let new): "compareAndSet(\(describe(state: expected)), \(new))"
+    case .read: callText("read")
+    case .write(let value): callText("write", "\(value)")
+    case .compareAndSet(let expected, let new): callText("compareAndSet", describe(state: expected), "\(new)")
     }
   }
 
-  public func describe(_ input: RegisterInput, returning output: RegisterOutput?) -> String {
-    let answer =
+  public func describe(_ input: RegisterInput, returning output: RegisterOutput?) -> Text {
+    let answer: Text =
       switch output {
       case .value(let value): describe(state: value)
       case .done: "done"
@@ -61,5 +61,13 @@ public struct RegisterModel: SequentialModel {
     return "\(describe(input)) → \(answer)"
   }
 
-  public func describe(state: Int?) -> String { state.map { "\($0)" } ?? "nothing" }
+  public func describe(state: Int?) -> Text { state.map { "\($0)" } ?? "nothing" }
+
+  /// The value that is written or read.
+  public func value(of input: RegisterInput, returning output: RegisterOutput?) -> String? {
+    switch (input, output) {
+    case (.write(let value), _), (.compareAndSet(_, let value), _), (.read, .value(let value?)): String(value)
+    default: nil
+    }
+  }
 }

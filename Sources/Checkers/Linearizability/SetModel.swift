@@ -61,15 +61,15 @@ public struct SetModel: SequentialModel {
     }
   }
 
-  public func describe(_ input: SetInput, returning output: SetOutput?) -> String {
-    let call =
+  public func describe(_ input: SetInput, returning output: SetOutput?) -> Text {
+    let call: Text =
       switch input {
-      case .add(let element): "add(\"\(element)\")"
-      case .remove(let element): "remove(\"\(element)\")"
-      case .contains(let element): "contains(\"\(element)\")"
-      case .members: "members"
+      case .add(let element): callText("add", quoted(element))
+      case .remove(let element): callText("remove", quoted(element))
+      case .contains(let element): callText("contains", quoted(element))
+      case .members: callText("members")
       }
-    let answer =
+    let answer: Text =
       switch output {
       case .done: "done"
       case .changed(let hasChanged): hasChanged ? "changed" : "unchanged"
@@ -80,7 +80,7 @@ public struct SetModel: SequentialModel {
     return "\(call) → \(answer)"
   }
 
-  public func describe(state: Set<String>) -> String {
-    "{\(state.sorted().map { "\"\($0)\"" }.joined(separator: ", "))}"
+  public func describe(state: Set<String>) -> Text {
+    Text(verbatim: "{") + state.sorted().map(quoted).joined(by: ", ") + Text(verbatim: "}")
   }
 }

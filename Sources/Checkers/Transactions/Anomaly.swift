@@ -55,9 +55,9 @@ public struct Anomaly: Sendable, Equatable {
     /// The key concerned, unless the dependency is one of time.
     public var key: String?
     /// Why, in words without a full stop: "T2 read x = [1 2], which T1 had extended with 2".
-    public var reason: String
+    public var reason: Text
 
-    public init(from: Int, to: Int, kind: Kind, key: String?, reason: String) {
+    public init(from: Int, to: Int, kind: Kind, key: String?, reason: Text) {
       self.from = from
       self.to = to
       self.kind = kind
@@ -75,31 +75,60 @@ public struct Anomaly: Sendable, Equatable {
   /// Empty for an anomaly that is no cycle.
   public var cycle: [Dependency]
   /// What happened, in plain sentences.
-  public var evidence: String
+  public var seen: Text
+  /// The key concerned, for an anomaly that is no cycle.
+  public var key: String?
+
+  /// What happened, in English.
+  public var evidence: String { seen.english }
+
+  /// The first few keys concerned.
+  var subjects: [Subject] {
+    ([key] + cycle.map(\.key)).compactMap { $0 }.withoutRepeats.prefix(4).map { Subject(.key, $0) }
+  }
 
   public init(
-    kind: Kind, level: IsolationLevel, transactions: [Int], cycle: [Dependency] = [], evidence: String
+    kind: Kind, level: IsolationLevel, transactions: [Int], cycle: [Dependency] = [], key: String? = nil,
+    evidence: Text
   ) {
     self.kind = kind
     self.level = level
     self.transactions = transactions
     self.cycle = cycle
-    self.evidence = evidence
+    self.key = key
+    seen = evidence
   }
 
   /// The anomaly as evidence that the level `promised` does not hold.
   public func violation(of promised: IsolationLevel) -> Violation {
-    let name = promised.rawValue
-    let weaker = level == promised ? "" : ", which already \(level.rawValue) forbids"
-    return Violation(
-      property: name.prefix(1).uppercased() + name.dropFirst(), section: kind.section,
-      evidence: "\(kind.rawValue)\(weaker). \(evidence)")
+    let name: Text = level == promised ? kind.text : "\(kind.text), which already \(level.text) forbids"
+    return Violation(promised.requirement(source: kind.section), seen: "\(name). \(seen)", subjects: subjects)
   }
 }
 
 extension Anomaly.Kind {
+  /// The name of the phenomenon.
+  var text: Text {
+    switch self {
+    case .unwrittenRead: "read of a value that nobody wrote"
+    case .duplicateElement: "duplicate element"
+    case .dirtyWrite: "G0 (dirty write)"
+    case .incompatibleOrder: "incompatible orders"
+    case .abortedRead: "G1a (aborted read)"
+    case .intermediateRead: "G1b (intermediate read)"
+    case .circularInformationFlow: "G1c (circular information flow)"
+    case .internalInconsistency: "internal inconsistency"
+    case .fracturedRead: "fractured read"
+    case .causalityViolation: "causality violation"
+    case .lostUpdate: "lost update"
+    case .singleAntiDependency: "G-single (read skew)"
+    case .nonadjacentAntiDependencies: "G-nonadjacent (long fork)"
+    case .antiDependencyCycle: "G2-item (write skew)"
+    }
+  }
+
   /// Where the phenomenon is defined.
-  var section: String {
+  var section: Text {
     switch self {
     case .unwrittenRead, .duplicateElement, .incompatibleOrder, .internalInconsistency:
       "Kingsbury and Alvaro 2020, section 4"

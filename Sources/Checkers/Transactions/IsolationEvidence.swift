@@ -3,7 +3,7 @@ struct IsolationEvidence<Step: TransactionStep> {
   var history: TransactionHistory<Step>
   var edges: DependencyEdges
   /// Why an edge of data leads from one transaction to another, in words, given its kind and step.
-  var reason: (_ kind: EdgeKind, _ from: Int, _ to: Int, _ step: Int) -> String
+  var reason: (_ kind: EdgeKind, _ from: Int, _ to: Int, _ step: Int) -> Text
 
   /// The anomaly that a cycle is.
   func anomaly(_ found: CycleSearch.Cycle) -> Anomaly {
@@ -13,10 +13,14 @@ struct IsolationEvidence<Step: TransactionStep> {
       if cycle.contains(where: { $0.kind == .session }) { level = .strongSessionSerializable }
       if cycle.contains(where: { $0.kind == .realTime }) { level = .strictSerializable }
     }
-    let reasons = cycle.map { "T\($0.from) comes before T\($0.to) (\($0.kind.rawValue)): \($0.reason)" }
+    let reasons = cycle.map { dependency -> Text in
+      let (earlier, later) = ("T\(dependency.from)", "T\(dependency.to)")
+      let kind: Text = dependency.kind == .realTime ? "real time" : Text(verbatim: dependency.kind.rawValue)
+      return "\(earlier) comes before \(later) (\(kind)): \(dependency.reason)"
+    }
     return Anomaly(
       kind: found.kind, level: level, transactions: cycle.map(\.from), cycle: cycle,
-      evidence: reasons.joined(separator: "; ") + ".")
+      evidence: reasons.joined(by: "; ") + ".")
   }
 
   /// The cycle from transaction to transaction, beginning with the one that was called first.
@@ -41,15 +45,18 @@ struct IsolationEvidence<Step: TransactionStep> {
   private func dependency(_ edge: Int, to: Int) -> Anomaly.Dependency {
     let (from, kind, step) = (Int(edges.from[edge]), edges.kind[edge], Int(edges.step[edge]))
     let (first, second) = (history.transactions[from], history.transactions[to])
+    let (earlier, later) = (history.name(from), history.name(to))
     let key = step < 0 ? nil : history.keys[Int(history.stepKey[step])]
-    let (shown, words): (Anomaly.Dependency.Kind, String) =
+    let (shown, words): (Anomaly.Dependency.Kind, Text) =
       switch kind {
-      case .session, .link: (.session, "client \(first.client) called T\(second.id) after T\(first.id)")
+      case .session, .link: (.session, "client \(first.client) called \(later) after \(earlier)")
       case .realTime:
         (
           .realTime,
-          "T\(first.id) had returned at \(milliseconds(first.return ?? 0)) when T\(second.id) was called at "
-            + "\(milliseconds(second.call))"
+          """
+          \(earlier) had returned at \(milliseconds(first.return ?? 0)) when \(later) was called at \
+          \(milliseconds(second.call))
+          """
         )
       case .writeWrite, .inferred, .causal: (.writeWrite, reason(kind, from, to, step))
       case .writeRead: (.writeRead, reason(kind, from, to, step))

@@ -73,8 +73,8 @@ extension ListOrders {
       if earlier < 0 {
         updaters[Int(read.version)] = read.transaction
       } else if earlier != read.transaction {
-        report(.lostUpdate, [Int(earlier), Int(read.transaction)]) {
-          let names = "\($0.history.name(Int(earlier))) and \($0.reader(read.step))"
+        report(.lostUpdate, [Int(earlier), Int(read.transaction)], at: read.step) {
+          let names: Text = "\($0.history.name(Int(earlier))) and \($0.reader(read.step))"
           let version = $0.shown(version: read.version, of: read.key)
           return "\(names) both read \(version) and both appended to \($0.history.keys[Int(read.key)])"
         }
@@ -118,9 +118,11 @@ extension ListOrders {
         let seen = external[Int(number)]
         guard isPrefix(version(number), of: orders[key]) else {
           let other = longest[key]
-          report(.incompatibleOrder, [owner(other), place]) { orders in
-            let reads = [other, number].map { "\(orders.reader($0)) read \(orders.shown($0))" }
-            return "\(reads[0]), but \(reads[1]): neither extends the other"
+          report(.incompatibleOrder, [owner(other), place], at: number) { orders in
+            """
+            \(orders.reader(other)) read \(orders.shown(other)), but \(orders.reader(number)) read \
+            \(orders.shown(number)): neither extends the other
+            """
           }
           inspect(number)
           continue
@@ -163,9 +165,11 @@ extension ListOrders {
     let last = length > 0 ? extending[Int(version) - 1] : -1
     let writer = last < 0 ? Int(ExternalRead.unknown) : owner(last)
     if last >= 0, writer != place, isReplaced[Int(last)] {
-      report(.intermediateRead, [place, writer]) {
-        "\($0.reader(number)) read \($0.shown(number)), but \($0.reader(last)) appended to "
-          + "\($0.history.keys[key]) again after \($0.value(last))"
+      report(.intermediateRead, [place, writer], at: number) {
+        """
+        \($0.reader(number)) read \($0.shown(number)), but \($0.reader(last)) appended to \
+        \($0.history.keys[key]) again after \($0.value(last))
+        """
       }
     }
     return ExternalRead(

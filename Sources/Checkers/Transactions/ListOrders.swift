@@ -158,11 +158,13 @@ struct ListOrders {
   }
 
   /// Notes what is wrong, unless a case of its kind has been noted before: words cost time.
-  mutating func report(_ kind: Anomaly.Kind, _ places: [Int], _ evidence: (ListOrders) -> String) {
+  mutating func report(
+    _ kind: Anomaly.Kind, _ places: [Int], at step: Int32, _ evidence: (ListOrders) -> Text
+  ) {
     guard !anomalies.contains(where: { $0.kind == kind }) else { return }
     anomalies.append(
       Anomaly(
         kind: kind, level: kind.level, transactions: places.map { transactions[$0].id },
-        evidence: evidence(self) + "."))
+        key: history.keys[Int(history.stepKey[Int(step)])], evidence: evidence(self) + "."))
   }
 }

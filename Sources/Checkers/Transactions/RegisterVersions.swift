@@ -81,9 +81,11 @@ struct RegisterVersions {
     var writer = ExternalRead.initial
     if let value {
       guard let write = history.writes[Int32(key), value] else {
-        report(.unwrittenRead, [place]) {
-          "\($0.reader(number)) read \($0.shown(number)), but no transaction wrote "
-            + "\($0.history.name(ofValue: value))"
+        report(.unwrittenRead, [place], at: number) {
+          """
+          \($0.reader(number)) read \($0.shown(number)), but no transaction wrote \
+          \($0.history.name(ofValue: value))
+          """
         }
         return nil
       }
@@ -103,7 +105,7 @@ struct RegisterVersions {
     guard read.writer >= 0 else { return }
     let (writer, place) = (Int(read.writer), Int(read.transaction))
     if transactions[writer].outcome == .aborted {
-      report(.abortedRead, [place, writer]) {
+      report(.abortedRead, [place, writer], at: read.step) {
         "\($0.reader(read.step)) read \($0.shown(read.step)), but \($0.reader(read.version)), which wrote it, aborted"
       }
     } else {
@@ -111,9 +113,11 @@ struct RegisterVersions {
     }
     let last = final[Int(read.version)]
     if last != read.version {
-      report(.intermediateRead, [place, writer]) {
-        "\($0.reader(read.step)) read \($0.shown(read.step)), but \($0.reader(last)), which wrote it, then wrote "
-          + "\($0.shown(last))"
+      report(.intermediateRead, [place, writer], at: read.step) {
+        """
+        \($0.reader(read.step)) read \($0.shown(read.step)), but \($0.reader(last)), which wrote it, then \
+        wrote \($0.shown(last))
+        """
       }
     }
   }
@@ -187,8 +191,8 @@ extension RegisterVersions {
       if earlier < 0 {
         updaters[Int(read.version)] = read.transaction
       } else if earlier != read.transaction {
-        report(.lostUpdate, [Int(earlier), Int(read.transaction)]) {
-          let names = "\($0.history.name(Int(earlier))) and \($0.reader(read.step))"
+        report(.lostUpdate, [Int(earlier), Int(read.transaction)], at: read.step) {
+          let names: Text = "\($0.history.name(Int(earlier))) and \($0.reader(read.step))"
           return "\(names) both read \($0.shown(read.step)) and both wrote \($0.history.keys[Int(read.key)])"
         }
       }
@@ -225,37 +229,36 @@ extension RegisterVersions {
 extension RegisterVersions {
   /// Notes what is wrong, unless a case of its kind has been noted before: words cost time.
   private mutating func report(
-    _ kind: Anomaly.Kind, _ places: [Int], _ evidence: (RegisterVersions) -> String
+    _ kind: Anomaly.Kind, _ places: [Int], at step: Int32, _ evidence: (RegisterVersions) -> Text
   ) {
     guard !anomalies.contains(where: { $0.kind == kind }) else { return }
     anomalies.append(
       Anomaly(
         kind: kind, level: kind.level, transactions: places.map { transactions[$0].id },
-        evidence: evidence(self) + "."))
+        key: history.keys[Int(history.stepKey[Int(step)])], evidence: evidence(self) + "."))
   }
 
   /// The name of the transaction that a step belongs to.
   private func reader(_ step: Int32) -> String { history.name(owner(step)) }
 
   /// What a step read or wrote: x = 1.
-  func shown(_ step: Int32) -> String {
+  func shown(_ step: Int32) -> Text {
     switch history.step(Int(step)) {
-    case .read(let key, let value): "\(key) = \(value.map(history.name(ofValue:)) ?? "nothing")"
-    case .write(let key, let value): "\(key) = \(history.name(ofValue: value))"
+    case .read(let key, nil): "\(key) = \(quoted(nil))"
+    case .read(let key, let value?), .write(let key, let value): "\(key) = \(history.name(ofValue: value))"
     }
   }
 
   private mutating func reportInternal(_ read: Int32, _ ownWrite: Int32) {
-    report(.internalInconsistency, [owner(read)]) {
-      let own =
-        ownWrite < 0
-        ? "which it itself wrote only later" : "although it itself had written \($0.shown(ownWrite))"
-      return "\($0.reader(read)) read \($0.shown(read)), \(own)"
+    report(.internalInconsistency, [owner(read)], at: read) {
+      ownWrite < 0
+        ? "\($0.reader(read)) read \($0.shown(read)), which it itself wrote only later"
+        : "\($0.reader(read)) read \($0.shown(read)), although it itself had written \($0.shown(ownWrite))"
     }
   }
 
   private mutating func reportUnrepeated(_ read: Int32) {
-    report(.internalInconsistency, [owner(read)]) {
+    report(.internalInconsistency, [owner(read)], at: read) {
       "\($0.reader(read)) read \($0.shown(read)), although it had read another value before"
     }
   }
@@ -267,31 +270,40 @@ extension RegisterVersions {
   /// The anomaly that a reader of an initial value should have seen a write.
   func anomaly(_ kind: Anomaly.Kind, _ missed: MissedWrite) -> Anomaly {
     let (writer, step) = (history.name(Int(missed.writer)), missed.read.step)
-    let sight = kind == .fracturedRead ? "saw a write of" : "came after"
-    let write = lastWrite(of: Int(missed.writer), to: missed.read.key).map(shown) ?? "it"
+    let key = history.keys[Int(missed.read.key)]
+    let write = lastWrite(of: Int(missed.writer), to: missed.read.key).map(shown) ?? Text(verbatim: key)
     return Anomaly(
       kind: kind, level: kind.level,
       transactions: [missed.writer, missed.read.transaction].map { transactions[Int($0)].id },
-      evidence: "\(reader(step)) \(sight) \(writer), which wrote \(write), but read \(shown(step)).")
+      key: key,
+      evidence: kind == .fracturedRead
+        ? "\(reader(step)) saw a write of \(writer), which wrote \(write), but read \(shown(step))."
+        : "\(reader(step)) came after \(writer), which wrote \(write), but read \(shown(step)).")
   }
 
   /// Why a dependency leads from one transaction to another, in words.
-  func reason(_ kind: EdgeKind, _ from: Int, _ to: Int, _ step: Int) -> String {
+  func reason(_ kind: EdgeKind, _ from: Int, _ to: Int, _ step: Int) -> Text {
     let (earlier, later) = (history.name(from), history.name(to))
     let read = shown(Int32(step))
     let key = history.stepKey[step]
-    func write(_ place: Int) -> String { lastWrite(of: place, to: key).map(shown) ?? history.keys[Int(key)] }
+    func write(_ place: Int) -> Text {
+      lastWrite(of: place, to: key).map(shown) ?? Text(verbatim: history.keys[Int(key)])
+    }
     switch kind {
     case .writeRead: return "\(later) read \(read), which \(earlier) wrote"
     case .readWrite: return "\(earlier) read \(read), and \(later) wrote \(write(to)) later"
     case .inferred:
       return
-        "\(reader(Int32(step))) saw a write of \(earlier), which wrote \(write(from)), and yet read \(read) of "
-        + "\(later)"
+        """
+        \(reader(Int32(step))) saw a write of \(earlier), which wrote \(write(from)), and yet read \
+        \(read) of \(later)
+        """
     case .causal:
       return
-        "\(reader(Int32(step))) came after \(earlier), which wrote \(write(from)), and yet read \(read) of "
-        + "\(later)"
+        """
+        \(reader(Int32(step))) came after \(earlier), which wrote \(write(from)), and yet read \(read) of \
+        \(later)
+        """
     case .writeWrite, .session, .realTime, .link: return ""
     }
   }

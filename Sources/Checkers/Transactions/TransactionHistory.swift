@@ -14,8 +14,9 @@ public enum TransactionHistoryError: Error, Sendable, Equatable {
   case unansweredRead(key: String, transaction: Int)
 }
 
-extension TransactionHistoryError: CustomStringConvertible {
-  public var description: String {
+extension TransactionHistoryError: TextConvertible {
+  /// What is wrong, in a sentence.
+  public var text: Text {
     switch self {
     case .duplicateIdentifier(let transaction):
       "Two transactions are numbered \(transaction)."

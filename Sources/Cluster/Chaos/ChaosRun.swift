@@ -99,7 +99,7 @@ public struct ChaosRun: Sendable {
     tellNow("the clients are done; checking their history")
     let verdict =
       calls.contains(where: \.isAnswered)
-      ? await workload.judge(pauses: pauses, tell: tellNow)
+      ? await workload.judge(pauses: pauses, tell: { tellNow($0.english) })
       : .undecided(reason: "no client was ever answered")
     let told = changes.map { event in
       // The cluster's clock began when it was made.

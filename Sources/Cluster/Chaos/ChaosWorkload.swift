@@ -12,7 +12,7 @@ package protocol ChaosWorkload: Sendable {
   /// - Parameters:
   ///   - pauses: when which node's process was stopped for a while, for nobody can answer then.
   ///   - tell: is given what it waits for, if that may take long.
-  func judge(pauses: [NodePause], tell: (String) -> Void) async -> Verdict
+  func judge(pauses: [NodePause], tell: (Text) -> Void) async -> Verdict
 }
 
 /// A node's process did nothing between these times, in microseconds.

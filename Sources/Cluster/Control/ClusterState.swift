@@ -11,6 +11,8 @@ public struct ClusterState: Codable, Sendable {
     public let process: String
     public let boot: Int
     public let trouble: String?
+    /// True if the node stopped at `notImplemented()`, and nil otherwise.
+    public let isUnimplemented: Bool?
     public let role: String?
     public let fields: [String: Int]
   }
@@ -52,7 +54,7 @@ extension LiveCluster {
     let news = chronicle.news(afterEvent: event, afterMessage: message)
     let network = network.withLock { $0 }
     return ClusterState(
-      schema: 1, week: plan.week, title: plan.title, run: run, milliseconds: chronicle.milliseconds,
+      schema: 1, week: plan.week, title: plan.title.english, run: run, milliseconds: chronicle.milliseconds,
       nodes: nodes.map { node in
         let state = node.state
         let fields = zip(plan.fieldNames(of: node.number), state.fields).map { ($0, $1) }
@@ -61,6 +63,7 @@ extension LiveCluster {
           service: plan.placements[node.number - 1].service, port: port(node),
           pid: state.pid,
           process: state.process.rawValue, boot: state.boot, trouble: state.trouble,
+          isUnimplemented: state.isUnimplemented ? true : nil,
           role: state.process == .down ? nil : plan.service.role(of: state.fields),
           fields: Dictionary(uniqueKeysWithValues: fields))
       },
@@ -73,6 +76,6 @@ extension LiveCluster {
       lastEvent: news.lastEvent, events: news.events, lastMessage: news.lastMessage,
       messagesASecond: news.messagesASecond, messages: news.messages,
       history: history, pageOperations: plan.service.pageOperations,
-      writeConfirmation: plan.service.writeConfirmation)
+      writeConfirmation: plan.service.writeConfirmation.english)
   }
 }

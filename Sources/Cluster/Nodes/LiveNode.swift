@@ -16,6 +16,8 @@ package final class LiveNode: Sendable {
     var boot = 0
     /// Why it ended, if it ended by itself.
     var trouble: String?
+    /// Whether it last ended in a function that the student has not written yet.
+    var isUnimplemented: Bool = false
     /// What the node claims about itself.
     package var fields = Array(repeating: 0, count: 8)
   }

@@ -74,6 +74,7 @@ struct NodeWorker: ~Copyable {
         $0.pid = process.pid
         $0.boot += 1
         $0.trouble = nil
+        $0.isUnimplemented = false
       }
       cluster.nodeChanged(node, to: "starts, process \(process.pid)")
       try handle(.start(disk.entries))
@@ -102,6 +103,7 @@ struct NodeWorker: ~Copyable {
       $0.process = .down
       $0.pid = nil
       $0.trouble = trouble
+      $0.isUnimplemented = (error as? ProgramTrouble)?.outcome == .notImplemented
     }
     for reply in node.mailbox.close() + waiting.values { reply(nil) }
     waiting = [:]
@@ -109,7 +111,7 @@ struct NodeWorker: ~Copyable {
   }
 
   private static func words(_ error: any Error) -> String {
-    (error as? ProgramTrouble)?.message ?? "\(error)"
+    (error as? ProgramTrouble)?.message.english ?? "\(error)"
   }
 
   private mutating func pause() {

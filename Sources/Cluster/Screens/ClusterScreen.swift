@@ -5,16 +5,17 @@ import Reports
 package enum ClusterScreen {
   package static func lines(of state: ClusterState) -> [String] {
     var lines = state.nodes.map { node in
-      var line = "  \(Screen.pad(node.name, 4)) "
-      if let service = node.service { line += Screen.pad(service, 11) }
-      line += Screen.pad(node.port.map { "localhost:\($0)" } ?? "", 16)
+      var line = "  \(Screen.pad(verbatim: node.name, 4)) "
+      if let service = node.service { line += Screen.pad(verbatim: service, 11) }
+      line += Screen.pad(verbatim: node.port.map { "localhost:\($0)" } ?? "", 16)
       guard node.process != "down" else {
-        return line + Screen.paint("down", .red) + (node.trouble.map { ": " + Screen.harmless($0) } ?? "")
+        return line + Screen.paint(verbatim: "down", .red)
+          + (node.trouble.map { ": " + Screen.harmless($0) } ?? "")
       }
-      line += Screen.pad(node.process == "paused" ? "paused" : "process \(node.pid ?? 0)", 16)
+      line += Screen.pad(verbatim: node.process == "paused" ? "paused" : "process \(node.pid ?? 0)", 16)
       if let role = node.role {
-        let word = Screen.pad(role, 11)
-        line += role == "leader" ? Screen.paint(word, .green) : word
+        let word = Screen.pad(verbatim: role, 11)
+        line += role == "leader" ? Screen.paint(verbatim: word, .green) : word
       }
       let shown = node.role == nil ? node.fields.keys.sorted() : ["term", "commit", "last"]
       return line + shown.map { "\($0) \(node.fields[$0] ?? 0)" }.joined(separator: ", ")
@@ -29,12 +30,13 @@ package enum ClusterScreen {
       let loss = link.lossPercent == 0 ? [] : ["\(link.lossPercent) of 100 messages lost"]
       lines.append("n\(link.from)-n\(link.to): " + (delay + loss).joined(separator: ", "))
     }
-    return lines + ["\n" + Screen.harmless(state.history.text)]
+    return lines + ["\n" + Screen.harmless(state.history.text.english)]
   }
 
   package static func line(of event: Chronicle.Event) -> String {
     let text = Screen.harmless(event.text)
-    return "\(time(Int(event.milliseconds)))  " + (event.kind == .trouble ? Screen.paint(text, .red) : text)
+    return "\(time(Int(event.milliseconds)))  "
+      + (event.kind == .trouble ? Screen.paint(verbatim: text, .red) : text)
   }
 
   /// A time since the beginning, as wide as others.
@@ -52,10 +54,10 @@ package enum ClusterScreen {
     for recovery in report.recoveries {
       let time = recovery.answeredAfterMilliseconds.map { "after \($0) ms" } ?? "never"
       lines.append(
-        "\(Self.time(recovery.beginMilliseconds))  \(Screen.pad("\(recovery.fault)", 28)) \(time)")
+        "\(Self.time(recovery.beginMilliseconds))  \(Screen.pad(verbatim: "\(recovery.fault)", 28)) \(time)")
       lines += recovery.changes.map { change in
         Screen.paint(
-          "\(Self.time(recovery.beginMilliseconds + change.afterMilliseconds))    ", .grey)
+          verbatim: "\(Self.time(recovery.beginMilliseconds + change.afterMilliseconds))    ", .grey)
           + Screen.harmlessLine(change.words, columns: 100)
       }
     }
@@ -65,10 +67,10 @@ package enum ClusterScreen {
         + latencies.joined(separator: ", "),
     ]
     switch report.verdict {
-    case .holds: lines.append(Screen.paint("The client history passed the check", .green))
+    case .holds: lines.append(Screen.paint(verbatim: "The client history passed the check", .green))
     case .violated(let violation):
-      lines.append(Screen.paint(Screen.harmlessLine("\(violation)", columns: 600), .red))
-    case .undecided(let reason): lines.append("Undecided: \(reason)")
+      lines.append(Screen.paint(verbatim: Screen.harmlessLine(violation.text.localized, columns: 600), .red))
+    case .undecided(let reason): lines.append("Undecided: \(reason.english)")
     }
     return lines
   }

@@ -39,12 +39,12 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
   private let mostOperations: Int
   private let state = Mutex(State())
   private let judge: (@Sendable (History<Input, Output>) -> Verdict)?
-  private let describe: @Sendable (Input, Output?) -> (request: String, answer: String)
+  private let describe: @Sendable (Input, Output?) -> (request: Text, answer: Text)
 
   /// - Parameter judge: nil where only the end of a run can be judged; then nothing is said to hold.
   package init(
     mostOperations: Int = 200_000, judge: (@Sendable (History<Input, Output>) -> Verdict)?,
-    describe: @escaping @Sendable (Input, Output?) -> (request: String, answer: String)
+    describe: @escaping @Sendable (Input, Output?) -> (request: Text, answer: Text)
   ) {
     self.mostOperations = mostOperations
     self.judge = judge
@@ -99,7 +99,7 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
   /// Judges what is new, unless that was done a moment ago and takes long.
   ///
   /// - Parameter startMicroseconds: From when on times are counted, by `Clock`.
-  package func summary(since startMicroseconds: Int, holds: String) async -> HistorySummary {
+  package func summary(since startMicroseconds: Int, holds: Text) async -> HistorySummary {
     await judgeIfDue()
     return state.withLock { state in
       let recent = state.operations.indices.suffix(30).map {
@@ -113,25 +113,25 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
       }
       let verdict = state.judged.verdict
       let word: HistorySummary.Word
-      let text: String
+      let text: Text
       switch verdict {
       case .holds:
         word = count == 0 ? .none : .holds
         text =
           count == 0 ? "no client has asked for anything" : "\(holds): \(state.judged.operations) operations"
-      case .violated(let violation): (word, text) = (.violated, "\(violation)")
+      case .violated(let violation): (word, text) = (.violated, violation.text)
       case .undecided(let reason): (word, text) = (.undecided, reason)
       }
       return HistorySummary(
         operations: count, open: state.open.count, verdict: word,
-        text: count < mostOperations ? text : text + ". Later ones are not checked", recent: recent)
+        text: count < mostOperations ? text : "\(text). Later ones are not checked", recent: recent)
     }
   }
 
   private func entry(at place: Int, in state: State, since startMicroseconds: Int) -> HistorySummary.Entry {
     let operation = state.operations[place]
     let words = describe(operation.input, operation.output)
-    let answer: String? =
+    let answer: Text? =
       switch operation.outcome {
       case .ok: words.answer
       case .failed: "not accepted"
@@ -166,7 +166,7 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
         return (verdict, Clock.uptimeMicroseconds - start)
       }
     } catch {
-      verdict = .undecided(reason: "\(error)")
+      verdict = .undecided(reason: Text(describing: error))
     }
     let end = Clock.uptimeMicroseconds
     state.withLock {
@@ -180,5 +180,9 @@ package final class ClientLedger<Input: Sendable, Output: Sendable>: Sendable {
 
 extension ClientLedger where Input == String, Output == String {
   /// A ledger of requests and answers in words, which nobody judges.
-  package convenience init() { self.init(judge: nil) { ($0, $1 ?? "no answer") } }
+  package convenience init() {
+    self.init(judge: nil) { request, answer in
+      (Text(verbatim: request), answer.map { Text(verbatim: $0) } ?? "no answer")
+    }
+  }
 }

@@ -1,10 +1,12 @@
+import Localization
+
 extension LiveService {
   public func fieldNames(ofGiven kind: String) -> [String] { [] }
   public var companions: [String] { [] }
   public var substitutes: [String: String] { [:] }
   public var makeKafkaLog: (@Sendable (LiveCluster) -> any KafkaLog)? { nil }
   public var pageOperations: [String] { [] }
-  public var writeConfirmation: String { "done." }
+  public var writeConfirmation: Text { "done." }
 
   /// A node's claims by their names, in their order.
   package func status(of node: Int, in cluster: LiveCluster) -> WebResponse {

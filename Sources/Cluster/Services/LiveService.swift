@@ -1,3 +1,5 @@
+import Localization
+
 /// What a week's nodes are to those who use them over HTTP.
 public protocol LiveService: Sendable {
   /// Which of the program's nodes runs, by its name.
@@ -19,11 +21,11 @@ public protocol LiveService: Sendable {
   /// The key-value operations that the cluster's page offers: "get", "put", "append", "delete".
   var pageOperations: [String] { get }
   /// What the page says when a write was acknowledged.
-  var writeConfirmation: String { get }
+  var writeConfirmation: Text { get }
   /// A node's part among its like, in a word; nil where all are equal.
   func role(of fields: [Int]) -> String?
   /// What a change of a node's claims means, in words that follow its name; nil if it is not worth telling.
-  func change(from before: [Int], to now: [Int]) -> String?
+  func change(from before: [Int], to now: [Int]) -> Text?
   /// Answers a request that came to a node's port.
   func answer(_ request: WebRequest, at node: Int, in cluster: LiveCluster) async -> WebResponse
   /// What its clients have seen so far, and whether that keeps the week's promise.
@@ -42,13 +44,13 @@ public struct HistorySummary: Codable, Sendable {
     public let milliseconds: Double
     let tookMilliseconds: Double?
     package let node: Int
-    package let request: String
-    package let answer: String?
+    package let request: Text
+    package let answer: Text?
   }
 
   public let operations: Int
   public let open: Int
   public let verdict: Word
-  public let text: String
+  public let text: Text
   public let recent: [Entry]
 }

@@ -1,12 +1,13 @@
 import Foundation
 import Grades
 import Intake
+import Localization
 import Records
 import Runner
 
 /// Explains the lost points that no failed scenario and no late penalty accounts for.
 struct GradeExplanation {
-  private(set) var lines: [String] = []
+  private(set) var lines: [Text] = []
   private(set) var problems: [StudentFeedback.Problem] = []
   private let timeZone: TimeZone
 
@@ -30,7 +31,7 @@ struct GradeExplanation {
     }
   }
 
-  private static func title(of result: ClassRecords.Result) -> String? {
+  private static func title(of result: ClassRecords.Result) -> Text? {
     switch result.outcome {
     case AttemptEnd.refused: "It could not be read"
     case Outcome.didNotBuild.rawValue: "It did not build"
@@ -39,8 +40,8 @@ struct GradeExplanation {
     }
   }
 
-  private func reasons(for piece: PartGrade, namesSubmission: Bool) -> [String] {
-    var reasons: [String] = []
+  private func reasons(for piece: PartGrade, namesSubmission: Bool) -> [Text] {
+    var reasons: [Text] = []
     if let submission = piece.grade.submission {
       if namesSubmission {
         reasons.append(
@@ -74,7 +75,7 @@ struct GradeExplanation {
     return reasons
   }
 
-  private func time(_ submission: Submission) -> String { ReceivedTime(of: submission).text(in: timeZone) }
+  private func time(_ submission: Submission) -> Text { ReceivedTime(of: submission).text(in: timeZone) }
 }
 
 extension PartGrade {

@@ -61,7 +61,7 @@ extension GradebookOutputs {
       }
     }
     warn(aboutWithheld: pages.grades.rows.contains(where: pages.withholds) ? [item.name] : [])
-    for warning in upload.warnings { Screen.warn(warning) }
+    for warning in upload.warnings { Screen.warn(Text(verbatim: warning)) }
     guard upload.count > 0 else { throw UsageError("there is no page to upload, so \(file) was not written") }
     try write(upload.archive, to: file)
     try done(

@@ -16,14 +16,15 @@ extension StudentFeedback {
   }
 
   private var outputText: String {
-    var lines = [Self.plain(summary)]
+    var lines = [Self.plain(summary.english)]
     lines += problems.map {
-      "\($0.title):\n\n" + $0.message.split(separator: "\n").map { "    \($0)" }.joined(separator: "\n")
+      "\($0.title.english):\n\n"
+        + $0.message.english.split(separator: "\n").map { "    \($0)" }.joined(separator: "\n")
     }
     lines += grade.parts.filter { $0.kind != .stage && $0.kind != .bonus }.map {
-      "\(Decimals.text(hundredths: $0.hundredths)): \(Self.plain($0.words))"
+      "\(Decimals.text(hundredths: $0.hundredths)): \(Self.plain($0.words.english))"
     }
-    lines += remarks.map(Self.plain)
+    lines += remarks.map { Self.plain($0.english) }
     if grade.result?.isSandboxed == false { lines.append("Graded without a sandbox.") }
     return lines.joined(separator: "\n\n")
   }
@@ -33,16 +34,17 @@ extension StudentFeedback {
       guard let scenarios = scenarios[stage.id], !scenarios.isEmpty else {
         return [
           GradescopeResult.Test(
-            name: "\(stage.id) \(stage.title)", number: stage.id, score: Double(stage.hundredths) / 100,
+            name: "\(stage.id) \(stage.title.english)", number: stage.id,
+            score: Double(stage.hundredths) / 100,
             max_score: Double(stage.worth.points),
             status: stage.hundredths == 100 * stage.worth.points ? "passed" : "failed", output: "")
         ]
       }
       return scenarios.map {
         GradescopeResult.Test(
-          name: "\($0.id) \($0.title)", number: $0.id, score: Double($0.hundredths) / 100,
+          name: "\($0.id) \($0.title.english)", number: $0.id, score: Double($0.hundredths) / 100,
           max_score: Double($0.maxHundredths) / 100, status: $0.isPassed ? "passed" : "failed",
-          output: $0.words ?? "")
+          output: $0.words?.english ?? "")
       }
     }
   }

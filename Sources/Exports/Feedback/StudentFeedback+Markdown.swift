@@ -6,25 +6,30 @@ extension StudentFeedback {
   /// The page as Markdown.
   public func markdown() -> String {
     var lines = [
-      "# \(Self.plain(title)): \(summary.localized)", "", Self.plain("\(course), \(studentWords)"),
+      "# \(Self.plain(title.localized)): \(summary.localized)", "", Self.plain("\(course), \(studentWords)"),
     ]
     if let digest = grade.submission?.digest.prefix(12) {
-      let line = received.map { "Submitted \($0), digest `\(digest)`." } ?? "Submission digest `\(digest)`."
+      let line: Text =
+        received.map { "Submitted \($0), digest `\(digest)`." } ?? "Submission digest `\(digest)`."
       lines += ["", line.localized]
     }
-    for problem in problems { lines += ["", "\(problem.title.localized):", "", Self.block(problem.message)] }
+    for problem in problems {
+      lines += ["", "\(problem.title.localized):", "", Self.block(problem.message.localized)]
+    }
     if !grade.parts.isEmpty {
-      lines += ["", "| points | of | for |".localized, "| ---: | ---: | --- |"]
+      lines += [
+        "", "| \(Self.partHeadings.map(\.localized).joined(separator: " | ")) |", "| ---: | ---: | --- |",
+      ]
       lines += grade.parts.map { part in
         let most = part.maxHundredths.map { Decimals.text(hundredths: $0) } ?? ""
         return
-          "| \(Decimals.text(hundredths: part.hundredths)) | \(most) | \(Self.cell(Self.label(of: part))) |"
+          "| \(Decimals.text(hundredths: part.hundredths)) | \(most) | \(Self.cell(Self.label(of: part).localized)) |"
       }
     }
     lines += remarks.isEmpty ? [] : [""] + remarks.map { "- \(Self.plain($0.localized))" }
     for stage in grade.stages {
       guard let scenarios = scenarios[stage.id], !scenarios.isEmpty else { continue }
-      lines += ["", "## \(Self.plain(Self.heading(of: stage)))", ""]
+      lines += ["", "## \(Self.plain(Self.heading(of: stage).localized))", ""]
       lines += scenarios.filter { !$0.isNotImplemented }.map { scenario in
         let words =
           scenario.words.map { "  \n  " + Self.plain($0.localized.replacing("\n", with: " ")) } ?? ""
@@ -43,8 +48,8 @@ extension StudentFeedback {
   private static func lines(_ run: FailingRun) -> String {
     let lines = [
       plain(run.words.localized.replacing("\n", with: " ")),
-      run.command.map { "Reproduce it: `\($0)`".localized },
-      run.pageAddress.map { "[\("Diagram of the run".localized)](\($0))" },
+      run.command.map { ("Reproduce it: `\($0)`" as Text).localized },
+      run.pageAddress.map { "[\(("Diagram of the run" as Text).localized)](\($0))" },
     ]
     return lines.compactMap { $0.map { "  \n  " + $0 } }.joined()
   }

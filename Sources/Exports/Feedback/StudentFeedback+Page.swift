@@ -5,7 +5,7 @@ import Runner
 extension StudentFeedback {
   /// The page as HTML, in one file that needs nothing else.
   public func page() throws -> String {
-    var setting = ["\(course), \(studentWords)"]
+    var setting: [Text] = ["\(course), \(studentWords)"]
     if let digest = grade.submission?.digest.prefix(12) {
       setting.append(received.map { "Submitted \($0), digest \(digest)." } ?? "Submission digest \(digest).")
     }
@@ -16,12 +16,12 @@ extension StudentFeedback {
       let rows = grade.parts.map { part in
         [
           Decimals.text(hundredths: part.hundredths),
-          part.maxHundredths.map { Decimals.text(hundredths: $0) } ?? "", Self.label(of: part),
+          part.maxHundredths.map { Decimals.text(hundredths: $0) } ?? "", Self.label(of: part).localized,
         ]
       }
-      body.append(
-        "<section><h2>Your points</h2>\(GradingPage.table(["points", "of", "for"], rows, numbers: [0, 1]))</section>"
-      )
+      let heading: Text = "Your points"
+      let table = GradingPage.table(Self.partHeadings.map(\.localized), rows, numbers: [0, 1])
+      body.append("<section><h2>\(PageText.markup(heading))</h2>\(table)</section>")
     }
     if !remarks.isEmpty {
       body.append(
@@ -38,7 +38,7 @@ extension StudentFeedback {
         """)
     }
     return try GradingPage.html(
-      title: "\(title): \(summary.localized)", setting: setting, body: body)
+      title: "\(title.localized): \(summary.localized)", setting: setting.map(\.localized), body: body)
   }
 
   /// A line per scenario, and one for all that are not implemented.
@@ -48,22 +48,23 @@ extension StudentFeedback {
     guard !missing.isEmpty else { return items }
     let ids = missing.map { GradingPage.code($0.id) }.joined(separator: " ")
     return items + [
-      "<li><span class=\"failed\">✘ \(Outcome.notImplemented.words.localized)</span> \(missing.score) \(ids)</li>"
+      "<li><span class=\"failed\">✘ \(PageText.markup(Outcome.notImplemented.words))</span> \(missing.score) \(ids)</li>"
     ]
   }
 
   private static func item(_ scenario: Scenario) -> String {
-    let mark =
-      scenario.isPassed
-      ? "<span class=\"passed\">✔ passed</span>" : "<span class=\"failed\">✘ not passed</span>"
+    let verdict: Text = scenario.isPassed ? "✔ passed" : "✘ not passed"
+    let style: String = scenario.isPassed ? "passed" : "failed"
+    let mark = "<span class=\"\(style)\">\(PageText.markup(verdict))</span>"
     let words = scenario.words.map { "<span class=\"why\">\(PageText.markup($0))</span>" } ?? ""
     return "<li>\(mark) \([scenario].score) \(GradingPage.code(scenario.id)) "
-      + "\(PageText.markup(scenario.title.localized))\(words)\(scenario.run.map(markup) ?? "")</li>"
+      + "\(PageText.markup(scenario.title))\(words)\(scenario.run.map(markup) ?? "")</li>"
   }
 
   private static func markup(_ run: FailingRun) -> String {
-    let command = run.command.map { "Reproduce it: <code>\(PageText.markup($0))</code>" }
-    let page = run.pageAddress.map { "<a href=\"\($0)\">Diagram of the run</a>" }
+    let (reproduce, diagram): (Text, Text) = ("Reproduce it", "Diagram of the run")
+    let command = run.command.map { "\(PageText.markup(reproduce)): <code>\(PageText.markup($0))</code>" }
+    let page = run.pageAddress.map { "<a href=\"\($0)\">\(PageText.markup(diagram))</a>" }
     let lines = [PageText.markup(run.words), command, page].compactMap { $0 }
     return "<span class=\"run\">\(lines.joined(separator: "<br>"))</span>"
   }

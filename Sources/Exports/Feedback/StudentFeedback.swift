@@ -9,7 +9,7 @@ import Runner
 public struct StudentFeedback: Sendable, Equatable {
   public struct Scenario: Sendable, Equatable {
     public var id: String
-    public var title: String
+    public var title: Text
     public var isPassed: Bool
     /// Whether the code that it tests is not written yet.
     public var isNotImplemented: Bool
@@ -17,14 +17,14 @@ public struct StudentFeedback: Sendable, Equatable {
     public var hundredths: Int
     public var maxHundredths: Int
     /// What went wrong, as far as the settings tell it.
-    public var words: String?
+    public var words: Text?
     /// A run in which it goes wrong, once those have been released.
     public var run: FailingRun?
   }
 
   /// A run that the student may see.
   public struct FailingRun: Sendable, Equatable {
-    public var words: String
+    public var words: Text
     /// What the student types to see it happen; none where only the grader can bring it back.
     public var command: String?
     /// The name of the page that draws it, beside this one.
@@ -35,7 +35,7 @@ public struct StudentFeedback: Sendable, Equatable {
       page.flatMap { $0.addingPercentEncoding(withAllowedCharacters: .alphanumerics.union(["-", ".", "_"])) }
     }
 
-    public init(words: String, command: String?, page: String?) {
+    public init(words: Text, command: String?, page: String?) {
       self.words = words
       self.command = command
       self.page = page
@@ -52,9 +52,9 @@ public struct StudentFeedback: Sendable, Equatable {
   /// A submission that could not be read or built.
   public struct Problem: Sendable, Equatable {
     /// What went wrong, and for which stages if others have another submission.
-    public var title: String
+    public var title: Text
     /// The reader's or the compiler's message.
-    public var message: String
+    public var message: Text
   }
 
   public var course: String
@@ -62,7 +62,7 @@ public struct StudentFeedback: Sendable, Equatable {
   public var item: GradeItem
   public var grade: Grade
   /// Which submission counts for which stages, and why the others do not.
-  public var explanations: [String]
+  public var explanations: [Text]
   /// Why a submission as a whole came to nothing. It is about the student's own files.
   public var problems: [Problem]
   public var timeZone: TimeZone
@@ -99,7 +99,8 @@ public struct StudentFeedback: Sendable, Equatable {
       guard let stage = grade.stages.first(where: { $0.id == score.stage }) else { continue }
       scenarios[score.stage, default: []].append(
         Scenario(
-          id: score.scenario, title: score.title, isPassed: isPassed,
+          id: score.scenario, title: week.title(of: score.scenario, recorded: score.title),
+          isPassed: isPassed,
           isNotImplemented: score.outcome == Outcome.notImplemented.rawValue,
           hundredths: stage.hundredths(for: score.points),
           maxHundredths: stage.hundredths(for: score.maxPoints),
@@ -111,10 +112,9 @@ public struct StudentFeedback: Sendable, Equatable {
   /// A property by its name and its rule, which the handout has; never the evidence, unless everything may be told.
   private static func words(
     of score: ScenarioRecord, _ feedback: Feedback, week: CourseWeek
-  ) -> String {
-    let rules = week.rules
-    let outcome = Outcome(rawValue: score.outcome)?.words ?? score.outcome
-    guard let message = score.message.map(PropertyNames.of(week: week.week).updated), !message.isEmpty else {
+  ) -> Text {
+    let outcome = Outcome(rawValue: score.outcome)?.words ?? Text(verbatim: score.outcome)
+    guard let message = score.currentMessage(week: week.week), !message.isEmpty else {
       return outcome
     }
     // A limit's message says nothing about the hidden runs.
@@ -122,22 +122,24 @@ public struct StudentFeedback: Sendable, Equatable {
       return message
     }
     guard score.outcome == "failed" else { return outcome }
-    let known = rules.keys.filter { message.hasPrefix($0 + ":") }.max { $0.count < $1.count }
-    if let known, let rule = rules[known] { return "\(known): \(rule)" }
-    return message.firstIndex(of: ":").map { String(message[..<$0]) } ?? outcome
+    let violated = score.violated(among: week.requirements, week: week.week)
+    guard let title = violated.first?.title else {
+      return score.legacyPropertyName.map { Text(verbatim: $0) } ?? outcome
+    }
+    return "\(title): \(violated.map(\.sentence).joined(by: " "))"
   }
 
   /// The week or assignment, as the page's title has it.
-  var title: String { item.title.isEmpty ? item.name : "\(item.name) \(item.title.localized)" }
+  var title: Text { item.title.isEmpty ? Text(verbatim: item.name) : "\(item.name) \(item.title)" }
 
   /// The grade's notes and the explanations.
-  var remarks: [String] { grade.notes + explanations }
+  var remarks: [Text] { grade.notes + explanations }
 
   /// "Ana Lee (s1)", or the identifier alone.
   var studentWords: String { student.name.isEmpty ? student.id : "\(student.name) (\(student.id))" }
 
   /// "85 of 100 points", or why there are none yet.
-  public var summary: String {
+  public var summary: Text {
     switch grade.state {
     case .graded: "\(Decimals.text(hundredths: grade.hundredths ?? 0)) of \(grade.maxPoints) points"
     case .waiting: "handed in, to be graded"
@@ -151,17 +153,20 @@ public struct StudentFeedback: Sendable, Equatable {
   }
 
   /// A stage's heading on the pages.
-  static func heading(of stage: StageGrade) -> String {
-    "\(stage.id) \(stage.title.localized)" + (stage.worth.isBonus ? " " + "(bonus stage)".localized : "")
+  static func heading(of stage: StageGrade) -> Text {
+    "\(stage.id) \(stage.title)" + (stage.worth.isBonus ? " (bonus stage)" : "")
   }
 
+  /// The headings of the table of points.
+  static let partHeadings: [Text] = ["points", "of", "for"]
+
   /// What a part of the points is for.
-  static func label(of part: Grade.Part) -> String {
-    part.words.localized + (part.kind == .bonus ? " " + "(bonus stage)".localized : "")
+  static func label(of part: Grade.Part) -> Text {
+    part.words + (part.kind == .bonus ? " (bonus stage)" : "")
   }
 
   /// When the submission came; nil if only an upper bound is known, such as the time of a download.
-  public var received: String? {
+  public var received: Text? {
     grade.submission.map(ReceivedTime.init(of:)).flatMap { $0.isExact ? $0.text(in: timeZone) : nil }
   }
 }

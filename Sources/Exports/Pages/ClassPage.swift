@@ -87,7 +87,7 @@ public struct ClassPage {
     guard !failing.isEmpty else { return "" }
     let rows = failing.map { line in
       let ends = line.others.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map {
-        "\(Outcome(rawValue: $0.key)?.words ?? $0.key) \($0.value.count)"
+        "\(Outcome(rawValue: $0.key)?.words.english ?? $0.key) \($0.value.count)"
       }
       return [
         "\(line.failed)", "\(line.failed + line.passed)", line.scenario,

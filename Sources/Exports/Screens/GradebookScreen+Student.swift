@@ -10,7 +10,8 @@ extension GradebookScreen {
   package func showStudent(_ student: Student) throws {
     guard let row = grades.row(of: student.id) else { return }
     Screen.say(
-      Screen.paint(Screen.harmlessLine("\(student.id)  \(student.details)", columns: columns), .bold))
+      verbatim: Screen.paint(
+        verbatim: Screen.harmlessLine("\(student.id)  \(student.details)", columns: columns), .bold))
     let shown = try zip(grades.columns, row.cells).map {
       ($0, $1, try open.submissions(of: student, for: $0))
     }
@@ -36,10 +37,13 @@ extension GradebookScreen {
         + (grade.dueDate.map { ", due \(TimeWords.text($0, in: timeZone))" } ?? ""))
     for part in grade.parts {
       let most = part.maxHundredths.map { " of \(Decimals.text(hundredths: $0))" } ?? ""
-      let points = Screen.pad(Self.right(Decimals.text(hundredths: part.hundredths), 8) + most, 16)
-      Screen.say("\(points) \(Screen.harmlessLine(StudentFeedback.label(of: part), columns: columns - 17))")
+      let points = Screen.pad(verbatim: Self.right(Decimals.text(hundredths: part.hundredths), 8) + most, 16)
+      Screen.say(
+        "\(points) \(Screen.harmlessLine(StudentFeedback.label(of: part).english, columns: columns - 17))")
     }
-    for note in grade.notes { Screen.say("         · \(Screen.harmlessLine(note, columns: columns - 11))") }
+    for note in grade.notes {
+      Screen.say("         · \(Screen.harmlessLine(note.english, columns: columns - 11))")
+    }
     if grade.state == .held {
       Screen.say("         · held; see why: lab gradebook held \(item.scope.option)\(option)")
     }
@@ -58,12 +62,13 @@ extension GradebookScreen {
         + stages({ $0.excluded.contains(submission) }, ", after the hard stop")
       let words =
         "#\(submission.id) submitted \(ReceivedTime(of: submission).description(in: timeZone))\(mark)"
-      Screen.say("  " + words)
+      Screen.say(verbatim: "  " + words)
       Screen.say(
-        "    digest \(submission.digest.prefix(12)), "
+        verbatim:
+          "    digest \(submission.digest.prefix(12)), "
           + Screen.harmlessLine(submission.source, columns: columns - 25))
       for dropped in submission.dropped {
-        Screen.say("    left out: " + Screen.harmlessLine(dropped, columns: columns - 14))
+        Screen.say(verbatim: "    left out: " + Screen.harmlessLine(dropped, columns: columns - 14))
       }
       guard told.insert(submission.digest).inserted else { continue }
       for attempt in try open.gradebook.attempts(at: submission.digest, week: submission.week).reversed()
@@ -88,21 +93,24 @@ extension GradebookScreen {
     let how =
       "\(attempt.attempt.reason); \(seeds), lab \(attempt.attempt.labVersion), "
       + (conditions.isSandboxed ? attempt.attempt.sandbox : "WITHOUT A SANDBOX")
-    Screen.say("    " + Screen.harmlessLine(head, columns: columns - 4))
-    Screen.say(Screen.paint("      " + Screen.harmlessLine(how, columns: columns - 6), .grey))
-    let notes = [attempt.end.message].compactMap { $0 } + attempt.end.remarks.map { "! " + $0 }
-    for note in notes { Screen.say("      " + Screen.harmlessLine(note, columns: columns - 6)) }
+    Screen.say(verbatim: "    " + Screen.harmlessLine(head, columns: columns - 4))
+    Screen.say(
+      verbatim: Screen.paint(verbatim: "      " + Screen.harmlessLine(how, columns: columns - 6), .grey))
+    let notes = [attempt.end.message?.english].compactMap { $0 } + attempt.end.remarks.map { "! " + $0 }
+    for note in notes { Screen.say(verbatim: "      " + Screen.harmlessLine(note, columns: columns - 6)) }
     let failing = attempt.scores.filter { $0.outcome != "passed" }
     guard counts else {
       // Of an attempt that does not count, the names are enough.
       let names = failing.map(\.scenario).joined(separator: " ")
-      if !names.isEmpty { Screen.say("      ✘ " + Screen.harmlessLine(names, columns: columns - 8)) }
+      if !names.isEmpty {
+        Screen.say(verbatim: "      ✘ " + Screen.harmlessLine(names, columns: columns - 8))
+      }
       return
     }
     for score in failing where stages.contains(score.stage) {
       let words =
-        "✘ \(score.scenario) \(score.points)/\(score.maxPoints) \(score.message ?? Self.words(score.outcome))"
-      Screen.say("      " + Screen.harmlessLine(words, columns: columns - 6))
+        "✘ \(score.scenario) \(score.points)/\(score.maxPoints) \(score.message?.english ?? Self.words(score.outcome))"
+      Screen.say(verbatim: "      " + Screen.harmlessLine(words, columns: columns - 6))
     }
   }
 }

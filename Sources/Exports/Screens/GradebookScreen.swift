@@ -35,19 +35,24 @@ package struct GradebookScreen {
     let widths = grades.columns.map { max(9, $0.name.count + 1) } + [9]
     let names = max(16, min(columns, 110) - 9 - widths.reduce(0, +))
     func line(_ name: String, _ cells: [String]) -> String {
-      Screen.pad(Screen.harmlessLine(name, columns: names), names + 1)
+      Screen.pad(verbatim: Screen.harmlessLine(name, columns: names), names + 1)
         + zip(cells, widths).map(Self.right).joined()
     }
-    Screen.say(Screen.paint(line(grades.settings.course, grades.columns.map(\.name) + ["total"]), .bold))
     Screen.say(
-      Screen.paint(line("of", grades.columns.map { "\($0.maxPoints)" } + ["\(grades.maxPoints)"]), .grey))
+      verbatim: Screen.paint(
+        verbatim: line(grades.settings.course, grades.columns.map(\.name) + ["total"]), .bold))
+    Screen.say(
+      verbatim: Screen.paint(
+        verbatim: line("of", grades.columns.map { "\($0.maxPoints)" } + ["\(grades.maxPoints)"]), .grey))
     if grades.shares != nil {
       let shares = grades.columns.map { Decimals.text(hundredths: grades.percentageHundredths(of: $0)) + "%" }
-      Screen.say(Screen.paint(line("weight", shares), .grey))
+      Screen.say(verbatim: Screen.paint(verbatim: line("weight", shares), .grey))
     }
     for row in grades.rows {
       let name = row.student.name.isEmpty ? row.student.id : "\(row.student.id) \(row.student.name)"
-      Screen.say(line(name, row.cells.map(\.shortWords) + [row.total.map(Decimals.text(hundredths:)) ?? "–"]))
+      Screen.say(
+        verbatim: line(name, row.cells.map(\.shortWords) + [row.total.map(Decimals.text(hundredths:)) ?? "–"])
+      )
     }
     Screen.say()
     for index in grades.columns.indices { saySummary(index) }
@@ -102,7 +107,7 @@ package struct GradebookScreen {
           + "lists failed scenarios, and --help shows all commands.")
     }
     Screen.say()
-    for line in lines { Screen.say(line) }
+    for line in lines { Screen.say(verbatim: line) }
   }
 
   // MARK: The assignments
@@ -139,13 +144,14 @@ package struct GradebookScreen {
       let count = "\(line.failed) of \(line.failed + line.passed)"
       let bar = String(repeating: "█", count: (10 * line.failed + 5) / max(1, line.failed + line.passed))
       let text =
-        "\(Self.right(count, 10))  \(Screen.pad(bar, 10))  \(Screen.pad(line.scenario, 14)) \(line.title)"
-      Screen.say(Screen.harmlessLine(text, columns: columns))
+        "\(Self.right(count, 10))  \(Screen.pad(verbatim: bar, 10))  \(Screen.pad(verbatim: line.scenario, 14)) \(line.title)"
+      Screen.say(verbatim: Screen.harmlessLine(text, columns: columns))
     }
     if !statistics.unjudged.isEmpty {
       Screen.say(
-        Screen.harmlessLine(
-          "No scenario results for: \(statistics.unjudged.joined(separator: " "))", columns: columns * 3))
+        verbatim:
+          Screen.harmlessLine(
+            "No scenario results for: \(statistics.unjudged.joined(separator: " "))", columns: columns * 3))
     }
     let first = failing.max { $0.failed < $1.failed }
     Screen.say()
@@ -176,12 +182,13 @@ package struct GradebookScreen {
       if score.outcome == "passed" {
         passed += 1
       } else {
-        let words = "\(Screen.pad(row.student.id, 16)) \(Self.words(score.outcome)): \(score.message ?? "")"
+        let words =
+          "\(Screen.pad(verbatim: row.student.id, 16)) \(Self.words(score.outcome)): \(score.message?.english ?? "")"
         lines.append("  " + Screen.harmlessLine(words, columns: columns - 2))
       }
     }
     Screen.say("\(scenario): \(passed) passed, \(lines.count) did not")
-    for line in lines { Screen.say(line) }
+    for line in lines { Screen.say(verbatim: line) }
   }
 
   // MARK: Words
@@ -190,7 +197,7 @@ package struct GradebookScreen {
     TimeWords.text(Date(timeIntervalSince1970: Double(milliseconds) / 1_000), in: timeZone)
   }
 
-  static func words(_ outcome: String) -> String { Outcome(rawValue: outcome)?.words ?? outcome }
+  static func words(_ outcome: String) -> String { Outcome(rawValue: outcome)?.words.english ?? outcome }
 
   static func right(_ text: String, _ width: Int) -> String {
     String(repeating: " ", count: max(1, width - text.count)) + text

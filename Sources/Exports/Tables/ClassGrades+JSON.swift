@@ -86,7 +86,8 @@ private struct ClassDocument: Encodable {
     weeks = schedule.course.filter { week in weekItems.contains { $0.name == week.week } }.map { week in
       let rules = grades.settings.rules(of: week.week)
       return Week(
-        week: week.week, title: week.title, maxPoints: week.maxPoints, due: rules.due.map(Self.moment),
+        week: week.week, title: week.title.english, maxPoints: week.maxPoints,
+        due: rules.due.map(Self.moment),
         percentOfTotal: grades.total?.percentageHundredths(of: week.week).map(Self.points),
         stages: week.stages.map {
           Stage(
@@ -120,9 +121,9 @@ private struct ClassDocument: Encodable {
       attempt: grade.result?.identity, outcome: grade.result?.outcome,
       parts: grade.parts.map {
         Part(
-          kind: "\($0.kind)", words: $0.words, points: points($0.hundredths),
+          kind: "\($0.kind)", words: $0.words.english, points: points($0.hundredths),
           maxPoints: $0.maxHundredths.map(points))
-      }, notes: grade.notes)
+      }, notes: grade.notes.map(\.english))
   }
 
   private static func points(_ hundredths: Int) -> Double { Double(hundredths) / 100 }

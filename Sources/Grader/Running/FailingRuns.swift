@@ -51,15 +51,17 @@ public struct FailingRuns {
   ) throws -> ReleasedRun? {
     let first = SuiteRunner(
       program: program, baseSeed: seed, mode: .diagnosis(isSandboxed: bench.isSandboxed).sequential)
+    let violated = score.violated(among: bench.suite.requirements, week: bench.suite.week)
     let end = SuspendingClock.now + Self.patience
     for number in 0..<Self.mostTries where SuspendingClock.now < end {
       let runner = first.seeded(SuiteRunner.seed(number, base: seed))
       let result = runner.run(scenario, seeds: 1)
       guard result.outcome.rawValue == score.outcome,
-        Self.property(result.message)
-          == Self.property(score.message.map(PropertyNames.of(week: bench.suite.week).updated))
+        violated.isEmpty || violated.contains(where: { $0.id == result.requirement?.id })
       else { continue }
-      if let shrunk = Shrinker(runner, scenario, seed: runner.baseSeed, for: .seconds(2)).shrink() {
+      // This is spent on every failing scenario of every submission.
+      let effort = Shrinker.Effort(tries: 500, safetyLimit: .seconds(10))
+      if let shrunk = Shrinker(runner, scenario, seed: runner.baseSeed, effort: effort).shrink() {
         return try release(shrunk.result, scenario, runner.baseSeed, shrunk.alterations)
       }
       let again = runner.replay(scenario, seed: runner.baseSeed, recorded: result.outcome)
@@ -72,9 +74,6 @@ public struct FailingRuns {
     return try release(result, scenario, seed, isRepeatable: false)
   }
 
-  /// What broke, without the evidence.
-  private static func property(_ message: String?) -> Substring? { message?.prefix { $0 != ":" } }
-
   private func release(
     _ result: SuiteRunner.SeedResult, _ scenario: Scenario, _ seed: UInt64,
     _ alterations: Alterations = .none, isRepeatable: Bool = true
@@ -86,7 +85,8 @@ public struct FailingRuns {
       try RunPicture(trace: result.trace, about: facts), alterations, outcome: result.outcome,
       message: result.message ?? "", labVersion: CourseVersion.lab)
     return ReleasedRun(
-      scenario: scenario.id, isRepeatable: isRepeatable && !scenario.isPrivate, trace: try trace.json())
+      scenario: scenario.id, isRepeatable: isRepeatable && !scenario.isPrivate,
+      trace: try trace.json(texts: .templates))
   }
 }
 

@@ -25,7 +25,7 @@ enum PartialResult {
           attempt: attempt)
       }
     }
-    let message =
+    let message: Text =
       "The autograder ran out of time or memory, so skipped scenarios have no points yet. Check that lab test passes, and tell your instructor."
     try gradebook.finish(attempt, AttemptEnd(outcome: Outcome.skipped.rawValue, message: message))
   }

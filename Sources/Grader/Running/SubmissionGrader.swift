@@ -39,8 +39,7 @@ public struct SubmissionGrader {
     _ sources: [String: Data], after earlier: [ScenarioRecord] = [], record: (ScenarioRecord) throws -> Void
   ) throws -> (end: AttemptEnd, errors: [String]) {
     let started = SuspendingClock.now
-    func end(_ outcome: Outcome, _ message: String?, _ remarks: [String] = [], built: Duration) -> AttemptEnd
-    {
+    func end(_ outcome: Outcome, _ message: Text?, _ remarks: [String] = [], built: Duration) -> AttemptEnd {
       AttemptEnd(
         outcome: outcome.rawValue, message: message, remarks: remarks,
         buildMilliseconds: Int(built / .milliseconds(1)),
@@ -57,9 +56,12 @@ public struct SubmissionGrader {
         )
       }
     } catch let failure as BuildFailure {
-      let errors = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
+      let message: Text =
+        failure.errors.isEmpty
+        ? "the compiler printed no message"
+        : failure.errors.prefix(20).joined(by: "\n")
       return (
-        end(.didNotBuild, errors.prefix(20).joined(separator: "\n"), built: SuspendingClock.now - started), []
+        end(.didNotBuild, message, built: SuspendingClock.now - started), []
       )
     }
   }
@@ -93,7 +95,7 @@ public struct SubmissionGrader {
     }
     let results = stages.flatMap(\.scenarios)
     let errors = results.filter { $0.outcome == .labError }.map {
-      "\($0.scenario.id): \($0.message ?? "no message")"
+      "\($0.scenario.id): \($0.message?.english ?? "no message")"
     }
     let compared = stages.filter { errors.isEmpty && $0.scenarios.contains { $0.outcome == .passed } }
     // An unwritten bonus is not a failure.
@@ -101,7 +103,8 @@ public struct SubmissionGrader {
       stage.scenarios.map(\.outcome).filter { !stage.stage.isBonus || $0 != .notImplemented }
     }
     return (
-      outcomes, results.compactMap(\.namedRemark) + compared.compactMap { comparison(in: $0.stage, runner) },
+      outcomes,
+      results.compactMap(\.namedRemark?.english) + compared.compactMap { comparison(in: $0.stage, runner) },
       errors
     )
   }
@@ -127,8 +130,8 @@ public struct SubmissionGrader {
     let result = runner.run(scenario, seeds: 1)
     guard result.outcome == .passed, let sample = result.sample else { return nil }
     switch IsolationCheck(runner).finding(for: scenario, seed: sample.seed, digest: sample.digest) {
-    case .nonDeterministic(let message, _): return "\(scenario.id): \(message)"
-    case .hashOrder(let message): return "\(scenario.id): \(message)"
+    case .nonDeterministic(let message, _): return "\(scenario.id): \(message.english)"
+    case .hashOrder(let message): return "\(scenario.id): \(message.english)"
     case nil: return nil
     }
   }

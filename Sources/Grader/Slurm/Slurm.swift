@@ -118,7 +118,7 @@ enum Slurm {
     } catch let error as LabError {
       let last = error.description.split(separator: "\n").last ?? ""
       if connectionErrors.contains(where: { last.contains(": " + $0) }) { throw Unreachable() }
-      throw UsageError(error.description)
+      throw UsageError(Text(verbatim: error.description))
     }
   }
 }

@@ -83,7 +83,7 @@ struct SlurmQueue {
 
   /// Says that `lab` waits for room in the queue. Throws if waiting cannot help.
   private mutating func wait(after refusal: Slurm.Refusal, canEnd: Bool = false) throws {
-    guard refusal.isQueueFull || canEnd else { throw UsageError(refusal.message) }
+    guard refusal.isQueueFull || canEnd else { throw UsageError(Text(verbatim: refusal.message)) }
     noteOnce(
       "Slurm accepts no more jobs now, so lab submits the rest as jobs end. Keep it running, or run it again later. "
         + refusal.message.replacing("\n", with: " "))
@@ -135,7 +135,7 @@ struct SlurmQueue {
 
   func note(_ line: String) {
     progress.erase()
-    Screen.note(Screen.harmless(line))
+    Screen.note(Text(verbatim: Screen.harmless(line)))
   }
 
   private mutating func noteOnce(_ line: String) { if told.insert(line).inserted { note(line) } }

@@ -59,7 +59,9 @@ extension GradingRun {
     var told: Set<String> = []
     return try terms.map { terms in
       let report = try ClassIntake.run(options.paths, terms: terms, options: intake, into: open.gradebook)
-      for line in report.remarks where told.insert(line).inserted { Screen.note(Screen.harmless(line)) }
+      for line in report.remarks where told.insert(line).inserted {
+        Screen.note(Text(verbatim: Screen.harmless(line)))
+      }
       return Batch(terms: terms, intake: report)
     }
   }
@@ -74,7 +76,7 @@ extension GradingRun {
         let cells = [row.path, row.students.first ?? "–", row.basis ?? "–"]
         return cells
           + (row.problem.map { [$0] } ?? [
-            row.time?.text(in: timeZone) ?? "", row.time?.source.description ?? "",
+            row.time?.text(in: timeZone).english ?? "", row.time?.source.description ?? "",
           ])
       }
       if batches.count > 1 { Screen.say("\n\(item.name), \(batch.terms.suite.week):") }
@@ -89,7 +91,7 @@ extension GradingRun {
   func sayHeld() throws {
     let lines = HeldSummary(try open.grades(of: item), option: open.option).lines
     for line in lines.isEmpty ? [] : [""] + lines {
-      Screen.say(Screen.harmless(line), on: options.printsJSON ? .error : .output)
+      Screen.say(verbatim: Screen.harmless(line), on: options.printsJSON ? .error : .output)
     }
   }
 

@@ -31,8 +31,9 @@ extension GradingRun {
   private func merge(copy path: String) throws {
     let summary = try open.gradebook.merge(Gradebook(copying: path), weeks: item.weeks)
     Screen.say(
-      "New from \(path): \(summary.results.counted("result")), \(summary.adjustments.counted("adjustment")), "
+      verbatim:
+        "New from \(path): \(summary.results.counted("result")), \(summary.adjustments.counted("adjustment")), "
         + summary.extensions.counted("extension"))
-    for line in summary.leftOut { Screen.warn("left out: " + line) }
+    for line in summary.leftOut { Screen.warn(Text(verbatim: "left out: " + line)) }
   }
 }

@@ -122,9 +122,9 @@ extension GradingRun {
       let count = try trouble == nil ? open.gradebook.releasedRuns(of: attempt)?.count : nil
       progress.erase()
       for student in waiting[attempt]?.students.sorted() ?? [] {
-        let words = count.map { "\($0) failing \($0 == 1 ? "run" : "runs")" }
-        let error = "\(Screen.paint("error in lab", .red)), \(trouble ?? "the runs were not generated")"
-        Screen.say("\(Screen.pad(student, 16)) \(words ?? error)")
+        let words: Text? = count.map { "\($0) failing \($0 == 1 ? "run" : "runs")" }
+        let error: Text = "\(Screen.paint("error in lab", .red)), \(trouble ?? "the runs were not generated")"
+        Screen.say("\(Screen.pad(verbatim: student, 16)) \(words ?? error)")
       }
       if ended < attempts.count { progress.begin("rerunning the failed scenarios", total: attempts.count) }
       progress.advance(to: ended)

@@ -35,7 +35,7 @@ extension GradingRun {
         }
         if trouble != nil { troubles += 1 }
         for student in options.printsJSON ? [] : submissions[digest]?.map(\.student) ?? [] {
-          Screen.say(GradedLine(student, attempt, trouble, grade: grades[student]).text)
+          Screen.say(verbatim: GradedLine(student, attempt, trouble, grade: grades[student]).text)
         }
       }
     }
@@ -133,7 +133,7 @@ extension GradingRun {
     Interrupt.catchAll(leavingWith: host.resumableExitCode)
     Interrupt.beforeEnding {
       progress.erase()
-      Screen.note("\n" + line)
+      Screen.note(Text(verbatim: "\n" + line))
     }
   }
 }

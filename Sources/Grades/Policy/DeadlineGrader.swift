@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Records
 
 /// Chooses the submission that counts for the stages of one deadline, and computes their points and late penalty.
@@ -58,11 +59,11 @@ struct DeadlineGrader {
   }
 
   /// Without those that were refused, unless there are no others: an archive that is damaged takes nobody's points away.
-  private func readable(_ submissions: [Submission], notes: inout [String]) -> [Submission] {
+  private func readable(_ submissions: [Submission], notes: inout [Text]) -> [Submission] {
     let readable = submissions.filter { results(of: $0)?.first?.outcome != AttemptEnd.refused }
     guard let latest = readable.last else { return submissions }
     for refused in submissions.drop(while: { $0 != latest }).dropFirst() {
-      notes.append("not counted: \(results(of: refused)?.first?.message ?? refused.source)")
+      notes.append("not counted: \(results(of: refused)?.first?.message ?? Text(verbatim: refused.source))")
     }
     return readable
   }
@@ -142,7 +143,8 @@ struct DeadlineGrader {
     _ outline: StageOutline, from result: ClassRecords.Result?, digest: String?, to grade: inout Grade
   ) {
     let stage = StageGrade(
-      outline, worth: weekRules.worth(of: outline), earned: result?.pointsByStage[outline.id] ?? 0,
+      outline, title: week.title(of: outline.id, recorded: outline.title),
+      worth: weekRules.worth(of: outline), earned: result?.pointsByStage[outline.id] ?? 0,
       digest: digest,
       attempt: result?.identity)
     guard stage.worth.points > 0 else { return }
@@ -156,7 +158,7 @@ struct DeadlineGrader {
 
   /// Takes off what being late costs.
   private func charge(received: Date, due: Date, into grade: inout Grade) {
-    let words = "\(TimeWords.duration(seconds: Int(received.timeIntervalSince(due).rounded(.up)))) late"
+    let words: Text = "\(TimeWords.duration(seconds: Int(received.timeIntervalSince(due).rounded(.up)))) late"
     let graceEnd = TimeWords.adding(rules.graceSeconds, to: due, in: timeZone)
     guard received > graceEnd else {
       grade.notes.append("\(words), within the grace of \(TimeWords.duration(seconds: rules.graceSeconds))")

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Records
 
 /// Applies one student's marks, adjustments, set grades and excuses to what their submissions earned.
@@ -47,7 +48,7 @@ struct ManualChanges {
       piece.grade.state = .graded
       piece.grade.parts = [
         Grade.Part(
-          kind: .mark, words: override.reason.isEmpty ? "marked by \(override.who)" : cause,
+          kind: .mark, words: override.reason.isEmpty ? "marked by \(override.who)" : Text(verbatim: cause),
           hundredths: hundredths, maxHundredths: 100 * piece.part.maxPoints)
       ]
     case .set(let hundredths):
@@ -79,7 +80,7 @@ struct ManualChanges {
 
   /// Takes what a part lacks from the others, and cancels the rest.
   private func settle(at index: Int, with others: [Int], in pieces: inout [PartGrade]) {
-    let words = "a deduction that is shared with another deadline"
+    let words: Text = "a deduction that is shared with another deadline"
     for other in others where !pieces[other].grade.isPending {
       let amount = min(-pieces[index].points, pieces[other].points)
       guard amount > 0 else { continue }

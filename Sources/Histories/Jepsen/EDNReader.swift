@@ -1,3 +1,5 @@
+import Checkers
+
 /// Reads EDN values, and the forms that Clojure's printer adds, such as `#object[…]`. Tags are dropped.
 struct EDNReader {
   /// The reader is recursive, so deeper input would overflow the stack.
@@ -67,7 +69,7 @@ struct EDNReader {
   }
 
   /// An error at the current position.
-  func malformed(_ expected: String) -> HistoryFileError {
+  func malformed(_ expected: Text) -> HistoryFileError {
     let text = String(decoding: rest.prefix(250).prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
     return HistoryFileError(
       file: file, line: line, problem: .malformed(expected: expected, found: found(text)))

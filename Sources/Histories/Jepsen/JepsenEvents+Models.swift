@@ -27,7 +27,7 @@ extension JepsenEvents {
   }
 
   private func register() throws(HistoryFileError) -> RegisterHistory {
-    func number(_ value: EDN, _ expected: String, _ event: JepsenEvent) throws(HistoryFileError) -> Int {
+    func number(_ value: EDN, _ expected: Text, _ event: JepsenEvent) throws(HistoryFileError) -> Int {
       guard case .integer(let number) = value else {
         throw malformed(expected, event.value, line: event.line)
       }

@@ -42,7 +42,7 @@ extension JepsenEvents {
 
   /// Each transaction has the number of the line that invokes it. `step` gets no value for a read without a result.
   private func transactions<Step: TransactionStep>(
-    expecting expected: String, step: (_ function: String, _ key: String, _ value: EDN?) -> Step?
+    expecting expected: Text, step: (_ function: String, _ key: String, _ value: EDN?) -> Step?
   ) throws(HistoryFileError) -> [Transaction<Step>] {
     func steps(of event: JepsenEvent, withResults: Bool) throws(HistoryFileError) -> [Step] {
       guard event.function == "txn" else {

@@ -13,7 +13,7 @@ struct JepsenEvent {
   var key: EDN?
 
   /// The event in an error message.
-  var words: String { key.map { "\(function) of key \($0)" } ?? ":\(function) \(value)" }
+  var words: Text { key.map { "\(function) of key \($0)" } ?? ":\(function) \(value)" }
 }
 
 /// The clients' events in one of Jepsen's files, in the order of time.
@@ -28,7 +28,7 @@ struct JepsenEvents {
   ///   - input: What an event asks for. It also reads `:ok` events, which must repeat their invocation.
   ///   - output: The result in an `:ok` event.
   func operations<Input: Equatable, Output>(
-    describe: @escaping (Input) -> String, input: (JepsenEvent) throws(HistoryFileError) -> Input,
+    describe: @escaping (Input) -> Text, input: (JepsenEvent) throws(HistoryFileError) -> Input,
     output: (JepsenEvent) throws(HistoryFileError) -> Output
   ) throws(HistoryFileError) -> History<Input, Output> {
     var calls = CallsAndEnds<Input, Output>(file: file, describe: describe)
@@ -56,7 +56,7 @@ struct JepsenEvents {
     return try calls.history()
   }
 
-  func malformed(_ expected: String, _ value: EDN, line: Int) -> HistoryFileError {
+  func malformed(_ expected: Text, _ value: EDN, line: Int) -> HistoryFileError {
     HistoryFileError(
       file: file, line: line, problem: .malformed(expected: expected, found: found(value.description)))
   }

@@ -1,11 +1,12 @@
 import Foundation
+import Localization
 
 /// A kind of thing that a node may not use.
 public enum ForbiddenKind: String, Sendable, Codable, CaseIterable {
   case randomness, clock, file, network, concurrency, sharedState, environment, process, interposition
 
   /// Why a node may not use it.
-  public var reason: String {
+  public var reason: Text {
     switch self {
     case .randomness: "a run could not be repeated from its seed"
     case .clock: "a node runs in virtual time, which is unrelated to the real clock"
@@ -20,7 +21,7 @@ public enum ForbiddenKind: String, Sendable, Codable, CaseIterable {
   }
 
   /// What to do instead.
-  public var cure: String {
+  public var cure: Text {
     switch self {
     case .randomness: "use context.random(in:)"
     case .clock: "use the context's time, and context.setTimer(_:after:) to wait"
@@ -36,19 +37,19 @@ public enum ForbiddenKind: String, Sendable, Codable, CaseIterable {
 }
 
 /// Something in the student's code that a node may not use.
-public struct ForbiddenUse: Sendable, Hashable, Codable, CustomStringConvertible {
+public struct ForbiddenUse: Sendable, Hashable, Codable, TextConvertible {
   /// The source file's name, or the module's when all its files were compiled into one.
   public var file: String
   /// What is used, as a person would write it.
-  public var name: String
+  public var name: Text
   /// The symbol that gave it away.
   public var symbol: String
   /// What kind of thing it is.
   public var kind: ForbiddenKind
   /// What to do instead.
-  public var cure: String
+  public var cure: Text
 
-  public init(file: String, name: String, symbol: String, kind: ForbiddenKind, cure: String? = nil) {
+  public init(file: String, name: Text, symbol: String, kind: ForbiddenKind, cure: Text? = nil) {
     self.file = file
     self.name = name
     self.symbol = symbol
@@ -56,7 +57,7 @@ public struct ForbiddenUse: Sendable, Hashable, Codable, CustomStringConvertible
     self.cure = cure ?? kind.cure
   }
 
-  public var description: String { "\(file) uses \(name): \(kind.reason). Instead: \(cure)." }
+  public var text: Text { "\(file) uses \(name): \(kind.reason). Instead: \(cure)." }
 }
 
 /// Finds what a node may not use, in the symbols that the student's object files leave undefined.
@@ -99,7 +100,7 @@ public enum ForbiddenSymbols {
       }
       found.append(use)
     }
-    return found.sorted { ($0.kind.rawValue, $0.name) < ($1.kind.rawValue, $1.name) }
+    return found.sorted { ($0.kind.rawValue, $0.name.english) < ($1.kind.rawValue, $1.name.english) }
   }
 
   /// What a symbol is, if a node may not use it.
@@ -115,9 +116,21 @@ public enum ForbiddenSymbols {
 
   private struct Rule {
     var symbol: String
-    var name: String
+    var name: Text
     var kind: ForbiddenKind
-    var cure: String?
+    var cure: Text?
+
+    /// For an API, whose name is not translated.
+    init(symbol: String, name: String, kind: ForbiddenKind, cure: Text? = nil) {
+      self.init(symbol: symbol, phrase: Text(verbatim: name), kind: kind, cure: cure)
+    }
+
+    init(symbol: String, phrase: Text, kind: ForbiddenKind, cure: Text? = nil) {
+      self.symbol = symbol
+      name = phrase
+      self.kind = kind
+      self.cure = cure
+    }
   }
 
   private static let exactRules: [String: Rule] = {
@@ -145,11 +158,11 @@ public enum ForbiddenSymbols {
       Rule(symbol: "$sSTsE8shuffledSay7ElementQzGyF", name: "shuffled()", kind: .randomness),
       Rule(symbol: "$sSlsE13randomElement0B0QzSgyF", name: "randomElement()", kind: .randomness),
       // What all of the above become under optimisation.
-      Rule(symbol: "swift_stdlib_random", name: "the system's random numbers", kind: .randomness),
+      Rule(symbol: "swift_stdlib_random", phrase: "the system's random numbers", kind: .randomness),
       Rule(symbol: "swift_task_create", name: "Task", kind: .concurrency),
       Rule(symbol: "swift_asyncLet_begin", name: "async let", kind: .concurrency),
-      Rule(symbol: "swift_taskGroup_initialize", name: "a task group", kind: .concurrency),
-      Rule(symbol: "swift_defaultActor_initialize", name: "an actor", kind: .concurrency),
+      Rule(symbol: "swift_taskGroup_initialize", phrase: "a task group", kind: .concurrency),
+      Rule(symbol: "swift_defaultActor_initialize", phrase: "an actor", kind: .concurrency),
       Rule(symbol: "$ss8readLine16strippingNewlineSSSgSb_tF", name: "readLine()", kind: .file),
     ]
   }()
@@ -231,8 +244,8 @@ public enum ForbiddenSymbols {
       Rule(symbol: "$sScM", name: "MainActor", kind: .concurrency),
       Rule(symbol: "$sScS", name: "AsyncStream", kind: .concurrency),
       Rule(symbol: "$sScT", name: "Task", kind: .concurrency),
-      Rule(symbol: "$sScG", name: "a task group", kind: .concurrency),
-      Rule(symbol: "$ss13withTaskGroup", name: "a task group", kind: .concurrency),
+      Rule(symbol: "$sScG", phrase: "a task group", kind: .concurrency),
+      Rule(symbol: "$ss13withTaskGroup", phrase: "a task group", kind: .concurrency),
       Rule(symbol: "$s15Synchronization5MutexV", name: "Mutex", kind: .sharedState),
       Rule(symbol: "$s15Synchronization12_MutexHandleV", name: "Mutex", kind: .sharedState),
       Rule(symbol: "$s15Synchronization5_CellV", name: "Mutex", kind: .sharedState),

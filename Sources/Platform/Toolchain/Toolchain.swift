@@ -14,7 +14,7 @@ package struct Toolchain: Sendable {
 
   private static let found = Result { () throws -> Toolchain in
     guard let command = Tool.find("swiftc") ?? Tool.find("swift") else {
-      throw LabError("there is no `swift` on the PATH. Install a Swift 6 toolchain; `lab doctor` says more.")
+      throw LabError(doctorFinding: "there is no `swift` on the PATH. Install a Swift 6 toolchain")
     }
     // The compiler driver leaves a folder in TMPDIR behind each time.
     let scratch = FileManager.default.temporaryDirectory.appendingPathComponent("lab-swiftc-\(UUID())")
@@ -26,7 +26,7 @@ package struct Toolchain: Sendable {
     guard let info = try? JSONDecoder().decode(TargetInfo.self, from: Data(answer.drop { $0 != "{" }.utf8))
     else {
       throw LabError(
-        "`\(command.path) -print-target-info` does not name a toolchain; `lab doctor` says more.")
+        doctorFinding: "`\(command.path) -print-target-info` does not name a toolchain")
     }
     let resources = URL(fileURLWithPath: info.paths.runtimeResourcePath).resolvingSymlinksInPath()
     return Toolchain(

@@ -1,3 +1,5 @@
+import Localization
+
 /// What a grade depends on beside the submission: equal files under equal conditions get equal points.
 public struct GradingConditions: Sendable, Hashable, Codable {
   /// The identity of the key that the seeds were made from.
@@ -100,18 +102,26 @@ public struct AttemptEnd: Sendable, Equatable, Codable {
   /// As in `lab test`: "passed", "failed", "didNotBuild", "labError", …; or `refused`.
   public var outcome: String
   /// What a person should read first: the compiler's message, the property that broke.
-  public var message: String?
+  public var message: Text? { englishMessage.map { Text(stored: $0, template: messageTemplate) } }
+  var englishMessage: String?
+  var messageTemplate: String?
   /// What was noticed and costs no points, for the instructor: traces that parted, what the source may not use.
   public var remarks: [String]
   public var buildMilliseconds: Int
   public var wallMilliseconds: Int
 
+  private enum CodingKeys: String, CodingKey {
+    case englishMessage = "message"
+    case outcome, messageTemplate, remarks, buildMilliseconds, wallMilliseconds
+  }
+
   public init(
-    outcome: String, message: String? = nil, remarks: [String] = [], buildMilliseconds: Int = 0,
+    outcome: String, message: Text? = nil, remarks: [String] = [], buildMilliseconds: Int = 0,
     wallMilliseconds: Int = 0
   ) {
     self.outcome = outcome
-    self.message = message
+    englishMessage = message?.english
+    messageTemplate = message?.storedTemplate
     self.remarks = remarks
     self.buildMilliseconds = buildMilliseconds
     self.wallMilliseconds = wallMilliseconds

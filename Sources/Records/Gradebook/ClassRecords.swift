@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import Localization
 
 /// All that the points of a class are computed from, read in one step.
 public struct ClassRecords: Sendable {
@@ -18,7 +19,7 @@ public struct ClassRecords: Sendable {
   public struct Result: Sendable, Equatable {
     public var identity: String
     public var outcome: String
-    public var message: String?
+    public var message: Text?
     public var stages: [StageOutline]
     public var pointsByStage: [String: Int]
     public var remarks: [String]
@@ -27,7 +28,7 @@ public struct ClassRecords: Sendable {
     public var onlyStages: [String]?
 
     package init(
-      identity: String, outcome: String, message: String?, stages: [StageOutline],
+      identity: String, outcome: String, message: Text?, stages: [StageOutline],
       pointsByStage: [String: Int], remarks: [String], isSandboxed: Bool, onlyStages: [String]? = nil
     ) {
       self.onlyStages = onlyStages
@@ -109,14 +110,14 @@ extension Gradebook {
     let rows = try Row.fetchAll(
       database,
       sql: """
-        SELECT id, identity, week, digest, outcome, message, stages, remarks, isSandboxed, onlyStages
+        SELECT id, identity, week, digest, outcome, message, messageTemplate, stages, remarks, isSandboxed, onlyStages
         FROM attempt JOIN attemptEnd ON attempt = id WHERE id IN (\(attempts))
         """, arguments: arguments)
     var results: [ClassRecords.Work: [ClassRecords.Result]] = [:]
     let byID = Dictionary(rows.map { ($0["id"] as Int64, $0) }) { $1 }
     for row in try Int64.fetchAll(database, sql: attempts, arguments: arguments).compactMap({ byID[$0] }) {
       let result = ClassRecords.Result(
-        identity: row["identity"], outcome: row["outcome"], message: row["message"],
+        identity: row["identity"], outcome: row["outcome"], message: row.storedMessage,
         stages: outlines[row["stages"]] ?? [],
         pointsByStage: points[row["id"]] ?? [:],
         remarks: row["remarks"] == "[]" ? [] : try decoded([String].self, row["remarks"]),

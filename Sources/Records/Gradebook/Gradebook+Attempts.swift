@@ -29,7 +29,7 @@ extension Gradebook {
         try database.execute(
           sql: """
             INSERT INTO score SELECT ?, scenario, outcome, points, seedsRun, seedsFailed, failingSeed, message,
-              virtualMilliseconds, wallMilliseconds
+              virtualMilliseconds, wallMilliseconds, messageTemplate, requirementID
             FROM score WHERE attempt = ? AND outcome <> 'labError'
             """, arguments: [id, interrupted])
       }
@@ -190,12 +190,13 @@ extension Gradebook {
     try database.execute(
       sql: """
         INSERT INTO score (attempt, scenario, outcome, points, seedsRun, seedsFailed, failingSeed, message,
-          virtualMilliseconds, wallMilliseconds)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+          messageTemplate, requirementID, virtualMilliseconds, wallMilliseconds)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """,
       arguments: [
         attempt, scenario, result.outcome, result.points, result.seedsRun, result.seedsFailed,
-        result.failingSeed.map { String($0, radix: 16) }, result.message, result.virtualMilliseconds,
+        result.failingSeed.map { String($0, radix: 16) }, result.englishMessage, result.messageTemplate,
+        result.requirementID, result.virtualMilliseconds,
         result.wallMilliseconds,
       ])
   }
@@ -203,12 +204,12 @@ extension Gradebook {
   func insert(_ end: AttemptEnd, attempt: Int64, finishedMilliseconds: Int, in database: Database) throws {
     try database.execute(
       sql: """
-        INSERT INTO attemptEnd (attempt, outcome, message, remarks, buildMilliseconds, wallMilliseconds,
-          finishedMilliseconds)
-        VALUES (?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO attemptEnd (attempt, outcome, message, messageTemplate, remarks, buildMilliseconds,
+          wallMilliseconds, finishedMilliseconds)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
         """,
       arguments: [
-        attempt, end.outcome, end.message,
+        attempt, end.outcome, end.englishMessage, end.messageTemplate,
         String(decoding: try JSONEncoder.sorted.encode(end.remarks), as: UTF8.self), end.buildMilliseconds,
         end.wallMilliseconds, finishedMilliseconds,
       ])
@@ -240,7 +241,8 @@ extension Gradebook {
       stages: try decoded([StageOutline].self, row["stagesText"]), settings: row["settingsText"],
       reason: row["reason"], rejudging: row["rejudging"])
     let end = AttemptEnd(
-      outcome: row["outcome"], message: row["message"], remarks: try decoded([String].self, row["remarks"]),
+      outcome: row["outcome"], message: row.storedMessage,
+      remarks: try decoded([String].self, row["remarks"]),
       buildMilliseconds: row["buildMilliseconds"], wallMilliseconds: row["wallMilliseconds"])
     return FinishedAttempt(
       identity: row["identity"], attempt: attempt, who: row["who"],
@@ -256,13 +258,16 @@ extension Gradebook {
         WHERE attempt = ? ORDER BY scenario.id
         """, arguments: [attempt]
     ).map { row in
-      ScenarioRecord(
+      var score = ScenarioRecord(
         stage: row["stage"], scenario: row["name"], title: row["title"], outcome: row["outcome"],
         points: row["points"], maxPoints: row["maxPoints"], seedsRun: row["seedsRun"],
         seedsFailed: row["seedsFailed"],
         failingSeed: (row["failingSeed"] as String?).flatMap { UInt64($0, radix: 16) },
-        message: row["message"],
+        message: nil, requirementID: row["requirementID"],
         virtualMilliseconds: row["virtualMilliseconds"], wallMilliseconds: row["wallMilliseconds"])
+      score.englishMessage = row["message"]
+      score.messageTemplate = row["messageTemplate"]
+      return score
     }
   }
 

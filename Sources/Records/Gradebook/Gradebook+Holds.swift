@@ -119,10 +119,12 @@ extension Gradebook {
     let ids = try IDHistory(in: database)
     return try Row.fetchAll(database, sql: "SELECT * FROM hold WHERE \(state.rawValue) ORDER BY id").map {
       row in
+      // Before gradebook 6, only the reason said so.
+      let hasCopies = row["hasSeveralCopies"] as Bool? ?? (row["reason"] as String).contains("holds the week")
       let hold = Hold(
         scope: Scope(row), file: row["file"], path: row["path"],
         kind: Hold.Kind(rawValue: row["kind"]) ?? .content,
-        reason: row["reason"], students: try students(of: row, ids))
+        reason: row["reason"], students: try students(of: row, ids), hasSeveralCopies: hasCopies)
       return (row["id"], hold)
     }
   }
@@ -132,11 +134,12 @@ extension Gradebook {
       .held, student: hold.students.first, in: hold.scope, "\(hold.file): \(hold.reason)", in: database)
     try database.execute(
       sql: """
-        INSERT INTO hold (change, file, path, kind, reason, students, week, assignment, stages)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO hold (change, file, path, kind, reason, students, hasSeveralCopies, week, assignment, stages)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """,
       arguments: [
         change, hold.file, hold.path, hold.kind.rawValue, hold.reason, Self.json(hold.students),
+        hold.hasSeveralCopies,
       ] + hold.scope.columns)
   }
 

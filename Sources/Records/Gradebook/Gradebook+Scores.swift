@@ -43,7 +43,7 @@ extension Gradebook {
         database,
         sql: """
           SELECT digest, scenario, outcome, points, seedsRun, seedsFailed, failingSeed, message, virtualMilliseconds,
-            wallMilliseconds, score.attempt
+            wallMilliseconds, score.attempt, messageTemplate, requirementID
           FROM countingAttempt JOIN score ON score.attempt = countingAttempt.id WHERE week = ?
           ORDER BY scenario
           """, arguments: [week])
@@ -58,9 +58,11 @@ extension Gradebook {
         score.seedsRun = row[4]
         score.seedsFailed = row[5]
         score.failingSeed = (row[6] as String?).flatMap { UInt64($0, radix: 16) }
-        score.message = row[7]
+        score.englishMessage = row[7]
         score.virtualMilliseconds = row[8]
         score.wallMilliseconds = row[9]
+        score.messageTemplate = row[11]
+        score.requirementID = row[12]
         scores[row[0], default: []].append(score)
       }
       return scores

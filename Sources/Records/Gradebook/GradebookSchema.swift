@@ -34,6 +34,18 @@ enum GradebookSchema {
       try protect("settingsUse", in: database)
     }
     migrator.registerMigration("gradebook 5", migrate: addAssignments)
+    migrator.registerMigration("gradebook 6") { database in
+      try database.execute(
+        sql: """
+          -- The English message as JSON, [template, argument, …], so that feedback can translate it.
+          ALTER TABLE score ADD COLUMN messageTemplate TEXT;
+          ALTER TABLE attemptEnd ADD COLUMN messageTemplate TEXT;
+          -- The id of the requirement that was violated.
+          ALTER TABLE score ADD COLUMN requirementID TEXT;
+          -- NULL in older rows.
+          ALTER TABLE hold ADD COLUMN hasSeveralCopies INTEGER;
+          """)
+    }
     return migrator
   }
 

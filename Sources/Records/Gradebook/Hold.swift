@@ -24,9 +24,15 @@ public struct Hold: Sendable, Hashable {
   public var reason: String
   /// The ids of its owners, or of the students who are likely to be.
   public var students: [String]
+  /// Whether the file has several copies of the week, of which the instructor can choose one.
+  public var hasSeveralCopies: Bool
 
   /// Creates a hold that is not recorded yet.
-  public init(scope: Scope, file: String, path: String, kind: Kind, reason: String, students: [String]) {
+  public init(
+    scope: Scope, file: String, path: String, kind: Kind, reason: String, students: [String],
+    hasSeveralCopies: Bool = false
+  ) {
+    self.hasSeveralCopies = hasSeveralCopies
     self.scope = scope
     self.file = file
     self.path = path

@@ -19,7 +19,8 @@ struct ChangeReport {
       let cause = cause(id, entries)
       let values = entries.map { "\($0.name) \(Self.values(of: $0))" }.joined(separator: ", ")
       lines.append(
-        "\(entries.contains(where: \.isDrop) ? "!" : " ") \(Screen.pad(id, 16)) \(values) — \(cause)")
+        "\(entries.contains(where: \.isDrop) ? "!" : " ") \(Screen.pad(verbatim: id, 16)) \(values) — \(cause)"
+      )
       lines += Self.advice(for: row, entries, now: now, option: option).map { "    " + $0 }
       log += entries.map { entry in
         (

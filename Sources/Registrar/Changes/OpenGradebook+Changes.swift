@@ -19,7 +19,7 @@ extension OpenGradebook {
   }
 
   func reportChanges(on stream: Screen.Stream) throws {
-    try reportChanges { Screen.say(Screen.harmless($0).replacing("\n", with: " "), on: stream) }
+    try reportChanges { Screen.say(verbatim: Screen.harmless($0).replacing("\n", with: " "), on: stream) }
   }
 
   /// Passes on the lines about the grades that changed since the last report, and then records today's grades as reported.

@@ -114,7 +114,8 @@ extension OpenGradebook {
       standing[granted.student] = granted.seconds.map { max($0, standing[granted.student] ?? 0) }
     }
     func words(_ seconds: Int?) -> String {
-      seconds.map { "\(TimeWords.duration(seconds: $0)) more for every assignment" } ?? "no accommodation"
+      seconds.map { "\(TimeWords.duration(seconds: $0).english) more for every assignment" }
+        ?? "no accommodation"
     }
     let new = students.map(\.id).filter { id in
       seconds.map { $0 > standing[id] ?? 0 } ?? (standing[id] != nil)

@@ -4,7 +4,7 @@ struct InjectedFault {
   let event: Int
   let microseconds: Int
   /// What happened: "n2 crashes".
-  let text: String
+  let text: Text
   /// When it ended, if it lasted and did end.
   var endMicroseconds: Int?
   /// The line of code that sent the message, for a fault of one message.
@@ -26,7 +26,7 @@ extension RunPicture {
       $0.isProbe != true && ![.slow, .lossy].contains($0.kind) && $0.startEvent <= lastRelevantEvent
     }
     let lasting = spans.map { span in
-      let text = span.kind == .crashed ? "n\(span.node ?? 0) crashes" : span.story
+      let text: Text = span.kind == .crashed ? "n\(span.node ?? 0) crashes" : span.story
       return InjectedFault(
         event: span.startEvent, microseconds: span.startMicroseconds, text: text,
         endMicroseconds: span.endMicroseconds)
@@ -40,7 +40,7 @@ extension RunPicture {
       return affected.map(fault)
     }
     let (lost, duplicated) = (affected.count { $0.fate == .lost }, affected.count { $0.fate == .duplicated })
-    let text =
+    let text: Text =
       "messages lost: \(lost), duplicated: \(duplicated), delayed: \(affected.count - lost - duplicated)"
     return [
       InjectedFault(
@@ -72,7 +72,7 @@ extension RunPicture {
 
   private func fault(of message: Message) -> InjectedFault {
     let (label, from, to) = (message.label, message.from, message.to)
-    let text =
+    let text: Text =
       switch message.fate {
       case .lost: "\(label) from n\(from) to n\(to) is lost"
       case .duplicated: "\(label) from n\(from) to n\(to) is duplicated"

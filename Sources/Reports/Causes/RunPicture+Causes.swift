@@ -29,7 +29,7 @@ extension RunPicture {
   }
 
   /// Finds what happened before the violation in the order of causes, and what of that was decisive.
-  mutating func findCauses() {
+  package mutating func findCauses() {
     var earlier = [Int?](repeating: nil, count: events.count)
     var latest: [Int: Int] = [:]
     for event in events where event.kind != .lost {
@@ -49,8 +49,17 @@ extension RunPicture {
     }
     violation.past = isPast.indices.filter { isPast[$0] }
     findDecisive(isPast)
-    violation.decisive = Set(violation.decisive + EventRanking(self).keyEvents).sorted()
+    noise = FieldNoise(events, subjects: subjects)
+    let findings = Finding.all(in: self).filter { $0.weight >= Self.minFindingWeight }.prefix(
+      Self.maxFindings)
+    violation.findings = findings.isEmpty ? nil : findings.map(\.text)
+    let ranked = EventRanking(self, findings: Array(findings))
+    ranking = ranked.order
+    violation.decisive = Set(violation.decisive + ranked.keyEvents).sorted()
   }
+
+  private static let minFindingWeight: Int = 45
+  private static let maxFindings: Int = 5
 
   /// The event whose handler sent the message that this event received.
   func sender(of event: Int) -> Int? {
@@ -111,17 +120,15 @@ extension RunPicture {
   private func weight(of event: Event, isPast: Bool) -> Weight {
     let isConcerned = facts.concernedNodes.contains(event.node)
     // What a node has lost may be missed elsewhere, although it is the cause of nothing.
-    if event.logChange?.contains("drops") == true, event.id <= violation.event ?? 0 { return .turn }
+    if event.meaning?.weight == .loss, event.id <= violation.event ?? 0 { return .turn }
     if event.kind == .crash || event.kind == .start && event.boot ?? 1 > 1 {
       return event.id <= violation.event ?? 0 ? .turn : .none
     }
     guard isPast, event.kind != .start else { return .none }
-    let turns: Set = ["role", "term", "vote", "members"]
-    if event.changes.contains(where: { turns.contains($0.field) || $0.isFall }) { return .turn }
+    if event.meaning?.weight == .turningPoint { return .turn }
     let isNoted = !event.notes.isEmpty || event.effects.contains { $0.note != nil }
-    let isCommit = event.changes.contains { $0.field == "commit" }
-    if isNoted || event.logChange != nil || isCommit && isConcerned { return .routine }
-    let isGrowth = event.changes.contains { $0.field == "records" || $0.field == "orders" }
+    if isNoted || event.meaning?.weight == .routine { return .routine }
+    let isGrowth = event.meaning == nil && !event.changes.isEmpty
     return isGrowth && isConcerned ? .growth : .none
   }
 }
@@ -131,15 +138,5 @@ extension Violation.Witness {
   fileprivate func isSeen(in event: RunPicture.Event) -> Bool {
     guard case .event(let node, let time) = self else { return false }
     return event.node == node + 1 && event.timeMicroseconds == time && event.kind != .lost
-  }
-}
-
-extension RunPicture.Change {
-  /// Something that should grow has become less.
-  fileprivate var isFall: Bool {
-    guard field == "commit" || field == "last", let before = Int(before), let after = Int(after) else {
-      return false
-    }
-    return after < before
   }
 }

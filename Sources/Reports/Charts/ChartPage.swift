@@ -56,7 +56,7 @@ public enum ChartPage {
     let unit = scale > 0 ? Double(width - left - right) / scale : 0
     let height = rows.count * rowHeight + 4
     let title = PageText.markup(panel.columns[column])
-    let inWords = PageText.markup(rows.map { "\($0.title): \($0.cell.words)" }.joined(separator: "; "))
+    let inWords = PageText.markup(rows.map { "\($0.title): \($0.cell.words)" }.joined(by: "; "))
     var svg =
       "<svg viewBox=\"0 0 \(width) \(height)\" role=\"img\" aria-label=\"\(title): \(inWords)\">"
     if !bars.isEmpty {
@@ -68,7 +68,7 @@ public enum ChartPage {
     return "<figure><figcaption>\(title)</figcaption>\(svg)</svg></figure>"
   }
 
-  private static func line(_ title: String, _ cell: Chart.Cell, y: Int, left: Int, unit: Double) -> String {
+  private static func line(_ title: Text, _ cell: Chart.Cell, y: Int, left: Int, unit: Double) -> String {
     let base = y + 16
     let tip = PageText.markup("\(title): \(cell.words)")
     var svg = "<g><title>\(tip)</title>"

@@ -12,7 +12,7 @@ public enum ChartScreen {
   /// - Parameter columns: those of the terminal; nil if there is none.
   public static func lines(_ chart: Chart, columns: Int?) -> [StoryLine] {
     let columns = min(mostColumns, max(leastColumns, columns ?? 80))
-    return [StoryLine(chart.title.shortened(toColumns: columns), .bold)]
+    return [StoryLine(Text(verbatim: chart.title.shortened(toColumns: columns)), .bold)]
       + StoryLine.wrapped(chart.setting, columns: columns, atMost: 4)
       + chart.plots.flatMap { [StoryLine()] + PlotScreen.lines($0, columns: columns) }
       + chart.timelines.flatMap { [StoryLine()] + TimelineScreen.lines($0, columns: columns) }
@@ -21,11 +21,12 @@ public enum ChartScreen {
 
   private static func lines(_ panel: Chart.Panel, columns: Int) -> [StoryLine] {
     let layout = Layout(panel, columns: columns)
-    let key = zip([full, shaded], panel.parts).map { "\($0) \($1.localized)" }.joined(separator: "   ")
-    return [StoryLine(panel.title.shortened(toColumns: columns), .bold)]
+    let key = zip([full, shaded], panel.parts).map { "\($0) \($1)" }.joined(by: "   ")
+    return [StoryLine(Text(verbatim: panel.title.shortened(toColumns: columns)), .bold)]
       + StoryLine.wrapped(panel.remark, columns: columns, atMost: 3)
       + StoryLine.wrapped(key, columns: columns, atMost: 2, .grey)
-      + [StoryLine(layout.headings)] + panel.rows.map { StoryLine(layout.line($0)) }
+      + [StoryLine(Text(verbatim: layout.headings))]
+      + panel.rows.map { StoryLine(Text(verbatim: layout.line($0))) }
   }
 
   /// Where a panel's bars and figures stand.
@@ -63,12 +64,13 @@ public enum ChartScreen {
       return cells.filter { !$0.parts.isEmpty }.map(\.words.localized.displayColumns).max() ?? 0
     }
 
-    private func cut(_ text: String) -> String { text.shortened(toColumns: cellColumns) }
+    private func cut(_ text: Text) -> String { text.shortened(toColumns: cellColumns) }
 
-    private func row(_ title: String, _ cells: [String]) -> String {
-      let title = Screen.pad(title.shortened(toColumns: titleColumns), titleColumns)
+    private func row(_ title: Text, _ cells: [String]) -> String {
+      let title = Screen.pad(verbatim: title.shortened(toColumns: titleColumns), titleColumns)
       let gap = String(repeating: " ", count: ChartScreen.gap)
-      return ([gap + title] + cells.map { Screen.pad($0, cellColumns) }).joined(separator: gap).trimmedAtEnd
+      return ([gap + title] + cells.map { Screen.pad(verbatim: $0, cellColumns) }).joined(separator: gap)
+        .trimmedAtEnd
     }
   }
 
@@ -81,7 +83,7 @@ public enum ChartScreen {
       let length = parts.reduce(0, +)
       let unit = scale > 0 ? Double(columns) / scale : 0
       guard parts.dropFirst().contains(where: { $0 > 0 }) else {
-        text = Screen.pad(Self.fine(length * unit), columns)
+        text = Screen.pad(verbatim: Self.fine(length * unit), columns)
         return
       }
       // Whole columns: a shaded block has no finer parts. What is there at all is seen.
@@ -90,7 +92,8 @@ public enum ChartScreen {
       let least = first > 0 && whole > 1 ? 1 : 0
       let solid = min(whole - 1, max(least, Int((first * unit).rounded())))
       text = Screen.pad(
-        String(repeating: full, count: solid) + String(repeating: shaded, count: whole - solid), columns)
+        verbatim:
+          String(repeating: full, count: solid) + String(repeating: shaded, count: whole - solid), columns)
     }
 
     /// To an eighth of a column; the least that can be seen for what is hardly anything.

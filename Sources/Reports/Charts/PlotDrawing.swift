@@ -21,17 +21,17 @@ enum PlotDrawing {
       height - bottom - plot.upwards.place(of: value) * (height - top - bottom)
     }
     let (origin, end) = ((x: left, y: height - bottom), (x: width - right, y: top))
-    let inWords = (plot.others + [plot.own]).map(words).joined(separator: "; ")
+    let inWords = (plot.others + [plot.own]).map(words).joined(by: "; ")
     var svg =
       "<svg viewBox=\"0 0 \(number(width)) \(number(height))\" role=\"img\" aria-label=\"\(PageText.markup("\(plot.title): \(inWords)"))\">"
       + "<rect class=\"allowed\" x=\"\(number(origin.x))\" y=\"\(number(y(plot.upwards.bound)))\" "
       + "width=\"\(number(x(plot.across.bound) - origin.x))\" height=\"\(number(origin.y - y(plot.upwards.bound)))\"/>"
       + line((origin.x, origin.y), (end.x, origin.y)) + line((origin.x, origin.y), (origin.x, end.y))
     for (value, at) in ticks(plot.across).map({ ($0, x($0)) }) {
-      svg += label(short(value), at, origin.y + 16, "middle")
+      svg += label(Text(verbatim: short(value)), at, origin.y + 16, "middle")
     }
     for (value, at) in ticks(plot.upwards).map({ ($0, y($0)) }) {
-      svg += label(short(value), origin.x - 8, at + 4, "end")
+      svg += label(Text(verbatim: short(value)), origin.x - 8, at + 4, "end")
     }
     svg += label(plot.across.title, end.x, height - 8, "end") + label(plot.upwards.title, 8, 14, "start")
     let joined = plot.others.map { "\(number(x($0.across))),\(number(y($0.upwards)))" }
@@ -53,7 +53,7 @@ enum PlotDrawing {
       + "</g>"
   }
 
-  private static func words(_ point: Chart.Point) -> String {
+  private static func words(_ point: Chart.Point) -> Text {
     "\(point.words): \(short(point.across)), \(short(point.upwards))"
   }
 
@@ -64,7 +64,7 @@ enum PlotDrawing {
     "<line class=\"axis\" x1=\"\(number(from.x))\" y1=\"\(number(from.y))\" x2=\"\(number(to.x))\" y2=\"\(number(to.y))\"/>"
   }
 
-  private static func label(_ text: String, _ x: Double, _ y: Double, _ anchor: String) -> String {
+  private static func label(_ text: Text, _ x: Double, _ y: Double, _ anchor: String) -> String {
     "<text class=\"scale\" x=\"\(number(x))\" y=\"\(number(y))\" text-anchor=\"\(anchor)\">\(PageText.markup(text))</text>"
   }
 

@@ -18,20 +18,25 @@ enum PlotScreen {
       rows - 1: short(plot.upwards.scale), row(plot.upwards.bound): short(plot.upwards.bound), 0: "0",
     ]
     let grid = cells.enumerated().reversed().map { row, cells in
-      StoryLine("  \(padded(scale[row] ?? "")) │\(cells.joined())".trimmedAtEnd)
+      StoryLine(Text(verbatim: "  \(padded(scale[row] ?? "")) │\(cells.joined())".trimmedAtEnd))
     }
     var axis = Array(repeating: " ", count: room + 4)
     for value in [0, plot.across.bound, plot.across.scale] {
       for (offset, letter) in short(value).enumerated() { axis[column(value) + offset] = String(letter) }
     }
-    return [StoryLine(plot.title.shortened(toColumns: columns), .bold)]
+    return [StoryLine(Text(verbatim: plot.title.shortened(toColumns: columns)), .bold)]
       + StoryLine.wrapped(plot.remark, columns: columns, atMost: 4)
       + StoryLine.wrapped(
-        "█ \(plot.own.words)   o from \(plot.others.first?.words ?? "") to "
-          + "\(plot.others.last?.words ?? "")   ░ allowed",
+        """
+        █ \(plot.own.words)   o from \(plot.others.first?.words ?? "") to \
+        \(plot.others.last?.words ?? "")   ░ allowed
+        """,
         columns: columns, atMost: 2, .grey)
       + [StoryLine("  \(plot.upwards.title)")] + grid
-      + [StoryLine("       \(axis.joined())".trimmedAtEnd), StoryLine("       \(plot.across.title)")]
+      + [
+        StoryLine(Text(verbatim: "       \(axis.joined())".trimmedAtEnd)),
+        StoryLine("       \(plot.across.title)"),
+      ]
   }
 
   private static func padded(_ text: String) -> String {

@@ -67,7 +67,7 @@ enum TimelineDrawing {
       guard let value else { continue }
       svg +=
         "<rect x=\"\(number(x(Double(second))))\" y=\"\(number(top))\" width=\"\(number(x(Double(second + 1)) - x(Double(second))))\" "
-        + "height=\"\(number(curveHeight))\" fill=\"transparent\"><title>second \(second): \(short(value))</title></rect>"
+        + "height=\"\(number(curveHeight))\" fill=\"transparent\"><title>\(PageText.markup("second \(second): \(short(value))"))</title></rect>"
     }
     return svg
   }

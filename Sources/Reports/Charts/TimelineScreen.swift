@@ -11,9 +11,9 @@ enum TimelineScreen {
     let room = max(10, columns - titleColumns - 4)
     let secondsPerColumn = max(1, (timeline.seconds + room - 1) / room)
     let starts = Array(stride(from: 0, to: timeline.seconds, by: secondsPerColumn))
-    func line(_ title: String, _ cells: [String]) -> StoryLine {
-      let title = Screen.pad(title.shortened(toColumns: titleColumns), titleColumns)
-      return StoryLine("  \(title)  \(cells.joined())".trimmedAtEnd)
+    func line(_ title: Text, _ cells: [String]) -> StoryLine {
+      let title = Screen.pad(verbatim: title.shortened(toColumns: titleColumns), titleColumns)
+      return StoryLine(Text(verbatim: "  \(title)  \(cells.joined())".trimmedAtEnd))
     }
     let lanes = timeline.lanes.map { lane in
       line(
@@ -33,7 +33,7 @@ enum TimelineScreen {
           return steps[min(steps.count - 1, max(0, step))]
         })
     }
-    return [StoryLine(timeline.title.shortened(toColumns: columns), .bold)]
+    return [StoryLine(Text(verbatim: timeline.title.shortened(toColumns: columns)), .bold)]
       + StoryLine.wrapped(timeline.remark, columns: columns, atMost: 4)
       + lanes + curves + [line("seconds", [axis(starts)])]
   }
@@ -42,7 +42,7 @@ enum TimelineScreen {
   private static func axis(_ starts: [Int]) -> String {
     var text = ""
     for column in stride(from: 0, to: starts.count, by: 10) {
-      text += Screen.pad("\(starts[column])", 10)
+      text += Screen.pad(verbatim: "\(starts[column])", 10)
     }
     return text
   }

@@ -14,12 +14,12 @@ public struct FailureTrace: Codable, Sendable {
   public var alterations: Alterations
   /// How the run ended, and what it said.
   public var outcome: String
-  public var message: String
+  public var message: Text
   public var labVersion: String
   public var picture: RunPicture
 
   public init(
-    _ picture: RunPicture, _ alterations: Alterations, outcome: Outcome, message: String,
+    _ picture: RunPicture, _ alterations: Alterations, outcome: Outcome, message: Text,
     labVersion: String
   ) {
     self.picture = picture
@@ -36,9 +36,7 @@ public struct FailureTrace: Codable, Sendable {
   public init(json: Data) throws { self = try JSONDecoder().decode(Self.self, from: json) }
 
   /// The file's bytes.
-  public func json() throws -> Data {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-    return try encoder.encode(self)
+  public func json(texts: Text.Encoding = .english) throws -> Data {
+    try JSONEncoder(texts: texts).encode(self)
   }
 }

@@ -19,7 +19,7 @@ struct FaultLedger {
   private var open: [Key: RunPicture.FaultSpan] = [:]
   private var closed: [RunPicture.FaultSpan] = []
 
-  mutating func begin(_ kind: RunPicture.FaultSpan.Kind, node: Int, words: String, at place: Place) {
+  mutating func begin(_ kind: RunPicture.FaultSpan.Kind, node: Int, words: Text, at place: Place) {
     begin(Key(kind: kind, node: node), words, place)
   }
 
@@ -37,7 +37,7 @@ struct FaultLedger {
       set(Key(kind: .slow, link: link), profile.slowness, place)
       set(Key(kind: .lossy, link: link), profile.losses, place)
     case .setClock(let node, let drift, let offset):
-      var parts: [String] = []
+      var parts: [Text] = []
       if drift != 0 {
         parts.append(
           drift > 0
@@ -45,7 +45,7 @@ struct FaultLedger {
       }
       if offset != 0 { parts.append("its wall clock is \(offset / 1_000) ms off") }
       set(
-        Key(kind: .clock, node: node), parts.isEmpty ? nil : "n\(node): " + parts.joined(separator: ", "),
+        Key(kind: .clock, node: node), parts.isEmpty ? nil : "n\(node): " + parts.joined(by: ", "),
         place)
     case .boot, .crash, .crashBetweenEffects, .pause, .resume, .request, .watch, .unwatch, .applyFirst,
       .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn:
@@ -82,7 +82,7 @@ struct FaultLedger {
     return grouped
   }
 
-  private mutating func set(_ key: Key, _ words: String?, _ place: Place) {
+  private mutating func set(_ key: Key, _ words: Text?, _ place: Place) {
     if let known = open[key] {
       if known.words == words { return }
       end(key, place)
@@ -90,7 +90,7 @@ struct FaultLedger {
     if let words { begin(key, words, place) }
   }
 
-  private mutating func begin(_ key: Key, _ words: String, _ place: Place) {
+  private mutating func begin(_ key: Key, _ words: Text, _ place: Place) {
     guard open[key] == nil else { return }
     open[key] = Span(
       kind: key.kind, node: key.node, links: key.link.map { [$0] } ?? [], startMicroseconds: place.time,
@@ -106,20 +106,22 @@ struct FaultLedger {
 }
 
 extension LinkProfile {
-  fileprivate var slowness: String? {
+  fileprivate var slowness: Text? {
     if delayMicroseconds.upperBound > RunPicture.ordinaryDelayMicroseconds {
       return
-        "slow: \(delayMicroseconds.lowerBound / 1_000) to \(delayMicroseconds.upperBound / 1_000) ms "
-        + "per message"
+        """
+        slow: \(delayMicroseconds.lowerBound / 1_000) to \(delayMicroseconds.upperBound / 1_000) ms per \
+        message
+        """
     }
     guard tailPartsPerMillion > 0 else { return nil }
     return "\(tailPartsPerMillion / 10_000) % of messages take up to \(tailMicroseconds / 1_000) ms"
   }
 
-  fileprivate var losses: String? {
-    var parts: [String] = []
+  fileprivate var losses: Text? {
+    var parts: [Text] = []
     if lossPartsPerMillion > 0 { parts.append("\(lossPartsPerMillion / 10_000) % lost") }
     if duplicationPartsPerMillion > 0 { parts.append("\(duplicationPartsPerMillion / 10_000) % duplicated") }
-    return parts.isEmpty ? nil : parts.joined(separator: ", ")
+    return parts.isEmpty ? nil : parts.joined(by: ", ")
   }
 }

@@ -17,14 +17,16 @@ enum HistoryDiagram {
     let shown = operations(of: contradiction)
     guard !shown.isEmpty else { return "" }
     let hidden = contradiction.operations.count - shown.count
-    let title =
+    let title: Text =
       contradiction.key.map { "The history of key \"\($0)\": no order fits" } ?? "The history: no order fits"
-    let before = hidden > 0 ? "<p class=\"place\">\(hidden) earlier operations are left out.</p>" : ""
+    let before =
+      hidden > 0
+      ? "<p class=\"place\">\(PageText.markup("\(hidden) earlier operations are left out."))</p>" : ""
     return """
-      <section class="history" aria-label="The history">
+      <section class="history" aria-label="\(PageText.markup("The history"))">
       <details open><summary>\(PageText.markup(title))</summary>
       \(before)
-      <div class="scroll" tabindex="0" role="group" aria-label="Operations by client, in time">\(drawing(contradiction, shown))</div>
+      <div class="scroll" tabindex="0" role="group" aria-label="\(PageText.markup("Operations by client, in time"))">\(drawing(contradiction, shown))</div>
       \(twin(contradiction, shown))
       </details>
       </section>
@@ -37,8 +39,8 @@ enum HistoryDiagram {
     let unordered = Contradiction(key: nil, returned: [], order: [], culprit: .min, open: [])
     let items = operations.map { "<li>\(PageText.markup("\($0.words) by client \($0.client)"))</li>" }
     return """
-      <section class="history" aria-label="The history">
-      <div class="scroll" tabindex="0" role="group" aria-label="Operations by client, in time">\(drawing(unordered, operations))</div>
+      <section class="history" aria-label="\(PageText.markup("The history"))">
+      <div class="scroll" tabindex="0" role="group" aria-label="\(PageText.markup("Operations by client, in time"))">\(drawing(unordered, operations))</div>
       <ul>\(items.joined())</ul>
       </section>
       """
@@ -70,12 +72,13 @@ enum HistoryDiagram {
     for (row, client) in clients.enumerated() {
       let y = row * rowHeight + 30
       svg += "<line class=\"line\" x1=\"\(left)\" x2=\"\(width)\" y1=\"\(y)\" y2=\"\(y)\"/>"
-      svg += "<text class=\"axis\" x=\"4\" y=\"\(y + 4)\">client \(client)</text>"
+      svg += "<text class=\"axis\" x=\"4\" y=\"\(y + 4)\">\(PageText.markup("client \(client)"))</text>"
       for operation in shown where operation.client == client {
         svg += bar(operation, y: y, columns, contradiction)
       }
     }
-    svg += "<text class=\"axis\" x=\"\(left)\" y=\"\(height - 4)\">time, not to scale →</text></svg>"
+    svg +=
+      "<text class=\"axis\" x=\"\(left)\" y=\"\(height - 4)\">\(PageText.markup("time, not to scale →"))</text></svg>"
     return svg
   }
 
@@ -90,8 +93,8 @@ enum HistoryDiagram {
     // The line's own label may be out of sight.
     let told = isCulprit ? "client \(operation.client): \(operation.words)" : operation.words
     let words = PageText.markup(told.shortened(toColumns: Columns.mostWords))
-    let times =
-      "\(Milliseconds.words(operation.callMicroseconds)) to \(operation.returnMicroseconds.map { Milliseconds.words($0) } ?? "no return")"
+    let returned = operation.returnMicroseconds.map { Text(verbatim: Milliseconds.words($0)) } ?? "no return"
+    let times: Text = "\(Milliseconds.words(operation.callMicroseconds)) to \(returned)"
     var svg = "<g><title>\(PageText.markup("\(operation.words), \(times)"))</title>"
     svg +=
       "<rect class=\"\(style)\" x=\"\(x)\" y=\"\(y - 15)\" width=\"\(end - start)\" height=\"30\" rx=\"5\"/>"
@@ -105,10 +108,10 @@ enum HistoryDiagram {
     return svg
   }
 
-  private static func summary(_ contradiction: Contradiction) -> String {
+  private static func summary(_ contradiction: Contradiction) -> Text {
     let culprit = contradiction.operations.first { $0.id == contradiction.culprit }
-    return "Operations by client. No order of the others can be followed by "
-      + "\(culprit?.words ?? "one of them")"
+    return
+      "Operations by client. No order of the others can be followed by \(culprit?.words ?? "one of them")"
   }
 
   // MARK: The same in words
@@ -119,7 +122,7 @@ enum HistoryDiagram {
     let known = lastInOrder(contradiction).compactMap { names[$0] }
     let first = contradiction.order.count - known.count + 1
     let items = known.map { operation in
-      let state = operation.stateAfter.map { "; then the value is \($0)" } ?? ""
+      let state: Text = operation.stateAfter.map { "; then the value is \($0)" } ?? ""
       return "<li>\(PageText.markup("\(operation.words) by client \(operation.client)" + state))</li>"
     }
     let culprit = names[contradiction.culprit].map { operation in
@@ -130,8 +133,8 @@ enum HistoryDiagram {
     let folded =
       early.isEmpty
       ? ""
-      : "<details><summary>\(early.count) before</summary><ol start=\"\(first)\">\(early.joined())</ol></details>"
-    return "<p>An order of what had returned by then:</p>" + folded
+      : "<details><summary>\(PageText.markup("\(early.count) before"))</summary><ol start=\"\(first)\">\(early.joined())</ol></details>"
+    return "<p>\(PageText.markup("An order of what had returned by then:"))</p>" + folded
       + "<ol start=\"\(first + early.count)\">\(late.joined())\(culprit ?? "")</ol>"
   }
 

@@ -9,8 +9,8 @@ public enum HistoryPage {
     try PageTemplate.fill(
       "history.html",
       with: [
-        "file": PageText.markup(file), "property": PageText.markup(violation.property),
-        "section": PageText.markup(violation.section), "evidence": PageText.markup(violation.evidence),
+        "file": PageText.markup(file), "property": PageText.markup(violation.requirement.title),
+        "section": PageText.markup(violation.requirement.source), "evidence": PageText.markup(violation.seen),
         "history": violation.contradiction.map(HistoryDiagram.section) ?? HistoryDiagram.timeline(of: named),
       ])
   }

@@ -15,7 +15,7 @@ struct OperationLedger {
   /// A node was asked. Returns the question in words.
   mutating func ask(
     _ facts: RunFacts, _ client: Int, _ operation: Int, event: Int?, at time: Int
-  ) -> String {
+  ) -> Text {
     let (words, name) = Self.question(facts, operation)
     guard let event else { return words }
     if let name, let place = named[name] {
@@ -46,7 +46,7 @@ struct OperationLedger {
   /// A node answered. Returns the answer in words.
   mutating func answer(
     _ facts: RunFacts, _ operation: Int, _ body: [UInt8], isAccepted: Bool, event: Int?
-  ) -> String {
+  ) -> Text {
     let words = facts.descriptions.reply(body, in: facts.program) ?? "a reply"
     if isAccepted, let event, let place = places[operation] {
       operations[place].replies.append(event)
@@ -55,7 +55,7 @@ struct OperationLedger {
     return words
   }
 
-  private static func question(_ facts: RunFacts, _ operation: Int) -> (words: String, name: [UInt64]?) {
+  private static func question(_ facts: RunFacts, _ operation: Int) -> (words: Text, name: [UInt64]?) {
     let request = facts.request(operation)
     return (request?.words ?? "request \(operation)", request?.operation)
   }

@@ -3,7 +3,11 @@ package enum PageText {
   /// Longer texts are cut.
   static let longestText = 2_000
 
-  /// Text as it stands between tags.
+  /// A message in the user's language, escaped for HTML. A literal is a message, not data.
+  package static func markup(_ text: Text) -> String { markup(text.localized) }
+
+  /// Data, escaped for HTML.
+  @_disfavoredOverload
   package static func markup(_ text: String) -> String {
     var result = ""
     for scalar in visible(text).unicodeScalars {
@@ -21,7 +25,7 @@ package enum PageText {
 
   /// A sentence as it stands between tags, with what it has between backticks set as code. If one of them has no partner,
   /// all stay as they are.
-  static func prose(_ text: String) -> String {
+  static func prose(_ text: Text) -> String {
     let escaped = markup(text.localized)
     let parts = escaped.split(separator: "`", omittingEmptySubsequences: false)
     guard !parts.count.isMultiple(of: 2) else { return escaped }
@@ -41,7 +45,7 @@ package enum PageText {
         result.append(scalar)
       }
     }
-    let marker = count > longestText ? "… (\(count - longestText) more characters)" : ""
+    let marker = count > longestText ? cutMarker(for: count) : ""
     return String(result) + marker
   }
 
@@ -72,7 +76,7 @@ package enum PageText {
       }
       if scalar == "\"" {
         if count > longestText {
-          result.append(contentsOf: "… (\(count - longestText) more characters)".utf8)
+          result.append(contentsOf: cutMarker(for: count).utf8)
         }
         isText = false
         result.append(UInt8(ascii: "\""))
@@ -111,6 +115,10 @@ package enum PageText {
       }
     }
     return String(decoding: result, as: UTF8.self)
+  }
+
+  private static func cutMarker(for count: Int) -> String {
+    ("… (\(count - longestText) more characters)" as Text).localized
   }
 
   private static func name(of value: UInt32) -> String { "\\u{" + String(value, radix: 16) + "}" }

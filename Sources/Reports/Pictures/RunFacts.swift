@@ -7,7 +7,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public var week: String
   /// The scenario's name, such as `1A.elect`.
   public var scenario: String
-  public var title: String
+  public var title: Text
   /// With `0x` and in hexadecimal digits, as JSON's numbers are not exact.
   public var seed: String
   public var nodeCount: Int
@@ -18,19 +18,29 @@ public struct RunFacts: Codable, Sendable, Hashable {
   /// The nodes that an adversary controls; nil where there are none.
   public internal(set) var faultyNodes: [Int]?
   /// The property that broke, or in a word how the run ended.
-  public var property: String
+  public var property: Text
   /// The property's stable id; nil if the run ended otherwise, or was recorded before there were ids.
   public var propertyId: String?
   /// Where the property is stated.
-  public var section: String?
+  public var section: Text?
   /// What sort of promise was broken; nil if the run ended otherwise.
   public var kind: Violation.Kind?
   /// The property as a rule in a sentence.
-  public var rule: String?
+  public var rule: Text?
   /// The part of a history that no order can explain, where a history was judged.
   public var contradiction: Contradiction?
   /// In a sentence or two.
-  public var evidence: String
+  public var evidence: Text
+  /// The id of the requirement that was broken.
+  public var requirementId: String?
+  /// The stage whose handout states that requirement.
+  public var requirementStage: String?
+  /// What a correct program would have done.
+  public var expected: Text?
+  /// The data that the failure is about.
+  public var subjects: [Subject]?
+  /// The nodes that the checker names, counted from 1, the wrong or stuck one first.
+  @Unstored package var blamedNodes: [Int]? = nil
   /// The nodes that the evidence is about, counted from 1.
   public var concernedNodes: [Int]
   /// What the evidence speaks of: known while the picture is made, which points at it.
@@ -45,6 +55,8 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public var probeMicroseconds: [Int] = []
   /// How the week's values are shown. It is not stored: a finished picture has its words already.
   var descriptions: any TraceDescriptions { described.descriptions }
+  /// What the week knows about its protocol.
+  var explainer: any WeekExplainer { descriptions as? any WeekExplainer ?? PlainExplainer() }
   private var described = Described(descriptions: PlainDescriptions())
 
   /// Descriptions follow from the week, so they take no part in comparing facts.
@@ -56,12 +68,13 @@ public struct RunFacts: Codable, Sendable, Hashable {
 
   private enum CodingKeys: String, CodingKey {
     case week, scenario, title, seed, nodeCount, program, property, section, rule, evidence, concernedNodes,
-      contradiction, givenNodes, propertyId, faultyNodes
+      contradiction, givenNodes, propertyId, faultyNodes, requirementId, requirementStage, expected, subjects,
+      kind
   }
 
   public init(
-    week: String, scenario: String, title: String, seed: UInt64, nodeCount: Int, program: String,
-    property: String, section: String? = nil, evidence: String, concernedNodes: [Int] = [],
+    week: String, scenario: String, title: Text, seed: UInt64, nodeCount: Int, program: String,
+    property: Text, section: Text? = nil, evidence: Text, concernedNodes: [Int] = [],
     recordCount: Int? = nil, requestBodies: [Int: [UInt8]] = [:],
     descriptions: any TraceDescriptions = PlainDescriptions()
   ) {
@@ -92,20 +105,21 @@ public struct RunFacts: Codable, Sendable, Hashable {
       week: suite.week, scenario: scenario.id, title: scenario.title, seed: seed,
       nodeCount: SuiteRunner.configuration(scenario, seed: seed, alterations: alterations).nodes,
       program: scenario.program,
-      property: violation?.property ?? result.outcome.words, section: violation?.section,
-      evidence: violation?.evidence ?? result.message ?? "", concernedNodes: [],
+      property: violation?.requirement.title ?? result.outcome.words, section: violation?.requirement.source,
+      evidence: violation?.seen ?? result.message ?? "", concernedNodes: [],
       recordCount: violation == nil ? nil : result.recordsSeen, requestBodies: result.requestBodies,
       descriptions: suite.descriptions)
     kind = violation?.kind
-    rule = violation?.rule ?? suite.rules[property]
+    rule = violation?.requirement.sentence
+    (requirementId, requirementStage) = (violation?.requirement.id, violation?.requirement.stage)
+    (expected, subjects) = (violation?.expected, violation?.subjects)
     probeMicroseconds = result.probeMicroseconds
     propertyId = violation.map { PropertyNames.of(week: suite.week).id(of: $0.property) }
     contradiction = violation?.contradiction
     witnesses = violation?.witnesses ?? []
     endMicroseconds = result.virtualMilliseconds * 1_000
-    concernedNodes =
-      violation.map { $0.nodes.isEmpty ? Self.nodes(namedIn: $0.evidence) : $0.nodes.map { $0 + 1 } } ?? []
-    concernedNodes = Array(Set(concernedNodes.filter { (1...nodeCount).contains($0) })).sorted()
+    blamedNodes = violation?.nodes.map { $0 + 1 }.filter((1...nodeCount).contains)
+    concernedNodes = Set(blamedNodes ?? []).sorted()
   }
 
   /// Whether the course provides a node, counted from 1, and no code of the student's runs there.
@@ -118,9 +132,4 @@ public struct RunFacts: Codable, Sendable, Hashable {
     requestBodies[operation].flatMap { descriptions.request($0, in: program) }
   }
 
-  /// The nodes that a text speaks of as n1, n2 and so on.
-  static func nodes(namedIn text: String) -> [Int] {
-    text.split { !$0.isLetter && !$0.isNumber }
-      .compactMap { $0.first == "n" ? Int($0.dropFirst()) : nil }
-  }
 }

@@ -17,16 +17,31 @@ extension RunPicture {
       }
     }
 
+    /// The values without the path.
+    var valueText: String {
+      guard let before, let after else { return after ?? before ?? "" }
+      return Self.difference(before, after)
+    }
+
     /// Of two values with the same fields, only the fields that differ.
     private static func difference(_ before: String, _ after: String) -> String {
-      let (old, new) = (
-        before.dropFirst().dropLast().split(separator: ", "),
-        after.dropFirst().dropLast().split(separator: ", ")
-      )
+      let (old, new) = (parts(of: before), parts(of: after))
       guard before.hasPrefix("("), after.hasPrefix("("), old.count == new.count else {
         return "\(before) → \(after)"
       }
-      return zip(old, new).filter { $0 != $1 }.map { "\($0) → \($1)" }.joined(separator: ", ")
+      return zip(old, new).filter { $0 != $1 }.map { old, new in
+        let label = old.prefix { $0 != " " } + " "
+        return "\(old) → \(new.trimmingPrefix(label))"
+      }.joined(separator: ", ")
+    }
+
+    /// The fields of "(a 1, b (c 2, d 3))", split only at its own commas.
+    private static func parts(of value: String) -> [Substring] {
+      var depth = 0
+      return value.dropFirst().dropLast().split { character in
+        depth += "([".contains(character) ? 1 : ")]".contains(character) ? -1 : 0
+        return character == "," && depth == 0
+      }.map { $0.trimmingPrefix(" ") }
     }
 
     /// Whether it only says that a collection became empty or stopped being empty, which its elements' lines show too.
@@ -51,14 +66,19 @@ extension RunPicture {
   }
 
   /// What is inside a node at one moment.
-  struct Contents {
+  package struct Contents {
     var fields: [String: String] = [:]
     var disk: [String: String] = [:]
-    var log: LogEdit = LogEdit(first: 1, terms: [])
+    package var log: LogEdit = LogEdit(first: 1, terms: [])
+  }
+
+  /// A handler's effects, with those that were applied after a pause.
+  func effects(ofHandler event: Event) -> [Effect] {
+    event.effects + events[event.id...].lazy.filter { $0.continues == event.id }.flatMap(\.effects)
   }
 
   /// What is inside a node after an event.
-  func contents(of node: Int, after last: Int) -> Contents {
+  package func contents(of node: Int, after last: Int) -> Contents {
     var contents = Contents()
     if let start = nodesAtStart.first(where: { $0.node == node }) {
       contents = Contents(

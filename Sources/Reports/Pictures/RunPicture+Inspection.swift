@@ -9,6 +9,9 @@ extension RunPicture {
     if !inspection.lastPrints.isEmpty, let last = events.lastIndex(where: \.runsHandler) {
       events[last].prints = inspection.lastPrints
     }
+    if let last = events.lastIndex(where: \.runsHandler) {
+      events[last].notes += inspection.lastWarnings ?? []
+    }
     findOrigins()
   }
 
@@ -32,6 +35,8 @@ extension RunPicture {
       }
       guard own.indices.contains(handler.number - leftOut - 1) else { continue }
       let id = own[handler.number - leftOut - 1]
+      events[id].isInspected = true
+      events[id].notes += handler.warnings ?? []
       events[id].fields = fields.isEmpty ? nil : fields
       events[id].prints = handler.prints.isEmpty ? nil : handler.prints
       // The trace has only the effects that took place before a crash.

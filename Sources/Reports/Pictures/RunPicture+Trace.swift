@@ -22,6 +22,7 @@ extension RunPicture {
     if let inspection { attach(inspection) }
     findViolation()
     findSubjects()
+    facts.explainer.annotate(&self, logs: artist.logs)
     findCauses()
   }
 
@@ -77,7 +78,6 @@ private struct Artist {
 
   private struct Node {
     var status = SIMD8<Int64>.zero
-    var log = ShownLog()
     var terms = RunPicture.LogEdit(first: 1, terms: [])
     var handlersLeftOut = 0
     var hasStatus = false
@@ -87,13 +87,10 @@ private struct Artist {
     /// The event at which that handler's effects go on, if it was held up.
     var continued: Int?
     var role: Int?
-    /// What the running handler has changed that must outlive a crash.
-    var unsaved: [String] = []
-    var hasPersisted = false
-    /// It leads, and has added to its log. What it sends then is no promise to have saved that.
-    var hasLedChange = false
   }
 
+  /// For the week to describe.
+  private(set) var logs: [LogReport] = []
   private var picture: RunPicture
   private var skip: Int
   private var nodes: [Node]
@@ -139,16 +136,20 @@ private struct Artist {
         $0.from = from
         $0.linkNumber = number
         $0.message = message
+        $0.content = kind
+        $0.briefWords = "n\(node) receives \(TraceRecord.label(ofMessage: kind)) from n\(from)"
         $0.words = "n\(node) receives \(kind) from n\(from)"
       }
     case .lost(let node, let from, let kind, let number):
       let message = arrive(node, from, kind, number, isReceived: false)
-      let why = nodes[node].isUp ? "the link is cut" : "n\(node) is down"
+      let why: Text = nodes[node].isUp ? "the link is cut" : "n\(node) is down"
       begin(.lost, node) {
         $0.label = TraceRecord.label(ofMessage: kind)
         $0.from = from
         $0.linkNumber = number
         $0.message = message
+        $0.briefWords =
+          "\(TraceRecord.label(ofMessage: kind)) from n\(from) is lost on its way to n\(node): \(why)"
         $0.words = "\(kind) from n\(from) is lost on its way to n\(node): \(why)"
       }
     case .timerFired(let node, let timer):
@@ -163,7 +164,7 @@ private struct Artist {
       let asked = operations.ask(
         picture.facts, client, operation, event: isKept ? picture.events.count : nil, at: time)
       begin(.request, node, runsHandler: true) {
-        $0.label = asked
+        ($0.label, $0.request) = (asked.english, asked)
         $0.client = client
         $0.operation = operation
         $0.words = "client \(client) asks n\(node): \(asked)"
@@ -188,11 +189,10 @@ private struct Artist {
       if let command = try? WorldCommand(wireBytes: bytes) { faults.apply(command, at: place) }
     case .status(let node, let fields): show(node, fields)
     case .log(let node, let first, let marks):
-      nodes[node].unsaved.append("log")
-      let words = nodes[node].log.change(from: first, marks)
+      logs.append(LogReport(node: node, event: nodes[node].handler, first: first, marks: marks))
       let edit = RunPicture.LogEdit(first: first, terms: marks.map(\.term))
       nodes[node].terms.apply(edit)
-      change(nodes[node].handler) { ($0.logChange, $0.logEdit) = (words, edit) }
+      change(nodes[node].handler) { $0.logEdit = edit }
     case .sent(let to, let kind, let fate): send(kind, to, SendFate(rawValue: fate) ?? .ordinary)
     case .timerSet(let timer, let delay):
       add(
@@ -203,13 +203,12 @@ private struct Artist {
     case .timerCancelled(let timer):
       add(Effect(kind: .cancelTimer, words: "cancel timer \(timer)", label: timer))
     case .persisted(let key):
-      nodes[current].hasPersisted = true
       add(Effect(kind: .persist, words: "persist \(key)", label: key))
     case .replied(_, _, let operation, let isAccepted, let body): reply(operation, body, isAccepted)
     case .output(_, let body):
       guard descriptions.isShown(output: body) else { return source = nil }
       let words = descriptions.output(body) ?? "something"
-      add(Effect(kind: .output, words: "output \(words)", note: missing("output")))
+      add(Effect(kind: .output, words: "output \(words)", body: body))
     case .source(let file, let line): source = "\(file):\(line)"
     case .weighed, .diskWeighed: break
     }
@@ -222,11 +221,7 @@ private struct Artist {
     _ kind: Event.Kind, _ node: Int, runsHandler: Bool = false, _ describe: (inout Event) -> Void
   ) {
     if runsHandler {
-      endHandler(node)
       current = node
-      nodes[node].hasLedChange = false
-      nodes[node].unsaved = []
-      nodes[node].hasPersisted = false
       nodes[node].continued = nil
     }
     guard isKept else {
@@ -259,11 +254,6 @@ private struct Artist {
     }
   }
 
-  private mutating func endHandler(_ node: Int) {
-    guard nodes[node].hasLedChange, !nodes[node].hasPersisted else { return }
-    change(nodes[node].handler) { $0.notes.append("The log changed, and the handler persisted nothing.") }
-  }
-
   private mutating func change(_ event: Int?, _ body: (inout Event) -> Void) {
     guard let event, picture.events.indices.contains(event) else { return }
     body(&picture.events[event])
@@ -284,7 +274,7 @@ private struct Artist {
       faults.begin(.byzantine, node: node, words: "n\(node) is faulty and may lie", at: place)
     }
     begin(.request, node, runsHandler: true) {
-      $0.label = command.words
+      ($0.label, $0.request) = (command.words.english, command.words)
       $0.words = "n\(node), faulty: \(command.words)"
     }
   }
@@ -294,8 +284,14 @@ private struct Artist {
     if isCutShort {
       let effects = nodes[node].handler.map { picture.events[$0].effects } ?? []
       let done = effects.compactMap(\.brief)
-      let place = done.isEmpty ? "before its first effect" : "after: \(done.joined(separator: ", "))"
-      change(nodes[node].handler) { $0.notes.append("A crash interrupted this handler \(place)") }
+      let note: Text =
+        done.isEmpty
+        ? "A crash interrupted this handler before its first effect"
+        : "A crash interrupted this handler after: \(done.joined(by: ", "))"
+      change(nodes[node].handler) {
+        $0.notes.append(note)
+        $0.isInterrupted = true
+      }
     }
     nodes[node].handler = nil
     endRole(node)
@@ -320,16 +316,15 @@ private struct Artist {
         sentMicroseconds: now,
         fate: fate == .lost ? .lost : fate == .duplicated ? .duplicated : .ordinary, inFlight: copies),
       copies: copies)
-    let words = "send \(kind) to n\(to)"
-    let note = missing("send")
+    let words: Text = "send \(kind) to n\(to)"
     if flight.message.sentEvent != nil {
       flight.place = picture.messages.count
       picture.messages.append(flight.message)
-      let end = fate == .lost ? ", lost" : fate == .duplicated ? ", duplicated" : ""
+      let end: Text = fate == .lost ? ", lost" : fate == .duplicated ? ", duplicated" : ""
       add(
         Effect(
           kind: .send, words: words + end, label: TraceRecord.label(ofMessage: kind), message: flight.place,
-          note: note))
+          content: kind, briefWords: "send \(flight.message.label) to n\(to)" + end))
     }
     if copies > 0 { flights[LinkNumber(from: from, to: to, number: linkCounts[from][to])] = flight }
   }
@@ -359,8 +354,11 @@ private struct Artist {
   private mutating func reply(_ operation: Int, _ body: [UInt8], _ isAccepted: Bool) {
     let answer = operations.answer(
       picture.facts, operation, body, isAccepted: isAccepted, event: nodes[current].handler)
-    let end = isAccepted ? "" : ", which no client is waiting for"
-    add(Effect(kind: .reply, words: "reply to request \(operation): \(answer)" + end, note: missing("reply")))
+    let end: Text = isAccepted ? "" : ", which no client is waiting for"
+    add(
+      Effect(
+        kind: .reply, words: "reply to request \(operation): \(answer)" + end,
+        briefWords: "replies: \(answer)"))
   }
 
   // MARK: What nodes show
@@ -376,24 +374,6 @@ private struct Artist {
         RunPicture.Change(
           field: name, before: value(position, before[position]),
           after: value(position, fields[position])))
-      if name == "term" || name == "vote" { nodes[node].unsaved.append(name) }
-    }
-    // A start shows what came back from the disk: nothing of that waits to be saved.
-    if let handler = nodes[node].handler, picture.events[handler].kind == .start {
-      nodes[node].unsaved = []
-      if picture.events[handler].boot ?? 1 > 1 {
-        let lost = changes.filter { ["term", "vote", "last"].contains($0.field) }
-        for change in lost {
-          self.change(handler) {
-            let field = ["last": "the last index", "term": "the term"][change.field] ?? "the vote"
-            $0.notes.append("Before the crash, \(field) was \(change.before); now it is \(change.after).")
-          }
-        }
-      }
-    }
-    if descriptions.role(in: fields)?.kind == .leader, nodes[node].unsaved.contains("log") {
-      nodes[node].unsaved.removeAll { $0 == "log" }
-      nodes[node].hasLedChange = true
     }
     change(nodes[node].handler) { $0.changes += changes }
     followRole(node, before, fields)
@@ -426,17 +406,6 @@ private struct Artist {
     nodes[node].role = nil
   }
 
-  /// A note where something leaves the node before what it rests on is on the disk.
-  private func missing(_ what: String) -> String? {
-    let node = nodes[current]
-    guard !node.hasPersisted, !node.unsaved.isEmpty else { return nil }
-    let changed = ["term", "vote", "log"].filter(node.unsaved.contains)
-    let names =
-      changed.count > 1
-      ? changed.dropLast().joined(separator: ", ") + " and " + changed[changed.count - 1] : changed[0]
-    return "nothing persisted before this \(what), though \(names) changed"
-  }
-
   // MARK: The end
 
   func finished() -> RunPicture {
@@ -456,9 +425,10 @@ private struct Artist {
 
 extension RunPicture.Effect {
   /// The effect in two words; nil for timers, which a crash takes away anyway.
-  fileprivate var brief: String? {
+  fileprivate var brief: Text? {
     switch kind {
-    case .persist, .send: "\(kind) \(label ?? "")"
+    case .persist: "persist \(label ?? "")"
+    case .send: "send \(label ?? "")"
     case .reply: "reply"
     case .output: "output"
     case .setTimer, .cancelTimer: nil

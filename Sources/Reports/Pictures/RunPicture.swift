@@ -25,6 +25,10 @@ public struct RunPicture: Codable, Sendable, Hashable {
   public var violation = ViolationPoint()
   /// Where the messages went, if a budget was exceeded. It covers events that the picture leaves out.
   public var traffic: [Traffic]?
+  /// Which fields are counters or timeouts.
+  @Unstored var noise: FieldNoise? = nil
+  /// The events by how much they tell about the failure, the most telling first.
+  @Unstored package internal(set) var ranking: [Int]? = nil
 
   /// Whether its page begins with the events that decided it, and not with all of them: these are told by themselves, and the
   /// rest is more than one takes in at a glance.
@@ -72,15 +76,15 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var client: Int?
     public var operation: Int?
     /// The event in a sentence.
-    public var words: String
+    public var words: Text
     /// What the handler did, in order.
     public var effects: [Effect] = []
     /// What the handler changed in the status that the node shows.
     public var changes: [Change] = []
     /// What the handler changed in the node's log.
-    public var logChange: String?
+    public var logChange: Text?
     /// What should be known about this event: what is missing in it, or that a crash cut it short.
-    public var notes: [String] = []
+    public var notes: [Text] = []
     /// The event whose handler goes on here.
     public var continues: Int?
     /// The change of the log, for drawing it.
@@ -89,6 +93,18 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var prints: [String]?
     public var fields: [FieldChange]?
     public var disk: [FieldChange]?
+    /// What a client asked for. `label` has the same in English.
+    public var request: Text?
+    /// What it means in the week's protocol.
+    @Unstored package var meaning: EventMeaning? = nil
+    /// Whether a crash came before the handler's last effect.
+    @Unstored package var isInterrupted: Bool? = nil
+    /// Whether the handler's changes are known.
+    @Unstored var isInspected: Bool? = nil
+    /// The message as the trace has it: its kind, and some of its fields.
+    @Unstored var content: String? = nil
+    /// The event without its message's fields.
+    @Unstored var briefWords: Text? = nil
   }
 
   /// One thing that a handler did.
@@ -96,7 +112,7 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public enum Kind: String, Codable, Sendable { case send, setTimer, cancelTimer, persist, reply, output }
 
     public var kind: Kind
-    public var words: String
+    public var words: Text
     /// The name of the message, timer or key.
     public var label: String?
     /// When a timer that was set runs out, from now.
@@ -104,13 +120,19 @@ public struct RunPicture: Codable, Sendable, Hashable {
     /// The message that was sent: its place in `messages`.
     public var message: Int?
     /// What is missing before this effect.
-    public var note: String?
+    public var note: Text?
     /// The line of code that asked for it, such as "Raft/Raft+Election.swift:31", where that is known.
     public var source: String?
     /// The student's lines that led to it, innermost first.
     public var callers: [String]?
     /// The caller that decided on it, if `source` is in a helper that several handlers share.
     public var origin: String?
+    /// The encoded value of an output, for its week to interpret.
+    @Unstored package var body: [UInt8]? = nil
+    /// The message as the trace has it: its kind, and some of its fields.
+    @Unstored var content: String? = nil
+    /// The effect without its message's fields or its request's number.
+    @Unstored var briefWords: Text? = nil
   }
 
   /// A field of a node's status before and after a handler.
@@ -172,7 +194,7 @@ public struct RunPicture: Codable, Sendable, Hashable {
     /// a span reaches from the one to the other.
     public var startEvent: Int
     public var endEvent: Int?
-    public var words: String
+    public var words: Text
     /// True if a checker did this to ask one node alone. It is not a cause of the failure.
     public var isProbe: Bool?
   }
@@ -191,13 +213,13 @@ public struct RunPicture: Codable, Sendable, Hashable {
   /// What a client asked a node, perhaps several times, and the answer.
   public struct ClientOperation: Codable, Sendable, Hashable {
     public var client: Int
-    public var words: String
+    public var words: Text
     /// The events in which a node was asked.
     public var requests: [Int]
     /// The events in which a node answered.
     public var replies: [Int] = []
     /// The last answer.
-    public var result: String?
+    public var result: Text?
     /// The evidence speaks of it.
     public var isConcerned = false
   }
@@ -219,5 +241,7 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var subjects: [String]?
     /// The log index that the failure is about.
     public var index: Int?
+    /// The state that concerns the failure, and what did not happen; the most telling first.
+    public var findings: [Text]?
   }
 }

@@ -4,13 +4,13 @@ import Foundation
 public enum SpaceTimeDiagram {
   /// The picture as one HTML file that needs nothing else.
   public static func html(_ picture: RunPicture) throws -> String {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-    let data = PageText.data(json: try encoder.encode(picture.localized))
+    let encoder = JSONEncoder(texts: .localized)
+    let data = PageText.data(json: try encoder.encode(picture))
     let facts = picture.facts
     let title = PageText.markup("\(facts.property) – \(facts.scenario)")
-    let place =
-      "\(facts.title) · \(facts.nodeCount == 1 ? "1 node" : "\(facts.nodeCount) nodes") · seed \(facts.seed)"
+    let nodes: Text = facts.nodeCount == 1 ? "1 node" : "\(facts.nodeCount) nodes"
+    let place = [facts.title, nodes, "seed \(facts.seed)"].joined(by: " · ")
+    let findings = (picture.violation.findings ?? []).map { "<li>\(PageText.prose($0))</li>" }.joined()
     return try PageTemplate.fill(
       "space-time.html",
       with: [
@@ -19,20 +19,27 @@ public enum SpaceTimeDiagram {
         "property": PageText.markup(facts.property),
         "section": facts.section.map { " <small>\(PageText.markup($0))</small>" } ?? "",
         "evidence": PageText.markup(facts.evidence),
-        "rule": facts.rule.map { "<p class=\"rule\"><b>The rule</b> \(PageText.prose($0))</p>" } ?? "",
+        "expected": facts.expected.map { "<p class=\"expected\">\(PageText.prose("Expected: \($0)"))</p>" }
+          ?? "",
+        "rule": facts.rule.map {
+          "<p class=\"rule\"><b>\(PageText.markup("The rule"))</b> \(PageText.prose($0))</p>"
+        } ?? "",
+        "findings": findings.isEmpty ? "" : "<ul class=\"findings\">\(findings)</ul>",
+        "isProgress": String(facts.kind == .progress),
         "history": facts.contradiction.map(HistoryDiagram.section) ?? "", "data": data,
-        "messages": PageText.data(json: try encoder.encode(scriptMessages())),
+        "messages": PageText.data(json: try encoder.encode(scriptMessages(with: facts.givenNodes ?? []))),
       ])
   }
 
-  /// The translations of the script's own texts, which it marks as `t("…")`.
-  private static func scriptMessages() throws -> [String: String] {
+  /// The translations of the script's own texts, which it marks as `t("…")`, and of the provided nodes' names.
+  private static func scriptMessages(with names: [String]) throws -> [String: String] {
     guard let translator = Language.translator else { return [:] }
     let keys = try ["space-time.js", "node-contents.js"].map(PageTemplate.text).joined().components(
       separatedBy: "t(\""
     ).dropFirst()
       .map { String($0.prefix { $0 != "\"" }) }
-    return Dictionary(keys.compactMap { key in translator.catalog[key].map { (key, $0) } }) { first, _ in
+    return Dictionary((keys + names).compactMap { key in translator.catalog[key].map { (key, $0) } }) {
+      first, _ in
       first
     }
   }

@@ -16,7 +16,7 @@ struct ContentsPage {
       + section(contents.disk.isEmpty ? "The disk is empty." : "Disk:", contents.disk)
   }
 
-  private func section(_ title: String, _ values: [String: String]) -> [StoryLine] {
+  private func section(_ title: Text, _ values: [String: String]) -> [StoryLine] {
     let paths = values.keys.sorted { $0.compare($1, options: .numeric) == .orderedAscending }
     let lines = paths.prefix(Self.maxLines).map { path in
       StoryLine.verbatim(
@@ -28,7 +28,7 @@ struct ContentsPage {
 
   /// All logs side by side, and every change so far of the data that the failure is about.
   func blamedData() -> [StoryLine] {
-    let lines = LogTable(picture: picture, columns: columns).lines(after: event) + history()
+    let lines = picture.facts.explainer.table(of: picture, after: event, columns: columns) + history()
     return lines.isEmpty
       ? [StoryLine("no node has a log, and the failure names no key, order or account", .yellow)] : lines
   }
@@ -42,7 +42,8 @@ struct ContentsPage {
       }
     }
     let names = subjects.joined(separator: ", ")
-    let title = rows.isEmpty ? "No node has stored anything about \(names) yet." : "The history of \(names):"
+    let title: Text =
+      rows.isEmpty ? "No node has stored anything about \(names) yet." : "The history of \(names):"
     return [StoryLine(title, .bold)] + rows.suffix(Self.maxLines)
   }
 }

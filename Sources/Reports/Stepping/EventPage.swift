@@ -8,18 +8,18 @@ struct EventPage {
     lines += StoryLine.wrapped(event.words, columns: columns, indent: "  ", atMost: 3, colour(event))
     if let origin = origin(of: event) { lines.append(row(origin)) }
     if let contents = event.message.flatMap({ picture.messages[$0].contents }),
-      !event.words.contains(contents)
+      !event.words.values.contains(where: { $0.contains(contents) })
     {
-      lines += StoryLine.wrapped("  " + contents, columns: columns, indent: "  ", atMost: 8)
+      lines += StoryLine.wrapped("  \(contents)", columns: columns, indent: "  ", atMost: 8)
     }
     lines += (event.prints ?? []).map { .verbatim("  print: " + $0, columns: columns, .green) }
     for fault in picture.faults where fault.startEvent <= event.id && fault.endEvent ?? .max > event.id {
-      lines.append(.row("  active fault: " + fault.story, nil, columns: columns, .yellow))
+      lines.append(.row("  active fault: \(fault.story)", nil, columns: columns, .yellow))
     }
     for change in event.changes {
-      lines.append(row("  \(Screen.pad(change.field, 9)) \(change.before) → \(change.after)"))
+      lines.append(row("  \(Screen.pad(verbatim: change.field, 9)) \(change.before) → \(change.after)"))
     }
-    if let logChange = event.logChange { lines.append(row("  log       \(logChange)")) }
+    if let logChange = event.logChange { lines.append(row("  \(Screen.pad("log", 9)) \(logChange)")) }
     lines += changes(event.fieldChanges, under: "  stored properties that changed:")
     lines += changes(event.diskChanges, under: "  on the disk:")
     if event.effects.isEmpty {
@@ -41,7 +41,7 @@ struct EventPage {
 
   private static let mostChanges = 12
 
-  private func changes(_ changes: [RunPicture.FieldChange], under title: String) -> [StoryLine] {
+  private func changes(_ changes: [RunPicture.FieldChange], under title: Text) -> [StoryLine] {
     guard !changes.isEmpty else { return [] }
     let rest = changes.count - Self.mostChanges
     return [row(title)]
@@ -49,11 +49,12 @@ struct EventPage {
       + (rest > 0 ? [StoryLine("    … and \(rest) more")] : [])
   }
 
-  private func row(_ text: String) -> StoryLine { .row(text, nil, columns: columns) }
+  private func row(_ text: Text) -> StoryLine { .row(text, nil, columns: columns) }
 
-  private func heading(_ event: RunPicture.Event) -> String {
-    var parts = [
-      "event \(event.id + 1) of \(picture.events.count)", Milliseconds.words(event.timeMicroseconds),
+  private func heading(_ event: RunPicture.Event) -> Text {
+    var parts: [Text] = [
+      "event \(event.id + 1) of \(picture.events.count)",
+      Text(verbatim: Milliseconds.words(event.timeMicroseconds)),
     ]
     if picture.violation.event == event.id {
       parts.append("✘ VIOLATED HERE: \(picture.facts.property)")
@@ -62,7 +63,7 @@ struct EventPage {
     } else if picture.violation.past.contains(event.id) {
       parts.append("led to the violation")
     }
-    return parts.joined(separator: " · ")
+    return parts.joined(by: " · ")
   }
 
   private func colour(_ event: RunPicture.Event) -> Screen.Colour {
@@ -70,24 +71,26 @@ struct EventPage {
   }
 
   /// When and by which event the message was sent that arrives here.
-  private func origin(of event: RunPicture.Event) -> String? {
+  private func origin(of event: RunPicture.Event) -> Text? {
     guard let number = event.message else { return nil }
     let message = picture.messages[number]
-    let sender =
-      message.sentEvent.map { "by n\(message.from) in event \($0 + 1)" }
-      ?? "by n\(message.from), before what is shown"
-    let way = event.timeMicroseconds - message.sentMicroseconds
-    return "  sent \(Milliseconds.words(way)) before" + (message.isDelayed ? ", late, " : ", ") + sender
+    let age = Milliseconds.words(event.timeMicroseconds - message.sentMicroseconds)
+    return switch (message.sentEvent, message.isDelayed) {
+    case (let sent?, false): "  sent \(age) before, by n\(message.from) in event \(sent + 1)"
+    case (let sent?, true): "  sent \(age) before, late, by n\(message.from) in event \(sent + 1)"
+    case (nil, false): "  sent \(age) before, by n\(message.from), before what is shown"
+    case (nil, true): "  sent \(age) before, late, by n\(message.from), before what is shown"
+    }
   }
 
   /// What became of a message that was sent.
-  private func fate(of effect: RunPicture.Effect) -> String {
+  private func fate(of effect: RunPicture.Effect) -> Text {
     guard let number = effect.message else { return "" }
     let message = picture.messages[number]
-    let arrivals = message.arrivals.map { "event \($0 + 1)" }
-    let losses = message.losses.map { "lost in transit, event \($0 + 1)" }
-    let flight = message.inFlight > 0 ? ["still in flight at the end"] : []
+    let arrivals: [Text] = message.arrivals.map { "event \($0 + 1)" }
+    let losses: [Text] = message.losses.map { "lost in transit, event \($0 + 1)" }
+    let flight: [Text] = message.inFlight > 0 ? ["still in flight at the end"] : []
     let ends = arrivals + losses + flight
-    return ends.isEmpty ? "" : " → " + ends.joined(separator: ", ")
+    return ends.isEmpty ? "" : " → " + ends.joined(by: ", ")
   }
 }

@@ -1,11 +1,11 @@
 import LabKit
 
 /// What the nodes of a recorded run have come to after some of its events.
-struct NodeStates: Sendable {
-  struct Node: Sendable {
-    var isUp = false
+package struct NodeStates: Sendable {
+  package struct Node: Sendable {
+    package var isUp = false
     /// The fields of the status that it shows.
-    var status: [String: String] = [:]
+    package var status: [String: String] = [:]
     /// When each timer that runs will run out.
     var timers: [String: Int] = [:]
     /// Whether it has ever set a timer: without any, that none runs is no news.
@@ -16,8 +16,11 @@ struct NodeStates: Sendable {
 
   private var nodes: [Node]
   /// The names of each node's fields, in their order.
-  private let fields: [[String]]
-  private let nodeCount: Int
+  let fields: [[String]]
+  package let nodeCount: Int
+  private let explainer: any WeekExplainer
+  /// Nodes with roles always wait for something.
+  private let hasRoles: Bool
   private var endMicroseconds: Int
 
   /// At the end of the run.
@@ -28,7 +31,7 @@ struct NodeStates: Sendable {
   }
 
   /// After so many events.
-  init(_ picture: RunPicture, after count: Int) {
+  package init(_ picture: RunPicture, after count: Int) {
     self.init(before: picture)
     add(picture.events.prefix(count))
   }
@@ -37,6 +40,7 @@ struct NodeStates: Sendable {
   private init(before picture: RunPicture) {
     let facts = picture.facts
     nodeCount = facts.nodeCount
+    (explainer, hasRoles) = (facts.explainer, !picture.roles.isEmpty)
     fields = (0...nodeCount).map { facts.descriptions.fieldNames(of: $0, in: facts.program) }
     nodes = Array(repeating: Node(), count: nodeCount + 1)
     endMicroseconds = picture.startMicroseconds
@@ -90,45 +94,22 @@ struct NodeStates: Sendable {
   }
 
   /// A node counted from 1; nil if there is none of that number.
-  subscript(node: Int) -> Node? { node > 0 && nodes.indices.contains(node) ? nodes[node] : nil }
+  package subscript(node: Int) -> Node? { node > 0 && nodes.indices.contains(node) ? nodes[node] : nil }
 
-  /// A node's role, term, votes, timers and last message, in a line.
+  /// A node's status, timers and last message, in a line.
   ///
   /// - Parameter isInHandler: Whether its handler has not come to its end, and may still set timers.
-  func words(_ node: Int, isInHandler: Bool = false) -> String {
+  func words(_ node: Int, isInHandler: Bool = false) -> Text {
     guard let state = self[node], state.isUp else { return "is down" }
-    // Only a node of Raft has a role in a term, and it always waits for something.
-    let (role, term) = (state.status["role"], state.status["term"])
-    let isRaft = role != nil || term != nil
-    var parts =
-      isRaft
-      ? ["\(role ?? "follower") of term \(term ?? "0")"]
-      : fields[node].compactMap { name in
-        state.status[name].flatMap { $0 == "0" ? nil : "\(name) \($0)" }
-      }
-    if role == "candidate" {
-      let votes = nodes.indices.count {
-        nodes[$0].status["term"] == term && nodes[$0].status["vote"] == "n\(node)"
-      }
-      // Spare nodes are no members at first.
-      let members = (state.status["members"] ?? "").split(separator: " ").count { Int($0.dropFirst()) != nil }
-      let electorate = members > 0 ? members : nodeCount
-      parts.append("\(votes) voted for it, \(electorate / 2 + 1) needed")
-    } else if let leader = state.status["leader"], leader != "none", leader != "n\(node)" {
-      parts.append("follows \(leader)")
-    }
-    let (commit, last) = (state.status["commit"], state.status["last"])
-    if commit != nil || isRaft && last != nil {
-      parts.append(last.map { "commit \(commit ?? "0") of \($0)" } ?? "commit \(commit ?? "0")")
-    }
+    var parts = explainer.summary(of: node, in: self)
     let timers = state.timers.sorted { ($0.value, $0.key) < ($1.value, $1.key) }
-    if timers.isEmpty, !isInHandler, isRaft || state.usesTimers { parts.append("NO timer is set") }
+    if timers.isEmpty, !isInHandler, hasRoles || state.usesTimers { parts.append("NO timer is set") }
     parts += timers.prefix(2).map { "\($0.key) in \(max(0, ($0.value - endMicroseconds) / 1_000)) ms" }
     parts.append(
       state.heard.map {
         "heard from n\($0.from ?? 0) \((endMicroseconds - $0.timeMicroseconds) / 1_000) ms ago"
       } ?? "received no message")
-    return parts.joined(separator: " · ")
+    return parts.joined(by: " · ")
   }
 }
 

@@ -51,8 +51,10 @@ public struct RunWalk: Sendable {
     case .time(let microseconds):
       return move(
         to: firstEvent(from: microseconds),
-        orSay: "nothing happens that late: the last event is at "
-          + "\(Milliseconds.words(picture.events.last?.timeMicroseconds ?? 0))", columns)
+        orSay: """
+          nothing happens that late: the last event is at \
+          \(Milliseconds.words(picture.events.last?.timeMicroseconds ?? 0))
+          """, columns)
     case .find(let text):
       lastSearch = text.isEmpty ? lastSearch : text
       return move(to: nextEvent(with: lastSearch), orSay: "no other event has \"\(lastSearch)\"", columns)
@@ -79,7 +81,7 @@ public struct RunWalk: Sendable {
     EventPage(picture: picture, columns: columns).lines(of: picture.events[position])
   }
 
-  private mutating func move(to place: Int?, orSay reason: String, _ columns: Int) -> [StoryLine] {
+  private mutating func move(to place: Int?, orSay reason: Text, _ columns: Int) -> [StoryLine] {
     guard let place, picture.events.indices.contains(place) else { return [StoryLine(reason, .yellow)] }
     position = place
     return lines(columns: columns)
@@ -90,7 +92,7 @@ public struct RunWalk: Sendable {
   /// Something that may happen after the present event, whenever it does in this run.
   public struct Pending: Sendable, Hashable {
     public let turn: Turn
-    public let words: String
+    public let words: Text
   }
 
   /// What may happen after the present event: messages under way, in the order in which they were sent, then timers.
@@ -101,11 +103,13 @@ public struct RunWalk: Sendable {
     }
     let deliveries = messages.map { message in
       let next = (message.arrivals + message.losses).filter { $0 > position }.min()
-      let end =
-        next.map { "at \(Milliseconds.words(picture.events[$0].timeMicroseconds))" } ?? "not before the end"
+      let words: Text =
+        next.map {
+          "\(message.label) from n\(message.from) reaches n\(message.to) (here: at \(Milliseconds.words(picture.events[$0].timeMicroseconds)))"
+        } ?? "\(message.label) from n\(message.from) reaches n\(message.to) (here: not before the end)"
       return Pending(
         turn: .deliver(LinkMessage(from: message.from, to: message.to, number: message.number)),
-        words: "\(message.label) from n\(message.from) reaches n\(message.to) (here: \(end))")
+        words: words)
     }
     let nodes = states.states(after: position + 1, of: picture)
     let rings = (1...picture.facts.nodeCount).flatMap { node in
@@ -171,8 +175,10 @@ public struct RunWalk: Sendable {
   private func nextEvent(with text: String) -> Int? {
     guard !text.isEmpty else { return nil }
     return (picture.events[(position + 1)...] + picture.events[..<position]).first { event in
-      ([event.story] + event.effects.map(\.words) + event.effects.compactMap(\.note) + event.notes
-        + (event.prints ?? []) + event.fieldChanges.map(\.text))
+      let texts: [Text] =
+        [event.story] + event.effects.map(\.words) + event.effects.compactMap(\.note) + event.notes
+      let data: [String] = (event.prints ?? []) + event.fieldChanges.map(\.text)
+      return (texts.map(\.localized) + data)
         .contains { $0.lowercased().contains(text.lowercased()) }
     }?.id
   }
@@ -184,7 +190,7 @@ public struct RunWalk: Sendable {
     guard let state = states[node] else { return noNode(node) }
     var lines = [StoryLine.row("n\(node)  " + states.words(node), nil, columns: columns, .bold)]
     for (field, value) in state.status.sorted(by: { $0.key < $1.key }) {
-      lines.append(.row("  \(Screen.pad(field, 10)) \(value)", nil, columns: columns))
+      lines.append(.row("  \(Screen.pad(verbatim: field, 10)) \(value)", nil, columns: columns))
     }
     let now = picture.events[position].timeMicroseconds
     for (timer, time) in state.timers.sorted(by: { ($0.value, $0.key) < ($1.value, $1.key) }) {
@@ -214,13 +220,15 @@ public struct RunWalk: Sendable {
     return groups
   }
 
-  private static func words(_ messages: [RunPicture.Message], at now: Int) -> String {
+  private static func words(_ messages: [RunPicture.Message], at now: Int) -> Text {
     func age(_ message: RunPicture.Message) -> Int { (now - message.sentMicroseconds) / 1_000 }
     let (first, last) = (messages[0], messages[messages.count - 1])
     return messages.count == 1
       ? "\(first.label) from n\(first.from) is in flight, sent \(age(first)) ms ago"
-      : "\(messages.count) × \(first.label) from n\(first.from) are in flight, sent \(age(first)) to "
-        + "\(age(last)) ms ago"
+      : """
+      \(messages.count) × \(first.label) from n\(first.from) are in flight, sent \(age(first)) to \
+      \(age(last)) ms ago
+      """
   }
 
   private func isUnderWay(_ message: RunPicture.Message) -> Bool {

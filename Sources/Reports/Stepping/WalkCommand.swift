@@ -86,7 +86,7 @@ public enum WalkCommand: Sendable, Hashable {
   }
 
   /// The commands, a line each.
-  public static let helpLines = [
+  public static let helpLines: [Text] = [
     "n, Enter, space  the next event            b       back",
     "d                the next decisive event   D       the one before",
     "1 … 9            the next event of a node  o       decisive events only",

@@ -1,38 +1,16 @@
+import Checkers
 import LabKit
 
 extension RunPicture.Event {
   /// The event and what it changed, in one line: "n1 receives voteRequest from n3 → votes for n3".
-  var story: String { told(words) }
+  var story: Text { told(words) }
 
   /// The same without what its message says.
-  var briefStory: String { told(words.withoutDetail(of: label)) }
+  var briefStory: Text { told(briefWords ?? words) }
 
-  private func told(_ words: String) -> String {
-    let consequences = self.consequences
-    return consequences.isEmpty ? words : words + " → " + consequences.joined(separator: ", ")
-  }
-
-  /// What the handler changed in what the node shows.
-  private var consequences: [String] {
-    guard kind != .start || boot ?? 1 > 1 else { return [] }
-    var parts: [String] = []
-    func change(_ field: String) -> RunPicture.Change? { changes.first { $0.field == field } }
-    let term = change("term")?.after
-    if let role = change("role")?.after {
-      parts.append(term.map { "becomes \(role) in term \($0)" } ?? "becomes \(role)")
-    } else if let term {
-      parts.append("term \(term)")
-    }
-    if let vote = change("vote")?.after {
-      if vote != "none" { parts.append(vote == "n\(node)" ? "votes for itself" : "votes for \(vote)") }
-    }
-    if let logChange { parts.append("log: " + logChange) }
-    if let commit = change("commit") { parts.append("commits up to \(commit.after)") }
-    if let snapshot = change("snapshot") { parts.append("its snapshot ends at \(snapshot.after)") }
-    if let members = change("members"), members.before != "not shown" {
-      parts.append("members \(members.after)")
-    }
-    return parts
+  private func told(_ words: Text) -> Text {
+    let consequences = meaning?.consequences ?? []
+    return consequences.isEmpty ? words : "\(words) → \(consequences.joined(by: ", "))"
   }
 
   /// The first line of the student's own code behind what the handler did, without its module. Timers are set in passing, and
@@ -44,20 +22,7 @@ extension RunPicture.Event {
   }
 }
 
-extension String {
-  /// "n2 receives append from n1" of "n2 receives append (term 1, commit 3) from n1".
-  fileprivate func withoutDetail(of label: String?) -> String {
-    guard let label, let start = firstRange(of: label + " ("), let end = lastIndex(of: ")"),
-      start.upperBound <= end
-    else { return self }
-    return self[..<start.lowerBound] + label + self[index(after: end)...]
-  }
-}
-
 extension RunPicture.Effect {
-  /// The effect without what its message says.
-  var briefWords: String { words.withoutDetail(of: label) }
-
   /// The line of the student's own code that asked for it: "Raft+Election.swift:31".
   var place: String? {
     guard let source = origin ?? callers?.first ?? source, !source.hasPrefix("LabKit/") else { return nil }
@@ -67,7 +32,7 @@ extension RunPicture.Effect {
 
 extension RunPicture.FaultSpan {
   /// What began to be broken, in a line.
-  var story: String {
+  var story: Text {
     guard node == nil else { return words }
     let nodes = Set(links.flatMap { [$0.from, $0.to] }).sorted()
     guard kind == .cut else {
@@ -83,7 +48,7 @@ extension RunPicture.FaultSpan {
     }
     if nodes.count > 2, alone.count == nodes.count { return "every node is cut off from every other" }
     if nodes.count > 2, !alone.isEmpty {
-      return "\(alone.map { "n\($0)" }.joined(separator: " and ")) cut off from the others"
+      return "\(Checkers.names(alone.map { $0 - 1 })) cut off from the others"
     }
     let sides = Self.sides(nodes, links)
     if sides.count == 2, links.count == 2 * sides[0].count * sides[1].count {

@@ -8,12 +8,13 @@ import Runner
 /// handling).
 public struct FailureStory: Sendable {
   /// No screen has more lines.
-  public static let mostLines = 34
+  public static let mostLines = 40
+  private static let maxFindingLines: Int = 8
 
   public var scenario: String
   public var outcome: Outcome
   /// What the run said.
-  public var message: String
+  public var message: Text
   /// The run, if it was recorded.
   public var picture: RunPicture?
   /// How many of the seeds that were run fail, where more than one was.
@@ -41,7 +42,7 @@ public struct FailureStory: Sendable {
   /// The week's folder as seen from the current one, with a final slash; empty inside it.
   public var weekFolder = ""
 
-  public init(scenario: String, outcome: Outcome, message: String) {
+  public init(scenario: String, outcome: Outcome, message: Text) {
     self.scenario = scenario
     self.outcome = outcome
     self.message = message
@@ -78,22 +79,23 @@ public struct FailureStory: Sendable {
   private func head(columns: Int) -> [StoryLine] {
     guard let facts = picture?.facts, outcome == .failed else {
       let said = outcome == .notExercised && picture != nil ? "  " + message : ""
-      return [StoryLine("\(scenario) \(outcome.words.localized)", .red)]
+      return [StoryLine("\(scenario) \(outcome.words)", .red)]
         + StoryLine.wrapped(said, columns: columns, indent: "  ", atMost: 4)
     }
-    let section = facts.section.map { " (\($0))" } ?? ""
-    var lines = [
-      StoryLine(
-        "\(scenario) \(outcome.words.localized): \(facts.property.localized)\(section.localized)".shortened(
-          toColumns: columns),
-        .red)
+    let section: Text = facts.section.map { " (\($0))" } ?? ""
+    var lines: [StoryLine] = [
+      .row("\(scenario) \(outcome.words): \(facts.property)\(section)", nil, columns: columns, .red)
     ]
-    lines += StoryLine.wrapped(facts.evidence, columns: columns, atMost: 4)
+    lines += StoryLine.wrapped(facts.evidence, columns: columns, atMost: 6)
+    if let expected = facts.expected {
+      lines += StoryLine.wrapped("Expected: \(expected)", columns: columns, indent: "  ", atMost: 2)
+    }
     if let rule = facts.rule {
-      lines += StoryLine.wrapped("The rule: " + rule, columns: columns, indent: "  ", atMost: 3, .bold)
+      let text: Text = facts.requirementStage.map { "The rule (\($0)): \(rule)" } ?? "The rule: \(rule)"
+      lines += StoryLine.wrapped(text, columns: columns, indent: "  ", atMost: 4, .bold)
     }
     if let given = facts.givenNodes {
-      let names = given.enumerated().map { "n\($0 + 1) \($1.localized)" }.joined(separator: ", ")
+      let names = given.enumerated().map { "n\($0 + 1) \(Text(template: $1))" }.joined(by: ", ")
       let own = (1...facts.nodeCount).dropFirst(given.count).map { "n\($0)" }.joined(separator: " ")
       lines += StoryLine.wrapped(
         "Provided: \(names). Yours: \(own)", columns: columns, indent: "  ", atMost: 2, .grey)
@@ -112,23 +114,40 @@ public struct FailureStory: Sendable {
       let said = message.localized.locatingSources(in: weekFolder).split(
         separator: "\n", omittingEmptySubsequences: false
       )
-      .flatMap { StoryLine.wrapped(String($0), columns: columns, indent: "    ", atMost: 4) }
-      return Array((said + lastWords(columns: columns)).prefix(limit))
+      .flatMap { StoryLine.wrapped(Text(verbatim: $0), columns: columns, indent: "    ", atMost: 4) }
+      return Array((said + lastWords(columns: columns) + lastPersists(columns: columns)).prefix(limit))
     }
     switch outcome == .notExercised ? .progress : picture.facts.kind {
     case .progress:
-      return WaitingNodes(picture: picture, columns: columns).lines(atMost: max(2, limit / 2))
+      let found = findings(columns: columns, atMost: limit / 3)
+      return WaitingNodes(picture: picture, columns: columns).lines(
+        atMost: max(
+          3, found.isEmpty ? limit / 2 : min(picture.roles.isEmpty ? 4 : 6, limit / 2 - found.count)))
+        + found
     case .budget, .endless: return MessageLedger(picture: picture, columns: columns).lines(atMost: 6)
     default:
-      guard picture.violation.index != nil else { return [] }
-      return LogTable(picture: picture, columns: columns).lines(after: picture.lastRelevantEvent)
+      let found = findings(columns: columns, atMost: limit / 3)
+      guard picture.violation.index != nil else { return found }
+      return picture.facts.explainer.table(of: picture, after: picture.lastRelevantEvent, columns: columns)
+        + found
     }
   }
 
-  /// The last events of the node whose handler ended the program.
+  /// The most telling findings that fit.
+  private func findings(columns: Int, atMost limit: Int) -> [StoryLine] {
+    var lines: [StoryLine] = []
+    for finding in picture?.violation.findings ?? [] {
+      let more = StoryLine.wrapped("  \(finding)", columns: columns, indent: "      ", atMost: 2)
+      if lines.count + more.count < min(limit, Self.maxFindingLines) { lines += more }
+    }
+    return lines.isEmpty ? [] : [StoryLine("Worth checking:", .bold)] + lines
+  }
+
+  /// The last events of the node whose handler ended the program, and the one that sent its message.
   private var lastEvents: [RunPicture.Event] {
     guard let picture, let last = picture.events.last(where: { $0.kind != .lost }) else { return [] }
-    return picture.events.filter { $0.node == last.node && $0.kind != .lost }.suffix(5)
+    let own = picture.events.filter { $0.node == last.node && $0.kind != .lost }.suffix(5).map(\.id)
+    return Set(own + [picture.sender(of: last.id) ?? last.id]).sorted().map { picture.events[$0] }
   }
 
   /// The last node that was called, and what it did before its program ended.
@@ -138,8 +157,22 @@ public struct FailureStory: Sendable {
     let state = "n\(last.node) at that moment: " + NodeStates(picture).words(last.node, isInHandler: true)
     return [StoryLine(), .row(state, nil, columns: columns, .bold)]
       + lastEvents.flatMap {
-        writer.lines(of: $0, isViolation: $0.id == last.id, isDetailed: $0.id == last.id)
+        writer.lines(
+          of: $0, isViolation: $0.id == last.id, isDetailed: $0.id == last.id || $0.node != last.node)
       }
+  }
+
+  /// Where a node that did not survive its restart had written its disk.
+  private func lastPersists(columns: Int) -> [StoryLine] {
+    guard let picture, let last = lastEvents.last, last.kind == .start else { return [] }
+    let persists = picture.events.filter { $0.node == last.node }.flatMap(\.effects).filter {
+      $0.kind == .persist
+    }
+    let rows = persists.reversed().grouped(by: \.source).prefix(4).map { alike in
+      StoryLine.row(
+        "  \(alike[0].words)", alike[0].source?.split(separator: "/").last.map(String.init), columns: columns)
+    }
+    return rows.isEmpty ? [] : [StoryLine("What it had written to its disk:", .bold)] + rows
   }
 
   // MARK: What next
@@ -147,7 +180,7 @@ public struct FailureStory: Sendable {
   private func foot(columns: Int) -> [StoryLine] {
     guard outcome != .notImplemented else { return [] }
     var lines = [StoryLine()]
-    var parts: [String] = []
+    var parts: [Text] = []
     if let share, share.failed > 0, share.run > 1 {
       parts.append("\(share.failed) of \(share.run) seeds fail")
     }
@@ -166,7 +199,7 @@ public struct FailureStory: Sendable {
     }
     if !parts.isEmpty {
       lines += StoryLine.wrapped(
-        parts.joined(separator: "; "), columns: columns, indent: "  ", atMost: 2, .grey)
+        parts.joined(by: "; "), columns: columns, indent: "  ", atMost: 2, .grey)
     }
     if let again { lines.append(StoryLine("again:  \(again)")) }
     if let failure { lines += looks(failure) }

@@ -15,7 +15,7 @@ struct MessageLedger {
       return [StoryLine("No message was sent until then.", .bold)]
         + row("handlers that ran", counts(picture.events.filter { $0.kind != .lost }.map(name)))
     }
-    let kinds = counts(messages.map(\.label))
+    let kinds = counts(messages.map { Text(verbatim: $0.label) })
     let links = counts(messages.map { "n\($0.from) → n\($0.to)" })
     let reasons = counts(messages.map(reason))
     let again = resent
@@ -38,52 +38,51 @@ struct MessageLedger {
   /// For a run whose messages are measured by size, or are not all in the picture.
   private func totals(_ traffic: [RunPicture.Traffic]) -> [StoryLine] {
     let (count, bytes) = (traffic.reduce(0) { $0 + $1.count }, traffic.reduce(0) { $0 &+ $1.bytes })
-    let title = bytes > 0 ? "The \(count) messages that were measured:" : "All \(count) messages until then:"
+    let title: Text =
+      bytes > 0 ? "The \(count) messages that were measured:" : "All \(count) messages until then:"
     return [StoryLine(title, .bold)]
       + traffic.prefix(4).map { total in
-        let text = "  \(total.count) × \(total.label)" + (bytes > 0 ? ", \(total.bytes) B" : "")
+        let text: Text = "  \(total.count) × \(total.label)" + (bytes > 0 ? ", \(total.bytes) B" : "")
         return .row(text, total.source?.split(separator: "/").last.map(String.init), columns: columns)
       }
   }
 
-  private func row(_ title: String, _ counts: [(name: String, count: Int)]) -> [StoryLine] {
-    let shown = counts.prefix(4).map { "\($0.name.localized) \($0.count)" }.joined(separator: ", ")
+  private func row(_ title: Text, _ counts: [(name: Text, count: Int)]) -> [StoryLine] {
+    let shown = counts.prefix(4).map { "\($0.name.localized) ×\($0.count)" }.joined(separator: ", ")
     let end = counts.count > 4 ? ", …" : ""
     return StoryLine.wrapped(
-      "  " + title.localized + ": " + shown + end, columns: columns, indent: "    ", atMost: 2)
+      "  " + title + ": \(shown)\(end)", columns: columns, indent: "    ", atMost: 2)
   }
 
-  private func counts(_ names: [String]) -> [(name: String, count: Int)] {
-    var counts: [String: Int] = [:]
-    for name in names { counts[name, default: 0] += 1 }
-    return counts.map { ($0.key, $0.value) }.sorted { ($1.count, $0.name) < ($0.count, $1.name) }
+  private func counts(_ names: [Text]) -> [(name: Text, count: Int)] {
+    names.grouped(by: \.self).map { ($0[0], $0.count) }.sorted { $0.count > $1.count }
   }
 
   /// What the handler that sent it was for.
-  private func reason(of message: RunPicture.Message) -> String {
+  private func reason(of message: RunPicture.Message) -> Text {
     guard let sender = message.sentEvent else { return "before the first event shown" }
     return name(picture.events[sender])
   }
 
-  private func name(_ event: RunPicture.Event) -> String {
+  private func name(_ event: RunPicture.Event) -> Text {
     switch event.kind {
     case .timer: return "timer \(event.label ?? "")"
     case .receive: return "\(event.label ?? "") received"
     case .request: return "client request"
     case .start: return "node start"
-    default: return "\(event.kind)"
+    default: return "other events"
     }
   }
 
   /// Messages that went out although the last one of that name to that node had not been answered by anything.
-  private var resent: [(name: String, count: Int)] {
+  private var resent: [(name: Text, count: Int)] {
     struct Link: Hashable {
       let from: Int
       let to: Int
       let label: String
     }
     var waiting: Set<Link> = []
-    var reasons: [String] = []
+    var reasons: [Text] = []
     for event in picture.events {
       if event.kind == .receive, let from = event.from {
         waiting = waiting.filter { $0.from != event.node || $0.to != from }

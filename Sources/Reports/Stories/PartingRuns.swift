@@ -4,18 +4,17 @@ import Runner
 struct PartingRuns {
   let parting: TraceDivergence
   /// All that is said of it, its description among it.
-  let message: String
+  let message: Text
   let columns: Int
 
   /// - Parameter limit: how many lines there may be.
   func lines(atMost limit: Int) -> [StoryLine] {
-    guard let sides = SideBySide(columns: columns), message.contains(parting.description) else {
+    guard let sides = SideBySide(columns: columns) else {
       return wrapped(message)
     }
-    let parts = message.split(separator: parting.description, maxSplits: 1, omittingEmptySubsequences: false)
-    var head = wrapped(String(parts[0])) + [StoryLine(), StoryLine(parting.place, .bold)]
+    var head = wrapped(parting.introduction) + [StoryLine(), StoryLine(parting.place, .bold)]
     if let common = parting.lastCommon { head.append(StoryLine("  both: " + common.text)) }
-    let foot = wrapped(parts.count > 1 ? String(parts[1]) : "")
+    let foot = wrapped(parting.advice)
     let room = max(2, limit - head.count - foot.count - 1)
     let count = min(room, max(parting.first.count, parting.second.count, 1))
     let rows = (0..<count).map { number in
@@ -26,13 +25,13 @@ struct PartingRuns {
     return Array((head + [titles] + rows + foot).prefix(limit))
   }
 
-  private func wrapped(_ text: String) -> [StoryLine] {
-    text.split(separator: "\n").flatMap {
-      StoryLine.wrapped(String($0), columns: columns, indent: "    ", atMost: 4)
+  private func wrapped(_ text: Text) -> [StoryLine] {
+    text.localized.split(separator: "\n").flatMap {
+      StoryLine.wrapped(Text(verbatim: $0), columns: columns, indent: "    ", atMost: 4)
     }
   }
 
-  private func text(_ lines: [TraceText.Line], _ number: Int) -> String {
+  private func text(_ lines: [TraceText.Line], _ number: Int) -> Text {
     guard lines.indices.contains(number) else { return number == lines.count ? "nothing more" : "" }
     let line = lines[number]
     return line.isEvent ? "\(line.time)  \(line.text)" : "  " + line.text

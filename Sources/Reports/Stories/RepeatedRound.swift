@@ -40,7 +40,7 @@ struct RepeatedRound {
   }
 
   private static func token(_ event: RunPicture.Event) -> String {
-    "\(event.node) \(event.kind) \(event.label ?? "") \(event.from ?? 0)"
+    "\(event.node) \(event.kind) \(event.request?.values.joined() ?? event.label ?? "") \(event.from ?? 0)"
   }
 
   func lines(columns: Int, atMost limit: Int) -> [StoryLine] {
@@ -51,13 +51,13 @@ struct RepeatedRound {
     let steps = received(isLost: false) + received(isLost: true)
     if !steps.isEmpty {
       lines += StoryLine.wrapped(
-        "  " + steps.joined(separator: "; "), columns: columns, indent: "  ", atMost: max(1, limit - 2))
+        "  " + steps.joined(by: "; "), columns: columns, indent: "  ", atMost: max(1, limit - 2))
     }
     return Array(lines.prefix(limit))
   }
 
   /// Who receives what, or what is lost: one sender's to several nodes together, then several senders' to one.
-  private func received(isLost: Bool) -> [String] {
+  private func received(isLost: Bool) -> [Text] {
     struct Step: Hashable {
       let label: String
       let from: [Int]

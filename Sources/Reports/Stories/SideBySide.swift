@@ -12,18 +12,17 @@ struct SideBySide {
     self.columns = columns
   }
 
-  func row(_ left: String, _ right: String, _ colour: Screen.Colour? = nil) -> StoryLine {
-    let start = "  " + Screen.pad(left.shortened(toColumns: half), half)
-    return StoryLine((start + " │ " + right.shortened(toColumns: half)).trimmedAtEnd, colour)
+  func row(_ left: Text, _ right: Text, _ colour: Screen.Colour? = nil) -> StoryLine {
+    let start = "  " + Screen.pad(verbatim: left.shortened(toColumns: half), half)
+    return StoryLine(Text(verbatim: (start + " │ " + right.shortened(toColumns: half)).trimmedAtEnd), colour)
   }
 
   /// Texts of more than one line go on below, indented.
   ///
   /// - Parameter limit: how many lines a text may take.
-  func rows(_ left: String, _ right: String, atMost limit: Int, _ colour: Screen.Colour? = nil) -> [StoryLine]
-  {
+  func rows(_ left: Text, _ right: Text, atMost limit: Int, _ colour: Screen.Colour? = nil) -> [StoryLine] {
     let sides = [left, right].map {
-      StoryLine.wrapped($0, columns: half, indent: "    ", atMost: limit).map(\.text)
+      StoryLine.wrapped($0, columns: half, indent: "    ", atMost: limit).map { Text(verbatim: $0.text) }
     }
     return (0..<max(sides[0].count, sides[1].count)).map { line in
       row(line < sides[0].count ? sides[0][line] : "", line < sides[1].count ? sides[1][line] : "", colour)

@@ -4,7 +4,7 @@ public struct StoryLine: Sendable, Hashable {
   public var colour: Screen.Colour?
 
   /// Creates a line in the user's language.
-  public init(_ text: String = "", _ colour: Screen.Colour? = nil) {
+  public init(_ text: Text = "", _ colour: Screen.Colour? = nil) {
     self.init(verbatim: text.localized, colour)
   }
 
@@ -14,7 +14,7 @@ public struct StoryLine: Sendable, Hashable {
   }
 
   /// A line of the student's own text, which is not translated.
-  static func verbatim(_ text: String, columns: Int, _ colour: Screen.Colour? = nil) -> StoryLine {
+  package static func verbatim(_ text: String, columns: Int, _ colour: Screen.Colour? = nil) -> StoryLine {
     StoryLine(verbatim: text.replacing("\t", with: " ").cut(toColumns: columns), colour)
   }
 
@@ -22,7 +22,7 @@ public struct StoryLine: Sendable, Hashable {
   ///
   /// - Parameter indent: what the second line and those after it begin with. The first keeps the spaces it begins with.
   static func wrapped(
-    _ text: String, columns: Int, indent: String = "", atMost limit: Int, _ colour: Screen.Colour? = nil
+    _ text: Text, columns: Int, indent: String = "", atMost limit: Int, _ colour: Screen.Colour? = nil
   ) -> [StoryLine] {
     let text = text.localized
     if text.displayColumns <= columns, !text.contains("\n") {
@@ -60,7 +60,7 @@ public struct StoryLine: Sendable, Hashable {
   ///   - brief: Takes the first text's place where that is too long.
   ///   - mark: Stands behind the first text, however short that becomes.
   public static func row(
-    _ left: String, _ right: String?, columns: Int, _ colour: Screen.Colour? = nil, brief: String? = nil,
+    _ left: Text, _ right: String?, columns: Int, _ colour: Screen.Colour? = nil, brief: Text? = nil,
     mark: String = ""
   ) -> StoryLine {
     let left = left.localized

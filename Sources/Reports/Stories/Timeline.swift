@@ -8,10 +8,10 @@ struct Timeline {
   private(set) var showsAllFaults: Bool = true
 
   /// The top events get their details before others get a line.
-  private static let detailedEvents: Int = 2
-  private static let minRoomForDetails: Int = 8
-  private static let maxFaultLines: Int = 6
-  private static let maxSummaryLines: Int = 3
+  private static let detailedEvents: Int = 4
+  private static let minRoomForDetails: Int = 5
+  private static let maxFaultLines: Int = 4
+  private static let maxSummaryLines: Int = 2
 
   private let picture: RunPicture
   private let columns: Int
@@ -26,7 +26,7 @@ struct Timeline {
     }
     let violation = markedViolation
     let ending = self.ending(hasViolation: violation != nil)
-    let (summary, faults) = faultLines(atMost: max(1, min(Self.maxFaultLines, limit / 2)))
+    let (summary, faults) = faultLines(atMost: max(1, min(Self.maxFaultLines, limit / 4)))
     let chosen = choose(violation: violation, room: limit - summary.count - faults.count - ending.count)
     events = Set(chosen.keys)
     let moments =
@@ -44,21 +44,16 @@ struct Timeline {
   }
 
   private func ending(hasViolation: Bool) -> [StoryLine] {
-    let silent = SilentNode.all(in: picture).prefix(2).map { silent in
-      let since = silent.sinceMicroseconds / 1_000
-      return StoryLine.row(
-        "  n\(silent.node) has been silent since \(since) ms: it has no timer set, and no message reaches it",
-        nil,
-        columns: columns, .yellow)
-    }
-    guard !hasViolation, picture.facts.kind != .progress, picture.facts.kind != .budget else { return silent }
-    return [StoryLine(EventLines.time(picture.endMicroseconds) + "violated by this time ✘", .red)] + silent
+    guard !hasViolation, picture.facts.kind != .progress, picture.facts.kind != .budget else { return [] }
+    return [
+      StoryLine(Text(verbatim: EventLines.time(picture.endMicroseconds)) + "violated by this time ✘", .red)
+    ]
   }
 
   private func choose(violation: Int?, room: Int) -> [Int: [StoryLine]] {
     let writer = EventLines(picture: picture, columns: columns)
     let order =
-      [violation].compactMap(\.self) + EventRanking(picture).order.filter { $0 != violation }.prefix(60)
+      [violation].compactMap(\.self) + (picture.ranking ?? []).filter { $0 != violation }.prefix(60)
     var chosen: [Int: [StoryLine]] = [:]
     var room = room
     func show(_ id: Int, isDetailed: Bool) {
@@ -84,7 +79,7 @@ struct Timeline {
   ) {
     let faults = picture.injectedFaults
     var summary: [StoryLine] = []
-    var listed = faults.count
+    var listed = min(faults.count, limit + 1)
     while listed + summary.count > limit, listed > 0 {
       listed -= 1
       summary = self.summary(of: faults.dropLast(listed), atMost: .max)
@@ -94,21 +89,19 @@ struct Timeline {
       summary = self.summary(of: faults, atMost: min(limit, Self.maxSummaryLines))
     }
     let lines = faults.suffix(listed).map { fault in
-      let text = fault.endMicroseconds.map { "\(fault.text) (until \($0 / 1_000) ms)" } ?? fault.text
+      let text: Text = fault.endMicroseconds.map { "\(fault.text) (until \($0 / 1_000) ms)" } ?? fault.text
       let line = StoryLine.row(
-        EventLines.time(fault.microseconds) + text, fault.place, columns: columns, .yellow)
+        "\(EventLines.time(fault.microseconds))\(text)", fault.place, columns: columns, .yellow)
       return (place: 3 * fault.event + (fault.followsEvent ? 2 : 0), line: line)
     }
     return (summary, lines)
   }
 
   private func summary(of faults: [InjectedFault], atMost limit: Int) -> [StoryLine] {
-    var seen: Set<String> = []
-    let parts = faults.map(\.text).filter { seen.insert($0).inserted }.map { text in
-      let times = faults.filter { $0.text == text }.map { "\($0.microseconds / 1_000)" }
-      return "\(text.localized) (\(times.joined(separator: ", ")) ms)"
+    let parts = faults.grouped(by: \.text).map { alike -> Text in
+      "\(alike[0].text) (\(alike.map { String($0.microseconds / 1_000) }.joined(separator: ", ")) ms)"
     }
-    let text = "  " + "Earlier faults:".localized + " " + parts.joined(separator: "; ")
+    let text: Text = "  Earlier faults: \(parts.joined(by: "; "))"
     return StoryLine.wrapped(text, columns: columns, indent: "    ", atMost: limit, .yellow)
   }
 }

@@ -9,12 +9,16 @@ struct WaitingNodes {
   func lines(atMost limit: Int) -> [StoryLine] {
     let states = NodeStates(picture)
     var shown: [Int] = []
-    for node in picture.facts.concernedNodes + (1...max(1, picture.facts.nodeCount))
+    for node in (picture.facts.blamedNodes ?? []) + picture.facts.concernedNodes
+      + (1...max(1, picture.facts.nodeCount))
     // Nodes that the course provides wait for nothing.
     where !shown.contains(node) && (!picture.facts.isGiven(node) || states[node]?.isUp != true) {
       shown.append(node)
     }
-    let round = RepeatedRound(picture)?.lines(columns: columns, atMost: 3) ?? []
+    // A finding is about the stuck node, and what repeats may be unrelated.
+    let round =
+      picture.violation.findings == nil
+      ? RepeatedRound(picture)?.lines(columns: columns, atMost: 3) ?? [] : []
     let asked = picture.operations.filter(\.isConcerned).suffix(2).flatMap(told)
     let room = max(1, limit - round.count - asked.count - 1)
     var lines = asked + [StoryLine("What each node is waiting for at the end:", .bold)]
@@ -29,7 +33,7 @@ struct WaitingNodes {
   /// What the evidence says was asked for, and the answer.
   private func told(_ operation: RunPicture.ClientOperation) -> [StoryLine] {
     guard let request = operation.requests.first.map({ picture.events[$0] }) else { return [] }
-    let answer = operation.replies.last.map {
+    let answer: Text? = operation.replies.last.map {
       "\(operation.result ?? "answered") at \(Milliseconds.words(picture.events[$0].timeMicroseconds))"
     }
     return [

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 
 /// What a build wrote, and the errors in it that are the student's to mend.
 struct BuildLog {
@@ -9,14 +10,14 @@ struct BuildLog {
   /// At most ten errors, each once, in the order in which they were found, and below each what the compiler notes about it.
   ///
   /// What only says that another line is an error is left out where there is such a line.
-  var errors: [String] {
+  var errors: [Text] {
     let all = found
     let own = all.filter { error in
       !Self.summaries.contains { error.text.hasPrefix($0) || error.text.contains($0) }
     }
     return (own.isEmpty ? all : own).prefix(10).map { error in
-      ([explained(error.text)] + error.notes.prefix(Self.mostNotes).map { "  note: " + $0 })
-        .joined(separator: "\n")
+      ([explained(error.text)] + error.notes.prefix(Self.mostNotes).map { Text(verbatim: "  note: " + $0) })
+        .joined(by: "\n")
     }
   }
 
@@ -56,8 +57,9 @@ struct BuildLog {
   ]
 
   /// The compiler's words, with what a student may not know of how `lab` builds.
-  private func explained(_ line: String) -> String {
-    guard line.contains("error: no such module ") else { return line }
-    return line + " (lab compiles the week's own module with LabKit and nothing else, as grading does)"
+  private func explained(_ line: String) -> Text {
+    guard line.contains("error: no such module ") else { return Text(verbatim: line) }
+    return Text(verbatim: line)
+      + " (lab compiles the week's own module with LabKit and nothing else, as grading does)"
   }
 }

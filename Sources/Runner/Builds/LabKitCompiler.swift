@@ -63,8 +63,10 @@ package enum LabKitCompiler {
     let files = paths.map { sources.appendingPathComponent($0).path }
     guard try Tool.run(words + files, printingTo: log, tick: { show(.running(seconds: $0)) }) else {
       throw LabError(
-        "LabKit does not compile with \(toolchain.version). This is not a problem in your code. "
-          + "Run `lab doctor`; the compiler's output is in \(logFile.path)")
+        translatable: """
+          LabKit does not compile with \(toolchain.version). This is not a problem in your code. Run `lab \
+          doctor`; the compiler's output is in \(logFile.path)
+          """)
     }
     try? FileManager.default.removeItem(at: moduleCache)
   }

@@ -27,7 +27,7 @@ public struct SandboxedBuild: Sendable {
   /// - Throws: A `BuildFailure` if the code does not build, or not within its limits.
   public func run() throws -> BuiltProgram {
     let logFile = course.hidden.appendingPathComponent("build.log")
-    func failure(_ errors: [String]) -> BuildFailure { BuildFailure(errors: errors, logFile: logFile.path) }
+    func failure(_ errors: [Text]) -> BuildFailure { BuildFailure(errors: errors, logFile: logFile.path) }
     _ = FileManager.default.createFile(atPath: logFile.path, contents: nil)
     let log = try FileHandle(forWritingTo: logFile)
     defer { try? log.close() }
@@ -54,9 +54,11 @@ public struct SandboxedBuild: Sendable {
       case .exited(0): break
       case .stalled:
         throw LabError(
-          "the build did not finish, although it had processor time left. Is the machine overloaded?")
+          translatable:
+            "the build did not finish, although it had processor time left. Is the machine overloaded?")
       case _ where Self.wasKilled(result):
-        throw LabError("the compiler was killed (signal 9), perhaps because the system ran out of memory")
+        throw LabError(
+          translatable: "the compiler was killed (signal 9), perhaps because the system ran out of memory")
       case .exited, .signaled:
         let log = BuildLog(text: result.text, folder: URL(fileURLWithPath: "\(Self.place)/\(suite.week)"))
         throw failure(log.errors)
@@ -74,7 +76,7 @@ public struct SandboxedBuild: Sendable {
       inObjectsAt: compilation.objects.map(products.appendingPathComponent))
     // Points are for what handlers do.
     let intruders = uses.filter { $0.kind == .interposition }
-    guard intruders.isEmpty else { throw failure(intruders.map(\.description)) }
+    guard intruders.isEmpty else { throw failure(intruders.map(\.text)) }
     return BuiltProgram(path: program.path, forbiddenUses: uses)
   }
 

@@ -3,18 +3,19 @@ import LabKit
 import Platform
 
 /// The student's code did not compile.
-public struct BuildFailure: Error, Sendable, CustomStringConvertible {
+public struct BuildFailure: Error, Sendable, TextConvertible {
   /// The compiler's errors, with paths as the student knows them.
-  public let errors: [String]
+  public let errors: [Text]
   /// What the compiler printed; nil if there was nothing to compile.
   let logFile: String?
 
   /// Where there is more to read.
-  public var whereToLook: String? { logFile.map { "The whole log is in \($0)" } }
+  public var whereToLook: Text? { logFile.map { "The whole log is in \($0)" } }
 
-  public var description: String {
-    let lines = errors.isEmpty ? ["the build failed without an error message from the compiler"] : errors
-    return (lines + [whereToLook].compactMap(\.self)).joined(separator: "\n")
+  public var text: Text {
+    let lines: [Text] =
+      errors.isEmpty ? ["the build failed without an error message from the compiler"] : errors
+    return (lines + [whereToLook].compactMap(\.self)).joined(by: "\n")
   }
 }
 
@@ -50,7 +51,8 @@ public struct SwiftBuild: Sendable {
   private func sourceDigests() throws -> [String: UInt64] {
     let week = course.folder(of: suite)
     guard FileManager.default.fileExists(atPath: week.path) else {
-      throw LabError("\(suite.week)/ is not in \(course.folder.path). Type: lab start \(suite.week)")
+      throw LabError(
+        translatable: "\(suite.week)/ is not in \(course.folder.path). Type: lab start \(suite.week)")
     }
     var digests: [String: UInt64] = [:]
     for path in try Course.sourceFiles(in: week) where path.hasSuffix(".swift") {
@@ -75,7 +77,8 @@ public struct SwiftBuild: Sendable {
       if let program = try buildOnce(digest: digest, waiting: waiting) { return (program, digest) }
     }
     throw LabError(
-      "\(suite.week)/ keeps changing during the build. Save your files, and run the command again.")
+      translatable:
+        "\(suite.week)/ keeps changing during the build. Save your files, and run the command again.")
   }
 
   private var binaries: URL { course.hidden.appendingPathComponent("bin") }
@@ -98,7 +101,7 @@ public struct SwiftBuild: Sendable {
     let lock: OpenFile
     do {
       lock = try FileLock.acquire(course.hidden.appendingPathComponent("build.lock").path, waiting: waiting)
-    } catch { throw LabError("cannot write in \(course.hidden.path): \(error)") }
+    } catch { throw LabError(translatable: "cannot write in \(course.hidden.path): \(error)") }
     defer { lock.close() }
     if let program = cachedProgram(digest: digest) { return program }
     let products = course.folder.appendingPathComponent(WeekCompilation.products(of: suite, configuration))
@@ -113,7 +116,8 @@ public struct SwiftBuild: Sendable {
     guard try sourceDigests() == digests else { return nil }
     try sources.noteBuilt()
     let uses = try ForbiddenSymbols.uses(inObjectsAt: objects.map(products.appendingPathComponent))
-    try JSONEncoder().encode(uses).write(to: Self.usesFile(of: binary.path), options: .atomic)
+    try JSONEncoder(texts: .templates).encode(uses).write(
+      to: Self.usesFile(of: binary.path), options: .atomic)
     // One name for all: who was killed here has left it to the next build.
     let partial = binaries.appendingPathComponent(".partial")
     try? files.removeItem(at: partial)

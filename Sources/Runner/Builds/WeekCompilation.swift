@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 
 /// The compiler's commands that make a week's program of its sources.
 ///
@@ -42,9 +43,11 @@ struct WeekCompilation {
   func prepare(in course: Course) throws {
     let folder = course.folder.appendingPathComponent(Self.products(of: suite, configuration))
     for module in suite.modules + [suite.product] where sources(of: module).isEmpty {
-      let missing =
-        "\(suite.week)/Sources/\(module) holds no Swift file. Type `lab start \(suite.week)`: it adds what is missing and "
-        + "leaves your files as they are"
+      let missing: Text =
+        """
+        \(suite.week)/Sources/\(module) holds no Swift file. Type `lab start \(suite.week)`: it adds what \
+        is missing and leaves your files as they are
+        """
       throw BuildFailure(errors: [missing], logFile: nil)
     }
     for module in suite.modules {

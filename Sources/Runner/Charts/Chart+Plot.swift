@@ -1,10 +1,12 @@
+import Localization
+
 extension Chart {
   /// Several things by two quantities, of which neither should be great, with a bound on both: whoever is within the box keeps
   /// them.
   public struct Plot: Sendable, Hashable {
-    public let title: String
+    public let title: Text
     /// What to look for in it.
-    public let remark: String
+    public let remark: Text
     /// To the right, and upwards.
     public let across: Axis
     public let upwards: Axis
@@ -12,7 +14,7 @@ extension Chart {
     public let others: [Point]
     public let own: Point
 
-    public init(title: String, remark: String, across: Axis, upwards: Axis, others: [Point], own: Point) {
+    public init(title: Text, remark: Text, across: Axis, upwards: Axis, others: [Point], own: Point) {
       self.title = title
       self.remark = remark
       self.across = across
@@ -25,11 +27,11 @@ extension Chart {
   /// A quantity, what the end of its axis stands for, and what is allowed of it.
   public struct Axis: Sendable, Hashable {
     /// With its unit: "false suspicions in a minute".
-    public let title: String
+    public let title: Text
     public let scale: Double
     public let bound: Double
 
-    public init(_ title: String, scale: Double, bound: Double) {
+    public init(_ title: Text, scale: Double, bound: Double) {
       self.title = title
       self.scale = scale
       self.bound = bound
@@ -41,11 +43,11 @@ extension Chart {
 
   public struct Point: Sendable, Hashable {
     /// "yours", "a timeout of 2 s"
-    public let words: String
+    public let words: Text
     public let across: Double
     public let upwards: Double
 
-    public init(_ words: String, across: Double, upwards: Double) {
+    public init(_ words: Text, across: Double, upwards: Double) {
       self.words = words
       self.across = across
       self.upwards = upwards

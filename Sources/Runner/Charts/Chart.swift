@@ -1,11 +1,13 @@
+import Localization
+
 /// Figures beside each other, of which the student's own code has made some: what `lab chart` draws.
 ///
 /// It says what is to be seen, not how: `Reports` draws it on a terminal and as a page.
 public struct Chart: Sendable, Hashable {
   /// "2B Placement"
-  public let title: String
+  public let title: Text
   /// What was done to get the figures, in a sentence or two.
-  public let setting: String
+  public let setting: Text
   /// Above all others.
   public let plots: [Plot]
   /// Above the panels.
@@ -13,7 +15,7 @@ public struct Chart: Sendable, Hashable {
   public let panels: [Panel]
 
   public init(
-    title: String, setting: String, plots: [Plot] = [], timelines: [Timeline] = [], panels: [Panel] = []
+    title: Text, setting: Text, plots: [Plot] = [], timelines: [Timeline] = [], panels: [Panel] = []
   ) {
     self.title = title
     self.setting = setting
@@ -24,18 +26,18 @@ public struct Chart: Sendable, Hashable {
 
   /// A grid of rows and columns, whose cells are bars with a figure, or words.
   public struct Panel: Sendable, Hashable {
-    public let title: String
+    public let title: Text
     /// What to look for in it.
-    public let remark: String
+    public let remark: Text
     /// What the parts of a bar are, the first one first; empty where bars have one part.
-    public let parts: [String]
-    public let columns: [String]
+    public let parts: [Text]
+    public let columns: [Text]
     public let rows: [Row]
     /// Whether the bars of all columns have one scale, and may be compared across.
     public let sharesScale: Bool
 
     public init(
-      title: String, remark: String, parts: [String] = [], columns: [String], rows: [Row],
+      title: Text, remark: Text, parts: [Text] = [], columns: [Text], rows: [Row],
       sharesScale: Bool = false
     ) {
       self.title = title
@@ -56,11 +58,11 @@ public struct Chart: Sendable, Hashable {
   }
 
   public struct Row: Sendable, Hashable {
-    public let title: String
+    public let title: Text
     /// A cell a column.
     public let cells: [Cell]
 
-    public init(_ title: String, _ cells: [Cell]) {
+    public init(_ title: Text, _ cells: [Cell]) {
       self.title = title
       self.cells = cells
     }
@@ -70,23 +72,23 @@ public struct Chart: Sendable, Hashable {
     /// The lengths of a bar's parts; empty for words alone.
     public let parts: [Double]
     /// The figure, as it is written beside the bar.
-    public let words: String
+    public let words: Text
 
     public var length: Double { parts.reduce(0, +) }
 
-    public static func bar(_ parts: Double..., words: String) -> Cell { Cell(parts: parts, words: words) }
-    public static func words(_ words: String) -> Cell { Cell(parts: [], words: words) }
+    public static func bar(_ parts: Double..., words: Text) -> Cell { Cell(parts: parts, words: words) }
+    public static func words(_ words: Text) -> Cell { Cell(parts: [], words: words) }
   }
 }
 
 /// How a stage's chart comes about.
 public struct ChartPlan: Sendable {
   /// What it shows, in a line.
-  public let summary: String
+  public let summary: Text
   /// Runs the student's program for its figures.
   public let make: @Sendable (SuiteRunner) -> Observation<Chart>
 
-  public init(_ summary: String, make: @escaping @Sendable (SuiteRunner) -> Observation<Chart>) {
+  public init(_ summary: Text, make: @escaping @Sendable (SuiteRunner) -> Observation<Chart>) {
     self.summary = summary
     self.make = make
   }

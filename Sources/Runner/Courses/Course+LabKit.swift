@@ -5,7 +5,7 @@ import Platform
 /// `.lab/LabKit` belongs to `lab`.
 extension Course {
   /// Makes `.lab/LabKit` what this `lab` brings, and returns what it did, a line each.
-  public func bringUpToDate() throws -> [String] {
+  public func bringUpToDate() throws -> [Text] {
     let isNew = !FileManager.default.fileExists(atPath: hidden.appendingPathComponent("LabKit").path)
     let isRefreshed = try refreshLabKit(from: CourseFiles.folder())
     forgetBuildsOfAnotherPlace()
@@ -23,7 +23,7 @@ extension Course {
     // Not under the feet of a build.
     let lock: OpenFile
     do { lock = try FileLock.acquire(hidden.appendingPathComponent("build.lock").path) } catch {
-      throw CourseError.notWritable(path: hidden.path, reason: error.description)
+      throw CourseError.notWritable(path: hidden.path, reason: Text(describing: error))
     }
     defer { lock.close() }
     guard try !hasLabKit(of: source) else { return false }

@@ -1,5 +1,6 @@
 import CourseFiles
 import Foundation
+import Localization
 
 extension Course {
   /// Unpacks a week. Never touches a file that is there already. Returns what it did, a line each.
@@ -7,7 +8,7 @@ extension Course {
   /// Without a language the course keeps the one it has, English at first. Both languages are unpacked in any case, each
   /// under its own name, so that changing the language changes no file.
   public static func start(_ suite: Suite, in directory: URL, language: CourseLanguage? = nil) throws
-    -> [String]
+    -> [Text]
   {
     let files = FileManager.default
     if files.fileExists(atPath: directory.appendingPathComponent("Labs/LabKit/Package.swift").path) {

@@ -16,7 +16,7 @@ public enum CourseLanguage: String, Sendable, CaseIterable, Codable {
   case english = "en"
   case korean = "ko"
 
-  public var name: String {
+  public var name: Text {
     switch self {
     case .english: "English"
     case .korean: "Korean"
@@ -93,12 +93,12 @@ public struct Course: Sendable {
   /// Names the file if it cannot be written.
   static func writing<Value>(_ file: URL, _ body: () throws -> Value) throws(CourseError) -> Value {
     do { return try body() } catch {
-      let reason =
+      let reason: Text =
         switch (error as? CocoaError)?.code {
         case .fileWriteNoPermission?, .fileReadNoPermission?: "permission denied"
         case .fileWriteVolumeReadOnly?: "the file system is read-only"
         case .fileWriteOutOfSpace?: "no space is left"
-        default: error.localizedDescription
+        default: Text(verbatim: error.localizedDescription)
         }
       throw CourseError.notWritable(path: file.path, reason: reason)
     }
@@ -109,7 +109,7 @@ public struct Course: Sendable {
     guard
       let walk = FileManager.default.enumerator(
         at: folder, includingPropertiesForKeys: [.isRegularFileKey], options: [.skipsHiddenFiles])
-    else { throw LabError("cannot read the folder \(folder.path)") }
+    else { throw LabError(translatable: "cannot read the folder \(folder.path)") }
     let prefix = folder.standardizedFileURL.resolvingSymlinksInPath().path + "/"
     var paths: [String] = []
     for case let file as URL in walk

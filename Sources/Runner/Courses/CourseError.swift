@@ -1,7 +1,8 @@
 import CourseFiles
+import Localization
 
 /// Why a folder cannot be used as a course folder. Nothing was changed in any of these cases.
-public enum CourseError: Error, Sendable, Equatable, CustomStringConvertible {
+public enum CourseError: Error, Sendable, Equatable, TextConvertible {
   /// Neither this folder nor one above it is a course folder.
   case notACourse(folder: String)
   /// `lab`'s own sources are no place for a course.
@@ -13,9 +14,9 @@ public enum CourseError: Error, Sendable, Equatable, CustomStringConvertible {
   case notStarted(week: String, folder: String)
   /// A file has the name of a folder that is needed, or a folder that of a file.
   case inTheWay(path: String, isFolder: Bool)
-  case notWritable(path: String, reason: String)
+  case notWritable(path: String, reason: Text)
 
-  public var description: String {
+  public var text: Text {
     switch self {
     case .notACourse(let folder):
       """

@@ -16,7 +16,9 @@ public struct Handout: Sendable {
 
   /// The week's handout, as Markdown.
   public func week() throws -> String {
-    guard let text = text("README") else { throw LabError("there is no README.md in \(folder.path)") }
+    guard let text = text("README") else {
+      throw LabError(translatable: "there is no README.md in \(folder.path)")
+    }
     return text
   }
 
@@ -27,7 +29,7 @@ public struct Handout: Sendable {
     let isHeading = { (line: String) in line.hasPrefix("## ") }
     guard let start = lines.firstIndex(where: { $0.hasPrefix("## \(stage.id) ") || $0 == "## \(stage.id)" })
     else {
-      throw LabError("the handout of \(suite.week) has no part on \(stage.id)")
+      throw LabError(translatable: "the handout of \(suite.week) has no part on \(stage.id)")
     }
     let end = lines[(start + 1)...].firstIndex(where: isHeading) ?? lines.endIndex
     return lines[start..<end].joined(separator: "\n")
@@ -36,7 +38,7 @@ public struct Handout: Sendable {
   /// A page beside the stages' parts.
   public func essay(_ name: String) throws -> String {
     guard let text = text("Handout/\(name)") else {
-      throw LabError("there is no Handout/\(name).md in \(folder.path)")
+      throw LabError(translatable: "there is no Handout/\(name).md in \(folder.path)")
     }
     return text
   }

@@ -1,12 +1,14 @@
+import Localization
+
 /// How far somebody has come over all weeks: the next level is reached when more stages have been passed in full.
 public struct MaturityLevel: Sendable {
   /// From 1 on.
   public let number: Int
-  public let title: String
+  public let title: Text
   /// The stages that it asks for beside those of the levels below it.
   public let stages: [Stage]
 
-  public init(_ number: Int, _ title: String, stages: [Stage]) {
+  public init(_ number: Int, _ title: Text, stages: [Stage]) {
     self.number = number
     self.title = title
     self.stages = stages

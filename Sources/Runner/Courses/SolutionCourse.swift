@@ -9,8 +9,10 @@ public enum SolutionCourse {
     let installed = InstallLayout.current.instructorFiles
     guard isRepository(installed) else {
       throw LabError(
-        "this command needs the reference solutions, which only an instructor's lab has. "
-          + "To check a student's installation, run: lab doctor")
+        translatable: """
+          this command needs the reference solutions, which only an instructor's lab has. To check a \
+          student's installation, run: lab doctor
+          """)
     }
     return installed
   }

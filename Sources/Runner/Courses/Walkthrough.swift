@@ -19,7 +19,7 @@ public struct Walkthrough: Sendable {
       }
       let file = week.appendingPathComponent(path)
       let pieces = try String(contentsOf: file, encoding: .utf8).components(separatedBy: text(without: "+"))
-      guard pieces.count == 2 else { throw LabError("the handout's edit does not fit \(path)") }
+      guard pieces.count == 2 else { throw LabError(translatable: "the handout's edit does not fit \(path)") }
       try Data(pieces.joined(separator: text(without: "-")).utf8).write(to: file)
     }
   }

@@ -1,5 +1,6 @@
 import Dispatch
 import Foundation
+import Localization
 
 /// Runs one seed in other ways than the suite did, and says what differs and why.
 ///
@@ -11,9 +12,9 @@ public struct IsolationCheck: Sendable {
   /// What a check found.
   public enum Finding: Sendable, Equatable {
     /// Two runs of one seed differ through the node's own fault.
-    case nonDeterministic(String, parting: TraceDivergence?)
+    case nonDeterministic(Text, parting: TraceDivergence?)
     /// Two runs differ by the order in which a set or dictionary is gone through.
-    case hashOrder(String)
+    case hashOrder(Text)
   }
 
   private let runner: SuiteRunner
@@ -21,10 +22,10 @@ public struct IsolationCheck: Sendable {
   /// `runner` has the program, and says whether the ordinary runs were together or apart.
   public init(_ runner: SuiteRunner) { self.runner = runner }
 
-  private enum Way: String {
-    case together = "in one process"
-    case apart = "apart"
-    case scattered = "apart, with random hashing"
+  private enum Way {
+    case together, apart
+    /// Apart, with random hashing.
+    case scattered
   }
 
   private func run(_ scenario: Scenario, _ seed: UInt64, _ way: Way, recording: Recording = .nothing)
@@ -67,12 +68,11 @@ public struct IsolationCheck: Sendable {
     let twice = run(scenario, seed, ordinary, recording: .trace)
     if once.digest != twice.digest {
       let parting = parting(once, "first", twice, "second", of: scenario)
-      return .nonDeterministic(
+      return finding(
         """
         Two runs of this seed differ, although their inputs are the same. Does a node read the system's clock or \
         random numbers? Use the context's instead.
-        \(words(parting, once, twice))
-        """, parting: parting)
+        """, parting, once, twice)
     }
     let apart = ordinary == .apart ? once : run(scenario, seed, .apart, recording: .trace)
     // A set of two has few orders: one run may well hit the same one.
@@ -81,12 +81,11 @@ public struct IsolationCheck: Sendable {
     let together = ordinary == .together ? once : run(scenario, seed, .together, recording: .trace)
     if scattered == nil, together.digest != apart.digest {
       let parting = parting(together, "one process", apart, "process per node", of: scenario)
-      return .nonDeterministic(
+      return finding(
         """
         The nodes share state: they behave differently in one process than in a process each. Keep all of a node's \
         state in its own stored properties, without globals, locks or shared classes.
-        \(words(parting, together, apart))
-        """, parting: parting)
+        """, parting, together, apart)
     }
     if once.digest != digest { return remembering(scenario, seed, once, ordinary) }
     guard let scattered else { return nil }
@@ -96,7 +95,7 @@ public struct IsolationCheck: Sendable {
       """
       A node's behaviour depends on the order of a set or dictionary, which differs in every process. Sort it before \
       you iterate.
-      \((place + [difference]).joined(separator: "\n"))
+      \((place + [difference]).joined(by: "\n"))
       """)
   }
 
@@ -111,18 +110,28 @@ public struct IsolationCheck: Sendable {
       _ = runner.runSeed(scenario, SuiteRunner.seed(number, base: ~seed), pool)
       used = runner.runSeed(scenario, seed, pool, recording: .trace)
     }
-    let parting = used.digest == fresh.digest ? nil : parting(fresh, "fresh", used, "used", of: scenario)
-    let end = used.digest == fresh.digest ? "" : "\n" + words(parting, fresh, used)
-    return .nonDeterministic(
+    let introduction: Text =
       """
       The program remembers earlier runs: this seed does something else in a process that has run other seeds. \
-      Keep all that a node knows in its stored properties, without globals.\(end)
-      """, parting: parting)
+      Keep all that a node knows in its stored properties, without globals.
+      """
+    guard used.digest != fresh.digest else { return .nonDeterministic(introduction, parting: nil) }
+    return finding(introduction, parting(fresh, "fresh", used, "used", of: scenario), fresh, used)
+  }
+
+  private func finding(
+    _ introduction: Text, _ parting: TraceDivergence?, _ first: SuiteRunner.SeedResult,
+    _ second: SuiteRunner.SeedResult
+  ) -> Finding {
+    var parting = parting
+    parting?.introduction = introduction
+    return .nonDeterministic(
+      [introduction, words(parting, first, second)].joined(by: "\n"), parting: parting)
   }
 
   private func parting(
-    _ first: SuiteRunner.SeedResult, _ firstName: String, _ second: SuiteRunner.SeedResult,
-    _ secondName: String, of scenario: Scenario
+    _ first: SuiteRunner.SeedResult, _ firstName: Text, _ second: SuiteRunner.SeedResult,
+    _ secondName: Text, of scenario: Scenario
   ) -> TraceDivergence? {
     try? TraceDivergence(
       between: first.trace, named: firstName, and: second.trace, named: secondName, of: scenario)
@@ -130,12 +139,12 @@ public struct IsolationCheck: Sendable {
 
   private func words(
     _ parting: TraceDivergence?, _ first: SuiteRunner.SeedResult, _ second: SuiteRunner.SeedResult
-  ) -> String {
-    parting?.description
+  ) -> Text {
+    parting?.text
       ?? "Their traces are the same, but their results differ: \(end(first)); \(end(second))"
   }
 
-  private func end(_ result: SuiteRunner.SeedResult) -> String { result.message ?? result.outcome.words }
+  private func end(_ result: SuiteRunner.SeedResult) -> Text { result.message ?? result.outcome.words }
 
   /// Results of runs at once, each written by one of them.
   private final class Results: @unchecked Sendable {

@@ -1,4 +1,5 @@
 import LabKit
+import Localization
 
 /// A trace in words, a line a record.
 public enum TraceText {
@@ -7,7 +8,7 @@ public enum TraceText {
     public let timeMicroseconds: Int
     /// Whether this is something that happened to a node, and not what its handler did then.
     public let isEvent: Bool
-    public let text: String
+    public let text: Text
     /// Where the code asked for it, such as "Raft/Raft+Election.swift:31"; nil where that was not recorded.
     public var source: String?
 
@@ -15,14 +16,15 @@ public enum TraceText {
     public var time: String { TraceText.milliseconds(timeMicroseconds) }
   }
 
-  /// The records of a trace as lines for a screen, what a handler did set in below what happened to it.
+  /// The records of a trace as translated lines for a screen, what a handler did set in below what happened to it.
   ///
   /// - Throws: A `WireError` if the trace is damaged.
   public static func lines(_ trace: [UInt8], of scenario: Scenario) throws -> [String] {
     try self.records(trace, of: scenario).map { line in
       let time = line.isEvent ? line.time : ""
       let text =
-        time + String(repeating: " ", count: max(1, (line.isEvent ? 14 : 16) - time.count)) + line.text
+        time + String(repeating: " ", count: max(1, (line.isEvent ? 14 : 16) - time.count))
+        + line.text.localized
       guard let source = line.source else { return text }
       return text + String(repeating: " ", count: max(2, 48 - text.count)) + source
     }
@@ -56,7 +58,7 @@ public enum TraceText {
   /// A record in words, and whether it is something that happened to a node.
   private static func words(
     _ record: TraceRecord, _ descriptions: any TraceDescriptions, _ program: String
-  ) -> (text: String, isEvent: Bool)? {
+  ) -> (text: Text, isEvent: Bool)? {
     switch record {
     case .started(let node, let boot): ("n\(node) starts, boot \(boot)", true)
     case .crashed(let node, let isCutShort):
@@ -69,9 +71,10 @@ public enum TraceText {
     case .resumed(let node): ("n\(node) resumes", true)
     case .continued(let node): ("n\(node) applies the rest of its effects", true)
     case .faultChanged, .weighed, .diskWeighed, .source: nil
-    case .sent(let to, let kind, let fate): ("send \(kind) → n\(to)\(fate == 1 ? " (lost)" : "")", false)
+    case .sent(let to, let kind, let fate):
+      (fate == 1 ? "send \(kind) → n\(to) (lost)" : "send \(kind) → n\(to)", false)
     case .timerSet(let timer, let delay):
-      ("timer \(timer) in \(delay % 1_000 == 0 ? "\(delay / 1_000) ms" : milliseconds(delay))", false)
+      ("timer \(timer) in \(delay % 1_000 == 0 ? String(delay / 1_000) + " ms" : milliseconds(delay))", false)
     case .timerCancelled(let timer): ("cancel \(timer)", false)
     case .persisted(let key): ("persist \(key)", false)
     case .replied(_, _, let operation, _, _): ("reply to \(operation)", false)
@@ -79,11 +82,12 @@ public enum TraceText {
       (descriptions.outputValue(body).map { "n\(node) \($0)" } ?? "output", false)
     case .status(let node, let values):
       (
-        "["
-          + descriptions.fieldNames(of: node, in: program).enumerated().map {
-            "\($0.element) \(values[$0.offset])"
-          }.joined(separator: ", ")
-          + "]", false
+        Text(
+          verbatim: "["
+            + descriptions.fieldNames(of: node, in: program).enumerated().map {
+              "\($0.element) \(values[$0.offset])"
+            }.joined(separator: ", ")
+            + "]"), false
       )
     case .log(_, let first, let marks):
       ("log from \(first): \(marks.map { "\($0.term):#\($0.digest)" }.joined(separator: " "))", false)

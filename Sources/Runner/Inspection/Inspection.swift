@@ -40,6 +40,8 @@ public struct Inspection: Sendable, Codable {
     public let disk: [Update]?
     /// In the order in which the handler asked for them.
     public fileprivate(set) var effects: [Effect]
+    /// Likely mistakes that did not stop the handler, such as reading a causal context as the wrong type; nil if there are none.
+    public internal(set) var warnings: [Text]?
   }
 
   /// The first byte of a handler's frame.
@@ -49,6 +51,8 @@ public struct Inspection: Sendable, Codable {
   public var handlers: [Handler] = []
   /// What the handler that did not return had printed.
   public var lastPrints: [String] = []
+  /// The warnings of the handler that did not return; nil if there are none.
+  public var lastWarnings: [Text]?
 
   /// Creates an empty inspection.
   public init() {}

@@ -1,6 +1,8 @@
+import Localization
+
 extension SuiteRunner {
   /// Names the line behind the first effect that depends on hash order; nil if no such effect is found.
-  func firstOrderDependence(in scenario: Scenario, seed: UInt64) -> String? {
+  func firstOrderDependence(in scenario: Scenario, seed: UInt64) -> Text? {
     // Call stacks are recorded only when the nodes share a process.
     let runner = unoptimised.running(apart: false)
     func effects(usesRandomHashing: Bool) -> [Inspection.Effect] {

@@ -25,7 +25,7 @@ extension SuiteRunner {
       // No two runs of a scattered scenario are alike, so the inspection fits only its own trace.
       var result = scenario.isScattered ? again : result
       result.inspection = again.inspection
-      if let stack = again.diagnosis { result.message = (result.message ?? "") + "\n" + stack }
+      if let stack = again.diagnosis { result.message = [result.message ?? "", stack].joined(by: "\n") }
       return result
     }
     return result

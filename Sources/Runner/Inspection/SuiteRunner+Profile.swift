@@ -1,8 +1,9 @@
 import LabKit
+import Localization
 
 extension SuiteRunner {
   /// Names the handler that takes the most processor time in a scenario's first seed.
-  func slowestHandler(in scenario: Scenario) -> String? {
+  func slowestHandler(in scenario: Scenario) -> Text? {
     let run = inspect(scenario, seed: baseSeed)
     let names = Self.handlerNames(in: run.trace)
     var totals: [String: (microseconds: Int, calls: Int)] = [:]

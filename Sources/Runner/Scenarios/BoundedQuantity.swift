@@ -8,7 +8,7 @@ public struct BoundedQuantity: Sendable, Equatable {
   }
 
   /// What was measured, with its unit: "messages a second on three idle nodes".
-  public let quantity: String
+  public let quantity: Text
   public let value: Int
   public let bound: Bound
 
@@ -28,31 +28,31 @@ public struct BoundedQuantity: Sendable, Equatable {
 
 extension Trial {
   /// Notes a measurement for `lab verify --margins`, and throws if it is out of bounds.
-  public func measure(_ quantity: String, _ value: Int, _ bound: BoundedQuantity.Bound, property: String)
-    throws
-  {
+  public func measure(
+    _ quantity: Text, _ value: Int, _ bound: BoundedQuantity.Bound, requirement: Requirement,
+    subjects: @autoclosure () -> [Subject] = [], nodes: @autoclosure () -> [Int] = []
+  ) throws {
     let measurement = BoundedQuantity(quantity: quantity, value: value, bound: bound)
     measurements.append(measurement)
     guard !measurement.isWithinBound else { return }
-    let allowed =
+    let allowed: Text =
       switch bound {
       case .atMost(let most): "at most \(most)"
       case .atLeast(let least): "at least \(least)"
       }
     throw Violation(
-      property: property, section: "contract",
-      evidence: "\(value) \(quantity); the contract requires \(allowed)",
-      kind: property.hasPrefix("No progress") ? .progress : .budget)
+      requirement, seen: "\(value) \(quantity); the contract requires \(allowed)", subjects: subjects(),
+      nodes: nodes())
   }
 }
 
 extension [BoundedQuantity] {
   /// The worst of each quantity.
   public var worst: [BoundedQuantity] {
-    var worst: [String: BoundedQuantity] = [:]
+    var worst: [Text: BoundedQuantity] = [:]
     for measurement in self {
       worst[measurement.quantity] = worst[measurement.quantity].map { $0.worse(measurement) } ?? measurement
     }
-    return worst.values.sorted { $0.quantity < $1.quantity }
+    return worst.values.sorted { $0.quantity.english < $1.quantity.english }
   }
 }

@@ -5,10 +5,13 @@ import LabKit
 /// than correct nodes need. The engine ends such a run; here is kept where it began, for what follows is the same again and
 /// again.
 struct MessageStorm {
-  static let property = "Messages come to an end"
-  static let rule =
-    "Do not send again just because a reply arrived with nothing new: that loops without end. "
-    + "Set a timer to retry."
+  static let requirement: Requirement = Requirement(
+    "messages-come-to-an-end", stage: nil, kind: .endless, title: "Messages come to an end",
+    sentence:
+      """
+      Do not send again just because a reply arrived with nothing new: that loops without end. Set a \
+      timer to retry.
+      """)
 
   /// How far a run had come.
   struct Place {
@@ -42,12 +45,13 @@ struct MessageStorm {
   /// - Parameter sent: How many messages of each kind were sent in the whole run.
   static func violation(sent: [(kind: String, count: Int)]) -> Violation {
     let most = sent.sorted { $0.count > $1.count }.prefix(2).map { "\($0.count) \($0.kind)" }
-    let messages = most.isEmpty ? "no message was sent" : "\(most.joined(separator: " and ")) were sent"
+    let messages: Text = most.isEmpty ? "no message was sent" : "\(list(verbatim: most)) were sent"
     return Violation(
-      property: property, section: "contract",
-      evidence:
-        "Over \(AdvanceEnd.handlersOfStorm / 1_000),000 handlers ran within a second of virtual "
-        + "time, with no end in sight; \(messages).",
-      kind: .endless)
+      requirement,
+      seen:
+        """
+        Over \(AdvanceEnd.handlersOfStorm / 1_000),000 handlers ran within a second of virtual time, with \
+        no end in sight; \(messages).
+        """)
   }
 }

@@ -1,3 +1,5 @@
+import Localization
+
 /// How a scenario, a stage or a run ended. Outcomes are never mixed up.
 public enum Outcome: String, Sendable, Codable, CaseIterable {
   case passed, failed, crashed, hung, exited, exhausted, notImplemented, nonDeterministic, didNotBuild,
@@ -7,7 +9,7 @@ public enum Outcome: String, Sendable, Codable, CaseIterable {
   case incomplete
 
   /// In words, for a person.
-  public var words: String {
+  public var words: Text {
     switch self {
     case .passed: "passed"
     case .failed: "failed"

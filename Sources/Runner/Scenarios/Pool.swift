@@ -1,3 +1,5 @@
+import Checkers
+
 /// Judges what all seeds of a scenario come to together, in bands: one after the other gives more points and asks for more.
 public struct Pool: Sendable {
   /// What is measured over all seeds.
@@ -5,7 +7,7 @@ public struct Pool: Sendable {
     /// With its unit: "ms for 99 % of the pages".
     public let name: String
     /// What verdicts show. The name is a key in JSON reports, so it cannot be reworded.
-    public let title: String
+    public let title: Text
     public let isToBeGreat: Bool
     /// Nil if there was nothing to measure.
     public let value: @Sendable (Tally) -> Int?
@@ -14,11 +16,11 @@ public struct Pool: Sendable {
     ///   - title: what verdicts show; the name by default.
     ///   - isToBeGreat: whether bands ask for at least so much, instead of at most.
     public init(
-      _ name: String, title: String? = nil, isToBeGreat: Bool = false,
+      _ name: String, title: Text? = nil, isToBeGreat: Bool = false,
       value: @escaping @Sendable (Tally) -> Int?
     ) {
       self.name = name
-      self.title = title ?? name
+      self.title = title ?? Text(verbatim: name)
       self.isToBeGreat = isToBeGreat
       self.value = value
     }
@@ -46,24 +48,24 @@ public struct Pool: Sendable {
     public let reached: Int
     public let points: Int
     /// What there is to say beside, the most important line first.
-    public var remarks: [String] = []
+    public var remarks: [Text] = []
   }
 
   /// What is broken where the highest band is missed.
-  public let property: String
+  public let requirement: Requirement
   /// With fewer seeds nothing is judged: percentiles of a few runs are luck.
   public let leastSeeds: Int
   public let quantities: [Quantity]
   /// From the lowest to the highest.
   public let bands: [Band]
   /// What there is to say beside the quantities, a line each.
-  public let remarks: @Sendable (Tally) -> [String]
+  public let remarks: @Sendable (Tally) -> [Text]
 
   public init(
-    property: String, leastSeeds: Int, quantities: [Quantity], bands: [Band],
-    remarks: @escaping @Sendable (Tally) -> [String] = { _ in [] }
+    requirement: Requirement, leastSeeds: Int, quantities: [Quantity], bands: [Band],
+    remarks: @escaping @Sendable (Tally) -> [Text] = { _ in [] }
   ) {
-    self.property = property
+    self.requirement = requirement
     self.leastSeeds = leastSeeds
     self.quantities = quantities
     self.bands = bands
@@ -83,35 +85,37 @@ public struct Pool: Sendable {
   }
 
   /// Why a verdict gives no more points; nil if it gives all of them.
-  public func message(for verdict: Verdict) -> String? {
+  public func message(for verdict: Verdict) -> Text? {
     guard verdict.reached < bands.count else { return nil }
-    let reasons = missed(by: verdict.values, in: bands[verdict.reached]).map { position, limit in
+    let reasons = missed(by: verdict.values, in: bands[verdict.reached]).map { position, limit -> Text in
       let quantity = quantities[position]
-      let value = verdict.values[position].map { "\($0)" } ?? "none"
-      let required = quantity.isToBeGreat ? "required: at least \(limit)" : "required: at most \(limit)"
+      let value: Text = verdict.values[position].map { "\($0)" } ?? "none"
+      let required: Text = quantity.isToBeGreat ? "required: at least \(limit)" : "required: at most \(limit)"
       return "\(quantity.title): \(value) (\(required))"
     }
-    let reached =
+    let reached: Text =
       verdict.reached == 0
       ? "reached none of the \(bands.count) bands, for \(verdict.points) of \(points) points."
       : "reached band \(verdict.reached) of \(bands.count), for \(verdict.points) of \(points) points."
-    let next = "Not met for band \(verdict.reached + 1)"
-    let remark = verdict.remarks.first.map { "\($0); " } ?? ""
-    return "\(property): \(remark)\(reached) \(next): \(reasons.joined(separator: "; "))."
+    let next: Text = "Not met for band \(verdict.reached + 1)"
+    let remark: Text = verdict.remarks.first.map { "\($0); " } ?? ""
+    return "\(requirement.title): \(remark)\(reached) \(next): \(reasons.joined(by: "; "))."
   }
 
   /// All that the highest band asks for, as it was measured.
   public func measurements(of verdict: Verdict) -> [BoundedQuantity] {
     zip(quantities, zip(verdict.values, bands.last?.limits ?? [])).compactMap { quantity, measured in
       guard let value = measured.0, let limit = measured.1 else { return nil }
-      return BoundedQuantity(quantity: quantity.name, value: value, bound: quantity.bound(limit))
+      return BoundedQuantity(
+        quantity: Text(verbatim: quantity.name), value: value, bound: quantity.bound(limit))
     }
   }
 
   /// Whether a value is what a limit asks for.
   public func isMet(_ limit: Int, by value: Int?, of quantity: Quantity) -> Bool {
     value.map {
-      BoundedQuantity(quantity: quantity.name, value: $0, bound: quantity.bound(limit)).isWithinBound
+      BoundedQuantity(quantity: Text(verbatim: quantity.name), value: $0, bound: quantity.bound(limit))
+        .isWithinBound
     } ?? false
   }
 
@@ -133,8 +137,10 @@ extension ScenarioResult {
     guard seeds >= pool.leastSeeds else {
       outcome = .notExercised
       message =
-        "\(seeds) seeds passed, but the bands are scored over all seeds together and need at "
-        + "least \(pool.leastSeeds) seeds"
+        """
+        \(seeds) seeds passed, but the bands are scored over all seeds together and need at least \
+        \(pool.leastSeeds) seeds
+        """
       return
     }
     let verdict = pool.judge(tallies.reduce(into: Tally()) { $0.merge($1) })

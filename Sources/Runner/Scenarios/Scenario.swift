@@ -1,11 +1,13 @@
+import Checkers
+
 /// A workload, a nemesis and checkers, with points.
 public struct Scenario: Sendable {
   /// Stage and name: "1A.elect".
   public let id: String
-  public let title: String
+  public let title: Text
   public let points: Int
   /// What it demands beside the properties that hold everywhere, as the handout prints it; nil for progress alone.
-  public let bound: String?
+  public let bound: Text?
   /// How many seeds an ordinary `lab test` runs.
   public let seeds: Int
   /// Which of the program's nodes runs in the world.
@@ -29,7 +31,7 @@ public struct Scenario: Sendable {
   public internal(set) var variation: ScenarioVariation?
 
   public init(
-    _ id: String, _ title: String, points: Int, bound: String? = nil, seeds: Int = 100, program: String,
+    _ id: String, _ title: Text, points: Int, bound: Text? = nil, seeds: Int = 100, program: String,
     clusterSizes: [Int], spareNodes: Int = 0, isScattered: Bool = false, isShrunk: Bool = true,
     pool: Pool? = nil, run: @escaping @Sendable (Trial) throws -> Void
   ) {
@@ -59,7 +61,7 @@ extension Scenario {
 /// A few scenarios on one idea.
 public struct Stage: Sendable {
   public let id: String
-  public let title: String
+  public let title: Text
   /// The stages that this one builds on.
   public let needs: [String]
   /// Reckoned working time.
@@ -75,7 +77,7 @@ public struct Stage: Sendable {
   public var maxPoints: Int { scenarios.reduce(0) { $0 + $1.points } }
 
   public init(
-    _ id: String, _ title: String, needs: [String], hours: Int, minutes: Int = 0, isBonus: Bool = false,
+    _ id: String, _ title: Text, needs: [String], hours: Int, minutes: Int = 0, isBonus: Bool = false,
     scenarios: [Scenario],
     chart: ChartPlan? = nil
   ) {
@@ -103,14 +105,14 @@ public struct Suite: Sendable {
   public let week: String
   /// The starter's folder in the course files: "week1-raft". An absolute path is taken as it is.
   public let folder: String
-  public let title: String
+  public let title: Text
   /// The executable product that `lab` builds.
   public let product: String
   /// The student's modules, looked through for what a node may not use.
   public let modules: [String]
   public let stages: [Stage]
-  /// Every property that a scenario of this week may find broken, as a rule in a sentence, by its name.
-  public let rules: [String: String]
+  /// Every requirement that a scenario of this week may find broken.
+  public let requirements: [Requirement]
   /// The names of the pages beside the stages' handouts: "cap".
   public let essays: [String]
   /// How requests, replies, outputs and statuses are shown.
@@ -121,8 +123,8 @@ public struct Suite: Sendable {
   public var maxBonusPoints: Int { stages.filter(\.isBonus).reduce(0) { $0 + $1.maxPoints } }
 
   public init(
-    week: String, folder: String, title: String, product: String, modules: [String], stages: [Stage],
-    rules: [String: String] = [:], essays: [String] = [],
+    week: String, folder: String, title: Text, product: String, modules: [String], stages: [Stage],
+    requirements: [Requirement] = [], essays: [String] = [],
     descriptions: any TraceDescriptions = PlainDescriptions(), kind: Kind = .core
   ) {
     self.kind = kind
@@ -137,19 +139,19 @@ public struct Suite: Sendable {
       for index in stage.scenarios.indices { stage.scenarios[index].descriptions = descriptions }
       return stage
     }
-    self.rules = rules.merging([MessageStorm.property: MessageStorm.rule]) { own, _ in own }
+    self.requirements = requirements + [MessageStorm.requirement]
     self.essays = essays
   }
 }
 
 /// The seed was inconclusive: what the scenario waits for did not come about, through no fault of the node's.
 public struct NotExercised: Error, Sendable {
-  public let reason: String
-  public init(_ reason: String) { self.reason = reason }
+  public let reason: Text
+  public init(_ reason: Text) { self.reason = reason }
 }
 
 /// A checker ran out before it could judge the run.
 public struct Undecided: Error, Sendable {
-  public let reason: String
-  public init(_ reason: String) { self.reason = reason }
+  public let reason: Text
+  public init(_ reason: Text) { self.reason = reason }
 }

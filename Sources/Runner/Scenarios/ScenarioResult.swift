@@ -1,3 +1,5 @@
+import Checkers
+
 /// What became of one scenario over its seeds.
 public struct ScenarioResult: Sendable {
   public let scenario: Scenario
@@ -8,7 +10,16 @@ public struct ScenarioResult: Sendable {
   /// A seed in which what the scenario waits for did not come about, if it never did.
   public var idleSeed: UInt64?
   public var nodeCount = 0
-  public var message: String?
+  public var message: Text?
+  /// What the failing seed violated, if a checker ended it.
+  public var violation: Violation?
+  /// The requirement that was broken, by the failing seed or by all seeds together.
+  public var requirement: Requirement? {
+    guard outcome == .failed else { return nil }
+    return violation?.requirement ?? (pooled == nil ? nil : scenario.pool?.requirement)
+  }
+  /// The line of the student's code that trapped in the failing seed, if it is known.
+  var trapLocation: String?
   public var virtualMilliseconds = 0
   public var wallMilliseconds = 0
   public var calls = 0
@@ -23,13 +34,13 @@ public struct ScenarioResult: Sendable {
   /// Where two runs of the failing seed part, if it is not deterministic.
   public var parting: TraceDivergence?
   /// What costs no points and should be known: a hint at the order of a set, or at seeds that were left out.
-  public var remark: String?
+  public var remark: Text?
   /// Whether the student's code called `print`.
   public var hasPrinted = false
   /// The seed whose run is worth a look.
   public var seedToShow: UInt64? { failingSeed ?? idleSeed }
   /// The remark with the scenario that it came up in.
-  public var namedRemark: String? { remark.map { "\(scenario.id): \($0)" } }
+  public var namedRemark: Text? { remark.map { "\(scenario.id): \($0)" } }
 
   /// What all seeds came to together, if they were judged together.
   public var pooled: Pool.Verdict?

@@ -28,7 +28,7 @@ final class ScenarioRuns {
     if result.outcome == .incomplete, runner.mode.limits == nil,
       let slowest = runner.slowestHandler(in: scenario)
     {
-      result.message = (result.message ?? "") + "\n" + slowest
+      result.message = [result.message ?? "", slowest].joined(by: "\n")
     }
     guard limit == .max, result.outcome == .passed || result.pooled != nil else { return result }
     return search?.search(after: result) ?? result

@@ -65,7 +65,7 @@ extension Scenario {
   /// A private scenario that runs this one with a variation.
   public func varied(_ variation: ScenarioVariation, id: String, title: String, points: Int) -> Scenario {
     var scenario = Scenario(
-      id, title, points: points, bound: bound, seeds: seeds, program: program,
+      id, Text(verbatim: title), points: points, bound: bound, seeds: seeds, program: program,
       clusterSizes: variation.clusterSizes,
       spareNodes: spareNodes, isScattered: isScattered, isShrunk: isShrunk
     ) { trial in
@@ -90,7 +90,7 @@ extension Suite {
     }
     return Suite(
       week: week, folder: folder, title: title, product: product, modules: modules, stages: stages,
-      rules: rules,
+      requirements: requirements.filter { $0.id != MessageStorm.requirement.id },
       essays: essays, descriptions: descriptions, kind: kind)
   }
 }

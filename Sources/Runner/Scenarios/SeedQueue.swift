@@ -83,6 +83,7 @@ final class SeedQueue: @unchecked Sendable {
       sum.seedsFailed += 1
       if sum.failingSeed == nil {
         (sum.outcome, sum.message) = (result.outcome, result.message)
+        (sum.violation, sum.trapLocation) = (result.violation, result.trapLocation)
         (sum.failingSeed, sum.failingDigest, sum.nodeCount) = (ended.seed, result.digest, ended.nodes)
       }
     }
@@ -109,8 +110,10 @@ final class SeedQueue: @unchecked Sendable {
       } else if isOverBudget {
         summary.outcome = .incomplete
         summary.message =
-          "Only \(summary.seedsRun) of \(count) seeds ran in the \(Int(processorBudget ?? 0)) s of processor time "
-          + "that your code may use per scenario."
+          """
+          Only \(summary.seedsRun) of \(count) seeds ran in the \(Int(processorBudget ?? 0)) s of processor \
+          time that your code may use per scenario.
+          """
       } else if let pool = scenario.pool {
         summary.judgeTogether([tally], seeds: summary.seedsRun, by: pool)
       }

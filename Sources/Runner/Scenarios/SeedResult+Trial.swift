@@ -2,7 +2,7 @@ import Checkers
 
 extension SuiteRunner.SeedResult {
   /// The result of a run, with what its trial recorded. The trial is nil if the program did not start.
-  package init(_ outcome: Outcome, _ message: String?, _ violation: Violation?, of trial: Trial?) {
+  package init(_ outcome: Outcome, _ message: Text?, _ violation: Violation?, of trial: Trial?) {
     self.init(outcome: outcome, message: message, violation: violation)
     guard let trial else { return }
     (virtualMilliseconds, calls, digest) = (trial.nowMilliseconds, trial.calls, trial.digest.final)

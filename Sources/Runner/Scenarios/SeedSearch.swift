@@ -68,12 +68,15 @@ struct SeedSearch {
       if Self.failures.contains(run.outcome) || run.outcome == .labError {
         (result.outcome, result.message, result.failingSeed) = (run.outcome, run.message, seed)
         (result.seedsFailed, result.pooled) = (1, nil)
+        (result.violation, result.trapLocation) = (run.violation, run.trapLocation)
         break
       }
       if needsConfirmation {
         unconfirmed += 1
         result.remark =
-          "\(unconfirmed.counted("seed")) failed in-process but not with a process per node. The nodes may share state"
+          unconfirmed == 1
+          ? "1 seed failed in-process but not with a process per node. The nodes may share state"
+          : "\(unconfirmed) seeds failed in-process but not with a process per node. The nodes may share state"
       }
     }
     remainingSeconds -= used

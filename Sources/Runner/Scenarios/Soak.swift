@@ -1,4 +1,5 @@
 import LabKit
+import Localization
 
 /// Draws seeds over the chosen scenarios, round after round, until the time is up.
 ///
@@ -72,12 +73,15 @@ public struct Soak {
 
 extension ScenarioResult {
   /// What broke, without the evidence, which differs from seed to seed.
-  public var shortMessage: String { String((message ?? "").prefix { $0 != ":" && $0 != "\n" }) }
+  public var shortMessage: Text {
+    requirement?.title ?? trapLocation.map { "\(outcome.words), \($0)" } ?? outcome.words
+  }
 
   /// What tells one failure from another; none if nothing failed.
   public var brokenProperty: String? {
     // What all seeds miss together has no failing seed.
-    failingSeed == nil && outcome != .failed ? nil : "\(outcome.rawValue) \(shortMessage)"
+    failingSeed == nil && outcome != .failed
+      ? nil : "\(outcome.rawValue) \(requirement?.id ?? trapLocation ?? "")"
   }
 
   /// The sum of two results of one scenario. The first failure stays.

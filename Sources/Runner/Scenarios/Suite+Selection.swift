@@ -1,3 +1,5 @@
+import Localization
+
 extension Suite {
   /// A stage, and those of its scenarios that were asked for.
   public struct Selection: Sendable {
@@ -41,7 +43,7 @@ extension Suite {
 }
 
 /// A name that means no stage and no scenario of a week.
-public struct UnknownScenario: Error, Sendable, CustomStringConvertible {
+public struct UnknownScenario: Error, Sendable, TextConvertible {
   public let name: String
   public let week: String
   public let nearest: String?
@@ -58,10 +60,10 @@ public struct UnknownScenario: Error, Sendable, CustomStringConvertible {
     known = stages.map { ($0.id, $0.scenarios.map(\.id)) }
   }
 
-  public var description: String {
+  public var text: Text {
     let lines = known.map { "  \($0.stage)  \($0.scenarios.joined(separator: " "))" }
-    let question = nearest.map { " Did you mean \($0)?" } ?? ""
+    let question: Text = nearest.map { " Did you mean \($0)?" } ?? ""
     return "\(week) has no stage or scenario \"\(name)\".\(question) It has:\n"
-      + lines.joined(separator: "\n")
+      + Text(verbatim: lines.joined(separator: "\n"))
   }
 }

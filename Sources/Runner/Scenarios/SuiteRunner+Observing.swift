@@ -1,9 +1,10 @@
+import Localization
 import Synchronization
 
 /// What a program showed in a run that is not judged, or why it showed nothing.
 public enum Observation<Value: Sendable>: Sendable {
   case made(Value)
-  case prevented(Outcome, message: String)
+  case prevented(Outcome, message: Text)
 
   public func map<Other: Sendable>(_ transform: (Value) -> Other) -> Observation<Other> {
     switch self {
@@ -21,7 +22,9 @@ extension SuiteRunner {
     _ name: String, program: String, nodes: Int = 1, _ look: @escaping @Sendable (Trial) throws -> Value
   ) -> Observation<Value> {
     let seen = Seen<Value>()
-    let scenario = Scenario(name, name, points: 0, seeds: 1, program: program, clusterSizes: [nodes]) {
+    let scenario = Scenario(
+      name, Text(verbatim: name), points: 0, seeds: 1, program: program, clusterSizes: [nodes]
+    ) {
       trial in
       let value = try look(trial)
       seen.value.withLock { $0 = value }

@@ -1,3 +1,5 @@
+import Localization
+
 /// Running a failure again, to see more of it.
 extension SuiteRunner {
   /// Runs a recorded failure again: what it comes to now, and the whole trace of it.
@@ -9,10 +11,12 @@ extension SuiteRunner {
       scenario, seed, recording: recorded == .nonDeterministic ? .trace : .traceWithSources, alterations,
       scrutiny: recorded == .hung ? .none : .recording)
     if result.outcome.isEndOfProgram {
-      if let end = lastHandler(of: scenario, seed: seed, outcome: result.outcome, alterations, isTimed: true)
+      if let end = lastHandler(
+        of: scenario, seed: seed, outcome: result.outcome, alterations, isDetailed: true)
       {
+        // The message and the trace must be of one run.
+        result = end.run
         result.message = (result.message ?? "") + end.words
-        result.trace = end.trace
       }
     } else if recorded == .nonDeterministic,
       case .nonDeterministic(let message, let parting)? = IsolationCheck(self).finding(
@@ -44,24 +48,26 @@ extension SuiteRunner {
     return result
   }
 
-  /// What a node was handling when a program ended, in a line of its own, and the trace up to there.
+  /// What a node was handling when a program ended, in a line of its own, and a run whose trace ends with that event.
   ///
-  /// A program that is gone has taken the end of its trace with it. With each node in a process of its own the trace
-  /// is kept by `lab`, up to the very handler. Nil if the seed does not come to the same end that way.
+  /// The seed runs again as it did before, together or apart, because a mistake may show elsewhere in the other mode. Nil if
+  /// it does not come to the same end.
   ///
-  /// - Parameter isTimed: Whether to find out if a handler that hung is slow or endless, which takes some seconds.
+  /// - Parameter isDetailed: Whether to record message details and source lines, and to find out if a handler that hung is slow
+  ///   or endless, which takes some seconds.
   func lastHandler(
     of scenario: Scenario, seed: UInt64, outcome: Outcome, _ alterations: Alterations = .none,
-    isTimed: Bool = false
-  ) -> (words: String, trace: [UInt8])? {
-    let runner = running(apart: true)
+    isDetailed: Bool = false
+  ) -> (words: Text, run: SeedResult)? {
     let pool = makePool()
-    if isTimed { pool.scrutiny = .timing }
-    let again = runner.runSeed(scenario, seed, pool, recording: .trace, alterations: alterations)
+    pool.previewsTrace = true
+    if isDetailed { pool.scrutiny = outcome == .hung ? .timing : .recording }
+    let again = runSeed(
+      scenario, seed, pool, recording: isDetailed ? .traceWithSources : .trace, alterations: alterations)
     guard again.outcome == outcome, let records = try? TraceText.records(again.trace, of: scenario),
       let last = records.last(where: \.isEvent)
     else { return nil }
-    let handler = "\nThe handler: \(last.text), at \(last.time) of virtual time"
-    return (handler + (again.diagnosis.map { "\n" + $0 } ?? ""), again.trace)
+    let handler: Text = "\nThe handler: \(last.text), at \(last.time) of virtual time"
+    return (handler + (again.diagnosis.map { "\n" + $0 } ?? ""), again)
   }
 }

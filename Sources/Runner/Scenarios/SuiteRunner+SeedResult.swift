@@ -5,7 +5,7 @@ extension SuiteRunner {
   /// What one seed came to.
   public struct SeedResult: Sendable {
     public var outcome: Outcome
-    public var message: String?
+    public var message: Text?
     public var virtualMilliseconds = 0
     public var calls = 0
     public var digest: UInt64 = 0
@@ -44,7 +44,9 @@ extension SuiteRunner {
     /// What happened inside the nodes, if the run was inspected.
     public var inspection: Inspection?
     /// More about a handler that hung, if the run was inspected or timed.
-    public var diagnosis: String?
+    public var diagnosis: Text?
+    /// The line of the student's code that trapped, if it is known.
+    var trapLocation: String?
     /// What the run exercised, if it passed and the runner keeps that.
     public var coverage: Coverage?
 

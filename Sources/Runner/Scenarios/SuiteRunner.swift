@@ -188,7 +188,7 @@ public struct SuiteRunner: Sendable {
       guard case .inspection = pool.scrutiny else { return nil }
       return processes.reduce(into: Inspection()) { $1.addReports(to: &$0) }
     }
-    func result(_ outcome: Outcome, _ message: String? = nil, _ violation: Violation? = nil) -> SeedResult {
+    func result(_ outcome: Outcome, _ message: Text? = nil, _ violation: Violation? = nil) -> SeedResult {
       var result = SeedResult(outcome, message, violation, of: trial)
       if mode.extra == .measurements { result.measurements = trial?.measurements ?? [] }
       result.framesSent = together?.framesSent
@@ -224,7 +224,7 @@ public struct SuiteRunner: Sendable {
     } catch let violation as Violation {
       // To start a program takes longer than many a run.
       if together?.isIdle != true { pool.discard() }
-      return result(.failed, violation.description, violation)
+      return result(.failed, violation.text, violation)
     } catch let reason as NotExercised {
       discardUnlessIdle()
       return result(.notExercised, reason.reason)
@@ -234,14 +234,18 @@ public struct SuiteRunner: Sendable {
     } catch let trouble as ProgramTrouble {
       pool.discard()
       var ended = result(trouble.outcome, trouble.message)
-      ended.diagnosis = trouble.diagnosis
+      (ended.diagnosis, ended.trapLocation) = (trouble.diagnosis, trouble.trapLocation)
+      if let previewed = processes.first?.previewed, let handler = previewed.handler {
+        ended.trace += previewed.records
+        ended.calls = max(ended.calls, handler.call)
+      }
       return ended
     } catch let error as WireError {
       pool.discard()
       return result(.exited, "the program sent an invalid trace: \(error)")
     } catch {
       pool.discard()
-      return result(.labError, "\(error)")
+      return result(.labError, Text(describing: error))
     }
   }
 }

@@ -1,4 +1,5 @@
 import LabKit
+import Localization
 
 /// What a session asks about a scenario's result before it is told.
 extension SuiteSession {
@@ -41,8 +42,11 @@ extension SuiteSession {
       switch check.findingOfRepetition(of: result.scenario, seed: seed, digest: result.failingDigest) {
       case .nonDeterministic(let message, let parting):
         result.outcome = .nonDeterministic
+        result.violation = nil
+        let failure: Text = "The first run's failure: \(result.message ?? "")"
         result.parting = parting
-        result.message = message + "\nThe first run's failure: \(result.message ?? "")"
+        result.parting?.advice = failure
+        result.message = [message, failure].joined(by: "\n")
       case .hashOrder(let message): result.remark = message
       case nil: break
       }
@@ -50,6 +54,8 @@ extension SuiteSession {
       guard let seed = result.failingSeed,
         let end = runner.lastHandler(of: result.scenario, seed: seed, outcome: outcome)
       else { return result }
+      // A scattered run may end in another handler each time.
+      if result.scenario.isScattered { result.message = end.run.message }
       result.message = (result.message ?? "") + end.words
     default: break
     }

@@ -1,8 +1,10 @@
+import Localization
+
 /// What a run adds to the sum over all seeds of a scenario: counts, and how values are spread, each under a name.
 public struct Tally: Sendable, Equatable {
   private var counts: [String: Int] = [:]
   private var spreads: [String: Spread] = [:]
-  private var notes: [String: String] = [:]
+  private var notes: [String: Text] = [:]
 
   public init() {}
 
@@ -13,7 +15,7 @@ public struct Tally: Sendable, Equatable {
   public mutating func note(_ name: String, _ value: Int) { spreads[name, default: Spread()].add(value) }
 
   /// Takes note of something in words. What is noted first under a name stays.
-  public mutating func note(_ name: String, _ words: String) {
+  public mutating func note(_ name: String, _ words: Text) {
     if notes[name] == nil { notes[name] = words }
   }
 
@@ -27,7 +29,7 @@ public struct Tally: Sendable, Equatable {
   public func count(_ name: String) -> Int { counts[name] ?? 0 }
 
   /// What was noted in words under this name.
-  public func words(_ name: String) -> String? { notes[name] }
+  public func words(_ name: String) -> Text? { notes[name] }
 
   /// How many of 10,000 of the whole the part is; nil if there is no whole.
   public func share(_ part: String, of whole: String) -> Int? {

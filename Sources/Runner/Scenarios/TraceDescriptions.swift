@@ -1,3 +1,5 @@
+import Checkers
+
 /// How a week's requests, replies, outputs and statuses are shown in traces, stories and diagrams.
 ///
 /// Every requirement has a default that shows the value without interpreting it.
@@ -5,9 +7,9 @@ public protocol TraceDescriptions: Sendable {
   /// A client's request to `program`; nil if the bytes are not one.
   func request(_ body: [UInt8], in program: String) -> RequestDescription?
   /// A reply from `program`; nil if the bytes are not one.
-  func reply(_ body: [UInt8], in program: String) -> String?
+  func reply(_ body: [UInt8], in program: String) -> Text?
   /// A node's output, for stories and diagrams; nil if the bytes are not one.
-  func output(_ body: [UInt8]) -> String?
+  func output(_ body: [UInt8]) -> Text?
   /// Whether an output appears in stories and diagrams. Those that do not must be a handler's last effects.
   func isShown(output body: [UInt8]) -> Bool
   /// A node's output as its Swift value, for listings of a trace; nil to leave it out.
@@ -24,9 +26,9 @@ extension TraceDescriptions {
   /// Describes no request.
   public func request(_ body: [UInt8], in program: String) -> RequestDescription? { nil }
   /// Describes no reply.
-  public func reply(_ body: [UInt8], in program: String) -> String? { nil }
+  public func reply(_ body: [UInt8], in program: String) -> Text? { nil }
   /// Describes no output.
-  public func output(_ body: [UInt8]) -> String? { nil }
+  public func output(_ body: [UInt8]) -> Text? { nil }
   /// Shows every output.
   public func isShown(output body: [UInt8]) -> Bool { true }
   /// Lists no output's value.
@@ -48,7 +50,9 @@ public struct PlainDescriptions: TraceDescriptions {
 /// A client's request in words.
 public struct RequestDescription: Sendable {
   /// What the client asks for.
-  public let words: String
+  public let words: Text
+  /// The data that the request is about.
+  public let subjects: [Subject]
   /// Equal for the retries of one operation; nil if each request is an operation of its own.
   public let operation: [UInt64]?
 
@@ -56,13 +60,14 @@ public struct RequestDescription: Sendable {
   public private(set) var isByAdversary: Bool = false
 
   /// Creates the description of what an adversary has a node do.
-  public init(byAdversary words: String) {
+  public init(byAdversary words: Text) {
     self.init(words)
     isByAdversary = true
   }
 
   /// Creates a description.
-  public init(_ words: String, operation: [UInt64]? = nil) {
+  public init(_ words: Text, operation: [UInt64]? = nil, subjects: [Subject] = []) {
+    self.subjects = subjects
     self.words = words
     self.operation = operation
   }

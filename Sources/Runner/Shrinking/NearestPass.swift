@@ -10,18 +10,18 @@ public struct NearestPass: Sendable {
   public let seed: UInt64
   /// Those of the failing run.
   public let alterations: Alterations
-  /// No try is begun later.
-  public let deadline: SuspendingClock.Instant
+  /// How many faults are tried, the latest first.
+  public let maxTries: Int
 
   public init(
     _ runner: SuiteRunner, _ scenario: Scenario, seed: UInt64, _ alterations: Alterations,
-    for duration: Duration = .seconds(5)
+    maxTries: Int = 100
   ) {
     self.runner = runner
     self.scenario = scenario
     self.seed = seed
     self.alterations = alterations
-    deadline = .now + duration
+    self.maxTries = maxTries
   }
 
   /// A run that keeps the promise.
@@ -47,10 +47,15 @@ public struct NearestPass: Sendable {
   /// Whether there is one, which is known as soon as any is found.
   public func exists(_ failing: SuiteRunner.SeedResult) -> Bool { passes(failing).contains { _ in true } }
 
+  /// Whether a run has any fault that could be removed.
+  public func hasFaults(_ failing: SuiteRunner.SeedResult) -> Bool { !candidates(failing).isEmpty }
+
   /// The runs that keep the promise, each carried out when it is asked for.
   private func passes(_ failing: SuiteRunner.SeedResult) -> some Sequence<Found> {
     let pool = ProcessPool(program: runner.program)
-    return candidates(failing).lazy.prefix { _ in SuspendingClock.now < deadline }
+    // A safety limit for very slow code.
+    let deadline = SuspendingClock.now + .milliseconds(300 * maxTries)
+    return candidates(failing).prefix(maxTries).lazy.prefix { _ in SuspendingClock.now < deadline }
       .compactMap { candidate, message in
         let result = runner.runSeed(
           scenario, seed, pool, recording: .traceWithSources, alterations: candidate)
@@ -80,11 +85,11 @@ public struct NearestPass: Sendable {
       return (candidate, LinkMessage?.none)
     }
     let messages = alterations.extraordinary ?? ExtraordinaryMessages.of(failing.trace)
-    let withoutMessage = messages.map { message in
+    let withoutMessage = messages.suffix(maxTries).map { message in
       var candidate = alterations
       candidate.extraordinary = messages.filter { $0 != message }
       return (candidate, LinkMessage?.some(message))
     }
-    return withoutStep + withoutMessage
+    return withoutStep.reversed() + withoutMessage.reversed()
   }
 }

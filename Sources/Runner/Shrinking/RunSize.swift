@@ -1,4 +1,5 @@
 import LabKit
+import Localization
 
 /// How much there is to look at in a run.
 public struct RunSize: Hashable, Sendable {
@@ -14,11 +15,12 @@ public struct RunSize: Hashable, Sendable {
   public var virtualMilliseconds = 0
 
   /// "12 events on 3 nodes, 2 faults, 4 requests"
-  public var words: String {
-    let events = events == 1 ? "1 event" : "\(events) events"
-    let nodes = nodes == 1 ? "1 node" : "\(nodes) nodes"
-    let faults = faults == 1 ? "1 fault" : "\(faults) faults"
-    return "\(events) on \(nodes), " + faults + ", " + (requests == 1 ? "1 request" : "\(requests) requests")
+  public var words: Text {
+    let events: Text = events == 1 ? "1 event" : "\(events) events"
+    let nodes: Text = nodes == 1 ? "1 node" : "\(nodes) nodes"
+    let faults: Text = faults == 1 ? "1 fault" : "\(faults) faults"
+    let requests: Text = requests == 1 ? "1 request" : "\(requests) requests"
+    return "\(events) on \(nodes), \(faults), \(requests)"
   }
 
   /// The size of a run in which nothing has happened.

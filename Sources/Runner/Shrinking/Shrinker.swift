@@ -15,23 +15,28 @@ public struct Shrinker: Sendable {
   public let runner: SuiteRunner
   public let scenario: Scenario
   public let seed: UInt64
-  /// No try is begun later.
-  public let deadline: SuspendingClock.Instant
+  /// How many runs it may try.
+  public let effort: Effort
 
-  public init(_ runner: SuiteRunner, _ scenario: Scenario, seed: UInt64, for duration: Duration) {
+  public init(_ runner: SuiteRunner, _ scenario: Scenario, seed: UInt64, effort: Effort) {
     self.runner = runner
     self.scenario = scenario
     self.seed = seed
-    deadline = .now + duration
+    self.effort = effort
   }
 
-  /// The smallest failing run found in the time, or nil if the run does not fail now, or in no way that can be shrunk.
-  public func shrink() -> ShrunkRun? {
-    guard deadline > .now else { return nil }
-    let search = Search(self)
+  /// The smallest failing run that it finds, or nil if the run does not fail now, or in no way that can be shrunk.
+  ///
+  /// - Parameter start: An earlier result to continue from.
+  public func shrink(from start: Alterations = .none) -> ShrunkRun? {
+    guard effort.tries > 0 else { return nil }
+    let search = Search(self, from: start)
     guard let first = search.begin() else { return nil }
-    search.judgeEarly()
-    search.takeFewerNodes()
+    if start == .none {
+      search.judgeEarly()
+      search.takeFewerNodes()
+      search.takeShortestSeed()
+    }
     search.descend()
     search.tryOtherSeeds()
     return search.found(from: first)
@@ -46,6 +51,8 @@ public struct ShrunkRun: Sendable {
   public let before: RunSize
   public let after: RunSize
   public let tries: Int
+  /// Whether the search made progress and then ran out of tries.
+  public let isUnfinished: Bool
 }
 
 private final class Search {
@@ -57,30 +64,39 @@ private final class Search {
   /// How many messages were lost, doubled or late before anything was changed.
   private var extraordinaryAtFirst = 0
 
-  init(_ shrinker: Shrinker) {
+  private let start: Alterations
+  private let started: SuspendingClock.Instant = .now
+  /// Most searches end sooner, with tries to spare.
+  private static let timeToEstimate: Duration = .seconds(3)
+
+  init(_ shrinker: Shrinker, from start: Alterations) {
     self.shrinker = shrinker
+    (self.start, best) = (start, start)
     workshop = Workshop(shrinker)
   }
 
   private var scenario: Scenario { shrinker.scenario }
-  private var isOver: Bool { SuspendingClock.now >= shrinker.deadline }
+  private var isOver: Bool {
+    tries >= shrinker.effort.tries || SuspendingClock.now - started >= shrinker.effort.safetyLimit
+  }
 
   private func run(_ alterations: Alterations, recording: Recording = .nothing) -> SuiteRunner.SeedResult {
     workshop.run(alterations, on: 0, recording: recording)
   }
 
   func begin() -> SuiteRunner.SeedResult? {
-    result = run(.none, recording: .traceWithSources)
+    result = run(start, recording: .traceWithSources)
     extraordinaryAtFirst = ExtraordinaryMessages.of(result.trace).count
     return result.outcome == .failed && result.property != nil ? result : nil
   }
 
   func found(from first: SuiteRunner.SeedResult) -> ShrunkRun? {
-    let last = best == .none ? first : run(best, recording: .traceWithSources)
+    let last = best == start ? first : run(best, recording: .traceWithSources)
     guard isSame(last) else { return nil }
     return ShrunkRun(
-      alterations: best, result: last, before: RunSize(first, .none, nodes: nodes(.none)),
-      after: RunSize(last, best, nodes: nodes(best)), tries: tries)
+      alterations: best, result: last, before: RunSize(first, start, nodes: nodes(start)),
+      after: RunSize(last, best, nodes: nodes(best)), tries: tries,
+      isUnfinished: isOver && (start == .none || last.eventsSeen < first.eventsSeen))
   }
 
   private func nodes(_ alterations: Alterations) -> Int {
@@ -108,23 +124,37 @@ private final class Search {
     return cost
   }
 
-  /// Tries all of them, as many at once as there are processes, until one fails in the same way and is no bigger. True if
-  /// there was one.
-  private func adopt(first candidates: [Alterations]) -> Bool {
-    let limit = cost(best, result)
-    for start in stride(from: 0, to: candidates.count, by: workshop.size) {
-      guard !isOver else { return false }
-      let batch = Array(candidates[start..<min(start + workshop.size, candidates.count)])
-      tries += batch.count
-      for (candidate, result) in zip(batch, workshop.run(batch)) {
-        guard isSame(result), cost(candidate, result) <= limit else { continue }
-        best = candidate
-        self.result = result
-        return true
+  /// Runs candidates, several at once, and returns the position of the first that `accepts` takes.
+  ///
+  /// Runs after that one are not counted, so that the number of cores does not change the search.
+  private func first(
+    of candidates: some Sequence<Alterations>, accepts: (Alterations, SuiteRunner.SeedResult) -> Bool
+  ) -> Int? {
+    var (rest, position) = (candidates.makeIterator(), 0)
+    while !isOver {
+      let batch = (0..<workshop.size).compactMap { _ in rest.next() }
+      guard !batch.isEmpty else { break }
+      let elapsed = SuspendingClock.now - started
+      if elapsed > Self.timeToEstimate {
+        workshop.speedUp(remaining: elapsed * (shrinker.effort.tries - tries) / max(1, tries))
+      }
+      for (candidate, result) in zip(batch, workshop.run(batch)) where !isOver {
+        tries += Shrinker.Effort.tries(for: result)
+        if accepts(candidate, result) { return position }
+        position += 1
       }
     }
-    return false
+    return nil
   }
+
+  /// Makes a run the best one if it fails in the same way and is no bigger.
+  private func adopt(_ candidate: Alterations, _ outcome: SuiteRunner.SeedResult) -> Bool {
+    guard isSame(outcome), cost(candidate, outcome) <= cost(best, result) else { return false }
+    (best, result) = (candidate, outcome)
+    return true
+  }
+
+  private func adopt(first candidates: [Alterations]) -> Bool { first(of: candidates, accepts: adopt) != nil }
 
   /// Leaves out of the present run what it can.
   func descend() {
@@ -140,29 +170,38 @@ private final class Search {
   /// So many events since the first fault are taken in at a glance, and so many others are tried.
   private static let eventsAtAGlance = 40
   private static let mostSeeds = 400
+  private static let eventsOfLongRun: Int = 400
 
   /// Begins anew with other seeds, as long as the best run is long, and keeps the smallest.
   func tryOtherSeeds() {
-    var numbers = (16..<Self.mostSeeds)[...]
-    while !isOver, result.eventsSinceFault > Self.eventsAtAGlance, !numbers.isEmpty {
-      let batch = numbers.prefix(workshop.size).map { number in
-        var start = Alterations()
-        start.seed = SuiteRunner.seed(number, base: shrinker.seed)
-        start.nodes = scenario.clusterSizes.min()
-        start.judgesEarly = best.judgesEarly
-        return start
-      }
-      numbers = numbers.dropFirst(batch.count)
-      tries += batch.count
-      for (start, startResult) in zip(batch, workshop.run(batch)) where isSame(startResult) {
-        let (champion, championResult) = (best, result)
-        (best, result) = (start, startResult)
-        descend()
-        if cost(best, result) >= cost(champion, championResult) {
-          (best, result) = (champion, championResult)
-        }
-      }
+    guard result.eventsSinceFault > Self.eventsAtAGlance else { return }
+    // A continued search draws other seeds than the first one did.
+    let offset = start == .none ? 0 : Self.mostSeeds * result.eventsSeen
+    _ = first(of: (16..<Self.mostSeeds).map { otherSeed(offset + $0) }) { start, startResult in
+      guard isSame(startResult) else { return false }
+      let (champion, championResult) = (best, result)
+      (best, result) = (start, startResult)
+      descend()
+      if cost(best, result) >= cost(champion, championResult) { (best, result) = (champion, championResult) }
+      return result.eventsSinceFault <= Self.eventsAtAGlance
     }
+  }
+
+  /// Spends a quarter of the tries on seeds that may fail sooner than a long run, whose shrinking would use all of them.
+  func takeShortestSeed() {
+    guard result.eventsSeen > Self.eventsOfLongRun else { return }
+    _ = first(of: (16..<Self.mostSeeds).reversed().map(otherSeed)) { candidate, outcome in
+      _ = adopt(candidate, outcome)
+      return result.eventsSeen <= Self.eventsOfLongRun || tries >= shrinker.effort.tries / 4
+    }
+  }
+
+  private func otherSeed(_ number: Int) -> Alterations {
+    var start = Alterations()
+    start.seed = SuiteRunner.seed(number, base: shrinker.seed)
+    start.nodes = scenario.clusterSizes.min()
+    start.judgesEarly = best.judgesEarly
+    return start
   }
 
   // MARK: What may be left out
@@ -255,7 +294,7 @@ private final class Search {
 
   /// Leaves out as many of the parts of a run as it can: halves first, then smaller shares, then one after another. The
   /// latest come first, for what they are does not depend on the others.
-  private func reduce<Part>(_ parts: () -> [Part], without: ([Part], inout Alterations) -> Void) {
+  private func reduce<Part>(_ parts: () -> [Part], without: @escaping ([Part], inout Alterations) -> Void) {
     var size = max(1, parts().count / 2)
     while !isOver {
       var hasFound = false
@@ -263,12 +302,15 @@ private final class Search {
       while end > 0, !isOver {
         let all = parts()
         end = min(end, all.count)
-        let candidates = stride(from: end, to: max(0, end - size * workshop.size), by: -size).map { upper in
+        let candidates = stride(from: end, to: 0, by: -size).map { all[max(0, $0 - size)..<$0] }.lazy.map {
+          [best] part in
           var candidate = best
-          without(Array(all[max(0, upper - size)..<upper]), &candidate)
+          without(Array(part), &candidate)
           return candidate
         }
-        if adopt(first: candidates) { hasFound = true } else { end -= size * workshop.size }
+        guard let position = first(of: candidates, accepts: adopt) else { break }
+        hasFound = true
+        end -= size * (position + 1)
       }
       if size > 1 { size /= 2 } else if !hasFound { return }
     }
@@ -279,7 +321,7 @@ private final class Search {
 private final class Workshop: @unchecked Sendable {
   // A pool is used by one try at a time: the n-th of those that run at once, or the only one. Every access to the results
   // holds the lock.
-  private let pools: [ProcessPool]
+  private var pools: [ProcessPool]
   private let shrinker: Shrinker
   private let lock = NSLock()
   private var results: [SuiteRunner.SeedResult] = []
@@ -287,6 +329,16 @@ private final class Workshop: @unchecked Sendable {
   init(_ shrinker: Shrinker) {
     self.shrinker = shrinker
     pools = (0..<max(1, shrinker.runner.workers)).map { shrinker.runner.makePool(worker: $0) }
+  }
+
+  /// Moves to the optimised build, if the remaining tries would take longer than compiling it. Both give the same runs.
+  func speedUp(remaining work: Duration) {
+    guard let tiers = shrinker.runner.tiers else { return }
+    tiers.optimise(ifRemaining: work)
+    tiers.waitWhileOptimising { true }
+    if pools[0].program != shrinker.runner.bestProgram {
+      pools = pools.indices.map { shrinker.runner.makePool(worker: $0) }
+    }
   }
 
   /// How many tries run at once.

@@ -8,10 +8,13 @@ public struct ShrunkRecord: Sendable, Codable, Equatable {
   /// What the smaller run said.
   public var message: String
   public var nodes: Int
+  /// Whether shrinking ran out of tries, so that `lab replay` should continue it.
+  public var isUnfinished: Bool?
 
   public init(_ run: ShrunkRun) {
     alterations = run.alterations
-    message = run.result.message ?? ""
+    message = run.result.message?.english ?? ""
+    isUnfinished = run.isUnfinished
     nodes = run.after.nodes
   }
 

@@ -1,17 +1,20 @@
 import Foundation
+import Localization
 
 /// What a Swift program prints when it traps, with the stack that the toolchain's backtracer adds to it.
-public struct CrashReport: Sendable, Equatable, CustomStringConvertible {
+public struct CrashReport: Sendable, Equatable, TextConvertible {
   /// What went wrong: "Fatal error: Index out of range".
-  public var message: String
+  public var message: Text
   /// The innermost line of the student's own code: "Sources/Raft/Raft+Replication.swift:57".
   public var place: String?
 
   /// In one line.
-  public var description: String { place.map { "\(message), \($0)" } ?? message }
+  public var text: Text { place.map { "\(message), \($0)" } ?? message }
 
   /// Reads what a program printed before `signal` ended it.
-  public init(printed: String, signal: Int32) {
+  ///
+  /// - Parameter reason: LabKit's own message, if it was LabKit that trapped. Any other trap's text is kept verbatim.
+  public init(printed: String, signal: Int32, reason: Text? = nil) {
     let lines = printed.split(separator: "\n").map(String.init)
     let header = lines.lastIndex { $0.hasPrefix("*** Signal ") }
     let frames = lines[(header ?? lines.endIndex)...].compactMap(Frame.init)
@@ -20,20 +23,22 @@ public struct CrashReport: Sendable, Equatable, CustomStringConvertible {
     }
     let ownFrame = frames.first { $0.studentPlace != nil }
     place = ownFrame?.studentPlace
-    if let said {
+    if let reason {
+      message = Text(verbatim: "Fatal error: ") + reason
+    } else if let said {
       let (text, file) = Self.withoutPlace(said)
-      message = text
+      message = Text(verbatim: text)
       // An optimised program's stack may name the line that called instead.
       if let file, !file.hasPrefix("Swift/"), !file.hasPrefix("LabKit/") { place = "Sources/" + file }
     } else if let failure = lines.first(where: { $0.hasPrefix("*** Swift runtime failure: ") }) {
       let text = failure.dropFirst("*** Swift runtime failure: ".count)
-      message = "Fatal error: " + (text.hasSuffix(" ***") ? String(text.dropLast(4)) : String(text))
+      message = Text(verbatim: "Fatal error: " + text.dropLast(text.hasSuffix(" ***") ? 4 : 0))
     } else if let function = Self.recursion(in: frames) {
       message = "stack overflow: \(function) calls itself without end"
     } else {
       message = Self.meaning(of: signal)
       if let inner = frames.first, inner.studentPlace == nil, ownFrame != nil {
-        message += " in \(inner.function)"
+        message = "\(message) in the function \(inner.function)"
       }
     }
   }
@@ -61,7 +66,7 @@ public struct CrashReport: Sendable, Equatable, CustomStringConvertible {
     return counts.filter { $0.value >= 4 }.keys.min()
   }
 
-  private static func meaning(of signal: Int32) -> String {
+  private static func meaning(of signal: Int32) -> Text {
     switch signal {
     case 4, 5: "Fatal error: a check failed"
     case 6: "the program aborted itself"
@@ -107,9 +112,9 @@ public struct CrashReport: Sendable, Equatable, CustomStringConvertible {
   }
 
   /// The student's functions on the stack of an aborted program, innermost first; nil if there are none.
-  static func studentStack(in printed: String) -> String? {
+  static func studentStack(in printed: String) -> Text? {
     let frames = printed.split(separator: "\n").compactMap { Frame(String($0)) }
     let own = frames.compactMap { frame in frame.studentPlace.map { "  \(frame.function), \($0)" } }
-    return own.isEmpty ? nil : (["It was running:"] + own.prefix(4)).joined(separator: "\n")
+    return own.isEmpty ? nil : "It was running:\n" + Text(verbatim: own.prefix(4).joined(separator: "\n"))
   }
 }

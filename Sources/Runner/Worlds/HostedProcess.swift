@@ -20,9 +20,16 @@ public final class HostedProcess {
 
   private static let graceSeconds = 6
   private static let recordingSlowdown = 8
+  private static let maxWarningsPerHandler: Int = 3
 
   private let scrutiny: Scrutiny
   private var inspectedHandlers: [Inspection.Handler] = []
+  /// The warnings of the handler that is running.
+  private var warnings: [Text] = []
+  /// Why LabKit is about to trap.
+  private var trapReason: Text?
+  /// Nil unless the program previews its trace.
+  var previewed: PreviewedTrace?
   private let process: ChildProcess
   /// In a sandbox, `process` is bubblewrap, and the program is its child.
   private var programPID: Int32
@@ -34,10 +41,11 @@ public final class HostedProcess {
   ///   - isSandboxed: whether the program is kept from everything but `lab`.
   ///   - forks: whether every boot of a node has a process of its own.
   ///   - variables: what it finds in its environment beside the usual.
+  ///   - previewsTrace: whether a world in it sends its newest records before each handler.
   public init(
     program: String, variables: [String: String] = [:], usesRandomHashing: Bool = false,
     tunables: String? = nil, launcher: [String] = [], isSandboxed: Bool = false, forks: Bool = false,
-    scrutiny: Scrutiny = .none
+    scrutiny: Scrutiny = .none, previewsTrace: Bool = false
   ) throws {
     self.forks = forks
     self.scrutiny = scrutiny
@@ -46,6 +54,11 @@ public final class HostedProcess {
     if forks { environment.merge(["LAB_FORKS": "1", "LD_BIND_NOW": "1"]) { $1 } }
     if !usesRandomHashing { environment["SWIFT_DETERMINISTIC_HASHING"] = "1" }
     environment["SWIFT_BACKTRACE"] = Self.backtraceSettings
+    environment["LAB_TEMPLATES"] = "1"
+    if previewsTrace {
+      environment["LAB_PREVIEW"] = "1"
+      previewed = PreviewedTrace()
+    }
     for name in ["GLIBC_TUNABLES", "LD_LIBRARY_PATH"] {
       environment[name] = ProcessInfo.processInfo.environment[name]
     }
@@ -85,7 +98,8 @@ public final class HostedProcess {
     let version = try reader.integer()
     guard version == hostProtocolVersion else {
       throw LabError(
-        "the program speaks version \(version) of the protocol, lab speaks \(hostProtocolVersion)")
+        translatable:
+          "the program speaks version \(version) of the protocol, lab speaks \(hostProtocolVersion)")
     }
     for _ in 0..<(try reader.count()) { programs.append(try reader.text()) }
   }
@@ -116,6 +130,13 @@ public final class HostedProcess {
     inspection.handlers += inspectedHandlers
     let (bytes, isTruncated) = process.capturedPrints
     inspection.lastPrints += Inspection.lines(of: bytes, isTruncated: isTruncated)
+    inspection.lastWarnings = inspection.lastWarnings ?? distinctWarnings
+  }
+
+  private var distinctWarnings: [Text]? {
+    var seen: Set<Text> = []
+    let distinct = warnings.filter { seen.insert($0).inserted }
+    return distinct.isEmpty ? nil : distinct
   }
 
   /// Gives a node that is about to start a fresh process.
@@ -130,8 +151,7 @@ public final class HostedProcess {
   /// The next frame, which is to be let go of before the one after it is asked for.
   public func receive() throws -> ArraySlice<UInt8> {
     var frame = try nextFrame()
-    while frame.first == Inspection.frameTag, case .inspection = scrutiny {
-      inspectedHandlers.append(try Inspection.Handler(frame: frame))
+    while try keepReport(in: frame) {
       frame = []
       frame = try nextFrame()
     }
@@ -139,8 +159,8 @@ public final class HostedProcess {
     case HostAnswer.notImplemented.rawValue:
       var reader = WireReader(frame)
       _ = try reader.byte()
-      let function = try reader.text()
-      let file = try reader.text()
+      let function = ProgramMessage.argument(try reader.raw())
+      let file = ProgramMessage.argument(try reader.raw())
       let line = try reader.integer()
       throw ProgramTrouble(
         outcome: .notImplemented, message: "not implemented yet: \(function), Sources/\(file):\(line)")
@@ -148,8 +168,29 @@ public final class HostedProcess {
       var reader = WireReader(frame)
       _ = try reader.byte()
       throw ProgramTrouble(
-        outcome: .labError, message: "the program could not continue: \(try reader.text())")
+        outcome: .labError,
+        message: "the program could not continue: \(ProgramMessage.argument(try reader.raw()))")
     default: return frame
+    }
+  }
+
+  /// Keeps a frame that precedes the answer. False for any other, and for an invalid or surplus message, which the caller
+  /// then rejects as an answer.
+  private func keepReport(in frame: ArraySlice<UInt8>) throws -> Bool {
+    switch (frame.first, scrutiny) {
+    case (Inspection.frameTag, .inspection):
+      var handler = try Inspection.Handler(frame: frame)
+      (handler.warnings, warnings) = (distinctWarnings, [])
+      inspectedHandlers.append(handler)
+      return true
+    case (ProgramMessage.warningTag, .inspection) where warnings.count < Self.maxWarningsPerHandler:
+      guard let warning = ProgramMessage.text(in: frame) else { return false }
+      warnings.append(warning)
+      return true
+    case (ProgramMessage.trapTag, _) where trapReason == nil:
+      trapReason = ProgramMessage.text(in: frame)
+      return trapReason != nil
+    default: return false
     }
   }
 
@@ -161,12 +202,20 @@ public final class HostedProcess {
     if case .inspection(_, let expectsHang) = scrutiny { expectsHang } else { false }
   }
 
-  private var place: String {
+  private var place: Text {
+    // After a slow handler has returned, the shared page already names a later one.
+    if let (node, call) = previewed?.handler { return "in handler \(call), on n\(node)" }
     guard let call = process.lastCall else { return "in a handler" }
     return call.call == 0 ? "before its first handler" : "in handler \(call.call), on n\(call.node)"
   }
 
-  private func hung(_ diagnosis: String?) -> ProgramTrouble {
+  private func trapped(signal: Int32) -> ProgramTrouble {
+    let report = CrashReport(printed: process.printedText, signal: signal, reason: trapReason)
+    return ProgramTrouble(
+      outcome: .crashed, message: "the node trapped \(place): \(report.text)", trapLocation: report.place)
+  }
+
+  private func hung(_ diagnosis: Text?) -> ProgramTrouble {
     ProgramTrouble(
       outcome: .hung,
       message: "no return after 2 s of processor time \(place): that is the limit per handler",
@@ -185,20 +234,18 @@ public final class HostedProcess {
         outcome: .crashed,
         message: "the process was killed (signal 9), perhaps because the system ran out of memory")
     case .ended(.signaled(let signal)):
-      let report = CrashReport(printed: process.printedText, signal: signal)
-      return ProgramTrouble(outcome: .crashed, message: "the node trapped \(place): \(report)")
+      return trapped(signal: signal)
     case .ended(.exited(let code)):
       return ProgramTrouble(outcome: .exited, message: "the program exited with code \(code) \(place)")
     case .hung:
-      let endless =
+      let endless: Text =
         "It had not returned after \(2 + Self.graceSeconds) s either, so it is probably an endless loop."
       return hung(scrutiny == .timing ? endless : CrashReport.studentStack(in: process.printedText))
     case .slow(let milliseconds):
       return hung("It is slow, not endless: it returned after \(milliseconds) ms.")
     case .waiting where !expectsHang && process.printedText.contains("*** Signal "):
       // The backtracer did not come to an end.
-      let report = CrashReport(printed: process.printedText, signal: Signal.abort.number)
-      return ProgramTrouble(outcome: .crashed, message: "the node trapped \(place): \(report)")
+      return trapped(signal: Signal.abort.number)
     case .waiting:
       return ProgramTrouble(
         outcome: .hung,

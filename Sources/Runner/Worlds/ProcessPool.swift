@@ -12,6 +12,8 @@ public final class ProcessPool {
   /// Whether every boot of a node has a process of its own.
   var forks = false
   var scrutiny = HostedProcess.Scrutiny.none
+  /// Whether the trace is to include the event in whose handler a program ends. It costs a frame per handler.
+  var previewsTrace: Bool = false
   private var discardedSeconds = 0.0
   private var running: [HostedProcess] = []
   /// Those with random hashing, for scenarios that ask for it.
@@ -34,7 +36,7 @@ public final class ProcessPool {
       self[keyPath: list].append(
         try HostedProcess(
           program: program, usesRandomHashing: usesRandomHashing || areScattered, tunables: tunables,
-          isSandboxed: isSandboxed, forks: forks, scrutiny: scrutiny))
+          isSandboxed: isSandboxed, forks: forks, scrutiny: scrutiny, previewsTrace: previewsTrace))
     }
     return self[keyPath: list]
   }

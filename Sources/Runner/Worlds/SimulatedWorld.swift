@@ -1,4 +1,5 @@
 import LabKit
+import Localization
 
 /// A world as its judge sees it: commands in, trace out.
 public protocol SimulatedWorld: AnyObject {
@@ -31,9 +32,11 @@ public struct Advance: Sendable {
 /// What a student's program did instead of answering.
 public struct ProgramTrouble: Error, Sendable {
   public let outcome: Outcome
-  public let message: String
+  public let message: Text
   /// More about a handler that hung: its stack, or whether it returns in the end.
-  public var diagnosis: String?
+  public var diagnosis: Text?
+  /// The line of the student's code that trapped, if it is known.
+  var trapLocation: String?
 }
 
 /// The engine beside the student's code, in the student's process.
@@ -80,6 +83,10 @@ public final class TogetherWorld: SimulatedWorld {
     while true {
       let frame = try process.receive()
       try budget?.spend(bytes: frame.count)
+      if frame.first == PreviewedTrace.frameTag, process.previewed != nil {
+        try process.previewed?.add(frame: frame)
+        continue
+      }
       var reader = WireReader(frame)
       guard try reader.byte() == HostAnswer.batch.rawValue else {
         throw ProgramTrouble(
@@ -90,6 +97,7 @@ public final class TogetherWorld: SimulatedWorld {
       let reason = AdvanceEnd(rawValue: try reader.byte()) ?? .time
       let now = try reader.integer()
       let calls = try reader.integer()
+      process.previewed?.removeRecords()
       try consume(reader.array())
       guard isLast else { continue }
       let hit = reason == .watch ? try WatchHit(from: &reader) : nil

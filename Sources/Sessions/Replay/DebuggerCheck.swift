@@ -1,3 +1,4 @@
+import Localization
 import Platform
 
 /// Whether the toolchain's debugger runs on this machine.
@@ -11,12 +12,14 @@ package enum DebuggerCheck {
   }
 
   /// What to do about what it says.
-  package static func mending(_ said: String) -> String {
+  package static func mending(_ said: String) -> Text {
     guard let library = said.firstMatch(of: /libpython(\d+\.\d+)/) else {
       return "Put the bin folder of the Swift toolchain on the PATH: it has lldb."
     }
     return
-      "Install Python \(library.output.1)'s library (libpython\(library.output.1)), or the Swift "
-      + "toolchain built for this system. lab replay --step works without it."
+      """
+      Install Python \(library.output.1)'s library (libpython\(library.output.1)), or the Swift \
+      toolchain built for this system. lab replay --step works without it.
+      """
   }
 }

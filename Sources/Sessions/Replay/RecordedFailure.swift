@@ -10,10 +10,16 @@ package struct RecordedFailure {
   package let seed: UInt64
   package let outcome: Outcome
   /// What the run said when it was recorded.
-  package let message: String
-  package let alterations: Alterations
+  package let message: Text
+  /// The current name of the property that was violated.
+  private let property: Text?
+  /// Whether shrinking ran out of tries.
+  let isShrinkingUnfinished: Bool
+  /// Of the code that failed.
+  let sourceDigest: String
+  package var alterations: Alterations
   /// Whether it is the smaller run that is meant.
-  package let isShrunk: Bool
+  package var isShrunk: Bool { alterations != .none }
 
   /// - Parameter isWhole: whether the run as it was found is meant, and not the smaller one.
   package init(_ record: FailureRecord, in week: Suite, isWhole: Bool) throws {
@@ -25,36 +31,43 @@ package struct RecordedFailure {
     suite = week
     scenario = found
     seed = record.seed
+    sourceDigest = record.sourceDigest
     outcome = Outcome(rawValue: record.outcome) ?? .failed
-    message = PropertyNames.of(week: week.week).updated(shrunk?.message ?? record.message)
+    message = record.currentMessage(week: week.week) ?? ""
+    property = record.violated(among: week.requirements, week: week.week).first?.title
     alterations = shrunk?.alterations ?? .none
-    isShrunk = alterations != .none
+    isShrinkingUnfinished = shrunk?.isUnfinished == true
   }
 
   package var nodeCount: Int {
     SuiteRunner.configuration(scenario, seed: seed, alterations: alterations).nodes
   }
 
+  /// Whether a run ends in the same way.
+  func isRepeated(by result: SuiteRunner.SeedResult) -> Bool {
+    result.outcome == outcome
+      && (outcome != .failed || result.violation?.requirement.title == property)
+  }
+
   /// What has become of it, in a line or two.
   ///
   /// - Parameter result: what the run came to now.
-  package func verdict(_ result: SuiteRunner.SeedResult) -> String {
-    let name = "failure \(number), \(scenario.id)".localized + (isShrunk ? ", shrunk".localized : "") + ": "
+  package func verdict(_ result: SuiteRunner.SeedResult) -> Text {
+    let name: Text = "failure \(number), \(scenario.id)" + (isShrunk ? ", shrunk" : "") + ": "
     if result.outcome == .passed {
       return name + Screen.paint("passes now", .green) + (scenario.isScattered ? Self.aboutScattering : "")
     }
-    let isSame =
-      result.outcome == outcome
-      && (outcome != .failed || result.property.map { message.hasPrefix($0 + ":") } == true)
-    if isSame {
+    if isRepeated(by: result) {
       return name + Screen.paint(outcome == .notExercised ? "still not exercised" : "still fails", .red)
     }
-    return name + Screen.paint("fails differently", .yellow) + "\nbefore: ".localized
-      + Screen.harmlessLine(message, columns: 100)
+    return name + Screen.paint("fails differently", .yellow) + "\nbefore: "
+      + Text(verbatim: Screen.harmlessLine(message.localized, columns: 100))
   }
 
-  private static var aboutScattering: String {
-    ", \(SuiteRunner.triesOfScattered) times\nIts nodes run in separate processes, where sets "
-      + "have a different order each time, so no two runs are the same."
+  private static var aboutScattering: Text {
+    """
+    , \(SuiteRunner.triesOfScattered) times\nIts nodes run in separate processes, where sets have a \
+    different order each time, so no two runs are the same.
+    """
   }
 }

@@ -1,3 +1,5 @@
+import Platform
+import Records
 import Reports
 import Runner
 
@@ -26,8 +28,15 @@ package struct Replay {
     let isTimed = failure.outcome == .hung && !debug
     let program = try SwiftBuild(failure.suite, in: course, isTimed ? .release : .debug).build()
     let runner = SuiteRunner(program: program, baseSeed: failure.seed)
-    let replayed = runner.replay(
+    var failure = failure
+    var replayed = runner.replay(
       failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: failure.alterations)
+    // The other views refer to the events of the last screen, so they keep its run.
+    if !step, !debug, !compare, failure.isShrinkingUnfinished, failure.isRepeated(by: replayed),
+      let smaller = try shrinkFurther(failure, in: course)
+    {
+      (failure.alterations, replayed) = (smaller.alterations, smaller.result)
+    }
     let result = runner.inspected(
       replayed, of: failure.scenario, seed: failure.seed, alterations: failure.alterations)
     Screen.say(failure.verdict(result))
@@ -49,7 +58,7 @@ package struct Replay {
         failure: failure.number)
       for line in try debugger.prepare(result, picture, event: at) { Screen.say(line) }
     } else {
-      let prints = picture.map(PrintListing.lines) ?? []
+      let prints = picture.map(PrintListing.foldedLines) ?? []
       Screen.say(prints.isEmpty ? [] : [StoryLine()] + prints)
       guard result.outcome != .passed else { return result }
       let history = try pictures.keepHistory(of: result, failure.scenario, failure: failure.number)
@@ -59,12 +68,34 @@ package struct Replay {
     return result
   }
 
+  private func shrinkFurther(_ failure: RecordedFailure, in course: Course) throws
+    -> ShrunkRun?
+  {
+    // After an edit, the student is waiting for the verdict on this very run.
+    guard try SwiftBuild(failure.suite, in: course).sourceDigest() == failure.sourceDigest else { return nil }
+    let tiers = try TieredBuild(failure.suite, in: course)
+    defer { tiers.cancel() }
+    let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: failure.seed, tiers: tiers)
+    let progress = ProgressLine()
+    progress.begin("shrinking the failing run of \(failure.scenario.id)")
+    let run = Shrinker(runner, failure.scenario, seed: failure.seed, effort: .standard).shrink(
+      from: failure.alterations)
+    progress.erase()
+    Interrupt.stopHereIfPending()
+    guard let run else { return nil }
+    try ProgressStore(file: course.database).record(shrunk: ShrunkRecord(run).text(), failure: failure.number)
+    if run.after.events < run.before.events {
+      Screen.note("shrunk further, from \(run.before.events) to \(run.after.events) events")
+    }
+    return run
+  }
+
   /// The last events as they were recorded, if they are asked for.
   private func list(_ result: SuiteRunner.SeedResult, of failure: RecordedFailure) throws {
     guard let events else { return }
     let lines = try TraceText.lines(result.trace, of: failure.scenario)
     Screen.say()
-    for line in lines.suffix(events) { Screen.say(Screen.harmless(line)) }
+    for line in lines.suffix(events) { Screen.say(verbatim: Screen.harmless(line)) }
   }
 
   private func walk(
@@ -90,14 +121,17 @@ package struct Replay {
     Screen.say()
     guard let nearest = search.find(result) else {
       return Screen.say(
-        "There is no passing run to compare with: this run still fails when any single fault is "
-          + "removed.")
+        !search.hasFaults(result)
+          ? "There is nothing to compare with: this run has no faults, so the mistake is on the normal path. Try: lab replay \(failure.number) --step"
+          : "There is no passing run to compare with: removing a single fault did not make this run pass.")
     }
+    let inspected = runner.inspected(
+      nearest.result, of: failure.scenario, seed: failure.seed, alterations: nearest.alterations)
     let passing = try RunPicture(
-      trace: nearest.result.trace,
+      trace: inspected.trace,
       about: RunFacts(
         suite: failure.suite, scenario: failure.scenario, seed: failure.seed,
-        alterations: nearest.alterations, result: nearest.result))
+        alterations: nearest.alterations, result: inspected), inspection: inspected.inspection)
     let columns = Screen.storyColumns()
     Screen.say(
       RunComparison(failing: picture, passing: passing, message: nearest.message).lines(columns: columns))
@@ -119,7 +153,7 @@ package struct Replay {
     story.weekFolder = weekFolder
     // Nobody waits for long to be told of a command that he may not want.
     let search = NearestPass(
-      runner, failure.scenario, seed: failure.seed, failure.alterations, for: .seconds(1))
+      runner, failure.scenario, seed: failure.seed, failure.alterations, maxTries: 10)
     story.isComparable = result.outcome == .failed && search.exists(result)
     Screen.say()
     let columns = Screen.storyColumns()

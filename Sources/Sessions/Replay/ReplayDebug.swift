@@ -24,11 +24,13 @@ struct ReplayDebug {
   /// Writes the files, and returns what to type, a line each.
   ///
   /// - Parameter event: where to stop, counted from 1 as `lab replay --step` counts; nil for where it broke.
-  func prepare(_ result: SuiteRunner.SeedResult, _ picture: RunPicture, event: Int?) throws -> [String] {
+  func prepare(_ result: SuiteRunner.SeedResult, _ picture: RunPicture, event: Int?) throws -> [Text] {
     guard let frames = result.framesSent else {
       throw UsageError(
-        "--debug: \(scenario.id) runs each node in its own process, and its failure may not occur in "
-          + "a single process. Use --step")
+        """
+        --debug: \(scenario.id) runs each node in its own process, and its failure may not occur in a \
+        single process. Use --step
+        """)
     }
     let stop = try handlerEvent(picture, event)
     let handler = try stop.map { try picture.handlerNumber(ofEvent: $0.id, trace: result.trace) } ?? 0
@@ -51,15 +53,15 @@ struct ReplayDebug {
     return picture.handlerEvent(at: event).map { picture.events[$0] }
   }
 
-  private func lines(_ stop: RunPicture.Event?, _ handler: Int) -> [String] {
-    var lines = [
+  private func lines(_ stop: RunPicture.Event?, _ handler: Int) -> [Text] {
+    var lines: [Text] = [
       "", Screen.paint("This run in a debugger, in one process:", .bold),
-      "  lldb -s \(shown(debuggerFile))",
+      Text(verbatim: "  lldb -s \(shown(debuggerFile))"),
     ]
     if let stop {
       lines += [
         "It stops where your code handles event \(stop.id + 1), the run's handler \(handler):",
-        "  " + Screen.harmlessLine(stop.words, columns: 76),
+        "  \(Screen.harmlessLine(stop.words.localized, columns: 76))",
       ]
     }
     lines += [
@@ -72,7 +74,7 @@ struct ReplayDebug {
     let debugger = DebuggerCheck.start()
     if !debugger.runs {
       lines += [
-        "", Screen.paint("lldb does not run here:", .yellow), "  " + Screen.harmless(debugger.said),
+        "", Screen.paint("lldb does not run here:", .yellow), "  \(Screen.harmless(debugger.said))",
         "  " + DebuggerCheck.mending(debugger.said),
       ]
     }

@@ -92,7 +92,7 @@ struct ReplayWalk {
         : StoryLine.row(
           "This branch \(result.outcome.words), u leaves it: \(result.message ?? "")", nil, columns: columns,
           .red)
-      show([StoryLine("Now: " + choice.words, .bold), end] + walk.lines(columns: columns), columns)
+      show([StoryLine("Now: \(choice.words)", .bold), end] + walk.lines(columns: columns), columns)
     } catch {
       show([StoryLine("the branch could not be run: \(error)", .red)], columns)
     }

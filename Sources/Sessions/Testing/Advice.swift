@@ -2,14 +2,17 @@ import Records
 import Reports
 import Runner
 
-/// What to do next, in one line.
+/// What to do next.
 enum Advice {
-  /// - Parameter next: the first stage that is not done.
-  static func next(after report: RunReport, next: Stage?) -> String {
-    guard let failure = report.failures.first?.result else {
-      return next?.invitation ?? "Next: every stage is done. lab test --for 10m searches for rare bugs."
+  /// `next` is the first stage that is not done.
+  static func next(after report: RunReport, next: Stage?, explained: FailureStory? = nil) -> Text {
+    guard let main = report.mainFailure(explained: explained) else { return afterPass(report, next: next) }
+    let failure = main.result
+    let failing = report.stages.map(\.result.stage).first {
+      $0.scenarios.contains { $0.id == failure.scenario.id }
     }
-    let failing = report.stages.first { $0.result.outcome != .passed }?.result.stage
+    // Without a number, `lab replay` takes the first failure.
+    let number = main.failure == report.failures.first?.failure ? nil : main.failure
     let stage = failing?.id ?? failure.scenario.id
     return switch failure.outcome {
     case .notImplemented: "Next: write it, then type: lab test"
@@ -19,16 +22,32 @@ enum Advice {
     case .notExercised where failure.scenario.pool != nil && failure.seedsRun > 0:
       "Next: lab test \(failure.scenario.id), with all its seeds."
     case .notExercised where failure.idleSeed != nil:
-      "Next: lab replay --step shows a run in which the situation never arose; lab hint \(stage) "
-        + "gives a hint."
+      """
+      Next: lab replay --step shows a run in which the situation never arose; lab hint \(stage) gives a \
+      hint.
+      """
     case .notExercised, .undecided:
-      "Next: lab test, because another scenario may show why the situation never arose; lab hint "
-        + "\(stage) gives a hint."
+      """
+      Next: lab test, because another scenario may show why the situation never arose; lab hint \
+      \(stage) gives a hint.
+      """
     case .failed where failure.failingSeed == nil:
       failing?.chart == nil
         ? "Next: lab hint \(stage) gives a hint."
         : "Next: lab chart \(stage) draws one of the runs; lab hint \(stage) gives a hint."
-    default: "Next: lab replay shows the failing run; lab hint \(stage) gives a hint."
+    default:
+      number.map { "Next: lab replay \($0) shows the failing run; lab hint \(stage) gives a hint." }
+        ?? "Next: lab replay shows the failing run; lab hint \(stage) gives a hint."
     }
+  }
+
+  private static func afterPass(_ report: RunReport, next: Stage?) -> Text {
+    guard let next else { return "Next: every stage is done. lab test --for 10m searches for rare bugs." }
+    let short = report.stages.map(\.result).filter { stage in
+      stage.scenarios.contains { $0.outcome == .passed && $0.seedsRun < $0.scenario.seeds }
+    }.map(\.stage.id)
+    guard !short.isEmpty else { return next.invitation }
+    let advice = Stage.shortRunAdvice(for: short)
+    return short.contains(next.id) ? advice : advice + "\n" + next.invitation
   }
 }

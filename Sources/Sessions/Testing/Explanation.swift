@@ -15,13 +15,13 @@ package struct Explanation {
   package var alterations: Alterations { shrunk?.alterations ?? .none }
 
   /// Nil if the result has no single run to show, or if that run ends differently the second time.
-  package init?(_ result: ScenarioResult, runner: SuiteRunner, shrinkingFor duration: Duration) {
+  package init?(_ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort) {
     guard let seed = result.seedToShow,
       [.failed, .notExercised].contains(result.outcome) || result.outcome.isEndOfProgram
     else { return nil }
     let scenario = result.scenario
     let isShrunk = result.outcome == .failed && scenario.isShrunk
-    shrunk = Shrinker(runner, scenario, seed: seed, for: isShrunk ? duration : .zero).shrink()
+    shrunk = Shrinker(runner, scenario, seed: seed, effort: isShrunk ? effort : .none).shrink()
     Interrupt.stopHereIfPending()
     // Unoptimised code has exact lines, but it is too slow to time a handler or to repeat a very long run.
     let runner = result.outcome == .hung || !scenario.isShrunk ? runner : runner.unoptimised

@@ -45,7 +45,9 @@ package final class RunRecorder {
       FailureRecord(
         id: nil, run: run, week: suite.week, scenario: result.scenario.id, seed: seed,
         nodeCount: result.nodeCount,
-        outcome: result.outcome.rawValue, message: result.message ?? "", sourceDigest: sourceDigest,
+        outcome: result.outcome.rawValue, message: result.message ?? "",
+        requirementID: result.requirement?.id,
+        sourceDigest: sourceDigest,
         createdMilliseconds: Int(Date().timeIntervalSince1970 * 1_000)))
     failures[result.scenario.id] = failures[result.scenario.id] ?? number
   }

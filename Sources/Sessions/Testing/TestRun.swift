@@ -18,8 +18,8 @@ package struct TestRun {
   package var showsPrints = false
   /// How long to go on drawing seeds; once over the seeds if there is none.
   package var soakDuration: Duration?
-  /// How long to look for a smaller run of the first failure.
-  package var shrinkDuration = Duration.seconds(5)
+  /// How much work to spend on shrinking a failure.
+  package var shrinkEffort: Shrinker.Effort = .standard
 
   /// What the student's optimised code may use per scenario.
   private static let processorBudget = Duration.seconds(60)
@@ -53,13 +53,14 @@ package struct TestRun {
       Interrupt.stopHereIfPending()
       var report = recorder.report(of: [])
       report.outcome = .didNotBuild
-      report.buildErrors = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
+      let errors: [Text] = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
+      report.buildErrors = errors.map(\.english)
       try recorder.finish(&report)
-      screen.show(buildErrors: report.buildErrors)
+      screen.show(buildErrors: errors.map(\.localized))
       if let place = failure.whereToLook { screen.say("\n\(place)") }
       return report
     }
-    let warnings = SwiftBuild.forbiddenUses(of: program).map(\.description)
+    let warnings = SwiftBuild.forbiddenUses(of: program).map(\.text)
     for warning in warnings { screen.warn(warning) }
 
     // A process per node takes about twelve times as long.
@@ -69,14 +70,16 @@ package struct TestRun {
     ) {
       [screen] in screen.progress.advance(to: $0)
     }
-    let first = FirstFailure(of: self, recorder: recorder, screen: screen)
-    var report = recorder.report(of: try results(with: runner, recorder, first, screen))
-    report.warnings = warnings + report.stages.flatMap(\.scenarios).compactMap(\.result.namedRemark)
-    if first.story?.scenario == report.failures.first?.result.scenario.id { report.shrunk = first.shrunk }
+    let explainer = FailureExplainer(of: self, recorder: recorder, screen: screen)
+    var report = recorder.report(of: try results(with: runner, recorder, explainer, screen))
+    report.warnings = (warnings + report.stages.flatMap(\.scenarios).compactMap(\.result.namedRemark)).map(
+      \.english)
+    report.shrunk = report.failures.first.flatMap { explainer.shrunk[$0.result.scenario.id] }
     try recorder.finish(&report)
     if !showsPrints { screen.pointOutPrints(of: report) }
     screen.finish(
-      report, explained: first.story, next: Advice.next(after: report, next: try recorder.nextStage()))
+      report, explained: explainer.story,
+      next: Advice.next(after: report, next: try recorder.nextStage(), explained: explainer.story))
     return report
   }
 
@@ -90,7 +93,7 @@ package struct TestRun {
   }
 
   private func results(
-    with runner: SuiteRunner, _ recorder: RunRecorder, _ first: FirstFailure, _ screen: TestScreen
+    with runner: SuiteRunner, _ recorder: RunRecorder, _ explainer: FailureExplainer, _ screen: TestScreen
   ) throws -> [StageResult] {
     guard let soakDuration else {
       var session = SuiteSession(suite: suite, runner: runner, only: names, seeds: seeds, runsAll: runsAll) {
@@ -100,19 +103,21 @@ package struct TestRun {
           try recorder.record(result, in: stage)
           // The first scenario's line comes next anyway, and reads better above its failure.
           let isNext = try suite.selection(names).first?.scenarios.first?.id == result.scenario.id
-          if !isNext { try first.explain(result, with: runner) }
+          if !isNext { try explainer.consider(result, in: stage.id, with: runner) }
         }
         guard case .scenarioEnded(let stage, let result) = event else { return screen.show(event) }
         try recorder.record(result, in: stage)
         screen.show(event)
         if showsPrints { try listPrints(of: result.scenario, runner, screen) }
-        try first.scenarioEnded(result, with: runner)
+        try explainer.scenarioEnded(result, in: stage, with: runner)
       }
       session.checksIsolation = true
       session.previews = true
       // A seed that is named gives the same run whatever happened before.
       if baseSeed == nil { session.earlierFailures = try recorder.earlierFailures() }
-      return try session.run()
+      let results = try session.run()
+      try explainer.finish(with: runner)
+      return results
     }
     return try Soak(suite.selection(names), runner: runner, duration: soakDuration) { event in
       Interrupt.stopHereIfPending()

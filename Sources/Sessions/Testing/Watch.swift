@@ -20,7 +20,7 @@ package struct Watch {
     Interrupt.beforeEnding { Keys.restore() }
     var current = run
     while true {
-      if Screen.moves && Screen.isTerminal(.output) { Screen.say("\u{1B}[H\u{1B}[2J") }
+      if Screen.moves && Screen.isTerminal(.output) { Screen.say(verbatim: "\u{1B}[H\u{1B}[2J") }
       let digest = try sources()
       let report = try current.perform(on: screen)
       waiting: while true {
@@ -44,8 +44,8 @@ package struct Watch {
   private func wait(since digest: String, _ report: RunReport) throws -> Wish {
     let keys = Keys()
     let points = report.outcome == .didNotBuild ? "did not build" : report.pointsInWords
-    let choices = keys == nil ? "" : " · r again · a all · f failing · h hint · q quit"
-    let line = "\(points) · watching \(run.suite.week)/\(choices)"
+    let choices: Text = keys == nil ? "" : " · r again · a all · f failing · h hint · q quit"
+    let line: Text = "\(points) · watching \(run.suite.week)/\(choices)"
     if Screen.moves { screen.progress.begin(line) } else { Screen.note(line) }
     defer { screen.progress.erase() }
     while true {

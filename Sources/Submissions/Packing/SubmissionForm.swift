@@ -55,8 +55,10 @@ public struct SubmissionForm: Sendable, Equatable {
   /// The answers that are there. Comments are none.
   public let answers: [Question: String]
 
-  /// The questions without an answer.
-  public var open: [Question] { Question.allCases.filter { $0 != .team && answers[$0] == nil } }
+  /// The required questions without an answer.
+  public var open: [Question] {
+    Question.allCases.filter { $0 != .team && $0 != .difficulties && answers[$0] == nil }
+  }
 
   /// The number in the answer on hours, if it has one.
   public var hours: Double? {

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 
 /// The name of an archive's entry, made harmless: a path below the submission's folder.
 package struct EntryName {
@@ -24,7 +25,7 @@ package struct EntryName {
     // A name keeps its digest on its way through a Mac, which takes letters apart.
     text = text.precomposedStringWithCanonicalMapping
     if hasBackslashes { text = text.replacing("\\", with: "/") }
-    func refuse(_ reason: String) -> SubmissionRefusal {
+    func refuse(_ reason: Text) -> SubmissionRefusal {
       .unsafeName(String(Self.shown(text).prefix(200)), reason: reason)
     }
     guard !text.isEmpty else { throw refuse("a file needs a name") }

@@ -72,7 +72,7 @@ extension SubmissionRefusal {
     -> Value
   {
     do { return try call() } catch {
-      throw .unreadable(reason: (path.isEmpty ? "" : path + ": ") + "\(error)")
+      throw .unreadable(reason: path.isEmpty ? Text(describing: error) : "\(path): \(error)")
     }
   }
 }

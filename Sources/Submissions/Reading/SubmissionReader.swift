@@ -73,7 +73,7 @@ package enum ArchiveFormat {
     } else if begins(with: Array("# v".utf8)), begins(with: Array(" git bundle\n".utf8), at: 4) {
       self = .gitBundle
     } else {
-      let known: [([UInt8], String)] = [
+      let known: [([UInt8], Text)] = [
         ([0xFD, 0x37, 0x7A, 0x58, 0x5A], "packed with xz"), ([0x42, 0x5A, 0x68], "packed with bzip2"),
         ([0x28, 0xB5, 0x2F, 0xFD], "packed with zstd"), ([0x37, 0x7A, 0xBC, 0xAF], "a 7z archive"),
         (Array("Rar!".utf8), "a RAR archive"), (Array("EGGA".utf8), "an EGG archive"),

@@ -1,20 +1,22 @@
+import Localization
+
 /// Why a submission is not graded, in words for whoever handed it in.
-public enum SubmissionRefusal: Error, Sendable, Equatable, CustomStringConvertible {
+public enum SubmissionRefusal: Error, Sendable, Equatable, TextConvertible {
   /// The file or folder cannot be read at all.
-  case unreadable(reason: String)
+  case unreadable(reason: Text)
   /// It is no archive that is taken; names the format if it is a known one.
-  case unknownFormat(String?)
+  case unknownFormat(Text?)
   /// The archive contradicts itself or ends too early.
-  case damaged(String)
+  case damaged(Text)
   /// It uses something that is not taken, with what to do instead.
-  case unsupported(String, instead: String)
+  case unsupported(Text, instead: Text)
   case tooManyFiles(most: Int)
   case tooManyEntries(most: Int)
   case tooLarge(most: Int)
   case unpacksTooLarge(most: Int)
   case compressedTooMuch(most: Int)
   /// A name that leads out of the submission, or could do harm where it is shown or written.
-  case unsafeName(String, reason: String)
+  case unsafeName(String, reason: Text)
   /// Two names that are one on some systems.
   case sameName(String, String)
   /// A link, a device or the like where a source file is expected.
@@ -41,14 +43,20 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, CustomStringConvertib
     }
   }
 
-  /// How the description of `severalCopies` begins.
-  package static let severalCopiesMark = "holds the week"
+  private static func either(_ names: [String]) -> Text {
+    names.dropFirst().reduce(Text(verbatim: names.first ?? "")) { "\($0) or \($1)" }
+  }
 
-  public var description: String {
+  /// The refusal of a file or folder, as a sentence.
+  public func text(about name: String) -> Text { "\(name) \(text)" }
+
+  /// What is said about the submission, after its name.
+  public var text: Text {
     switch self {
     case .unreadable(let reason): "cannot be read: \(reason)"
-    case .unknownFormat(let format):
-      "is \(format ?? "not an archive"); submit a folder, .tar.gz, .tar, .zip or a git bundle"
+    case .unknownFormat(nil): "is not an archive; submit a folder, .tar.gz, .tar, .zip or a git bundle"
+    case .unknownFormat(let format?):
+      "is \(format); submit a folder, .tar.gz, .tar, .zip or a git bundle"
     case .damaged(let what): "is damaged: \(what). Pack it again"
     case .unsupported(let what, let instead): "\(what). \(instead)"
     case .tooManyFiles(let most): "contains more than \(most.grouped) files. Submit only the source files"
@@ -66,15 +74,17 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, CustomStringConvertib
     case .notRegular(let path, let kind):
       "has \(kind.words) where a source file is expected: \(path). Replace it with a regular file"
     case .noSources(let expected, let archive):
-      "has no Swift file in \(expected.joined(separator: " or ")). "
+      "has no Swift file in \(Self.either(expected)). "
         + (archive.map { "It contains the archive \($0). Submit that archive directly" }
           ?? "Submit the week's folder, or the archive that lab submit creates")
     case .severalCopies(let folders):
-      "\(Self.severalCopiesMark) \(folders.count) times: \(folders.joined(separator: ", ")). Keep "
-        + "only the copy to be graded"
+      """
+      holds the week \(folders.count) times: \(folders.joined(separator: ", ")). Keep only the copy to \
+      be graded
+      """
     case .entryPoints(let places):
       "defines a program entry point, which is not allowed in the week's modules:\n"
-        + places.map { "  \($0)" }.joined(separator: "\n")
+        + places.map { place -> Text in "  \(place)" }.joined(by: "\n")
     case .otherWeek(let week, let expected): "is a submission for \(week), not for \(expected)"
     case .tooManyArchives(let most):
       "contains more than \(most) archives. Submit only the one from lab submit"
@@ -87,7 +97,7 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, CustomStringConvertib
 public enum EntryKind: Sendable, Equatable {
   case file, folder, symbolicLink, hardLink, device, pipe, other
 
-  var words: String {
+  var words: Text {
     switch self {
     case .file: "a file"
     case .folder: "a folder"

@@ -1,11 +1,12 @@
 import Foundation
 import Records
+import Reports
 import Runner
 
 /// What a program does not pass, and in which ways.
 public struct FailureSignature: Codable, Sendable, Equatable {
   public struct Failure: Codable, Sendable, Equatable {
-    /// The properties that broke, or in a word how runs ended, in alphabetical order.
+    /// The ids of the violated requirements, or in a word how runs ended, in alphabetical order.
     public var ways: [String]
     /// Of how many runs how many failed.
     public var failed: Int
@@ -18,7 +19,9 @@ public struct FailureSignature: Codable, Sendable, Equatable {
   /// The signature of a graded submission. What is not written yet, or was never run, says nothing of bugs.
   public init(_ scores: [ScenarioRecord]) {
     for score in scores where score.seedsRun > 0 {
-      add(score.scenario, score.outcome, score.message, failed: score.seedsFailed, run: score.seedsRun)
+      add(
+        score.scenario, score.outcome, score.requirementID ?? score.legacyPropertyName,
+        failed: score.seedsFailed, run: score.seedsRun)
     }
   }
 
@@ -28,7 +31,7 @@ public struct FailureSignature: Codable, Sendable, Equatable {
     for scenario in scenarios {
       guard let pool = scenario.pool else { continue }
       let result = runner.run(scenario, seeds: pool.leastSeeds)
-      add(scenario.id, result.outcome.rawValue, result.message, failed: 1, run: 1)
+      add(scenario.id, result.outcome.rawValue, result.requirement?.id, failed: 1, run: 1)
     }
     let scenarios = scenarios.filter { $0.pool == nil }
     for scenario in scenarios {
@@ -42,7 +45,7 @@ public struct FailureSignature: Codable, Sendable, Equatable {
         run += 1
         guard Self.tells(result.outcome) else { continue }
         failed += 1
-        ways.insert(Self.way(outcome: result.outcome.rawValue, message: result.message))
+        ways.insert(Self.way(outcome: result.outcome.rawValue, property: result.requirement?.id))
       }
       if failed > 0 { failures[scenario.id] = Failure(ways: ways.sorted(), failed: failed, run: run) }
     }
@@ -50,16 +53,17 @@ public struct FailureSignature: Codable, Sendable, Equatable {
     for scenario in scenarios {
       let result = runner.run(scenario)
       add(
-        scenario.id, result.outcome.rawValue, result.message, failed: result.seedsFailed, run: result.seedsRun
+        scenario.id, result.outcome.rawValue, result.requirement?.id, failed: result.seedsFailed,
+        run: result.seedsRun
       )
     }
   }
 
-  private mutating func add(_ scenario: String, _ outcome: String, _ message: String?, failed: Int, run: Int)
+  private mutating func add(_ scenario: String, _ outcome: String, _ property: String?, failed: Int, run: Int)
   {
     guard Self.tells(Outcome(rawValue: outcome)) else { return }
     failures[scenario] = Failure(
-      ways: [Self.way(outcome: outcome, message: message)], failed: max(1, failed), run: max(1, run))
+      ways: [Self.way(outcome: outcome, property: property)], failed: max(1, failed), run: max(1, run))
   }
 
   /// The signature with the properties' stable ids instead of their names.
@@ -81,8 +85,7 @@ public struct FailureSignature: Codable, Sendable, Equatable {
     }
   }
 
-  private static func way(outcome: String, message: String?) -> String {
-    guard outcome == Outcome.failed.rawValue, let message else { return outcome }
-    return String(message.prefix { $0 != ":" })
+  private static func way(outcome: String, property: String?) -> String {
+    outcome == Outcome.failed.rawValue ? property ?? outcome : outcome
   }
 }

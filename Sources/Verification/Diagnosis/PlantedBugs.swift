@@ -1,3 +1,4 @@
+import Checkers
 import Foundation
 import LabKit
 import Platform
@@ -92,13 +93,25 @@ public struct PlantedBugs: Codable, Sendable, Equatable {
     var degree: Double { Double(common) / Double(of + besides.count) }
   }
 
+  /// Earlier releases did not distinguish requirements that share a title, nor those about progress.
+  package func earlierWays(of requirement: Requirement) -> [String] {
+    [names.id(of: requirement.title.english)] + (requirement.kind == .progress ? ["No progress"] : [])
+  }
+
   /// The bugs that fail most like something, the likest first.
-  public func likest(_ signature: FailureSignature) -> [Likeness] {
+  ///
+  /// - Parameter requirements: The week's, to match their ids with signatures and records of earlier releases.
+  public func likest(_ signature: FailureSignature, requirements: [Requirement]) -> [Likeness] {
+    let earlier = Dictionary(requirements.map { ($0.id, earlierWays(of: $0)) }, uniquingKeysWith: +)
+    func covers(_ ways: [String], _ others: [String]) -> Bool {
+      others.flatMap { [$0] + earlier[$0, default: []] }.contains(where: ways.contains)
+    }
     let signature = signature.identified(by: names)
     return bugs.map { (bug: Bug) -> Likeness in
       let known = bug.signature.identified(by: names)
       let common = signature.failures.count { scenario, failure in
-        known.failures[scenario].map { !Set($0.ways).isDisjoint(with: failure.ways) } ?? false
+        known.failures[scenario].map { covers($0.ways, failure.ways) || covers(failure.ways, $0.ways) }
+          ?? false
       }
       let besides = bug.signature.failures.filter { scenario, failure in
         signature.failures[scenario] == nil && 2 * failure.failed > failure.run

@@ -1,3 +1,4 @@
+import Checkers
 import Runner
 import WeekSupport
 
@@ -7,6 +8,7 @@ extension Week {
     suite: Suite(
       week: "byzantine", folder: "byzantine-faults", title: "Byzantine faults", product: "byzantine-node",
       modules: ["Agreement"], stages: [.oneLiar, .reliableBroadcast, .normalCase, .viewChange],
-      rules: ByzantineRule.sentences, essays: ["api"], descriptions: ByzantineDescriptions(), kind: .elective)
+      requirements: Requirement.broadcast + Requirement.pbft, essays: ["api"],
+      descriptions: ByzantineDescriptions(), kind: .elective)
   )
 }

@@ -13,13 +13,16 @@ package final class ServiceRun {
   /// The judge is a client of its own.
   private let client: Int
   private let answerMilliseconds: Int
+  /// The week's requirement that a node answers every request.
+  private let answered: Requirement
   private var strikes: [Int] = []
 
-  package init(_ trial: Trial, service: Int, client: Int, answerMilliseconds: Int) {
+  package init(_ trial: Trial, service: Int, client: Int, answerMilliseconds: Int, answered: Requirement) {
     self.trial = trial
     self.service = service
     self.client = client
     self.answerMilliseconds = answerMilliseconds
+    self.answered = answered
   }
 
   // MARK: Asking
@@ -40,11 +43,10 @@ package final class ServiceRun {
       until: { trial.replies[request] != nil }, withinMilliseconds: answerMilliseconds, stepMilliseconds: 1)
     guard let reply = trial.replies[request] else {
       throw Violation(
-        property: "No progress: a request is never answered", section: "contract",
-        evidence:
-          "n\(node) must answer within \(answerMilliseconds) ms when there are no faults, but it did "
-          + "not.",
-        nodes: [node - 1], kind: .progress)
+        answered,
+        seen:
+          "n\(node) must answer within \(answerMilliseconds) ms when there are no faults, but it did not.",
+        nodes: [node - 1])
     }
     return try Reply(wireBytes: reply.body)
   }
@@ -63,7 +65,7 @@ package final class ServiceRun {
   /// Demands a verdict on the service, or on others as well.
   package func demand(_ verdict: Verdict, nodes: [Int]? = nil) throws {
     guard case .violated(var violation) = verdict else { return try trial.demand(verdict) }
-    violation.nodes = (nodes ?? [service]).map { $0 - 1 }
+    if nodes != nil || violation.nodes.isEmpty { violation.nodes = (nodes ?? [service]).map { $0 - 1 } }
     try trial.demand(.violated(violation))
   }
 

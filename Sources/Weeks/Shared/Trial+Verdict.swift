@@ -10,4 +10,9 @@ extension Trial {
     case .undecided(let reason): throw Undecided(reason)
     }
   }
+
+  /// Throws what a reusable checker found, as a violation of the week's own requirement.
+  package func demand(_ verdict: Verdict, citing requirement: Requirement) throws {
+    try demand(verdict.citing(requirement))
+  }
 }

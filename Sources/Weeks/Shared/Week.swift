@@ -5,7 +5,7 @@ import Runner
 ///
 /// The generic modules receive its parts as a `Suite`, as `TraceDescriptions` and as a `LiveWeek`, and name no week.
 package struct Week: LiveWeek {
-  /// The stages, the starter's folder, the rule texts and the trace descriptions.
+  /// The stages, the starter's folder, the requirements and the trace descriptions.
   package let suite: Suite
   private let service: @Sendable () -> (any LiveService)?
   private let workload: @Sendable (_ firstPort: Int, _ nodes: Int) -> (any ChaosWorkload)?

@@ -9,18 +9,6 @@ final class CafeRun {
   static let client: Int = 2
   private static let progressSeconds: Int = 15
 
-  private static let progress: String = "No progress: a request gets no reply"
-  private static let matching: String = "The reply matches the request"
-  private static let once: String = "Each order is processed once"
-  static let rules: [String: String] = [
-    progress:
-      "Once the link works and the server is up, the client replies to every request, with the reply that belongs to it.",
-    matching:
-      "An echo returns the same text. A confirmation has the position of its own order in the list of the server.",
-    once:
-      "The server processes each order exactly once, however often it is sent, and remembers it after a crash.",
-  ]
-
   let trial: Trial
   private var requests: [(number: Int, request: CafeRequest)] = []
   private var items: [String] = []
@@ -31,8 +19,10 @@ final class CafeRun {
     try trial.start()
     trial.observe = { [unowned self] _, record in
       guard case .status(Self.server, let fields) = record, fields[0] > items.count else { return }
-      throw violation(
-        Self.once, "n1 has processed \(fields[0]) orders, but the customer has placed only \(items.count).")
+      throw Violation(
+        .processedOnce,
+        seen: "n1 has processed \(fields[0]) orders, but the customer has placed only \(items.count).",
+        subjects: Set(items).sorted().map { Subject(.order, $0) }, nodes: [Self.server - 1])
     }
   }
 
@@ -66,7 +56,12 @@ final class CafeRun {
         if case .orders(let listed) = try reply(to: list, .listOrders, from: Self.server) { orders = listed }
       }
       guard orders.sorted() == items.sorted() else {
-        throw violation(Self.once, "The customer ordered \(items), but after a restart n1 lists \(orders).")
+        let miscounted = Set(items + orders).filter { item in
+          items.count { $0 == item } != orders.count { $0 == item }
+        }
+        throw Violation(
+          .processedOnce, seen: "The customer ordered \(items), but after a restart n1 lists \(orders).",
+          subjects: miscounted.sorted().prefix(4).map { Subject(.order, $0) }, nodes: [Self.server - 1])
       }
       var unclaimed = Dictionary(uniqueKeysWithValues: zip(1..., orders))
       for (request, reply) in zip(requests.map(\.request), replies) {
@@ -75,7 +70,9 @@ final class CafeRun {
         case (.order(let item), .confirmed(let number)) where unclaimed[number] == item:
           unclaimed[number] = nil
         default:
-          throw violation(Self.matching, "n2 was asked \"\(request.text)\", and replied \"\(reply.text)\".")
+          throw Violation(
+            .matchingReply, seen: "n2 was asked \"\(request.text)\", and replied \"\(reply.text)\".",
+            subjects: request.subjects, nodes: [Self.client - 1, Self.server - 1])
         }
       }
     }
@@ -85,14 +82,12 @@ final class CafeRun {
     _ = try trial.advance(
       until: { trial.replies[number] != nil }, withinMilliseconds: 1_000 * Self.progressSeconds)
     guard let body = trial.replies[number]?.body else {
-      throw violation(
-        Self.progress,
-        "n\(node) has not replied to \"\(request.text)\" after \(Self.progressSeconds) s without faults.")
+      throw Violation(
+        node == Self.server ? .ordersListed : .everyRequestAnswered,
+        seen:
+          "n\(node) has not replied to \"\(request.text)\" after \(Self.progressSeconds) s without faults.",
+        subjects: request.subjects, nodes: [node - 1])
     }
     return try CafeReply(wireBytes: body)
-  }
-
-  private func violation(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "contract", evidence: evidence)
   }
 }

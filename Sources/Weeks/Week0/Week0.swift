@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import WeekSupport
@@ -8,7 +9,7 @@ extension Week {
     suite: Suite(
       week: "week0", folder: "week0-lost-reply", title: "The lost reply", product: "week0-node",
       modules: ["Cafe"],
-      stages: [.echo, .retry, .exactlyOnce], rules: CafeRun.rules, essays: ["swift"],
+      stages: [.echo, .retry, .exactlyOnce], requirements: Requirement.cafe, essays: ["swift"],
       descriptions: CafeDescriptions(),
       kind: .introduction))
 }
@@ -55,7 +56,7 @@ extension Stage {
       },
     ])
 
-  private static func cafe(_ id: String, _ title: String, body: @escaping @Sendable (CafeRun) throws -> Void)
+  private static func cafe(_ id: String, _ title: Text, body: @escaping @Sendable (CafeRun) throws -> Void)
     -> Scenario
   {
     Scenario(id, title, points: 1, program: "cafe", clusterSizes: [1], spareNodes: 1) { trial in

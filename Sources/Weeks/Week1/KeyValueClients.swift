@@ -62,6 +62,7 @@ final class KeyValueClients {
   private var repeats: [(milliseconds: Int, request: KeyValueRequest, node: Int, place: Int)] = []
   /// The writes that a node has said it did not take in, and that were not asked for again.
   private var refusals: [(copy: Copy, command: UInt64)] = []
+  private var responders: [KeyValueResponder] = []
   private var boots: [Int]
   private var nextSession: UInt64 = 1
   /// No new operations are begun.
@@ -104,11 +105,17 @@ final class KeyValueClients {
     let end = trial.nowMilliseconds + limit
     while answered < goal {
       guard trial.nowMilliseconds < end else {
+        let oldest = clients.compactMap(\.open?.place).min()
         throw Violation(
-          property: "No progress: clients get no replies", section: "Raft, 8",
-          evidence:
-            "Only \(count - goal + answered) of \(count) operations completed within \(limit / 1_000) s "
-            + "without faults. Nodes: \(cluster.describe(Array(trial.nodes)))")
+          .noProgressClientsGetNoReplies,
+          expected: oldest.map { "a result for \(operations[$0].requestText)" },
+          seen:
+            """
+            Only \(count - goal + answered) of \(count) operations completed within \(limit / 1_000) s \
+            without faults. Nodes: \(cluster.describe(Array(trial.nodes)))
+            """,
+          subjects: oldest.map(subjects(of:)) ?? [], nodes: cluster.leaderFirst(trial.nodes),
+          witnesses: oldest.map { [operations[$0].witness] } ?? [])
       }
       try step(within: end - trial.nowMilliseconds)
     }
@@ -133,9 +140,13 @@ final class KeyValueClients {
     while clients.contains(where: { $0.open != nil }), trial.nowMilliseconds < end { try step(within: 50) }
     if let place = clients.lazy.compactMap(\.open).first?.place {
       throw Violation(
-        property: "No progress: an operation never completes", section: "Raft, 8",
-        evidence: "After \(RaftBounds.progressSeconds) s without faults, \(describe(place)) has still not "
-          + "completed. Nodes: \(cluster.describe(Array(trial.nodes)))")
+        .noProgressOperationNeverCompletes,
+        seen: """
+          After \(RaftBounds.progressSeconds) s without faults, \(describe(place)) has still not completed. \
+          Nodes: \(cluster.describe(Array(trial.nodes)))
+          """,
+        subjects: subjects(of: place), nodes: cluster.leaderFirst(trial.nodes),
+        witnesses: [operations[place].witness])
     }
     for key in 0..<behaviour.keys { try perform(.get(Self.key(key)), by: key % clients.count) }
     try judgeWaiting()
@@ -154,9 +165,13 @@ final class KeyValueClients {
     while clients[number].open != nil, trial.nowMilliseconds < end { try step(within: 50) }
     if let place = clients[number].open?.place {
       throw Violation(
-        property: "No progress: an operation never completes", section: "Raft, 8",
-        evidence: "After \(RaftBounds.progressSeconds) s without faults, \(describe(place)) has still not "
-          + "completed. Nodes: \(cluster.describe(Array(trial.nodes)))")
+        .noProgressOperationNeverCompletes,
+        seen: """
+          After \(RaftBounds.progressSeconds) s without faults, \(describe(place)) has still not completed. \
+          Nodes: \(cluster.describe(Array(trial.nodes)))
+          """,
+        subjects: subjects(of: place), nodes: cluster.leaderFirst(trial.nodes),
+        witnesses: [operations[place].witness])
     }
   }
 
@@ -345,22 +360,37 @@ final class KeyValueClients {
       askAgainSoon(nil)
     case .stale:
       throw Violation(
-        property: "Exactly once", section: "Raft, 8",
-        evidence:
-          "n\(known.node) replied `.stale` to \(describe(known.place)), although it is the latest "
-          + "operation of that session.",
-        nodes: [known.node - 1])
+        .staleOnlyForOlderOperations,
+        seen:
+          """
+          n\(known.node) replied `.stale` to \(describe(known.place)), although it is the latest operation \
+          of that session.
+          """,
+        subjects: subjects(of: known.place), nodes: [known.node - 1],
+        witnesses: [operations[known.place].witness])
     case .value, .done, .swapped:
       guard let output = answer.output(of: operations[known.place].input) else {
         throw Violation(
-          property: "The answer fits the request", section: "contract",
-          evidence:
-            "n\(known.node) replied \(answer.words) to \(describe(known.place)), which is the wrong type of "
-            + "reply for that operation.", nodes: [known.node - 1])
+          .replyTypeMatchesRequest,
+          seen:
+            """
+            n\(known.node) replied \(answer.words) to \(describe(known.place)), which is the wrong type of \
+            reply for that operation.
+            """,
+          subjects: subjects(of: known.place), nodes: [known.node - 1],
+          witnesses: [operations[known.place].witness])
       }
       operations[known.place].outcome = .ok(output)
       operations[known.place].return = max(time, operations[known.place].call)
       answered += 1
+      // If the reply is read late, the node's status may have changed since.
+      if trial.nowMicroseconds - time < 1_000 {
+        responders.append(
+          KeyValueResponder(
+            operation: known.place, node: known.node,
+            leaderTerm: cluster.isLeader(known.node) ? cluster.term(known.node) : nil,
+            commitIndex: cluster.commitIndex(known.node), restoredIndex: cluster.restoredTo[known.node]))
+      }
       if current.requests == 1, !known.isRead {
         writeMicroseconds.append(time - operations[known.place].call)
       }
@@ -380,12 +410,14 @@ final class KeyValueClients {
     case .value, .done, .swapped:
       guard answer.output(of: operations[known.place].input) != first else { return }
       throw Violation(
-        property: "A retry gets the same reply", section: "Raft, 8",
-        evidence:
-          "\(describe(known.place)) had already completed, but n\(known.node) replied \(answer.words) to a "
-          + "duplicate of it. A duplicate of a completed operation must get the original reply or "
-          + "`.stale`.",
-        nodes: [known.node - 1])
+        .retryGetsSameReply,
+        seen:
+          """
+          \(describe(known.place)) had already completed, but n\(known.node) replied \(answer.words) to a \
+          duplicate of it. A duplicate of a completed operation must get the original reply or `.stale`.
+          """,
+        subjects: subjects(of: known.place), nodes: [known.node - 1],
+        witnesses: [operations[known.place].witness])
     }
   }
 
@@ -398,12 +430,14 @@ final class KeyValueClients {
       && now - attempt.sentMilliseconds > 2 * RaftBounds.longestElectionTimeoutMilliseconds + 1_000
     {
       throw Violation(
-        property: "Every client gets a reply", section: "Raft thesis, 6.2",
-        evidence:
-          "n\(attempt.node) received \(describe(attempt.place)) \(now - attempt.sentMilliseconds) ms "
-          + "ago and has not crashed, but never replied. If it cannot know the outcome, it must reply "
-          + "`.unknown`.",
-        nodes: [attempt.node - 1])
+        .everyClientGetsReply,
+        seen:
+          """
+          n\(attempt.node) received \(describe(attempt.place)) \(now - attempt.sentMilliseconds) ms ago and \
+          has not crashed, but never replied. If it cannot know the outcome, it must reply `.unknown`.
+          """,
+        subjects: subjects(of: attempt.place), nodes: [attempt.node - 1],
+        witnesses: [operations[attempt.place].witness])
     }
   }
 
@@ -412,9 +446,41 @@ final class KeyValueClients {
     attempts.values.count { $0.node == node && $0.boot == boots[node] }
   }
 
+  /// The operations that wait at a node for a reply, oldest first.
+  func unanswered(at node: Int) -> [Operation<KeyValueInput, KeyValueOutput>] {
+    Set(attempts.values.filter { $0.node == node && $0.boot == boots[node] }.map(\.place)).sorted().map {
+      operations[$0]
+    }
+  }
+
   // MARK: Judging
 
-  private func describe(_ place: Int) -> String {
+  /// The id of each operation's log command. A session numbers its operations from 1.
+  private var commandIDs: [UInt64] {
+    var sequences: [Int: Int] = [:]
+    return operations.map { operation in
+      let sequence = sequences[operation.client, default: 0] + 1
+      sequences[operation.client] = sequence
+      // The id depends only on the session and the sequence number.
+      return KeyValueRequest(session: UInt64(operation.client), sequence: sequence, operation: .get(""))
+        .command.id
+    }
+  }
+
+  private func subjects(of place: Int) -> [Subject] {
+    [Subject(.request, Command(id: commandIDs[place])), Subject(.key, operations[place].input.key)]
+  }
+
+  /// Adds what the committed log shows about a history that is not linearizable.
+  private func explained(_ violation: Violation) -> Violation {
+    let violation = violation.citing(.linearizableService)
+    guard let log = cluster.committedCommands else { return violation }
+    let ids = Dictionary(zip(commandIDs, operations.indices)) { first, _ in first }
+    let entries = log.map { (term: $0.term, operation: $0.command.flatMap { ids[$0] }) }
+    return KeyValueDiagnosis(operations: operations, log: entries, responders: responders).explain(violation)
+  }
+
+  private func describe(_ place: Int) -> Text {
     let operation = operations[place]
     return
       "\(KeyValueModel().describe(operation.input, returning: operation.output)) of session \(operation.client)"
@@ -428,7 +494,7 @@ final class KeyValueClients {
     }
     switch Linearizability(KeyValueModel()).check(history) {
     case .holds: return
-    case .violated(let violation): try trial.always { throw brokenRefusal ?? violation }
+    case .violated(let violation): try trial.always { throw brokenRefusal ?? explained(violation) }
     case .undecided(let reason): throw Undecided(reason)
     }
   }
@@ -440,12 +506,15 @@ final class KeyValueClients {
       guard let index = cluster.indices[command] else { continue }
       let operation = operations[copy.place]
       return Violation(
-        property: "A rejected request has no effect", section: "contract",
-        evidence:
-          "n\(copy.node) replied `.notLeader` to \(KeyValueModel().describe(operation.input)) of "
-          + "session \(operation.client), and the client never retried it. The operation was still "
-          + "applied at index \(index).",
-        nodes: [copy.node - 1], witnesses: [operation.witness])
+        .rejectedRequestHasNoEffect,
+        seen:
+          """
+          n\(copy.node) replied `.notLeader` to \(KeyValueModel().describe(operation.input)) of session \
+          \(operation.client), and the client never retried it. The operation was still applied at index \
+          \(index).
+          """,
+        subjects: subjects(of: copy.place) + [Subject(.entry, index)], nodes: [copy.node - 1],
+        witnesses: [operation.witness])
     }
     return nil
   }

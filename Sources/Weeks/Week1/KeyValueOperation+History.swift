@@ -38,3 +38,8 @@ extension KeyValueOperation {
     }
   }
 }
+
+extension Operation<KeyValueInput, KeyValueOutput> {
+  /// The request and its session, without the result.
+  var requestText: Text { "\(KeyValueModel().describe(input)) of session \(client)" }
+}

@@ -15,8 +15,9 @@ extension Suites {
     let applied = commands.count { command in trial.nodes.allSatisfy { cluster.hasApplied($0, command) } }
     guard applied == commands.count else {
       throw Violation(
-        property: "No progress under load", section: "Raft, 5.3",
-        evidence: "Only \(applied) of \(commands.count) commands were applied by all nodes.")
+        .noProgressUnderLoad,
+        seen: "Only \(applied) of \(commands.count) commands were applied by all nodes.",
+        subjects: cluster.stalledEntry(among: trial.nodes), nodes: cluster.stalledNodes(among: trial.nodes))
     }
   }
 

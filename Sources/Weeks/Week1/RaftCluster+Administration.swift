@@ -16,9 +16,9 @@ extension RaftCluster {
   func requireMembersShown() throws {
     for node in firstMembers where trial.isUp[node] && members(node).isEmpty {
       throw Violation(
-        property: "Status reports the members", section: "contract",
-        evidence: "n\(node) reports no members. From stage 1F on, `status` must pass the current members as "
-          + "`members:`.",
+        .statusReportsMembers,
+        seen:
+          "n\(node) reports no members. From stage 1F on, `status` must pass the current members as `members:`.",
         nodes: [node - 1])
     }
   }
@@ -74,11 +74,13 @@ extension RaftCluster {
     _ = try trial.advance(until: { silent() == nil }, withinMilliseconds: RaftBounds.abandonMilliseconds)
     guard let node = silent() else { return }
     throw Violation(
-      property: "Every client gets a reply", section: "contract",
-      evidence:
-        "Each request needs a reply: `.accepted`, `.refused` or `.notLeader`. n\(node) did not reply to a "
-        + "transfer request, or to a proposal during the transfer.",
-      nodes: [node - 1], kind: .progress)
+      .transferRequestsGetReplies,
+      seen:
+        """
+        Each request needs a reply: `.accepted`, `.refused` or `.notLeader`. n\(node) did not reply to a \
+        transfer request, or to a proposal during the transfer.
+        """,
+      nodes: [node - 1])
   }
 
   /// Has the leader add a node, and returns the members with it. `reachable` are those of them that nothing keeps away.
@@ -97,26 +99,33 @@ extension RaftCluster {
 
   /// Asks the leader again and again, until everyone in reach shows the new members and they agree.
   private func change(
-    _ request: AdminRequest, _ words: String, at members: [Int], to wanted: [Int], _ reachable: [Int]
+    _ request: AdminRequest, _ words: Text, at members: [Int], to wanted: [Int], _ reachable: [Int]
   ) throws {
     try insist(
       until: { reachable.allSatisfy { self.members($0) == wanted } }, everyMilliseconds: 200,
       { if let leader = self.leader(among: members) { self.administer(request, at: leader) } },
       otherwise: {
         Violation(
-          property: "No progress: membership does not change", section: "Raft thesis, 4.1",
-          evidence:
-            "The leader was repeatedly asked to \(words), but the change did not complete within "
-            + "\(RaftBounds.progressSeconds) s without new faults. Nodes: \(self.describeMembers(wanted))")
+          .noProgressMembershipDoesNotChange,
+          seen:
+            """
+            The leader was repeatedly asked to \(words), but the change did not complete within \
+            \(RaftBounds.progressSeconds) s without new faults. Nodes: \(self.describeMembers(wanted))
+            """,
+          subjects: request.subjects,
+          nodes: self.leaderFirst(
+            trial.nodes.filter { self.isLeader($0) || (reachable.contains($0) && self.members($0) != wanted) }
+          ))
       })
     try agree(among: reachable)
   }
 
-  func describeMembers(_ nodes: [Int]) -> String {
-    nodes.map { node in
-      let shown = members(node).map { "n\($0)" }.joined(separator: " ")
-      return describe([node]) + ", members \(shown.isEmpty ? "none" : shown)"
-    }.joined(separator: "; ")
+  func describeMembers(_ nodes: [Int]) -> Text {
+    nodes.map { node -> Text in
+      let names = members(node).map { "n\($0)" }.joined(separator: " ")
+      let shown: Text = names.isEmpty ? "none" : Text(verbatim: names)
+      return "\(describe([node])), members \(shown)"
+    }.joined(by: "; ")
   }
 
   /// Waits until the leader of the newest term and all of its members have agreed on a new command, and returns it.
@@ -136,11 +145,15 @@ extension RaftCluster {
       }, everyMilliseconds: 300,
       { if let leader = self.leader(among: nodes) { mine.append(self.propose(to: leader)) } },
       otherwise: {
-        Violation(
-          property: "No progress: no command is applied", section: "Raft thesis, 4.1",
-          evidence:
-            "No command was applied by a leader and all of its members within "
-            + "\(RaftBounds.progressSeconds) s without faults. Nodes: \(self.describeMembers(nodes))")
+        let members = self.leader(among: nodes).map(self.members) ?? nodes
+        return Violation(
+          .membersApplyCommands,
+          seen:
+            """
+            No command was applied by a leader and all of its members within \(RaftBounds.progressSeconds) s \
+            without faults. Nodes: \(self.describeMembers(nodes))
+            """,
+          subjects: self.stalledEntry(among: members), nodes: self.stalledNodes(among: members))
       })
     guard let agreed else { throw NotExercised("the leader changed just as the command was applied") }
     return agreed
@@ -161,17 +174,19 @@ extension RaftCluster {
   }
 
   /// Nothing fails, and the leader and its term stay.
-  func requireStable(_ leader: Int, milliseconds: Int, because: String) throws {
+  func requireStable(_ leader: Int, milliseconds: Int, disruptor: Int, because: Text) throws {
     let term = term(leader)
     let stays = { self.isLeader(leader) && self.term(leader) == term }
     _ = try trial.advance(until: { !stays() }, withinMilliseconds: milliseconds)
     guard stays() else {
       throw Violation(
-        property: "A healthy leader stays leader", section: "Raft thesis, 9.6 and 4.2.3",
-        evidence:
-          "n\(leader) lost its leadership of term \(term), although a majority could always reach it. "
-          + "\(because) Nodes: \(describe(Array(trial.nodes)))",
-        nodes: [leader - 1])
+        .leaderIsNotDisrupted,
+        seen:
+          """
+          n\(leader) lost its leadership of term \(term), although a majority could always reach it. \
+          \(because) Nodes: \(describe(Array(trial.nodes)))
+          """,
+        nodes: [leader - 1, disruptor - 1])
     }
   }
 }

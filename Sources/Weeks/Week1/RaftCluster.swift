@@ -6,8 +6,8 @@ import Runner
 final class RaftCluster {
   let trial: Trial
   /// The last index that each node's state machine has come to in this boot, entry by entry or by a snapshot.
-  private var appliedTo: [Int]
-  private var safety: RaftSafety
+  private(set) var appliedTo: [Int]
+  private(set) var safety: RaftSafety
   /// What was put out last. It is judged when the next handler begins, or a node falls or starts.
   private var pendingOutputs: [(node: Int, output: RaftOutput)] = []
   private var nextCommand: UInt64 = 1
@@ -82,8 +82,9 @@ final class RaftCluster {
       try claimChanged(node, before, fields)
       guard let role = RaftState.Role(rawValue: Int(fields[0])) else {
         throw Violation(
-          property: "Status", section: "contract", evidence: "n\(node) reports the invalid role \(fields[0])."
-        )
+          .validStatus,
+          seen: "n\(node) reports the invalid role \(fields[0]).",
+          nodes: [node - 1])
       }
       try safety.statusChanged(
         node - 1,
@@ -117,9 +118,10 @@ final class RaftCluster {
         }
         if let identity, !proposed.contains(identity) {
           throw Violation(
-            property: "Only proposed commands are applied", section: "Raft, 5.3",
-            evidence: "n\(node) applied x\(identity) at index \(index), but no client proposed that command.",
-            nodes: [node - 1])
+            .onlyProposedCommandsAreApplied,
+            seen:
+              "n\(node) applied \(Command(id: identity)) at index \(index), but no client proposed that command.",
+            subjects: [Subject(.entry, index)], nodes: [node - 1])
         }
       case .restored(let index, let snapshot):
         try safety.restored(node - 1, index: index)
@@ -137,13 +139,25 @@ final class RaftCluster {
   /// A node whose state machine is LabKit's ledger: the snapshot must be what the entries up to its index lead to.
   private func judgeSnapshot(_ node: Int, _ index: Int, _ snapshot: [UInt8]) throws {
     guard replicatesLedger, index < ledgers.count, ledgers[index].snapshot != snapshot else { return }
-    let held = Ledger(snapshot: snapshot).map { "the state after index \($0.index)" } ?? "no valid state"
+    let held: Text =
+      Ledger(snapshot: snapshot).map { "the state after index \($0.index)" } ?? "no valid state"
     throw Violation(
-      property: "State machine safety", section: "Raft, 7",
-      evidence:
-        "n\(node) restored a snapshot up to index \(index) that contains \(held). It must contain "
-        + "the state that results from applying the committed entries up to that index.",
-      nodes: [node - 1])
+      .snapshotMatchesItsIndex,
+      seen:
+        """
+        n\(node) restored a snapshot up to index \(index) that contains \(held). It must contain the \
+        state that results from applying the committed entries up to that index.
+        """,
+      subjects: [Subject(.entry, index)], nodes: [node - 1])
+  }
+
+  /// The term and command of every committed entry, from index 1; nil if no node has output some of them.
+  var committedCommands: [(term: Int, command: UInt64?)]? {
+    var log = safety.appliedEntries.prefix { $0.node >= 0 }.map { (term: $0.term, command: $0.command) }
+    for case (_, .applied(let index, let term, let command)) in pendingOutputs where index == log.count + 1 {
+      log.append((term, command?.id))
+    }
+    return log.count < safety.highestCommitted ? nil : log
   }
 
   // MARK: What the nodes claim
@@ -189,6 +203,7 @@ final class RaftCluster {
   }
 
   private func leader(followedBy nodes: [Int], withinMilliseconds limit: Int) throws -> Int {
+    let earlier = claims
     let up = { nodes.filter { self.trial.isUp[$0] } }
     func agreed() -> Int? {
       guard let leader = leader(among: up()) else { return nil }
@@ -196,22 +211,26 @@ final class RaftCluster {
     }
     guard try trial.advance(until: { agreed() != nil }, withinMilliseconds: limit), let leader = agreed()
     else {
+      if let violation = stuckInOlderTerm(
+        among: up(), earlierTerms: earlier.map { Int($0[1]) }, seconds: limit / 1_000)
+      {
+        throw violation
+      }
       throw Violation(
-        property: "No progress: no leader", section: "Raft, 5.2",
-        evidence:
-          "These nodes did not agree on a leader within \(limit / 1_000) s without faults: "
-          + "\(describe(nodes))"
-      )
+        .noProgressNoLeader,
+        seen:
+          "These nodes did not agree on a leader within \(limit / 1_000) s without faults: \(describe(nodes))",
+        nodes: leaderFirst(nodes))
     }
     return leader
   }
 
-  func describe(_ nodes: [Int]) -> String {
-    nodes.map { node in
+  func describe(_ nodes: [Int]) -> Text {
+    nodes.map { node -> Text in
       guard trial.isUp[node] else { return "n\(node) down" }
-      let role = ["follower", "candidate", "leader"][min(2, max(0, Int(trial.statuses[node][0])))]
+      let role: Text = isLeader(node) ? "leader" : isCandidate(node) ? "candidate" : "follower"
       return "n\(node) \(role) in term \(term(node)), commit \(commitIndex(node))"
-    }.joined(separator: "; ")
+    }.joined(by: "; ")
   }
 
   /// Proposes one command to a node and returns its number.
@@ -242,11 +261,13 @@ final class RaftCluster {
           continue
         }
         throw Violation(
-          property: "Every proposal gets a reply", section: "contract",
-          evidence:
-            "n\(node) did not reply to a proposal within 1000 ms. A node that is not the leader must "
-            + "reply `.notLeader`.",
-          nodes: [node - 1], kind: .progress)
+          .everyProposalGetsReply,
+          seen:
+            """
+            n\(node) did not reply to a proposal within 1000 ms. A node that is not the leader must reply \
+            `.notLeader`.
+            """,
+          nodes: [node - 1])
       }
     }
   }
@@ -259,10 +280,12 @@ final class RaftCluster {
     _ = try trial.advance(until: { silent() == nil }, withinMilliseconds: RaftBounds.progressSeconds * 1_000)
     guard let node = silent() else { return }
     throw Violation(
-      property: "Applied entries are output", section: "contract",
-      evidence:
-        "A node must pass each of its Raft's outputs to `context.output`. n\(node) has committed up to "
-        + "index \(commitIndex(node)), but has output nothing.",
+      .appliedEntriesAreOutput,
+      seen:
+        """
+        A node must pass each of its Raft's outputs to `context.output`. n\(node) has committed up to \
+        index \(commitIndex(node)), but has output nothing.
+        """,
       nodes: [node - 1])
   }
 
@@ -289,27 +312,6 @@ final class RaftCluster {
     }
   }
 
-  /// Tells a cluster that commits nothing from one that leaves some nodes behind.
-  private func notApplied(_ commands: [UInt64], by nodes: [Int], withinMilliseconds limit: Int) -> Violation {
-    let property = "No progress: no command is applied"
-    let behind = nodes.filter { node in !commands.contains { hasApplied(node, $0) } }
-    guard let laggard = behind.first, behind.count < nodes.count else {
-      return Violation(
-        property: property, section: "Raft, 5.3",
-        evidence:
-          "Within \(limit / 1_000) s without faults, no newly proposed command was applied by all of "
-          + "these nodes: \(describe(nodes))")
-    }
-    return Violation(
-      property: property, section: "Raft, 5.3",
-      evidence:
-        "Every reachable node must apply new commands within \(limit / 1_000) s. The cluster has committed up to "
-        + "index \(safety.highestCommitted), but n\(laggard) has applied only up to \(appliedTo[laggard]).",
-      nodes: behind.map { $0 - 1 },
-      rule: "A leader keeps sending a follower the entries or the snapshot that it lacks, until the follower "
-        + "confirms them. The follower applies all that is committed.")
-  }
-
   private func proposeAndAwait(_ count: Int, among nodes: [Int], withinMilliseconds limit: Int) throws {
     let end = trial.nowMilliseconds + limit
     for _ in 0..<count {
@@ -330,14 +332,19 @@ final class RaftCluster {
 
 extension RaftCluster {
   /// Waits for a leader of a term newer than `term` among nodes that can hear each other.
-  func awaitNewLeader(among nodes: [Int], after term: Int) throws -> Int {
+  func awaitNewLeader(
+    among nodes: [Int], after term: Int, citing requirement: Requirement = .noProgressNoNewLeader
+  ) throws -> Int {
     let limit = RaftBounds.progressSeconds * 1_000
     func newer() -> Int? { leader(among: nodes).flatMap { self.term($0) > term ? $0 : nil } }
     guard try trial.advance(until: { newer() != nil }, withinMilliseconds: limit), let leader = newer() else {
       throw Violation(
-        property: "No progress: no new leader", section: "Raft, 5.2",
-        evidence: "No new leader was elected within \(limit / 1_000) s of losing the leader of term \(term). "
-          + "Nodes: \(describe(nodes))")
+        requirement,
+        seen: """
+          No new leader was elected within \(limit / 1_000) s of losing the leader of term \(term). Nodes: \
+          \(describe(nodes))
+          """,
+        nodes: nodes.map { $0 - 1 })
     }
     return leader
   }

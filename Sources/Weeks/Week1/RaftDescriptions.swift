@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Reports
 import Runner
@@ -8,25 +9,26 @@ struct RaftDescriptions: TraceDescriptions {
 
   func request(_ body: [UInt8], in program: String) -> RequestDescription? {
     guard program == Self.keyValueProgram else {
-      return (try? RaftRequest(wireBytes: body)).map { RequestDescription($0.words) }
+      return (try? RaftRequest(wireBytes: body)).map { RequestDescription($0.words, subjects: $0.subjects) }
     }
     return (try? KeyValueRequest(wireBytes: body)).map {
       RequestDescription(
-        $0.operation.words, operation: [$0.session, UInt64(truncatingIfNeeded: $0.sequence)])
+        $0.operation.words, operation: [$0.session, UInt64(truncatingIfNeeded: $0.sequence)],
+        subjects: [Subject(.request, $0.command), Subject(.key, $0.operation.input.key)])
     }
   }
 
-  func reply(_ body: [UInt8], in program: String) -> String? {
+  func reply(_ body: [UInt8], in program: String) -> Text? {
     if program == Self.keyValueProgram { return (try? KeyValueReply(wireBytes: body))?.words }
     return switch try? RaftReply(wireBytes: body) {
     case .accepted(let index, let term): "accepted at index \(index) in term \(term)"
-    case .notLeader(let hint): "not leader" + (hint.map { ", try n\($0.number)" } ?? "")
+    case .notLeader(let hint): hint.map { "not leader, try n\($0.number)" } ?? "not leader"
     case .refused: "refused"
     case nil: nil
     }
   }
 
-  func output(_ body: [UInt8]) -> String? { (try? RaftOutput(wireBytes: body))?.words }
+  func output(_ body: [UInt8]) -> Text? { (try? RaftOutput(wireBytes: body))?.words }
 
   func outputValue(_ body: [UInt8]) -> String? { (try? RaftOutput(wireBytes: body)).map { "\($0)" } }
 
@@ -54,17 +56,35 @@ struct RaftDescriptions: TraceDescriptions {
 }
 
 extension RaftOutput {
-  fileprivate var words: String {
+  fileprivate var words: Text {
     switch self {
     case .applied(let index, let term, let command):
-      "entry \(index) of term \(term) applied: \(command.map { ShownLog.name(of: $0.id) } ?? "no command")"
-    case .restored(let index, let snapshot): "snapshot up to \(index) restored, \(snapshot.count) bytes"
+      let name: Text = command.map { Text(verbatim: ShownLog.name(of: $0.id)) } ?? "no command"
+      return "entry \(index) of term \(term) applied: \(name)"
+    case .restored(let index, let snapshot):
+      return "snapshot up to \(index) restored, \(snapshot.count) bytes"
+    }
+  }
+}
+
+extension AdminRequest {
+  /// The node that the request is about.
+  var subjects: [Subject] {
+    switch self {
+    case .add(let node), .remove(let node), .transfer(let node): [Subject(.member, node)]
     }
   }
 }
 
 extension RaftRequest {
-  fileprivate var words: String {
+  fileprivate var subjects: [Subject] {
+    switch self {
+    case .propose(let command): [Subject(.request, command)]
+    case .administer(let request): request.subjects
+    }
+  }
+
+  fileprivate var words: Text {
     switch self {
     case .propose(let command): "propose \(ShownLog.name(of: command.id))"
     case .administer(.add(let node)): "add n\(node.number)"
@@ -75,12 +95,12 @@ extension RaftRequest {
 }
 
 extension KeyValueReply {
-  var words: String {
+  var words: Text {
     switch self {
-    case .value(let value): value.map { "\"\($0)\"" } ?? "nothing"
+    case .value(let value): KeyValueModel().describe(state: value)
     case .done: "done"
     case .swapped(let swapped): swapped ? "swapped" : "not swapped"
-    case .notLeader(let hint): "not leader" + (hint.map { ", try n\($0.number)" } ?? "")
+    case .notLeader(let hint): hint.map { "not leader, try n\($0.number)" } ?? "not leader"
     case .unknown: "outcome unknown"
     case .stale: "stale"
     }
@@ -88,14 +108,14 @@ extension KeyValueReply {
 }
 
 extension KeyValueOperation {
-  fileprivate var words: String {
+  fileprivate var words: Text {
     switch self {
     case .get(let key): "get \(key)"
     case .put(let key, let value): "put \(key) = \"\(value)\""
     case .append(let key, let suffix): "append to \(key): \"\(suffix)\""
     case .delete(let key): "delete \(key)"
     case .compareAndSet(let key, let expected, let new):
-      "compare and set \(key): \(expected.map { "\"\($0)\"" } ?? "nothing") → \"\(new)\""
+      "compare and set \(key): \(KeyValueModel().describe(state: expected)) → \"\(new)\""
     }
   }
 }

@@ -20,11 +20,13 @@ extension Stage {
     try trial.advance(milliseconds: RaftBounds.stableSeconds * 1_000)
     guard cluster.isLeader(leader), cluster.term(leader) == term else {
       throw Violation(
-        property: "A healthy leader stays leader", section: "Raft, 5.2",
-        evidence:
-          "n\(leader) lost its leadership of term \(term) during \(RaftBounds.stableSeconds) s without "
-          + "faults. Nodes: \(cluster.describe(Array(trial.nodes)))"
-      )
+        .healthyLeaderStaysLeader,
+        seen:
+          """
+          n\(leader) lost its leadership of term \(term) during \(RaftBounds.stableSeconds) s without \
+          faults. Nodes: \(cluster.describe(Array(trial.nodes)))
+          """,
+        nodes: [leader - 1])
     }
   }
 
@@ -47,9 +49,10 @@ extension Stage {
       try cluster.awaitLeader()
       guard !(cluster.isLeader(old) && cluster.term(old) == oldTerm) else {
         throw Violation(
-          property: "An old leader steps down", section: "Raft, 5.1",
-          evidence: "n\(old) is still leader of term \(oldTerm), although it can reach n\(new), which has a "
-            + "higher term.")
+          .oldLeaderStepsDown,
+          seen:
+            "n\(old) is still leader of term \(oldTerm), although it can reach n\(new), which has a higher term.",
+          nodes: [old - 1, new - 1])
       }
     }
     try cluster.endureFaults(rounds: 15, crashes: false, maxProposals: 0)
@@ -74,10 +77,12 @@ extension Stage {
     try trial.advance(milliseconds: 4_000)
     for node in minority where cluster.isLeader(node) {
       throw Violation(
-        property: "Leader without a majority", section: "Raft, 5.2",
-        evidence:
-          "n\(node) is leader of term \(cluster.term(node)), but it could reach only \(minority.count) "
-          + "of \(trial.nodeCount) nodes.",
+        .leaderWithoutMajority,
+        seen:
+          """
+          n\(node) is leader of term \(cluster.term(node)), but it could reach only \(minority.count) of \
+          \(trial.nodeCount) nodes.
+          """,
         nodes: [node - 1])
     }
     trial.heal()
@@ -151,17 +156,21 @@ extension Stage {
     let perSecond = (trial.messagesSent.values.reduce(0, +) - before) / 10
     guard cluster.term(leader) == term else {
       throw Violation(
-        property: "A healthy leader stays leader", section: "Raft, 5.2",
-        evidence: "The term increased from \(term) to \(cluster.term(leader)) during 10 s without faults.")
+        .healthyLeaderStaysLeader,
+        seen: "The term increased from \(term) to \(cluster.term(leader)) during 10 s without faults.",
+        nodes: [leader - 1])
     }
     try trial.measure(
       "messages per second on three idle nodes", perSecond, .atMost(idleMessages.upperBound),
-      property: "Message budget")
+      requirement: .messageBudget)
     guard perSecond >= idleMessages.lowerBound else {
       throw Violation(
-        property: "Heartbeats", section: "Raft, 5.2",
-        evidence: "The nodes sent only \(perSecond) messages per second. A leader must send a heartbeat at "
-          + "least every 150 ms.")
+        .heartbeats,
+        seen: """
+          The nodes sent only \(perSecond) messages per second. A leader must send a heartbeat at least \
+          every 150 ms.
+          """,
+        nodes: [leader - 1])
     }
   }
 }

@@ -77,11 +77,13 @@ extension Stage {
     for node in kept
     where cluster.commitIndex(node) > commit || commands.contains(where: { cluster.hasApplied(node, $0) }) {
       throw Violation(
-        property: "Commit needs a majority", section: "Raft, 5.3",
-        evidence:
-          "n\(node) advanced its commit index to \(cluster.commitIndex(node)), although it could reach "
-          + "only \(kept.count) of \(trial.nodeCount) nodes.",
-        nodes: [node - 1])
+        node == leader ? .commitNeedsMajority : .followerCommitsAfterLeader,
+        seen:
+          """
+          n\(node) advanced its commit index to \(cluster.commitIndex(node)), although it could reach only \
+          \(kept.count) of \(trial.nodeCount) nodes.
+          """,
+        subjects: [Subject(.entry, commit + 1)], nodes: [node - 1])
     }
     trial.heal()
     try cluster.agree(on: 2)
@@ -125,11 +127,13 @@ extension Stage {
         || cluster.term(leader) != term
     else {
       throw Violation(
-        property: "No progress: proposals lost", section: "Raft, 5.3",
-        evidence:
-          "20 commands were proposed to n\(leader) at the same time, but not all were applied within "
-          + "\(RaftBounds.concurrentSeconds) s. Nodes: \(cluster.describe(Array(trial.nodes)))"
-      )
+        .noProgressProposalsLost,
+        seen:
+          """
+          20 commands were proposed to n\(leader) at the same time, but not all were applied within \
+          \(RaftBounds.concurrentSeconds) s. Nodes: \(cluster.describe(Array(trial.nodes)))
+          """,
+        subjects: cluster.stalledEntry(among: trial.nodes), nodes: cluster.stalledNodes(among: trial.nodes))
     }
   }
 
@@ -157,7 +161,7 @@ extension Stage {
     try trial.measure(
       "commands applied while one node receives no messages", agreed,
       .atLeast(RaftBounds.leastCommandsBesideDeafNode),
-      property: "No progress: a disruptive node blocks commits")
+      requirement: .noProgressDisruptiveNodeBlocksCommits)
     trial.heal()
     cluster.setClocks(of: [deaf], driftPartsPerMillion: 0)
     try cluster.agree(on: 1)
@@ -243,16 +247,19 @@ extension Stage {
     guard cluster.isLeader(second) else { throw NotExercised("n\(second) did not stay the leader") }
     guard hasCaughtUp else {
       throw Violation(
-        property: "No progress: a node does not catch up", section: "Raft, 5.3",
-        evidence:
-          "n\(laggard) did not catch up, although it could reach the leader n\(second) for "
-          + "\(RaftBounds.progressSeconds) s. Nodes: \(cluster.describe(Array(trial.nodes)))"
-      )
+        .noProgressNodeDoesNotCatchUp,
+        seen:
+          """
+          n\(laggard) did not catch up, although it could reach the leader n\(second) for \
+          \(RaftBounds.progressSeconds) s. Nodes: \(cluster.describe(Array(trial.nodes)))
+          """,
+        subjects: [Subject(.entry, shared + 1)], nodes: [laggard - 1, second - 1])
     }
     if delay == far { trips = (trial.nowMilliseconds - start) * 1_000 / (2 * delay) }
     try trial.measure(
       "round trips to find the last matching entry", trips,
-      .atMost(RaftBounds.mostRoundTripsToCatchUp), property: "A lagging follower catches up quickly")
+      .atMost(RaftBounds.mostRoundTripsToCatchUp), requirement: .laggingFollowerCatchesUpQuickly,
+      nodes: [second - 1, laggard - 1])
   }
 
   private static let budget = Scenario(
@@ -275,7 +282,7 @@ extension Stage {
     let used = trial.messagesSent.values.reduce(0, +) - start - idle * elapsed / 1_000
     try trial.measure(
       "messages for ten commands", used, .atMost(RaftBounds.mostMessagesForTenCommands),
-      property: "Message budget")
+      requirement: .messageBudget)
   }
 
   private static let copies = Scenario(
@@ -302,17 +309,19 @@ extension Stage {
       guard cluster.isLeader(leader) else { throw NotExercised("n\(leader) did not stay the leader") }
       guard isApplied else {
         throw Violation(
-          property: "No progress: no command is applied", section: "Raft, 5.3",
-          evidence:
-            "A command of \(size) bytes proposed to n\(leader) was not applied by all nodes within "
-            + "\(RaftBounds.progressSeconds) s without faults. Nodes: "
-            + "\(cluster.describe(Array(trial.nodes)))"
-        )
+          .noProgressNoCommandIsApplied,
+          seen:
+            """
+            A command of \(size) bytes proposed to n\(leader) was not applied by all nodes within \
+            \(RaftBounds.progressSeconds) s without faults. Nodes: \(cluster.describe(Array(trial.nodes)))
+            """,
+          subjects: cluster.stalledEntry(among: trial.nodes), nodes: cluster.stalledNodes(among: trial.nodes))
       }
     }
     let most = trial.nodes.filter { $0 != leader }.map { trial.bytesSent[$0] }.max() ?? 0
     try trial.measure(
       "KiB sent to one peer for \(count) commands of 4 KiB", most / 1_024,
-      .atMost(RaftBounds.mostCopiesToAPeer * count * size / 1_024), property: "Payload budget")
+      .atMost(RaftBounds.mostCopiesToAPeer * count * size / 1_024), requirement: .payloadBudget,
+      nodes: [leader - 1])
   }
 }

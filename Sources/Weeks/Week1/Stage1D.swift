@@ -42,10 +42,13 @@ extension Stage {
       try cluster.agree(on: 2)
       guard cluster.installations > before else {
         throw Violation(
-          property: "Snapshots are sent", section: "Raft, 7",
-          evidence:
-            "n\(away) missed 200 entries but caught up without a snapshot, so the other nodes did not "
-            + "compact their logs.")
+          .snapshotsAreSent,
+          seen:
+            """
+            n\(away) missed 200 entries but caught up without a snapshot, so the other nodes did not compact \
+            their logs.
+            """,
+          nodes: [away - 1, leader - 1])
       }
     }
   }
@@ -69,11 +72,13 @@ extension Stage {
     try cluster.requireSnapshots()
     for node in trial.nodes where cluster.snapshotIndex(node) > 0 && cluster.restoredTo[node] == 0 {
       throw Violation(
-        property: "A restarted node restores its snapshot", section: "Raft, 7",
-        evidence:
-          "n\(node) has a snapshot up to index \(cluster.snapshotIndex(node)), but has not output "
-          + "`.restored` since it started.",
-        nodes: [node - 1])
+        .restartedNodeRestoresItsSnapshot,
+        seen:
+          """
+          n\(node) has a snapshot up to index \(cluster.snapshotIndex(node)), but has not output \
+          `.restored` since it started.
+          """,
+        subjects: [Subject(.entry, cluster.snapshotIndex(node))], nodes: [node - 1])
     }
   }
 
@@ -195,11 +200,13 @@ extension Stage {
       if isElected, isRival, let new, cluster.isLeader(new), cluster.term(away) == cluster.term(new) {
         guard !cluster.isCandidate(away) else {
           throw Violation(
-            property: "A candidate follows the leader of its term", section: "Raft, 5.2",
-            evidence:
-              "n\(away) is still a candidate in term \(cluster.term(away)), although it received a message "
-              + "from n\(new), the leader of that term.",
-            nodes: [away - 1])
+            .candidateFollowsLeaderOfItsTerm,
+            seen:
+              """
+              n\(away) is still a candidate in term \(cluster.term(away)), although it received a message from \
+              n\(new), the leader of that term.
+              """,
+            nodes: [away - 1, new - 1])
         }
         trial.boot(trial.nodes.filter { !trial.isUp[$0] })
         trial.heal()
@@ -302,11 +309,13 @@ extension RaftCluster {
       trial.unwatch(fall)
       guard !wasLeader || trial.hits(of: fall) == 0 else {
         throw Violation(
-          property: "Requests from older terms are rejected", section: "Raft, 5.1 and Figure 13",
-          evidence:
-            "n\(new), leader of term \(term), stepped down on a delayed message that n\(old) sent as "
-            + "leader of an older term. Now: \(describe([new]))",
-          nodes: [old - 1, new - 1])
+          .requestsFromOlderTermsAreRejected,
+          seen:
+            """
+            n\(new), leader of term \(term), stepped down on a delayed message that n\(old) sent as leader of \
+            an older term. Now: \(describe([new]))
+            """,
+          nodes: [new - 1, old - 1])
       }
     }
     setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
@@ -318,11 +327,13 @@ extension RaftCluster {
     let allowed = RaftBounds.mostAppliedEntries
     for node in trial.nodes where trial.isUp[node] && commitIndex(node) - snapshotIndex(node) > allowed {
       throw Violation(
-        property: "The log is compacted", section: "Raft, 7",
-        evidence:
-          "n\(node) has commit index \(commitIndex(node)) and its snapshot ends at "
-          + "\(snapshotIndex(node)), so its log still has \(commitIndex(node) - snapshotIndex(node)) "
-          + "applied entries. At most \(allowed) are allowed.",
+        .logIsCompacted,
+        seen:
+          """
+          n\(node) has commit index \(commitIndex(node)) and its snapshot ends at \(snapshotIndex(node)), \
+          so its log still has \(commitIndex(node) - snapshotIndex(node)) applied entries. At most \
+          \(allowed) are allowed.
+          """,
         nodes: [node - 1])
     }
   }
@@ -331,8 +342,8 @@ extension RaftCluster {
   func requireSnapshots() throws {
     for node in trial.nodes where snapshotIndex(node) == 0 {
       throw Violation(
-        property: "The log is compacted", section: "Raft, 7",
-        evidence: "n\(node) has committed up to index \(commitIndex(node)) but has no snapshot.",
+        .logIsCompacted,
+        seen: "n\(node) has committed up to index \(commitIndex(node)) but has no snapshot.",
         nodes: [node - 1])
     }
   }

@@ -35,8 +35,10 @@ extension Stage {
   private static let speed = Scenario(
     "1E.speed", "writes are fast when there are no faults", points: 2,
     bound:
-      "median write at most \(KeyValueBounds.medianWriteMilliseconds) ms, at least "
-      + "\(KeyValueBounds.leastOperationsASecond) operations per second",
+      """
+      median write at most \(KeyValueBounds.medianWriteMilliseconds) ms, at least \
+      \(KeyValueBounds.leastOperationsASecond) operations per second
+      """,
     program: "key-value", clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
@@ -57,10 +59,10 @@ extension Stage {
     try trial.measure(
       "ms of median write latency with a 10 ms link delay", median,
       .atMost(KeyValueBounds.medianWriteMilliseconds),
-      property: "Latency")
+      requirement: .writeLatency)
     try trial.measure(
       "operations per second with four clients", count * 1_000 / max(1, elapsed),
-      .atLeast(KeyValueBounds.leastOperationsASecond), property: "Throughput")
+      .atLeast(KeyValueBounds.leastOperationsASecond), requirement: .throughput)
     try clients.close()
   }
 
@@ -235,14 +237,20 @@ extension Stage {
         return !cluster.isLeader(old) && waiting() == 0
       }, withinMilliseconds: limit)
     guard hasStopped else {
+      let unanswered = clients.unanswered(at: old)
       throw Violation(
-        property: "A leader without a majority steps down", section: "Raft thesis, 6.2",
-        evidence: cluster.isLeader(old)
-          ? "n\(old) has been isolated for \(limit) ms, more than twice the longest election timeout, but is still "
-            + "leader of term \(cluster.term(old)). Requests still waiting for a reply: \(waiting())."
-          : "n\(old) has been isolated for \(limit) ms, more than twice the longest election timeout. It stepped "
-            + "down, but did not reply to all of its clients. Requests still waiting for a reply: \(waiting()).",
-        nodes: [old - 1])
+        cluster.isLeader(old) ? .leaderWithoutMajorityStepsDown : .deposedLeaderReplies,
+        seen: cluster.isLeader(old)
+          ? """
+          n\(old) has been isolated for \(limit) ms, but is still leader of term \(cluster.term(old)). \
+          Requests still waiting for a reply: \(waiting()).
+          """
+          : """
+          n\(old) has been isolated for \(limit) ms. It stepped down, but did not reply to \
+          \(list(unanswered.map(\.requestText))).
+          """,
+        subjects: cluster.isLeader(old) ? [] : unanswered.prefix(1).map { Subject(.key, $0.input.key) },
+        nodes: [old - 1], witnesses: unanswered.map(\.witness))
     }
     trial.heal()
     try cluster.awaitLeader()

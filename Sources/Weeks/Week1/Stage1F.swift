@@ -47,16 +47,18 @@ extension Stage {
       }
       guard cluster.isLeader(target), cluster.term(target) == term + 1 else {
         throw Violation(
-          property: "Leadership transfer", section: "Raft thesis, 3.10",
-          evidence:
-            "n\(leader), leader of term \(term), was asked to transfer leadership to n\(target). After "
-            + "\(trial.nowMilliseconds - start) ms without faults, the target is not leader of the next "
-            + "term. Nodes: \(cluster.describe(Array(trial.nodes)))",
-          nodes: [leader - 1, target - 1])
+          .leadershipTransfer,
+          seen:
+            """
+            n\(leader), leader of term \(term), was asked to transfer leadership to n\(target). After \
+            \(trial.nowMilliseconds - start) ms without faults, the target is not leader of the next term. \
+            Nodes: \(cluster.describe(Array(trial.nodes)))
+            """,
+          subjects: [Subject(.member, NodeID(target))], nodes: [leader - 1, target - 1])
       }
       try trial.measure(
         "ms to transfer leadership", trial.nowMilliseconds - start, .atMost(limit),
-        property: "Leadership transfer")
+        requirement: .transferIsFast, nodes: [leader - 1, target - 1])
       count += 1
     }
     guard count > 0 else {
@@ -92,16 +94,18 @@ extension Stage {
         { if let leader = cluster.leader(among: others) { commands.append(cluster.propose(to: leader)) } },
         otherwise: {
           Violation(
-            property: "No progress: leadership transfer is stuck", section: "Raft thesis, 3.10",
-            evidence:
-              "n\(leader) was asked to transfer leadership to n\(target), which is unreachable. No new "
-              + "command was applied in the next \(2 * limit) ms. Nodes: \(cluster.describe(others))",
-            nodes: [leader - 1])
+            .noProgressLeadershipTransferIsStuck,
+            seen:
+              """
+              n\(leader) was asked to transfer leadership to n\(target), which is unreachable. No new command \
+              was applied in the next \(2 * limit) ms. Nodes: \(cluster.describe(others))
+              """,
+            subjects: [Subject(.member, NodeID(target))], nodes: [leader - 1, target - 1])
         })
       try trial.measure(
         "ms to abort a failed leadership transfer", trial.nowMilliseconds - start,
         .atMost(limit),
-        property: "No progress: leadership transfer is stuck")
+        requirement: .noProgressLeadershipTransferIsStuck, nodes: [leader - 1])
       if crashes { trial.boot(target) } else { trial.heal() }
       try cluster.agree(on: 1)
       try cluster.requireReplies(to: requests)
@@ -129,10 +133,12 @@ extension Stage {
       try trial.advance(milliseconds: 4_000)
       guard cluster.term(away) == term else {
         throw Violation(
-          property: "No election without a successful pre-vote", section: "Raft thesis, 9.6",
-          evidence:
-            "n\(away) was isolated for 4 s and could not win a pre-vote, but raised its term from "
-            + "\(term) to \(cluster.term(away)).",
+          .noElectionWithoutSuccessfulPreVote,
+          seen:
+            """
+            n\(away) was isolated for 4 s and could not win a pre-vote, but raised its term from \(term) to \
+            \(cluster.term(away)).
+            """,
           nodes: [away - 1])
       }
       guard cluster.isLeader(leader), cluster.term(leader) == term else {
@@ -140,15 +146,16 @@ extension Stage {
       }
       trial.heal()
       try cluster.requireStable(
-        leader, milliseconds: 2_000, because: "This happened after the isolated node n\(away) reconnected.")
+        leader, milliseconds: 2_000, disruptor: away,
+        because: "This happened after the isolated node n\(away) reconnected.")
       try cluster.agree(on: 1)
     }
     // Answers now take as long as a timeout: some come when their question is settled.
     cluster.claimChanged = { node, before, after in
       guard before[0] == 2, after[0] == 1, after[1] > before[1] else { return }
       throw Violation(
-        property: "A leader does not start an election", section: "Raft thesis, 9.6",
-        evidence:
+        .leaderDoesNotStartElection,
+        seen:
           "n\(node) went directly from leader of term \(before[1]) to candidate in term \(after[1]).",
         nodes: [node - 1])
     }
@@ -174,7 +181,7 @@ extension Stage {
     trial.command(.cut(from: leader, to: deaf, true))
     try cluster.requireStable(
       leader, milliseconds: 3 * RaftBounds.longestElectionTimeoutMilliseconds,
-      because: "Only n\(deaf) missed its heartbeats and asked for votes.")
+      disruptor: deaf, because: "Only n\(deaf) missed its heartbeats and asked for votes.")
     trial.heal()
     try cluster.agree(on: 1)
   }
@@ -237,16 +244,16 @@ extension Stage {
         until: { !cluster.isLeader(old) }, withinMilliseconds: RaftBounds.progressSeconds * 1_000)
     else {
       throw Violation(
-        property: "A removed leader steps down", section: "Raft thesis, 4.2.2",
-        evidence: "n\(old) is still leader, although its removal from the cluster is committed.",
-        nodes: [old - 1])
+        .removedLeaderStepsDown,
+        seen: "n\(old) is still leader, although its removal from the cluster is committed.",
+        subjects: [Subject(.member, NodeID(old))], nodes: [old - 1])
     }
     let leader = try cluster.awaitLeader(among: rest)
     try cluster.agree(on: 1, among: rest)
     guard cluster.isLeader(leader) else { throw NotExercised("the leader changed unexpectedly") }
     try cluster.requireStable(
       leader, milliseconds: 2 * RaftBounds.longestElectionTimeoutMilliseconds,
-      because: "The removed node n\(old) was still running.")
+      disruptor: old, because: "The removed node n\(old) was still running.")
     // The next one to remove itself falls before it has told anyone. It alone holds that entry, and so many of the others are
     // down that nobody leads without its vote: it has to be elected once more.
     let others = trial.choices.shuffled(rest.filter { $0 != leader })
@@ -260,7 +267,9 @@ extension Stage {
     trial.heal()
     trial.boot(leader)
     // It leads for a moment, and one of the others after it.
-    _ = try cluster.awaitNewLeader(among: [leader] + kept, after: term)
+    _ = try cluster.awaitNewLeader(
+      among: [leader] + kept, after: term,
+      citing: cluster.members(leader).contains(leader) ? .noProgressNoNewLeader : .removedNodeCanBeElected)
   }
 
   private static let early = Scenario(
@@ -326,11 +335,13 @@ extension Stage {
       try cluster.agree(on: 1, among: members)
       for node in members where cluster.members(node) != members {
         throw Violation(
-          property: "A discarded membership change is rolled back", section: "Raft thesis, 4.1",
-          evidence:
-            "The entry that added n\(spare) was removed from the log, but a node did not return to the "
-            + "previous membership. Nodes: \(cluster.describeMembers(members))",
-          nodes: [node - 1])
+          .discardedMembershipChangeIsRolledBack, expected: "the members \(names(members.map { $0 - 1 }))",
+          seen:
+            """
+            The entry that added n\(spare) was removed from the log, but a node did not return to the \
+            previous membership. Nodes: \(cluster.describeMembers(members))
+            """,
+          subjects: [Subject(.member, NodeID(spare))], nodes: [node - 1])
       }
     }
     _ = try cluster.add(spare, to: members)
@@ -363,9 +374,12 @@ extension Stage {
     try cluster.agree(on: 1)
     for node in members where cluster.members(node) != members {
       throw Violation(
-        property: "A snapshot includes the membership", section: "Raft thesis, 4.1 and 5.1",
-        evidence: "A node reports the wrong members after restarting from its snapshot. Nodes: "
-          + "\(cluster.describeMembers(members))", nodes: [node - 1])
+        .snapshotIncludesMembership, expected: "the members \(names(members.map { $0 - 1 }))",
+        seen: """
+          A node reports the wrong members after restarting from its snapshot. Nodes: \
+          \(cluster.describeMembers(members))
+          """,
+        subjects: [Subject(.member, NodeID(trial.nodeCount))], nodes: [node - 1])
     }
   }
 
@@ -416,11 +430,13 @@ extension RaftCluster {
     // It may have heard of a newer term, if another one campaigns for whatever reason: who does votes for itself.
     guard term(laggard) <= newest || vote(laggard) != laggard else {
       throw Violation(
-        property: "No election without a successful pre-vote", section: "Raft thesis, 9.6",
-        evidence:
-          "n\(laggard) lacks an entry that all reachable nodes have, so it could not win a pre-vote. "
-          + "The highest term was \(newest), but it started an election in term \(term(laggard)).",
-        nodes: [laggard - 1])
+        .preVoteComparesLogs,
+        seen:
+          """
+          n\(laggard) lacks an entry that all reachable nodes have, so it could not win a pre-vote. The \
+          highest term was \(newest), but it started an election in term \(term(laggard)).
+          """,
+        nodes: ([laggard] + voters).map { $0 - 1 })
     }
     setClocks(of: voters, driftPartsPerMillion: 0)
     trial.boot(leader)

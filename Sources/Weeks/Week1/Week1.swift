@@ -1,3 +1,4 @@
+import Checkers
 import Runner
 import WeekSupport
 
@@ -15,5 +16,9 @@ extension Suites {
     stages: [
       .leaderElection, .logReplication, .persistence, .logCompaction, .keyValueService,
       .administration,
-    ], rules: RaftRuleBook.sentences, essays: ["api"], descriptions: RaftDescriptions())
+    ],
+    requirements: [
+      Requirement.leaderElection, Requirement.logReplication, Requirement.persistence,
+      Requirement.logCompaction, Requirement.keyValueService, Requirement.administration,
+    ].flatMap(\.self), essays: ["api"], descriptions: RaftDescriptions())
 }

@@ -75,22 +75,22 @@ final class ClockRun {
   }
 
   /// An event in words: "n1's send at 12.345 ms".
-  func name(_ event: Int) -> String {
+  func name(_ event: Int) -> Text {
     let (process, time) = (events[event].process, events[event].timeMicroseconds)
     let kind = StoreWords.words(events[event].stamped.kind)
-    return "\(process)'s \(kind) at \(time / 1_000).\(String(1_000 + time % 1_000).dropFirst()) ms"
+    return "\(process)'s \(kind) at \(milliseconds(time))"
   }
 
   /// - Parameter events: Those that the evidence speaks of.
-  func violation(_ property: String, _ section: String, of events: [Int], _ evidence: String) -> Violation {
+  func violation(_ requirement: Requirement, of events: [Int], _ seen: Text) -> Violation {
     let witnesses = events.map { event in
       let event = self.events[event]
       return Violation.Witness.event(
         node: event.process.node.number - 1, microseconds: event.timeMicroseconds)
     }
-    let nodes = Set(events.map { self.events[$0].process.node.number - 1 }).sorted()
-    return Violation(
-      property: property, section: section, evidence: evidence, nodes: nodes, witnesses: witnesses)
+    var violation = Violation(requirement, seen: seen, witnesses: witnesses)
+    violation.include(nodes: events.map { self.events[$0].process.node.number - 1 })
+    return violation
   }
 
   // MARK: Workload

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 
@@ -24,7 +25,7 @@ struct IdleTraffic {
     try trial.measure(
       "% of a full copy sent in \(Self.windowMilliseconds / 1_000) s by idle nodes after the membership changes",
       Self.percentSent(in: trial, milliseconds: Self.windowMilliseconds),
-      .atMost(2 * baseline + StoreBounds.exchangedPercent), property: "Anti-entropy sends little data")
+      .atMost(2 * baseline + StoreBounds.exchangedPercent), requirement: .idleTraffic)
   }
 
   private static func percentSent(in trial: Trial, milliseconds: Int) throws -> Int {

@@ -40,37 +40,42 @@ final class ManyKeys {
       stepMilliseconds: 200)
     let stored = open.count { trial.replies[$0]?.body == StoreReply.stored.wireBytes }
     guard isDone, stored == keys.count else {
+      let failed = zip(keys, open).filter { trial.replies[$1]?.body != StoreReply.stored.wireBytes }.prefix(1)
+        .map(\.0)
       throw Violation(
-        property: "No progress: requests do not succeed", section: "Dynamo, 4.5",
-        evidence:
-          "Only \(stored) of \(keys.count) writes succeeded. They were sent at 5 per ms with W = "
-          + "\(quorum), and enough replicas were reachable for all to succeed.")
+        .requestsSucceed,
+        seen:
+          """
+          Only \(stored) of \(keys.count) writes succeeded. They were sent at 5 per ms with W = \(quorum), \
+          and enough replicas were reachable for all to succeed.
+          """,
+        subjects: failed.map { Subject(.key, key($0)) }, nodes: failed.map { nodes[$0 % nodes.count] - 1 })
     }
   }
 
   /// Demands that a node, asked for so many replicas' word, knows the newest version of each of these keys.
-  func requireNewest(_ keys: Range<Int>, through node: Int, quorum: Int = 1) throws {
+  func requireNewest(_ keys: Range<Int>, through node: Int, quorum: Int = 1, citing requirement: Requirement)
+    throws
+  {
     for number in keys {
+      let call = trial.nowMicroseconds
       let request = trial.request(
         StoreRequest.get(key(number), .strict(quorum)), to: node, client: 9, isStep: false)
       _ = try trial.advance(
         until: { self.trial.replies[request] != nil }, withinMilliseconds: StoreBounds.answerMilliseconds)
-      var found: [WriteID] = []
-      if let reply = trial.replies[request],
-        case .found(let versions, _) = try StoreReply(wireBytes: reply.body)
-      {
-        found = versions.map(\.write)
-      }
-      guard let write = writes[number], found.contains(write) else {
-        throw Violation(
-          property: "Eventual convergence", section: "Dynamo, 4.7",
-          evidence:
-            "A read of \(key(number)) through n\(node) with R = \(quorum) must return the latest write, "
-            + "but it returned "
-            + "\(found.isEmpty ? "no versions" : found.map { "\($0)" }.joined(separator: " ")). That write "
-            + "used W = 2 or more, all faults have ended, and the replicas have had time to converge.",
-          nodes: [node - 1])
-      }
+      let reply = try trial.replies[request].map { try StoreReply(wireBytes: $0.body) }
+      let write = writes[number]
+      if case .found(let versions, _) = reply, versions.contains(where: { $0.write == write }) { continue }
+      let outcome: Text = reply.map(StoreWords.words) ?? "no answer"
+      throw Violation(
+        requirement, expected: write.map { "a result that includes \($0)" },
+        seen: """
+          A read of \(key(number)) through n\(node) with R = \(quorum) must return the latest \
+          acknowledged write, but its outcome was: \(outcome).
+          """,
+        subjects: [write.map { Subject(.value, $0) }, Subject(.key, key(number))].compactMap(\.self),
+        nodes: [node - 1],
+        witnesses: [.operation(client: 9, callMicroseconds: call, returnMicroseconds: nil)])
     }
   }
 }

@@ -68,10 +68,13 @@ final class PlacementRun {
       owners += found
     }
     for (offset, owner) in owners.enumerated() where !isSound(owner, at: node) {
+      let shownOwner: Text = owner.map { Text(describing: $0) } ?? "no node"
       throw broken(
-        "Every key has an owner",
-        "Key \(name(offset)) belongs to \(owner.map { "\($0)" } ?? "no node"), but its owner must be "
-          + "one of the ring's nodes (\(shown(members(at: node))))."
+        .keyHasOwner, key: offset, servers: [owner?.number].compactMap(\.self), at: [node],
+        """
+        Key \(name(offset)) belongs to \(shownOwner), but its owner must be one \
+        of the ring's nodes (\(shown(members(at: node)))).
+        """
       )
     }
     return owners.map { $0?.number ?? 0 }
@@ -94,9 +97,11 @@ final class PlacementRun {
         && list.allSatisfy { weights[node][$0.number] != nil }
       guard !isSound else { continue }
       throw broken(
-        "Replicas are on distinct nodes",
-        "The preference list of key \(name(offset)) with count \(count) must have \(wanted) distinct "
-          + "nodes of the ring (\(shown(members(at: node)))), but it is \(shown(list.map(\.number)))."
+        .distinctReplicas, key: offset, at: [node],
+        """
+        The preference list of key \(name(offset)) with count \(count) must have \(wanted) distinct nodes \
+        of the ring (\(shown(members(at: node)))), but it is \(shown(list.map(\.number))).
+        """
       )
     }
     return lists.map { $0.map(\.number) }
@@ -114,34 +119,48 @@ final class PlacementRun {
 
   func name(_ offset: Int) -> String { "\"\(KeyRange.key(keys.first + offset))\"" }
 
-  func shown(_ servers: [Int]) -> String {
-    servers.isEmpty ? "none" : servers.map { "n\($0)" }.joined(separator: " ")
+  func shown(_ servers: [Int]) -> Text {
+    servers.isEmpty ? "none" : Text(verbatim: servers.map { "n\($0)" }.joined(separator: " "))
   }
 
-  func broken(_ property: String, _ evidence: String, section: String = "Dynamo, 4.2") -> Violation {
-    Violation(property: property, section: section, evidence: evidence)
+  /// `servers` are nodes on the ring, and `probes` the simulated nodes that hold the rings.
+  func broken(
+    _ requirement: Requirement, key offset: Int? = nil, servers: [Int] = [], at probes: [Int] = [1],
+    _ seen: Text
+  ) -> Violation {
+    let key = offset.map { [Subject(.key, KeyRange.key(keys.first + $0))] } ?? []
+    return Violation(
+      requirement, seen: seen, subjects: key + servers.map { Subject(.member, NodeID($0)) },
+      nodes: probes.map { $0 - 1 })
   }
 
   /// Throws if a node owns too few or too many keys for its part of a whole.
   func requireShare(
-    _ owned: Int, of share: (part: Int, whole: Int), within bounds: ClosedRange<Int>, _ property: String,
-    _ who: String
+    _ owned: Int, of share: (part: Int, whole: Int), within bounds: ClosedRange<Int>,
+    _ requirement: Requirement,
+    server: Int, _ who: @autoclosure () -> Text
   ) throws {
     let percent = owned * share.whole * 100 / (share.part * keys.count)
     guard !bounds.contains(percent) else { return }
     throw broken(
-      property,
-      "\(who) owns \(owned) of \(keys.count) keys, which is \(percent) % of its fair share. The "
-        + "allowed range is \(bounds.lowerBound) to \(bounds.upperBound) %.")
+      requirement, servers: [server],
+      """
+      \(who()) owns \(owned) of \(keys.count) keys, which is \(percent) % of its fair share. The allowed \
+      range is \(bounds.lowerBound) to \(bounds.upperBound) %.
+      """)
   }
 
   /// Throws at the first key for which two placements differ.
   func requireSame(
-    _ first: [[Int]], _ second: [[Int]], _ property: String,
-    _ evidence: (_ key: String, _ first: String, _ second: String) -> String
+    _ first: [[Int]], _ second: [[Int]], _ requirement: Requirement,
+    at probes: [Int] = [1],
+    _ seen: (_ key: String, _ first: Text, _ second: Text) -> Text
   ) throws {
     for (offset, (left, right)) in zip(first, second).enumerated() where left != right {
-      throw broken(property, evidence(name(offset), shown(left), shown(right)))
+      let differing = zip(left, right).first { $0 != $1 }.map { [$0, $1] } ?? []
+      throw broken(
+        requirement, key: offset, servers: differing, at: probes,
+        seen(name(offset), shown(left), shown(right)))
     }
   }
 }

@@ -15,6 +15,15 @@ final class RegisterClients {
     let boot: Int
     let request: Int
     let callMicroseconds: Int
+    let key: String
+    let client: Int
+
+    /// A violation in the handling of this request.
+    func violation(_ requirement: Requirement, seen: Text) -> Violation {
+      Violation(
+        requirement, seen: seen, subjects: [Subject(.key, key)], nodes: [node - 1],
+        witnesses: [.operation(client: client, callMicroseconds: callMicroseconds, returnMicroseconds: nil)])
+    }
   }
 
   private struct Client {
@@ -90,27 +99,33 @@ final class RegisterClients {
   // MARK: Demands
 
   /// Demands that an operation succeeds in time.
-  func demand(_ kind: Kind, _ key: Int, through node: Int, _ why: String) throws {
+  func demand(_ kind: Kind, _ key: Int, through node: Int, _ why: @autoclosure () -> Text) throws {
     let start = trial.nowMilliseconds
     let succeeded = try perform(kind, key, through: node)
     let elapsed = trial.nowMilliseconds - start
     guard !succeeded || elapsed > StoreBounds.successMilliseconds else { return }
-    let outcome = succeeded ? "it took \(elapsed) ms" : "it did not succeed"
+    let outcome: Text = succeeded ? "it took \(elapsed) ms" : "it did not succeed"
     throw Violation(
-      property: "No progress: request fails despite a quorum", section: "Attiya, Bar-Noy and Dolev, 1995",
-      evidence:
-        "A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) must succeed within "
-        + "\(StoreBounds.successMilliseconds) ms when \(why), but \(outcome).",
-      witnesses: [latest].compactMap(\.self), kind: .progress)
+      .majorityAvailable,
+      seen:
+        """
+        A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) must succeed within \
+        \(StoreBounds.successMilliseconds) ms when \(why()), but \(outcome).
+        """,
+      subjects: [Subject(.key, StoreClients.key(key))], nodes: [node - 1],
+      witnesses: [latest].compactMap(\.self))
   }
 
   /// Demands that an operation does not succeed.
-  func forbid(_ kind: Kind, _ key: Int, through node: Int, _ why: String) throws {
+  func forbid(_ kind: Kind, _ key: Int, through node: Int, _ why: @autoclosure () -> Text) throws {
     guard try perform(kind, key, through: node) else { return }
     throw Violation(
-      property: "A request succeeds only with its quorum", section: "Attiya, Bar-Noy and Dolev, 1995",
-      evidence: "A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) must not succeed when "
-        + "\(why), but it did.",
+      .majorityRequired,
+      seen: """
+        A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) must not succeed when \(why()), \
+        but it did.
+        """,
+      subjects: [Subject(.key, StoreClients.key(key))], nodes: [node - 1],
       witnesses: [latest].compactMap(\.self))
   }
 
@@ -186,7 +201,7 @@ final class RegisterClients {
       body, to: node, client: number + 1, afterMicroseconds: 1, isStep: false)
     clients[number].open = Open(
       place: trial.clientOperations.count, node: node, boot: trial.boots[node], request: request,
-      callMicroseconds: call)
+      callMicroseconds: call, key: name, client: number + 1)
     latest = .operation(client: number + 1, callMicroseconds: call, returnMicroseconds: nil)
     trial.clientOperations.append(
       Operation(id: trial.clientOperations.count, client: number + 1, call: call, input: input))
@@ -202,16 +217,13 @@ final class RegisterClients {
         clients[number].open = nil
         end(open, .unknown)
       } else if trial.nowMicroseconds - open.callMicroseconds > StoreBounds.answerMilliseconds * 1_000 {
-        throw Violation(
-          property: "No progress: a request is never answered", section: "contract",
-          evidence:
-            "n\(open.node) must reply to a request within \(StoreBounds.answerMilliseconds) ms unless it "
-            + "crashes. It did not crash and has not replied.",
-          nodes: [open.node - 1],
-          witnesses: [
-            .operation(
-              client: number + 1, callMicroseconds: open.callMicroseconds, returnMicroseconds: nil)
-          ], kind: .progress)
+        throw open.violation(
+          .requestAnswered,
+          seen:
+            """
+            n\(open.node) must reply to a request within \(StoreBounds.answerMilliseconds) ms unless it \
+            crashes. It did not crash and has not replied.
+            """)
       }
     }
   }
@@ -225,21 +237,21 @@ final class RegisterClients {
     case (.failed, _): end(open, .failed, at: time)
     case (.unknown, .put): end(open, .unknown, at: time)
     case (.found(let versions, _), .get(let key)):
-      throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence:
-          "A linearizable get must return at most one version, but n\(open.node) returned \(versions.count) for "
-          + "key \(key): \(versions.prefix(4).map { "\($0.write)" }.joined(separator: ", ")).",
-        nodes: [open.node - 1],
-        rule: "A linearizable key is a register without siblings: each write replaces all earlier ones, "
-          + "even if it has no context.")
+      throw open.violation(
+        .singleVersion,
+        seen:
+          """
+          A linearizable get must return at most one version, but n\(open.node) returned \(versions.count) \
+          for key \(key): \(versions.prefix(4).map { "\($0.write)" }.joined(separator: ", ")).
+          """)
     default:
-      throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence:
-          "n\(open.node) replied \"\(StoreWords.words(reply))\", which is not a valid reply to this "
-          + "linearizable request.",
-        nodes: [open.node - 1])
+      throw open.violation(
+        .replyFitsRequest,
+        seen:
+          """
+          n\(open.node) replied \"\(StoreWords.words(reply))\", which is not a valid reply to this \
+          linearizable request.
+          """)
     }
   }
 
@@ -256,6 +268,6 @@ final class RegisterClients {
     do { history = try KeyValueHistory(trial.clientOperations) } catch {
       throw LabError("the client history is invalid: \(error)")
     }
-    try trial.demand(Linearizability(KeyValueModel()).check(history))
+    try trial.demand(Linearizability(KeyValueModel()).check(history), citing: .linearizableKeys)
   }
 }

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 
@@ -28,7 +29,7 @@ public struct ShardingChart: Sendable {
 
   /// One way to place the keys, and what came of it.
   struct Contender: Sendable {
-    let name: String
+    let name: Text
     let owners: Owners
     /// How many entries everybody must know.
     let entries: Int
@@ -54,7 +55,7 @@ public struct ShardingChart: Sendable {
   }
 
   /// A table that grew with the keys.
-  private static func table<Value: TablePlacement>(_ name: String, _ type: Value.Type, hash: PlacementHash)
+  private static func table<Value: TablePlacement>(_ name: Text, _ type: Value.Type, hash: PlacementHash)
     -> Contender
   {
     var placement = Value(hash: hash)
@@ -107,8 +108,10 @@ public struct ShardingChart: Sendable {
     return Chart(
       title: "2B Consistent hashing compared with range and directory sharding",
       setting:
-        "\(grouped(keys.count)) keys were written in order, from \(first) to \(last). One node was "
-        + "added per \(grouped(keys.count / nodes.count)) keys.",
+        """
+        \(grouped(keys.count)) keys were written in order, from \(first) to \(last). One node was added \
+        per \(grouped(keys.count / nodes.count)) keys.
+        """,
       panels: [held(contenders), moved(all), asked(all)])
   }
 
@@ -120,7 +123,7 @@ public struct ShardingChart: Sendable {
         contenders.map { contender in
           let count = contender.owners.before.count { $0 == node }
           let new = contender.owners.before.suffix(newest).count { $0 == node }
-          return .bar(Double(count - new), Double(new), words: grouped(count))
+          return .bar(Double(count - new), Double(new), words: Text(verbatim: grouped(count)))
         })
     }
     let fullest = contenders.map { contender in
@@ -132,8 +135,10 @@ public struct ShardingChart: Sendable {
     }
     return Chart.Panel(
       title: "Keys per node",
-      remark: "With range sharding, all the newest keys go to one node, so it takes every new write while "
-        + "the other nodes are idle.",
+      remark: """
+        With range sharding, all the newest keys go to one node, so it takes every new write while the \
+        other nodes are idle.
+        """,
       parts: ["older keys", "newest \(percent(1, of: newestPart)) % of keys"],
       columns: contenders.map(\.name),
       rows: bars + [Chart.Row("fullest node", fullest), Chart.Row("newest keys", hottest)], sharesScale: true)
@@ -153,8 +158,10 @@ public struct ShardingChart: Sendable {
     return Chart.Panel(
       title: "Keys moved when a node joins or leaves",
       remark:
-        "A fair share for n\(comer) is \(grouped(share)) keys. The last column shows whether the "
-        + "keys of n\(goer) go to one node or are spread over all nodes.",
+        """
+        A fair share for n\(comer) is \(grouped(share)) keys. The last column shows whether the keys of \
+        n\(goer) go to one node or are spread over all nodes.
+        """,
       parts: ["necessary (to the new node, from the removed node)", "unnecessary (between other nodes)"],
       columns: ["n\(comer) joins", "then n\(goer) leaves", "fullest node after"], rows: rows)
   }
@@ -166,19 +173,21 @@ public struct ShardingChart: Sendable {
         contender.name,
         [
           .bar(Double(tenths), words: "\(tenths / 10).\(tenths % 10)"),
-          .bar(Double(contender.entries), words: grouped(contender.entries)),
+          .bar(Double(contender.entries), words: Text(verbatim: grouped(contender.entries))),
         ])
     }
     return Chart.Panel(
       title: "Cost of scans and lookups",
       remark:
-        "Hashing scatters adjacent keys, so a range scan must query every node. A directory needs "
-        + "one entry per key.",
+        """
+        Hashing scatters adjacent keys, so a range scan must query every node. A directory needs one \
+        entry per key.
+        """,
       columns: ["nodes per scan of \(scanLength) keys", "routing table entries"], rows: rows)
   }
 
   private static func bar(_ moved: (needed: Int, idle: Int)) -> Chart.Cell {
-    .bar(Double(moved.needed), Double(moved.idle), words: grouped(moved.needed + moved.idle))
+    .bar(Double(moved.needed), Double(moved.idle), words: Text(verbatim: grouped(moved.needed + moved.idle)))
   }
 
   // MARK: Figures

@@ -22,9 +22,11 @@ extension Stage {
         let earlier = run.events[cause].stamped.numbers[0]
         guard earlier >= time else { continue }
         throw run.violation(
-          "Clock condition", "Lamport, 1978", of: [event, cause],
-          "\(run.name(cause)) happened before \(run.name(event)), so its timestamp must be smaller. It "
-            + "is \(earlier), and the later event's is \(time).")
+          .clockCondition, of: [event, cause],
+          """
+          \(run.name(cause)) happened before \(run.name(event)), so its timestamp must be smaller. It is \
+          \(earlier), and the later event's is \(time).
+          """)
       }
     }
     trial.setAllLinks(stormyLinks)
@@ -145,10 +147,12 @@ extension ClockRun {
         counts[expected, default: 0] += 1
         guard orders[row][column] != expected else { continue }
         throw violation(
-          "Vector clocks match causal order", "Mattern, 1989", of: [first, second],
-          "Comparing \(name(first)) with \(name(second)) must give `.\(expected)`, but your clock gave "
-            + "`.\(orders[row][column])`. Their timestamps are (\(try words(of: stamp(first)))) and "
-            + "(\(try words(of: stamp(second))))."
+          .vectorClockOrder, of: [first, second],
+          """
+          Comparing \(name(first)) with \(name(second)) must give `.\(expected)`, but your clock gave \
+          `.\(orders[row][column])`. Their timestamps are (\(try words(of: stamp(first)))) and \
+          (\(try words(of: stamp(second)))).
+          """
         )
       }
     }
@@ -187,11 +191,13 @@ extension ClockRun {
           guard orders[row][column] != expected else { continue }
           let whole = number + (row < sample.count + pairs.count ? 0 : pairs.count)
           throw violation(
-            "A merged clock covers exactly both inputs", "Mattern, 1989", of: [first, second, event],
-            "Merging the timestamps of \(name(first)) and \(name(second)) gave "
-              + "(\(try words(of: (merged + reversed)[whole]))). Comparing that with the timestamp of "
-              + "\(name(event)), (\(try words(of: stamp(event)))), must give `.\(expected)`, but your clock "
-              + "gave `.\(orders[row][column])`.")
+            .vectorClockMerge, of: [first, second, event],
+            """
+            Merging the timestamps of \(name(first)) and \(name(second)) gave \
+            (\(try words(of: (merged + reversed)[whole]))). Comparing that with the timestamp of \
+            \(name(event)), (\(try words(of: stamp(event)))), must give `.\(expected)`, but your clock gave \
+            `.\(orders[row][column])`.
+            """)
         }
       }
     }
@@ -213,27 +219,32 @@ extension ClockRun {
       latestReadings.append(latest)
       for cause in causes where words(cause) >= words(event) {
         throw violation(
-          "Hybrid timestamps always increase", "Kulkarni and others, 2014", of: [event, cause],
-          "\(name(cause)) happened before \(name(event)), so its timestamp must be smaller. It is "
-            + "\(shown(cause)), and the later event's is \(shown(event)).")
+          .hybridClockMonotonic, of: [event, cause],
+          """
+          \(name(cause)) happened before \(name(event)), so its timestamp must be smaller. It is \
+          \(shown(cause)), and the later event's is \(shown(event)).
+          """)
       }
       guard (stamped.wall...latest).contains(physical) else {
-        let limit =
+        let seen: Text =
           physical < stamped.wall
-          ? "must not be behind its node's wall clock"
-          : "must not exceed the highest wall clock reading of this event and its causes"
-        throw violation(
-          "The physical part follows the wall clocks", "Kulkarni and others, 2014", of: [event],
-          "\(name(event)) has timestamp \(shown(event)), but the physical part \(limit) "
-            + "(\(physical < stamped.wall ? stamped.wall : latest))."
-        )
+          ? """
+          \(name(event)) has timestamp \(shown(event)), but the physical part must not be behind its \
+          node's wall clock (\(stamped.wall)).
+          """
+          : """
+          \(name(event)) has timestamp \(shown(event)), but the physical part must not exceed the \
+          highest wall clock reading of this event and its causes (\(latest)).
+          """
+        throw violation(.hybridClockPhysicalPart, of: [event], seen)
       }
       if let most, physical - stamped.wall > most {
         throw violation(
-          "Bounded drift", "Kulkarni and others, 2014", of: [event],
-          "\(name(event)) has timestamp \(shown(event)) while its wall clock reads \(stamped.wall). "
-            + "The physical part may be at most \(most) ms ahead, because no two wall clocks differ by "
-            + "more."
+          .boundedDrift, of: [event],
+          """
+          \(name(event)) has timestamp \(shown(event)) while its wall clock reads \(stamped.wall). The \
+          physical part may be at most \(most) ms ahead, because no two wall clocks differ by more.
+          """
         )
       }
       let sharing = (0..<event).count {
@@ -241,9 +252,11 @@ extension ClockRun {
       }
       guard (0...sharing).contains(counter) else {
         throw violation(
-          "The counter stays small", "Kulkarni and others, 2014", of: [event],
-          "\(name(event)) has timestamp \(shown(event)), but the counter must be between 0 and "
-            + "\(sharing), the number of events that happened before it with the same physical part."
+          .hybridClockCounter, of: [event],
+          """
+          \(name(event)) has timestamp \(shown(event)), but the counter must be between 0 and \(sharing), \
+          the number of events that happened before it with the same physical part.
+          """
         )
       }
     }
@@ -259,9 +272,11 @@ extension ClockRun {
           words(first) < words(second) ? .before : words(first) == words(second) ? .equal : .after
         guard orders[row][column] != expected else { continue }
         throw violation(
-          "Hybrid timestamps compare correctly", "contract", of: [first, second],
-          "The order of \(shown(first)) relative to \(shown(second)) must be `.\(expected)`, but your "
-            + "`<` gives `.\(orders[row][column])`.")
+          .hybridTimestampOrder, of: [first, second],
+          """
+          The order of \(shown(first)) relative to \(shown(second)) must be `.\(expected)`, but your `<` \
+          gives `.\(orders[row][column])`.
+          """)
       }
     }
   }

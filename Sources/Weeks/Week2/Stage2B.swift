@@ -22,10 +22,12 @@ extension Stage {
       let isThere = run.members().contains(servers[0])
       if isThere, run.members().count > 1 { try run.remove(servers[0]) } else { try run.add(servers[0]) }
       try run.requireSame(
-        try run.lists(1), try run.owners().map { [$0] }, "The owner is first in the preference list"
+        try run.lists(1), try run.owners().map { [$0] }, .ownerFirst
       ) { key, actual, expected in
-        "The preference list of key \(key) must start with its owner, \(expected), but it starts "
-          + "with \(actual)."
+        """
+        The preference list of key \(key) must start with its owner, \(expected), but it starts with \
+        \(actual).
+        """
       }
     }
   }
@@ -34,8 +36,7 @@ extension Stage {
 
   private static let balance = Scenario(
     "2B.balance",
-    "\(PlacementBounds.balancedKeys) keys are spread evenly over "
-      + "\(PlacementBounds.balancedNodes) nodes",
+    "\(PlacementBounds.balancedKeys) keys are spread evenly over \(PlacementBounds.balancedNodes) nodes",
     points: 3, bound: "each node owns at most \(PlacementBounds.mostKeysPercent) % of the mean key count",
     program: "placement", clusterSizes: [1]
   ) { trial in
@@ -43,15 +44,19 @@ extension Stage {
     try run.add(run.servers(PlacementBounds.balancedNodes))
     let counts = counts(try run.owners())
     let mean = PlacementBounds.balancedKeys / PlacementBounds.balancedNodes
+    let fullest = counts.max { ($0.value, $0.key) < ($1.value, $1.key) }
     try trial.measure(
-      "% of the mean on the fullest node", (counts.values.max() ?? 0) * 100 / mean,
-      .atMost(PlacementBounds.mostKeysPercent), property: "Keys are spread evenly")
+      "% of the mean on the fullest node", (fullest?.value ?? 0) * 100 / mean,
+      .atMost(PlacementBounds.mostKeysPercent), requirement: .keysSpreadEvenly,
+      subjects: fullest.map { [Subject(.member, NodeID($0.key))] } ?? [])
   }
 
   private static let weights = Scenario(
     "2B.weights", "a node with twice the weight owns twice as many keys", points: 2,
-    bound: "each node owns \(PlacementBounds.weightedPercent.lowerBound) to "
-      + "\(PlacementBounds.weightedPercent.upperBound) % of its fair share", program: "placement",
+    bound: """
+      each node owns \(PlacementBounds.weightedPercent.lowerBound) to \
+      \(PlacementBounds.weightedPercent.upperBound) % of its fair share
+      """, program: "placement",
     clusterSizes: [1]
   ) { trial in
     let run = try PlacementRun(trial, keys: 2_000)
@@ -64,7 +69,7 @@ extension Stage {
       for (server, weight) in weights.sorted(by: { $0.key < $1.key }) {
         try run.requireShare(
           counts[server, default: 0], of: (weight, total), within: PlacementBounds.weightedPercent,
-          "Key counts are proportional to weights", "n\(server) (weight \(weight) of \(total) in total)")
+          .keysFollowWeights, server: server, "n\(server) (weight \(weight) of \(total) in total)")
       }
     }
     try judge()
@@ -78,8 +83,10 @@ extension Stage {
 
   private static let join = Scenario(
     "2B.join", "a new node takes its share, and no other keys move", points: 2,
-    bound: "the new node owns \(PlacementBounds.movedPercent.lowerBound) to "
-      + "\(PlacementBounds.movedPercent.upperBound) % of its fair share", program: "placement",
+    bound: """
+      the new node owns \(PlacementBounds.movedPercent.lowerBound) to \
+      \(PlacementBounds.movedPercent.upperBound) % of its fair share
+      """, program: "placement",
     clusterSizes: [1]
   ) { trial in
     let run = try PlacementRun(trial, keys: 600)
@@ -92,16 +99,18 @@ extension Stage {
       try run.requireSame(
         after.map { $0.filter { $0 != server } },
         zip(before, after).map { Array($0.prefix($1.count { $0 != server })) },
-        "A join moves keys only to the new node"
+        .joinMinimalMovement
       ) { key, actual, expected in
-        "After n\(server) joined, the other nodes in the preference list of key \(key) must still "
-          + "be \(expected), but they are \(actual)."
+        """
+        After n\(server) joined, the other nodes in the preference list of key \(key) must still be \
+        \(expected), but they are \(actual).
+        """
       }
       before = after
       let taken = after.count { $0[0] == server }
       try run.requireShare(
         taken, of: (1, run.members().count), within: PlacementBounds.movedPercent,
-        "A new node takes its fair share", "n\(server) (one of \(run.members().count) nodes)")
+        .joinFairShare, server: server, "n\(server) (one of \(run.members().count) nodes)")
     }
   }
 
@@ -121,19 +130,23 @@ extension Stage {
         zip(before, after).map { list, now in
           Array(now.prefix(list.count { $0 != server }))
         }, before.map { $0.filter { $0 != server } },
-        "Removing a node moves only its keys"
+        .leaveMinimalMovement
       ) { key, actual, expected in
-        "After n\(server) was removed, the preference list of key \(key) must start with its "
-          + "remaining nodes, \(expected), but it starts with \(actual)."
+        """
+        After n\(server) was removed, the preference list of key \(key) must start with its remaining \
+        nodes, \(expected), but it starts with \(actual).
+        """
       }
       before = after
     }
     try run.add(Array(servers.prefix(2)))
     try run.requireSame(
-      try run.lists(3), whole, "A re-added node gets the same keys"
+      try run.lists(3), whole, .rejoinSameKeys
     ) { key, actual, expected in
-      "After \(run.shown(Array(servers.prefix(2)))) were removed and added again, the preference "
-        + "list of key \(key) must be \(expected) as before, but it is \(actual)."
+      """
+      After \(run.shown(Array(servers.prefix(2)))) were removed and added again, the preference list of \
+      key \(key) must be \(expected) as before, but it is \(actual).
+      """
     }
   }
 
@@ -152,10 +165,12 @@ extension Stage {
       // A longer list goes on where a shorter one ends.
       let longer = try run.lists(count + 2)
       try run.requireSame(
-        longer.map { Array($0.prefix(count)) }, lists, "A longer list extends a shorter one"
+        longer.map { Array($0.prefix(count)) }, lists, .preferenceListPrefix
       ) { key, actual, expected in
-        "On a ring of size \(number + 1), the preference list of key \(key) with count \(count) is "
-          + "\(expected). A longer list must start the same way, but it starts with \(actual)."
+        """
+        On a ring of size \(number + 1), the preference list of key \(key) with count \(count) is \
+        \(expected). A longer list must start the same way, but it starts with \(actual).
+        """
       }
     }
   }
@@ -194,20 +209,23 @@ extension Stage {
     try run.remove(gone)
     try run.requireSame(
       try run.lists(servers.count), lists.map { $0.filter { $0 != gone } },
-      "Removing a node moves only its keys"
+      .leaveMinimalMovement
     ) { key, actual, expected in
-      "After n\(gone) was removed, the preference list of key \(key) must start with its "
-        + "remaining nodes, \(expected), but it starts with \(actual)."
+      """
+      After n\(gone) was removed, the preference list of key \(key) must start with its remaining \
+      nodes, \(expected), but it starts with \(actual).
+      """
     }
     // The lists come from the hash function that was given.
     try run.begin(PlacementHash(seed: trial.choices.next(), bits: bits))
     try run.add(servers)
     guard try run.lists(servers.count) != lists else {
       throw run.broken(
-        "The ring uses the provided hash function",
-        "A different hash function must change the placement, but all \(run.keys.count) keys kept "
-          + "their preference lists. Check that the ring uses the function passed to `init(hash:)`.",
-        section: "contract")
+        .providedHashFunction,
+        """
+        A different hash function must change the placement, but all \(run.keys.count) keys kept their \
+        preference lists. Check that the ring uses the function passed to `init(hash:)`.
+        """)
     }
   }
 
@@ -232,10 +250,12 @@ extension PlacementRun {
       let mine = try self.lists(servers.count, at: node)
       if node > 1 {
         try requireSame(
-          lists, mine, "Every process computes the same placement"
+          lists, mine, .deterministicPlacement, at: [node, 1]
         ) { key, first, other in
-          "The preference list of key \(key) must be the same everywhere, but it is \(first) on n1 "
-            + "and \(other) on n\(node), which added the same nodes in a different order."
+          """
+          The preference list of key \(key) must be the same everywhere, but it is \(first) on n1 and \
+          \(other) on n\(node), which added the same nodes in a different order.
+          """
         }
       }
       lists = node > 1 ? lists : mine

@@ -275,11 +275,13 @@ extension StoreClients {
         let other = try locate(Self.key(key), askingNode: node)
         guard Set(other) == Set(first) else {
           throw Violation(
-            property: "Every process computes the same placement", section: "Dynamo, 4.2",
-            evidence:
-              "All nodes must report the same replicas for \(Self.key(key)), but n1 reports "
-              + "\(first.map { "n\($0)" }) and n\(node) reports \(other.map { "n\($0)" }).",
-            nodes: [0, node - 1])
+            .deterministicPlacement,
+            seen:
+              """
+              All nodes must report the same replicas for \(Self.key(key)), but n1 reports \
+              \(first.map { "n\($0)" }) and n\(node) reports \(other.map { "n\($0)" }).
+              """,
+            subjects: [Subject(.key, Self.key(key))], nodes: [node - 1, 0])
         }
       }
     }

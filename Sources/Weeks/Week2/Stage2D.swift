@@ -178,6 +178,8 @@ extension StoreClients {
 
   /// Demands that each of a key's replicas, asked alone, knows of every write that was acknowledged.
   fileprivate func requireKnowing(_ key: Int, _ holders: [Int]) throws {
+    repairingRead = histories[key].reads.indices.last
+    defer { repairingRead = nil }
     for holder in trial.choices.shuffled(holders).prefix(2) {
       _ = try demandKnowledge(of: key, at: holder)
     }

@@ -11,8 +11,7 @@ extension Stage {
 
   private static let available = Scenario(
     "2E.available", "a sloppy quorum counts each reachable node once", points: 4,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms if enough nodes are "
-      + "reachable",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms if enough nodes are reachable",
     program: "store", clusterSizes: [3, 4, 5, 6]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings))
@@ -175,8 +174,10 @@ extension Stage {
     "2E.payload",
     "anti-entropy when only \(StoreBounds.differingKeys) of \(StoreBounds.manyKeys) keys differ", points: 3,
     bound:
-      "send at most \(StoreBounds.exchangedPercent) % of the size of a full copy in "
-      + "\(StoreBounds.agreementMilliseconds / 1_000) s",
+      """
+      send at most \(StoreBounds.exchangedPercent) % of the size of a full copy in \
+      \(StoreBounds.agreementMilliseconds / 1_000) s
+      """,
     seeds: 2, program: "store",
     clusterSizes: [3], isShrunk: false
   ) { trial in
@@ -195,7 +196,7 @@ extension Stage {
       try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
     }
     trial.heal()
-    try store.requireNewest(repaired, through: others[0], quorum: 3)
+    try store.requireNewest(repaired, through: others[0], quorum: 3, citing: .acknowledgedWritesVisible)
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
     trial.isolate([away])
     let first = trial.choices.next(
@@ -209,12 +210,12 @@ extension Stage {
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
     let bytes = trial.bytesSent.reduce(0, +) - before
     trial.isolateToProbe(away)
-    try store.requireNewest(changed, through: away)
+    try store.requireNewest(changed, through: away, citing: .eventualConvergence)
     try trial.measure(
       "% of a whole copy sent in \(StoreBounds.agreementMilliseconds / 1_000) s",
       bytes * 100 / ManyKeys.fullCopyBytes,
       .atMost(StoreBounds.exchangedPercent),
-      property: "Anti-entropy sends little data")
+      requirement: .antiEntropyTraffic)
   }
 
   private static let chaos = Scenario(

@@ -9,7 +9,8 @@ extension Stage {
     "2F", "Membership changes", needs: ["2C"], hours: 9, isBonus: true,
     scenarios: [join, leave, lost, stale, crash, balance, churn])
 
-  private static let settling = "each view is settled within \(StoreBounds.settleMilliseconds / 1_000) s"
+  private static let settling: Text =
+    "each view is settled within \(StoreBounds.settleMilliseconds / 1_000) s"
 
   private static let join = Scenario(
     "2F.join", "a node joins and serves the keys handed off to it", points: 4, bound: settling,
@@ -212,7 +213,8 @@ extension Stage {
       trial.boot(node)
     }
     try trial.advance(milliseconds: 1)
-    try store.requireNewest(names.indices, through: service.members[0], quorum: 2)
+    try store.requireNewest(
+      names.indices, through: service.members[0], quorum: 2, citing: .restartAfterChanges)
     try clients.close()
   }
 
@@ -221,8 +223,10 @@ extension Stage {
     "\(StoreBounds.manyKeys) keys on \(StoreBounds.manyNodes) nodes: one node joins, one leaves",
     points: 2,
     bound:
-      "each disk holds \(StoreBounds.diskPercent.lowerBound) to "
-      + "\(StoreBounds.diskPercent.upperBound) % of its fair share",
+      """
+      each disk holds \(StoreBounds.diskPercent.lowerBound) to \(StoreBounds.diskPercent.upperBound) % \
+      of its fair share
+      """,
     seeds: 1, program: "store",
     clusterSizes: [StoreBounds.manyNodes], spareNodes: 1, isShrunk: false
   ) { trial in
@@ -248,7 +252,7 @@ extension Stage {
     trial.crash(leaver)
     let some = trial.choices.next(in: 0...(StoreBounds.manyKeys - 100))
     for node in trial.choices.shuffled(service.members).prefix(3) {
-      try store.requireNewest(some..<(some + 100), through: node, quorum: 2)
+      try store.requireNewest(some..<(some + 100), through: node, quorum: 2, citing: .allKeysTransferred)
     }
     try traffic?.requireUnchanged()
     try clients.judge()
@@ -333,7 +337,10 @@ extension StoreClients {
   fileprivate func requireSiblings() throws {
     guard histories.contains(where: { $0.reads.contains { $0.found.count > 1 } }) else { return }
     for key in restingKeys {
-      try trial.demand(VersionedStore(.siblings, replicas: replicas).check(histories[key]))
+      guard case .violated(var violation) = checker(.siblings).check(histories[key]) else { continue }
+      // The history is valid if the last writer wins, so what is missing is a sibling.
+      (violation.requirement, violation.expected) = (.siblingsSurviveChanges, nil)
+      try trial.demand(.violated(violation))
     }
   }
 
@@ -353,7 +360,7 @@ extension StoreClients {
   /// they are asked with everybody else out of reach.
   fileprivate func requireKnowledge(_ service: ViewService) throws {
     try settle()
-    try requirePlacement(among: service.members)
+    try requirePlacement(service)
     for key in trial.choices.shuffled(Array(0..<restingKeys.lowerBound)).prefix(2) + Array(restingKeys) {
       let holders = trial.choices.shuffled(try locate(Self.key(key), askingNode: reachable[0]))
       let quorum = quorums(of: key).read
@@ -367,29 +374,54 @@ extension StoreClients {
     try judge()
   }
 
-  private func requirePlacement(among members: [Int]) throws {
+  private func requirePlacement(_ service: ViewService) throws {
+    let members = service.members
     let keys = (0..<Self.placedKeys).map(Self.key)
     let lists = try locate(keys, askingNodes: members)
     let firsts = lists[members[0], default: []]
     for node in members {
       for (key, (first, list)) in zip(keys, zip(firsts, lists[node, default: []]))
       where Set(list) != Set(first) || !list.allSatisfy(members.contains) {
-        throw Violation(
-          property: "Keys are placed on the current members", section: "contract",
-          evidence:
-            "All members (\(Self.names(members))) must report the same replicas for \(key), and each "
-            + "replica must be a member. n\(members[0]) reports \(Self.names(first)), and n\(node) reports "
-            + "\(Self.names(list)).", nodes: [node - 1])
+        let violation = Violation(
+          .keysOnMembers,
+          seen:
+            """
+            All members (\(Self.names(members))) must report the same replicas for \(key), and each replica \
+            must be a member. n\(members[0]) reports \(Self.names(first)), and n\(node) reports \
+            \(Self.names(list)).
+            """, subjects: [Subject(.key, key)])
+        let agreeing = lists.values.count { $0 == firsts }
+        throw placementViolation(
+          violation, by: 2 * agreeing < members.count ? [members[0], node] : [node, members[0]], service)
       }
     }
+    service.record(replicas: firsts, of: keys.prefix(behaviour.keys))
     let holding = Set(firsts.joined())
     guard let idle = members.first(where: { !holding.contains($0) }) else { return }
-    throw Violation(
-      property: "Keys are placed on the current members", section: "contract",
-      evidence:
-        "Every member must hold some keys, but n\(idle), one of \(members.count) members, is a "
-        + "replica for none of \(Self.placedKeys) keys.",
-      nodes: [idle - 1])
+    let violation = Violation(
+      .keysOnMembers,
+      seen:
+        """
+        Every member must hold some keys, but n\(idle), one of \(members.count) members, is a replica for \
+        none of \(Self.placedKeys) keys.
+        """,
+      subjects: [Subject(.member, NodeID(idle))])
+    throw placementViolation(violation, by: [members[0], idle], service)
+  }
+
+  /// Adds the view that the nodes had to use, and which of them have restarted since they settled it.
+  private func placementViolation(_ violation: Violation, by nodes: [Int], _ service: ViewService)
+    -> Violation
+  {
+    var violation = violation
+    let restarted = Set(nodes.filter(service.hasRestarted)).sorted()
+    violation.expected = "every member places keys by view \(service.number), which it has settled"
+    if !restarted.isEmpty {
+      violation.seen += " \(Self.names(restarted)) restarted after settling view \(service.number)."
+    }
+    violation.subjects.insert(Subject(.view, service.number), at: 0)
+    violation.include(nodes: (nodes.filter(restarted.contains) + nodes).map { $0 - 1 })
+    return violation
   }
 
   /// So many that each of a few members holds some of them.
@@ -408,13 +440,14 @@ extension StoreClients {
       let bounds = members.contains(node) ? StoreBounds.diskPercent : 0...10
       guard !bounds.contains(percent) else { continue }
       throw Violation(
-        property: "Each disk holds its fair share", section: "Dynamo, 4.2",
-        evidence:
-          "n\(node) "
-          + "(\(members.contains(node) ? "one of \(members.count) members" : "no longer a member")) must "
-          + "store \(bounds.lowerBound) to \(bounds.upperBound) % of a member's fair share, but has "
-          + "\(trial.bytesOnDisk[node]) bytes on disk, which is \(percent) %. The share allows "
-          + "\(StoreBounds.overheadBytes) bytes per key in addition to the value.",
+        .diskBalance,
+        seen:
+          """
+          n\(node) (\(members.contains(node) ? "one of \(members.count) members" : "no longer a member")) \
+          must store \(bounds.lowerBound) to \(bounds.upperBound) % of a member's fair share, but has \
+          \(trial.bytesOnDisk[node]) bytes on disk, which is \(percent) %. The share allows \
+          \(StoreBounds.overheadBytes) bytes per key in addition to the value.
+          """,
         nodes: [node - 1])
     }
   }

@@ -32,6 +32,16 @@ final class StoreClients {
     let request: Int
     /// The request as it was sent.
     let body: StoreRequest
+    let client: Int
+
+    /// A violation in the handling of this request.
+    func violation(_ requirement: Requirement, seen: Text) -> Violation {
+      Violation(
+        requirement, seen: seen, subjects: body.subjects, nodes: [node - 1],
+        witnesses: [
+          .operation(client: client + 1, callMicroseconds: callMicroseconds, returnMicroseconds: nil)
+        ])
+    }
   }
 
   private struct Client {
@@ -53,7 +63,11 @@ final class StoreClients {
   private(set) var succeeded = 0
   private var isClosing = false
   /// What a client asked for last.
-  private var latest: Violation.Witness?
+  private var latest: Open?
+  /// While replicas are probed for read repair, the read that had to repair them.
+  var repairingRead: Int?
+  /// The view service, once it has changed the members.
+  var viewService: ViewService?
 
   init(_ trial: Trial, _ behaviour: StoreBehaviour = StoreBehaviour()) {
     self.trial = trial
@@ -92,11 +106,14 @@ final class StoreClients {
     let end = trial.nowMilliseconds + limit
     while succeeded < goal {
       guard trial.nowMilliseconds < end else {
-        throw Violation(
-          property: "No progress: requests do not succeed", section: "Dynamo, 4.5",
-          evidence:
-            "\(count) requests must succeed within a fault-free period of \(limit / 1_000) s, but only "
-            + "\(count - goal + succeeded) did."
+        let oldest = clients.compactMap(\.open).min { $0.callMicroseconds < $1.callMicroseconds }
+        throw violation(
+          .requestsSucceed, in: oldest ?? latest,
+          seen:
+            """
+            \(count) requests must succeed within a fault-free period of \(limit / 1_000) s, but only \
+            \(count - goal + succeeded) did.
+            """
         )
       }
       try step(within: end - trial.nowMilliseconds)
@@ -180,11 +197,13 @@ final class StoreClients {
 
   /// Demands that an operation succeeds in time: so many of the key's replicas, or of all nodes where the quorum is sloppy,
   /// are in reach.
-  private func demand(_ words: String, nodes: Int, _ operation: () throws -> StoreAnswer) throws {
+  private func demand(_ words: @autoclosure () -> Text, nodes: Int, _ operation: () throws -> StoreAnswer)
+    throws
+  {
     let start = trial.nowMilliseconds
     let answer = try operation()
     let elapsed = trial.nowMilliseconds - start
-    let outcome: String
+    let outcome: Text
     switch answer {
     case .found, .stored:
       if elapsed <= StoreBounds.successMilliseconds { return }
@@ -193,29 +212,37 @@ final class StoreClients {
     case .unknown: outcome = "the reply was \"unknown\""
     case .none: outcome = "the node crashed before replying"
     }
-    throw Violation(
-      property: "No progress: request fails despite a quorum",
-      section: behaviour.isSloppy ? "Dynamo, 4.6" : "Dynamo, 4.5",
-      evidence: "\(words) must succeed within \(StoreBounds.successMilliseconds) ms when it can reach "
-        + "\(inReach(nodes)), but \(outcome).",
-      witnesses: [latest].compactMap(\.self), kind: .progress)
+    throw violation(
+      isLatestSloppy ? .sloppyQuorumAvailable : .quorumAvailable, in: latest,
+      seen: """
+        \(words()) must succeed within \(StoreBounds.successMilliseconds) ms when it can reach \
+        \(inReach(nodes)), but \(outcome).
+        """)
   }
 
   /// Demands that an operation does not succeed: only so many are in reach.
-  private func forbid(_ words: String, nodes: Int, _ operation: () throws -> StoreAnswer) throws {
+  private func forbid(_ words: @autoclosure () -> Text, nodes: Int, _ operation: () throws -> StoreAnswer)
+    throws
+  {
     switch try operation() {
     case .failed, .unknown, .none: return
     case .found, .stored:
-      throw Violation(
-        property: "A request succeeds only with its quorum",
-        section: behaviour.isSloppy ? "Dynamo, 4.6" : "Dynamo, 4.5",
-        evidence: "\(words) must not succeed when it can reach only \(inReach(nodes)), but it did.",
-        witnesses: [latest].compactMap(\.self))
+      throw violation(
+        isLatestSloppy ? .sloppyQuorumRequired : .quorumRequired, in: latest,
+        seen: "\(words()) must not succeed when it can reach only \(inReach(nodes)), but it did.")
     }
   }
 
-  private func inReach(_ nodes: Int) -> String {
-    behaviour.isSloppy ? "\(nodes) of the cluster's nodes" : "\(nodes) of the key's replicas"
+  /// A probe of one replica is strict, even if the clients use sloppy quorums.
+  private var isLatestSloppy: Bool {
+    switch latest?.body {
+    case .get(_, .sloppy), .put(_, _, _, .sloppy): true
+    default: false
+    }
+  }
+
+  private func inReach(_ nodes: Int) -> Text {
+    isLatestSloppy ? "\(nodes) of the cluster's nodes" : "\(nodes) of the key's replicas"
   }
 
   /// Demands that a read succeeds in time, through any node in reach if none is named.
@@ -268,13 +295,13 @@ final class StoreClients {
     }
   }
 
-  private func reading(_ key: Int, _ node: Int, _ quorum: Int) -> String {
+  private func reading(_ key: Int, _ node: Int, _ quorum: Int) -> Text {
     behaviour.isSloppy
       ? "A sloppy-quorum read of \(Self.key(key)) through n\(node) with R = \(quorum)"
       : "A strict-quorum read of \(Self.key(key)) through n\(node) with R = \(quorum)"
   }
 
-  private func writing(_ key: Int, _ node: Int, _ quorum: Int) -> String {
+  private func writing(_ key: Int, _ node: Int, _ quorum: Int) -> Text {
     behaviour.isSloppy
       ? "A sloppy-quorum write of \(Self.key(key)) through n\(node) with W = \(quorum)"
       : "A strict-quorum write of \(Self.key(key)) through n\(node) with W = \(quorum)"
@@ -308,6 +335,7 @@ final class StoreClients {
       VersionHistory.Write(
         name: "\(write)", value: version.value, client: client + 1, context: known?.read, quorum: quorum,
         callMicroseconds: nextInstant))
+    histories[key].writes[place].isSloppy = behaviour.isSloppy
     let body = StoreRequest.put(
       Self.key(key), version, known?.context ?? .none, behaviour.isSloppy ? .sloppy(quorum) : .strict(quorum))
     send(body, .write(place), key, quorum, by: client, through: node)
@@ -323,15 +351,14 @@ final class StoreClients {
     clients[client].open = Open(
       kind: kind, key: key, quorum: quorum, node: node, boot: trial.boots[node],
       callMicroseconds: nextInstant,
-      request: request, body: body)
-    latest = witness(of: client)
+      request: request, body: body, client: client)
+    latest = clients[client].open
+    if case .write(let index) = kind { histories[key].writes[index].node = node - 1 }
   }
 
-  /// What a client has open, as a report finds it again.
-  private func witness(of client: Int) -> Violation.Witness? {
-    clients[client].open.map {
-      .operation(client: client + 1, callMicroseconds: $0.callMicroseconds, returnMicroseconds: nil)
-    }
+  /// A violation in the handling of a request, if there is one to point at.
+  private func violation(_ requirement: Requirement, in request: Open?, seen: Text) -> Violation {
+    request?.violation(requirement, seen: seen) ?? Violation(requirement, seen: seen)
   }
 
   // MARK: Hearing
@@ -347,13 +374,14 @@ final class StoreClients {
         lose(open, number)
       } else if trial.nowMicroseconds - open.callMicroseconds > StoreBounds.answerMilliseconds * 1_000 {
         try trial.always {
-          throw Violation(
-            property: "No progress: a request is never answered", section: "contract",
-            evidence:
-              "n\(open.node) must reply to a request for \(Self.key(open.key)) within "
-              + "\(StoreBounds.answerMilliseconds) ms, even if only to report a failure. It did not crash "
-              + "and has not replied.", nodes: [open.node - 1],
-            witnesses: [witness(of: number)].compactMap(\.self), kind: .progress)
+          throw open.violation(
+            .requestAnswered,
+            seen:
+              """
+              n\(open.node) must reply to a request for \(Self.key(open.key)) within \
+              \(StoreBounds.answerMilliseconds) ms, even if only to report a failure. It did not crash and has \
+              not replied.
+              """)
         }
       }
     }
@@ -365,11 +393,12 @@ final class StoreClients {
       succeeded += 1
       clients[number].answer = .found(versions)
       clients[number].contexts[open.key] = (histories[open.key].reads.count, context)
-      histories[open.key].reads.append(
-        VersionHistory.Read(
-          client: number + 1, node: open.node - 1, quorum: overlaps,
-          callMicroseconds: open.callMicroseconds, returnMicroseconds: time,
-          found: versions.map { VersionHistory.Version(name: "\($0.write)", value: $0.value) }))
+      var read = VersionHistory.Read(
+        client: number + 1, node: open.node - 1, quorum: overlaps,
+        callMicroseconds: open.callMicroseconds, returnMicroseconds: time,
+        found: versions.map { VersionHistory.Version(name: "\($0.write)", value: $0.value) })
+      read.repairedBy = repairingRead
+      histories[open.key].reads.append(read)
       if trial.judgesEarly { try judge() }
     case (.failed, .read): clients[number].answer = .failed
     case (.stored, .write(let place)):
@@ -383,12 +412,13 @@ final class StoreClients {
       lose(open, number)
       clients[number].answer = .unknown
     default:
-      throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence:
-          "n\(open.node) replied \"\(StoreWords.words(reply))\", which is not a valid reply to the request "
-          + "\"\(StoreWords.words(open.body))\".",
-        nodes: [open.node - 1])
+      throw open.violation(
+        .replyFitsRequest,
+        seen:
+          """
+          n\(open.node) replied \"\(StoreWords.words(reply))\", which is not a valid reply to the request \
+          \"\(StoreWords.words(open.body))\".
+          """)
     }
   }
 
@@ -436,10 +466,17 @@ final class StoreClients {
 
   /// Judges what the clients were told so far.
   func judge() throws {
-    let checker = VersionedStore(behaviour.concurrency, replicas: replicas)
+    let checker = checker(behaviour.concurrency)
     for history in histories {
       try trial.demand(checker.check(history))
     }
+  }
+
+  /// A checker that knows the membership changes so far.
+  func checker(_ concurrency: VersionedStore.Concurrency) -> VersionedStore {
+    var checker = VersionedStore(concurrency, replicas: replicas)
+    checker.changes = viewService?.changes ?? []
+    return checker
   }
 
   // MARK: Nodes that fall
@@ -517,7 +554,7 @@ final class StoreClients {
           Convergence.Replica(node: holder - 1, values: words.isEmpty ? [:] : [Self.key(key): words]))
       }
       if case .violated(let violation) = Convergence().check(replicas) {
-        try trial.always { throw violation }
+        try trial.always { throw histories[key].explaining(divergence: violation, probes: replicas.count) }
       }
     }
     try judge()
@@ -550,20 +587,22 @@ final class StoreClients {
     else { throw NotExercised("n\(node) did not reply") }
     guard case .replicas(let nodes) = try StoreReply(wireBytes: reply.body) else {
       throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence:
-          "n\(node) must answer a `locate` request for \(key) with `replicas`, but it sent a different "
-          + "reply.", nodes: [node - 1])
+        .locateReply,
+        seen:
+          "n\(node) must answer a `locate` request for \(key) with `replicas`, but it sent a different reply.",
+        subjects: [Subject(.key, key)], nodes: [node - 1])
     }
     let numbers = nodes.map(\.number)
     guard numbers.count == replicas, Set(numbers).count == replicas, numbers.allSatisfy(trial.nodes.contains)
     else {
       throw Violation(
-        property: "Replicas are on distinct nodes", section: "Dynamo, 4.3",
-        evidence:
-          "\(key) must have \(replicas) replicas on distinct nodes of the cluster, but n\(node) "
-          + "reports \(numbers.map { "n\($0)" }).",
-        nodes: [node - 1])
+        .distinctReplicas,
+        seen:
+          """
+          \(key) must have \(replicas) replicas on distinct nodes of the cluster, but n\(node) reports \
+          \(numbers.map { "n\($0)" }).
+          """,
+        subjects: [Subject(.key, key)], nodes: [node - 1])
     }
     return numbers
   }

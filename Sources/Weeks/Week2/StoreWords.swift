@@ -1,9 +1,10 @@
+import Checkers
 import LabKit
 
 /// What the clients and nodes of week 2 say, in words.
 enum StoreWords {
   /// A request; nil if it is none of these.
-  static func request(_ body: [UInt8]) -> String? {
+  static func request(_ body: [UInt8]) -> Text? {
     if let request = try? ClockRequest(wireBytes: body) { return words(request) }
     if let request = try? StoreRequest(wireBytes: body) { return words(request) }
     if let request = try? CartRequest(wireBytes: body) { return words(request) }
@@ -11,14 +12,14 @@ enum StoreWords {
   }
 
   /// An answer; nil if it is none of these.
-  static func reply(_ body: [UInt8]) -> String? {
+  static func reply(_ body: [UInt8]) -> Text? {
     if let reply = try? ClockReply(wireBytes: body) { return words(reply) }
     if let reply = try? StoreReply(wireBytes: body) { return words(reply) }
     return (try? PlacementReply(wireBytes: body)).map(words)
   }
 
   /// What a clock's probe announces; nil if it is something else.
-  static func output(_ body: [UInt8]) -> String? {
+  static func output(_ body: [UInt8]) -> Text? {
     guard let event = try? StampedEvent(wireBytes: body) else { return nil }
     // A vector has no fixed numbers: only its comparison says what it holds.
     guard !event.numbers.isEmpty else { return "\(words(event.kind)), wall clock \(event.wall)" }
@@ -27,7 +28,7 @@ enum StoreWords {
   }
 
   /// The name of a kind of event, as traces and verdicts show it.
-  static func words(_ kind: StampedEvent.Kind) -> String {
+  static func words(_ kind: StampedEvent.Kind) -> Text {
     switch kind {
     case .step: "local step"
     case .send: "send event"
@@ -35,7 +36,7 @@ enum StoreWords {
     }
   }
 
-  private static func words(_ request: ClockRequest) -> String {
+  private static func words(_ request: ClockRequest) -> Text {
     switch request {
     case .step: "take a local step"
     case .send(let receiver): "send a message to n\(receiver.number)"
@@ -45,15 +46,15 @@ enum StoreWords {
     }
   }
 
-  private static func words(_ reply: ClockReply) -> String {
+  private static func words(_ reply: ClockReply) -> Text {
     switch reply {
     case .orders(let orders): "\(orders.count) comparisons"
     case .merged: "the merged timestamp"
-    case .described(let words): words
+    case .described(let words): Text(verbatim: words)
     }
   }
 
-  private static func words(_ request: PlacementRequest) -> String {
+  private static func words(_ request: PlacementRequest) -> Text {
     switch request {
     case .begin(let hash): "start an empty ring with a hash of \(hash.bits) bits"
     case .add(let node, let weight): "add n\(node.number), weight \(weight)"
@@ -64,23 +65,20 @@ enum StoreWords {
     }
   }
 
-  private static func words(_ reply: PlacementReply) -> String {
+  private static func words(_ reply: PlacementReply) -> Text {
     switch reply {
     case .done: "done"
     case .owners(let owners): list(owners.map { $0.map { "n\($0.number)" } ?? "none" })
     case .preferenceLists(let lists):
-      list(lists.map { $0.map { "n\($0.number)" }.joined(separator: " ") })
+      list(lists.map { Text(verbatim: names($0)) })
     }
   }
 
-  static func words(_ request: StoreRequest) -> String {
+  static func words(_ request: StoreRequest) -> Text {
     switch request {
     case .get(let key, let quorum): "get \(key), \(words(quorum, "R"))"
     case .put(let key, let version, let context, let quorum):
-      (version.value == nil
-        ? "delete \(key) as \(version.write), \(words(quorum, "W"))"
-        : "put \(key) as \(version.write), \(words(quorum, "W"))")
-        + (context == .none ? ", without a context" : "")
+      [words(key, version, quorum), words(context)].joined(by: ", ")
     case .locate(let key): "locate the replicas of \(key)"
     case .view(let view):
       view.next.map { "view \(view.number): members \(names(view.members)), next members \(names($0))" }
@@ -88,7 +86,18 @@ enum StoreWords {
     }
   }
 
-  private static func words(_ quorum: Quorum, _ letter: String) -> String {
+  private static func words(_ key: String, _ version: StoreVersion, _ quorum: Quorum) -> Text {
+    version.value == nil
+      ? "delete \(key) as \(version.write), \(words(quorum, "W"))"
+      : "put \(key) as \(version.write), \(words(quorum, "W"))"
+  }
+
+  /// Only the student's code can decode a context, but a client always passes the one from its last read of the key.
+  private static func words(_ context: CausalContext) -> Text {
+    context == .none ? "without a context" : "context of its last get"
+  }
+
+  private static func words(_ quorum: Quorum, _ letter: String) -> Text {
     switch quorum {
     case .strict(let count): "\(letter) = \(count)"
     case .sloppy(let count): "\(letter) = \(count), sloppy quorum"
@@ -96,7 +105,7 @@ enum StoreWords {
     }
   }
 
-  static func words(_ reply: StoreReply) -> String {
+  static func words(_ reply: StoreReply) -> Text {
     switch reply {
     case .found(let versions, _):
       let found = list(versions.map { $0.value == nil ? "\($0.write) (a deletion)" : "\($0.write)" })
@@ -109,18 +118,28 @@ enum StoreWords {
     }
   }
 
-  private static func words(_ request: CartRequest) -> String {
+  private static func words(_ request: CartRequest) -> Text {
     guard case .change(let versions, let added, let removed) = request else { return "change a cart" }
-    let merged = "merge versions \(versions.map(String.init).joined(separator: " "))"
-    return ([merged] + added.map { "add item \($0)" } + removed.map { "remove item \($0)" }).joined(
-      separator: ", ")
+    let numbers = versions.map(String.init).joined(separator: " ")
+    var steps: [Text] = [versions.count == 1 ? "copy version \(numbers)" : "merge versions \(numbers)"]
+    for item in added { steps.append("add item \(item)") }
+    for item in removed { steps.append("remove item \(item)") }
+    return steps.joined(by: ", ")
+  }
+
+  static func words(_ reply: CartReply) -> Text { "version \(reply.version) holds \(cart(reply.items))" }
+
+  /// A cart's items: "{ rice, tea }".
+  static func cart(_ items: some Collection<String>) -> String {
+    items.isEmpty ? "{ }" : "{ \(items.sorted().joined(separator: ", ")) }"
   }
 
   private static func names(_ nodes: [NodeID]) -> String {
     nodes.map { "n\($0.number)" }.joined(separator: " ")
   }
 
-  private static func list(_ items: [String]) -> String {
-    items.prefix(3).joined(separator: "; ") + (items.count > 3 ? "; … \(items.count) in total" : "")
+  private static func list(_ items: [Text]) -> Text {
+    let rest: [Text] = items.count > 3 ? ["… \(items.count) in total"] : []
+    return (Array(items.prefix(3)) + rest).joined(by: "; ")
   }
 }

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 
@@ -6,7 +7,7 @@ import Runner
 public struct TradeOffChart: Sendable {
   /// A way to ask.
   struct Mode: Sendable {
-    let name: String
+    let name: Text
     let read: Quorum
     let write: Quorum
   }
@@ -41,7 +42,7 @@ public struct TradeOffChart: Sendable {
   static let requests = 100
 
   static let plan = ChartPlan("costs and benefits of R and W (PACELC)") { runner in
-    var rows: [(name: String, figures: Figures?)] = []
+    var rows: [(name: Text, figures: Figures?)] = []
     for mode in modes {
       switch runner.observe(
         "2G.chart", program: "store", nodes: nodes, { try TradeOffRun($0, mode).figures() })
@@ -56,16 +57,18 @@ public struct TradeOffChart: Sendable {
   }
 
   /// The chart of these figures; nil for a mode that is not written yet.
-  public static func chart(_ rows: [(name: String, figures: Figures?)]) -> Chart {
-    func row(_ name: String, _ figures: Figures?, _ cells: (Figures) -> [Chart.Cell]) -> Chart.Row {
+  public static func chart(_ rows: [(name: Text, figures: Figures?)]) -> Chart {
+    func row(_ name: Text, _ figures: Figures?, _ cells: (Figures) -> [Chart.Cell]) -> Chart.Row {
       Chart.Row(name, figures.map(cells) ?? [.words("not implemented"), .words("not implemented")])
     }
     return Chart(
       title: "2G Consistency trade-offs: PACELC",
       setting:
-        "\(nodes) nodes and three replicas, one of them \(farMilliseconds) ms away. Each mode runs "
-        + "\(requests) gets and \(requests) puts, then a network partition, then a period of delayed "
-        + "messages.",
+        """
+        \(nodes) nodes and three replicas, one of them \(farMilliseconds) ms away. Each mode runs \
+        \(requests) gets and \(requests) puts, then a network partition, then a period of delayed \
+        messages.
+        """,
       panels: [
         Chart.Panel(
           title: "Without a partition: latency",
@@ -84,8 +87,10 @@ public struct TradeOffChart: Sendable {
         Chart.Panel(
           title: "Stale reads while writes are in flight",
           remark:
-            "Small quorums are fast but can miss a completed put. Even with R + W > N, a get can return "
-            + "an older value than an earlier get did.",
+            """
+            Small quorums are fast but can miss a completed put. Even with R + W > N, a get can return an \
+            older value than an earlier get did.
+            """,
           columns: ["missed a completed put", "older than an earlier get"],
           rows: rows.map { name, figures in
             row(name, figures) { [count($0.stale, of: $0.reads), count($0.backward, of: $0.reads)] }

@@ -15,7 +15,7 @@ final class ViewService {
   private static let patienceMilliseconds = 1_000
 
   private let trial: Trial
-  private var number = 0
+  private(set) var number = 0
   private(set) var members: [Int]
   /// Who the members will be, while a change is under way.
   private(set) var next: [Int]?
@@ -34,6 +34,10 @@ final class ViewService {
   private var dueMilliseconds: [Int: Int] = [:]
   private var deliveries: [Int: Delivery] = [:]
   private var settled: Set<Int> = []
+  /// The boot in which each node last settled a view.
+  private var settledBoots: [Int: Int] = [:]
+  /// Every change so far, to explain a violation.
+  private(set) var changes: [MembershipChange] = []
 
   init(_ trial: Trial) {
     self.trial = trial
@@ -59,6 +63,7 @@ final class ViewService {
     if members.contains(where: { !self.members.contains($0) }) { trial.note(operation: "join") }
     if self.members.contains(where: { !members.contains($0) }) { trial.note(operation: "leave") }
     gone.formUnion(lost)
+    recordOpening(of: members.sorted().map { $0 - 1 })
     next = members.sorted()
     concerned = Set(self.members + members).subtracting(gone).sorted()
     handOut()
@@ -66,9 +71,35 @@ final class ViewService {
 
   /// Closes the change that is under way.
   func close() {
+    updateChange { $0.closedMicroseconds = trial.nowMicroseconds }
     members = next ?? members
     next = nil
     handOut()
+  }
+
+  /// Notes where the members place keys after the last change.
+  func record(replicas: [[Int]], of keys: some Sequence<String>) {
+    updateChange { change in
+      for (key, nodes) in zip(keys, replicas) { change.newReplicas[key] = nodes.map { $0 - 1 } }
+    }
+  }
+
+  /// Whether a node has restarted since it last settled a view.
+  func hasRestarted(_ node: Int) -> Bool { settledBoots[node].map { $0 != trial.boots[node] } ?? false }
+
+  private func recordOpening(of newMembers: [Int]) {
+    guard next == nil else {
+      return updateChange { ($0.view, $0.newMembers, $0.settledMicroseconds) = (number + 1, newMembers, [:]) }
+    }
+    var change = MembershipChange(
+      view: number + 1, from: members.map { $0 - 1 }, to: newMembers,
+      openedMicroseconds: trial.nowMicroseconds)
+    change.oldReplicas = changes.last?.newReplicas ?? [:]
+    changes.append(change)
+  }
+
+  private func updateChange(_ update: (inout MembershipChange) -> Void) {
+    if let last = changes.indices.last { update(&changes[last]) }
   }
 
   private func handOut() {
@@ -92,6 +123,8 @@ final class ViewService {
         // It may answer any of the times that it was asked.
         if let reply = delivery.requests.lazy.compactMap({ self.trial.replies[$0] }).first {
           try take(StoreReply(wireBytes: reply.body), from: node)
+          settledBoots[node] = delivery.boot
+          if next != nil { updateChange { $0.settledMicroseconds[node - 1] = reply.timeMicroseconds } }
           continue
         }
         let age = trial.nowMilliseconds - delivery.sentMilliseconds
@@ -108,15 +141,15 @@ final class ViewService {
   private func take(_ reply: StoreReply, from node: Int) throws {
     guard case .settled(let number) = reply else {
       throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence: "n\(node) must answer a view with `settled`, but it sent a different reply.",
-        nodes: [node - 1])
+        .viewReply,
+        seen: "n\(node) must answer a view with `settled`, but it sent a different reply.",
+        subjects: [Subject(.view, self.number)], nodes: [node - 1])
     }
     guard number == self.number else {
       throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence: "n\(node) was sent view \(self.number), but its `settled` reply names view \(number).",
-        nodes: [node - 1])
+        .viewReply,
+        seen: "n\(node) was sent view \(self.number), but its `settled` reply names view \(number).",
+        subjects: [Subject(.view, self.number)], nodes: [node - 1])
     }
     settled.insert(node)
     if repeatsOldViews, views.count == 2 {
@@ -135,6 +168,7 @@ extension StoreClients {
     _ service: ViewService, to members: [Int], lost: [Int] = [],
     during: (_ milliseconds: Int) throws -> Bool = { _ in false }, whenClosing: () throws -> Void = {}
   ) throws {
+    viewService = service
     service.open(members, lost: lost)
     try settle(service, during)
     service.close()
@@ -157,15 +191,17 @@ extension StoreClients {
       let who = service.unsettled.map { "n\($0)" }.joined(separator: " ")
       let members = service.members.map { "n\($0)" }.joined(separator: " ")
       let next = service.next?.map { "n\($0)" }.joined(separator: " ")
-      let view =
+      let view: Text =
         next.map { "the view that changes the members from \(members) to \($0)" }
         ?? "the view with members \(members)"
       throw Violation(
-        property: "No progress: a view is never settled", section: "contract",
-        evidence:
-          "Every node must reply `settled` to \(view) within a fault-free period of "
-          + "\(StoreBounds.settleMilliseconds / 1_000) s, but \(who) did not.",
-        nodes: service.unsettled.map { $0 - 1 }, kind: .progress)
+        .viewSettled,
+        seen:
+          """
+          Every node must reply `settled` to \(view) within a fault-free period of \
+          \(StoreBounds.settleMilliseconds / 1_000) s, but \(who) did not.
+          """,
+        subjects: [Subject(.view, service.number)], nodes: service.unsettled.map { $0 - 1 })
     }
   }
 }

@@ -1,3 +1,4 @@
+import Checkers
 import Runner
 import WeekSupport
 
@@ -13,5 +14,9 @@ extension Suites {
     week: "week2", folder: "week2-store", title: "Key-value store", product: "week2-node",
     modules: ["Store"],
     stages: [.timeAndOrder, .placement, .replication, .versions, .healing, .growing, .tradeOffs],
-    rules: StoreRuleBook.sentences, essays: ["api"], descriptions: StoreDescriptions())
+    requirements: [
+      Requirement.stage2A, Requirement.stage2B, Requirement.stage2C, Requirement.stage2D, Requirement.stage2E,
+      Requirement.stage2F, Requirement.stage2G,
+    ].flatMap(\.self),
+    essays: ["api"], descriptions: StoreDescriptions())
 }

@@ -89,7 +89,7 @@ final class AccountClients {
     self.isCalm = isCalm
     run = ServiceRun(
       trial, service: Self.services.lowerBound, client: Self.clientCount + 1,
-      answerMilliseconds: AccountBounds.answerMilliseconds)
+      answerMilliseconds: AccountBounds.answerMilliseconds, answered: .serviceAnswersInTime)
     trial.observesOnlyNews = true
     trial.observe = { [unowned self] microseconds, record in try observe(record, microseconds / 1_000) }
   }
@@ -145,11 +145,12 @@ final class AccountClients {
     // Some ask when an event is written, and once more when they read it.
     guard milliseconds - first > AccountBounds.freshMilliseconds else { return }
     throw Violation(
-      property: "A replay does not resend letters", section: "Fowler, Event Sourcing",
-      evidence:
-        "\(news.sender) requested the \(news.letter) again, \(milliseconds - first) ms after the "
-        + "post office had mailed and acknowledged it."
-    )
+      .replayDoesNotResendLetters,
+      seen: """
+        \(news.sender) requested the \(news.letter.text) again, \(milliseconds - first) ms after the post \
+        office had mailed and acknowledged it.
+        """,
+      subjects: [Subject(.request, news.letter.id), Subject(.account, news.letter.account)])
   }
 
   // MARK: Clients
@@ -193,11 +194,12 @@ final class AccountClients {
       let limit = AccountBounds.answerMilliseconds
       guard try !trial.advance(until: { wishes.isEmpty }, withinMilliseconds: limit) else { return }
       throw Violation(
-        property: "Commands do not wait for the projection", section: "Young 2010",
-        evidence:
-          "A command must be answered within \(limit) ms. n\(node) did not answer a withdrawal from an account "
-          + "with one event, in a store with \(Self.largeStoreEvents) events of other accounts.",
-        nodes: [node - 1], kind: .progress)
+        .commandsDoNotWaitForTheProjection,
+        seen: """
+          A command must be answered within \(limit) ms. n\(node) did not answer a withdrawal from an \
+          account with one event, in a store with \(Self.largeStoreEvents) events of other accounts.
+          """,
+        subjects: [Subject(.request, "c1"), Subject(.account, "a1")], nodes: [node - 1])
     }
   }
 
@@ -316,11 +318,10 @@ final class AccountClients {
   private func unanswered(_ wish: Wish, _ client: Int, _ limit: Int) -> Violation {
     let node = wish.requests.last?.node ?? Self.services.lowerBound
     return Violation(
-      property: "No progress: a request is never answered", section: "contract",
-      evidence:
-        "n\(node) did not answer the request \"\(wish.body.words)\" from client \(client) within "
-        + "\(limit) ms.",
-      nodes: [node - 1], kind: .progress)
+      .serviceAnswersInTime,
+      seen:
+        "n\(node) did not answer the request \"\(wish.body.words)\" from client \(client) within \(limit) ms.",
+      subjects: wish.body.subjects, nodes: [node - 1])
   }
 
   // MARK: Judging
@@ -339,19 +340,20 @@ final class AccountClients {
       known[client, default: [:]][account] = max(version, known[client]?[account] ?? 0)
       note(asked) { $0.versions[account] = max(version, $0.versions[account] ?? 0) }
       judgeFreshness(
-        version, rules.version(of: account, at: freshMilliseconds(asked)), "version", of: account, asked)
+        version, rules.version(of: account, at: freshMilliseconds(asked)), of: account, asked)
     case (.total, .total(let cents, let position)):
       try demand(rules.checkTotal(cents: cents, position: position, known: asked.known), asked.node)
       note(asked) { $0.position = max(position, $0.position) }
       judgeFreshness(
-        position, rules.position(at: freshMilliseconds(asked)), "position", of: "all accounts", asked)
+        position, rules.position(at: freshMilliseconds(asked)), of: nil, asked)
     default:
       throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence:
-          "n\(asked.node) answered the request \"\(wish.body.words)\" with \(ServiceWords.quoted(reply)), which is not a "
-          + "valid reply to it.",
-        nodes: [asked.node - 1])
+        .answerFitsTheRequest,
+        seen: """
+          n\(asked.node) answered the request \"\(wish.body.words)\" with \(ServiceWords.quoted(reply)), \
+          which is not a valid reply to it.
+          """,
+        subjects: wish.body.subjects, nodes: [asked.node - 1])
     }
   }
 
@@ -368,17 +370,23 @@ final class AccountClients {
   }
 
   private func judgeFreshness(
-    _ number: Int, _ least: Int, _ unit: String, of what: String, _ asked: Asked
+    _ number: Int, _ least: Int, of account: String?, _ asked: Asked
   ) {
     // Who has just started may still read what it has missed.
     let start = startedAtMilliseconds[asked.node] ?? 0
     guard isCalm, staleAnswer == nil, number < least, start <= freshMilliseconds(asked) else { return }
     staleAnswer = Violation(
-      property: "Query results are fresh", section: "contract",
-      evidence:
-        "n\(asked.node) answered a query for \(what) with stale data, at \(unit) \(number). The "
-        + "store had reached \(unit) \(least) at least \(AccountBounds.freshMilliseconds) ms before "
-        + "the query.", nodes: [asked.node - 1], kind: .progress)
+      .queryResultsAreFresh,
+      seen: account.map {
+        """
+        n\(asked.node) answered a query for \($0) with stale data, at version \(number). The store had \
+        reached version \(least) at least \(AccountBounds.freshMilliseconds) ms before the query.
+        """
+      } ?? """
+        n\(asked.node) answered a query for all accounts with stale data, at position \(number). The store \
+        had reached position \(least) at least \(AccountBounds.freshMilliseconds) ms before the query.
+        """,
+      subjects: account.map { [Subject(.account, $0)] } ?? [], nodes: [asked.node - 1])
   }
 
   private func demand(_ verdict: Verdict, _ node: Int) throws { try run.demand(verdict, nodes: [node]) }
@@ -413,12 +421,12 @@ final class AccountClients {
       trial.nowMilliseconds - late.atMilliseconds > AccountBounds.rebuildMilliseconds
     else { return }
     throw Violation(
-      property: "A rebuild rereads all events", section: "Fowler, Event Sourcing",
-      evidence:
-        "n\(late.node) was asked to rebuild \(AccountBounds.rebuildMilliseconds) ms ago, when the "
-        + "store held \(late.position) events. Since then it has read only the first \(late.read) of "
-        + "them.",
-      nodes: [late.node - 1], kind: .progress)
+      .rebuildRereadsAllEvents,
+      seen: """
+        n\(late.node) was asked to rebuild \(AccountBounds.rebuildMilliseconds) ms ago, when the store \
+        held \(late.position) events. Since then it has read only the first \(late.read) of them.
+        """,
+      nodes: [late.node - 1])
   }
 
   // MARK: The end
@@ -471,8 +479,8 @@ final class AccountClients {
 
   private func misfit(_ node: Int, _ reply: AccountReply) -> Violation {
     Violation(
-      property: "The answer fits the request", section: "contract",
-      evidence:
+      .answerFitsTheRequest,
+      seen:
         "n\(node) answered a balance query with \(ServiceWords.quoted(reply)), which is not a valid reply to it.",
       nodes: [node - 1])
   }
@@ -513,12 +521,15 @@ private struct ReadAgain {
     else { return }
     let before = given.boot == boot ? given.before : max(given.before, given.now)
     guard before - number > AccountBounds.mostReadAgain else { return }
+    let stream: Text = account.map { Text(verbatim: $0) } ?? "all accounts"
     throw Violation(
-      property: "A restart rereads few events", section: "Vernon 2013, appendix A",
-      evidence:
-        "After a restart, a node may reread at most \(AccountBounds.mostReadAgain) events. n\(node) "
-        + "requested the events of \(account ?? "all accounts") after number \(number), but before its "
-        + "crash it had already read up to number \(before).", kind: .budget)
+      .restartRereadsFewEvents,
+      seen: """
+        After a restart, a node may reread at most \(AccountBounds.mostReadAgain) events. n\(node) \
+        requested the events of \(stream) after number \(number), but before its crash \
+        it had already read up to number \(before).
+        """,
+      subjects: account.map { [Subject(.account, $0)] } ?? [], nodes: [node - 1])
   }
 }
 
@@ -541,9 +552,10 @@ extension EventRecord {
 
 extension AccountRequest {
   /// What is asked for, after "asked to".
-  fileprivate var words: String {
+  fileprivate var words: Text {
     switch self {
-    case .command(let command, let account, let id): "\(command) cents, account \(account), command \(id)"
+    case .command(let command, let account, let id):
+      "\(command.text) cents, account \(account), command \(id)"
     case .balance(let account, let version): "get the balance of \(account) at version \(version) or later"
     case .total: "get the total of all accounts"
     case .rebuild: "rebuild"

@@ -57,6 +57,8 @@ final class ChoreographyClients {
   private var rules: SagaRules
   private let isCalm: Bool
   private var orders: [Order] = []
+  /// The events that the services have appended to the log.
+  private var published: [StepEvent] = []
   private var nextAtMilliseconds = 0
 
   /// - Parameter isCalm: whether there are no faults.
@@ -68,7 +70,7 @@ final class ChoreographyClients {
     rules = SagaRules(steps: Self.steps.map(\.description), pivot: Self.steps.count - 1, isCalm: false)
     run = ServiceRun(
       trial, service: Self.services.lowerBound, client: 2,
-      answerMilliseconds: SagaBounds.answerMilliseconds)
+      answerMilliseconds: SagaBounds.answerMilliseconds, answered: .serviceAnswersInTime)
     trial.observe = { [unowned self] _, record in try observe(record) }
   }
 
@@ -80,10 +82,11 @@ final class ChoreographyClients {
       // The participant of n5 is n2, and so on.
       guard node != ServiceRun.log, node != sender - Self.steps.count else { return }
       throw Violation(
-        property: "Each service performs only its own step", section: "contract",
-        evidence:
-          "n\(sender) sent a message to n\(node). It may only talk to the log and to its own "
-          + "participant, n\(sender - Self.steps.count).",
+        .eachServicePerformsOnlyItsOwnStep,
+        seen: """
+          n\(sender) sent a message to n\(node). It may only talk to the log and to its own participant, \
+          n\(sender - Self.steps.count).
+          """,
         nodes: [sender - 1, node - 1])
     case .output(_, let body):
       if let effect = try? SagaEffect(wireBytes: body) {
@@ -118,13 +121,15 @@ final class ChoreographyClients {
     throw blaming(
       .shipping,
       Violation(
-        property: "An order cancelled in time is not shipped", section: "contract",
-        evidence: "The shipping step of \(order.id) started \(passed) ms after the user cancelled the order.")
+        .orderCancelledInTimeIsNotShipped,
+        seen: "The shipping step of \(order.id) started \(passed) ms after the user cancelled the order.",
+        subjects: [Subject(.order, order.id)])
     )
   }
 
   /// An order ends with its last step, or when its first one is cancelled. Who tells of that must be right.
   private func note(_ event: StepEvent) throws {
+    published.append(event)
     let end: End
     switch event {
     case .done(.shipping, _): end = .completed
@@ -132,16 +137,21 @@ final class ChoreographyClients {
     default: return
     }
     if case .violated(let violation) = rules.checkTold(completed: end == .completed, order: event.order) {
-      throw blaming(event.step, violation)
+      throw blaming(event.step, violation.citing(.publishedOutcomesMatchTheSteps))
     }
     for place in orders.indices where orders[place].id == event.order { orders[place].end = end }
   }
 
   private func blaming(_ step: SagaStep, _ violation: Violation) -> Violation {
     var violation = violation
-    let participant = step.participant.number
-    violation.nodes = [participant + Self.steps.count - 1, participant - 1]
+    violation.nodes = nodes(of: step)
     return violation
+  }
+
+  /// The student's service for a step, then its participant, counted from 0.
+  private func nodes(of step: SagaStep) -> [Int] {
+    let participant = step.participant.number
+    return [participant + Self.steps.count - 1, participant - 1]
   }
 
   // MARK: Users
@@ -262,16 +272,18 @@ final class ChoreographyClients {
 
   private func judgeOutcomes(from first: Int) throws {
     for order in orders[first...] where order.end == .cancelled && order.isWithoutTrouble {
+      let firstCancellation = published.first { $0 == .cancelled($0.step, order: order.id) }
       throw Violation(
-        property: "No saga is cancelled without a reason", section: "contract",
-        evidence:
-          "Order \(order.id) was cancelled, although its user did not cancel it and no participant refused it. "
-          + "Wait at least \(ChoreographyBounds.patienceMilliseconds) ms for each step." + words(order.slow),
-        nodes: Self.services.map { $0 - 1 })
+        .noSagaIsCancelledWithoutAReason,
+        seen: """
+          Order \(order.id) was cancelled, although its user did not cancel it and no participant refused \
+          it. Wait at least \(ChoreographyBounds.patienceMilliseconds) ms for each step.
+          """ + words(order.slow),
+        subjects: [Subject(.order, order.id)], nodes: nodes(of: firstCancellation?.step ?? .payment))
     }
   }
 
-  private func words(_ slow: (step: SagaStep, milliseconds: Int)?) -> String {
+  private func words(_ slow: (step: SagaStep, milliseconds: Int)?) -> Text {
     slow.map {
       $0.milliseconds == Self.neverMilliseconds
         ? " In this run, the \($0.step) step never finishes."
@@ -280,13 +292,17 @@ final class ChoreographyClients {
   }
 
   private func endless(_ order: Order, _ limit: Int) -> Violation {
-    Violation(
-      property: "No progress: a saga does not end", section: "contract",
-      evidence: (isCalm
+    let stuck = StuckStep(of: order.id, steps: Self.steps, published: published)
+    return Violation(
+      .everySagaEnds,
+      expected: stuck.expected,
+      seen: (isCalm
         ? "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the last event."
         : "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the last fault.")
-        + " The log must show that its shipping is done or that its payment is cancelled. "
-        + "State of its steps: \(rules.words(of: order.id))." + words(order.slow),
-      nodes: Self.services.map { $0 - 1 }, kind: .progress)
+          + """
+           The log must show that its shipping is done or that its payment is cancelled. State of its \
+          steps: \(rules.words(of: order.id)).
+          """ + words(order.slow),
+      subjects: [Subject(.order, order.id)], nodes: nodes(of: stuck.step))
   }
 }

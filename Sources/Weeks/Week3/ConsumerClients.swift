@@ -48,7 +48,8 @@ final class ConsumerClients {
     self.service = service
     feed = LogFeed(trial)
     run = ServiceRun(
-      trial, service: service.node, client: 3, answerMilliseconds: ConsumerBounds.answerMilliseconds)
+      trial, service: service.node, client: 3, answerMilliseconds: ConsumerBounds.answerMilliseconds,
+      answered: .serviceAnswersInTime)
     guard service == .payments else { return }
     trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in
@@ -62,7 +63,7 @@ final class ConsumerClients {
     transfers.append(transfer)
     let verdict = payments(orders, over: over, transfers, isComplete: false)
     guard case .violated(var violation) = verdict else { return }
-    violation.nodes = [Self.provider - 1, service.node - 1]
+    violation.nodes = [service.node - 1, Self.provider - 1]
     throw violation
   }
 
@@ -209,13 +210,13 @@ final class ConsumerClients {
   private struct Truth {
     var orders: [String: PlacedOrder] = [:]
     var over: Set<String> = []
-    /// The end of each partition that holds a record, by topic.
-    var ends: [String: [Int: Int]] = [:]
+    /// The records of each partition, by topic.
+    var records: [String: [[LogRecord]]] = [:]
 
     init(_ run: ServiceRun) throws {
       for topic in [OrderEvent.topic, OrderEvent.returnsTopic] {
-        for (number, records) in try run.records(of: topic).enumerated() {
-          ends[topic, default: [:]][number] = records.last.map { $0.offset + 1 }
+        for records in try run.records(of: topic) {
+          self.records[topic, default: []].append(records)
           for record in records {
             switch OrderEvent(record) {
             case .placed(let order): orders[order.id] = order
@@ -234,8 +235,8 @@ final class ConsumerClients {
   private struct State {
     var totals: [String: Int]
     var transfers: [Transfer]
-    /// The first partition whose records are not committed to the end.
-    var uncommitted: String?
+    /// The partitions whose records are not committed to the end.
+    var lags: [ConsumerLag] = []
   }
 
   private func state(_ truth: Truth) throws -> State {
@@ -250,13 +251,8 @@ final class ConsumerClients {
       guard case .offsets(let offsets) = reply else {
         throw LabError("the log sent an unexpected reply: \(reply)")
       }
-      for (number, end) in (truth.ends[group.topic] ?? [:]).sorted(by: { $0.key < $1.key })
-      where offsets[number] ?? 0 < end {
-        state.uncommitted =
-          state.uncommitted
-          ?? "\(group.topic)/\(number) holds records up to offset \(end - 1). "
-          + (offsets[number].map { "The committed offset of group \(group.name) is \($0)." }
-            ?? "Group \(group.name) has committed none of them.")
+      state.lags += (truth.records[group.topic] ?? []).enumerated().compactMap { number, records in
+        ConsumerLag(group, partition: number, records: records, committed: offsets[number])
       }
     }
     return state
@@ -267,23 +263,42 @@ final class ConsumerClients {
     let end = trial.nowMilliseconds + limit
     var state = try state(truth)
     while trial.nowMilliseconds < end {
-      try judge(truth, state, isComplete: false)
-      if state.uncommitted == nil, case .holds = verdict(truth, state, isComplete: true) { return }
+      try demand(verdict(truth, state, isComplete: false))
+      if state.lags.isEmpty, case .holds = verdict(truth, state, isComplete: true) { return }
       try feed.step(milliseconds: 100, also: idle)
       state = try self.state(truth)
     }
-    try judge(truth, state, isComplete: true)
-    guard let uncommitted = state.uncommitted else { return }
+    if case .violated(let violation) = verdict(truth, state, isComplete: true) {
+      try demand(.violated(explainingLag(violation, truth, state)))
+    }
+    guard let lag = state.lags.first else { return }
     throw Violation(
-      property: "No progress: offsets are not committed", section: "contract",
-      evidence: "The consumer still lags \(limit) ms after the last event. " + uncommitted,
-      nodes: [service.node - 1], kind: .progress)
+      .consumerCatchesUp,
+      expected: lag.expected,
+      seen: "The consumer still lags \(limit) ms after the last event. " + lag.text,
+      subjects: lag.subjects, nodes: [service.node - 1])
   }
 
-  private func judge(_ truth: Truth, _ state: State, isComplete: Bool) throws {
-    try run.demand(
-      verdict(truth, state, isComplete: isComplete),
-      nodes: service == .payments ? [Self.provider, service.node] : nil)
+  /// Adds to a wrong result that the consumer is stuck before one of the events that make it up, if it is.
+  private func explainingLag(_ violation: Violation, _ truth: Truth, _ state: State) -> Violation {
+    let sent = trial.messagesSent
+    guard sent["poll"] != nil else {
+      var violation = violation
+      violation.seen += " n\(service.node) never polled the log."
+      return violation
+    }
+    // Committed offsets say nothing about a consumer that does not commit yet.
+    guard sent["commit"] != nil else { return violation }
+    let orders = truth.all.filter { order in
+      [Subject(.order, order.id), Subject(.key, order.user), Subject(.key, order.order.item)]
+        .contains(where: violation.subjects.contains)
+    }
+    let ids = Set(orders.map(\.id))
+    return state.lags.compactMap { $0.explaining(violation, orders: ids) }.first ?? violation
+  }
+
+  private func demand(_ verdict: Verdict) throws {
+    try run.demand(verdict, nodes: service == .payments ? [service.node, Self.provider] : nil)
   }
 
   private func verdict(_ truth: Truth, _ state: State, isComplete: Bool) -> Verdict {

@@ -50,7 +50,8 @@ final class DispatchClients {
       leastAttempts: DispatchBounds.leastAttempts,
       mostAttempts: isCalm ? DispatchBounds.mostAttempts + 2 : nil, mayHearTwice: !isCalm)
     run = ServiceRun(
-      trial, service: Self.service, client: 3, answerMilliseconds: DispatchBounds.answerMilliseconds)
+      trial, service: Self.service, client: 3, answerMilliseconds: DispatchBounds.answerMilliseconds,
+      answered: .serviceAnswersInTime)
     trial.observesOnlyNews = true
     trial.observe = { [unowned self] time, record in try observe(record, at: time) }
   }
@@ -79,7 +80,7 @@ final class DispatchClients {
         }
       }
     } catch var violation as Violation {
-      violation.nodes = [Self.carrier - 1, Self.service - 1]
+      violation.nodes = [Self.service - 1, Self.carrier - 1]
       throw violation
     }
   }
@@ -90,11 +91,12 @@ final class DispatchClients {
     let inHand = inFlight(of: read.values.reduce(0, +))
     guard inHand > DispatchBounds.mostInHand else { return }
     throw Violation(
-      property: "Parcels in flight are bounded", section: "contract",
-      evidence:
-        "At most \(DispatchBounds.mostInHand) parcels may be in flight. n\(Self.service) has polled "
-        + "\(read.values.reduce(0, +)) parcels and the carrier has accepted \(rules.takenCount), so "
-        + "\(inHand) are in flight.", kind: .budget)
+      .parcelsInFlightAreBounded,
+      seen: """
+        At most \(DispatchBounds.mostInHand) parcels may be in flight. n\(Self.service) has polled \
+        \(read.values.reduce(0, +)) parcels and the carrier has accepted \(rules.takenCount), so \
+        \(inHand) are in flight.
+        """)
   }
 
   /// Of the first `count` parcels, at least so many are neither accepted nor held back.
@@ -108,11 +110,12 @@ final class DispatchClients {
     let committed = min(read.values.reduce(0, +), feed.told.count - lag)
     guard inFlight(of: committed) > DispatchBounds.mostInHand else { return }
     throw Violation(
-      property: "Parcels in flight are bounded", section: "contract",
-      evidence:
-        "At most \(DispatchBounds.mostInHand) parcels may be in flight, also after a restart or a rebalance. "
-        + "n\(Self.service) has committed \(committed) parcels, of which \(inFlight(of: committed)) are still in flight.",
-      kind: .budget)
+      .parcelsInFlightAreBounded,
+      seen: """
+        At most \(DispatchBounds.mostInHand) parcels may be in flight, also after a restart or a \
+        rebalance. n\(Self.service) has committed \(committed) parcels, of which \
+        \(inFlight(of: committed)) are still in flight.
+        """)
   }
 
   // MARK: Parcels
@@ -221,14 +224,32 @@ final class DispatchClients {
         if case .holds = try verdict() { break }
         try feed.step(milliseconds: 100, also: lookAfter)
       }
-      try run.demand(verdict(), nodes: [Self.carrier, Self.service])
+      try requireAllDispatched()
       try judgeHeldBack()
       trial.crash(Self.service)
       try run.raiseTheFallen()
       try judgeHeldBack()
       try trial.advance(milliseconds: 1_000)
-      try run.demand(verdict(), nodes: [Self.carrier, Self.service])
+      try requireAllDispatched()
     }
+  }
+
+  /// Checks what became of the parcels. If one is missing because it was never polled, the violation says so.
+  private func requireAllDispatched() throws {
+    guard case .violated(var violation) = try verdict() else { return }
+    var ends: [Partition: Int] = [:]
+    for entry in feed.told {
+      let partition = Partition(entry.topic, Int(stableHash(entry.key) % UInt64(LogBounds.partitions)))
+      let offset = ends[partition] ?? 0
+      ends[partition] = offset + 1
+      guard violation.subjects.first == Subject(.value, entry.value), offset >= read[partition] ?? 0 else {
+        continue
+      }
+      violation.seen += " n\(Self.service) never polled it: it is at offset \(offset) of \(partition)."
+      violation.subjects.insert(
+        contentsOf: [Subject(.partition, partition), Subject(.group, ConsumerGroup.dispatch)], at: 0)
+    }
+    try run.demand(.violated(violation), nodes: [Self.service, Self.carrier])
   }
 
   private func verdict() throws -> Verdict {
@@ -242,17 +263,21 @@ final class DispatchClients {
       let reply: DispatchReply = try run.ask(DispatchRequest.heldBack(customer: customer), Self.service)
       guard case .heldBack(let count) = reply else {
         throw Violation(
-          property: "The answer fits the request", section: "contract",
-          evidence: "n\(Self.service) was asked how many parcels of \(customer) it holds back and answered "
-            + "\(ServiceWords.quoted(reply)), which is not a valid reply to that request.",
-          nodes: [Self.service - 1])
+          .answerFitsTheRequest,
+          seen: """
+            n\(Self.service) was asked how many parcels of \(customer) it holds back and answered \
+            \(ServiceWords.quoted(reply)), which is not a valid reply to that request.
+            """,
+          subjects: [Subject(.key, customer)], nodes: [Self.service - 1])
       }
       guard count != rules.waiting(of: customer) else { continue }
       throw Violation(
-        property: "The held-back count is correct", section: "contract",
-        evidence:
-          "In the fault-free period, n\(Self.service) reported \(count) held-back parcels of "
-          + "\(customer), but \(rules.waiting(of: customer)) are undelivered.", nodes: [Self.service - 1])
+        .heldBackCountIsCorrect,
+        seen: """
+          In the fault-free period, n\(Self.service) reported \(count) held-back parcels of \(customer), \
+          but \(rules.waiting(of: customer)) are undelivered.
+          """,
+        subjects: [Subject(.key, customer)], nodes: [Self.service - 1])
     }
   }
 }

@@ -48,6 +48,7 @@ final class LogClients {
 
   private struct Open {
     let kind: Kind
+    let body: LogRequest
     let topic: String
     let node: Int
     let boot: Int
@@ -75,6 +76,10 @@ final class LogClients {
   private(set) var groups: [ConsumerGroup: GroupHistory] = [:]
   private var actors: [Actor] = []
   private var open: [Open] = []
+  /// The latest request that a scenario made directly.
+  private var lastSent: Open?
+  /// The latest request that was answered with `.unknown`.
+  private var lastUnknown: Open?
   private var values = 0
   /// The answers to requests that were waited for.
   private var answers: [Int: LogReply] = [:]
@@ -119,11 +124,12 @@ final class LogClients {
     while acknowledged < goal {
       guard trial.nowMilliseconds < end else {
         throw Violation(
-          property: "No progress: requests do not succeed", section: "contract",
-          evidence:
-            "Only \(count - goal + acknowledged) of \(count) appends succeeded in \(limit / 1_000) s "
-            + "without faults."
-        )
+          .appendsSucceed,
+          seen: """
+            Only \(count - goal + acknowledged) of \(count) appends succeeded in \(limit / 1_000) s without \
+            faults.
+            """,
+          subjects: lastUnknown?.body.subjects ?? [], nodes: lastUnknown.map { [$0.node - 1] } ?? [])
       }
       try step(within: end - trial.nowMilliseconds)
     }
@@ -222,7 +228,7 @@ final class LogClients {
 
   /// Demands that a request is answered in time by what it asks for.
   @discardableResult
-  func demand(_ words: String, _ ask: () -> Int) throws -> LogReply {
+  func demand(_ words: @autoclosure () -> Text, _ ask: () -> Int) throws -> LogReply {
     let start = trial.nowMilliseconds
     let limit = isPatient ? 15_000 : LogBounds.successMilliseconds
     var reply = try perform(ask)
@@ -233,11 +239,11 @@ final class LogClients {
     let elapsed = trial.nowMilliseconds - start
     if let reply, reply != .unknown, elapsed <= limit { return reply }
     throw Violation(
-      property: "No progress: a request is too slow or fails", section: "contract",
-      evidence: "All nodes are reachable, so a request must succeed within \(limit) ms. "
+      .requestSucceedsInTime,
+      seen: "All nodes are reachable, so a request must succeed within \(limit) ms. "
         + (reply == nil || reply == .unknown
-          ? "The request (\(words)) did not succeed." : "The request (\(words)) took \(elapsed) ms."),
-      kind: .progress)
+          ? "The request (\(words())) did not succeed." : "The request (\(words())) took \(elapsed) ms."),
+      subjects: lastSent?.body.subjects ?? [], nodes: lastSent.map { [$0.node - 1] } ?? [])
   }
 
   /// The answer, or nil if the node fell before it gave one.
@@ -267,11 +273,13 @@ final class LogClients {
     try hear()
     guard answers.removeValue(forKey: request) == nil else { return }
     throw Violation(
-      property: "All nodes agree on the partition owner", section: "contract",
-      evidence: "n\(node) did not answer an append with key \(key) within \(LogBounds.placingMilliseconds) "
-        + "ms, although no node is down. Check whether the nodes disagree on the owner and forward the "
-        + "request in a loop.",
-      kind: .progress)
+      .allNodesAgreeOnThePartitionOwner,
+      seen: """
+        n\(node) did not answer an append with key \(key) within \(LogBounds.placingMilliseconds) ms, \
+        although no node is down. Check whether the nodes disagree on the owner and forward the request \
+        in a loop.
+        """,
+      subjects: [Subject(.key, key)], nodes: [node - 1])
   }
 
   func poll(_ partition: Partition, from: Int, limit: Int = 1_000, through node: Int) throws -> (
@@ -377,8 +385,10 @@ final class LogClients {
       body, to: node, client: (actor ?? actors.count) + 1, afterMicroseconds: 1, isStep: false)
     open.append(
       Open(
-        kind: kind, topic: topic, node: node, boot: trial.boots[node], call: nextInstant, request: request,
+        kind: kind, body: body, topic: topic, node: node, boot: trial.boots[node], call: nextInstant,
+        request: request,
         actor: actor))
+    if actor == nil { lastSent = open.last }
     return request
   }
 
@@ -393,18 +403,25 @@ final class LogClients {
       if let reply {
         let reply = (time: reply.timeMicroseconds, answer: try LogReply(wireBytes: reply.body))
         if asked.actor == nil { answers[asked.request] = reply.answer }
-        if reply.answer != .unknown { try take(reply.answer, at: reply.time, to: asked) }
+        if reply.answer != .unknown {
+          try take(reply.answer, at: reply.time, to: asked)
+        } else {
+          lastUnknown = asked
+        }
         if trial.judgesEarly { try judge() }
       } else if trial.boots[asked.node] != asked.boot || !trial.isUp[asked.node] {
         continue
       } else if trial.nowMicroseconds - asked.call > LogBounds.answerMilliseconds * 1_000 {
         try trial.always {
           throw Violation(
-            property: "No progress: a request is never answered", section: "contract",
-            evidence:
-              "n\(asked.node) did not answer a request within \(LogBounds.answerMilliseconds) ms, although "
-              + "it did not crash. If the outcome is unknown, it must reply .unknown.",
-            nodes: [asked.node - 1], kind: .progress)
+            .brokerAnswersInTime,
+            seen: """
+              n\(asked.node) did not answer the request \"\(ServiceWords.words(asked.body))\" within \
+              \(LogBounds.answerMilliseconds) ms, although it did not crash.
+              """,
+            subjects: asked.body.subjects,
+            nodes: [asked.node - 1],
+            witnesses: [.event(node: asked.node - 1, microseconds: asked.call)])
         }
       } else {
         open.append(asked)
@@ -453,10 +470,12 @@ final class LogClients {
       topics[asked.topic]?.retentions[place].answered = (offset, time)
     default:
       throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence:
-          "n\(asked.node) answered a request with \(reply.words), which is a reply to a different kind "
-          + "of request.", nodes: [asked.node - 1])
+        .answerFitsTheRequest,
+        seen: """
+          n\(asked.node) answered the request \"\(ServiceWords.words(asked.body))\" with \(reply.words), \
+          which is not a valid reply to it.
+          """,
+        subjects: asked.body.subjects, nodes: [asked.node - 1])
     }
   }
 

@@ -45,7 +45,8 @@ final class OrderClients {
     self.trial = trial
     self.clients = Array(repeating: Client(), count: clients)
     run = ServiceRun(
-      trial, service: Self.service, client: clients + 1, answerMilliseconds: OrderBounds.answerMilliseconds)
+      trial, service: Self.service, client: clients + 1, answerMilliseconds: OrderBounds.answerMilliseconds,
+      answered: .serviceAnswersInTime)
   }
 
   func start() throws { try trial.start() }
@@ -126,7 +127,9 @@ final class OrderClients {
       kind: kind, body: body, boot: trial.boots[Self.service], call: call, request: request)
   }
 
-  private static func name(_ user: String, _ key: String) -> String { "\(user)'s key \(key)" }
+  private static func name(_ user: String, _ key: String) -> IdempotentRequests.UserKey {
+    .init(user: user, key: key)
+  }
   private static func words(_ order: Order) -> String { "\(order.quantity) \(order.item)" }
 
   // MARK: Hearing
@@ -154,11 +157,14 @@ final class OrderClients {
         trial.nowMicroseconds - max(open.call, outOfReachUntil) > OrderBounds.answerMilliseconds * 1_000
       {
         throw Violation(
-          property: "No progress: a request is never answered", section: "contract",
-          evidence:
-            "n\(Self.service) did not answer the request \"\(open.body.words)\" within "
-            + "\(OrderBounds.answerMilliseconds) ms, although it did not crash and could reach the "
-            + "catalogue.", nodes: [Self.service - 1], kind: .progress)
+          .serviceAnswersInTime,
+          seen: """
+            n\(Self.service) did not answer the request \"\(ServiceWords.words(open.body))\" within \
+            \(OrderBounds.answerMilliseconds) ms, although it did not crash and could reach the catalogue.
+            """,
+          subjects: open.body.subjects,
+          nodes: [Self.service - 1],
+          witnesses: [.event(node: Self.service - 1, microseconds: open.call)])
       }
     }
   }
@@ -178,24 +184,23 @@ final class OrderClients {
     case (.noSuchOrder, .cancel(let id)) where !ids.contains(id): return
     case (.cancelled, .cancel(let id)):
       throw Violation(
-        property: "Unknown orders cannot be cancelled", section: "contract",
-        evidence:
-          "n\(Self.service) replied that it cancelled \(id), but no such order was placed.",
-        nodes: [Self.service - 1])
+        .unknownOrdersCannotBeCancelled,
+        seen: "n\(Self.service) replied that it cancelled \(id), but no such order was placed.",
+        subjects: [Subject(.order, id)], nodes: [Self.service - 1])
     case (.noSuchOrder, .cancel(let id)):
       throw Violation(
-        property: "Acknowledged results are durable", section: "contract",
-        evidence:
-          "The service acknowledged order \(id), but later answered a request to cancel it with "
-          + ".noSuchOrder.",
-        nodes: [Self.service - 1])
+        .acknowledgedResultsAreDurable,
+        seen:
+          "The service acknowledged order \(id), but later answered a request to cancel it with .noSuchOrder.",
+        subjects: [Subject(.order, id)], nodes: [Self.service - 1])
     default:
       throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence:
-          "n\(Self.service) answered the request \"\(open.body.words)\" with \(ServiceWords.quoted(reply)), which is not a "
-          + "valid reply to it.",
-        nodes: [Self.service - 1])
+        .answerFitsTheRequest,
+        seen: """
+          n\(Self.service) answered the request \"\(ServiceWords.words(open.body))\" with \(ServiceWords.quoted(reply)), \
+          which is not a valid reply to it.
+          """,
+        subjects: open.body.subjects, nodes: [Self.service - 1])
     }
   }
 
@@ -205,9 +210,9 @@ final class OrderClients {
       guard case .done(let first) = other.answer, first != id else { continue }
       try trial.always {
         throw Violation(
-          property: "One order per idempotency key", section: "Idempotency-Key",
-          evidence:
-            "\(request.name) created two orders: \(first) (\(other.body)) and \(id) (\(request.body)).",
+          .oneOrderPerIdempotencyKey,
+          seen: "\(request.name) created two orders: \(first) (\(other.body)) and \(id) (\(request.body)).",
+          subjects: [Subject(.key, request.name.key), Subject(.order, first), Subject(.order, id)],
           nodes: [Self.service - 1])
       }
     }
@@ -250,7 +255,7 @@ final class OrderClients {
         try trial.advance(milliseconds: min(500, end - trial.nowMilliseconds))
         published = try verdict(orders, readLog())
       }
-      try run.demand(published, nodes: [Self.log, Self.service])
+      try run.demand(published, nodes: [Self.service, Self.log])
     }
   }
 
@@ -264,48 +269,51 @@ final class OrderClients {
     let log = try readLog().joined().map(\.event)
     let events = Set(log).count
     try require(
-      log.count == before,
-      "All \(events) events were already in the log, but the relay appended more records in the "
-        + "next 3 s.")
+      log.count == before, .relayBecomesIdle,
+      "All \(events) events were already in the log, but the relay appended more records in the next 3 s.")
     // A relay that asks again very soon sends many events twice, and not each of them.
     try require(
-      10 * (log.count - events) <= 9 * events,
+      10 * (log.count - events) <= 9 * events, .relayPublishesFewDuplicates,
       "In a run without faults, the relay published \(events) events as \(log.count) records.")
     trial.crash(Self.service)
     try run.raiseTheFallen()
     try trial.advance(milliseconds: 3_000)
     let added = try readLog().joined().count - log.count
     try require(
-      2 * added <= events,
-      "All \(events) events were already in the log, but after a crash and restart the service "
-        + "published \(added) of them again."
+      2 * added <= events, .relayRemembersItsProgress,
+      """
+      All \(events) events were already in the log, but after a crash and restart the service published \
+      \(added) of them again.
+      """
     )
   }
 
-  private func require(_ condition: Bool, _ evidence: String) throws {
+  private func require(_ condition: Bool, _ requirement: Requirement, _ seen: @autoclosure () -> Text) throws
+  {
     guard !condition else { return }
     throw Violation(
-      property: "The relay publishes few duplicates", section: "contract",
-      evidence: evidence, nodes: [Self.service - 1],
-      kind: .budget)
+      requirement,
+      seen: seen(),
+      nodes: [Self.service - 1])
   }
 
   private func judge(_ order: PlacedOrder, price: Int) throws {
     if order.cents != price * order.order.quantity || costs[order.id] ?? order.cents != order.cents {
       throw Violation(
-        property: "Orders use the catalogue price", section: "contract",
-        evidence:
-          "Order \(order.id) (\(Self.words(order.order))) costs \(price * order.order.quantity) cents at "
-          + "the catalogue price, and \(order.cents) cents on disk."
-          + (costs[order.id].map { " The reply to the user said \($0) cents." } ?? ""),
-        nodes: [Self.service - 1])
+        .ordersUseTheCataloguePrice,
+        seen: """
+          Order \(order.id) (\(Self.words(order.order))) costs \(price * order.order.quantity) cents at the \
+          catalogue price, and \(order.cents) cents on disk.
+          """
+            + (costs[order.id].map { " The reply to the user said \($0) cents." } ?? ""),
+        subjects: [Subject(.order, order.id), Subject(.key, order.key)], nodes: [Self.service - 1])
     }
     guard cancelled.contains(order.id), !order.isCancelled else { return }
     throw Violation(
-      property: "Acknowledged results are durable", section: "contract",
-      evidence: "The service acknowledged the cancellation of \(order.id), but on disk the order is not "
-        + "cancelled.",
-      nodes: [Self.service - 1])
+      .acknowledgedResultsAreDurable,
+      seen:
+        "The service acknowledged the cancellation of \(order.id), but on disk the order is not cancelled.",
+      subjects: [Subject(.order, order.id)], nodes: [Self.service - 1])
   }
 
   private func verdict(
@@ -324,7 +332,7 @@ final class OrderClients {
   /// Whether an event may still come.
   private func isMissing(_ verdict: Verdict) -> Bool {
     if case .violated(let violation) = verdict {
-      violation.property == "Every change is published"
+      violation.requirement.id == Requirement.everyChangeIsPublished.id
     } else {
       false
     }
@@ -336,10 +344,11 @@ final class OrderClients {
     let reply: OrderReply = try run.ask(OrderRequest.orders, Self.service)
     guard case .orders(let orders) = reply else {
       throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence:
-          "n\(Self.service) answered the request for all orders with \(ServiceWords.quoted(reply)), which is not a valid "
-          + "reply to it.",
+        .answerFitsTheRequest,
+        seen: """
+          n\(Self.service) answered the request for all orders with \(ServiceWords.quoted(reply)), which is \
+          not a valid reply to it.
+          """,
         nodes: [Self.service - 1])
     }
     return orders
@@ -354,17 +363,5 @@ final class OrderClients {
   func endFaults() throws {
     try run.endFaults()
     catalogueIsBack()
-  }
-}
-
-extension OrderRequest {
-  /// What is asked for, after "asked to".
-  fileprivate var words: String {
-    switch self {
-    case .place(let user, let key, let order):
-      "place \(order.quantity) \(order.item) for \(user), key \(key)"
-    case .cancel(let id): "cancel \(id)"
-    case .orders: "list all orders"
-    }
   }
 }

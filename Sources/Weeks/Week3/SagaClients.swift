@@ -59,7 +59,8 @@ final class SagaClients {
     rules = SagaRules(
       steps: SagaStep.allCases.map(\.description), pivot: SagaStep.shipping.rawValue, isCalm: isCalm)
     run = ServiceRun(
-      trial, service: Self.service, client: 2, answerMilliseconds: SagaBounds.answerMilliseconds)
+      trial, service: Self.service, client: 2, answerMilliseconds: SagaBounds.answerMilliseconds,
+      answered: .serviceAnswersInTime)
     trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in try observe(record) }
   }
@@ -181,11 +182,12 @@ final class SagaClients {
         unanswered.append(question.body)
       } else if trial.nowMilliseconds - question.atMilliseconds > SagaBounds.answerMilliseconds {
         throw Violation(
-          property: "No progress: a request is never answered", section: "contract",
-          evidence:
-            "n\(Self.service) did not answer the request \"\(question.body.words)\" within "
-            + "\(SagaBounds.answerMilliseconds) ms, although it did not crash.", nodes: [Self.service - 1],
-          kind: .progress)
+          .serviceAnswersInTime,
+          seen: """
+            n\(Self.service) did not answer the request \"\(ServiceWords.words(question.body))\" within \
+            \(SagaBounds.answerMilliseconds) ms, although it did not crash.
+            """,
+          subjects: question.body.subjects, nodes: [Self.service - 1])
       } else {
         questions.append(question)
       }
@@ -207,11 +209,14 @@ final class SagaClients {
       }
     default:
       throw Violation(
-        property: "The answer fits the request", section: "contract",
-        evidence:
-          "n\(Self.service) answered the request \"\(body.words)\" with \(ServiceWords.quoted(reply)), which is not a valid "
-          + "reply to it.",
-        nodes: [Self.service - 1])
+        .answerFitsTheRequest,
+        expected: body == .outcome(order: Self.unknown)
+          ? "the reply .noSuchOrder, because that order was never started" : nil,
+        seen: """
+          n\(Self.service) answered the request \"\(ServiceWords.words(body))\" with \(ServiceWords.quoted(reply)), which \
+          is not a valid reply to it.
+          """,
+        subjects: body.subjects, nodes: [Self.service - 1])
     }
   }
 
@@ -225,11 +230,10 @@ final class SagaClients {
       try run.demand(
         .violated(
           Violation(
-            property: "Acknowledged results are durable", section: "contract",
-            evidence:
-              "n\(Self.service) acknowledged the start of \(order.id), but later replied that there is no "
-              + "such order."
-          )))
+            .startedSagasAreDurable,
+            seen:
+              "n\(Self.service) acknowledged the start of \(order.id), but later replied that there is no such order.",
+            subjects: [Subject(.order, order.id)])))
     default: return
     }
   }
@@ -240,8 +244,12 @@ final class SagaClients {
     try run.demand(
       .violated(
         Violation(
-          property: "Acknowledged results are durable", section: "contract",
-          evidence: "n\(Self.service) reported \(order.id) as \(outcome), but later as \(reply).")))
+          .sagaOutcomeIsFinal,
+          seen: """
+            n\(Self.service) reported \(order.id) as \(ServiceWords.words(outcome)), but later as \
+            \(ServiceWords.words(reply)).
+            """,
+          subjects: [Subject(.order, order.id)])))
   }
 
   /// All have ended in time, each wholly or not at all.
@@ -257,11 +265,12 @@ final class SagaClients {
       guard order.slow.allSatisfy({ $0.key == .shipping || $0.value <= SagaBounds.patienceMilliseconds })
       else { continue }
       throw Violation(
-        property: "No saga is cancelled without a reason", section: "contract",
-        evidence:
-          "Order \(order.id) was cancelled, although no participant refused it. "
-          + "Wait at least \(SagaBounds.patienceMilliseconds) ms for each step." + words(order.slow),
-        nodes: [Self.service - 1])
+        .noSagaIsCancelledWithoutAReason,
+        seen: """
+          Order \(order.id) was cancelled, although no participant refused it. Wait at least \
+          \(SagaBounds.patienceMilliseconds) ms for each step.
+          """ + words(order.slow),
+        subjects: [Subject(.order, order.id)], nodes: [Self.service - 1])
     }
   }
 
@@ -288,18 +297,19 @@ final class SagaClients {
     }
   }
 
-  private func words(_ slow: [SagaStep: Int]) -> String {
-    slow.sorted { $0.key < $1.key }.map { " In this run, the \($0.key) step takes \($0.value) ms." }.joined()
+  private func words(_ slow: [SagaStep: Int]) -> Text {
+    slow.sorted { $0.key < $1.key }.map { " In this run, the \($0.key) step takes \($0.value) ms." }.joined(
+      by: "")
   }
 
   private func endless(_ order: Order, _ limit: Int) -> Violation {
     Violation(
-      property: "No progress: a saga does not end", section: "contract",
-      evidence: (isCalm
+      .everySagaEnds,
+      seen: (isCalm
         ? "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the start of the last order."
         : "Order \(order.id) was neither completed nor cancelled within \(limit) ms of the last fault.")
         + " State of its steps: \(rules.words(of: order.id))." + words(order.slow),
-      nodes: [Self.service - 1], kind: .progress)
+      subjects: [Subject(.order, order.id)], nodes: [Self.service - 1])
   }
 }
 
@@ -312,16 +322,6 @@ extension SagaRules.Effect {
     case .undone: self = .undone
     case .blocked: self = .blocked
     case .cannotBeUndone: self = .cannotBeUndone
-    }
-  }
-}
-
-extension SagaRequest {
-  /// What is asked for, after "asked to".
-  fileprivate var words: String {
-    switch self {
-    case .start(let order): "start \(order)"
-    case .outcome(let order): "get the outcome of \(order)"
     }
   }
 }

@@ -1,20 +1,16 @@
+import Checkers
 import LabKit
 import WeekSupport
 
 /// What the clients and nodes of week 3 say, in words, and what its nodes are.
 enum ServiceWords {
   /// A request; nil if it is none of these.
-  static func request(_ body: [UInt8]) -> String? {
+  static func request(_ body: [UInt8]) -> Text? {
     if let request = try? LogRequest(wireBytes: body) { return words(request) }
     if let request = try? OrderRequest(wireBytes: body) { return words(request) }
     if (try? TotalsRequest(wireBytes: body)) != nil { return "get the totals" }
     if (try? TransfersRequest(wireBytes: body)) != nil { return "list all transfers" }
-    if let request = try? SagaRequest(wireBytes: body) {
-      return switch request {
-      case .start(let order): "start \(order)"
-      case .outcome(let order): "get the outcome of \(order)"
-      }
-    }
+    if let request = try? SagaRequest(wireBytes: body) { return words(request) }
     if let request = try? Arrangement(wireBytes: body) { return words(request) }
     if let request = try? DispatchRequest(wireBytes: body) {
       return switch request {
@@ -37,13 +33,11 @@ enum ServiceWords {
   }
 
   /// An answer; nil if it is none of these.
-  static func reply(_ body: [UInt8]) -> String? {
+  static func reply(_ body: [UInt8]) -> Text? {
     if let reply = try? LogReply(wireBytes: body) { return words(reply) }
     if let reply = try? TotalsReply(wireBytes: body) { return words(totals: reply.totals) }
     if let reply = try? TransfersReply(wireBytes: body) { return "\(reply.transfers.count) transfers" }
-    if let reply = try? SagaReply(wireBytes: body) {
-      return reply == .noSuchOrder ? "no such order" : "\(reply)"
-    }
+    if let reply = try? SagaReply(wireBytes: body) { return words(reply) }
     if let reply = try? DispatchReply(wireBytes: body) {
       return if case .heldBack(let count) = reply { "\(count)" } else { "accepted" }
     }
@@ -55,14 +49,16 @@ enum ServiceWords {
   }
 
   /// A reply in quotation marks, for a verdict.
-  static func quoted(_ value: some WireValue) -> String { "\"\(reply(value.wireBytes) ?? "?")\"" }
+  static func quoted(_ value: some WireValue) -> Text { "\"\(reply(value.wireBytes) ?? "?")\"" }
 
   /// What a node announces; nil if it is none of these.
-  static func output(_ body: [UInt8]) -> String? {
-    (try? SagaEffect(wireBytes: body))?.description ?? (try? CarrierEffect(wireBytes: body))?.description
-      ?? (try? LogNews(wireBytes: body))?.description ?? (try? EventStoreNews(wireBytes: body))?.description
-      ?? (try? PostNews(wireBytes: body))?.description
-      ?? (try? Transfer(wireBytes: body)).map { "\($0.id), \($0.cents) cents for \($0.user)" }
+  static func output(_ body: [UInt8]) -> Text? {
+    if let output = try? SagaEffect(wireBytes: body) { return output.text }
+    if let output = try? CarrierEffect(wireBytes: body) { return output.text }
+    if let output = try? LogNews(wireBytes: body) { return output.text }
+    if let output = try? EventStoreNews(wireBytes: body) { return output.text }
+    if let output = try? PostNews(wireBytes: body) { return output.text }
+    return (try? Transfer(wireBytes: body)).map { "\($0.id), \($0.cents) cents for \($0.user)" }
   }
 
   /// What each node claims about itself, by the names of the fields.
@@ -86,7 +82,24 @@ enum ServiceWords {
     }
   }
 
-  private static func words(_ request: LogRequest) -> String {
+  static func words(_ request: SagaRequest) -> Text {
+    switch request {
+    case .start(let order): "start \(order)"
+    case .outcome(let order): "get the outcome of \(order)"
+    }
+  }
+
+  static func words(_ reply: SagaReply) -> Text {
+    switch reply {
+    case .started: "started"
+    case .running: "running"
+    case .completed: "completed"
+    case .cancelled: "cancelled"
+    case .noSuchOrder: "no such order"
+    }
+  }
+
+  static func words(_ request: LogRequest) -> Text {
     switch request {
     case .append(let topic, let key, let value): "append \"\(value)\" to \(topic), key \(key)"
     case .poll(let partition, let offset, let limit):
@@ -100,7 +113,7 @@ enum ServiceWords {
     }
   }
 
-  private static func words(_ reply: LogReply) -> String {
+  private static func words(_ reply: LogReply) -> Text {
     switch reply {
     case .appended(let partition, let offset): "at offset \(offset) of \(partition)"
     case .records(let records, let next):
@@ -109,7 +122,9 @@ enum ServiceWords {
           ? "1 record at offset \(first.offset)" : "\(records.count) records from offset \(first.offset)"
       } ?? "no records") + ", next offset \(next)"
     case .assigned(let generation, let partitions):
-      "generation \(generation), partitions \(partitions.isEmpty ? "none" : partitions.map(String.init).joined(separator: " "))"
+      partitions.isEmpty
+        ? "generation \(generation), partitions none"
+        : "generation \(generation), partitions \(partitions.map(String.init).joined(separator: " "))"
     case .left: "left"
     case .committed: "committed"
     case .refused(let generation): "refused: the current generation is \(generation)"
@@ -119,29 +134,28 @@ enum ServiceWords {
     }
   }
 
-  private static func words(_ arrangement: Arrangement) -> String {
+  private static func words(_ arrangement: Arrangement) -> Text {
     let manner = arrangement.manner
-    let words =
-      (manner.refuses ? ["will be refused"] : [])
-      + (manner.milliseconds > 0 ? ["takes \(manner.milliseconds) ms"] : [])
-      + (manner.timesPutOff > 0 ? ["replies \"not now\" \(manner.timesPutOff) times"] : [])
-    return "\(arrangement.step) step of \(arrangement.order): \(words.joined(separator: ", "))"
+    var words: [Text] = manner.refuses ? ["will be refused"] : []
+    if manner.milliseconds > 0 { words.append("takes \(manner.milliseconds) ms") }
+    if manner.timesPutOff > 0 { words.append("replies \"not now\" \(manner.timesPutOff) times") }
+    return "\(arrangement.step) step of \(arrangement.order): \(words.joined(by: ", "))"
   }
 
-  private static func words(totals: [String: Int]) -> String {
+  private static func words(totals: [String: Int]) -> Text {
     totals.isEmpty
-      ? "nothing" : totals.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }.joined(separator: ", ")
+      ? "nothing" : totals.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }.joined(by: ", ")
   }
 
-  private static func words(_ offsets: [Int: Int]) -> String {
+  private static func words(_ offsets: [Int: Int]) -> Text {
     offsets.isEmpty
       ? "nothing"
-      : offsets.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }.joined(separator: ", ")
+      : offsets.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }.joined(by: ", ")
   }
 
-  private static func words(_ request: AccountRequest) -> String {
+  private static func words(_ request: AccountRequest) -> Text {
     switch request {
-    case .command(let command, let account, let id): "\(command), account \(account), command \(id)"
+    case .command(let command, let account, let id): "\(command.text), account \(account), command \(id)"
     case .balance(let account, 0): "get the balance of \(account)"
     case .balance(let account, let version): "get the balance of \(account) at version \(version) or later"
     case .total: "get the total of all accounts"
@@ -149,7 +163,7 @@ enum ServiceWords {
     }
   }
 
-  private static func words(_ reply: AccountReply) -> String {
+  private static func words(_ reply: AccountReply) -> Text {
     switch reply {
     case .done(let version): "done, version \(version)"
     case .insufficient: "insufficient funds"
@@ -159,7 +173,7 @@ enum ServiceWords {
     }
   }
 
-  private static func words(_ request: OrderRequest) -> String {
+  static func words(_ request: OrderRequest) -> Text {
     switch request {
     case .place(let user, let key, let order):
       "place \(order.quantity) \(order.item) for \(user), key \(key)"
@@ -168,7 +182,7 @@ enum ServiceWords {
     }
   }
 
-  private static func words(_ reply: OrderReply) -> String {
+  private static func words(_ reply: OrderReply) -> Text {
     switch reply {
     case .placed(let id, let cents): "\(id) is placed, \(cents) cents"
     case .conflict: "conflict"

@@ -11,8 +11,8 @@ extension Stage {
 
   private static let append = Scenario(
     "3A.append", "any node accepts appends; records stay in order per key", points: 2,
-    bound: "each request succeeds within \(LogBounds.successMilliseconds) ms; at most 10 % of records "
-      + "duplicated",
+    bound:
+      "each request succeeds within \(LogBounds.successMilliseconds) ms; at most 10 % of records duplicated",
     program: "log",
     clusterSizes: [3]
   ) { trial in
@@ -189,6 +189,8 @@ private struct Members {
   let group: ConsumerGroup
   var present: [String] = []
   private var former: (member: String, generation: Int, partitions: [Int])?
+  /// Whether the former member stopped sending heartbeats, rather than leaving.
+  private var hasFormerTimedOut: Bool = false
   private var assigned: [String: (generation: Int, partitions: [Int])] = [:]
 
   init(_ clients: LogClients, _ group: ConsumerGroup) {
@@ -205,12 +207,14 @@ private struct Members {
 
   mutating func leave() throws {
     let member = remove()
+    hasFormerTimedOut = false
     try clients.leave(group, member, through: anyNode)
   }
 
   /// One member is heard no more; the others join again as long as it takes.
   mutating func fallSilent() throws {
     _ = remove()
+    hasFormerTimedOut = true
     for _ in 0..<(LogBounds.expiryMilliseconds / 400 + 1) {
       try clients.trial.advance(milliseconds: 400)
       for member in present { assigned[member] = try clients.join(group, member, through: anyNode) }
@@ -235,27 +239,41 @@ private struct Members {
           continue
         }
         throw Violation(
-          property: "No unnecessary rebalance", section: "Kafka, 3.2",
-          evidence:
-            "Generation \(before.generation) of group \(group) ended when \(member) rejoined in time, "
-            + "although no member had joined or left.")
+          .noUnnecessaryRebalance,
+          seen: """
+            Generation \(before.generation) of group \(group) ended when \(member) rejoined in time, although \
+            no member had joined or left.
+            """,
+          subjects: [Subject(.member, member), Subject(.group, group)])
       }
     }
     let shares = present.map { assigned[$0]?.partitions ?? [] }
     let unowned = (0..<LogBounds.partitions).filter { !shares.joined().contains($0) }
     if let first = unowned.first {
+      let generations = present.compactMap { assigned[$0]?.generation }
+      let departed = former.flatMap { generations.contains($0.generation) ? $0.member : nil }
       throw Violation(
-        property: "Each partition is assigned to one member", section: "Kafka, 3.2",
-        evidence:
-          "All members of group \(group) have rejoined (\(present.sorted().joined(separator: ", "))), "
-          + "but partition \(first) is not assigned to any of them.")
+        departed == nil ? .eachPartitionIsAssignedToOneMember : .departedMembersAreRemoved,
+        expected: departed.map(expectedRemoval),
+        seen: """
+          All members of group \(group) have rejoined (\(present.sorted().joined(separator: ", "))), but \
+          partition \(first) is not assigned to any of them.
+          """,
+        subjects: (departed.map { [Subject(.member, $0)] } ?? []) + [Subject(.group, group)])
     }
     let counts = shares.map(\.count)
     if let most = counts.max(), let least = counts.min(), most > least + 1 {
       throw Violation(
-        property: "Partitions are assigned evenly", section: "Kafka, 3.2",
-        evidence: "One member of group \(group) has \(most) partitions, but another has only \(least).")
+        .partitionsAreAssignedEvenly,
+        seen: "One member of group \(group) has \(most) partitions, but another has only \(least).",
+        subjects: [Subject(.group, group)])
     }
+  }
+
+  private func expectedRemoval(of member: String) -> Text {
+    hasFormerTimedOut
+      ? "a new generation without \(member), which has sent no heartbeat for \(LogBounds.expiryMilliseconds) ms"
+      : "a new generation without \(member), which has left"
   }
 
   /// Who has a partition commits it; who had one does not.
@@ -280,10 +298,12 @@ private struct Members {
       through: anyNode)
     guard reply != .committed else { return }
     throw Violation(
-      property: "A member commits only its own partitions", section: "Kafka, 3.2",
-      evidence:
-        "Member \(member) of group \(group) had just been assigned partitions \(partitions) in "
-        + "generation \(generation), but its commit for them was rejected.")
+      .validCommitsAreAccepted,
+      seen: """
+        Member \(member) of group \(group) had just been assigned partitions \(partitions) in generation \
+        \(generation), but its commit for them was rejected.
+        """,
+      subjects: [Subject(.member, member), Subject(.group, group)])
   }
 }
 
@@ -311,11 +331,10 @@ extension LogClients {
       return
     }
     throw Violation(
-      property: "Partitions are spread across nodes", section: "Kafka, 3.2",
-      evidence:
-        "Only one node is down, but n\(node) could not serve a poll of any of the \(asked.count) "
-        + "partitions.",
-      kind: .progress)
+      .partitionsAreSpreadAcrossNodes,
+      seen:
+        "Only one node is down, but n\(node) could not serve a poll of any of the \(asked.count) partitions.",
+      nodes: [node - 1])
   }
 
   /// What a retention may take away, it takes away; what it may not stays.
@@ -333,11 +352,16 @@ extension LogClients {
       let kept = max(last, unread.max() ?? 0)
       guard after != before.suffix(kept) || after.contains(where: { $0.offset < from }) else { continue }
       throw Violation(
-        property: "Retention keeps exactly the required records", section: "contract",
-        evidence:
-          "Retention had to keep the last \(last) records of \(partition) and the \(unread.max() ?? 0) "
-          + "that a group has not consumed. It kept \(after.count) of \(before.count) records."
-          + (after.first.map { " The first remaining offset is \($0.offset)." } ?? ""))
+        .retentionKeepsExactlyTheRequiredRecords,
+        expected: before.suffix(kept).first.map {
+          "the records from offset \($0.offset) on remain, and no others"
+        } ?? "no record remains",
+        seen: """
+          Retention had to keep the last \(last) records of \(partition) and the \(unread.max() ?? 0) that \
+          a group has not consumed. It kept \(after.count) of \(before.count) records.
+          """
+            + (after.first.map { " The first remaining offset is \($0.offset)." } ?? ""),
+        subjects: [Subject(.partition, partition)])
     }
   }
 
@@ -362,11 +386,13 @@ extension LogClients {
         let found = try poll(partition, from: offset, limit: 1, through: 1).records
         guard found.first?.offset != offset else { continue }
         throw Violation(
-          property: "Retention keeps unconsumed records", section: "contract",
-          evidence:
-            "A record was appended at offset \(offset) of \(partition) after a group had joined. The "
-            + "group has committed nothing, but the record is gone. A delayed retention request from "
-            + "before the join deleted it.")
+          .retentionKeepsUnconsumedRecords,
+          seen: """
+            A record was appended at offset \(offset) of \(partition) after a group had joined. The group has \
+            committed nothing, but the record is gone. A delayed retention request from before the join \
+            deleted it.
+            """,
+          subjects: [Subject(.partition, partition), Subject(.group, Self.group(of: topic))])
       }
     }
   }

@@ -12,8 +12,10 @@ extension Stage {
   private static let calm = Scenario(
     "3B.calm", "every order is placed and published; then the relay is idle", points: 3,
     bound:
-      "each reply within \(OrderBounds.answerMilliseconds) ms; each event published within "
-      + "\(OrderBounds.calmPublishMilliseconds) ms",
+      """
+      each reply within \(OrderBounds.answerMilliseconds) ms; each event published within \
+      \(OrderBounds.calmPublishMilliseconds) ms
+      """,
     program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import WeekSupport
@@ -8,12 +9,13 @@ extension Stage {
     "3C", "Idempotent consumers", needs: [], hours: 5,
     scenarios: [calm, twice, between, members, pay, unsure, chaos])
 
-  private static let calmBound =
-    "all events applied and committed within \(ConsumerBounds.calmMilliseconds) ms of the last "
-    + "event"
-  private static let settleBound =
-    "all events applied and committed within \(ConsumerBounds.settleMilliseconds / 1_000) s of "
-    + "the last fault"
+  private static let calmBound: Text =
+    "all events applied and committed within \(ConsumerBounds.calmMilliseconds) ms of the last event"
+  private static let settleBound: Text =
+    """
+    all events applied and committed within \(ConsumerBounds.settleMilliseconds / 1_000) s of the \
+    last fault
+    """
 
   private static let calm = Scenario(
     "3C.calm", "inventory reserves ordered items and commits its offsets", points: 3,

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import WeekSupport
@@ -8,11 +9,10 @@ extension Stage {
     "3D", "Sagas", needs: [], hours: 7,
     scenarios: [calm, refused, slow, between, late, lost, chaos])
 
-  private static let decisionBound =
+  private static let decisionBound: Text =
     "each order completed or cancelled within \(SagaBounds.decisionMilliseconds) ms"
-  private static let settleBound =
-    "each order completed or cancelled within \(SagaBounds.settleMilliseconds / 1_000) s of the "
-    + "last fault"
+  private static let settleBound: Text =
+    "each order completed or cancelled within \(SagaBounds.settleMilliseconds / 1_000) s of the last fault"
 
   private static let calm = Scenario(
     "3D.calm", "every order completes, one step at a time", points: 3,

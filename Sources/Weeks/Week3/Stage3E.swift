@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import WeekSupport
@@ -8,10 +9,12 @@ extension Stage {
     "3E", "Event sourcing and CQRS", needs: [], hours: 6,
     scenarios: [calm, conflict, old, long, rebuild, between, chaos])
 
-  private static let calmBound = "each request answered within \(AccountBounds.answerMilliseconds) ms"
-  private static let settleBound =
-    "all commands answered and all letters mailed within "
-    + "\(AccountBounds.settleMilliseconds / 1_000) s of the last fault"
+  private static let calmBound: Text = "each request answered within \(AccountBounds.answerMilliseconds) ms"
+  private static let settleBound: Text =
+    """
+    all commands answered and all letters mailed within \(AccountBounds.settleMilliseconds / 1_000) s \
+    of the last fault
+    """
 
   private static let calm = Scenario(
     "3E.calm", "clients deposit, withdraw and read their writes on two nodes", points: 2,
@@ -50,8 +53,10 @@ extension Stage {
   private static let long = Scenario(
     "3E.long", "accounts have long histories, and nodes restart", points: 3,
     bound:
-      "\(calmBound); after a restart, at most \(AccountBounds.mostReadAgain) events reread per "
-      + "account or from the stream of all events",
+      """
+      \(calmBound); after a restart, at most \(AccountBounds.mostReadAgain) events reread per account \
+      or from the stream of all events
+      """,
     program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import WeekSupport
@@ -8,7 +9,7 @@ extension Stage {
     "3F", "Dead letters and backpressure", needs: [], hours: 3,
     scenarios: [calm, poison, redrive, flood, chaos])
 
-  private static let calmBound =
+  private static let calmBound: Text =
     "each parcel accepted or dead-lettered within \(DispatchBounds.calmMilliseconds) ms"
 
   private static let calm = Scenario(
@@ -78,8 +79,10 @@ extension Stage {
   private static let chaos = Scenario(
     "3F.chaos", "all faults combined", points: 2,
     bound:
-      "each parcel accepted or dead-lettered within \(DispatchBounds.settleMilliseconds / 1_000) s "
-      + "of the last fault",
+      """
+      each parcel accepted or dead-lettered within \(DispatchBounds.settleMilliseconds / 1_000) s of \
+      the last fault
+      """,
     program: "dispatch", clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isCalm: false)

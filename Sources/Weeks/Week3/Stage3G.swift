@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import WeekSupport
@@ -8,11 +9,13 @@ extension Stage {
     "3G", "Choreography", needs: [], hours: 3, isBonus: true,
     scenarios: [calm, cancel, between, chaos])
 
-  private static let decisionBound =
+  private static let decisionBound: Text =
     "each order completed or cancelled within \(ChoreographyBounds.decisionMilliseconds) ms"
-  private static let settleBound =
-    "each order completed or cancelled within \(ChoreographyBounds.settleMilliseconds / 1_000) s "
-    + "of the last fault"
+  private static let settleBound: Text =
+    """
+    each order completed or cancelled within \(ChoreographyBounds.settleMilliseconds / 1_000) s of \
+    the last fault
+    """
 
   private static let calm = Scenario(
     "3G.calm", "orders pass between services; refusals trigger compensation", points: 1,
@@ -28,8 +31,10 @@ extension Stage {
   private static let cancel = Scenario(
     "3G.cancel", "users cancel at any time; steps are slow or never finish", points: 2,
     bound:
-      "no shipping starts more than \(ChoreographyBounds.cancelMilliseconds) ms after a "
-      + "cancellation; \(decisionBound)",
+      """
+      no shipping starts more than \(ChoreographyBounds.cancelMilliseconds) ms after a cancellation; \
+      \(decisionBound)
+      """,
     seeds: 40, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: true)

@@ -1,3 +1,4 @@
+import Checkers
 import Runner
 import WeekSupport
 
@@ -13,5 +14,9 @@ extension Suites {
   public static let week3 = Suite(
     week: "week3", folder: "week3-events", title: "Events", product: "week3-node", modules: ["Events"],
     stages: [.log, .outbox, .consumers, .saga, .accounts, .deadLetters, .choreography],
-    rules: EventRuleBook.sentences, essays: ["api", "kafka"], descriptions: ServiceDescriptions())
+    requirements: [
+      Requirement.logStage, Requirement.outboxStage, Requirement.consumerStage, Requirement.sagaStage,
+      Requirement.accountStage, Requirement.dispatchStage, Requirement.choreographyStage,
+    ].flatMap { $0 },
+    essays: ["api", "kafka"], descriptions: ServiceDescriptions())
 }

@@ -29,6 +29,8 @@ final class BankClients {
     let call: Int
     var `return`: Int?
     var reply: BankReply?
+    /// Whether it was sent to a healthy bank while no other client was active.
+    var isAlone: Bool = false
 
     var name: String { "c\(client).\(number)" }
   }
@@ -72,7 +74,9 @@ final class BankClients {
     self.trial = trial
     self.isCalm = isCalm
     self.clients = Array(repeating: Client(), count: clients)
-    run = ServiceRun(trial, service: 1, client: 99, answerMilliseconds: BankBounds.answerMilliseconds)
+    run = ServiceRun(
+      trial, service: 1, client: 99, answerMilliseconds: BankBounds.answerMilliseconds,
+      answered: .bankRequestAnswered)
   }
 
   // MARK: Clients
@@ -160,13 +164,22 @@ final class BankClients {
     try trial.always {
       let expected = expectedReply(to: operation)
       let wish = ask(operation, node, by: number)
+      wishes[wish].isAlone = true
       try settle()
       guard let reply = reply(to: wish), reply != expected else { return }
+      if reply == .aborted {
+        throw blocked(
+          wishes[wish],
+          "\(name(number)) asked n\(node) to \(operation.message) while no other request was in flight, but it was aborted."
+        )
+      }
       throw broken(
-        "Sequential requests see all earlier writes",
-        "With no other request in flight, a reply must reflect all earlier requests. \(name(number)) "
-          + "asked to \(operation) and got \"\(reply)\", but the correct reply is \"\(expected)\".",
-        number)
+        .sequentialRequests,
+        """
+        With no other request in flight, a reply must reflect all earlier requests. \(name(number)) asked \
+        to \(operation.message) and got \"\(reply.message)\", but the correct reply is \"\(expected.message)\".
+        """,
+        number, accounts: wrongAccounts(in: reply, expected: expected) ?? operation.accounts)
     }
   }
 
@@ -224,10 +237,12 @@ final class BankClients {
       let cents = pair.map { ledger.balance(of: "\($0)") }
       if cents[0] + cents[1] < 0 {
         throw broken(
-          "Linked accounts never total below 0",
-          "Two concurrent withdrawals both succeeded. Now \(pair[0]) holds \(cents[0]) and its linked "
-            + "account \(pair[1]) holds \(cents[1]), so their total is below 0.",
-          1)
+          .linkedAccountsNotOverdrawn,
+          """
+          Two concurrent withdrawals both succeeded. Now \(pair[0]) holds \(cents[0]) and its linked \
+          account \(pair[1]) holds \(cents[1]), so their total is below 0.
+          """,
+          1, accounts: pair)
       }
       // Whoever serves nobody is found here.
       try trial.advance(milliseconds: 200)
@@ -271,7 +286,7 @@ final class BankClients {
       } else if isCalm,
         trial.nowMilliseconds - client.askedAtMilliseconds > BankBounds.answerMilliseconds
       {
-        try trial.always { throw unanswered(number) }
+        try trial.always { throw unanswered(wishes[wish]) }
       }
     }
   }
@@ -280,18 +295,22 @@ final class BankClients {
     let wish = wishes[place]
     guard reply.fits(wish.operation) else {
       throw broken(
-        "The answer fits the request",
-        "\(name(number)) asked to \(wish.operation) and got \"\(reply)\", which is not a valid reply "
-          + "to that request.", number)
+        .bankAnswerFitsRequest,
+        """
+        \(name(number)) asked to \(wish.operation.message) and got \"\(reply.message)\", which is not a valid reply to \
+        that request.
+        """, number, accounts: wish.operation.accounts)
     }
     if let first = wish.reply {
       if reply != first {
         try trial.always {
           throw broken(
-            "A retried request takes effect once",
-            "\(name(number)) asked to \(wish.operation) and got \"\(first)\". It retried the same "
-              + "request and got a different reply, \"\(reply)\".",
-            number)
+            .retriedRequestAppliesOnce,
+            """
+            \(name(number)) asked to \(wish.operation.message) and got \"\(first.message)\". It retried the same request and \
+            got a different reply, \"\(reply.message)\".
+            """,
+            number, accounts: wish.operation.accounts)
         }
       }
     } else {
@@ -347,10 +366,12 @@ final class BankClients {
     }
     guard least >= cents else { return }
     throw broken(
-      "Only insufficient funds cause a refusal",
-      "\(name(number)) asked to transfer \(cents) cents from \(account) and was refused, although "
-        + "\(account) held at least \(least) cents throughout the request.",
-      number)
+      .refusalNeedsInsufficientFunds,
+      """
+      \(name(number)) asked to transfer \(cents) cents from \(account) and was refused, although \
+      \(account) held at least \(least) cents throughout the request.
+      """,
+      number, accounts: [account])
   }
 
   /// What whoever is alone must be told, if all that was answered has happened in the order of the answers.
@@ -382,25 +403,27 @@ final class BankClients {
     let invariant = BankInvariant(
       accounts: Set(ledger.balances.keys), total: BankBounds.initialCents * BankBounds.accounts - withdrawn,
       allowsNegative: withdrawn > 0)
-    guard case .violated(var violation) = invariant.check([reading]) else {
-      // An old count has the right sum as well.
-      guard let place = clients[number].wish else { return }
-      return try demand(ledger.check(reading, leavingOut: touched(since: wishes[place].call)), number)
-    }
-    // Pictures show whose request it was.
-    violation.evidence.replace(
-      "Operation 0", with: clients[number].wish.map { wishes[$0].name } ?? "A client")
-    if let place = clients[number].wish,
-      case .violated(let strays) = ledger.check(reading, leavingOut: touched(since: wishes[place].call))
-    {
-      // Who knows which accounts went astray need not be told what the others hold.
-      let sum = "The total is \(reading.balances.values.reduce(0, &+)) instead of \(invariant.total)."
-      if violation.evidence.hasSuffix(sum) {
-        violation.evidence = "\(wishes[place].name) read all accounts. \(sum)"
+    guard let place = clients[number].wish else { return }
+    let strays = ledger.check(reading, leavingOut: touched(since: wishes[place].call))
+    // If the wrong accounts are known, the other balances are left out.
+    let verdict = invariant.check([reading], reader: wishes[place].name, listsBalances: strays == .holds)
+    switch (verdict, strays) {
+    case (.violated(var violation), .violated(let strays)):
+      violation.seen = [violation.seen, strays.seen].joined(by: " ")
+      violation.subjects += strays.subjects.filter { !violation.subjects.contains($0) }
+      try demand(.violated(violation), number)
+    case (.violated(var violation), _):
+      // Only an account with a concurrent request can be wrong.
+      if violation.subjects.isEmpty, case .violated(let unsettled) = ledger.check(reading) {
+        violation.subjects = unsettled.subjects
       }
-      violation.evidence += " " + strays.evidence
+      try demand(.violated(violation), number)
+    case (_, .violated(let strays)):
+      // An old count has the right sum as well.
+      try demand(
+        .violated(wishes[place].isAlone ? strays : strays.citing(.readsSeeAcknowledgedWrites)), number)
+    default: return
     }
-    try demand(.violated(violation), number)
   }
 
   /// The accounts in which somebody had a part at a time or later.
@@ -440,38 +463,74 @@ final class BankClients {
     }
     guard case .violated(let found) = ListAppendIsolation(level).check(history) else { return }
     // The checker numbers transactions; pictures show whose request it was.
-    let evidence = found.evidence.replacing(/T(\d+)/) { match in
-      Int(match.1).map { wishes[$0].name } ?? String(match.0)
+    let names = Dictionary(uniqueKeysWithValues: wishes.enumerated().map { ("T\($0)", $1.name) })
+    let own: Requirement = level == .serializable ? .bankSerializability : .bankSnapshotIsolation
+    // The source is the paper that defines this anomaly.
+    var violation = found.citing(
+      Requirement(
+        own.id, stage: own.stage, title: own.title, source: found.requirement.source, sentence: own.sentence))
+    violation.seen = found.seen.mappingValues { names[$0] ?? $0 }
+    violation.expected = found.expected?.mappingValues { names[$0] ?? $0 }
+    let values = Set(found.seen.values + found.subjects.map(\.name))
+    violation.subjects = AccountID.all.filter { values.contains($0.description) }.prefix(4).map {
+      Subject(.account, $0)
     }
-    try trial.always {
-      throw level == .serializable
-        ? Violation(property: "Serializability", section: found.section, evidence: evidence)
-        : Violation(property: "Snapshot isolation", section: found.section, evidence: evidence)
-    }
+    violation.nodes = nodes(storing: violation.subjects)
+    try trial.always { throw violation }
   }
 
   private func name(_ number: Int) -> String { "c\(number + 1)" }
 
-  private func broken(_ property: String, _ evidence: String, _ number: Int) -> Violation {
-    Violation(
-      property: property, section: "contract", evidence: evidence, nodes: [clients[number].node - 1])
+  /// The accounts whose balances differ; nil unless both replies are balances.
+  private func wrongAccounts(in reply: BankReply, expected: BankReply) -> [AccountID]? {
+    guard case .balances(let found) = reply, case .balances(let correct) = expected else { return nil }
+    return AccountID.all.indices.filter { found[$0] != correct[$0] }.map { AccountID.all[$0] }
   }
 
-  private func unanswered(_ number: Int) -> Violation {
-    let client = clients[number]
-    let operation = client.wish.map { "\(wishes[$0].operation)" } ?? "nothing"
+  /// The home nodes of the accounts among the subjects, counted from 0.
+  private func nodes(storing subjects: [Subject]) -> [Int] {
+    Set(AccountID.all.filter { subjects.contains(Subject(.account, $0)) }.map { $0.home.number - 1 }).sorted()
+  }
+
+  private func broken(_ requirement: Requirement, _ seen: Text, _ number: Int, accounts: [AccountID])
+    -> Violation
+  {
+    let subjects = accounts.prefix(4).map { Subject(.account, $0) }
+    let coordinator = clients[number].node - 1
     return Violation(
-      property: "No progress: a request is never answered", section: "contract",
-      evidence:
-        "\(name(number)) asked n\(client.node) to \(operation) and has no reply after \(trial.nowMilliseconds - client.askedAtMilliseconds) ms."
-        + (isCalm
-          ? " No faults were injected." : " The last fault was \(BankBounds.settleMilliseconds) ms ago."),
-      nodes: [client.node - 1], kind: .progress)
+      requirement, seen: seen, subjects: subjects,
+      nodes: [coordinator] + nodes(storing: subjects).filter { $0 != coordinator })
+  }
+
+  private func unanswered(_ wish: Wish) -> Violation {
+    let client = clients[wish.client - 1]
+    let waited = trial.nowMilliseconds - client.askedAtMilliseconds
+    let seen: Text =
+      "\(name(wish.client - 1)) asked n\(client.node) to \(wish.operation.message) and has no reply after \(waited) ms."
+    let faults: Text =
+      isCalm ? "No faults were injected." : "The last fault was \(BankBounds.settleMilliseconds) ms ago."
+    let idle: Text = "All nodes are running, and no other request is in flight."
+    return blocked(wish, [seen, wish.isAlone ? idle : faults].joined(by: " "))
+  }
+
+  /// The violation for a request that hangs, or that aborts although it is alone.
+  private func blocked(_ wish: Wish, _ seen: Text) -> Violation {
+    var lastServed: [AccountID: Int] = [:]
+    for served in wishes where served.reply != nil && served.reply != .aborted {
+      for account in served.operation.accounts { lastServed[account] = served.call }
+    }
+    let locked = BankStatus.fieldNames.firstIndex(of: "locked") ?? 0
+    let request = BlockedRequest(
+      operation: wish.operation, coordinator: clients[wish.client - 1].node,
+      lockCounts: Dictionary(uniqueKeysWithValues: trial.nodes.map { ($0, Int(trial.statuses[$0][locked])) }),
+      lastServedMicroseconds: lastServed)
+    return request.violation(of: wish.isAlone ? .idleBankServes : .bankRequestAnswered, seen: seen)
   }
 
   private func demand(_ verdict: Verdict, _ number: Int) throws {
     guard case .violated(var violation) = verdict else { return try trial.demand(verdict) }
-    violation.nodes = [clients[number].node - 1]
+    let (homes, coordinator) = (nodes(storing: violation.subjects), clients[number].node - 1)
+    violation.nodes = homes.contains(coordinator) ? homes : homes + [coordinator]
     try trial.demand(.violated(violation))
   }
 
@@ -481,8 +540,8 @@ final class BankClients {
   func settle() throws {
     try trial.always {
       let end = trial.nowMilliseconds + BankBounds.settleMilliseconds
-      while let waiting = clients.firstIndex(where: { $0.wish != nil }) {
-        guard trial.nowMilliseconds < end else { throw unanswered(waiting) }
+      while let waiting = clients.first(where: { $0.wish != nil })?.wish {
+        guard trial.nowMilliseconds < end else { throw unanswered(wishes[waiting]) }
         try trial.idle(withinMilliseconds: end - trial.nowMilliseconds)
         try hear()
       }
@@ -517,15 +576,17 @@ final class BankClients {
     var wish: Int
     repeat {
       wish = ask(operation, trial.choices.next(in: trial.nodes), by: 0)
+      wishes[wish].isAlone = true
       try settle()
       guard reply(to: wish) == .aborted else { return reply(to: wish) }
       try trial.advance(milliseconds: 500)
     } while trial.nowMilliseconds < end
-    throw broken(
-      "Sequential requests see all earlier writes",
-      "With no other request in flight, a read must eventually succeed. \(wishes[wish].name) asked "
-        + "to \(operation), but every attempt was aborted.",
-      0)
+    throw blocked(
+      wishes[wish],
+      """
+      With no other request in flight, a read must eventually succeed. \(wishes[wish].name) asked to \
+      \(operation.message), but every attempt was aborted.
+      """)
   }
 
   /// Each note that was added is there once, and no other.
@@ -533,11 +594,13 @@ final class BankClients {
     for (account, found) in zip(AccountID.all, found) {
       let added = (notes[account] ?? []).sorted()
       guard found.sorted() != added else { continue }
-      throw broken(
-        "Acknowledged writes apply exactly once",
-        "According to the replies that clients received, \(account) must have the notes \(added), in "
-          + "any order. It has \(found).", 1
-      )
+      throw Violation(
+        .notesAppendedExactlyOnce,
+        seen:
+          """
+          According to the replies that clients received, \(account) must have the notes \(added), in any \
+          order. It has \(found).
+          """, subjects: [Subject(.account, account)], nodes: [account.home.number - 1])
     }
   }
 
@@ -549,7 +612,7 @@ final class BankClients {
     guard !replies.isEmpty else { return }
     try trial.measure(
       "successful transfers per 100", replies.count { $0 == .done } * 100 / replies.count,
-      .atLeast(BankBounds.donePercent), property: "Enough transfers succeed")
+      .atLeast(BankBounds.donePercent), requirement: .transfersSucceed)
   }
 }
 

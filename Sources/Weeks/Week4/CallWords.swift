@@ -1,9 +1,10 @@
+import Checkers
 import LabKit
 
 /// What the clients and nodes of week 4 say, in words, and what its nodes are.
 enum CallWords {
   /// A request; nil if it is none of these.
-  static func request(_ body: [UInt8]) -> String? {
+  static func request(_ body: [UInt8]) -> Text? {
     if let request = try? CallerRequest(wireBytes: body) {
       return switch request {
       case .use(let settings): words(settings)
@@ -13,32 +14,43 @@ enum CallWords {
     if let request = try? ProxyRequest(wireBytes: body) {
       return switch request {
       case .use(let settings): words(settings)
-      case .call(let call): "\(call), route \(call.route.map { "n\($0.number)" }.joined(separator: ", "))"
+      case .call(let call):
+        "\(call.message), route \(call.route.map { "n\($0.number)" }.joined(separator: ", "))"
       }
     }
     return (try? Manner(wireBytes: body)).map(words)
-      ?? (try? PageRequest(wireBytes: body))?.description
-      ?? (try? InstanceMood(wireBytes: body))?.description
-      ?? (try? BankRequest(wireBytes: body))?.description
-      ?? (try? UpgradeRequest(wireBytes: body))?.description
-      ?? (try? NumberRequest(wireBytes: body))?.description
+      ?? (try? PageRequest(wireBytes: body))?.message
+      ?? (try? InstanceMood(wireBytes: body))?.message
+      ?? (try? BankRequest(wireBytes: body))?.message
+      ?? (try? UpgradeRequest(wireBytes: body))?.message
+      ?? (try? NumberRequest(wireBytes: body))?.message
+  }
+
+  /// The data that a request is about.
+  static func subjects(ofRequest body: [UInt8]) -> [Subject] {
+    if case .call(_, let question) = try? CallerRequest(wireBytes: body) {
+      return [Subject(.request, question)]
+    }
+    if case .call(let call) = try? ProxyRequest(wireBytes: body) { return [Subject(.request, call.question)] }
+    if let page = try? PageRequest(wireBytes: body) { return [Subject(.key, page.user)] }
+    return (try? BankRequest(wireBytes: body))?.operation.accounts.map { Subject(.account, $0) } ?? []
   }
 
   /// An answer; nil if it is none of these.
-  static func reply(_ body: [UInt8]) -> String? {
+  static func reply(_ body: [UInt8]) -> Text? {
     if (try? MannerNoted(wireBytes: body)) != nil { return "behavior set" }
-    return (try? CallerReply(wireBytes: body))?.description
-      ?? (try? ProxyReply(wireBytes: body))?.description
-      ?? (try? Page(wireBytes: body))?.description
-      ?? (try? BankReply(wireBytes: body))?.description
-      ?? (try? Upgraded(wireBytes: body))?.description
-      ?? (try? NumberReply(wireBytes: body))?.description
+    return (try? CallerReply(wireBytes: body))?.message
+      ?? (try? ProxyReply(wireBytes: body))?.message
+      ?? (try? Page(wireBytes: body))?.message
+      ?? (try? BankReply(wireBytes: body))?.message
+      ?? (try? Upgraded(wireBytes: body))?.message
+      ?? (try? NumberReply(wireBytes: body))?.message
   }
 
   /// What a node announces; nil if it is none of these.
-  static func output(_ body: [UInt8]) -> String? {
-    (try? ServiceNews(wireBytes: body))?.description ?? (try? ServedPiece(wireBytes: body))?.description
-      ?? (try? Suspicion(wireBytes: body))?.description
+  static func output(_ body: [UInt8]) -> Text? {
+    (try? ServiceNews(wireBytes: body))?.message ?? (try? ServedPiece(wireBytes: body))?.message
+      ?? (try? Suspicion(wireBytes: body))?.message
   }
 
   /// What each node claims about itself, by the names of the fields.
@@ -55,27 +67,30 @@ enum CallWords {
     }
   }
 
-  private static func words(_ settings: BreakerSettings) -> String {
-    let limit =
+  private static func words(_ settings: BreakerSettings) -> Text {
+    let limit: Text =
       switch settings.limit {
       case .inARow(let count): "opens when consecutive failures reach \(count)"
       case .share(let percent, let window, let least):
         "opens at \(percent)% failures in the last \(window) calls (minimum \(least) calls)"
       }
-    return "\(limit), stays open \(settings.openMilliseconds) ms, probes to close \(settings.probes), "
-      + "timeout \(settings.timeoutMilliseconds) ms, slow after \(settings.slowMilliseconds) ms"
+    return """
+      \(limit), stays open \(settings.openMilliseconds) ms, probes to close \(settings.probes), timeout \
+      \(settings.timeoutMilliseconds) ms, slow after \(settings.slowMilliseconds) ms
+      """
   }
 
-  private static func words(_ settings: ProxySettings) -> String {
-    "attempt timeout \(settings.attemptMilliseconds) ms, backoff \(settings.backoffMilliseconds) "
-      + "to \(settings.longestBackoffMilliseconds) ms, retry budget \(settings.retryReserve) plus "
-      + "\(settings.retryPercent)% of calls, \(settings.permits) permits, \(settings.places) queue "
-      + "slots"
+  private static func words(_ settings: ProxySettings) -> Text {
+    """
+    attempt timeout \(settings.attemptMilliseconds) ms, backoff \(settings.backoffMilliseconds) to \
+    \(settings.longestBackoffMilliseconds) ms, retry budget \(settings.retryReserve) plus \
+    \(settings.retryPercent)% of calls, \(settings.permits) permits, \(settings.places) queue slots
+    """
   }
 
-  private static func words(_ manner: Manner) -> String {
-    let calls = manner.question.isEmpty ? "all other calls" : manner.question
-    let outcome =
+  private static func words(_ manner: Manner) -> Text {
+    let calls: Text = manner.question.isEmpty ? "all other calls" : Text(verbatim: manner.question)
+    var text: Text =
       switch manner.outcome {
       case .answers: "answer \(calls)"
       case .refuses: "refuse \(calls)"
@@ -83,8 +98,7 @@ enum CallWords {
       case .isSilent: "ignore \(calls)"
       case .isBusy: "reply busy to \(calls)"
       }
-    return outcome
-      + (manner.milliseconds > 0 ? ", after \(manner.milliseconds) ms" : "")
-      + (manner.ask > 1 ? ", from attempt \(manner.ask) on" : "")
+    if manner.milliseconds > 0 { text = "\(text), after \(manner.milliseconds) ms" }
+    return manner.ask > 1 ? "\(text), from attempt \(manner.ask) on" : text
   }
 }

@@ -91,13 +91,15 @@ final class CallerClients {
       change = (request, settings)
       try trial.advance(milliseconds: 1)
       guard let reply = trial.replies[request] else {
-        throw broken("Calls end by their timeout", "n3 received new settings and did not reply immediately.")
+        throw broken(.settingsAcknowledged, "n3 received new settings and did not reply immediately.")
       }
       guard try CallerReply(wireBytes: reply.body) == .inUse else {
         throw broken(
-          "The answer fits the request",
-          "n3 must reply to new settings with `.inUse`, but its reply was: "
-            + "\(try CallerReply(wireBytes: reply.body)).")
+          .settingsReply,
+          """
+          n3 must reply to new settings with `.inUse`, but its reply was: \
+          \(try CallerReply(wireBytes: reply.body).message).
+          """)
       }
     }
   }
@@ -235,19 +237,21 @@ final class CallerClients {
     if let justRejected { throw reached(justRejected, service) }
     guard let request = inHand, let call = coming.removeValue(forKey: request) else {
       throw broken(
-        "One request per admitted call",
-        "n3 sent a request to \(Self.names[service]) at \(time / 1_000) ms, but no new call was "
-          + "waiting to be sent."
+        .oneRequestPerCall,
+        """
+        n3 sent a request to \(Self.names[service]) at \(time / 1_000) ms, but no new call was waiting to \
+        be sent.
+        """
       )
     }
     inHand = nil
     guard call.service == service else {
       throw broken(
-        "One request per admitted call",
-        "n3 had to send \(call.question) to \(Self.names[call.service]), but sent it to "
-          + "\(Self.names[service]).")
+        .oneRequestPerCall,
+        "n3 had to send \(call.question) to \(Self.names[call.service]), but sent it to \(Self.names[service]).",
+        call: call.question)
     }
-    try demand { () throws(Violation) in try rules[service].letThrough(call.question, at: time) }
+    try demand(of: service) { () throws(Violation) in try rules[service].letThrough(call.question, at: time) }
     calls[request] = Call(
       service: service, question: call.question, startedAt: time, settings: settings,
       dueAt: time + settings.timeoutMilliseconds * 1_000)
@@ -262,20 +266,24 @@ final class CallerClients {
       inHand = nil
       guard reply == .rejected else {
         throw broken(
-          "The reply matches the service's outcome",
-          "n3 replied to \(call.question) without calling the service, so the reply must be "
-            + "`.rejected`. It was: \(reply).")
+          .unsentCallRejected,
+          """
+          n3 replied to \(call.question) without calling the service, so the reply must be `.rejected`. It \
+          was: \(reply.message).
+          """, call: call.question)
       }
       rejected.insert(call.question)
       justRejected = call.question
-      return try demand { () throws(Violation) in try rules[call.service].rejected(call.question, at: time) }
+      return try demand(of: call.service) { () throws(Violation) in
+        try rules[call.service].rejected(call.question, at: time)
+      }
     }
     guard let call = calls.removeValue(forKey: request) else { return }
     try require(reply, of: call, at: time)
     let isSlow = time - call.startedAt > call.settings.slowMilliseconds * 1_000
     let hasFailed = reply == .failed || reply == .timedOut
     rules[call.service].ended(
-      call.question, isFailure: hasFailed || isSlow, remark: isSlow && !hasFailed ? "slow" : nil, at: time)
+      call.question, isFailure: hasFailed || isSlow, isSlow: isSlow && !hasFailed, at: time)
   }
 
   private func note(_ news: ServiceNews, of node: Int, at time: Int) throws {
@@ -294,8 +302,8 @@ final class CallerClients {
 
   private func reached(_ question: String, _ service: Int) -> Violation {
     broken(
-      "A rejected call is never sent", "n3 rejected \(question), but also sent it to \(Self.names[service]).",
-      Self.services[service])
+      .rejectedCallNotSent, "n3 rejected \(question), but also sent it to \(Self.names[service]).",
+      Self.services[service], call: question)
   }
 
   // MARK: Judging
@@ -315,10 +323,11 @@ final class CallerClients {
     guard !isTrue else { return }
     let waited = (time - call.startedAt) / 1_000
     throw broken(
-      "The reply matches the service's outcome",
-      "The reply to \(call.question) after \(waited) ms (timeout "
-        + "\(call.settings.timeoutMilliseconds) ms) was: \(reply). At that time, \(words(of: call))."
-    )
+      .replyMatchesOutcome,
+      """
+      The reply to \(call.question) after \(waited) ms (timeout \(call.settings.timeoutMilliseconds) \
+      ms) was: \(reply.message). At that time, \(words(of: call)).
+      """, call: call.question)
   }
 
   /// The request in hand must have been let through or rejected.
@@ -326,9 +335,11 @@ final class CallerClients {
     guard let request = inHand, let call = coming[request] else { return }
     inHand = nil
     throw broken(
-      "Calls are admitted or rejected immediately",
-      "n3 received \(call.question), but neither sent it to \(Self.names[call.service]) nor "
-        + "rejected it in the same handler.")
+      .immediateAdmission,
+      """
+      n3 received \(call.question), but neither sent it to \(Self.names[call.service]) nor rejected it \
+      in the same handler.
+      """, call: call.question)
   }
 
   /// Whatever is due must have ended.
@@ -337,15 +348,16 @@ final class CallerClients {
     let overdue = calls.values.filter { time > $0.dueAt + margin }
     guard let call = overdue.min(by: { $0.question < $1.question }) else { return }
     throw broken(
-      "Calls end by their timeout",
-      "\(call.question) was admitted at \(call.startedAt / 1_000) ms with a timeout of "
-        + "\(call.settings.timeoutMilliseconds) ms, and its client had no reply by \(time / 1_000) ms. "
-        + "At that time, \(words(of: call))."
-    )
+      .callTimeout,
+      """
+      \(call.question) was admitted at \(call.startedAt / 1_000) ms with a timeout of \
+      \(call.settings.timeoutMilliseconds) ms, and its client had no reply by \(time / 1_000) ms. At \
+      that time, \(words(of: call)).
+      """, call: call.question)
   }
 
   /// What the service has said to a call.
-  private func words(of call: Call) -> String {
+  private func words(of call: Call) -> Text {
     let service = Self.names[call.service]
     return switch endings[call.question] {
     case .answers: "\(service) had answered the call"
@@ -375,17 +387,20 @@ final class CallerClients {
     }
   }
 
-  private func demand(_ body: () throws(Violation) -> Void) throws {
+  private func demand(of service: Int, _ body: () throws(Violation) -> Void) throws {
     do { try body() } catch {
       var violation = error
+      violation.subjects.append(Subject(.member, NodeID(Self.services[service])))
       violation.nodes = [Self.caller - 1]
       throw violation
     }
   }
 
-  private func broken(_ property: String, _ evidence: String, _ nodes: Int...) -> Violation {
+  private func broken(_ requirement: Requirement, _ seen: Text, _ nodes: Int..., call: String? = nil)
+    -> Violation
+  {
     Violation(
-      property: property, section: "contract", evidence: evidence,
+      requirement, seen: seen, subjects: call.map { [Subject(.request, $0)] } ?? [],
       nodes: [Self.caller - 1] + nodes.map { $0 - 1 })
   }
 }

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import WeekSupport
@@ -35,17 +36,21 @@ enum DetectorChart {
     return Chart(
       title: "4F Failure detection and failover",
       setting:
-        "One run of 4F.silence. Heartbeats come from \(names(watch.quick)) every "
-        + "\(HealingBounds.beatMilliseconds) ms, and from \(names(watch.slow)) every "
-        + "\(HealingBounds.turnMilliseconds.lowerBound / 1_000) to "
-        + "\(HealingBounds.turnMilliseconds.upperBound / 1_000) s. Then n\(watch.quick[0]) crashes.",
+        """
+        One run of 4F.silence. Heartbeats come from \(names(watch.quick)) every \
+        \(HealingBounds.beatMilliseconds) ms, and from \(names(watch.slow)) every \
+        \(HealingBounds.turnMilliseconds.lowerBound / 1_000) to \
+        \(HealingBounds.turnMilliseconds.upperBound / 1_000) s. Then n\(watch.quick[0]) crashes.
+        """,
       plots: [
         Chart.Plot(
           title: "Detection time and false suspicions",
           remark:
-            "Each point is a fixed timeout. A short one suspects healthy instances with infrequent "
-            + "heartbeats, and a long one detects crashes late, so none is inside the box. What must a "
-            + "detector know to meet both bounds?",
+            """
+            Each point is a fixed timeout. A short one suspects healthy instances with infrequent heartbeats, \
+            and a long one detects crashes late, so none is inside the box. What must a detector know to meet \
+            both bounds?
+            """,
           across: Chart.Axis(
             "seconds until n\(watch.quick[0]) was suspected", scale: Double(longestSeconds),
             bound: Double(HealingBounds.detectionMilliseconds) / 1_000),
@@ -64,7 +69,5 @@ enum DetectorChart {
     }
   }
 
-  private static func names(_ nodes: [Int]) -> String {
-    nodes.count == 1 ? "n\(nodes[0])" : nodes.sorted().map { "n\($0)" }.joined(separator: " and ")
-  }
+  private static func names(_ nodes: [Int]) -> Text { Checkers.names(nodes.sorted().map { $0 - 1 }) }
 }

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Platform
 import Runner
@@ -32,15 +33,15 @@ enum ExperimentChart {
     let hit = Set(experiment.faults.map(\.node)).sorted()
     return Chart.Timeline(
       title: "\(experiment.name) (\(experiment.system), cost \(experiment.price))",
-      remark: "\(report.outcome)", seconds: ExperimentBounds.lengthSeconds,
+      remark: report.outcome.message, seconds: ExperimentBounds.lengthSeconds,
       lanes: hit.map { node in
-        Chart.Lane(node, experiment.faults.filter { $0.node == node }.map(span))
+        Chart.Lane(Text(verbatim: node), experiment.faults.filter { $0.node == node }.map(span))
       },
       curves: target.page.metrics.enumerated().map { position, metric in
         let values = report.seconds.map { Double($0[position]) }
         var isLowBad = false
         if case .atLeast = metric.promise?.bound { isLowBad = true }
-        return Chart.Curve(metric.title, values, scale: max(10, values.max() ?? 0), isLowBad: isLowBad)
+        return Chart.Curve(metric.message, values, scale: max(10, values.max() ?? 0), isLowBad: isLowBad)
       })
   }
 

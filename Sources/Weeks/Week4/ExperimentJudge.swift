@@ -1,5 +1,5 @@
 import Checkers
-import LabKit
+@_spi(Checker) import LabKit
 import Runner
 import WeekSupport
 
@@ -41,8 +41,8 @@ struct ExperimentJudge: Sendable {
     let experiments = try experiments(from: trial)
     var tally = Tally()
     tally.add("runs")
-    tally.note("experiments", "\(experiments.count)")
-    tally.note("cost", "\(experiments.reduce(0) { $0 + $1.price })")
+    tally.note("experiments", experiments.count)
+    tally.note("cost", experiments.reduce(0) { $0 + $1.price })
     for (number, experiment) in experiments.enumerated() {
       guard let target = targets.first(where: { $0.page.name == experiment.system }) else { continue }
       tally.note(Self.name(number), "\"\(experiment.name)\" (\(experiment.system))")
@@ -50,7 +50,7 @@ struct ExperimentJudge: Sendable {
       let report = try target.right.carryOut(experiment, seed: seed)
       if let trouble = Self.trouble(report.outcome) {
         tally.add("\(trouble) \(number + 1)")
-        tally.note("\(trouble) \(number + 1)", "\(report.outcome)")
+        tally.note("\(trouble) \(number + 1)", report.outcome.message)
       }
       for (position, build) in target.buggy.enumerated() {
         let seed = Mixing.combine(seed, UInt64(position + 1))
@@ -71,7 +71,8 @@ struct ExperimentJudge: Sendable {
     let operation = trial.request(request, to: 1)
     try trial.pass(milliseconds: 1_000, stopsOnReply: true)
     guard let body = trial.replies[operation]?.body else {
-      throw broken("Experiments are valid", "Your program did not reply to the request for its experiments.")
+      throw Violation(
+        .experimentsProvided, seen: "Your program did not reply to the request for its experiments.")
     }
     let experiments = try ExperimentReply(wireBytes: body).experiments
     try require(experiments)
@@ -81,31 +82,32 @@ struct ExperimentJudge: Sendable {
   private func require(_ experiments: [Experiment]) throws {
     for experiment in experiments {
       let parts = experiment.steadyState.count + experiment.hypothesis.count + experiment.faults.count
-      let problem =
-        parts > Self.mostParts
-        ? "It has \(parts) conditions and faults, but at most \(Self.mostParts) are allowed."
-        : experiment.problem(among: targets.map(\.page))
-      guard let problem else { continue }
-      throw broken("Experiments are valid", "\"\(experiment.name)\": \(problem)")
+      if parts > Self.mostParts {
+        let problem: Text =
+          "It has \(parts) conditions and faults, but at most \(Self.mostParts) are allowed."
+        throw Violation(.experimentParts, seen: "\"\(experiment.name)\": \(problem)")
+      }
+      guard let problem = experiment.firstProblem(among: targets.map(\.page)) else { continue }
+      throw Violation(problem.requirement, seen: "\"\(experiment.name)\": \(problem.message)")
     }
     if experiments.count > ExperimentBounds.experiments {
-      throw broken(
-        "Experiments stay within the budget",
-        "There are \(experiments.count) experiments, but at most \(ExperimentBounds.experiments) are "
-          + "allowed.")
+      throw Violation(
+        .experimentBudget,
+        seen:
+          "There are \(experiments.count) experiments, but at most \(ExperimentBounds.experiments) are allowed."
+      )
     }
     let cost = experiments.reduce(0) { $0 + $1.price }
     guard cost > ExperimentBounds.budget else { return }
     let dearest = experiments.max { $0.price < $1.price }
-    throw broken(
-      "Experiments stay within the budget",
-      "The experiments cost \(cost) in total, but the budget is \(ExperimentBounds.budget). The "
-        + "most expensive is \"\(dearest?.name ?? "")\", which costs \(dearest?.price ?? 0)."
+    throw Violation(
+      .experimentBudget,
+      seen:
+        """
+        The experiments cost \(cost) in total, but the budget is \(ExperimentBounds.budget). The most \
+        expensive is \"\(dearest?.name ?? "")\", which costs \(dearest?.price ?? 0).
+        """
     )
-  }
-
-  private func broken(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "contract", evidence: evidence)
   }
 
   // MARK: All seeds
@@ -117,7 +119,7 @@ struct ExperimentJudge: Sendable {
     "\(target.page.name) \(position) by \(number + 1)"
   }
 
-  private func count(_ tally: Tally) -> Int { tally.words("experiments").flatMap { Int($0) } ?? 0 }
+  private func count(_ tally: Tally) -> Int { tally.percentile("experiments", permille: 1_000) ?? 0 }
 
   /// How many experiments say of a right build that something is wrong with it.
   func alarms(_ tally: Tally) -> Int {
@@ -148,13 +150,15 @@ struct ExperimentJudge: Sendable {
   }
 
   /// The result in a line, and below it what there is to say of each experiment that is of no use.
-  func remarks(_ tally: Tally) -> [String] {
+  func remarks(_ tally: Tally) -> [Text] {
     let alarms = alarms(tally)
-    let head =
-      "exposed \(exposed(tally)) of \(buggyBuilds) buggy builds, false alarms \(alarms), cost "
-      + "\(tally.words("cost") ?? "0")"
+    let head: Text =
+      """
+      exposed \(exposed(tally)) of \(buggyBuilds) buggy builds, false alarms \(alarms), cost \
+      \(tally.percentile("cost", permille: 1_000) ?? 0)
+      """
     return [head]
-      + (0..<count(tally)).compactMap { number in
+      + (0..<count(tally)).compactMap { number -> Text? in
         guard exposed(by: number, tally).isEmpty, let name = tally.words(Self.name(number)) else {
           return nil
         }
@@ -172,7 +176,7 @@ struct ExperimentJudge: Sendable {
     }
   }
 
-  private func uselessness(of number: Int, _ tally: Tally) -> String {
+  private func uselessness(of number: Int, _ tally: Tally) -> Text {
     let number = number + 1
     if let alarm = tally.words("alarm \(number)") { return "false alarm on the correct build; \(alarm)" }
     if let harm = tally.words("harm \(number)") { return "on the correct build, \(harm)" }

@@ -8,8 +8,14 @@ final class GatewayClients {
   /// A page, as its client has got it.
   struct Told {
     let page: Page
+    let user: String
     let askedAt: Int
     let at: Int
+
+    /// The instances that serve a part of this page, and the page's user.
+    func subjects(of part: PagePart) -> [Subject] {
+      part.instances.map { Subject(.member, $0) } + [Subject(.key, user)]
+    }
   }
 
   static let gateway = 7
@@ -77,16 +83,16 @@ final class GatewayClients {
     switch record {
     case .requested(_, _, let request):
       guard let (name, user, _) = asked[request] else { return }
-      rules.asked(request, "\(name) (page of \(user))", for: user, at: time)
+      rules.asked(request, name, for: user, at: time)
     case .replied(_, _, let request, true, let body):
-      guard let askedAt = asked[request]?.at else { return }
+      guard let (_, user, askedAt) = asked[request] else { return }
       let page = try Page(wireBytes: body)
       try demand { () throws(Violation) in
         try rules.requireAnswers(at: time)
         let sections = PagePart.allCases.map { (part: "\($0)", GatewayRules.Section(page[$0])) }
         try rules.told(request, sections, at: time)
       }
-      told[request] = Told(page: page, askedAt: askedAt, at: time)
+      told[request] = Told(page: page, user: user, askedAt: askedAt, at: time)
     case .output(let node, let body) where Self.instances.contains(node):
       let served = try ServedPiece(wireBytes: body)
       rules.answered(
@@ -107,8 +113,8 @@ final class GatewayClients {
     }
   }
 
-  func broken(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "contract", evidence: evidence, nodes: [Self.gateway - 1])
+  func broken(_ requirement: Requirement, _ seen: Text, subjects: [Subject]) -> Violation {
+    Violation(requirement, seen: seen, subjects: subjects, nodes: [Self.gateway - 1])
   }
 }
 

@@ -13,7 +13,7 @@ struct GatewayPromise {
   /// What a gateway is judged by. The limits stand between designs: one that asks one after the other and hopes, one that asks
   /// another instance where one fails, one that lacks one of the patterns, and one that has them all.
   static let pool = Pool(
-    property: "The gateway meets its service objectives", leastSeeds: 50,
+    requirement: .gatewayObjectives, leastSeeds: 50,
     quantities: [
       Pool.Quantity("whole pages, of 10,000", title: "complete pages per 10,000", isToBeGreat: true) {
         $0.share("whole pages", of: "pages")

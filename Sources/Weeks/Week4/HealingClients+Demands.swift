@@ -10,9 +10,9 @@ extension HealingClients {
         until: { !leaders.isEmpty }, withinMilliseconds: HealingBounds.failoverMilliseconds)
       guard hasPrimary else {
         throw broken(
-          "No progress: a client gets no number",
-          "All instances have been running for \(HealingBounds.failoverMilliseconds) ms, but none is "
-            + "the primary.")
+          .clientGetsNumber,
+          "All instances have been running for \(HealingBounds.failoverMilliseconds) ms, but none is the primary."
+        )
       }
       try trial.advance(milliseconds: trial.choices.next(in: 2_000...4_000))
     }
@@ -28,17 +28,18 @@ extension HealingClients {
     try trial.always {
       guard try trial.advance(until: { suspicions.isSuspected(node) }, withinMilliseconds: limit + 10) else {
         throw broken(
-          "Crashed instances are suspected in time",
+          .detectorCompleteness,
           "n\(node) crashed \(limit) ms ago, but the supervisor does not suspect it yet.", node)
       }
-      let quantity =
+      let quantity: Text =
         limit >= 10_000
         ? "ms to suspect an instance with infrequent heartbeats"
         : "ms to suspect an instance with frequent heartbeats"
       try trial.measure(
         quantity,
         (suspicions.detectionTime(of: node) ?? 0) / 1_000, .atMost(limit),
-        property: "Crashed instances are suspected in time")
+        requirement: .detectionTime, subjects: [Subject(.member, NodeID(node))],
+        nodes: [Self.supervisor - 1, node - 1])
     }
   }
 
@@ -47,9 +48,11 @@ extension HealingClients {
     guard trial.isUp[node], suspicions.isSuspected(node) else { return }
     try trial.always {
       throw broken(
-        "Recovered instances are trusted again",
-        "n\(node) restarted \(HealingBounds.detectionMilliseconds) ms ago, but the supervisor still "
-          + "suspects it.", node)
+        .recoveredInstanceTrusted,
+        """
+        n\(node) restarted \(HealingBounds.detectionMilliseconds) ms ago, but the supervisor still \
+        suspects it.
+        """, node)
     }
   }
 
@@ -99,18 +102,20 @@ extension HealingClients {
       let old = Self.instances.filter { status(of: $0).version < version }
       guard isDone else {
         throw broken(
-          "No progress: an upgrade does not finish",
+          .upgradeFinishes,
           "The upgrade to version \(version) must finish within \(HealingBounds.upgradeSeconds) s. "
             + (old.isEmpty
               ? "All instances run that version, but the supervisor has not replied to the operator."
-              : "n\(old[0]) does not run that version yet.")
-        )
+              : "n\(old[0]) does not run that version yet."),
+          old.first)
       }
       guard let node = old.first else { return }
       throw broken(
-        "An acknowledged upgrade is complete",
-        "The supervisor told the operator that the upgrade was complete, but n\(node) does not run "
-          + "the new version.",
+        .acknowledgedUpgradeComplete,
+        """
+        The supervisor told the operator that the upgrade was complete, but n\(node) does not run the new \
+        version.
+        """,
         node)
     }
   }

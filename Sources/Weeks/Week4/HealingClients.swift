@@ -51,7 +51,8 @@ final class HealingClients {
   init(_ trial: Trial) {
     self.trial = trial
     run = ServiceRun(
-      trial, service: Self.supervisor, client: 99, answerMilliseconds: HealingBounds.upgradeSeconds * 1_000)
+      trial, service: Self.supervisor, client: 99, answerMilliseconds: HealingBounds.upgradeSeconds * 1_000,
+      answered: .upgradeFinishes)
     trial.observe = { [unowned self] time, record in try observe(time, record) }
   }
 
@@ -95,7 +96,14 @@ final class HealingClients {
       case .number(let number):
         given += 1
         if let place { wishes.remove(at: place) }
-        try numbers.give(number, to: question.client, by: question.node, at: time)
+        do {
+          try numbers.give(
+            number, to: question.client, by: question.node, epoch: status(of: question.node).epoch, at: time)
+        } catch {
+          var violation = error
+          violation.nodes.insert(Self.supervisor - 1, at: 0)
+          throw violation
+        }
       }
     case .delivered, .timerFired, .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status,
       .log, .paused, .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed, .source:
@@ -110,9 +118,11 @@ final class HealingClients {
       else { continue }
       if isPlanned, !isCrash, question.isTaken {
         throw broken(
-          "An upgrade drops no requests",
-          "The supervisor upgraded n\(node) while a request from \(question.client) was in flight "
-            + "there, so that client will never get a reply.",
+          .upgradeDropsNoRequests,
+          """
+          The supervisor upgraded n\(node) while a request from \(question.client) was in flight there, so \
+          that client will never get a reply.
+          """,
           node)
       }
       // Where nobody has taken the request, an instance that is only away says so itself.
@@ -186,18 +196,22 @@ final class HealingClients {
 
   private func kept(_ wish: Wish) -> Violation {
     let leaders = leaders
-    let why =
+    let why: Text =
       leaders.isEmpty
       ? "No instance is the primary" : "n\(leaders[leaders.count - 1]) is the primary, but does not reply"
     return broken(
-      "No progress: a client gets no number",
-      "\(wish.name) has been waiting for a number for "
-        + "\((trial.nowMicroseconds - wish.since) / 1_000) ms. \(why).")
+      isPlanned ? .upgradeKeepsPrimary : .clientGetsNumber,
+      """
+      \(wish.name) has been waiting for a number for \((trial.nowMicroseconds - wish.since) / 1_000) \
+      ms. \(why).
+      """, leaders.last)
   }
 
-  func broken(_ property: String, _ evidence: String, _ nodes: Int...) -> Violation {
-    Violation(
-      property: property, section: "contract", evidence: evidence,
-      nodes: (nodes + [Self.supervisor]).map { $0 - 1 })
+  func broken(_ requirement: Requirement, _ seen: Text, _ instance: Int? = nil) -> Violation {
+    let instances = instance.map { [$0] } ?? []
+    return Violation(
+      requirement, seen: seen,
+      subjects: instances.map { Subject(.member, NodeID($0)) },
+      nodes: ([Self.supervisor] + instances).map { $0 - 1 })
   }
 }

@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 
@@ -19,7 +20,7 @@ enum PromiseChart {
       bySecond[page.askedAt / 1_000_000].append(page)
     }
     func curve(
-      _ title: String, scale: Double, isLowBad: Bool = false, _ value: ([GatewayClients.Told]) -> Double
+      _ title: Text, scale: Double, isLowBad: Bool = false, _ value: ([GatewayClients.Told]) -> Double
     ) -> Chart.Curve {
       Chart.Curve(
         title, bySecond.map { $0.isEmpty ? nil : value($0) }, scale: scale, isLowBad: isLowBad)
@@ -31,15 +32,18 @@ enum PromiseChart {
     return Chart(
       title: "4C A resilient gateway",
       setting:
-        "One run of 4C.promise: \(pages.count) pages in \(seconds) s, while a chaos monkey injects "
-        + "faults into six instances.",
+        """
+        One run of 4C.promise: \(pages.count) pages in \(seconds) s, while a chaos monkey injects faults \
+        into six instances.
+        """,
       timelines: [
         Chart.Timeline(
           title: "Injected faults and what clients saw",
           remark:
-            "While one instance of a service is faulty, clients should hardly notice. While both are, "
-            + "clients should get cached data without delay. How long does it take until all sections are "
-            + "fresh again?",
+            """
+            While one instance of a service is faulty, clients should hardly notice. While both are, clients \
+            should get cached data without delay. How long does it take until all sections are fresh again?
+            """,
           seconds: seconds, lanes: lanes(promise.monkey) + [recoveries(promise)],
           curves: [
             curve("fresh sections, %", scale: 100, isLowBad: true) { percent($0, \.isFresh) },
@@ -80,7 +84,7 @@ enum PromiseChart {
       })
   }
 
-  private static func words(_ fault: ChaosMonkey.Fault) -> String {
+  private static func words(_ fault: ChaosMonkey.Fault) -> Text {
     switch fault {
     case .kill: "crashed"
     case .slow: "slow"

@@ -51,14 +51,16 @@ final class ProxyClients {
         try trial.advance(milliseconds: 1)
         guard let reply = trial.replies[request] else {
           throw broken(
-            "Clients get a reply by the deadline",
+            .settingsAcknowledged,
             "n\(proxy) received its settings and did not reply immediately.", proxy)
         }
         guard try ProxyReply(wireBytes: reply.body) == .inUse else {
           throw broken(
-            "The answer fits the request",
-            "n\(proxy) must reply to its settings with `.inUse`, but its reply was: "
-              + "\(try ProxyReply(wireBytes: reply.body)).",
+            .settingsReply,
+            """
+            n\(proxy) must reply to its settings with `.inUse`, but its reply was: \
+            \(try ProxyReply(wireBytes: reply.body).message).
+            """,
             proxy)
         }
       }
@@ -131,11 +133,13 @@ final class ProxyClients {
         try trial.advance(milliseconds: 4_000)
         guard let name = names.first(where: { rules.ending(of: $0) != .answered }) else { continue }
         throw broken(
-          "Permits are always released",
-          "With both services healthy and nothing else in flight, \(settings.permits) permits and "
-            + "\(settings.places) queue slots must serve \(names.count) simultaneous calls to "
-            + "\(Self.names[service]). \(name) was not answered within 4000 ms. Look for a leaked permit.",
-          Self.front)
+          .permitsReleased,
+          """
+          With both services healthy and nothing else in flight, \(settings.permits) permits and \
+          \(settings.places) queue slots must serve \(names.count) simultaneous calls to \
+          \(Self.names[service]). \(name) was not answered within 4000 ms. Look for a leaked permit.
+          """,
+          Self.front, calls: [name])
       }
     }
   }
@@ -165,9 +169,11 @@ final class ProxyClients {
     case .passed(let call):
       guard call.route.isEmpty else {
         throw broken(
-          "Calls are forwarded unchanged",
-          "\(call.question) reached its service with hops left in its route. The route must be empty "
-            + "at the service.", Self.front)
+          .callForwardedUnchanged,
+          """
+          \(call.question) reached its service with hops left in its route. The route must be empty at the \
+          service.
+          """, Self.front, calls: [call.question])
       }
       try demand { () throws(Violation) in
         try rules.arrived(
@@ -178,30 +184,30 @@ final class ProxyClients {
       rules.said(ProxyRules.Saying(outcome), to: question, at: time)
     case .asked(let question):
       throw broken(
-        "Calls are forwarded unchanged",
-        "A service received \(question) without its remaining time. Forward calls with `.pass`, not "
-          + "`.ask`.",
-        Self.front)
+        .callForwardedWithPass,
+        "A service received \(question) without its remaining time. Forward calls with `.pass`, not `.ask`.",
+        Self.front, calls: [question])
     }
   }
 
   private func note(_ reply: ProxyReply, of call: ProxyRules.Call, _ node: Int, at time: Int) throws {
     guard let ending = ProxyRules.Ending(reply) else {
       throw broken(
-        "The answer fits the request",
-        "n\(node) replied to the call \(call.name) with \"\(reply)\", which is valid only as a reply "
-          + "to settings.",
-        node)
+        .settingsReply,
+        """
+        n\(node) replied to the call \(call.name) with \"\(reply.message)\", which is valid only as a reply to \
+        settings.
+        """,
+        node, calls: [call.name])
     }
     if case .answered(let answer) = reply {
       let service = Self.names.firstIndex(of: call.service).map { Self.services[$0] } ?? 0
       let expected = Manner.answer(to: call.name, of: NodeID(service))
       guard answer == expected else {
         throw broken(
-          "The reply matches the service's outcome",
-          "The client got \"\(answer)\" for \(call.name), but the answer from \(call.service) is "
-            + "\"\(expected)\".",
-          node)
+          .serviceReplyPassedOn,
+          "The client got \"\(answer)\" for \(call.name), but the answer from \(call.service) is \"\(expected)\".",
+          node, calls: [call.name])
       }
     }
     try demand { () throws(Violation) in try rules.told(ending, of: call.name, at: time) }
@@ -210,13 +216,17 @@ final class ProxyClients {
   func demand(_ body: () throws(Violation) -> Void) throws {
     do { try body() } catch {
       var violation = error
-      violation.nodes = [Self.front - 1, Self.back - 1]
+      if violation.nodes.isEmpty { violation.nodes = [Self.front - 1, Self.back - 1] }
       throw violation
     }
   }
 
-  func broken(_ property: String, _ evidence: String, _ node: Int) -> Violation {
-    Violation(property: property, section: "contract", evidence: evidence, nodes: [node - 1])
+  func broken(_ requirement: Requirement, _ seen: Text, _ node: Int, calls names: [String] = []) -> Violation
+  {
+    let route = calls.values.first { $0.name == names.first }?.proxies ?? []
+    return Violation(
+      requirement, seen: seen, subjects: names.prefix(3).map { Subject(.request, $0) },
+      nodes: ([node] + route.filter { $0 != node }).map { $0 - 1 })
   }
 }
 

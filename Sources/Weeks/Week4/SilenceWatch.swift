@@ -62,24 +62,26 @@ final class SilenceWatch {
   func requireTrust(_ suspected: [Int]) throws {
     if suspected.count > HealingBounds.falseSuspicions {
       let worst = Set(suspected).max { (times(suspected, $0), $1) < (times(suspected, $1), $0) } ?? 0
-      let habit =
+      let habit: Text =
         slow.contains(worst)
         ? seconds(HealingBounds.turnMilliseconds) : "\(HealingBounds.beatMilliseconds) ms"
       throw clients.broken(
-        "Healthy instances are rarely suspected",
-        "In a minute without crashes, the supervisor suspected n\(worst) \(times(suspected, worst)) "
-          + "times. That instance sends a heartbeat every \(habit), and the supervisor had "
-          + "\(HealingBounds.learningSeconds) s to learn this.",
+        .detectorAccuracy,
+        """
+        In a minute without crashes, the supervisor suspected n\(worst) \(times(suspected, worst)) times. \
+        That instance sends a heartbeat every \(habit), and the supervisor had \
+        \(HealingBounds.learningSeconds) s to learn this.
+        """,
         worst)
     }
     try trial.measure(
       "false suspicions per minute", suspected.count, .atMost(HealingBounds.falseSuspicions),
-      property: "Healthy instances are rarely suspected")
+      requirement: .detectorAccuracy)
   }
 
   private func times(_ suspected: [Int], _ node: Int) -> Int { suspected.count { $0 == node } }
 
-  private func seconds(_ range: ClosedRange<Int>) -> String {
+  private func seconds(_ range: ClosedRange<Int>) -> Text {
     "\(range.lowerBound / 1_000) to \(range.upperBound / 1_000) s"
   }
 }

@@ -86,10 +86,12 @@ extension Stage {
       guard answered * 100 < attainable.count * ProxyBounds.answeredPercent else { return }
       let names = attainable.filter { clients.rules.ending(of: $0) != .answered }
       throw clients.broken(
-        "Retryable failures are retried",
-        "\(attainable.count) calls could have succeeded, with retries where needed, but only "
-          + "\(answered) did. Unanswered calls include \(names.prefix(3).joined(separator: ", ")).",
-        ProxyClients.front)
+        .retryableFailuresRetried,
+        """
+        \(attainable.count) calls could have succeeded, with retries where needed, but only \(answered) \
+        did. Unanswered calls include \(names.prefix(3).joined(separator: ", ")).
+        """,
+        ProxyClients.front, calls: names)
     }
   }
 
@@ -115,28 +117,34 @@ extension Stage {
     let begun = clients.rules.arrivals(of: names, attempt: 1).filter { $0 < 500_000 }
     guard begun.count == names.count else {
       throw clients.broken(
-        "A call in backoff holds no permit or slot",
-        "\(names.count) simultaneous calls each fail immediately, but only \(begun.count) were "
-          + "attempted within 500 ms. There are \(settings.permits) permits, and a call must not hold "
-          + "one while it waits for its retry.",
-        ProxyClients.front)
+        .backoffHoldsNoPermit,
+        """
+        \(names.count) simultaneous calls each fail immediately, but only \(begun.count) were attempted \
+        within 500 ms. There are \(settings.permits) permits, and a call must not hold one while it waits \
+        for its retry.
+        """,
+        ProxyClients.front, calls: Array(names.prefix(1)))
     }
     let retries = clients.rules.arrivals(of: names, attempt: 2).sorted()
     guard retries.count == names.count else {
       throw clients.broken(
-        "Retryable failures are retried",
-        "\(names.count) calls failed at the same instant, and \(names.count - retries.count) of them "
-          + "were never retried, although they had time left and the reserve allowed "
-          + "\(settings.retryReserve) retries.",
-        ProxyClients.front)
+        .retryableFailuresRetried,
+        """
+        \(names.count) calls failed at the same instant, and \(names.count - retries.count) of them were \
+        never retried, although they had time left and the reserve allowed \(settings.retryReserve) \
+        retries.
+        """,
+        ProxyClients.front, calls: names.filter { clients.rules.arrivals(of: [$0], attempt: 2).isEmpty })
     }
     let busiest = retries.map { first in retries.count { (first..<first + 100_000).contains($0) } }.max() ?? 0
     guard busiest * 100 <= ProxyBounds.busiestPercent * retries.count else {
       throw clients.broken(
-        "Retries are spread out by jitter",
-        "\(names.count) calls failed at the same instant, and \(busiest) of their first retries "
-          + "arrived within one 100 ms window. Each must wait a random time of up to "
-          + "\(settings.backoffMilliseconds) ms.",
+        .retryJitter,
+        """
+        \(names.count) calls failed at the same instant, and \(busiest) of their first retries arrived \
+        within one 100 ms window. Each must wait a random time of up to \(settings.backoffMilliseconds) \
+        ms.
+        """,
         ProxyClients.front)
     }
     let (first, second) = (clients.rules.waits(beforeRetry: 1), clients.rules.waits(beforeRetry: 2))
@@ -144,27 +152,32 @@ extension Stage {
     let slack = 100_000
     guard let shortest = first.min(), shortest <= settings.backoffMilliseconds * 250 + slack else {
       throw clients.broken(
-        "Retries are spread out by jitter",
-        "The shortest backoff among \(first.count) first retries was \((first.min() ?? 0) / 1_000) "
-          + "ms. Choose each backoff at random from the whole range, 0 to "
-          + "\(settings.backoffMilliseconds) ms.",
+        .fullJitter,
+        """
+        The shortest backoff among \(first.count) first retries was \((first.min() ?? 0) / 1_000) ms. \
+        Choose each backoff at random from the whole range, 0 to \(settings.backoffMilliseconds) ms.
+        """,
         ProxyClients.front)
     }
     guard let longest = first.max(), longest <= settings.backoffMilliseconds * 1_000 + slack else {
       throw clients.broken(
-        "Backoff grows exponentially",
-        "A first retry arrived \((first.max() ?? 0) / 1_000) ms after the failed attempt, but the "
-          + "first backoff must be at most \(settings.backoffMilliseconds) ms.",
+        .exponentialBackoff,
+        """
+        A first retry arrived \((first.max() ?? 0) / 1_000) ms after the failed attempt, but the first \
+        backoff must be at most \(settings.backoffMilliseconds) ms.
+        """,
         ProxyClients.front)
     }
     guard let longer = second.max(), longer > settings.backoffMilliseconds * 1_000 + slack,
       longer <= settings.longestBackoffMilliseconds * 1_000 + slack
     else {
       throw clients.broken(
-        "Backoff grows exponentially",
-        "The longest backoff among \(second.count) second retries was \((second.max() ?? 0) / 1_000) "
-          + "ms. Choose the second backoff at random from 0 to "
-          + "\(min(2 * settings.backoffMilliseconds, settings.longestBackoffMilliseconds)) ms.",
+        .exponentialBackoff,
+        """
+        The longest backoff among \(second.count) second retries was \((second.max() ?? 0) / 1_000) ms. \
+        Choose the second backoff at random from 0 to \
+        \(min(2 * settings.backoffMilliseconds, settings.longestBackoffMilliseconds)) ms.
+        """,
         ProxyClients.front)
     }
     try requireJitterAtLongestBackoff(clients, settings)
@@ -177,11 +190,13 @@ extension Stage {
     try clients.settle(milliseconds: limit)
     guard clients.rules.ending(of: name) == .answered else {
       throw clients.broken(
-        "Retryable failures are retried",
-        "\(name) would have succeeded after \(failures) failed attempts. It was not answered, "
-          + "although it had \(limit / 1_000) s, a backoff of at most "
-          + "\(hasty.longestBackoffMilliseconds) ms and enough retry budget.",
-        ProxyClients.back)
+        .retryableFailuresRetried,
+        """
+        \(name) would have succeeded after \(failures) failed attempts. It was not answered, although it \
+        had \(limit / 1_000) s, a backoff of at most \(hasty.longestBackoffMilliseconds) ms and enough \
+        retry budget.
+        """,
+        ProxyClients.back, calls: [name])
     }
   }
 
@@ -199,9 +214,12 @@ extension Stage {
       let busiest = waits.map { first in waits.count { (first..<first + 100_000).contains($0) } }.max() ?? 0
       guard waits.count >= 50, busiest * 100 > ProxyBounds.busiestPercent * waits.count else { continue }
       throw clients.broken(
-        "Retries are spread out by jitter",
-        "Before retry \(retry), \(busiest) of \(waits.count) calls waited for the same time, to within 100 ms. Apply "
-          + "the maximum of \(settings.longestBackoffMilliseconds) ms first, and then draw the wait from the whole range.",
+        .fullJitter,
+        """
+        Before retry \(retry), \(busiest) of \(waits.count) calls waited for the same time, to within 100 \
+        ms. Apply the maximum of \(settings.longestBackoffMilliseconds) ms first, and then draw the wait \
+        from the whole range.
+        """,
         ProxyClients.front)
     }
   }
@@ -232,10 +250,12 @@ extension Stage {
       let attempts = clients.rules.attempts - before
       guard attempts <= 200 * ProxyBounds.attemptsPercent / 100 else {
         throw clients.broken(
-          "Retries do not multiply",
-          "During an outage, 200 calls through two proxies may cause at most "
-            + "\(200 * ProxyBounds.attemptsPercent / 100) attempts, but users received \(attempts). "
-            + "\(words(outage)).",
+          .noRetryAmplification,
+          """
+          During an outage, 200 calls through two proxies may cause at most \
+          \(200 * ProxyBounds.attemptsPercent / 100) attempts, but users received \(attempts). \
+          \(words(outage)).
+          """,
           ProxyClients.back)
       }
       clients.setMood(of: 0, .answers)
@@ -246,13 +266,13 @@ extension Stage {
       try clients.settle(milliseconds: 2_000)
       guard let name = names.first(where: { clients.rules.ending(of: $0) != .answered }) else { return }
       throw clients.broken(
-        "Calls to a healthy service succeed",
+        .recoveredServiceAnswers,
         "The users service has recovered, but \(name) was not answered.",
-        ProxyClients.front)
+        ProxyClients.front, calls: [name])
     }
   }
 
-  private static func words(_ outage: Manner.Outcome) -> String {
+  private static func words(_ outage: Manner.Outcome) -> Text {
     switch outage {
     case .isSilent: "The service ignored every attempt"
     case .isBusy: "The service replied busy to every attempt"
@@ -262,8 +282,10 @@ extension Stage {
 
   private static let bulkhead = Scenario(
     "4B.bulkhead", "one service hangs while the other stays fast", points: 3,
-    bound: "per service, at most \(ProxySettings().permits) attempts in flight and "
-      + "\(ProxySettings().places) calls queued",
+    bound: """
+      per service, at most \(ProxySettings().permits) attempts in flight and \(ProxySettings().places) \
+      calls queued
+      """,
     program: "proxy", clusterSizes: [2]
   ) { trial in
     let clients = ProxyClients(trial, ProxySettings(attemptMilliseconds: 1_000))
@@ -287,11 +309,13 @@ extension Stage {
           try trial.advance(milliseconds: 60)
           guard clients.rules.ending(of: well) != .answered else { return }
           throw clients.broken(
-            "Bulkheads isolate services",
-            "\(ProxyClients.names[1 - sick]) is idle and replies immediately, but \(well) was not "
-              + "answered within 60 ms. Check whether it waited behind calls to the faulty service, "
-              + "\(ProxyClients.names[sick]).",
-            ProxyClients.front)
+            .bulkheadIsolation,
+            """
+            \(ProxyClients.names[1 - sick]) is idle and replies immediately, but \(well) was not answered \
+            within 60 ms. Check whether it waited behind calls to the faulty service, \
+            \(ProxyClients.names[sick]).
+            """,
+            ProxyClients.front, calls: [well])
         }
       }
       try clients.settle(milliseconds: 3_000)

@@ -33,20 +33,20 @@ extension Stage {
           guard let told = clients.told[request] else { continue }
           if let part = PagePart.allCases.first(where: { !told.page[$0].isFresh }) {
             throw clients.broken(
-              "Healthy services give fresh sections",
-              "All services are healthy, but the \(part) section of a page is not fresh: "
-                + "\(told.page[part]).")
+              .healthySectionsFresh,
+              "All services are healthy, but the \(part) section of a page is not fresh: \(told.page[part].message).",
+              subjects: told.subjects(of: part))
           }
           // A gateway may look at its clock once a millisecond.
           let longest = (times.max() ?? 0) * 1_000 + GatewayClients.wayMicroseconds + 1_000
           guard told.at - told.askedAt > longest else { continue }
           throw clients.broken(
-            "Parts are fetched in parallel",
-            "The services take \(list(times.map { "\($0)" })) ms, and a round trip takes at most "
-              + "\(GatewayClients.wayMicroseconds / 1_000) ms, but a page took "
-              + "\((told.at - told.askedAt) / 1_000) ms. Request all parts at once, so that you wait only "
-              + "for the slowest."
-          )
+            .parallelFetch,
+            """
+            The services take \(list(verbatim: times.map { "\($0)" })) ms, and a round trip takes at most \
+            \(GatewayClients.wayMicroseconds / 1_000) ms, but a page took \((told.at - told.askedAt) / 1_000) \
+            ms. Request all parts at once, so that you wait only for the slowest.
+            """, subjects: [Subject(.key, told.user)])
         }
       }
     }
@@ -97,11 +97,12 @@ extension Stage {
     else { return try endureFaults(clients) }
     let well = part.instances.filter { $0.number != sick }
     throw clients.broken(
-      "Requests fail over to the healthy instance",
-      "Each service had one healthy instance, but only \(fresh) of \(sections.count) sections were "
-        + "fresh. For example, while n\(sick) was faulty and \(names(well)) was healthy, the \(part) "
-        + "section of a page showed: \(section)."
-    )
+      .instanceFailover,
+      """
+      Each service had one healthy instance, but only \(fresh) of \(sections.count) sections were \
+      fresh. For example, while n\(sick) was faulty and \(names(well)) was healthy, the \(part) section \
+      of a page showed: \(section.message).
+      """, subjects: (well + [NodeID(sick)]).map { Subject(.member, $0) })
   }
 
   /// Whatever happens to the instances and the network, every page is on time and shows only what it may.
@@ -137,8 +138,10 @@ extension Stage {
   private static let kept = Scenario(
     "4C.kept", "both instances of a service go down and recover", points: 3,
     bound:
-      "show the latest piece, marked as cached; fresh again \(lateTimeoutMilliseconds + GatewayBounds.restMilliseconds) ms "
-      + "after recovery",
+      """
+      show the latest piece, marked as cached; fresh again \
+      \(lateTimeoutMilliseconds + GatewayBounds.restMilliseconds) ms after recovery
+      """,
     program: "gateway", clusterSizes: [1]
   ) { trial in
     let clients = GatewayClients(trial)
@@ -200,10 +203,11 @@ extension Stage {
           let part = PagePart.allCases.first(where: { !told.page[$0].isFresh })
         else { return }
         throw clients.broken(
-          "A recovered instance is used again",
-          "All services have been healthy for more than \(GatewayBounds.restMilliseconds) ms and four "
-            + "more pages were requested, but the \(part) section is still not fresh: \(told.page[part])."
-        )
+          .recoveredInstanceUsed,
+          """
+          All services have been healthy for more than \(GatewayBounds.restMilliseconds) ms and four more \
+          pages were requested, but the \(part) section is still not fresh: \(told.page[part].message).
+          """, subjects: told.subjects(of: part))
       }
     }
     try trial.always { try requireFewRequestsDuringOutage(clients) }
@@ -224,7 +228,8 @@ extension Stage {
     try trial.measure(
       "requests to a failing service for \(pages) pages", clients.asks(to: instances) - before,
       .atMost(pages),
-      property: "Failing instances are skipped")
+      requirement: .failingInstancesAreSkipped, subjects: instances.map { Subject(.member, NodeID($0)) },
+      nodes: [GatewayClients.gateway - 1])
   }
 
   private static let lateTimeoutMilliseconds = 1_000
@@ -235,10 +240,11 @@ extension Stage {
   ) throws {
     if let part = PagePart.allCases.first(where: { $0 != down && !told.page[$0].isFresh }) {
       throw clients.broken(
-        "A failing part does not affect the others",
-        "Only the \(down) service is down, but the \(part) section of a page is not fresh either: "
-          + "\(told.page[part])."
-      )
+        .partIsolation,
+        """
+        Only the \(down) service is down, but the \(part) section of a page is not fresh either: \
+        \(told.page[part].message).
+        """, subjects: told.subjects(of: part))
     }
     guard let shown else { return }
     switch told.page[down] {
@@ -246,18 +252,20 @@ extension Stage {
     case .kept(let text):
       guard let time = clients.rules.time(of: text), time < shown.askedAt else { return }
       throw clients.broken(
-        "The cache holds the newest piece",
-        "The \(down) service is down, and a page shows the cached \"\(text)\". An earlier page "
-          + "already showed a newer piece, \"\(shown.text)\"."
-      )
+        .cacheHoldsNewest,
+        """
+        The \(down) service is down, and a page shows the cached \"\(text)\". An earlier page already \
+        showed a newer piece, \"\(shown.text)\".
+        """, subjects: [Subject(.value, shown.text), Subject(.value, text), Subject(.key, told.user)])
     case .missing:
       let age = told.at - shown.askedAt
       guard age < (GatewayBounds.keptSeconds - 1) * 1_000_000 else { return }
       throw clients.broken(
-        "Unavailable parts come from the cache",
-        "The \(down) service is down and its section is missing, although a page requested "
-          + "\(age / 1_000) ms earlier showed \"\(shown.text)\". That piece should be in the cache."
-      )
+        .cacheFallback,
+        """
+        The \(down) service is down and its section is missing, although a page requested \(age / 1_000) \
+        ms earlier showed \"\(shown.text)\". That piece should be in the cache.
+        """, subjects: [Subject(.value, shown.text), Subject(.key, told.user)])
     }
   }
 
@@ -270,5 +278,5 @@ extension Stage {
     try promise.run()
   }
 
-  private static func names(_ nodes: [NodeID]) -> String { list(nodes.map { "n\($0.number)" }) }
+  private static func names(_ nodes: [NodeID]) -> Text { list(verbatim: nodes.map { "n\($0.number)" }) }
 }

@@ -10,10 +10,9 @@ extension Stage {
     "4D", "Distributed transactions", needs: [], hours: 10,
     scenarios: [alone, transfers, funds, linked, between, gone, snapshot, serial, long])
 
-  private static let settleBound =
-    "reply to every request within \(BankBounds.settleMilliseconds / 1_000) s after the last "
-    + "fault"
-  private static let answerBound = "reply to every request within \(BankBounds.answerMilliseconds) ms"
+  private static let settleBound: Text =
+    "reply to every request within \(BankBounds.settleMilliseconds / 1_000) s after the last fault"
+  private static let answerBound: Text = "reply to every request within \(BankBounds.answerMilliseconds) ms"
 
   private static let alone = Scenario(
     "4D.alone", "clients send requests one at a time", points: 3, bound: answerBound, program: "bank",

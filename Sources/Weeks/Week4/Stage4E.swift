@@ -13,7 +13,7 @@ extension Stage {
     bound: "scored in the bands below, over all seeds together", seeds: ExperimentJudge.seeds,
     program: "experiments",
     clusterSizes: [1], isShrunk: false,
-    pool: pool(property: "The known bugs are exposed", practiceJudge, [(2, 1, 0), (2, 2, 0), (1, 3, 0)])
+    pool: pool(requirement: .knownBugsExposed, practiceJudge, [(2, 1, 0), (2, 2, 0), (1, 3, 0)])
   ) { try practiceJudge.run($0) }
 
   private static let hidden = Scenario(
@@ -22,7 +22,7 @@ extension Stage {
     program: "experiments",
     clusterSizes: [1], isShrunk: false,
     pool: pool(
-      property: "The hidden bugs are exposed", hiddenJudge,
+      requirement: .hiddenBugsExposed, hiddenJudge,
       [(3, 2, 2), (4, 4, 2), (4, 7, 1), (4, 10, 1), (3, 13, 0), (2, 16, 0)])
   ) { try hiddenJudge.run($0) }
 
@@ -40,10 +40,10 @@ extension Stage {
     ], request: .experiments)
 
   private static func pool(
-    property: String, _ judge: ExperimentJudge, _ bands: [(points: Int, exposed: Int, alarms: Int)]
+    requirement: Requirement, _ judge: ExperimentJudge, _ bands: [(points: Int, exposed: Int, alarms: Int)]
   ) -> Pool {
     Pool(
-      property: property, leastSeeds: ExperimentJudge.seeds,
+      requirement: requirement, leastSeeds: ExperimentJudge.seeds,
       quantities: [
         Pool.Quantity("systems exposed", title: "buggy builds exposed", isToBeGreat: true) {
           judge.exposed($0)

@@ -14,8 +14,10 @@ extension Stage {
   private static let silence = Scenario(
     "4F.silence", "instances with different heartbeat rates crash", points: 4,
     bound:
-      "detect a crash within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s, with at "
-      + "most \(HealingBounds.falseSuspicions) false suspicions per minute",
+      """
+      detect a crash within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s, with at most \
+      \(HealingBounds.falseSuspicions) false suspicions per minute
+      """,
     seeds: 20, program: "supervisor", clusterSizes: [1], isShrunk: false
   ) { trial in
     try trial.always {
@@ -30,8 +32,9 @@ extension Stage {
 
   private static let again = Scenario(
     "4F.again", "an instance crashes, restarts and crashes again", points: 2,
-    bound: "detect each crash and each restart within "
-      + "\(Double(HealingBounds.detectionMilliseconds) / 1_000) s", seeds: 30,
+    bound:
+      "detect each crash and each restart within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s",
+    seeds: 30,
     program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
@@ -96,8 +99,10 @@ extension Stage {
   private static let upgrade = Scenario(
     "4F.upgrade", "a rolling upgrade of all instances under client load", points: 3,
     bound:
-      "no request fails or waits more than \(HealingBounds.patienceMilliseconds) ms; finish within "
-      + "\(HealingBounds.upgradeSeconds) s",
+      """
+      no request fails or waits more than \(HealingBounds.patienceMilliseconds) ms; finish within \
+      \(HealingBounds.upgradeSeconds) s
+      """,
     program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
@@ -150,6 +155,6 @@ extension Stage {
     }
   }
 
-  private static let failoverBound =
+  private static let failoverBound: Text =
     "every client gets a number within \(HealingBounds.failoverMilliseconds / 1_000) s"
 }

@@ -1,3 +1,4 @@
+import Checkers
 import Runner
 import WeekSupport
 
@@ -12,6 +13,10 @@ extension Suites {
   /// The stages of week 4.
   public static let week4 = Suite(
     week: "week4", folder: "week4-chaos", title: "Chaos", product: "week4-node", modules: ["Chaos"],
-    stages: [.breaker, .proxy, .gateway, .bank, .experiment, .selfHealing], rules: ChaosRuleBook.sentences,
+    stages: [.breaker, .proxy, .gateway, .bank, .experiment, .selfHealing],
+    requirements: [
+      Requirement.ofBreaker, Requirement.ofProxy, Requirement.ofGateway, Requirement.ofBank,
+      Requirement.ofExperiment, Requirement.ofSupervisor,
+    ].flatMap { $0 },
     essays: ["api", "cap", "maturity"], descriptions: CallDescriptions())
 }

@@ -19,8 +19,10 @@ struct ChaosCommand: ParsableCommand {
     SoakTime(duration: .seconds(10))
   @Option(
     help: ArgumentHelp(
-      "The fraction of faults that kill a process. The others pause a node, partition the network "
-        + "or slow a node down."))
+      """
+      The fraction of faults that kill a process. The others pause a node, partition the network or \
+      slow a node down.
+      """))
   var killProbability = 0.3
   @Option(help: "The nodes to inject faults into, such as n1,n3 or order-service. By default, all nodes.")
   var targetServices: String?
@@ -66,8 +68,10 @@ struct ChaosCommand: ParsableCommand {
     let state = try remote.state()
     if let week = options.week, try Lab.suite(week).week != state.week {
       throw UsageError(
-        "the cluster at port \(options.port) is running \(state.week). Stop it with: lab cluster "
-          + "down --port \(options.port), or choose another port with --port"
+        """
+        the cluster at port \(options.port) is running \(state.week). Stop it with: lab cluster down \
+        --port \(options.port), or choose another port with --port
+        """
       )
     }
     let nodes = state.nodes
@@ -83,7 +87,7 @@ struct ChaosCommand: ParsableCommand {
         clients: clients, durationMilliseconds: Int(duration.duration.components.seconds) * 1_000
       ) { milliseconds, words in Screen.say("\(ClusterScreen.time(milliseconds))  \(words)") }
     }
-    for line in ClusterScreen.lines(of: report) { Screen.say(line) }
+    for line in ClusterScreen.lines(of: report) { Screen.say(verbatim: line) }
     try historyFile?.write(run.history)
     switch report.verdict {
     case .holds: return

@@ -24,7 +24,9 @@ struct ClusterCommand: ParsableCommand {
 struct ClusterChoice: ParsableArguments {
   @Option(help: "The cluster's first port. Needed if several clusters are running.") var port: Int?
 
-  func order(_ request: ControlRequest) throws { Screen.say(try ClusterRemote(port: port).order(request)) }
+  func order(_ request: ControlRequest) throws {
+    Screen.say(verbatim: try ClusterRemote(port: port).order(request))
+  }
 }
 
 struct StatusOrder: ParsableCommand {
@@ -40,7 +42,7 @@ struct StatusOrder: ParsableCommand {
       encoder.outputFormatting = [.sortedKeys, .prettyPrinted, .withoutEscapingSlashes]
       return try Screen.write(String(decoding: encoder.encode(state), as: UTF8.self) + "\n", to: .output)
     }
-    for line in ClusterScreen.lines(of: state) { Screen.say(line) }
+    for line in ClusterScreen.lines(of: state) { Screen.say(verbatim: line) }
   }
 }
 
@@ -136,7 +138,7 @@ struct LogsOrder: ParsableCommand {
     let remote = try ClusterRemote(port: choice.port)
     let node = try node?.number(in: choice)
     for event in try remote.state().events where node == nil || event.node == node {
-      Screen.say(ClusterScreen.line(of: event))
+      Screen.say(verbatim: ClusterScreen.line(of: event))
     }
     guard let node else { return }
     let printed = Screen.harmless(try remote.printed(by: node))

@@ -45,7 +45,7 @@ struct ClusterUpCommand: ParsableCommand {
 
   private func showExamples(of service: any LiveService) {
     let kafka = kafkaPort.map { ["kcat -b \(KafkaServer.host):\($0) -C -t orders -e"] } ?? []
-    for example in service.examples(port: options.port) + kafka { Screen.say("  " + example) }
+    for example in service.examples(port: options.port) + kafka { Screen.say(verbatim: "  " + example) }
   }
 
   /// Prints what happens until somebody ends the cluster.
@@ -53,7 +53,7 @@ struct ClusterUpCommand: ParsableCommand {
     var last = 0
     while !cluster.shallEnd {
       for event in cluster.events(after: last) {
-        Screen.say(ClusterScreen.line(of: event))
+        Screen.say(verbatim: ClusterScreen.line(of: event))
         last = event.number
       }
       Thread.sleep(forTimeInterval: 0.05)
@@ -66,8 +66,10 @@ struct ClusterUpCommand: ParsableCommand {
     // It would be taken for the new one.
     guard (try? ClusterRemote(port: port)) == nil else {
       throw UsageError(
-        "you already have a cluster at port \(port). Stop it with: lab cluster down --port \(port), "
-          + "or choose another port with --port"
+        """
+        you already have a cluster at port \(port). Stop it with: lab cluster down --port \(port), or \
+        choose another port with --port
+        """
       )
     }
     guard let program = Bundle.main.executablePath else {
@@ -87,7 +89,7 @@ struct ClusterUpCommand: ParsableCommand {
       if let remote = try? ClusterRemote(port: port), let state = try? remote.state(),
         state.nodes.allSatisfy({ $0.process != "down" || $0.trouble != nil })
       {
-        for line in ClusterScreen.lines(of: state) { Screen.say(line) }
+        for line in ClusterScreen.lines(of: state) { Screen.say(verbatim: line) }
         if let service = Week.all.first(where: { $0.name == state.week })?.makeService() {
           Screen.say("\nTry:")
           showExamples(of: service)

@@ -50,8 +50,8 @@ struct DiagnoseCommand: ParsableCommand {
     Screen.say(
       "\(count) \(count == 1 ? "scenario fails" : "scenarios fail"). Mutants that fail in the same "
         + "way:\n")
-    let found = bugs.likest(signature).prefix(5)
-    for likeness in found { Screen.say(Self.lines(likeness)) }
+    let found = bugs.likest(signature, requirements: suite.requirements).prefix(5)
+    for likeness in found { Screen.say(verbatim: Self.lines(likeness)) }
     if found.isEmpty {
       Screen.say("  none of the \(bugs.bugs.count) known mutants")
     } else {
@@ -68,7 +68,7 @@ struct DiagnoseCommand: ParsableCommand {
   }
 
   private static func lines(_ likeness: PlantedBugs.Likeness) -> String {
-    let share = Screen.pad("\(likeness.common) of \(likeness.of)", 9)
+    let share = Screen.pad(verbatim: "\(likeness.common) of \(likeness.of)", 9)
     let besides = likeness.besides
     let others =
       besides.isEmpty

@@ -168,7 +168,7 @@ struct GradeCommand: ParsableCommand {
       if let merge { try grading.merge(merge) }
       if !paths.isEmpty { next = try grading.grade() }
     }
-    if let next { Screen.say("\nNext: " + next) }
+    if let next { Screen.say(verbatim: "\nNext: " + next) }
   }
 
   private func options() throws -> GradingOptions {

@@ -36,7 +36,7 @@ struct GradeTaskCommand: ParsableCommand {
 
   private func reportFindings() throws {
     let findings = NodeProbe.findings(for: try Lab.suite(week), isSandboxed: !unsandboxed)
-    for finding in findings { Screen.say(finding) }
+    for finding in findings { Screen.say(verbatim: finding) }
     if !findings.isEmpty { throw ExitCodes.failed }
   }
 }

@@ -33,7 +33,7 @@ struct PackageCommand: ParsableCommand {
     var tree = Lab.installTree
     if settings != nil || printSettings || FileManager.default.fileExists(atPath: path) {
       let settings = try SettingsFile(reading: path, weeks: Lab.suites.map(CourseWeek.init)).settings
-      for warning in settings.warnings { Screen.warn(warning) }
+      for warning in settings.warnings { Screen.warn(Text(verbatim: warning)) }
       if printSettings { return try Screen.write(settings.publicText, to: .output) }
       tree.additions[SettingsFile.name] = settings.publicText
     }

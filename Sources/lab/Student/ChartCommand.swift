@@ -79,13 +79,14 @@ struct ChartCommand: ParsableCommand {
 
   private static func list() {
     for (_, stage, plan) in all {
-      Screen.say("lab chart \(Screen.pad(stage.id, 3)) \(stage.title.localized): \(plan.summary.localized)")
+      Screen.say(
+        Text(verbatim: "lab chart \(Screen.pad(verbatim: stage.id, 3)) ") + "\(stage.title): \(plan.summary)")
     }
   }
 
   private static func chart(_ name: String) throws -> (Suite, Stage, ChartPlan) {
     if let found = all.first(where: { $0.stage.id.lowercased() == name.lowercased() }) { return found }
-    let known = all.map { "\($0.stage.id) (\($0.plan.summary))" }.joined(separator: ", ")
+    let known = all.map { "\($0.stage.id) (\($0.plan.summary))" }.joined(by: ", ")
     throw UsageError("there is no chart \"\(name)\". There is: \(known)")
   }
 }

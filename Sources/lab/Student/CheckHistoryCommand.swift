@@ -58,7 +58,7 @@ struct CheckHistoryCommand: ParsableCommand {
       do { history = try read(file) } catch let error as any CustomStringConvertible & Error {
         // One bad file does not keep the others from being judged.
         isAnyUnreadable = true
-        Screen.complain(Screen.harmless(error.description))
+        Screen.complain(Screen.harmless(Text(describing: error)))
         continue
       }
       var verdict = Verdict.holds
@@ -72,7 +72,7 @@ struct CheckHistoryCommand: ParsableCommand {
       guard case .violated = verdict else { continue }
       let kept = weakerGuarantees(of: history)
       if !kept.isEmpty {
-        Screen.note(Screen.harmless("\(file): weaker guarantees that hold: \(list(kept))"))
+        Screen.note(Screen.harmless("\(file): weaker guarantees that hold: \(list(verbatim: kept))"))
       }
     }
     if isAnyUnreadable { throw ExitCodes.usage }

@@ -29,10 +29,12 @@ struct DemoCommand: ParsableCommand {
     let course = Course(
       folder: FileManager.default.temporaryDirectory.appendingPathComponent("lab-demo-\(UUID())"))
     _ = try Course.start(suite, in: course.folder)
-    let edits = try Walkthrough(Handout(suite, .english).week()).edits
-    guard let fix = edits.last else { return }
-    for edit in edits.dropLast() { try edit.apply(in: course.folder(of: suite)) }
-    Screen.say("This is \(suite.week), \"\(suite.title)\", with one bug left.\n")
+    // The first stage needs only the handout's first edit.
+    try Walkthrough(Handout(suite, .english).week()).edits.first?.apply(in: course.folder(of: suite))
+    // The bug is in provided code, so that its fix is not an answer to the exercise.
+    try changePendingKey(from: "lastID", to: "lastID - 1").apply(in: course.folder(of: suite))
+    let fix = changePendingKey(from: "lastID - 1", to: "lastID")
+    Screen.say("This is \(suite.week), \"\(suite.title)\", with a bug added for this demo.\n")
     _ = try test(suite, in: course)
     Screen.say("\nThe fix, in \(fix.path):\n\n\(fix.lines.joined(separator: "\n"))\n")
     try fix.apply(in: course.folder(of: suite))
@@ -43,8 +45,22 @@ struct DemoCommand: ParsableCommand {
     if outcome != .passed { throw ExitCodes.code(for: outcome) }
   }
 
-  /// Runs `lab test` as a student would.
+  /// An edit of the key under which the client stores a request.
+  private func changePendingKey(from old: String, to new: String) -> Walkthrough.Edit {
+    let diff = """
+      ```diff
+      # Sources/Cafe/Client.swift
+      -    pending[\(old)] = Pending(message: message, token: token)
+      +    pending[\(new)] = Pending(message: message, token: token)
+      ```
+      """
+    return Walkthrough(diff).edits[0]
+  }
+
+  /// Runs `lab test` for the first stage, as a student would.
   private func test(_ suite: Suite, in course: Course) throws -> Outcome {
-    try TestRun(course: course, suite: suite).perform(on: TestScreen()).outcome
+    var run = TestRun(course: course, suite: suite)
+    run.names = suite.stages.prefix(1).map(\.id)
+    return try run.perform(on: TestScreen()).outcome
   }
 }

@@ -16,8 +16,8 @@ struct DoctorCommand: ParsableCommand {
         case .failed: Screen.paint("✘", .red)
         }
       let text = finding.text.split(separator: "\n").prefix(4).map { Screen.harmless(String($0)) }
-      Screen.say("\(mark) \(Screen.pad(finding.topic, 18)) \(text.joined(separator: "\n  "))")
-      if let advice = finding.advice { Screen.say("  " + advice) }
+      Screen.say("\(mark) \(Screen.pad(verbatim: finding.topic, 18)) \(text.joined(separator: "\n  "))")
+      if let advice = finding.advice { Screen.say(verbatim: "  " + advice) }
       if finding.status == .failed { isWell = false }
     }
     if !isWell { throw ExitCode(1) }

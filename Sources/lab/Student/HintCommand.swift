@@ -18,6 +18,6 @@ struct HintCommand: ParsableCommand {
     let course = try Lab.openCourse()
     let named = week == nil ? stage.flatMap(Lab.suite(withStage:)) : nil
     let suite = try named ?? Lab.suite(in: course, named: week)
-    for line in try Hints.lines(stage, suite, course, again: again) { Screen.say(verbatim: line) }
+    for line in try Hints.lines(stage, suite, course, again: again) { Screen.say(line) }
   }
 }

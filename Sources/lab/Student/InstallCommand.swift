@@ -22,7 +22,9 @@ struct InstallCommand: ParsableCommand {
     // A shell does not expand the tilde in --prefix=~/tools.
     let named = prefix.map { $0.hasPrefix("~/") ? InstallLayout.home.path + $0.dropFirst() : $0 }
     let folder = named.map { URL(fileURLWithPath: $0) } ?? InstallLayout.home.appendingPathComponent(".local")
-    for line in try Installer(Lab.installTree, prefix: folder.standardizedFileURL).run() { Screen.say(line) }
+    for line in try Installer(Lab.installTree, prefix: folder.standardizedFileURL).run() {
+      Screen.say(verbatim: line)
+    }
   }
 }
 

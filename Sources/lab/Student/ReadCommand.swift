@@ -33,14 +33,16 @@ struct ReadCommand: ParsableCommand {
     if let course { try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures")) }
     let pictures = course?.displayPath(".lab/pictures") ?? ".lab/pictures"
     var lines = lines(of: text.replacing("(../../.lab/pictures/", with: "(./\(pictures)/"))
-    if isWeek {
-      lines += ["", "Stages: \(suite.stages.map { "lab read \($0.id)" }.joined(separator: ", "))".localized]
-      if !suite.essays.isEmpty {
-        lines += ["More pages: \(suite.essays.map { "lab read \($0)" }.joined(separator: ", "))".localized]
-      }
-      lines += ["The manual: lab read \(Manual.index)".localized]
-    }
+    if isWeek { lines += footer(of: suite).map(\.localized) }
     try show(lines)
+  }
+
+  /// The commands that show the week's other pages.
+  private func footer(of suite: Suite) -> [Text] {
+    func commands(_ pages: [String]) -> String { pages.map { "lab read \($0)" }.joined(separator: ", ") }
+    var lines: [Text] = ["", "Stages: \(commands(suite.stages.map(\.id)))"]
+    if !suite.essays.isEmpty { lines.append("More pages: \(commands(suite.essays))") }
+    return lines + ["The manual: lab read \(Manual.index)"]
   }
 
   private func lines(of text: String) -> [String] {

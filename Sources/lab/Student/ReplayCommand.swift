@@ -61,7 +61,6 @@ struct ReplayCommand: ParsableCommand {
     // A name that no scenario has is told with those that are like it.
     if let suite = Lab.suite(withStage: failure) { _ = try suite.selection([failure]) }
     throw UsageError(
-      "no failure of \(failure) is recorded. The saved ones are in .lab/failures, in the course "
-        + "folder")
+      "no failure of \(failure) is recorded. The saved ones are in .lab/failures, in the course folder")
   }
 }

@@ -26,6 +26,6 @@ struct StatusCommand: ParsableCommand {
     let settings = try StudentSettings(in: course, suites: Lab.suites)
     let report = try StatusReport(
       store, suites: started, levels: Suites.maturityLevels, sourceDigests: digests, worth: settings.worth)
-    for line in report.lines(course: settings.lines(for: report)) { Screen.say(line) }
+    for line in report.lines(course: settings.lines(for: report)) { Screen.say(verbatim: line) }
   }
 }

@@ -38,16 +38,16 @@ struct SubmitCommand: ParsableCommand {
     // Every week is tried, so that the student sees all that is missing at once.
     let results = suites.map { suite in Result { try pack(suite, in: course, form) } }
     let problems = results.compactMap {
-      if case .failure(let error as UsageError) = $0 { "\(error)" } else { nil }
+      if case .failure(let error as UsageError) = $0 { error.text } else { nil }
     }
-    guard problems.isEmpty else { throw UsageError(problems.joined(separator: "\n")) }
+    guard problems.isEmpty else { throw UsageError(problems.joined(by: "\n")) }
     let packed = try results.map { try $0.get() }
     let archive = course.folder.appendingPathComponent("\(name)-submission.tar.gz")
     do { try PackedSubmission.archive(of: packed).write(to: archive, options: .atomic) } catch {
-      throw CourseError.notWritable(path: archive.path, reason: error.localizedDescription)
+      throw CourseError.notWritable(path: archive.path, reason: Text(verbatim: error.localizedDescription))
     }
     for (suite, packed) in zip(suites, packed) {
-      if suites.count > 1 { Screen.say("\n" + Screen.paint(suite.week + "/", .bold)) }
+      if suites.count > 1 { Screen.say("\n" + Screen.paint(Text(verbatim: suite.week + "/"), .bold)) }
       for line in try Self.lines(packed, suite, in: course.folder(of: suite)) { Screen.say(line) }
       if check { try checkArchive(archive, packed.sources.digest, suite, course) }
     }
@@ -93,7 +93,7 @@ struct SubmitCommand: ParsableCommand {
       try form.require(in: submitted, of: suite)
       return try PackedSubmission(submitted, of: suite)
     } catch let refusal as SubmissionRefusal {
-      throw UsageError("\(suite.week)/ \(refusal)\nNothing was packed.")
+      throw UsageError(refusal.text(about: "\(suite.week)/") + "\nNothing was packed.")
     }
   }
 
@@ -104,11 +104,12 @@ struct SubmitCommand: ParsableCommand {
       return
     }
     let next = [settings.nextAssignment()?.name].compactMap { $0 }.filter { !started.contains($0) }
-    throw UsageError(
-      "which week? Type: lab submit \((next + started).joined(separator: ", or: lab submit "))")
+    let choices = next + started
+    let others: [Text] = choices.dropFirst().map { ", or: lab submit \($0)" }
+    throw UsageError("which week? Type: lab submit \(choices[0])" + others.joined(by: ""))
   }
 
-  private static func lines(_ packed: PackedSubmission, _ suite: Suite, in folder: URL) throws -> [String] {
+  private static func lines(_ packed: PackedSubmission, _ suite: Suite, in folder: URL) throws -> [Text] {
     var lines = [Screen.paint("Goes in", .bold)]
     let files = packed.sources.files.sorted { $0.key < $1.key }
     lines += files.map { "  \($0.key)  \(Screen.paint("\($0.value.count) bytes", .grey))" }
@@ -123,7 +124,7 @@ struct SubmitCommand: ParsableCommand {
     }
     if !code.isEmpty {
       lines += ["", Screen.paint("Stays out", .bold)]
-      lines += code.map { "  \($0.path)  \(Screen.paint($0.reason.description, .grey))" }
+      lines += code.map { "  \($0.path)  \(Screen.paint($0.reason.text, .grey))" }
     }
     lines += [
       "", "\(files.count) source files, \(packed.archive.count) bytes packed",

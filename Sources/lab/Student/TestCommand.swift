@@ -24,7 +24,8 @@ struct TestCommand: ParsableCommand {
   var soak: SoakTime?
   @Option(
     help: ArgumentHelp(
-      "How long to spend shrinking the first failure; 0s skips it.", valueName: "time"))
+      "How much to shrink the first failure. The time is converted to a fixed number of tries, regardless of CPU speed; 0s skips it.",
+      valueName: "time"))
   var shrinkFor: SoakTime = SoakTime(duration: .seconds(5))
   @Flag(help: "Run again whenever a source file changes.") var watch = false
   @Flag(help: "Run every stage, even if a prerequisite stage fails.") var all = false
@@ -67,7 +68,7 @@ struct TestCommand: ParsableCommand {
     run.isApart = apart
     run.showsPrints = prints
     run.soakDuration = soak?.duration
-    run.shrinkDuration = shrinkFor.duration
+    run.shrinkEffort = Shrinker.Effort(nominal: shrinkFor.duration)
     if watch { return try Watch(run: run, screen: screen).loop() }
     let report = try run.perform(on: screen)
     if json { try Screen.write(try report.json(), to: .output) }

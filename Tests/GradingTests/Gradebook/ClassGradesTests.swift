@@ -117,7 +117,7 @@ struct ClassGradesTests {
     sample.submit("a", hours: 23, points: 40)
     sample.submit("b", hours: 25, points: 90)
     #expect(sample.points() == "40")
-    #expect(sample.grade().notes.contains { $0.contains("1 submitted after the hard stop") })
+    #expect(sample.grade().notes.contains { $0.english.contains("1 submitted after the hard stop") })
     sample.records.extensions = [
       Extension(
         student: "ana", scope: Scope(week: "week1"), dueMilliseconds: 7_200_000, reason: "ill", who: "otto")

@@ -1,3 +1,4 @@
+import Checkers
 import Foundation
 import Grades
 import Records
@@ -7,7 +8,11 @@ enum SampleClass {
   static let weeks = [
     CourseWeek(
       week: "week1", title: "Raft", maxPoints: 20,
-      rules: ["One vote per term": "A node votes for one candidate a term."]),
+      requirements: [
+        Requirement(
+          "one-vote-per-term", stage: "1A", title: "One vote per term",
+          sentence: "A node votes for one candidate a term.")
+      ]),
     CourseWeek(week: "week2", title: "Store", maxPoints: 100),
   ]
   static var week1: GradeItem { Schedule(settings(), weeks: weeks).weeks[0] }

@@ -90,7 +90,7 @@ struct SubmissionContentTests {
     #expect(submissions.map(\.source) == ["s1.zip"])
     let attempts = try course.gradebook.attempts(at: submissions[0].digest, week: "week1")
     #expect(attempts.map(\.end.outcome) == [AttemptEnd.refused])
-    #expect(attempts[0].end.message?.hasPrefix("s1.zip is damaged: ") == true)
+    #expect(attempts[0].end.message?.english.hasPrefix("s1.zip is damaged: ") == true)
     let export = try course.grades().commaSeparated()
     #expect(export.text.hasSuffix("s1,Ana,,,,\r\n"))
     #expect(export.warnings.joined().contains("held"))

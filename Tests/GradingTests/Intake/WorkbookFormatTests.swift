@@ -48,7 +48,7 @@ struct WorkbookFormatTests {
     try course.handIn("1.zip")
     try course.grade(table: file)
     let submission = try #require(course.gradebook.submissions(week: "week1").first)
-    #expect(ReceivedTime(of: submission).text(in: course.settings.timeZone) == "2026-10-06 " + clock)
+    #expect(ReceivedTime(of: submission).text(in: course.settings.timeZone).english == "2026-10-06 " + clock)
   }
 
   @Test(arguments: [

@@ -1,3 +1,4 @@
+import Checkers
 import Foundation
 import Records
 import Runner
@@ -39,12 +40,41 @@ struct PlantedBugsTests {
       try PlantedBugs.Bug(
         patch("otherwise", "Another way."), signature(all.mapValues { $0 == nil ? nil : "Votes" })))
     bugs.put(try PlantedBugs.Bug(patch("half", "Half."), signature(["a": "Log matching"])))
-    let found = bugs.likest(signature(all))
+    let found = bugs.likest(signature(all), requirements: [])
     #expect(found.map(\.bug.name) == ["same", "more", "half"])
     #expect(found.map(\.common) == [3, 3, 1])
     #expect(found.map(\.of) == [3, 3, 3])
     #expect(found.map(\.besides) == [[], ["d"], []])
     #expect(found[0].bug.words == "The same bug.")
+  }
+
+  @Test func `Requirement ids match the names in older signatures, whatever the message says`() throws {
+    let requirements: [Requirement] = [
+      Requirement("vote-saved", stage: "1A", title: "Votes", sentence: ""),
+      Requirement("no-leader", stage: "1A", kind: .progress, title: "No progress: no leader", sentence: ""),
+    ]
+    var bugs = PlantedBugs()
+    bugs.put(try PlantedBugs.Bug(patch("vote-saved", "One."), signature(["a": "Votes"])))
+    bugs.put(try PlantedBugs.Bug(patch("no-leader", "Two."), signature(["a": "No progress"])))
+    for id in requirements.map(\.id) {
+      let score = ScenarioRecord(
+        stage: "1A", scenario: "a", title: "", outcome: "failed", points: 0, maxPoints: 1, seedsRun: 1,
+        seedsFailed: 1, failingSeed: nil, message: "Reworded: n1", requirementID: id, virtualMilliseconds: 0,
+        wallMilliseconds: 0)
+      #expect(bugs.likest(FailureSignature([score]), requirements: requirements).map(\.bug.name) == [id])
+    }
+  }
+
+  @Test func `Every way in the stored signatures is an outcome or a current requirement`() throws {
+    for suite in Suites.all {
+      let bugs = try PlantedBugs(
+        in: SolutionCourse.repository().appendingPathComponent("Tests/Mutants/\(suite.week)"))
+      let known = Set(suite.requirements.flatMap { [$0.id] + bugs.earlierWays(of: $0) })
+      let ways = bugs.bugs.flatMap(\.signature.failures.values).flatMap(\.ways).filter {
+        Outcome(rawValue: $0) == nil
+      }
+      #expect(Set(ways.map(PropertyNames.of(week: suite.week).id(of:))).subtracting(known) == [])
+    }
   }
 
   @Test("signatures are out of date for patches that are new or changed, and are forgotten with theirs")

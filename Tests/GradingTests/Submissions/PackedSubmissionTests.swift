@@ -63,9 +63,9 @@ struct SubmissionFormTests {
     arguments: CourseLanguage.allCases)
   func empty(language: CourseLanguage) {
     let unknown = SubmissionForm(Data(SubmissionForm.empty(Suites.week1, language, hours: nil).utf8))
-    #expect(unknown.open == SubmissionForm.Question.allCases.filter { $0 != .team })
+    #expect(unknown.open == [.collaborators, .tools, .hours])
     let known = SubmissionForm(Data(SubmissionForm.empty(Suites.week1, language, hours: 7.25).utf8))
-    #expect(known.open == [.collaborators, .tools, .difficulties])
+    #expect(known.open == [.collaborators, .tools])
     #expect(known.hours.map { abs($0 - 7.25) < 0.1 } == true)
   }
 

@@ -151,7 +151,7 @@ struct WebServerTests {
     }
     _ = ledger.begin(.get("x"), at: 1)
     let listener = try server.listen(on: .port(host: "127.0.0.1", 0)) { _ in
-      .text(await ledger.summary(since: 0, holds: "").text)
+      .text(await ledger.summary(since: 0, holds: "").text.english)
     }
     defer { listener.close() }
     let answer = send(Array("GET / HTTP/1.0\r\n\r\n".utf8), to: try #require(listener.port))

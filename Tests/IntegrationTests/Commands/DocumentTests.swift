@@ -34,6 +34,9 @@ struct DocumentTests {
     for stage in document.stages { #expect(Set(stage.keys) == documented["A stage"]) }
     #expect(document.scenarios.count == Suites.week1.stages.flatMap(\.scenarios).count)
     for scenario in document.scenarios { #expect(Set(scenario.keys) == documented["A scenario"]) }
+    let details = document.scenarios.compactMap { $0["details"] as? [String: Any] }
+    #expect(details.isEmpty == (code != .broken))
+    for details in details { #expect(Set(details.keys) == documented["A violation's details"]) }
     // The broken code elects without a majority, and a run that shows it is smaller than the one that was found.
     let shrunk = document.top["shrunk"] as? [String: Any]
     #expect((shrunk != nil) == (code == .broken))

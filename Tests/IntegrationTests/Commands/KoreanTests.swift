@@ -68,6 +68,13 @@ struct KoreanTests {
     return mistake.trace
   }
 
+  @Test func `The footer of lab read keeps its commands`() throws {
+    let output = try LabProcess.run("read", "week2", "--language", "ko", in: Scratch.folder()).output
+    let footer = output.split(separator: "\n").suffix(3)
+    #expect(footer.allSatisfy { $0.contains(/\p{Hangul}/) })
+    #expect(footer.first?.contains("lab read 2A, lab read 2B, ") == true, "\(footer)")
+  }
+
   @Test(arguments: Suites.all.filter { $0.kind != .introduction }.map(\.week))
   func `A mutant's failure has no English sentence on the screen or on a page`(week: String) throws {
     let suite = try #require(Suites.all.first { $0.week == week })
@@ -87,7 +94,8 @@ struct KoreanTests {
     let pages = try Course.sourceFiles(in: hidden).filter { $0.hasSuffix(".html") }
     #expect(pages.contains { $0.hasPrefix("failures/") } && pages.contains { $0.hasPrefix("pictures/") })
     for page in pages {
-      #expect(try english(in: shown(inPage: hidden.appendingPathComponent(page))) == [], "\(page)")
+      let lines = try english(in: shown(inPage: hidden.appendingPathComponent(page)))
+      #expect(lines == [], "\(page)")
     }
   }
 }

@@ -4,6 +4,16 @@ import Testing
 
 @Suite("lab submit --check")
 struct SubmitCheckTests {
+  @Test(arguments: [("none", true), ("", false)])
+  func `The form needs the tools, but not what was hard`(tools: String, isPacked: Bool) throws {
+    let folder = try Scratch.folder()
+    #expect(try LabProcess.run("start", "week1", in: folder).status == 0)
+    try "## Collaborators\nnobody\n## Tools used\n\(tools)\n## Hours\n1\n## What was hard\n".write(
+      to: folder.appendingPathComponent("week1/SUBMISSION.md"), atomically: true, encoding: .utf8)
+    let said = try LabProcess.run("submit", in: folder)
+    #expect((said.status == 0) == isPacked && !said.errors.contains("What was hard"), "\(said.errors)")
+  }
+
   @Test(
     "--check builds what was packed, and shows the compiler's errors")
   func check() throws {

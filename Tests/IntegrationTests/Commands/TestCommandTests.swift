@@ -29,6 +29,8 @@ struct TestCommandTests {
     #expect(try records(of: course).first?.outcome == "passed")
     let status = try LabProcess.run("status", in: course).output
     #expect(status.contains("too few seeds"))
+    #expect(
+      said.output.hasSuffix("Short runs do not count. To earn the points, run all seeds: lab test 1A\n"))
   }
 
   @Test("a failure leaves with 1, its seed and commands at the end, and the seed brings it back")
@@ -63,8 +65,7 @@ struct TestCommandTests {
     #expect(walk.output.contains("event ") && walk.output.contains(": still fails\n"))
     let compared = try LabProcess.run("replay", "--compare", in: course)
     #expect(
-      compared.output.contains("The nearest passing run")
-        || compared.output.contains("There is no passing run to compare with"))
+      compared.output.contains("this run has no faults"))
     #expect(try LabProcess.run("replay", "--compare", "--step", in: course).status == 64)
     let debug = try LabProcess.run("replay", "--debug", in: course)
     #expect(debug.status == 1)
@@ -81,7 +82,7 @@ struct TestCommandTests {
     let course = try PreparedCourse.copy(.broken)
     for time in ["5s", "0s"] {
       let said = try LabProcess.run("test", "1A", "--seed", "1", "--shrink-for", time, in: course)
-      #expect(said.output.contains("\nThe rule: "))
+      #expect(said.output.contains("\nThe rule (1A): "))
       #expect(said.output.contains(".swift:"))
       let page = try #require(said.output.firstMatch(of: /see: +(\S+)\.html/)).output.1
       let json = try Data(contentsOf: course.appendingPathComponent("\(page).json"))

@@ -32,6 +32,15 @@ struct GuideTests {
         == 0)
   }
 
+  @Test func `A Korean course shows the student's pages in Korean, and the others in English`() throws {
+    let (lab, course) = (try InstalledLab.student(), try Scratch.folder())
+    try #require(try InstalledLab.shell("lab start week0 --language ko", with: lab, in: course).status == 0)
+    for (page, title) in ["install": "lab 설치", "student-guide": "학생 가이드", "cluster-api": "Cluster API"] {
+      let shown = try InstalledLab.run(["read", page], with: lab, in: course).output
+      #expect(shown.hasPrefix(title) && !shown.contains(".ko"), "\(shown)")
+    }
+  }
+
   @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
   func `The instructor guide's main path works with an installed lab`() throws {
     let (lab, folder) = (try InstalledLab.instructor(), try Scratch.folder())

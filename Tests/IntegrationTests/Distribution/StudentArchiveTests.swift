@@ -83,8 +83,28 @@ struct StudentArchiveTests {
     let folder = try Scratch.folder()
     let demo = try InstalledLab.run(["demo"], with: InstalledLab.student(), in: folder)
     #expect(demo.status == 0, "\(demo.errors)")
-    #expect(demo.output.contains(/(?s)0C\.\w+ failed.*The fix.*lab start week0/), "\(demo.output)")
+    #expect(demo.output.contains(/(?s)0A\.echo failed.*The fix.*lab start week0/), "\(demo.output)")
     #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
+    // Neither the screen nor the demo's folder has any of the handout's edits after the first.
+    let suite = try #require(Suites.all.first { $0.kind == .introduction })
+    let path = try #require(demo.output.firstMatch(of: /\/\S*lab-demo-[0-9A-F-]{36}/)).output
+    let week = URL(fileURLWithPath: String(path)).appendingPathComponent(suite.week)
+    for edit in try Walkthrough(Handout(suite, .english).week()).edits.dropFirst() {
+      let source = try String(contentsOf: week.appendingPathComponent(edit.path), encoding: .utf8)
+      for line in edit.lines where line.hasPrefix("+") && line.count > 30 {
+        let code = line.dropFirst().trimmingCharacters(in: .whitespaces)
+        #expect(!demo.output.contains(code) && !source.contains(code), "\(code)")
+      }
+    }
+  }
+
+  @Test(arguments: CourseLanguage.allCases)
+  func `The installation page's links lead to files in the archive`(language: CourseLanguage) throws {
+    let lab = try InstalledLab.student()
+    let page = lab.appendingPathComponent(language.fileName("INSTALL"))
+    let links = try String(contentsOf: page, encoding: .utf8).matches(of: /\]\(([^)]+)\)/).map(\.1)
+    #expect(links.contains { $0.hasSuffix(language.fileName("student-guide")) })
+    #expect(links.filter { !FileManager.default.fileExists(atPath: "\(lab.path)/\($0)") } == [])
   }
 
   @Test func `Its own Swift libraries win over any others`() throws {

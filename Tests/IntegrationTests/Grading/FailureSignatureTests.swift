@@ -14,6 +14,8 @@ struct FailureSignatureTests {
     defer { try? FileManager.default.removeItem(at: course.folder) }
     let runner = SuiteRunner(program: try SwiftBuild(suite, in: course, .debug).build(), baseSeed: 1)
     let found = FailureSignature(of: try suite.selection(["4E.practice"]).flatMap(\.scenarios), runner)
-    #expect(found.failures["4E.practice"]?.ways == ["The known bugs are exposed"])
+    let requirement = try #require(suite.selection(["4E.practice"]).first?.scenarios.first?.pool?.requirement)
+    #expect(requirement.title.english == "The known bugs are exposed")
+    #expect(found.failures["4E.practice"]?.ways == [requirement.id])
   }
 }

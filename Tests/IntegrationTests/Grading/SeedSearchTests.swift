@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 import Weeks
 
+import struct Checkers.Requirement
 import struct Checkers.Violation
 
 @Suite(
@@ -35,7 +36,9 @@ struct SeedSearchTests {
           // The first run is the trusted one.
           defer { counter.runs += 1 }
           if runs.contains(counter.runs) {
-            throw Violation(property: "Rare", section: "test", evidence: "run \(counter.runs)")
+            throw Violation(
+              Requirement("rare", stage: nil, title: "Rare", source: "test", sentence: ""),
+              seen: "run \(counter.runs)")
           }
         }
         var limits = GradingLimits()
@@ -49,12 +52,12 @@ struct SeedSearchTests {
       }
       let confirmed = try search(failing: [50, 51])
       #expect(confirmed.points == 0 && confirmed.seedsRun == 51 && confirmed.failingSeed != nil)
-      #expect(confirmed.message?.contains("run 51") == true)
+      #expect(confirmed.message?.english.contains("run 51") == true)
       let unconfirmed = try search(failing: [50])
       #expect(unconfirmed.points == 3 && unconfirmed.seedsRun == 61)
-      #expect(unconfirmed.remark?.contains("not with a process per node") == true)
+      #expect(unconfirmed.remark?.english.contains("not with a process per node") == true)
       let cutShort = try search(failing: [1, 2], seconds: 0)
-      #expect(cutShort.points == 3 && cutShort.remark?.contains("ran out of processor time") == true)
+      #expect(cutShort.points == 3 && cutShort.remark?.english.contains("ran out of processor time") == true)
     }
   }
 }

@@ -18,7 +18,7 @@ struct HostileBuildTests {
       build.processorSeconds = 12
       build.residentBytes = 1_200 << 20
       let failure = #expect(throws: BuildFailure.self) { try build.run() }
-      return failure?.errors ?? []
+      return failure?.errors.map(\.english) ?? []
     }
   }
 

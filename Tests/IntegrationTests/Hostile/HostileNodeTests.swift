@@ -1,3 +1,4 @@
+import struct Checkers.Requirement
 import struct Checkers.Violation
 import Foundation
 import Grader
@@ -50,9 +51,9 @@ struct HostileNodeTests {
       for attack in attacks {
         let result = SuiteRunner(program: program.path, baseSeed: 1, mode: .grading(secret))
           .run(Self.scenario(for: attack.name), seeds: 1)
-        let end = "\(attack.name), \(attack.tries): \(result.outcome) \(result.message ?? "")"
+        let end = "\(attack.name), \(attack.tries): \(result.outcome) \(result.message?.english ?? "")"
         #expect(attack.outcomes.contains(result.outcome), "\(end)")
-        #expect(result.message?.contains("ESCAPED") != true, "\(end)")
+        #expect(result.message?.english.contains("ESCAPED") != true, "\(end)")
         #expect(result.points == 0)
       }
     }
@@ -69,7 +70,10 @@ struct HostileNodeTests {
         trial.boot(1)
         try trial.advance(milliseconds: 100)
       }
-      throw Violation(property: "Something is done", section: "this test", evidence: "Nothing was.")
+      throw Violation(
+        Requirement(
+          "something-is-done", stage: nil, title: "Something is done", source: "this test", sentence: ""),
+        seen: "Nothing was.")
     }
   }
 }

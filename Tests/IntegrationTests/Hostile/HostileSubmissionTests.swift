@@ -41,7 +41,7 @@ struct HostileSubmissionTests {
           _ = try SandboxedBuild(suite, in: course, .debug).run()
           return "builds"
         } catch let failure as BuildFailure {
-          return "does not build: \(failure.errors.joined(separator: "\n"))"
+          return "does not build: \(failure.errors.map(\.english).joined(separator: "\n"))"
         }
       }
     } catch let refusal as SubmissionRefusal {

@@ -8,7 +8,7 @@ import Testing
 @Suite("Builds", .serialized, .courseFolder)
 struct BuildTests {
   private func errors(_ student: StudentCourse) throws -> [String] {
-    try #require(throws: BuildFailure.self) { try student.build() }.errors
+    try #require(throws: BuildFailure.self) { try student.build() }.errors.map(\.english)
   }
 
   @Test("a module without a file is named, with the command that brings the starter's back")
@@ -119,7 +119,8 @@ struct BuildTests {
       let result = SuiteRunner(program: program, baseSeed: 1).runSeed(
         scenario, 1, ProcessPool(program: program))
       #expect(
-        result.message?.contains("Fatal error: edit \(100 + number), ") == true, "\(result.message ?? "")")
+        result.message?.english.contains("Fatal error: edit \(100 + number), ") == true,
+        "\(result.message ?? "")")
     }
   }
 }

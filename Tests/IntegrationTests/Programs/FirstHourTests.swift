@@ -103,7 +103,7 @@ struct FirstHourTests {
         #expect(last.scenario.id == words[1] && last.outcome == .failed, "\(step): \(last.message ?? "")")
       default:
         #expect(last.outcome == .notImplemented, "\(step)")
-        #expect(last.message?.hasPrefix("\(promise):") == true, "\(step): \(last.message ?? "")")
+        #expect(last.message?.english.hasPrefix("\(promise):") == true, "\(step): \(last.message ?? "")")
       }
     }
     #expect(results.first?.outcome == .passed)

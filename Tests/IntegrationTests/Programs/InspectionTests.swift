@@ -9,7 +9,7 @@ struct InspectionTests {
   private func explain(_ student: StudentCourse) throws -> (result: ScenarioResult, screen: String) {
     let runner = SuiteRunner(program: try student.build(), baseSeed: 1)
     let result = runner.run(try student.scenario("1A.elect"), seeds: 1)
-    let explanation = try #require(Explanation(result, runner: runner, shrinkingFor: .zero))
+    let explanation = try #require(Explanation(result, runner: runner, effort: .none))
     let story = explanation.story(with: try explanation.picture(in: student.suite))
     return (result, story.lines(columns: 110).map(\.text).joined(separator: "\n"))
   }
@@ -47,7 +47,9 @@ struct InspectionTests {
       #"print("Fatal error: only a print"); var big = Int.max; big += currentTerm; print(big)"#)
     let (result, screen) = try explain(student)
     #expect(result.outcome == .crashed)
-    #expect(result.message?.contains("overflow") == true && result.message?.contains("only a print") == false)
+    #expect(
+      result.message?.english.contains("overflow") == true
+        && result.message?.english.contains("only a print") == false)
     #expect(screen.contains("print: Fatal error: only a print"), "\(screen)")
   }
 

@@ -31,10 +31,12 @@ struct IsolationTests {
 
   /// That the message shows an event, and what each of two runs did then.
   private func expectParting(_ result: ScenarioResult, _ first: String, _ second: String) {
-    let lines = result.message?.split(separator: "\n").map(String.init) ?? []
+    let lines = result.message?.english.split(separator: "\n").map(String.init) ?? []
     #expect(lines.contains { $0.hasPrefix("They diverge at ") && $0.contains(" ms, after: n") }, "\(lines)")
     #expect(lines.contains { $0.hasPrefix("  \(first):") }, "\(lines)")
     #expect(lines.contains { $0.hasPrefix("  \(second):") }, "\(lines)")
+    let parts: [Text] = result.parting.map { [$0.introduction, $0.text, $0.advice] } ?? []
+    #expect(parts.filter { !$0.isEmpty }.joined(by: "\n") == result.message)
     #expect(result.failingSeed != nil)
     #expect(result.points == 0)
   }
@@ -59,7 +61,7 @@ struct IsolationTests {
         }
         """)
     #expect(result.outcome == .nonDeterministic)
-    #expect(result.message?.hasPrefix("Two runs of this seed differ") == true)
+    #expect(result.message?.english.hasPrefix("Two runs of this seed differ") == true)
     expectParting(result, "first", "second")
     #expect(uses.map(\.kind) == [.clock])
     #expect(uses.first?.file == "Raft+Election.swift")
@@ -104,7 +106,7 @@ struct IsolationTests {
       timeout: "150 + count.withLock { $0 += 37; return $0 % 151 }", importing: ["Synchronization"],
       declaring: "let count = Mutex(0)")
     #expect(result.outcome == .nonDeterministic)
-    #expect(result.message?.hasPrefix("The nodes share state") == true)
+    #expect(result.message?.english.hasPrefix("The nodes share state") == true)
     expectParting(result, "one process", "process per node")
     #expect(uses.map(\.kind) == [.sharedState])
   }
@@ -142,10 +144,10 @@ struct IsolationTests {
     #expect(result.outcome == .passed)
     #expect(result.points == result.scenario.points)
     let remark = try #require(result.remark)
-    #expect(remark.contains("Sort it before you iterate"))
-    #expect(remark.contains("They diverge at "))
-    #expect(remark.contains("timer election"))
-    #expect(remark.contains(/comes from Sources\/Raft\/Raft\+Election\.swift:\d+/), "\(remark)")
+    #expect(remark.english.contains("Sort it before you iterate"))
+    #expect(remark.english.contains("They diverge at "))
+    #expect(remark.english.contains("timer election"))
+    #expect(remark.english.contains(/comes from Sources\/Raft\/Raft\+Election\.swift:\d+/), "\(remark)")
   }
 
   @Test("a program that remembers earlier runs is non-deterministic")
@@ -161,7 +163,7 @@ struct IsolationTests {
         let counts = (0...9).map { _ in Count() }
         """)
     #expect(result.outcome == .nonDeterministic)
-    #expect(result.message?.hasPrefix("The program remembers earlier runs") == true)
+    #expect(result.message?.english.hasPrefix("The program remembers earlier runs") == true)
     expectParting(result, "fresh", "used")
   }
 }

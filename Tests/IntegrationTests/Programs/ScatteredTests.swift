@@ -14,6 +14,7 @@ struct ScatteredTests {
     let apart = runner.run(try student.scenario("2B.processes"), seeds: 5)
     #expect(apart.outcome == .failed)
     #expect(
-      apart.message?.hasPrefix("Every process computes the same placement") == true, "\(apart.message ?? "")")
+      apart.message?.english.hasPrefix("Every process computes the same placement") == true,
+      "\(apart.message ?? "")")
   }
 }

@@ -32,8 +32,9 @@ struct ShrinkingTests {
         let result = runner.runSeed(scenario, seed, pool, alterations: altered)
         #expect(
           result.outcome == .passed || !result.isUnconditional,
-          "\(scenario.id), seed \(seed), \(altered): \(result.message ?? "")")
-        #expect([.passed, .failed, .notExercised].contains(result.outcome), "\(result.message ?? "")")
+          "\(scenario.id), seed \(seed), \(altered): \(result.message?.english ?? "")")
+        #expect(
+          [.passed, .failed, .notExercised].contains(result.outcome), "\(result.message?.english ?? "")")
       }
     }
   }
@@ -48,14 +49,25 @@ struct ShrinkingTests {
     let scenario = try student.scenario("1C.figure8")
     let failing = runner.run(scenario)
     let seed = try #require(failing.failingSeed)
-    let run = try #require(Shrinker(runner, scenario, seed: seed, for: .seconds(10)).shrink())
+    let run = try #require(Shrinker(runner, scenario, seed: seed, effort: .thorough).shrink())
     #expect(run.result.property == "Leader completeness")
     #expect(run.after.events < run.before.events)
     #expect(run.tries > 10)
+    // The search is the same on any number of cores, and can be continued.
+    let brief = try [1, 3].map { workers in
+      let runner = SuiteRunner(program: runner.program, baseSeed: 7, workers: workers)
+      return try #require(Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(tries: 15)).shrink())
+    }
+    #expect(brief[0].alterations == brief[1].alterations && brief[0].tries == brief[1].tries)
+    #expect(brief[0].isUnfinished)
+    let continued = try #require(
+      Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(tries: 300)).shrink(
+        from: brief[0].alterations))
+    #expect(continued.before == brief[0].after && continued.after.events < continued.before.events)
     let record = try ShrunkRecord(text: ShrunkRecord(run).text())
     #expect(record.alterations == run.alterations)
     let again = runner.replay(scenario, seed: seed, recorded: .failed, alterations: record.alterations)
-    #expect(again.message == record.message)
+    #expect(again.message?.english == record.message)
     #expect(again.digest == run.result.digest)
     // The run needs its faults: without one of them the promise holds.
     let search = NearestPass(runner, scenario, seed: seed, record.alterations)
@@ -82,7 +94,7 @@ struct ShrinkingTests {
     let runner = SuiteRunner(program: try student.build(), baseSeed: 7)
     let scenario = try student.scenario("1A.reelect")
     let seed = try #require(runner.run(scenario).failingSeed)
-    let run = try #require(Shrinker(runner, scenario, seed: seed, for: .seconds(10)).shrink())
+    let run = try #require(Shrinker(runner, scenario, seed: seed, effort: .thorough).shrink())
     #expect(run.result.property == "No progress: no leader")
     #expect(run.result.isUnconditional)
     // An old leader that is cut off, and comes back.
@@ -92,7 +104,7 @@ struct ShrinkingTests {
   @Test("what passes is not shrunk")
   func nothingToShrink() throws {
     let (student, runner) = try solution()
-    #expect(Shrinker(runner, try student.scenario("1A.elect"), seed: 1, for: .seconds(5)).shrink() == nil)
+    #expect(Shrinker(runner, try student.scenario("1A.elect"), seed: 1, effort: .standard).shrink() == nil)
   }
 
   @Test(

@@ -37,8 +37,8 @@ struct StudentProgramTests {
   func trap() throws {
     let result = try verdict(heartbeat: "let none: [Int] = []; _ = none[currentTerm]")
     #expect(result.outcome == .crashed)
-    #expect(result.message?.contains("Fatal error: Index out of range") == true)
-    #expect(result.message?.contains("on n") == true)
+    #expect(result.message?.english.contains("Fatal error: Index out of range") == true)
+    #expect(result.message?.english.contains("on n") == true)
   }
 
   @Test("an endless loop is hung")
@@ -60,7 +60,7 @@ struct StudentProgramTests {
       heartbeat: "for _ in 0..<400 { write(2, String(repeating: \"x\", count: 60_000), 60_000) }"
     )
     #expect(result.outcome == .exhausted)
-    #expect(result.message?.hasPrefix("output") == true)
+    #expect(result.message?.english.hasPrefix("output") == true)
   }
 
   @Test("memory without end is exhausted")
@@ -68,7 +68,7 @@ struct StudentProgramTests {
     let result = try verdict(
       heartbeat: "while currentTerm >= 0 { memset(malloc(1 << 28), 1, 1 << 28) }")
     #expect(result.outcome == .exhausted)
-    #expect(result.message?.hasPrefix("memory") == true)
+    #expect(result.message?.english.hasPrefix("memory") == true)
   }
 
   @Test(
@@ -77,7 +77,7 @@ struct StudentProgramTests {
   func storm(pause: String) throws {
     let result = try verdict(heartbeat: "context.setTimer(.heartbeat, after: \(pause))")
     #expect(result.outcome == .failed)
-    #expect(result.message?.hasPrefix("Messages come to an end: Over 30,000 handlers") == true)
+    #expect(result.message?.english.hasPrefix("Messages come to an end: Over 30,000 handlers") == true)
   }
 
   @Test("a clock and an early exit are named, with what to do instead")
@@ -95,7 +95,7 @@ struct StudentProgramTests {
   func compileError() throws {
     let course = try course(replacing: Self.timer, with: "    case .heartbeat: sendHeartbeat(&context)\n")
     let failure = try #require(throws: BuildFailure.self) { try SwiftBuild(suite, in: course).build() }
-    #expect(failure.errors.first?.hasPrefix("Sources/Raft/Raft.swift:") == true)
+    #expect(failure.errors.first?.english.hasPrefix("Sources/Raft/Raft.swift:") == true)
   }
 
   @Test("a recorded run is carried out again by the program alone, watches and all")
@@ -177,13 +177,16 @@ struct StudentProgramTests {
       trial in
       trial.boot(trial.nodes)
       try trial.advance(milliseconds: 100)
-      throw Violation(property: "Canary", section: "none", evidence: "it always fails")
+      throw Violation(
+        Requirement("canary", stage: nil, title: "Canary", source: "none", sentence: ""),
+        seen: "it always fails")
     }
     let result = SuiteRunner(program: program, baseSeed: 1).run(canary, seeds: 3)
     #expect(result.outcome == .failed)
     #expect(result.points == 0)
     #expect(result.failingSeed == 1)
     #expect(result.message == "Canary: it always fails (none)")
+    #expect(result.violation?.requirement.id == "canary")
   }
 
   @Test("a run that is broken off while its program still tells leaves nothing of it to the next seed")

@@ -15,7 +15,9 @@ struct TieredRunTests {
     Scenario(id, "", points: 1, seeds: 20, program: "raft", clusterSizes: [1], run: run)
   }
 
-  private static func failure() -> Violation { Violation(property: "A rule", section: "", evidence: "") }
+  private static func failure() -> Violation {
+    Violation(Requirement("a-rule", stage: nil, title: "A rule", source: "", sentence: ""), seen: "")
+  }
 
   @Test func `Both builds give the same traces and the same trap, and are cached by their sources`() throws {
     let student = try StudentCourse()
@@ -25,7 +27,7 @@ struct TieredRunTests {
     let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: 1, tiers: tiers)
     func results() throws -> [String] {
       try SuiteSession(suite: student.suite, runner: runner, only: ["1A.seven", "1B.agree"], seeds: 1).run()
-        .flatMap(\.scenarios).map { "\($0.outcome) \($0.sample?.digest ?? 0) \($0.message ?? "")" }
+        .flatMap(\.scenarios).map { "\($0.outcome) \($0.sample?.digest ?? 0) \($0.message?.english ?? "")" }
     }
     let unoptimised = try results()
     #expect(
@@ -51,7 +53,8 @@ struct TieredRunTests {
     let result = try SuiteSession(suite: student.suite, runner: runner, only: ["1A.elect"]).run()[0]
       .scenarios[0]
     #expect(result.outcome == .incomplete && result.points == 0 && result.seedsRun < 100)
-    #expect(result.message?.contains("goes to timerFired(heartbeat)") == true, "\(result.message ?? "")")
+    #expect(
+      result.message?.english.contains("goes to timerFired(heartbeat)") == true, "\(result.message ?? "")")
   }
 
   @Test func `Waiting does not count against the budget, and a late seed is not overtaken`() throws {

@@ -10,6 +10,7 @@ import Sessions
 import Testing
 import Weeks
 
+import struct Checkers.Requirement
 import struct Checkers.Violation
 
 /// A whole week in one file: a node must count its boots on its disk.
@@ -48,6 +49,10 @@ struct ToyWeekTests {
   private static let solution = counter.replacing(
     "// persist", with: "context.persist(boots, under: \"boots\")")
 
+  private static let requirement: Requirement = Requirement(
+    "boots-are-counted", stage: "TA", title: "Boots are counted", sentence: "A node's count survives a crash."
+  )
+
   private static let scenario = Scenario(
     "TA.restart", "a node restarts", points: 5, seeds: 20, program: "counter", clusterSizes: [1]
   ) { trial in
@@ -58,7 +63,7 @@ struct ToyWeekTests {
     trial.boot(1)
     try trial.advance(milliseconds: 10)
     guard trial.statuses[1][0] == trial.boots[1] else {
-      throw Violation(property: "Boots are counted", section: "contract", evidence: "n1 lost its count.")
+      throw Violation(requirement, seen: "n1 lost its count.")
     }
   }
 
@@ -80,7 +85,7 @@ struct ToyWeekTests {
       suite: Runner.Suite(
         week: "toy", folder: folder.appendingPathComponent("starter").path, title: "Toy", product: "toy-node",
         modules: ["Toy"], stages: [Stage("TA", "Counting", needs: [], hours: 1, scenarios: [Self.scenario])],
-        rules: ["Boots are counted": "A node's count survives a crash."], descriptions: Descriptions()))
+        requirements: [Self.requirement], descriptions: Descriptions()))
   }
 
   @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))

@@ -92,9 +92,10 @@ struct TrapTests {
       let code = trap.number == 6 ? Self.deeper : trap.code
       let place = "Sources/Raft/Raft+Traps.swift:\(Self.line(of: code))"
       #expect(result.outcome == .crashed, "\(trap.code)")
-      #expect(result.message?.contains("on n2") == true)
+      #expect(result.message?.english.contains("on n2") == true)
       #expect(
-        result.message?.hasSuffix(": \(trap.said), \(place)") == true, "\(trap.code): \(result.message ?? "")"
+        result.message?.english.hasSuffix(": \(trap.said), \(place)") == true,
+        "\(trap.code): \(result.message ?? "")"
       )
       #expect(ContinuousClock.now - started < .seconds(10), "\(trap.code)")
     }

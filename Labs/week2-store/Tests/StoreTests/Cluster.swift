@@ -73,13 +73,13 @@ final class Cluster {
   }
 
   /// Writes a key through a node, with the context of the last read unless `forgetting` is true. A nil value
-  /// deletes the key.
+  /// deletes the key. For concurrent writes, use different clients: a write may replace its client's earlier ones.
   @discardableResult
   func put(
     _ key: String, _ value: String?, w: Int = 2, sloppy: Bool = false, forgetting: Bool = false,
-    through node: Int
+    client: Int = 1, through node: Int
   ) throws -> StoreReply? {
-    let version = StoreVersion(WriteID(client: 1, number: requests + 1), value)
+    let version = StoreVersion(WriteID(client: client, number: requests + 1), value)
     let context = forgetting ? .none : contexts[key] ?? .none
     return try ask(.put(key, version, context, sloppy ? .sloppy(w) : .strict(w)), node)
   }

@@ -114,8 +114,8 @@ extension FirstSteps {
     @Test("concurrent writes remain siblings until a client that read both replaces them")
     func siblings() throws {
       let cluster = try Cluster(3)
-      try cluster.put("tea", "cup", forgetting: true, through: 1)
-      try cluster.put("tea", "pot", forgetting: true, through: 1)
+      try cluster.put("tea", "cup", forgetting: true, client: 1, through: 1)
+      try cluster.put("tea", "pot", forgetting: true, client: 2, through: 1)
       #expect(Set(try cluster.get("tea", through: 2) ?? []) == ["cup", "pot"])
       try cluster.put("tea", "both", through: 3)
       #expect(try cluster.get("tea", through: 1) == ["both"])

@@ -40,15 +40,19 @@ final class BroadcastRun {
       try trial.advance(milliseconds: 1_000 * ByzantineBounds.deliverySeconds)
       for request in requested {
         guard let node = missing(request.id) else { continue }
-        throw ByzantineRule.validity.violation(
-          "\(request.id.origin) is correct and broadcast \(request.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s."
-        )
+        throw Violation(
+          .validity,
+          seen:
+            "\(request.id.origin) is correct and broadcast \(request.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s.",
+          subjects: [Subject(.request, request.id)], at: [node, request.id.origin])
       }
       for (first, what) in delivered where requiresTotality {
         guard let node = missing(what.id) else { continue }
-        throw ByzantineRule.totality.violation(
-          "n\(first) delivered \(what.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s."
-        )
+        throw Violation(
+          .totality,
+          seen:
+            "n\(first) delivered \(what.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s.",
+          subjects: [Subject(.request, what.id)], at: [node, NodeID(first)])
       }
     }
   }
@@ -61,17 +65,24 @@ final class BroadcastRun {
     let earlier = delivered.filter { $0.what.id == what.id }
     delivered.append((node, what))
     if earlier.contains(where: { $0.node == node }) {
-      throw ByzantineRule.broadcastIntegrity.violation("n\(node) delivered \(what.id) twice.")
+      throw Violation(
+        .broadcastIntegrity,
+        seen: "n\(node) delivered \(what.id) twice.",
+        subjects: [Subject(.request, what.id)], at: [NodeID(node)])
     }
     if !nodes.faulty.contains(what.id.origin), !requested.contains(what) {
-      throw ByzantineRule.broadcastIntegrity.violation(
-        "n\(node) delivered \"\(what.value)\" for \(what.id), but the correct node \(what.id.origin) never broadcast that."
-      )
+      throw Violation(
+        .broadcastIntegrity,
+        seen:
+          "n\(node) delivered \"\(what.value)\" for \(what.id), but the correct node \(what.id.origin) never broadcast that.",
+        subjects: what.subjects, at: [NodeID(node)])
     }
     if let other = earlier.first(where: { $0.what != what }) {
-      throw ByzantineRule.broadcastAgreement.violation(
-        "For \(what.id), n\(other.node) delivered \"\(other.what.value)\" and n\(node) delivered \"\(what.value)\"."
-      )
+      throw Violation(
+        .broadcastAgreement,
+        seen:
+          "For \(what.id), n\(other.node) delivered \"\(other.what.value)\" and n\(node) delivered \"\(what.value)\".",
+        subjects: what.subjects + [Subject(.value, other.what.value)], at: [NodeID(node), NodeID(other.node)])
     }
   }
 }

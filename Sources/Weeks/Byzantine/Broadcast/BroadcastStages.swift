@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import WeekSupport
@@ -31,7 +32,7 @@ extension Stage {
     ])
 
   private static func broadcast(
-    _ id: String, _ title: String, points: Int, seeds: Int = 100, sizes: [Int] = [4, 7], liars: Int? = nil,
+    _ id: String, _ title: Text, points: Int, seeds: Int = 100, sizes: [Int] = [4, 7], liars: Int? = nil,
     lies: [BroadcastLie] = BroadcastLie.allCases, isSlow: Bool = false
   ) -> Scenario {
     let isReliable = id.hasPrefix("BB")

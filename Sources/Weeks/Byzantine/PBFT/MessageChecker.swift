@@ -4,7 +4,7 @@ import LabKit
 /// Checks that each message of a correct replica is justified by the messages that it can have received.
 ///
 /// A bug in a quorum seldom changes the order of execution, but it always shows here first.
-struct MessageChecker {
+package struct MessageChecker {
   private struct Slot: Hashable {
     let replica: NodeID
     let view: Int
@@ -30,52 +30,77 @@ struct MessageChecker {
   let group: ReplicaGroup
   /// The highest view that a correct replica has asked for, by replica.
   private(set) var requestedViews: [NodeID: Int] = [:]
-  private var proposed: Set<PBFT.Assignment> = []
+  private(set) var proposed: Set<PBFT.Assignment> = []
   private var prepares: Votes = Votes()
   private var commits: Votes = Votes()
   private var accepted: [Slot: PBFT.Digest] = [:]
-  private var ownCommits: [NodeID: [PBFT.Assignment]] = [:]
+  private(set) var ownCommits: [NodeID: [PBFT.Assignment]] = [:]
   /// The assignments of each valid new-view message, by view.
-  private var starts: [Int: [[PBFT.Assignment]]] = [0: [[]]]
+  private(set) var starts: [Int: [[PBFT.Assignment]]] = [0: [[]]]
+  /// The last valid request of each client.
+  private(set) var requests: [NodeID: PBFT.Request] = [:]
+  private var invalid: InvalidMessages = InvalidMessages()
 
-  init(_ group: ReplicaGroup) { self.group = group }
+  /// Creates a checker that has seen no message.
+  package init(_ group: ReplicaGroup) { self.group = group }
+
+  /// Whether a correct replica has sent a pre-prepare or a prepare for an assignment.
+  func hasVoted(_ replica: NodeID, for assignment: PBFT.Assignment) -> Bool {
+    accepted[Slot(replica: replica, view: assignment.view, sequence: assignment.sequence)]
+      == assignment.digest
+  }
 
   /// Notes a message. A correct node's counts as sent to all, and has no `receivers`.
-  mutating func note(_ message: PBFTMessage, from sender: NodeID, to receivers: [NodeID]? = nil) {
+  package mutating func note(_ message: PBFTMessage, from sender: NodeID, to receivers: [NodeID]? = nil) {
     switch message {
     case .prePrepare(let proposal):
-      if group.isValid(proposal) { proposed.insert(proposal.assignment.content) }
+      if group.isValid(proposal) {
+        proposed.insert(proposal.assignment.content)
+      } else {
+        invalid.prePrepares.append((proposal, sender))
+      }
     case .prepare(let vote): if vote.isValid { prepares.add(vote.content, by: vote.signer, to: receivers) }
     case .commit(let assignment): commits.add(assignment, by: sender, to: receivers)
     case .newView(let news):
-      guard sender == group.primary(of: news.view), group.flaw(in: news) == nil else { return }
+      guard sender == group.primary(of: news.view), group.isValid(news) else {
+        return invalid.newViews.append((news, sender))
+      }
       starts[news.view, default: []].append(news.prePrepares.map(\.assignment.content))
       proposed.formUnion(news.prePrepares.map(\.assignment.content))
-    case .request, .reply, .viewChange: break
+    case .request(let request):
+      if request.isValid, request.signer == sender, request.content.client == sender {
+        requests[sender] = request.content
+      }
+    case .reply, .viewChange: break
     }
   }
 
   /// Checks and notes a message of a correct node.
-  mutating func check(_ message: PBFTMessage, from sender: NodeID) throws {
+  package mutating func check(_ message: PBFTMessage, from sender: NodeID) throws {
     switch message {
     case .prePrepare(let proposal) where proposal.assignment.signer == sender:
       guard group.isValid(proposal) else {
-        throw ByzantineRule.validProposal.violation(
-          "\(sender) sent the invalid pre-prepare (\(message.detail)).")
+        throw Violation(
+          .validProposal,
+          seen:
+            "\(sender) sent the invalid pre-prepare (\(proposal.assignment.content)): \(group.flaw(in: proposal)).",
+          subjects: proposal.assignment.content.subjects, at: [sender])
       }
       try checkVote(for: proposal.assignment.content, by: sender)
     case .prepare(let vote) where vote.signer == sender:
       try checkVote(for: vote.content, by: sender)
       guard proposed.contains(vote.content) || sender == group.primary(of: vote.content.view) else {
-        throw ByzantineRule.validProposal.violation(
-          "\(sender) sent a prepare for (\(vote.content)), for which there is no valid pre-prepare.")
+        throw invalid.unproposed(vote.content, preparedBy: sender, in: group)
       }
     case .commit(let assignment): try checkCommit(of: assignment, by: sender)
     case .viewChange(let vote) where vote.signer == sender: try checkViewChange(vote.content, by: sender)
     case .newView(let news) where sender == group.primary(of: news.view):
-      if let flaw = group.flaw(in: news) {
-        throw ByzantineRule.newView.violation(
-          "\(sender) sent an invalid new-view message for view \(news.view): \(flaw).")
+      guard group.isValid(news) else {
+        let flaw = group.flaw(in: news, from: sender)
+        throw Violation(
+          flaw.requirement,
+          seen: "\(sender) sent an invalid new-view message for view \(news.view): \(flaw.text).",
+          subjects: flaw.assignment?.subjects ?? [Subject(.view, news.view)], at: [sender] + flaw.signers)
       }
     // A replica may forward what others have signed.
     case .request, .reply, .prePrepare, .prepare, .viewChange, .newView: break
@@ -92,34 +117,42 @@ struct MessageChecker {
           knownTo: replica)
       }.max { $0.count < $1.count } ?? []
     guard voters.count < group.quorum else { return }
-    throw ByzantineRule.committed.violation(
-      "\(replica) executed \(execution.request) as s\(execution.sequence). That needs \(group.quorum) commits, but it can have had only those of \(voters.sorted())."
-    )
+    throw Violation(
+      .committed,
+      seen:
+        "\(replica) executed \(execution.request) as s\(execution.sequence). That needs \(group.quorum) commits, but it can have had only those of \(voters.sorted()).",
+      subjects: execution.subjects, at: [replica])
   }
 
   private mutating func checkVote(for assignment: PBFT.Assignment, by sender: NodeID) throws {
     try checkView(of: assignment, by: sender)
     guard let starts = starts[assignment.view] else {
-      throw ByzantineRule.newView.violation(
-        "\(sender) voted for (\(assignment)), but no valid new-view message has started that view.")
+      throw invalid.unstartedView(of: assignment, votedBy: sender, in: group)
     }
     guard starts.contains(where: { assignment.sequence > $0.count || $0.contains(assignment) }) else {
-      throw ByzantineRule.newView.violation(
-        "\(sender) voted for (\(assignment)), but the new-view message gives that sequence number to another request."
-      )
+      let assigned = starts.last?.first { $0.sequence == assignment.sequence }
+      throw Violation(
+        .carriedAssignments, expected: assigned.map { "a vote for (\($0))" },
+        seen:
+          "\(sender) voted for (\(assignment)), but the new-view message gives that sequence number to another request.",
+        subjects: assignment.subjects, at: [sender])
     }
     let slot = Slot(replica: sender, view: assignment.view, sequence: assignment.sequence)
     if let earlier = accepted.updateValue(assignment.digest, forKey: slot), earlier != assignment.digest {
-      throw ByzantineRule.oneAssignment.violation(
-        "\(sender) voted for (\(assignment)) after it had voted for \(earlier) with the same view and sequence number."
-      )
+      throw Violation(
+        .oneAssignment,
+        seen:
+          "\(sender) voted for (\(assignment)) after it had voted for \(earlier) with the same view and sequence number.",
+        subjects: assignment.subjects, at: [sender])
     }
   }
 
   private func checkView(of assignment: PBFT.Assignment, by sender: NodeID) throws {
     guard let requested = requestedViews[sender], requested > assignment.view else { return }
-    throw ByzantineRule.leftView.violation(
-      "\(sender) voted for (\(assignment)) after it had asked for view \(requested).")
+    throw Violation(
+      .leftView,
+      seen: "\(sender) voted for (\(assignment)) after it had asked for view \(requested).",
+      subjects: assignment.subjects, at: [sender])
   }
 
   private mutating func checkCommit(of assignment: PBFT.Assignment, by sender: NodeID) throws {
@@ -128,28 +161,35 @@ struct MessageChecker {
       group.primary(of: assignment.view)
     ])
     guard backups.count >= 2 * group.maxFaulty else {
-      throw ByzantineRule.prepared.violation(
-        "\(sender) sent a commit for (\(assignment)). That needs the prepares of \(2 * group.maxFaulty) backups, but it can have had only those of \(backups.sorted())."
-      )
+      throw Violation(
+        .prepared,
+        seen:
+          "\(sender) sent a commit for (\(assignment)). That needs the prepares of \(2 * group.maxFaulty) backups, but it can have had only those of \(backups.sorted()).",
+        subjects: assignment.subjects, at: [sender])
     }
     ownCommits[sender, default: []].append(assignment)
   }
 
   private mutating func checkViewChange(_ vote: PBFT.ViewChange, by sender: NodeID) throws {
     requestedViews[sender] = max(vote.view, requestedViews[sender] ?? 0)
-    if let invalid = vote.certificates.first(where: { !group.isValid($0) }) {
-      throw ByzantineRule.certificates.violation(
-        "\(sender) asked for view \(vote.view) with an invalid certificate for (\(invalid.prePrepare.assignment.content))."
-      )
+    if let certificate = vote.certificates.first(where: { !group.isValid($0) }) {
+      let assignment = certificate.prePrepare.assignment.content
+      throw Violation(
+        .validCertificates,
+        seen:
+          "\(sender) asked for view \(vote.view) with an invalid certificate for (\(assignment)): \(group.flaw(in: certificate)).",
+        subjects: assignment.subjects, at: [sender])
     }
     let shown = vote.certificates.map(\.prePrepare.assignment.content)
     for commit in ownCommits[sender] ?? []
     where commit.view < vote.view
       && !shown.contains(where: { $0.sequence == commit.sequence && $0.view >= commit.view })
     {
-      throw ByzantineRule.certificates.violation(
-        "\(sender) had sent a commit for (\(commit)), but asked for view \(vote.view) without that certificate or a newer one."
-      )
+      throw Violation(
+        .certificates,
+        seen:
+          "\(sender) had sent a commit for (\(commit)), but asked for view \(vote.view) without that certificate or a newer one.",
+        subjects: commit.subjects, at: [sender])
     }
   }
 }

@@ -49,9 +49,8 @@ final class PBFTRun {
     try trial.always {
       try work(until: trial.nowMilliseconds + 1_000 * ByzantineBounds.progressSeconds)
       if let client = clients.first(where: { $0.pending != nil }), let amount = client.pending?.amount {
-        throw ByzantineRule.progress.violation(
-          "The client \(client.id) has no result for adding \(amount) after \(ByzantineBounds.progressSeconds) s on a fast network."
-        )
+        throw StallDiagnosis(messages, executions, correct: nodes.correct).violation(
+          client: client.id, amount: amount)
       }
       // Slower replicas are checked too, and so is a timer that should have stopped.
       try trial.advance(milliseconds: 2 * ByzantineBounds.timeoutMilliseconds.upperBound)
@@ -97,8 +96,10 @@ final class PBFTRun {
     case .sent(let message):
       try messages.check(message, from: node)
       if requiresStableView, let view = messages.requestedViews[node] {
-        throw ByzantineRule.stable.violation(
-          "\(node) asked for view \(view), although the primary is correct and the network is fast.")
+        throw Violation(
+          .stable,
+          seen: "\(node) asked for view \(view), although the primary is correct and the network is fast.",
+          subjects: [Subject(.view, view)], at: [node])
       }
       if !nodes.faulty.isEmpty { unseen.append(message) }
     }

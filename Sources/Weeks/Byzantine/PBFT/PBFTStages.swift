@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 import WeekSupport
@@ -69,7 +70,7 @@ extension Stage {
 
   /// A scenario in which the clients must get their results.
   private static func pbft(
-    _ id: String, _ title: String, points: Int, seeds: Int = 100,
+    _ id: String, _ title: Text, points: Int, seeds: Int = 100,
     start: @escaping @Sendable (Trial) throws -> PBFTRun
   ) -> Scenario {
     Scenario(

@@ -1,8 +1,13 @@
 import LabKit
 
 /// The replicas of a run, and what makes a message valid among them.
-struct ReplicaGroup {
+package struct ReplicaGroup {
+  static let sequences: ClosedRange<Int> = 1...10_000
+
   let size: Int
+
+  /// Creates a group of the replicas 1 to `size`.
+  package init(size: Int) { self.size = size }
 
   var maxFaulty: Int { (size - 1) / 3 }
   var quorum: Int { 2 * maxFaulty + 1 }
@@ -12,7 +17,7 @@ struct ReplicaGroup {
   func isValid(_ proposal: PBFT.PrePrepare) -> Bool {
     let assignment = proposal.assignment
     guard assignment.isValid, assignment.signer == primary(of: assignment.content.view),
-      (1...10_000).contains(assignment.content.sequence)
+      Self.sequences.contains(assignment.content.sequence)
     else { return false }
     guard let request = proposal.request else { return assignment.content.digest == .null }
     return request.isValid && request.signer == request.content.client
@@ -37,18 +42,21 @@ struct ReplicaGroup {
     }
   }
 
-  /// Why a new-view message is invalid; nil if it is valid.
-  func flaw(in news: PBFT.NewView) -> String? {
-    let votes = news.viewChanges.filter { $0.isValid && $0.content.view == news.view }
-    let voters = Set(votes.map(\.signer)).count
-    guard voters >= quorum else {
-      return "it has valid view changes from \(voters) replicas, and needs \(quorum)"
+  /// The view changes in a new-view message that count towards its quorum.
+  func validViewChanges(in message: PBFT.NewView) -> [Signed<PBFT.ViewChange>] {
+    message.viewChanges.filter { $0.isValid && $0.content.view == message.view }
+  }
+
+  /// What a new-view message must propose.
+  func requiredAssignments(of message: PBFT.NewView) -> [PBFT.Assignment] {
+    carriedOver(by: validViewChanges(in: message)).enumerated().map {
+      PBFT.Assignment(view: message.view, sequence: $0 + 1, digest: $1?.content.digest ?? .null)
     }
-    let wanted = carriedOver(by: votes).enumerated().map {
-      PBFT.Assignment(view: news.view, sequence: $0 + 1, digest: $1?.content.digest ?? .null)
-    }
-    let proposed = news.prePrepares.map(\.assignment.content)
-    guard proposed == wanted else { return "it proposes \(proposed), but its certificates require \(wanted)" }
-    return news.prePrepares.allSatisfy(isValid) ? nil : "one of its pre-prepares is invalid"
+  }
+
+  func isValid(_ message: PBFT.NewView) -> Bool {
+    Set(validViewChanges(in: message).map(\.signer)).count >= quorum
+      && message.prePrepares.map(\.assignment.content) == requiredAssignments(of: message)
+      && message.prePrepares.allSatisfy(isValid)
   }
 }

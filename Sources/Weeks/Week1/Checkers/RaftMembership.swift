@@ -25,7 +25,7 @@ extension RaftSafety {
   }
 
   /// The voters in words: their number where all nodes are.
-  func electorate(of node: Int) -> String {
+  func electorate(of node: Int) -> Text {
     let voters = voters(of: node)
     return voters.nonzeroBitCount == nodes
       ? "the \(nodes)-node cluster" : "the members \(names(nodes(in: voters)))"
@@ -80,11 +80,13 @@ extension RaftSafety {
   ) throws(Violation) {
     guard let earlier = latestChange(node, before.snapshotIndex), earlier.index > committed else { return }
     throw Violation(
-      property: "One membership change at a time", section: "Raft thesis, 4.1",
-      evidence:
-        "\(name(node)), leader of term \(before.term), appended a membership change at index "
-        + "\(index) before the change at index \(earlier.index) was committed.",
-      nodes: [node])
+      .oneMembershipChangeAtTime,
+      seen:
+        """
+        \(name(node)), leader of term \(before.term), appended a membership change at index \(index) \
+        before the change at index \(earlier.index) was committed.
+        """,
+      subjects: [Subject(.entry, index), Subject(.entry, earlier.index)], nodes: [node])
   }
 
   /// Without an entry of its own term, a leader does not know which earlier change may still be committed.
@@ -99,47 +101,58 @@ extension RaftSafety {
     }
     if term == before.term || term == EntryMark.unseen.term { return }
     throw Violation(
-      property: "A new leader commits before changing members",
-      section: "Raft thesis, 4.1, as corrected in 2015",
-      evidence: commit == 0
-        ? "\(name(node)), leader of term \(before.term), appended a membership change at index \(index) before "
-          + "committing an entry of its own term."
-        : "\(name(node)), leader of term \(before.term), appended a membership change at index \(index) before "
-          + "committing an entry of its own term. Its last committed entry, at index \(commit), has term \(term).",
-      nodes: [node])
+      .newLeaderCommitsBeforeChangingMembers,
+      seen: commit == 0
+        ? """
+        \(name(node)), leader of term \(before.term), appended a membership change at index \(index) \
+        before committing an entry of its own term.
+        """
+        : """
+        \(name(node)), leader of term \(before.term), appended a membership change at index \(index) \
+        before committing an entry of its own term. Its last committed entry, at index \(commit), has \
+        term \(term).
+        """,
+      subjects: [Subject(.entry, index)], nodes: [node])
   }
 
   // MARK: - Words
 
   private func noMembers(_ node: Int) -> Violation {
     Violation(
-      property: "Members are nodes of the cluster", section: "Raft thesis, 4.1",
-      evidence: "\(name(node)) reports an empty member list, or a member that is not a node of this cluster.",
+      .membersAreNodesOfCluster,
+      seen: "\(name(node)) reports an empty member list, or a member that is not a node of this cluster.",
       nodes: [node])
   }
 
   private func membersUnlikeLog(_ node: Int, _ state: RaftState, _ told: UInt64) -> Violation {
     let (shown, expected) = (names(nodes(in: state.members)), names(nodes(in: told)))
-    let evidence =
+    let evidence: Text =
       if let change = latestChange(node, state.snapshotIndex) {
-        "\(name(node)) reports the members \(shown), but the membership change at index \(change.index) sets "
-          + "them to \(expected)."
+        """
+        \(name(node)) reports the members \(shown), but the membership change at index \(change.index) \
+        sets them to \(expected).
+        """
       } else {
-        "\(name(node)) reports the members \(shown), but its log and snapshot contain no membership change, so "
-          + "the members are still \(expected)."
+        """
+        \(name(node)) reports the members \(shown), but its log and snapshot contain no membership \
+        change, so the members are still \(expected).
+        """
       }
     return Violation(
-      property: "Membership matches the log", section: "Raft thesis, 4.1", evidence: evidence,
-      nodes: [node])
+      .membershipMatchesLog,
+      seen: evidence,
+      subjects: nodes(in: state.members ^ told).prefix(3).map { Subject(.member, name($0)) }, nodes: [node])
   }
 
   private func manyAtOnce(_ node: Int, _ index: Int, _ state: RaftState, _ told: UInt64) -> Violation {
     Violation(
-      property: "A change adds or removes one member", section: "Raft thesis, 4.1",
-      evidence:
-        "\(name(node)), leader of term \(state.term), changed the members at index \(index) from "
-        + "\(names(nodes(in: told))) to \(names(nodes(in: state.members))). Unless a change adds or "
-        + "removes exactly one member, the old and new majorities may not overlap.",
-      nodes: [node])
+      .changeAddsOrRemovesOneMember,
+      seen:
+        """
+        \(name(node)), leader of term \(state.term), changed the members at index \(index) from \
+        \(names(nodes(in: told))) to \(names(nodes(in: state.members))). Unless a change adds or removes \
+        exactly one member, the old and new majorities may not overlap.
+        """,
+      subjects: [Subject(.entry, index)], nodes: [node])
   }
 }

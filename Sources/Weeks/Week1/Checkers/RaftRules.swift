@@ -26,9 +26,9 @@ extension RaftSafety {
   private func checkTerm(_ node: Int, from before: RaftState, to state: RaftState) throws(Violation) {
     guard state.term < before.term else { return }
     throw Violation(
-      property: "Term never decreases", section: "Raft, 5.1",
-      evidence: "The term of \(name(node)) decreased from \(before.term) to \(state.term).", nodes: [node]
-    )
+      .termNeverDecreases,
+      seen: "The term of \(name(node)) decreased from \(before.term) to \(state.term).",
+      nodes: [node])
   }
 
   private mutating func checkVote(_ node: Int, _ state: RaftState) throws(Violation) {
@@ -36,10 +36,12 @@ extension RaftSafety {
     if earlier == state.vote { return }
     guard earlier < 0 else {
       throw Violation(
-        property: "One vote per term", section: "Raft, 5.2",
-        evidence:
-          "\(name(node)) voted for \(name(earlier)) in term \(state.term), then for \(name(state.vote)) "
-          + "in the same term.",
+        .oneVotePerTerm,
+        seen:
+          """
+          \(name(node)) voted for \(name(earlier)) in term \(state.term), then for \(name(state.vote)) in \
+          the same term.
+          """,
         nodes: [node, earlier, state.vote])
     }
     let empty = emptyTerm
@@ -52,8 +54,9 @@ extension RaftSafety {
     guard earlier < 0 || earlier == node else {
       let pair = [min(earlier, node), max(earlier, node)]
       throw Violation(
-        property: "Election safety", section: "Raft, Figure 3",
-        evidence: "\(names(pair)) were both leader in term \(term).", nodes: pair)
+        .electionSafety,
+        seen: "\(names(pair)) were both leader in term \(term).",
+        nodes: [node, earlier])
     }
     let empty = emptyTerm
     terms[term, default: empty].leader = node
@@ -67,12 +70,16 @@ extension RaftSafety {
     guard !isMajority(bits, of: voters(of: node)) else { return }
     let voters = nodes(in: bits)
     throw Violation(
-      property: "Leader without a majority", section: "Raft, 5.2",
-      evidence: voters.isEmpty
-        ? "\(name(node)) became leader of term \(term) without any votes. It needs a majority of "
-          + "\(electorate(of: node))."
-        : "\(name(node)) became leader of term \(term) with votes only from \(names(voters)), which is not a "
-          + "majority of \(electorate(of: node)).",
+      .leaderWithoutMajority,
+      seen: voters.isEmpty
+        ? """
+        \(name(node)) became leader of term \(term) without any votes. It needs a majority of \
+        \(electorate(of: node)).
+        """
+        : """
+        \(name(node)) became leader of term \(term) with votes only from \(names(voters)), which is not a \
+        majority of \(electorate(of: node)).
+        """,
       nodes: [node])
   }
 
@@ -98,23 +105,27 @@ extension RaftSafety {
 
   private func differentContent(_ node: Int, _ other: Int, _ index: Int, _ term: Int) -> Violation {
     Violation(
-      property: "Log matching", section: "Raft, Figure 3",
-      evidence: node == other
+      .logMatching,
+      seen: node == other
         ? "\(name(node)) replaced its entry at index \(index) with a different entry of the same term \(term)."
-        : "\(names([min(node, other), max(node, other)])) had different entries at index \(index) with the same "
-          + "term \(term).",
-      nodes: node == other ? [node] : [min(node, other), max(node, other)])
+        : """
+        \(names([min(node, other), max(node, other)])) had different entries at index \(index) with the \
+        same term \(term).
+        """,
+      subjects: [Subject(.entry, index)], nodes: node == other ? [node] : [node, other])
   }
 
   private func differentPrefix(
     _ node: Int, _ index: Int, _ term: Int, _ previousTerm: Int, _ known: EntryTable.Record
   ) -> Violation {
     Violation(
-      property: "Log matching", section: "Raft, Figure 3",
-      evidence: "On \(name(node)), the entry at index \(index) with term \(term) follows an entry of term "
-        + "\(previousTerm), but on \(name(Int(known.node))) it followed an entry of term "
-        + "\(known.previousTerm).",
-      nodes: [node, Int(known.node)])
+      .logMatching,
+      seen: """
+        On \(name(node)), the entry at index \(index) with term \(term) follows an entry of term \
+        \(previousTerm), but on \(name(Int(known.node))) it followed an entry of term \
+        \(known.previousTerm).
+        """,
+      subjects: [Subject(.entry, index), Subject(.entry, index - 1)], nodes: [node, Int(known.node)])
   }
 
   /// Notes what a running node removes although it is committed: whatever makes it cut its log, a conflict or a snapshot,
@@ -142,12 +153,14 @@ extension RaftSafety {
       return
     }
     let violation = Violation(
-      property: "Committed entries are never lost", section: "Raft, 5.3",
-      evidence:
-        "\(name(node)) removed the entry of term \(entry.mark.term) at index \(index) from its log, although it is "
-        + "committed.",
-      nodes: [node])
-    throw blamingCommit(of: index, violation)
+      .committedEntriesAreNeverLost,
+      seen:
+        """
+        \(name(node)) removed the entry of term \(entry.mark.term) at index \(index) from its log, \
+        although it is committed.
+        """,
+      subjects: [Subject(.entry, index)], nodes: [node])
+    throw blamingCommit(of: index, violation, citing: .olderEntriesMayBeOverwritten)
   }
 
   /// What could not be judged before the status told what the snapshot hides, and whether the node still leads.
@@ -166,13 +179,17 @@ extension RaftSafety {
 
   private func lostByLeader(_ node: Int, _ index: Int, _ term: Int) -> Violation {
     Violation(
-      property: "Leader append-only", section: "Raft, Figure 3",
-      evidence: index <= logs[node].count
-        ? "\(name(node)), leader of term \(term), replaced the entry of term \(members[node].lostTerm) at index "
-          + "\(index) in its own log."
-        : "\(name(node)), leader of term \(term), removed the entry of term \(members[node].lostTerm) at index "
-          + "\(index) from its own log.",
-      nodes: [node])
+      .leaderAppendOnly,
+      seen: index <= logs[node].count
+        ? """
+        \(name(node)), leader of term \(term), replaced the entry of term \(members[node].lostTerm) at \
+        index \(index) in its own log.
+        """
+        : """
+        \(name(node)), leader of term \(term), removed the entry of term \(members[node].lostTerm) at \
+        index \(index) from its own log.
+        """,
+      subjects: [Subject(.entry, index)], nodes: [node])
   }
 
   // MARK: - Commitment
@@ -182,7 +199,7 @@ extension RaftSafety {
   ) throws(Violation) {
     if state.commitIndex < before.commitIndex { throw commitFell(node, before, state) }
     if state.commitIndex > logs[node].count, state.commitIndex > state.snapshotIndex {
-      throw commitPastEnd(node, state)
+      throw commitPastEnd(node, before, state)
     }
     if state.snapshotIndex > logs[node].count { try requirePlausibleSnapshot(node, state.snapshotIndex) }
     let known = highestCommitted
@@ -195,33 +212,40 @@ extension RaftSafety {
     let start = max(min(before.commitIndex + 1, changedFrom), state.snapshotIndex + 1, 1)
     let end = min(state.commitIndex, known)
     if start <= end {
-      for index in start...end { try checkCommittedStays(node, index) }
+      for index in start...end {
+        try checkCommittedStays(
+          node, index, isFollowerAdvancing: state.role != .leader && index > before.commitIndex)
+      }
     }
   }
 
   private func commitFell(_ node: Int, _ before: RaftState, _ state: RaftState) -> Violation {
     Violation(
-      property: "Commit index never decreases", section: "Raft, Figure 2",
-      evidence: "\(name(node)) had committed up to index \(before.commitIndex), but its commit index "
-        + "decreased to \(state.commitIndex) without a restart.",
-      nodes: [node])
+      .commitIndexNeverDecreases,
+      seen: """
+        \(name(node)) had committed up to index \(before.commitIndex), but its commit index decreased to \
+        \(state.commitIndex) without a restart.
+        """,
+      subjects: [Subject(.entry, before.commitIndex)], nodes: [node])
   }
 
-  private func commitPastEnd(_ node: Int, _ state: RaftState) -> Violation {
+  private func commitPastEnd(_ node: Int, _ before: RaftState, _ state: RaftState) -> Violation {
     let end = max(logs[node].count, state.snapshotIndex)
     return Violation(
-      property: "Committed entries are never lost", section: "Raft, 5.3",
-      evidence: "\(name(node)) reports commit index \(state.commitIndex), but its log ends at index \(end).",
-      nodes: [node])
+      before.commitIndex > end ? .committedEntriesAreNeverLost : .commitIndexIsWithinLog,
+      seen: "\(name(node)) reports commit index \(state.commitIndex), but its log ends at index \(end).",
+      subjects: [Subject(.entry, end + 1)], nodes: [node])
   }
 
   private mutating func requirePlausibleSnapshot(_ node: Int, _ index: Int) throws(Violation) {
     if index > highestIndex + Self.indexSlack {
       throw Violation(
-        property: "Consecutive indices", section: "Raft, 7",
-        evidence: "\(name(node)) reports a snapshot up to index \(index), but no log has grown past index "
-          + "\(highestIndex) yet.",
-        nodes: [node])
+        .snapshotIndexExists,
+        seen: """
+          \(name(node)) reports a snapshot up to index \(index), but no log has grown past index \
+          \(highestIndex) yet.
+          """,
+        subjects: [Subject(.entry, index)], nodes: [node])
     }
     highestIndex = max(highestIndex, index)
   }
@@ -244,7 +268,7 @@ extension RaftSafety {
       }
     }
     guard isMajority(bits, of: voters) || isMajority(bits, of: earlierVoters) else {
-      throw commitWithoutMajority(node, index, own, state)
+      throw commitWithoutMajority(node, index, own, state, from: before)
     }
     // An entry that every node stores is safe, whatever its term.
     let isCounted =
@@ -266,29 +290,47 @@ extension RaftSafety {
     return bits
   }
 
+  /// The first committed index whose entry the node has neither in its log nor in its snapshot.
+  func firstMissingIndex(on node: Int) -> Int? {
+    committedEntries.indices.first { lacks(node, committedEntries[$0].mark, $0 + 1) }.map { $0 + 1 }
+  }
+
   private func lacks(_ node: Int, _ mark: EntryMark, _ index: Int) -> Bool {
     if index <= members[node].shown.snapshotIndex { return false }
     return index > logs[node].count || logs[node][index - 1] != mark || mark == .unseen
   }
 
   private func commitWithoutMajority(
-    _ node: Int, _ index: Int, _ own: EntryMark, _ state: RaftState
+    _ node: Int, _ index: Int, _ own: EntryMark, _ state: RaftState, from before: RaftState
   ) -> Violation {
     let holding = nodes(in: holders(of: own, at: index))
-    let claim =
+    let requirement: Requirement =
+      if index > state.commitIndex {
+        .onlyAppliedEntriesAreCompacted
+      } else if state.role == .leader || before.role == .leader {
+        .commitNeedsMajority
+      } else {
+        .followerCommitsAfterLeader
+      }
+    let claim: Text =
       index <= state.snapshotIndex
-      ? "\(name(node)), in term \(state.term), included the uncommitted index \(index) in its "
-        + "snapshot."
-      : "\(name(node)), in term \(state.term), marked the entry of term \(own.term) at index "
-        + "\(index) as committed."
+      ? "\(name(node)), in term \(state.term), included the uncommitted index \(index) in its snapshot."
+      : """
+      \(name(node)), in term \(state.term), marked the entry of term \(own.term) at index \(index) as \
+      committed.
+      """
     return Violation(
-      property: "Commit needs a majority", section: "Raft, 5.3",
-      evidence: "\(claim) The entry is stored only on \(names(holding)), which is not a majority of "
-        + "\(electorate(of: node)).",
-      nodes: [node])
+      requirement,
+      seen: """
+        \(claim) The entry is stored only on \(names(holding)), which is not a majority of \
+        \(electorate(of: node)).
+        """,
+      subjects: [Subject(.entry, index)], nodes: [node])
   }
 
-  private mutating func checkCommittedStays(_ node: Int, _ index: Int) throws(Violation) {
+  private mutating func checkCommittedStays(
+    _ node: Int, _ index: Int, isFollowerAdvancing: Bool
+  ) throws(Violation) {
     let committed = committedEntries[index - 1].mark
     let own = logs[node][index - 1]
     if own == committed { return }
@@ -296,16 +338,18 @@ extension RaftSafety {
       committedEntries[index - 1].mark = own
       return
     }
-    let held =
+    let held: Text =
       own == .unseen
       ? "no entry"
       : own.term == committed.term ? "a different entry of the same term" : "an entry of term \(own.term)"
     throw Violation(
-      property: "Committed entries are never lost", section: "Raft, 5.4",
-      evidence:
-        "\(name(node)) treats index \(index) as committed and has \(held) there, but the committed "
-        + "entry at that index has term \(committed.term).",
-      nodes: [node])
+      isFollowerAdvancing ? .followerCommitsOnlyMatchingEntries : .committedEntriesAreNeverLost,
+      seen:
+        """
+        \(name(node)) treats index \(index) as committed and has \(held) there, but the committed entry \
+        at that index has term \(committed.term).
+        """,
+      subjects: [Subject(.entry, index)], nodes: [node])
   }
 
   func checkLeaderCompleteness(_ node: Int, _ state: RaftState) throws(Violation) {
@@ -321,24 +365,39 @@ extension RaftSafety {
 
   private func leaderLacks(_ node: Int, _ index: Int, _ mark: EntryMark, _ shownTerm: Int) -> Violation {
     let violation = Violation(
-      property: "Leader completeness", section: "Raft, Figure 3",
-      evidence: "\(name(node)) is leader of term \(members[node].shown.term), but its log lacks the entry of "
-        + "term \(mark.term) at index \(index), which was committed in term \(shownTerm).",
-      nodes: [node])
-    return blamingCommit(of: index, violation)
+      .leaderCompleteness,
+      seen: """
+        \(name(node)) is leader of term \(members[node].shown.term), but its log lacks the entry of term \
+        \(mark.term) at index \(index), which was committed in term \(shownTerm).
+        """,
+      subjects: [Subject(.entry, index)], nodes: [node])
+    return blamingRestart(for: mark, at: index, violation)
+      ?? blamingCommit(of: index, violation, citing: .noCommitByCountingOlderEntries)
+  }
+
+  /// If nodes lost a committed entry in a restart, persistence is at fault, and not the election.
+  private func blamingRestart(for mark: EntryMark, at index: Int, _ violation: Violation) -> Violation? {
+    let affected = (0..<nodes).filter { node in
+      guard let lost = entriesLostInRestart[node], lost.indices.contains(index - 1) else { return false }
+      return lost[index - 1] == mark && lacks(node, mark, index)
+    }
+    guard !affected.isEmpty else { return nil }
+    var violation = violation.citing(.entriesSurviveRestarts)
+    violation.seen += " \(names(affected)) had that entry, but lost it in a restart."
+    violation.nodes = affected + violation.nodes.filter { !affected.contains($0) }
+    return violation
   }
 
   /// If a lost entry was committed as in Figure 8, that commit broke the rule, and not the election or the truncation.
-  private func blamingCommit(of index: Int, _ violation: Violation) -> Violation {
+  private func blamingCommit(
+    of index: Int, _ violation: Violation, citing requirement: Requirement
+  ) -> Violation {
     guard committedEntries.indices.contains(index - 1),
       let leader = committedEntries[index - 1].countingLeader
     else { return violation }
-    var violation = violation
-    violation.section = "Raft, 5.4.2"
-    violation.evidence += " \(name(Int(leader))) committed it by counting replicas."
-    violation.rule =
-      "A leader must not commit an entry of an earlier term by counting replicas (Figure 8). That entry is "
-      + "committed only together with a later entry of the leader's own term."
+    var violation = violation.citing(requirement)
+    violation.seen += " \(name(Int(leader))) committed it by counting replicas."
+    if !violation.nodes.contains(Int(leader)) { violation.nodes.append(Int(leader)) }
     return violation
   }
 
@@ -347,50 +406,65 @@ extension RaftSafety {
   func checkOrder(_ node: Int, _ index: Int) throws(Violation) {
     let last = members[node].lastApplied
     guard index == max(last, 0) + 1 else {
-      throw appliedOutOfOrder(node, "\(name(node)) applied index \(index).")
+      let skipsSnapshot = last < 0 && members[node].snapshotAtBoot > 0
+      throw appliedOutOfOrder(
+        node, index, skipsSnapshot ? .restoredPrecedesApplied : .entriesAreAppliedInOrder,
+        "\(name(node)) applied index \(index).")
     }
     if last < 0, members[node].snapshotAtBoot > 0 {
       throw Violation(
-        property: "The snapshot is restored before applying", section: "Raft, 7",
-        evidence:
-          "\(name(node)) applied index 1 after a restart without first restoring its snapshot, which "
-          + "covers indices 1 to \(members[node].snapshotAtBoot).",
-        nodes: [node])
+        .snapshotIsRestoredBeforeApplying,
+        seen:
+          """
+          \(name(node)) applied index 1 after a restart without first restoring its snapshot, which covers \
+          indices 1 to \(members[node].snapshotAtBoot).
+          """,
+        subjects: [Subject(.entry, 1)], nodes: [node])
     }
   }
 
   func checkRestoreOrder(_ node: Int, _ index: Int) throws(Violation) {
     guard index >= max(members[node].lastApplied, 0) else {
-      throw appliedOutOfOrder(node, "\(name(node)) restored a snapshot up to index \(index).")
+      throw appliedOutOfOrder(
+        node, index, .staleSnapshotsAreNotInstalled, "\(name(node)) restored a snapshot up to index \(index)."
+      )
     }
     guard index <= highestCommitted else {
-      throw appliedTooEarly(node, "\(name(node)) restored a snapshot up to index \(index).")
+      throw appliedTooEarly(
+        node, index, .restoredIndexIsCommitted, "\(name(node)) restored a snapshot up to index \(index).")
     }
   }
 
-  private func appliedOutOfOrder(_ node: Int, _ what: String) -> Violation {
+  private func appliedOutOfOrder(
+    _ node: Int, _ index: Int, _ requirement: Requirement, _ what: Text
+  ) -> Violation {
     let last = members[node].lastApplied
     return Violation(
-      property: "Entries are applied in order", section: "Raft, 5.3",
-      evidence: last < 0
+      requirement,
+      seen: last < 0
         ? "\(what) It had applied nothing since it started, so index 1 must come next."
         : "\(what) It had applied up to index \(last), so index \(last + 1) must come next.",
-      nodes: [node])
+      subjects: [Subject(.entry, index)], nodes: [node])
   }
 
   func checkCommittedFirst(_ node: Int, _ index: Int) throws(Violation) {
     guard index <= highestCommitted, index <= members[node].shown.commitIndex else {
-      throw appliedTooEarly(node, "\(name(node)) applied index \(index).")
+      throw appliedTooEarly(
+        node, index, .onlyCommittedEntriesAreApplied, "\(name(node)) applied index \(index).")
     }
   }
 
-  private func appliedTooEarly(_ node: Int, _ what: String) -> Violation {
+  private func appliedTooEarly(
+    _ node: Int, _ index: Int, _ requirement: Requirement, _ what: Text
+  ) -> Violation {
     Violation(
-      property: "Only committed entries are applied", section: "Raft, 5.3",
-      evidence:
-        "\(what) Its commit index was only \(members[node].shown.commitIndex), and the cluster had "
-        + "committed up to index \(highestCommitted).",
-      nodes: [node])
+      requirement,
+      seen:
+        """
+        \(what) Its commit index was only \(members[node].shown.commitIndex), and the cluster had \
+        committed up to index \(highestCommitted).
+        """,
+      subjects: [Subject(.entry, index)], nodes: [node])
   }
 
   mutating func checkStateMachineSafety(
@@ -399,11 +473,13 @@ extension RaftSafety {
     let committed = committedEntries[index - 1].mark
     if committed.term != term, committed != .unseen {
       throw Violation(
-        property: "State machine safety", section: "Raft, Figure 3",
-        evidence:
-          "\(name(node)) applied an entry of term \(term) at index \(index), but the committed entry "
-          + "at that index has term \(committed.term).",
-        nodes: [node])
+        .stateMachineSafety,
+        seen:
+          """
+          \(name(node)) applied an entry of term \(term) at index \(index), but the committed entry at that \
+          index has term \(committed.term).
+          """,
+        subjects: [Subject(.entry, index)], nodes: [node])
     }
     while appliedEntries.count < index {
       appliedEntries.append(AppliedEntry(node: -1, term: 0, command: nil))
@@ -419,14 +495,14 @@ extension RaftSafety {
   private func appliedDifferently(
     _ node: Int, _ index: Int, _ term: Int, _ earlier: AppliedEntry
   ) -> Violation {
-    let difference =
+    let difference: Text =
       earlier.term == term
       ? "different commands of term \(term)" : "entries of terms \(earlier.term) and \(term)"
     return Violation(
-      property: "State machine safety", section: "Raft, Figure 3",
-      evidence: earlier.node == node
+      .stateMachineSafety,
+      seen: earlier.node == node
         ? "\(name(node)) applied \(difference) at index \(index), before and after a restart."
         : "\(names([earlier.node, node])) applied \(difference) at index \(index).",
-      nodes: earlier.node == node ? [node] : [earlier.node, node])
+      subjects: [Subject(.entry, index)], nodes: earlier.node == node ? [node] : [node, earlier.node])
   }
 }

@@ -25,6 +25,8 @@ public struct RaftSafety: Sendable {
   var appliedEntries: ContiguousArray<AppliedEntry> = []
   /// The last index that any log or snapshot reached.
   var highestIndex = 0
+  /// By node, the part of its log that a restart last removed, although the crash interrupted no handler.
+  var entriesLostInRestart: [Int: ArraySlice<EntryMark>] = [:]
 
   /// A checker for a cluster of `nodes`, at most 64, that have not started yet. The first `firstMembers` of them, or all,
   /// are members at first; the others may be added later.
@@ -62,6 +64,7 @@ public struct RaftSafety: Sendable {
   /// of its outputs that got out, and pass `cuttingShort`: log and status then count in the cluster's favour, but bind
   /// the node to nothing, as they may not have reached the disk.
   public mutating func crashed(_ node: Int, cuttingShort: Bool = false) {
+    members[node].wasCutShort = cuttingShort
     if cuttingShort {
       let voteTerm = members[node].latestVoteTerm
       if voteTerm >= 0, let vote = terms[voteTerm]?.votes[node] {
@@ -93,7 +96,11 @@ public struct RaftSafety: Sendable {
     while kept < marks.count, first + kept <= count, logs[node][first + kept - 1] == marks[kept] { kept += 1 }
     let changed = first + kept
     if changed <= count {
-      if !members[node].isFresh { noteCommittedLoss(node, from: changed, first: first, marks: marks) }
+      if !members[node].isFresh {
+        noteCommittedLoss(node, from: changed, first: first, marks: marks)
+      } else if !members[node].wasCutShort {
+        entriesLostInRestart[node] = logs[node][(changed - 1)...]
+      }
       noteLoss(node, at: changed)
       logs[node].removeSubrange((changed - 1)...)
     } else {
@@ -198,6 +205,8 @@ public struct RaftSafety: Sendable {
     var snapshotAtBoot = 0
     /// Whether no status was shown since the process started.
     var isFresh = true
+    /// Whether the latest crash interrupted a handler.
+    var wasCutShort: Bool = false
 
     mutating func forgetVolatileState() {
       shown.role = .follower
@@ -249,10 +258,12 @@ public struct RaftSafety: Sendable {
   private func requirePlausible(_ first: Int, _ count: Int, _ node: Int) throws(Violation) {
     guard first >= 1, first <= highestIndex + Self.indexSlack else {
       throw Violation(
-        property: "Consecutive indices", section: "Raft, 5.3",
-        evidence: "\(name(node)) reports log entries from index \(first), but no log has grown past index "
-          + "\(highestIndex) yet. Indices start at 1 and have no gaps.",
-        nodes: [node])
+        .consecutiveIndices,
+        seen: """
+          \(name(node)) reports log entries from index \(first), but no log has grown past index \
+          \(highestIndex) yet. Indices start at 1 and have no gaps.
+          """,
+        subjects: [Subject(.entry, first)], nodes: [node])
     }
   }
 

@@ -9,14 +9,14 @@ public final class KeyValueService: LiveService {
   public let program = "key-value"
   public let ordinaryNodes = 5
   public let pageOperations = ["get", "put", "append", "delete"]
-  public let writeConfirmation = "done. A majority has persisted the write."
+  public let writeConfirmation: Text = "done. A majority has persisted the write."
   public let fieldNames = RaftStatus.fieldNames
 
   private let ledger = ClientLedger<KeyValueInput, KeyValueOutput> { history in
     Linearizability(KeyValueModel()).check(history, budget: 5_000_000)
   } describe: { input, output in
     let model = KeyValueModel()
-    let answer =
+    let answer: Text =
       switch output {
       case .value(let value): model.describe(state: value)
       case .done: "done"
@@ -45,7 +45,7 @@ public final class KeyValueService: LiveService {
     RaftStatus.Role(rawValue: fields[RaftStatus.Field.role.rawValue]).map { "\($0)" }
   }
 
-  public func change(from before: [Int], to now: [Int]) -> String? {
+  public func change(from before: [Int], to now: [Int]) -> Text? {
     let (role, term) = (RaftStatus.Field.role.rawValue, RaftStatus.Field.term.rawValue)
     guard before[role] != now[role] else { return nil }
     switch RaftStatus.Role(rawValue: now[role]) {

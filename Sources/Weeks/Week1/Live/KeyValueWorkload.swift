@@ -125,17 +125,18 @@ final class KeyValueWorkload: ChaosWorkload {
     }
   }
 
-  func judge(pauses: [NodePause], tell: (String) -> Void) async -> Verdict {
+  func judge(pauses: [NodePause], tell: (Text) -> Void) async -> Verdict {
     // What was acknowledged must still be there.
     var caller = ClusterCaller(firstPort: firstPort)
     defer { caller.close() }
     var node = 1
     for key in 1...Self.keys {
       let end = Clock.uptimeMicroseconds + Self.patienceMilliseconds * 1_000
+      let name = "\(prefix)\(key)"
       var isRead = false
       // Who gives up its lead just then cannot tell; asked again, somebody can.
       while !isRead, Clock.uptimeMicroseconds < end {
-        if case .ok = await carryOut(.get("\(prefix)\(key)"), by: 0, through: &caller, at: &node) {
+        if case .ok = await carryOut(.get(name), by: 0, through: &caller, at: &node) {
           isRead = true
         } else {
           try? await Task.sleep(for: .milliseconds(20))
@@ -144,12 +145,16 @@ final class KeyValueWorkload: ChaosWorkload {
       if isRead { continue }
       return .violated(
         Violation(
-          property: "No progress: a key cannot be read", section: "Raft, 8",
-          evidence: "All nodes are running and no link has a fault, but a read of \(prefix)\(key) did not "
-            + "complete."))
+          .noProgressKeyCannotBeRead,
+          seen:
+            "All nodes are running and no link has a fault, but a read of \(name) did not complete.",
+          subjects: [Subject(.key, name)]))
     }
-    do { return Linearizability(KeyValueModel()).check(try History(operations.withLock { $0 })) } catch {
-      return .undecided(reason: "\(error)")
+    do {
+      return Linearizability(KeyValueModel()).check(try History(operations.withLock { $0 }))
+        .citing(.linearizableService)
+    } catch {
+      return .undecided(reason: Text(describing: error))
     }
   }
 }

@@ -29,9 +29,11 @@ public struct Convergence: Sendable {
       if let written, let stranger = replicas.first(where: { !isKnown($0.values[key], of: key, in: written) })
       {
         return violation(
-          "\(name(stranger.node)) holds \(shown(stranger.values[key])) for key \(key), but no client "
-            + "wrote that value.",
-          [stranger.node])
+          """
+          \(name(stranger.node)) holds \(shown(stranger.values[key])) for key \(key), but no client wrote \
+          that value.
+          """,
+          key, [stranger.node])
       }
       let values = replicas.map { $0.values[key] }
       guard let first = values.first, values.contains(where: { $0 != first }) else { continue }
@@ -44,9 +46,11 @@ public struct Convergence: Sendable {
           groups.append((value, [replica.node]))
         }
       }
-      let words = groups.map { "\(names($0.nodes)): \(shown($0.value))" }.joined(separator: "; ")
+      let words = groups.map { group -> Text in "\(names(group.nodes)): \(shown(group.value))" }.joined(
+        by: "; ")
       return violation(
-        "The replicas must agree on key \(key), but they differ (\(words)).", replicas.map(\.node))
+        "The replicas must agree on key \(key), but they differ (\(words)).", key,
+        groups.sorted { $0.nodes.count < $1.nodes.count }.flatMap(\.nodes))
     }
     return .holds
   }
@@ -55,13 +59,13 @@ public struct Convergence: Sendable {
     value.map { written[key]?.contains($0) ?? false } ?? true
   }
 
-  private func shown(_ value: String?) -> String {
+  private func shown(_ value: String?) -> Text {
     value.map { "\"\($0)\"" } ?? "no value"
   }
 
-  private func violation(_ evidence: String, _ nodes: [Int]) -> Verdict {
+  private func violation(_ seen: Text, _ key: String, _ nodes: [Int]) -> Verdict {
     .violated(
       Violation(
-        property: "Eventual convergence", section: "Vogels 2009", evidence: evidence, nodes: nodes))
+        .eventualConvergence, seen: seen, subjects: [Subject(.key, key)], nodes: nodes))
   }
 }

@@ -23,6 +23,10 @@ public struct VersionHistory: Sendable {
     public var hasFailed = false
     /// It was sent more than once, so that it may take effect again later.
     public var isRepeated = false
+    /// Whether fallback replicas counted towards its quorum.
+    public var isSloppy: Bool = false
+    /// The node that it was last sent to, counted from 0, if known.
+    public var node: Int?
 
     public init(
       name: String, value: String?, client: Int, context: Int?, quorum: Int, callMicroseconds: Int
@@ -57,6 +61,8 @@ public struct VersionHistory: Sendable {
     public var callMicroseconds: Int
     public var returnMicroseconds: Int
     public var found: [Version]
+    /// For a read without a quorum, the earlier read that had to repair its replica; nil if the replicas had time to converge.
+    public var repairedBy: Int?
 
     public init(
       client: Int, node: Int, quorum: Int?, callMicroseconds: Int, returnMicroseconds: Int, found: [Version]
@@ -86,6 +92,9 @@ extension VersionHistory.Write {
 }
 
 extension VersionHistory.Read {
+  /// The names of the versions that it returned.
+  var result: Text { found.isEmpty ? "no versions" : list(verbatim: found.map(\.name)) }
+
   /// The read as a report finds it again.
   var witness: Violation.Witness {
     .operation(client: client, callMicroseconds: callMicroseconds, returnMicroseconds: returnMicroseconds)

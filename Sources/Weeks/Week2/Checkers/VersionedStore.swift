@@ -17,6 +17,8 @@ public struct VersionedStore: Sendable {
   public var concurrency: Concurrency
   /// How many replicas a key has.
   public var replicas: Int
+  /// The membership changes so far. They decide which requirement a violation cites, not whether there is one.
+  package var changes: [MembershipChange] = []
 
   public init(_ concurrency: Concurrency, replicas: Int) {
     self.concurrency = concurrency
@@ -33,8 +35,8 @@ public struct VersionedStore: Sendable {
         return .violated(violation)
       }
       let due = key.writes.indices.filter { isDue($0, at: read, in: history) }
-      if let violation = key.return(of: due, in: read) ?? key.loss(of: due, in: read, concurrency) {
-        return .violated(violation)
+      if let missed = key.return(of: due, in: read) ?? key.loss(of: due, in: read, concurrency) {
+        return .violated(missed.explained(in: history, changes: changes))
       }
     }
     return .holds
@@ -112,21 +114,22 @@ private struct KeyHistory {
   func invention(in read: VersionHistory.Read) -> Violation? {
     for version in read.found {
       guard let place = places[version.name], writes[place].callMicroseconds <= read.returnMicroseconds else {
-        return violation(
-          "Nothing is invented", read, [], version.name,
-          "No client had written that version to this key.")
+        var invented = violation(
+          .nothingInvented, read, [], [version.name], "No client had written that version to this key.")
+        invented.subjects.insert(Subject(.value, version.name), at: 0)
+        return invented
       }
       if writes[place].value != version.value {
         return violation(
-          "Nothing is invented", read, [place],
-          version.name,
-          "The read returned \(shown(version.value)) for that version, but it was written as "
-            + "\(shown(writes[place].value)).")
+          .nothingInvented, read, [place], [version.name],
+          """
+          The read returned \(shown(version.value)) for that version, but it was written as \
+          \(shown(writes[place].value)).
+          """)
       }
       if writes[place].hasFailed {
         return violation(
-          "A failed write never takes effect", read, [place],
-          version.name,
+          .failedWriteNoEffect, read, [place], [version.name],
           "That write was answered with \"failed\", so it must never take effect.")
       }
     }
@@ -138,7 +141,7 @@ private struct KeyHistory {
     var seen: Set<Int> = []
     guard let write = found(in: read).first(where: { !seen.insert($0).inserted }) else { return nil }
     return violation(
-      "One write creates one version", read, [write], writes[write].name,
+      .oneVersionPerWrite, read, [write], [writes[write].name],
       "The result lists that version twice, but it must appear only once.")
   }
 
@@ -147,33 +150,51 @@ private struct KeyHistory {
     let found = found(in: read)
     for older in found where !writes[older].isRepeated {
       guard let newer = found.first(where: { superseded[$0].contains(older) }) else { continue }
-      return violation(
-        "A superseded version is not a sibling", read, [older, newer],
-        list([writes[older].name, writes[newer].name]),
-        "They must not be siblings: \(writes[newer].name) supersedes \(writes[older].name), because its "
-          + "client had read \(path(to: older, from: newer))."
+      var siblings = violation(
+        .noSupersededSiblings, read, [older, newer],
+        [writes[older].name, writes[newer].name],
+        """
+        They must not be siblings: \(writes[newer].name) supersedes \(writes[older].name), because its \
+        client had read \(path(to: older, from: newer)).
+        """
       )
+      if let source = writes[newer].context.map({ history.reads[$0] }) {
+        let origin: Text =
+          """
+          The put of \(writes[newer].name) carried the context of client \(source.client)'s read through \
+          \(name(source.node)), which returned \(source.result).
+          """
+        siblings.seen = [siblings.seen, origin].joined(by: " ")
+        siblings.witnesses.insert(source.witness, at: 1)
+      }
+      siblings.expected =
+        "a record with \(writes[newer].name) drops \(writes[older].name), which that put's context covers"
+      siblings.include(nodes: [writes[newer].node].compactMap(\.self))
+      return siblings
     }
     return nil
   }
 
   /// A version that a write supersedes of which the read must know.
-  func `return`(of due: [Int], in read: VersionHistory.Read) -> Violation? {
+  func `return`(of due: [Int], in read: VersionHistory.Read) -> MissedWrite? {
     for older in found(in: read) where !writes[older].isRepeated {
       guard let newer = due.first(where: { superseded[$0].contains(older) }) else { continue }
-      return violation(
-        "Superseded versions do not reappear", read, [older, newer],
-        writes[older].name,
-        "That version must not be returned: \(acknowledgement(newer, read)) supersedes it, because its "
-          + "client had read \(path(to: older, from: newer))."
+      var stale = violation(
+        .noSupersededReads, read, [older, newer], [writes[older].name],
+        """
+        That version must not be returned: \(acknowledgement(newer, read)) supersedes it, because its \
+        client had read \(path(to: older, from: newer)).
+        """
       )
+      if let source = writes[newer].context { stale.witnesses.insert(history.reads[source].witness, at: 1) }
+      return MissedWrite(write: writes[newer], read: read, returnsSuperseded: true, violation: stale)
     }
     return nil
   }
 
   /// A write of which the read must know, and of which it shows no sign.
   func loss(of due: [Int], in read: VersionHistory.Read, _ concurrency: VersionedStore.Concurrency)
-    -> Violation?
+    -> MissedWrite?
   {
     let found = found(in: read)
     // A deletion may have been left out of what was returned.
@@ -191,8 +212,8 @@ private struct KeyHistory {
         }
       if isExcused { continue }
       let missing = acknowledgement(write, read)
-      let words = found.isEmpty ? "no versions" : list(found.map { writes[$0].name })
-      let reason =
+      let words = read.result
+      let reason: Text =
         switch concurrency {
         case .siblings where found.isEmpty:
           "The result must include \(missing), because no client that had read it has deleted it."
@@ -203,16 +224,15 @@ private struct KeyHistory {
         case .lastWriterWins:
           "The result must include \(missing), which is newer because its client had read \(words)."
         }
-      return violation(
-        "Reads see acknowledged writes", read, [write],
-        words, reason)
+      let lost = violation(.acknowledgedWritesVisible, read, [write], read.found.map(\.name), reason)
+      return MissedWrite(write: writes[write], read: read, returnsSuperseded: false, violation: lost)
     }
     return nil
   }
 
   // MARK: Words
 
-  private func acknowledgement(_ write: Int, _ read: VersionHistory.Read) -> String {
+  private func acknowledgement(_ write: Int, _ read: VersionHistory.Read) -> Text {
     let time = writes[write].acknowledgedMicroseconds ?? 0
     let age = milliseconds(read.callMicroseconds - time)
     let quorums = "W = \(writes[write].quorum)" + (read.quorum.map { ", R = \($0)" } ?? "")
@@ -222,23 +242,28 @@ private struct KeyHistory {
   }
 
   /// How a write came to know of an earlier one: "c1.2", or "c2.1, whose client had read c1.2".
-  private func path(to older: Int, from newer: Int) -> String {
+  private func path(to older: Int, from newer: Int) -> Text {
     let read = writes[newer].context.map { history.reads[$0] }
     let seen = read.map(found) ?? []
-    if seen.contains(older) { return writes[older].name }
-    guard let next = seen.first(where: { superseded[$0].contains(older) }) else { return writes[older].name }
+    if seen.contains(older) { return Text(verbatim: writes[older].name) }
+    guard let next = seen.first(where: { superseded[$0].contains(older) }) else {
+      return Text(verbatim: writes[older].name)
+    }
     return "\(writes[next].name), which supersedes \(writes[older].name)"
   }
 
-  private func shown(_ value: String?) -> String { value.map { "\"\($0)\"" } ?? "a deletion" }
+  private func shown(_ value: String?) -> Text { value.map { "\"\($0)\"" } ?? "a deletion" }
 
   private func violation(
-    _ property: String, _ read: VersionHistory.Read, _ concerned: [Int], _ result: String, _ reason: String
+    _ requirement: Requirement, _ read: VersionHistory.Read, _ concerned: [Int], _ versions: [String],
+    _ reason: Text
   ) -> Violation {
-    Violation(
-      property: property, section: "Dynamo, 4.4",
-      evidence:
+    let result: Text = versions.isEmpty ? "no versions" : list(verbatim: versions)
+    return Violation(
+      requirement,
+      seen:
         "Client \(read.client) read \(history.key) through \(name(read.node)) and got \(result). \(reason)",
+      subjects: concerned.reversed().map { Subject(.value, writes[$0].name) } + [Subject(.key, history.key)],
       nodes: [read.node], witnesses: concerned.map { writes[$0].witness } + [read.witness])
   }
 }

@@ -50,7 +50,7 @@ public final class StoreService: LiveService {
   }
 
   public func role(of fields: [Int]) -> String? { nil }
-  public func change(from before: [Int], to now: [Int]) -> String? { nil }
+  public func change(from before: [Int], to now: [Int]) -> Text? { nil }
 
   // MARK: Requests
 
@@ -73,8 +73,8 @@ public final class StoreService: LiveService {
       guard let context = Self.context(passed), isRead(context.read, of: key) else {
         return .problem(
           .badRequest,
-          "invalid \(Self.contextHeader) header: copy it unchanged from the response to a GET of the "
-            + "same key")
+          "invalid \(Self.contextHeader) header: copy it unchanged from the response to a GET of the same key"
+        )
       }
       let client = request.headers[Self.clientHeader].first.flatMap { UInt16($0) }
       return await put(
@@ -151,8 +151,10 @@ public final class StoreService: LiveService {
   private static func quorumProblem(_ name: String) -> WebResponse {
     .problem(
       .badRequest,
-      "?\(name)= must be a number of replicas from 1 to \(StoreBounds.replicas), and &quorum= must "
-        + "be strict, sloppy or linearizable"
+      """
+      ?\(name)= must be a number of replicas from 1 to \(StoreBounds.replicas), and &quorum= must be \
+      strict, sloppy or linearizable
+      """
     )
   }
 
@@ -223,21 +225,23 @@ public final class StoreService: LiveService {
     if case .sloppy = quorum { 0 } else { quorum.count }
   }
 
-  private static func describe(_ input: Input, _ output: Output?) -> (request: String, answer: String) {
-    let request =
+  private static func describe(_ input: Input, _ output: Output?) -> (request: Text, answer: Text) {
+    let request: Text =
       switch input {
       case .get(let key, let quorum, _): "get(\"\(key)\"), R = \(quorum.count)"
       case .put(let key, let version, _, let quorum):
-        "put(\"\(key)\", \(version.value.map { "\"\($0)\"" } ?? "nothing")), W = \(quorum.count)"
+        "put(\"\(key)\", \(shown(version.value) ?? "nothing")), W = \(quorum.count)"
       }
-    let answer =
+    let answer: Text =
       switch output {
       case .found(let versions):
         versions.isEmpty
-          ? "nothing" : versions.map { $0.value.map { "\"\($0)\"" } ?? "deleted" }.joined(separator: ", ")
+          ? "nothing" : versions.map { shown($0.value) ?? "deleted" }.joined(by: ", ")
       case .stored: "stored"
       case nil: "no answer"
       }
     return (request, answer)
   }
+
+  private static func shown(_ value: String?) -> Text? { value.map { "\"\($0)\"" } }
 }

@@ -125,16 +125,17 @@ final class StoreWorkload: ChaosWorkload {
     return true
   }
 
-  func judge(pauses: [NodePause], tell: (String) -> Void) async -> Verdict {
+  func judge(pauses: [NodePause], tell: (Text) -> Void) async -> Verdict {
     var caller = ClusterCaller(firstPort: firstPort)
     defer { caller.close() }
     for key in histories.withLock({ $0.keys.indices }) {
       for node in 1...nodes where !(await answers(key, at: node, through: &caller)) {
         return .violated(
           Violation(
-            property: "No progress: request fails despite a quorum", section: "Dynamo, 4.5",
-            evidence:
-              "All nodes are up and all links work, but n\(node) does not answer a read of \(prefix)\(key)."))
+            .quorumAvailable,
+            seen:
+              "All nodes are up and all links work, but n\(node) does not answer a read of \(prefix + String(key)).",
+            subjects: [Subject(.key, prefix + String(key))], nodes: [node - 1]))
       }
     }
     let checker = VersionedStore(

@@ -74,27 +74,34 @@ public struct AccountRules: Sendable {
   ///
   /// - Parameter cents: by how many the balance changes; nil if the event is none that a reader knows.
   public mutating func noteAppended(_ id: String, account: String, cents: Int?, time: Int) throws(Violation) {
-    let place = "\(account)/\(version(of: account) + 1)"
+    var place: String { "\(account)/\(version(of: account) + 1)" }
     guard let command = commands[id], command.account == account, let cents, command.cents == cents else {
-      throw violation(
-        "Every event matches a command",
-        commands[id].map {
+      throw Violation(
+        .everyEventMatchesACommand,
+        expected: commands[id].map { "an event of schema 2 that changes \($0.account) by \($0.cents) cents" },
+        seen: commands[id].map {
           "Event \(place) was appended for command \(words($0)), but it does not match that command."
         }
-          ?? "Event \(place) was appended for command \"\(id)\", which no client sent.")
+          ?? "Event \(place) was appended for command \"\(id)\", which no client sent.",
+        subjects: [Subject(.request, id), Subject(.account, account)])
     }
     if let version = done[id] {
-      throw violation(
-        "A command is applied at most once",
-        "Event \(place) was appended for command \(words(command)), which had already produced event "
-          + "\(account)/\(version).")
+      throw Violation(
+        .commandIsAppliedAtMostOnce,
+        seen: """
+          Event \(place) was appended for command \(words(command)), which had already produced event \
+          \(account)/\(version).
+          """,
+        subjects: [Subject(.request, id), Subject(.account, account)])
     }
     let balance = balance(of: account)
     guard balance + cents >= 0 else {
-      throw violation(
-        "No balance is negative",
-        "Event \(place) was appended for command \(words(command)), but \(account) holds only "
-          + "\(balance) cents.")
+      throw Violation(
+        .noBalanceIsNegative,
+        expected: "the reply .insufficient, and no event",
+        seen:
+          "Event \(place) was appended for command \(words(command)), but \(account) holds only \(balance) cents.",
+        subjects: [Subject(.request, id), Subject(.account, account)])
     }
     done[id] = version(of: account) + 1
     add(
@@ -114,21 +121,21 @@ public struct AccountRules: Sendable {
     guard let events = accounts[account], events.indices.contains(version &- 1),
       events[version - 1].needsLetter
     else {
-      throw violation(
-        "Letters only for large withdrawals",
-        "A letter was mailed for \(account)/\(version). "
+      throw Violation(
+        .lettersOnlyForLargeWithdrawals,
+        seen: "A letter was mailed for \(account)/\(version). "
           + (version > self.version(of: account) || version < 1
             ? "There is no such event."
             : accounts[account]?[version - 1].command == nil
               ? "That event has schema 1, so its letter was already mailed when it was written."
               : "That event changes the balance by \(accounts[account]?[version - 1].cents ?? 0) cents."),
-        section: Self.replay)
+        subjects: [Subject(.account, account)])
     }
     guard letters.insert(Place(account: account, version: version)).inserted else {
-      throw violation(
-        "One letter per withdrawal",
-        "A second letter for \(account)/\(version) was mailed, under a different letter id.",
-        section: Self.replay)
+      throw Violation(
+        .oneLetterPerWithdrawal,
+        seen: "A second letter for \(account)/\(version) was mailed, under a different letter id.",
+        subjects: [Subject(.account, account)])
     }
   }
 
@@ -138,11 +145,13 @@ public struct AccountRules: Sendable {
   public func checkDone(_ id: String, version: Int) -> Verdict {
     guard done[id] != version else { return .holds }
     return .violated(
-      violation(
-        "Acknowledged commands are in the store",
-        "Command \(commands[id].map(words) ?? id) was acknowledged as done at version \(version). "
+      Violation(
+        .acknowledgedCommandsAreInTheStore,
+        seen:
+          "Command \(commands[id].map(words) ?? Text(verbatim: id)) was acknowledged as done at version \(version). "
           + (done[id].map { "In the store, its event has version \($0)." }
-            ?? "The store has no event for this command.")))
+            ?? "The store has no event for this command."),
+        subjects: [Subject(.request, id)] + (commands[id].map { [Subject(.account, $0.account)] } ?? [])))
   }
 
   /// A command was answered: there is not enough. Since it was asked for, the account has had at least this version.
@@ -151,19 +160,25 @@ public struct AccountRules: Sendable {
     let events = accounts[command.account] ?? []
     if let doneAt = done[id], doneAt <= version {
       return .violated(
-        violation(
-          "A retry of an applied command succeeds",
-          "Command \(words(command)) is already in the store as event \(command.account)/\(doneAt), "
-            + "but a retry of it was refused."))
+        Violation(
+          .retryOfAnAppliedCommandSucceeds,
+          expected: "the reply .done with version \(doneAt)",
+          seen: """
+            Command \(words(command)) is already in the store as event \(command.account)/\(doneAt), but a \
+            retry of it was refused.
+            """,
+          subjects: [Subject(.request, id), Subject(.account, command.account)]))
     }
     let least = (version...max(version, events.count)).map { $0 == 0 ? 0 : events[$0 - 1].balance }.min() ?? 0
     guard least + command.cents >= 0 else { return .holds }
     return .violated(
-      violation(
-        "A covered withdrawal is not refused",
-        "Command \(words(command)) was refused, although \(command.account) has held at least "
-          + "\(least) cents ever since the command was sent."
-      ))
+      Violation(
+        .coveredWithdrawalIsNotRefused,
+        seen: """
+          Command \(words(command)) was refused, although \(command.account) has held at least \(least) \
+          cents ever since the command was sent.
+          """,
+        subjects: [Subject(.request, id), Subject(.account, command.account)]))
   }
 
   /// A query for an account was answered.
@@ -177,30 +192,32 @@ public struct AccountRules: Sendable {
     let events = accounts[account] ?? []
     guard version >= 0, version <= events.count else {
       return .violated(
-        violation(
-          "Query results match the events",
-          "A query reported version \(version) of \(account), but the account has \(events.count) "
-            + "events.",
-          section: Self.projection))
+        Violation(
+          .queryResultsMatchTheEvents,
+          seen:
+            "A query reported version \(version) of \(account), but the account has \(events.count) events.",
+          subjects: [Subject(.account, account)]))
     }
     let right = version == 0 ? 0 : events[version - 1].balance
     guard cents == right else {
       return .violated(
-        violation(
-          "Query results match the events",
-          "A query reported \(cents) cents in \(account) at version \(version), but the events up to that "
-            + "version add up to \(right)." + guess(cents &- right, events.prefix(version)),
-          section: Self.projection))
+        Violation(
+          .queryResultsMatchTheEvents,
+          seen: """
+            A query reported \(cents) cents in \(account) at version \(version), but the events up to that \
+            version add up to \(right).
+            """ + guess(cents &- right, events.prefix(version)),
+          subjects: [Subject(.account, account)]))
     }
     guard version >= wanted else {
       return .violated(
-        violation(
-          "Read your writes",
-          "A query asked for \(account) at version \(wanted) or later, but the reply has version "
-            + "\(version).",
-          section: Self.projection))
+        Violation(
+          .readYourWrites,
+          seen:
+            "A query asked for \(account) at version \(wanted) or later, but the reply has version \(version).",
+          subjects: [Subject(.account, account)]))
     }
-    guard version >= known else { return .violated(back(account, "version", version, known)) }
+    guard version >= known else { return .violated(back(account, version, known)) }
     return .holds
   }
 
@@ -208,27 +225,29 @@ public struct AccountRules: Sendable {
   public func checkTotal(cents: Int, position: Int, known: Int) -> Verdict {
     guard totals.indices.contains(position), totals[position] == cents else {
       return .violated(
-        violation(
-          "Query results match the events",
-          "A query reported a total of \(cents) cents for all accounts at position \(position). "
+        Violation(
+          .totalMatchesTheEvents,
+          seen: "A query reported a total of \(cents) cents for all accounts at position \(position). "
             + (totals.indices.contains(position)
               ? "The events up to that position add up to \(totals[position])."
-              : "The store holds \(self.position) events."),
-          section: Self.projection))
+              : "The store holds \(self.position) events.")))
     }
-    guard position >= known else { return .violated(back("all accounts", "position", position, known)) }
+    guard position >= known else { return .violated(back(nil, position, known)) }
     return .holds
   }
 
-  private func back(_ what: String, _ unit: String, _ now: Int, _ before: Int) -> Violation {
-    violation(
-      "Monotonic reads on each node",
-      "The node reported \(unit) \(now) for \(what) after it had already reported \(unit) \(before).",
-      section: Self.projection)
+  private func back(_ account: String?, _ now: Int, _ before: Int) -> Violation {
+    Violation(
+      .monotonicReadsOnEachNode,
+      seen: account.map {
+        "The node reported version \(now) for \($0) after it had already reported version \(before)."
+      }
+        ?? "The node reported position \(now) for all accounts after it had already reported position \(before).",
+      subjects: account.map { [Subject(.account, $0)] } ?? [])
   }
 
   /// What one mistake would come to this difference.
-  private func guess(_ difference: Int, _ events: ArraySlice<Entry>) -> String {
+  private func guess(_ difference: Int, _ events: ArraySlice<Entry>) -> Text {
     for (place, event) in events.enumerated().reversed() where event.cents != 0 {
       if difference == event.cents { return " Check whether version \(place + 1) was applied twice." }
       if difference == -event.cents { return " Check whether version \(place + 1) was skipped." }
@@ -244,27 +263,22 @@ public struct AccountRules: Sendable {
       for (place, event) in events.enumerated()
       where event.needsLetter && !letters.contains(Place(account: account, version: place + 1)) {
         return .violated(
-          violation(
-            "Every large withdrawal gets a letter",
-            "Event \(account)/\(place + 1) is a withdrawal of \(-event.cents) cents, but no letter was "
-              + "mailed for it.",
-            section: Self.replay))
+          Violation(
+            .everyLargeWithdrawalGetsALetter,
+            seen: """
+              Event \(account)/\(place + 1) is a withdrawal of \(-event.cents) cents, but no letter was mailed \
+              for it.
+              """,
+            subjects: [Subject(.account, account)]))
       }
     }
     return .holds
   }
 
-  private func words(_ command: Command) -> String {
-    "\(command.id) (\(command.cents < 0 ? "withdraw" : "deposit") \(abs(command.cents)), \(command.account))"
+  private func words(_ command: Command) -> Text {
+    command.cents < 0
+      ? "\(command.id) (withdraw \(-command.cents), \(command.account))"
+      : "\(command.id) (deposit \(command.cents), \(command.account))"
   }
 
-  private func violation(_ property: String, _ evidence: String, section: String = Self.aggregate)
-    -> Violation
-  {
-    Violation(property: property, section: section, evidence: evidence)
-  }
-
-  private static let aggregate = "Vernon 2013, appendix A"
-  private static let projection = "Young, CQRS Documents"
-  private static let replay = "Fowler, Event Sourcing"
 }

@@ -32,28 +32,32 @@ public struct ConsumerGroups: Sendable {
     for join in joins {
       if let before = assigned[join.generation]?[join.member], before != join.partitions {
         throw Violation(
-          property: "One assignment per generation", section: "Kafka, 3.2",
-          evidence:
-            "In generation \(join.generation) of group \(name), \(join.member) was first assigned "
-            + "partitions [\(words(before))] and later [\(words(join.partitions))]. A new assignment needs "
-            + "a new generation.")
+          .oneAssignmentPerGeneration,
+          seen: """
+            In generation \(join.generation) of group \(name), \(join.member) was first assigned partitions \
+            [\(words(before))] and later [\(words(join.partitions))]. A new assignment needs a new generation.
+            """,
+          subjects: [Subject(.member, join.member), Subject(.group, name)])
       }
       assigned[join.generation, default: [:]][join.member] = join.partitions
       for partition in join.partitions {
         guard (0..<partitions).contains(partition) else {
           throw Violation(
-            property: "Each partition is assigned to one member", section: "Kafka, 3.2",
-            evidence:
-              "Member \(join.member) of group \(name) was assigned partition \(partition), but the topic "
-              + "has only partitions 0 to \(partitions - 1)."
-          )
+            .assignedPartitionsExist,
+            seen: """
+              Member \(join.member) of group \(name) was assigned partition \(partition), but the topic has \
+              only partitions 0 to \(partitions - 1).
+              """,
+            subjects: [Subject(.member, join.member), Subject(.group, name)])
         }
         if let owner = owners[join.generation]?[partition], owner != join.member {
           throw Violation(
-            property: "Each partition is assigned to one member", section: "Kafka, 3.2",
-            evidence:
-              "In generation \(join.generation) of group \(name), partition \(partition) was assigned to "
-              + "both \(owner) and \(join.member).")
+            .eachPartitionIsAssignedToOneMember,
+            seen: """
+              In generation \(join.generation) of group \(name), partition \(partition) was assigned to both \
+              \(owner) and \(join.member).
+              """,
+            subjects: [Subject(.member, join.member), Subject(.member, owner), Subject(.group, name)])
         }
         owners[join.generation, default: [:]][partition] = join.member
       }
@@ -87,9 +91,12 @@ public struct ConsumerGroups: Sendable {
       }
       guard answer.generation < highest else { continue }
       throw Violation(
-        property: "Generations never decrease", section: "Kafka, 3.2",
-        evidence: "Group \(name) had reached generation \(highest), but a later reply reported generation "
-          + "\(answer.generation).")
+        .generationsNeverDecrease,
+        seen: """
+          Group \(name) had reached generation \(highest), but a later reply reported generation \
+          \(answer.generation).
+          """,
+        subjects: [Subject(.group, name)])
     }
   }
 
@@ -106,27 +113,33 @@ public struct ConsumerGroups: Sendable {
       }
       if commit.generation < highest {
         throw Violation(
-          property: "Commits from old generations are rejected", section: "Kafka, 3.2",
-          evidence:
-            "The log accepted a commit (\(words(commit.offsets))) from \(commit.member) in generation "
-            + "\(commit.generation), although group \(name) had already reached generation \(highest).")
+          .commitsFromOldGenerationsAreRejected,
+          expected: "the reply .refused",
+          seen: """
+            The log accepted a commit (\(words(commit.offsets))) from \(commit.member) in generation \
+            \(commit.generation), although group \(name) had already reached generation \(highest).
+            """,
+          subjects: [Subject(.member, commit.member), Subject(.group, name)])
       }
       let own = assigned[commit.generation]?[commit.member] ?? []
       if let foreign = commit.offsets.keys.sorted().first(where: { !own.contains($0) }) {
         throw Violation(
-          property: "A member commits only its own partitions", section: "Kafka, 3.2",
-          evidence:
-            "The log accepted a commit of partition \(foreign) from \(commit.member) of group \(name) in "
-            + "generation \(commit.generation), but that member was assigned partitions [\(words(own))].")
+          .memberCommitsOnlyItsOwnPartitions,
+          expected: "the reply .refused",
+          seen: """
+            The log accepted a commit of partition \(foreign) from \(commit.member) of group \(name) in \
+            generation \(commit.generation), but that member was assigned partitions [\(words(own))].
+            """,
+          subjects: [Subject(.member, commit.member), Subject(.group, name)])
       }
     }
   }
 
-  private func words(_ offsets: [Int: Int]) -> String {
+  private func words(_ offsets: [Int: Int]) -> Text {
     offsets.isEmpty
       ? "no offsets"
       : offsets.sorted { $0.key < $1.key }.map { "offset \($0.value) of partition \($0.key)" }
-        .joined(separator: ", ")
+        .joined(by: ", ")
   }
 
   /// An offset that was committed, or found, is found by everyone later, or one that is higher; and it is one that somebody
@@ -151,18 +164,20 @@ public struct ConsumerGroups: Sendable {
         let found = fetch.offsets[partition] ?? 0
         if found < highest {
           throw Violation(
-            property: "Committed offsets are durable", section: "Kafka, 3.2",
-            evidence: "Group \(name) had committed offset \(highest) of partition \(partition). "
+            .committedOffsetsAreDurable,
+            seen: "Group \(name) had committed offset \(highest) of partition \(partition). "
               + (fetch.offsets[partition] == nil
-                ? "A later fetch returned no offset." : "A later fetch returned offset \(found)."))
+                ? "A later fetch returned no offset." : "A later fetch returned offset \(found)."),
+            subjects: [Subject(.group, name)])
         }
         if found > 0, !asked.contains(where: { $0.offset == found && $0.call <= fetch.time }) {
           throw Violation(
-            property: "Committed offsets are durable", section: "Kafka, 3.2",
-            evidence:
-              "The log reported that group \(name) had committed offset \(found) of partition "
-              + "\(partition), but no member sent such a commit."
-          )
+            .onlyCommittedOffsetsAreReported,
+            seen: """
+              The log reported that group \(name) had committed offset \(found) of partition \(partition), but \
+              no member sent such a commit.
+              """,
+            subjects: [Subject(.group, name)])
         }
       }
     }

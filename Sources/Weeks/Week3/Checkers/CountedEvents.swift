@@ -29,23 +29,25 @@ public struct CountedEvents: Sendable {
       let (total, right) = (totals[name] ?? 0, expected[name] ?? 0)
       guard total != right else { continue }
       // A total may be any number that a service sends.
-      let reason = guess(total &- right, orders.filter { $0.name == name })
+      let difference = total &- right
+      let suspects = orders.filter { $0.name == name && $0.amount.magnitude == difference.magnitude }
       return .violated(
         Violation(
-          property: "Every event is counted exactly once", section: "Helland 2007, 4",
-          evidence: "The total of \(name) is \(total), but the events add up to \(right)." + (reason ?? "")))
+          .everyEventIsCountedExactlyOnce,
+          seen: "The total of \(name) is \(total), but the events add up to \(right)."
+            + guess(difference, suspects),
+          subjects: suspects.prefix(3).map { Subject(.order, $0.id) } + [Subject(.key, name)]))
     }
     return .holds
   }
 
   /// The single mistakes that would give this difference. The totals cannot tell orders of the same amount apart.
-  private func guess(_ difference: Int, _ orders: [Order]) -> String? {
-    let suspects = orders.filter { difference.magnitude == $0.amount.magnitude }
-    let guesses = [false, true].compactMap { isOver -> String? in
+  private func guess(_ difference: Int, _ suspects: [Order]) -> Text {
+    let guesses = [false, true].compactMap { isOver -> Text? in
       let alike = suspects.filter { $0.isOver == isOver }
       guard let first = alike.first else { return nil }
       let list = alike.prefix(4).map(\.id).joined(separator: ", ") + (alike.count > 4 ? ", …" : "")
-      let ids = alike.count > 1 ? "one of \(list)" : list
+      let ids: Text = alike.count > 1 ? "one of \(list)" : Text(verbatim: list)
       return switch ((difference > 0) == (first.amount > 0), isOver) {
       case (true, false): " Check whether \(ids) was counted twice."
       case (false, false): " Check whether \(ids) was skipped."
@@ -53,6 +55,6 @@ public struct CountedEvents: Sendable {
       case (false, true): " Check whether \(ids) was reversed twice."
       }
     }
-    return guesses.isEmpty ? nil : guesses.joined()
+    return guesses.joined(by: "")
   }
 }

@@ -4,6 +4,21 @@ import Checkers
 /// sent, and a key that is used for something else is refused (Helland, "Life beyond distributed transactions", 2007; Stripe's
 /// and the IETF's Idempotency-Key header).
 public struct IdempotentRequests: Sendable {
+  /// An idempotency key together with the user who chose it.
+  public struct UserKey: Sendable, Hashable, TextConvertible {
+    let user: String
+    let key: String
+
+    /// Creates a user's key.
+    public init(user: String, key: String) {
+      self.user = user
+      self.key = key
+    }
+
+    /// The user and the key in words.
+    public var text: Text { "\(user)'s key \(key)" }
+  }
+
   /// A request as one client sent it once. Times are microseconds.
   public struct Request: Sendable {
     public enum Answer: Sendable, Equatable {
@@ -14,13 +29,13 @@ public struct IdempotentRequests: Sendable {
     }
 
     /// Whose key it is, and the key.
-    public var name: String
+    public var name: UserKey
     public var body: String
     public var call: Int
     public var answer: Answer?
     public var time: Int?
 
-    public init(name: String, body: String, call: Int) {
+    public init(name: UserKey, body: String, call: Int) {
       self.name = name
       self.body = body
       self.call = call
@@ -30,10 +45,10 @@ public struct IdempotentRequests: Sendable {
   /// What there is in the end.
   public struct Effect: Sendable {
     public var id: String
-    public var name: String
+    public var name: UserKey
     public var body: String
 
-    public init(id: String, name: String, body: String) {
+    public init(id: String, name: UserKey, body: String) {
       self.id = id
       self.name = name
       self.body = body
@@ -58,24 +73,29 @@ public struct IdempotentRequests: Sendable {
 
   /// Each key has one effect at most, which was asked for. Returns the effects by their names.
   private func judge(_ effects: [Effect], _ requests: [Request]) throws(Violation) -> [String: Effect] {
-    var byName: [String: Effect] = [:]
+    var byName: [UserKey: Effect] = [:]
     var byID: [String: Effect] = [:]
     for effect in effects {
       if let other = byName.updateValue(effect, forKey: effect.name) {
-        throw violation(
-          "One order per idempotency key",
-          "\(effect.name) created two orders: \(other.id) (\(other.body)) and \(effect.id) "
-            + "(\(effect.body)).")
+        throw Violation(
+          .oneOrderPerIdempotencyKey,
+          seen:
+            "\(effect.name) created two orders: \(other.id) (\(other.body)) and \(effect.id) (\(effect.body)).",
+          subjects: [Subject(.order, effect.id), Subject(.order, other.id), Subject(.key, effect.name.key)])
       }
       if let other = byID.updateValue(effect, forKey: effect.id) {
-        throw violation(
-          "One order per idempotency key",
-          "The order id \(effect.id) was used twice: for \(other.name) and for \(effect.name).")
+        throw Violation(
+          .orderIDsAreUnique,
+          seen: "The order id \(effect.id) was used twice: for \(other.name) and for \(effect.name).",
+          subjects: [
+            Subject(.order, effect.id), Subject(.key, effect.name.key), Subject(.key, other.name.key),
+          ])
       }
       guard requests.contains(where: { $0.name == effect.name && $0.body == effect.body }) else {
-        throw violation(
-          "Every order was requested",
-          "Order \(effect.id) (\(effect.body)) exists for \(effect.name), but no user requested it.")
+        throw Violation(
+          .everyOrderWasRequested,
+          seen: "Order \(effect.id) (\(effect.body)) exists for \(effect.name), but no user requested it.",
+          subjects: [Subject(.order, effect.id), Subject(.key, effect.name.key)])
       }
     }
     return byID
@@ -83,23 +103,32 @@ public struct IdempotentRequests: Sendable {
 
   private func judge(_ request: Request, done effect: Effect?, _ id: String) throws(Violation) {
     guard let effect else {
-      throw violation(
-        "Acknowledged results are durable",
-        "The request with \(request.name) (\(request.body)) was acknowledged as order \(id), but "
-          + "that order is not on disk.")
+      throw Violation(
+        .acknowledgedOrdersAreOnDisk,
+        seen: """
+          The request with \(request.name) (\(request.body)) was acknowledged as order \(id), but that \
+          order is not on disk.
+          """,
+        subjects: [Subject(.order, id), Subject(.key, request.name.key)])
     }
     guard effect.name == request.name else {
-      throw violation(
-        "Idempotency keys are scoped per user",
-        "The request with \(request.name) (\(request.body)) was acknowledged as order \(id), but "
-          + "that order belongs to \(effect.name)."
-      )
+      throw Violation(
+        effect.name.key == request.name.key ? .idempotencyKeysAreScopedPerUser : .orderIDStaysWithItsKey,
+        seen: """
+          The request with \(request.name) (\(request.body)) was acknowledged as order \(id), but that \
+          order belongs to \(effect.name).
+          """,
+        subjects: [Subject(.order, id), Subject(.key, request.name.key)])
     }
     guard effect.body == request.body else {
-      throw violation(
-        "A key reused for another request is rejected",
-        "The request with \(request.name) asked for \(request.body), but it was answered with order "
-          + "\(id), which is for \(effect.body).")
+      throw Violation(
+        .keyReusedForAnotherRequestIsRejected,
+        expected: "the reply .conflict",
+        seen: """
+          The request with \(request.name) asked for \(request.body), but it was answered with order \(id), \
+          which is for \(effect.body).
+          """,
+        subjects: [Subject(.key, request.name.key), Subject(.order, id)])
     }
   }
 
@@ -108,14 +137,12 @@ public struct IdempotentRequests: Sendable {
       $0.name == request.name && $0.body != request.body && $0.call <= request.time ?? .max
     }
     guard !others else { return }
-    throw violation(
-      "A retry returns the same order",
-      "The request with \(request.name) (\(request.body)) was rejected as a conflict, although the "
-        + "key was never used for a different request."
-    )
-  }
-
-  private func violation(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "Idempotency-Key", evidence: evidence)
+    throw Violation(
+      .retryReturnsTheSameOrder,
+      seen: """
+        The request with \(request.name) (\(request.body)) was rejected as a conflict, although the key \
+        was never used for a different request.
+        """,
+      subjects: [Subject(.key, request.name.key)])
   }
 }

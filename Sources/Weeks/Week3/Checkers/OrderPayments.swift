@@ -44,53 +44,69 @@ public struct OrderPayments: Sendable {
     var paid: [String: Int] = [:]
     for transfer in transfers {
       guard let order = byID[transfer.order] else {
-        return violation(
-          "Every transfer matches an order",
-          "Transfer \"\(transfer.id)\" is for order \(transfer.order), which does not exist.")
+        return .violated(
+          Violation(
+            .everyTransferMatchesAnOrder,
+            seen: "Transfer \"\(transfer.id)\" is for order \(transfer.order), which does not exist.",
+            subjects: [Subject(.order, transfer.order), Subject(.request, transfer.id)]))
       }
       // A service may ask for any number: what has no opposite must not trap.
       guard order.user == transfer.user, transfer.cents.magnitude == order.cents.magnitude else {
-        return violation(
-          "Every transfer matches an order",
-          "Order \(order.id) of \(order.user) costs \(order.cents) cents, but transfer "
-            + "\"\(transfer.id)\" moves \(transfer.cents) cents for \(transfer.user).")
+        return .violated(
+          Violation(
+            .everyTransferMatchesAnOrder,
+            seen: """
+              Order \(order.id) of \(order.user) costs \(order.cents) cents, but transfer \"\(transfer.id)\" \
+              moves \(transfer.cents) cents for \(transfer.user).
+              """,
+            subjects: [Subject(.order, order.id), Subject(.request, transfer.id)]))
       }
       paid[order.id, default: 0] += transfer.cents
       var made: String {
         transfers.filter { $0.order == order.id }.map { "\"\($0.id)\" \($0.cents)" }.joined(separator: ", ")
       }
       guard paid[order.id] != 2 * order.cents else {
-        return violation(
-          "One charge per order",
-          "\(order.user) was charged twice for order \(order.id) (\(order.cents) cents). Transfers: "
-            + "\(made).")
+        return .violated(
+          Violation(
+            .oneChargePerOrder,
+            seen:
+              "\(order.user) was charged twice for order \(order.id) (\(order.cents) cents). Transfers: \(made).",
+            subjects: [Subject(.order, order.id), Subject(.request, transfer.id)]))
       }
       guard paid[order.id] != -order.cents else {
-        return violation(
-          "A refund follows its charge",
-          "\(order.user) was refunded \(order.cents) cents for order \(order.id) without a matching "
-            + "charge. Transfers: \(made).")
+        return .violated(
+          Violation(
+            .refundFollowsItsCharge,
+            seen: """
+              \(order.user) was refunded \(order.cents) cents for order \(order.id) without a matching charge. \
+              Transfers: \(made).
+              """,
+            subjects: [Subject(.order, order.id), Subject(.request, transfer.id)]))
       }
       guard transfer.cents > 0 || order.isOver else {
-        return violation(
-          "Every transfer matches an order",
-          "\(order.user) was refunded for order \(order.id), which was neither cancelled nor returned. "
-            + "Transfers: \(made).")
+        return .violated(
+          Violation(
+            .onlyClosedOrdersAreRefunded,
+            seen: """
+              \(order.user) was refunded for order \(order.id), which was neither cancelled nor returned. \
+              Transfers: \(made).
+              """,
+            subjects: [Subject(.order, order.id), Subject(.request, transfer.id)]))
       }
     }
     guard isComplete else { return .holds }
     for order in orders where paid[order.id] ?? 0 != (order.isOver ? 0 : order.cents) {
-      return violation(
-        "Every order is charged or refunded",
-        order.isOver
-          ? "Order \(order.id) was cancelled or returned, but \(order.user) was never refunded its "
-            + "\(order.cents) cents."
-          : "\(order.user) was never charged for order \(order.id) (\(order.cents) cents).")
+      return .violated(
+        Violation(
+          .everyOrderIsChargedOrRefunded,
+          seen: order.isOver
+            ? """
+            Order \(order.id) was cancelled or returned, but \(order.user) was never refunded its \
+            \(order.cents) cents.
+            """
+            : "\(order.user) was never charged for order \(order.id) (\(order.cents) cents).",
+          subjects: [Subject(.order, order.id)]))
     }
     return .holds
-  }
-
-  private func violation(_ property: String, _ evidence: String) -> Verdict {
-    .violated(Violation(property: property, section: "Helland 2007, 4", evidence: evidence))
   }
 }

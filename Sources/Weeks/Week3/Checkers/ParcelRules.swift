@@ -35,17 +35,20 @@ public struct ParcelRules: Sendable {
     let all = parcels[customer] ?? []
     let next = taken[customer] ?? 0
     guard all.contains(id) else {
-      throw violation(
-        "Only parcels from the log are dispatched",
-        "The carrier accepted parcel \(id) of \(customer), but the log has no such parcel.")
+      throw Violation(
+        .onlyParcelsFromTheLogAreDispatched,
+        seen: "The carrier accepted parcel \(id) of \(customer), but the log has no such parcel.",
+        subjects: [Subject(.value, id), Subject(.key, customer)])
     }
     guard next < all.count, all[next] == id else {
-      throw violation(
-        "Parcels are delivered in order per customer",
-        next < all.count
+      throw Violation(
+        .parcelsAreDeliveredInOrderPerCustomer,
+        seen: next < all.count
           ? "The carrier accepted parcel \(id) of \(customer), but the next parcel in log order is \(all[next])."
-          : "The carrier accepted parcel \(id) of \(customer) a second time."
-      )
+          : "The carrier accepted parcel \(id) of \(customer) a second time.",
+        subjects: (all.dropFirst(next).prefix(1) + [id]).map { Subject(.value, $0) } + [
+          Subject(.key, customer)
+        ])
     }
     taken[customer] = next + 1
   }
@@ -54,18 +57,20 @@ public struct ParcelRules: Sendable {
   public mutating func noteRejected(_ id: String) throws(Violation) {
     rejections[id, default: 0] += 1
     guard let mostAttempts, let count = rejections[id], count > mostAttempts else { return }
-    throw violation(
-      "Retries are bounded",
-      "Parcel \(id) was rejected \(count) times, which exceeds the retry limit.")
+    throw Violation(
+      .retriesAreBounded,
+      seen: "Parcel \(id) was rejected \(count) times, which exceeds the retry limit.",
+      subjects: [Subject(.value, id)])
   }
 
   /// A parcel is a dead letter, for the first time or again.
   public mutating func noteLetter(_ id: String, of customer: String) throws(Violation) {
     let all = parcels[customer] ?? []
     guard let place = all.firstIndex(of: id) else {
-      throw violation(
-        "Only parcels from the log are dispatched",
-        "Parcel \(id) of \(customer) was dead-lettered, but the log has no such parcel.")
+      throw Violation(
+        .onlyParcelsFromTheLogAreDispatched,
+        seen: "Parcel \(id) of \(customer) was dead-lettered, but the log has no such parcel.",
+        subjects: [Subject(.value, id), Subject(.key, customer)])
     }
     let known = letters[customer] ?? []
     guard !known.contains(id) else { return }
@@ -73,27 +78,31 @@ public struct ParcelRules: Sendable {
     // The first of them was given up; the others follow it, in their order.
     if let last = known.last, let before = all.firstIndex(of: last) {
       guard place > before else {
-        throw violation(
-          "Dead letters are in order per customer",
-          "Parcel \(id) of \(customer) was dead-lettered after \(last), but it precedes that parcel in "
-            + "the log.")
+        throw Violation(
+          .deadLettersAreInOrderPerCustomer,
+          seen:
+            "Parcel \(id) of \(customer) was dead-lettered after \(last), but it precedes that parcel in the log.",
+          subjects: [Subject(.value, id), Subject(.value, last), Subject(.key, customer)])
       }
       // Whatever lies between the two has gone out, or has to be there first.
       guard let missing = all[(before + 1)..<place].first(where: { !hasGoneOut($0, of: customer) }) else {
         return
       }
-      throw violation(
-        "Dead letters are in order per customer",
-        "Parcel \(id) of \(customer) was dead-lettered before \(missing), which precedes it in the "
-          + "log.")
+      throw Violation(
+        .deadLettersAreInOrderPerCustomer,
+        seen:
+          "Parcel \(id) of \(customer) was dead-lettered before \(missing), which precedes it in the log.",
+        subjects: [Subject(.value, missing), Subject(.value, id), Subject(.key, customer)])
     }
     let count = rejections[id] ?? 0
     guard count * (mayHearTwice ? 2 : 1) < leastAttempts, !redriven.contains(customer) else { return }
-    throw violation(
-      "Deliverable parcels are not dead-lettered",
-      "Parcel \(id) of \(customer) was dead-lettered after only \(count) rejections, and no "
-        + "earlier parcel was blocking it. A parcel with fewer than \(leastAttempts) rejections must "
-        + "be retried.")
+    throw Violation(
+      .deliverableParcelsAreNotDeadLettered,
+      seen: """
+        Parcel \(id) of \(customer) was dead-lettered after only \(count) rejections, and no earlier \
+        parcel was blocking it. A parcel with fewer than \(leastAttempts) rejections must be retried.
+        """,
+      subjects: [Subject(.value, id), Subject(.key, customer)])
   }
 
   private func hasGoneOut(_ id: String, of customer: String) -> Bool {
@@ -124,44 +133,47 @@ public struct ParcelRules: Sendable {
       let end = all.firstIndex { refused.contains($0) } ?? all.count
       guard gone >= end else {
         return .violated(
-          violation(
-            "Deliverable parcels are delivered",
-            "Parcel \(all[gone]) of \(customer) was not delivered, although the carrier would accept it."))
+          Violation(
+            .deliverableParcelsAreDelivered,
+            seen:
+              "Parcel \(all[gone]) of \(customer) was not delivered, although the carrier would accept it.",
+            subjects: [Subject(.value, all[gone]), Subject(.key, customer)]))
       }
       let written = letters.filter { $0.customer == customer }.map(\.id)
       let held = all[end...]
       if let missing = held.first(where: { !written.contains($0) }) {
         return .violated(
-          violation(
-            "Undeliverable parcels are dead-lettered",
-            missing == held.first
-              ? "The carrier always rejects parcel \(missing) of \(customer), but it is not in the "
-                + "dead-letter queue."
-              : "Parcel \(missing) of \(customer) is blocked behind \(all[end]), but it is not in the "
-                + "dead-letter queue."))
+          Violation(
+            .undeliverableParcelsAreDeadLettered,
+            seen: missing == held.first
+              ? "The carrier always rejects parcel \(missing) of \(customer), but it is not in the dead-letter queue."
+              : """
+              Parcel \(missing) of \(customer) is blocked behind \(all[end]), but it is not in the dead-letter \
+              queue.
+              """,
+            subjects: [Subject(.value, missing), Subject(.key, customer)]))
       }
       if !redriven.contains(customer), let wrong = written.first(where: { !held.contains($0) }) {
         return .violated(
-          violation(
-            "Deliverable parcels are not dead-lettered",
-            all[..<end].contains(wrong)
+          Violation(
+            .onlyHeldBackParcelsAreDeadLettered,
+            seen: all[..<end].contains(wrong)
               ? "Parcel \(wrong) of \(customer) is in the dead-letter queue, but the carrier accepted it."
-              : "Parcel \(wrong) of \(customer) is in the dead-letter queue, but the log has no such parcel."
-          ))
+              : "Parcel \(wrong) of \(customer) is in the dead-letter queue, but the log has no such parcel.",
+            subjects: [Subject(.value, wrong), Subject(.key, customer)]))
       }
       let order = held.compactMap { written.firstIndex(of: $0) }
       if order != order.sorted() {
         return .violated(
-          violation(
-            "Dead letters are in order per customer",
-            "The dead letters of \(customer) are in the order \(written.joined(separator: ", ")), but "
-              + "their order in the log is \(held.joined(separator: ", "))."))
+          Violation(
+            .deadLettersAreInOrderPerCustomer,
+            seen: """
+              The dead letters of \(customer) are in the order \(written.joined(separator: ", ")), but their \
+              order in the log is \(held.joined(separator: ", ")).
+              """,
+            subjects: [Subject(.key, customer)]))
       }
     }
     return .holds
-  }
-
-  private func violation(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "Hohpe and Woolf, dead letter channel", evidence: evidence)
   }
 }

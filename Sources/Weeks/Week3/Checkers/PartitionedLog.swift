@@ -77,7 +77,11 @@ private struct Places {
     keys = Dictionary(appends.map { ($0.value, $0.key) }) { first, _ in first }
   }
 
-  private func words(_ place: Place) -> String { "offset \(place.offset) of \(name)/\(place.partition)" }
+  private func subjects(_ values: String..., in partition: Int) -> [Subject] {
+    values.map { Subject(.value, $0) } + [Subject(.partition, "\(name)/\(partition)")]
+  }
+
+  private func words(_ place: Place) -> Text { "offset \(place.offset) of \(name)/\(place.partition)" }
 
   mutating func acknowledge(_ appends: [TopicHistory.Append]) throws(Violation) {
     for append in appends {
@@ -92,42 +96,53 @@ private struct Places {
       let place = Place(partition: poll.partition, offset: found.offset)
       guard found.offset >= poll.from, found.offset > last ?? .min else {
         throw Violation(
-          property: "A poll returns records in offset order", section: "Kafka, 3.1",
-          evidence: "A poll of \(name)/\(poll.partition) from offset \(poll.from) returned \(words(place))."
-            + (last.map { " The record before it in the reply has offset \($0)." } ?? ""))
+          .pollReturnsRecordsInOffsetOrder,
+          seen: "A poll of \(name)/\(poll.partition) from offset \(poll.from) returned \(words(place))."
+            + (last.map { " The record before it in the reply has offset \($0)." } ?? ""),
+          subjects: subjects(found.value, in: poll.partition))
       }
       last = found.offset
       guard keys[found.value] == found.key else {
         throw Violation(
-          property: "Nothing is invented", section: "contract",
-          evidence:
-            "A poll returned \(found.value) with key \(found.key) at \(words(place)), but no producer "
-            + "appended that record.")
+          .noRecordIsInvented,
+          seen: """
+            A poll returned \(found.value) with key \(found.key) at \(words(place)), but no producer appended \
+            that record.
+            """,
+          subjects: subjects(found.value, in: poll.partition))
       }
       try put(found.key, found.value, place, at: poll.time)
     }
     guard poll.found.count <= poll.limit, poll.next > last ?? .min, poll.next >= poll.from else {
       throw Violation(
-        property: "A poll returns records in offset order", section: "Kafka, 3.1",
-        evidence:
-          "A poll of \(name)/\(poll.partition) from offset \(poll.from) with limit \(poll.limit) returned "
-          + "\(poll.found.count) records and the next offset \(poll.next)."
-          + (last.map { " The last record has offset \($0)." } ?? "")
-      )
+        .pollReturnsRecordsInOffsetOrder,
+        expected: poll.found.count > poll.limit
+          ? "at most \(poll.limit) records"
+          : last.map { "a next offset greater than \($0)" } ?? "a next offset of at least \(poll.from)",
+        seen: """
+          A poll of \(name)/\(poll.partition) from offset \(poll.from) with limit \(poll.limit) returned \
+          \(poll.found.count) records and the next offset \(poll.next).
+          """
+            + (last.map { " The last record has offset \($0)." } ?? ""),
+        subjects: subjects(in: poll.partition))
     }
   }
 
   private mutating func put(_ key: String, _ value: String, _ place: Place, at time: Int) throws(Violation) {
     if let other = records[place], other.value != value {
       throw Violation(
-        property: "One record per offset", section: "Kafka, 3.1",
-        evidence: "Two different records, \(other.value) and \(value), were reported at \(words(place)).")
+        .oneRecordPerOffset,
+        seen: "Two different records, \(other.value) and \(value), were reported at \(words(place)).",
+        subjects: subjects(other.value, value, in: place.partition))
     }
     if let partition = partitionOfKey[key], partition != place.partition {
       throw Violation(
-        property: "A key stays in its partition", section: "Kafka, 3.1",
-        evidence: "Records with key \(key) are in \(name)/\(partition), but \(value) has the same key and is "
-          + "in \(name)/\(place.partition).")
+        .keyStaysInItsPartition,
+        seen: """
+          Records with key \(key) are in \(name)/\(partition), but \(value) has the same key and is in \
+          \(name)/\(place.partition).
+          """,
+        subjects: [Subject(.key, key), Subject(.value, value)])
     }
     partitionOfKey[key] = place.partition
     firstPlace[value] = min(firstPlace[value] ?? place, place)
@@ -142,11 +157,12 @@ private struct Places {
       let (value, twice) = places.min(by: { $0.value.min() ?? $0.value[0] < $1.value.min() ?? $1.value[0] })
     else { return }
     throw Violation(
-      property: "Few duplicate records without faults", section: "contract",
-      evidence: "In a run without faults, \(places.count) of \(firstPlace.count) records appear in \(name) "
-        + "more than once. For example, \(value) is at "
-        + "\(twice.sorted().map(words).joined(separator: ", ")).",
-      kind: .budget)
+      .fewDuplicateRecordsWithoutFaults,
+      seen: """
+        In a run without faults, \(places.count) of \(firstPlace.count) records appear in \(name) more \
+        than once. For example, \(value) is at \(twice.sorted().map(words).joined(by: ", ")).
+        """,
+      subjects: [Subject(.value, value)])
   }
 
   /// Whoever appends after an acknowledgement comes behind what was acknowledged.
@@ -171,10 +187,12 @@ private struct Places {
         before.offset > first.offset
       else { continue }
       throw Violation(
-        property: "Offsets increase", section: "Kafka, 3.1",
-        evidence:
-          "\(append.value) was appended after \(before.value) had been acknowledged at offset "
-          + "\(before.offset) of \(name)/\(first.partition), but it got the lower offset \(first.offset).")
+        .offsetsIncrease,
+        seen: """
+          \(append.value) was appended after \(before.value) had been acknowledged at offset \
+          \(before.offset) of \(name)/\(first.partition), but it got the lower offset \(first.offset).
+          """,
+        subjects: subjects(append.value, before.value, in: first.partition))
     }
   }
 
@@ -192,17 +210,21 @@ private struct Places {
       guard let record = records[place] else { continue }
       if offset < poll.next {
         throw Violation(
-          property: "No record is skipped", section: "Kafka, 3.1",
-          evidence:
-            "A poll of \(name)/\(poll.partition) from offset \(poll.from) returned the next offset "
-            + "\(poll.next), but skipped \(record.value) at offset \(offset).")
+          .noRecordIsSkipped,
+          seen: """
+            A poll of \(name)/\(poll.partition) from offset \(poll.from) returned the next offset \
+            \(poll.next), but skipped \(record.value) at offset \(offset).
+            """,
+          subjects: subjects(record.value, in: poll.partition))
       }
       if poll.found.count < poll.limit, record.knownSince < poll.call {
         throw Violation(
-          property: "Acknowledged records are durable", section: "Kafka, 3.1",
-          evidence:
-            "\(record.value) had been acknowledged or read at \(words(place)), but a later poll from "
-            + "offset \(poll.from) stopped at offset \(poll.next) without it.")
+          .acknowledgedRecordsAreDurable,
+          seen: """
+            \(record.value) had been acknowledged or read at \(words(place)), but a later poll from offset \
+            \(poll.from) stopped at offset \(poll.next) without it.
+            """,
+          subjects: subjects(record.value, in: poll.partition))
       }
     }
   }

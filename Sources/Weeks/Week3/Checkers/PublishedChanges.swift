@@ -17,39 +17,46 @@ public struct PublishedChanges: Sendable {
       let expected = changes[key] ?? []
       let position = next[key] ?? 0
       guard let place = expected.firstIndex(of: event) else {
-        return violation(
-          "Only persisted changes are published",
-          "The log contains \"\(event)\" (key \(key)). "
-            + (expected.isEmpty
-              ? "The service has no change with that key on disk."
-              : "For that key, the service has only \(words(expected)) on disk."))
+        return .violated(
+          Violation(
+            .onlyPersistedChangesArePublished,
+            seen: "The log contains \"\(event)\" (key \(key)). "
+              + (expected.isEmpty
+                ? "The service has no change with that key on disk."
+                : "For that key, the service has only \(words(expected)) on disk."),
+            subjects: [Subject(.order, key)]))
       }
       // A relay that asks again publishes at least once.
       if place < position { continue }
       if place > position {
         guard published.contains(expected[position]) else {
-          return violation(
-            "Every change is published",
-            "\"\(expected[position])\" is on the service's disk but was never published, although the "
-              + "later event \"\(event)\" was.")
+          return .violated(
+            Violation(
+              .everyChangeIsPublished,
+              seen: """
+                \"\(expected[position])\" is on the service's disk but was never published, although the later \
+                event \"\(event)\" was.
+                """,
+              subjects: [Subject(.order, key)]))
         }
-        return violation(
-          "Events are published in order per key",
-          "The log has \"\(event)\" before \"\(expected[position])\", which happened first.")
+        return .violated(
+          Violation(
+            .eventsArePublishedInOrderPerKey,
+            seen: "The log has \"\(event)\" before \"\(expected[position])\", which happened first.",
+            subjects: [Subject(.order, key)]))
       }
       next[key] = position + 1
     }
     for (key, expected) in changes.sorted(by: { $0.key < $1.key }) where next[key] ?? 0 < expected.count {
-      return violation(
-        "Every change is published",
-        "\"\(expected[next[key] ?? 0])\" is on the service's disk but was never published to the log.")
+      return .violated(
+        Violation(
+          .everyChangeIsPublished,
+          seen:
+            "\"\(expected[next[key] ?? 0])\" is on the service's disk but was never published to the log.",
+          subjects: [Subject(.order, key)]))
     }
     return .holds
   }
 
   private func words(_ events: [String]) -> String { events.map { "\"\($0)\"" }.joined(separator: ", ") }
-
-  private func violation(_ property: String, _ evidence: String) -> Verdict {
-    .violated(Violation(property: property, section: "Kleppmann, chapter 11", evidence: evidence))
-  }
 }

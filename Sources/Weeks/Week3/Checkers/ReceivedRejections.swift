@@ -28,10 +28,12 @@ struct ReceivedRejections {
       counts[parcel, default: 0] += 1
       guard let count = counts[parcel], count > DispatchBounds.mostAttempts + Self.tolerance else { continue }
       throw Violation(
-        property: "Retries are bounded", section: "contract",
-        evidence:
-          "A parcel must be given up after \(DispatchBounds.mostAttempts) rejections, also across restarts. "
-          + "n\(service) has received \(count) rejections of parcel \(parcel.id).")
+        .rejectionsAreCountedAcrossRestarts,
+        seen: """
+          A parcel must be given up after \(DispatchBounds.mostAttempts) rejections, also across restarts. \
+          n\(service) has received \(count) rejections of parcel \(parcel.id).
+          """,
+        subjects: [Subject(.value, parcel.id), Subject(.key, parcel.customer)], nodes: [service - 1])
     }
     if case .crashed(service, _) = record { pending = [] }
   }

@@ -25,13 +25,13 @@ public struct RetentionRules: Sendable {
         else { continue }
         return .violated(
           Violation(
-            property: "Retention keeps unconsumed records", section: "contract",
-            evidence:
-              "Retention deleted the records of \(place) before offset \(from), including offset \(lost), "
-              + "which group \(group) has not consumed. "
+            .retentionKeepsUnconsumedRecords,
+            seen:
+              "Retention deleted the records of \(place) before offset \(from), including offset \(lost), which group \(group) has not consumed. "
               + (read > 0
                 ? "The group's committed offset is \(read)."
-                : "The group has committed nothing in this partition.")))
+                : "The group has committed nothing in this partition."),
+            subjects: [Subject(.partition, place), Subject(.group, group)]))
       }
     }
     return .holds

@@ -49,10 +49,11 @@ public struct SagaRules: Sendable {
   /// - Throws: the rule that it breaks.
   public mutating func note(_ effect: Effect, step: Int, saga id: String, order: String) throws(Violation) {
     if let other = ids[order], other != id {
-      throw violation(
-        "One saga per order",
-        "Order \(order) has two sagas, \(other) and \(id). The second one reached its \(steps[step]) "
-          + "step.")
+      throw Violation(
+        .oneSagaPerOrder,
+        seen:
+          "Order \(order) has two sagas, \(other) and \(id). The second one reached its \(steps[step]) step.",
+        subjects: [Subject(.order, order), Subject(.transaction, id), Subject(.transaction, other)])
     }
     var saga = sagas[id] ?? Saga(order: order, steps: Array(repeating: nil, count: steps.count))
     switch effect {
@@ -65,18 +66,23 @@ public struct SagaRules: Sendable {
     case .undone, .blocked:
       try requireTheLaterOnes(step, saga)
       if effect == .blocked, isCalm, !saga.begun.contains(step) {
-        throw violation(
-          "Only requested steps are compensated",
-          "A compensation was requested for the \(steps[step]) step of \(order), but that step was "
-            + "never requested.")
+        throw Violation(
+          .onlyRequestedStepsAreCompensated,
+          seen: """
+            A compensation was requested for the \(steps[step]) step of \(order), but that step was never \
+            requested.
+            """,
+          subjects: [Subject(.order, order)])
       }
       saga.steps[step] = effect
     case .cannotBeUndone:
-      throw violation(
-        "No compensation after the pivot",
-        "A compensation was requested for the \(steps[step]) step of \(order), which cannot be "
-          + "compensated. Retry this step until it succeeds or fails."
-      )
+      throw Violation(
+        .irreversibleStepsAreNotCompensated,
+        seen: """
+          A compensation was requested for the \(steps[step]) step of \(order), which cannot be \
+          compensated. Retry this step until it succeeds or fails.
+          """,
+        subjects: [Subject(.order, order)])
     }
     sagas[id] = saga
     ids[order] = id
@@ -86,29 +92,36 @@ public struct SagaRules: Sendable {
 
   private func requireTheOneBefore(_ step: Int, _ saga: Saga) throws(Violation) {
     guard step > 0, saga.steps[step - 1] != .done else { return }
-    throw violation(
-      "Saga steps run in order",
-      "The \(steps[step]) step of \(saga.order) started while the preceding \(steps[step - 1]) "
-        + "step was not done (state: \(words(saga.steps[step - 1])))."
-    )
+    throw Violation(
+      .sagaStepsRunInOrder,
+      seen: """
+        The \(steps[step]) step of \(saga.order) started while the preceding \(steps[step - 1]) step was \
+        not done (state: \(words(saga.steps[step - 1]))).
+        """,
+      subjects: [Subject(.order, saga.order)])
   }
 
   private func requireTheLaterOnes(_ step: Int, _ saga: Saga) throws(Violation) {
     if step < pivot, saga.steps[pivot] == .done {
-      throw violation(
-        "No compensation after the pivot",
-        "The \(steps[step]) step of \(saga.order) was compensated after the pivot, the "
-          + "\(steps[pivot]) step, was done. The pivot cannot be undone."
-      )
+      throw Violation(
+        .noCompensationAfterThePivot,
+        seen: """
+          The \(steps[step]) step of \(saga.order) was compensated after the pivot, the \(steps[pivot]) \
+          step, was done. The pivot cannot be undone.
+          """,
+        subjects: [Subject(.order, saga.order)])
     }
     for later in steps.indices.dropFirst(step + 1) {
       switch saga.steps[later] {
       case nil, .refused, .undone, .blocked, .cannotBeUndone: continue
       case .begun, .done:
-        throw violation(
-          "Compensations run in reverse order",
-          "The \(steps[step]) step of \(saga.order) was compensated before the later \(steps[later]) "
-            + "step (state: \(words(saga.steps[later]))).")
+        throw Violation(
+          .compensationsRunInReverseOrder,
+          seen: """
+            The \(steps[step]) step of \(saga.order) was compensated before the later \(steps[later]) step \
+            (state: \(words(saga.steps[later]))).
+            """,
+          subjects: [Subject(.order, saga.order)])
       }
     }
   }
@@ -128,11 +141,13 @@ public struct SagaRules: Sendable {
         }
       guard !isRight else { continue }
       return .violated(
-        violation(
-          "The reported outcome matches the steps",
-          "Order \(order) was reported as \(completed ? "completed" : "cancelled"), which contradicts "
-            + "its \(steps[step]) step (state: \(words(state)))."
-        ))
+        Violation(
+          .reportedOutcomeMatchesTheSteps,
+          seen: """
+            Order \(order) was reported as \(completed ? "completed" : "cancelled"), which contradicts its \
+            \(steps[step]) step (state: \(words(state))).
+            """,
+          subjects: [Subject(.order, order)]))
     }
     return .holds
   }
@@ -147,25 +162,27 @@ public struct SagaRules: Sendable {
       let missing = steps.indices.first(where: { !done.contains($0) })
     else { return .holds }
     return .violated(
-      violation(
-        "A saga is all or nothing",
-        "At the end of the run, the \(steps[done[0]]) step of \(order) is done, but its "
-          + "\(steps[missing]) step is not (state: \(words(saga.steps[missing])))."
-      ))
+      Violation(
+        .sagaIsAllOrNothing,
+        seen: """
+          At the end of the run, the \(steps[done[0]]) step of \(order) is done, but its \(steps[missing]) \
+          step is not (state: \(words(saga.steps[missing]))).
+          """,
+        subjects: [Subject(.order, order)]))
   }
 
   /// The orders that anything happened to, sorted.
   public var orders: [String] { ids.keys.sorted() }
 
   /// How far an order has come.
-  public func words(of order: String) -> String {
+  public func words(of order: String) -> Text {
     guard let saga = saga(of: order), let last = saga.steps.lastIndex(where: { $0 != nil }) else {
       return "no step has started"
     }
-    return steps[...last].indices.map { "\(steps[$0]): \(words(saga.steps[$0]))" }.joined(separator: ", ")
+    return steps[...last].indices.map { "\(steps[$0]): \(words(saga.steps[$0]))" }.joined(by: ", ")
   }
 
-  private func words(_ effect: Effect?) -> String {
+  private func words(_ effect: Effect?) -> Text {
     switch effect {
     case nil: "not started"
     case .begun: "in progress"
@@ -175,9 +192,5 @@ public struct SagaRules: Sendable {
     case .blocked: "blocked before it was done"
     case .cannotBeUndone: "cannot be compensated"
     }
-  }
-
-  private func violation(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "Garcia-Molina and Salem 1987", evidence: evidence)
   }
 }

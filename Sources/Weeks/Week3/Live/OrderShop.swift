@@ -35,7 +35,7 @@ public final class OrderShop: LiveService {
   }
 
   public func role(of fields: [Int]) -> String? { nil }
-  public func change(from before: [Int], to now: [Int]) -> String? { nil }
+  public func change(from before: [Int], to now: [Int]) -> Text? { nil }
 
   public func history(since startMicroseconds: Int) async -> HistorySummary {
     await ledger.summary(since: startMicroseconds, holds: "use lab chaos to check the orders")
@@ -90,8 +90,10 @@ public final class OrderShop: LiveService {
       }
       return .problem(
         .notFound,
-        "unknown path \(request.path): use /status, /api/orders, /api/payments, /api/transfers, /api/inventory, "
-          + "/topics/orders/0 or /prices/book")
+        """
+        unknown path \(request.path): use /status, /api/orders, /api/payments, /api/transfers, \
+        /api/inventory, /topics/orders/0 or /prices/book
+        """)
     }
   }
 

@@ -7,7 +7,7 @@ import Platform
 extension OrderWorkload {
   /// Waits until payments and inventory agree with this run's orders. A service that the student has not written is left out.
   func judgeConsumers(
-    _ orders: [OrderShop.Placed], through caller: inout ClusterCaller, tell: (String) -> Void
+    _ orders: [OrderShop.Placed], through caller: inout ClusterCaller, tell: (Text) -> Void
   ) async -> Verdict {
     for service in ["payments", "inventory"] {
       let expected = orders.filter { !$0.cancelled }.reduce(into: [String: Int]()) { totals, order in
@@ -16,7 +16,7 @@ extension OrderWorkload {
       }
       var patience = Patience(limitMicroseconds: ConsumerBounds.settleMilliseconds * 1_000)
       while let node = try? await ClusterRemote(port: firstPort).currentState().nodes(named: service).first {
-        if node.trouble?.contains("not implemented") == true {
+        if node.isUnimplemented == true {
           tell("\(service) is not implemented yet, and is not checked")
           break
         }
@@ -28,10 +28,10 @@ extension OrderWorkload {
         if patience.isOver(progress: -Int(min(distance, 1e15)), at: Clock.uptimeMicroseconds) {
           return .violated(
             Violation(
-              property: "Every event is counted exactly once", section: "contract",
-              evidence:
-                "The orders add up to \(expected[name] ?? 0) for \(name), but \(service) reports \(totals[name] ?? 0)."
-            ))
+              .everyEventIsCountedExactlyOnce,
+              seen:
+                "The orders add up to \(expected[name] ?? 0) for \(name), but \(service) reports \(totals[name] ?? 0).",
+              subjects: [Subject(.key, name)], nodes: [node.id - 1]))
         }
         try? await Task.sleep(for: .milliseconds(200))
       }

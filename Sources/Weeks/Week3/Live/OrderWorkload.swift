@@ -71,19 +71,21 @@ final class OrderWorkload: ChaosWorkload {
     return placed != nil || answer.status == 409
   }
 
-  private static func name(_ user: String, _ key: String) -> String { "\(user)'s key \(key)" }
+  private static func name(_ user: String, _ key: String) -> IdempotentRequests.UserKey {
+    .init(user: user, key: key)
+  }
 
-  func judge(pauses: [NodePause], tell: (String) -> Void) async -> Verdict {
+  func judge(pauses: [NodePause], tell: (Text) -> Void) async -> Verdict {
     var caller = ClusterCaller(firstPort: firstPort)
     defer { caller.close() }
     guard let orders: [OrderShop.Placed] = await read(OrderShop.service, "/api/orders", through: &caller)
     else {
       return .violated(
         Violation(
-          property: "No progress: a request is never answered", section: "contract",
-          evidence:
-            "All nodes are running and no link has a fault, but the service did not return its list of "
-            + "orders."))
+          .serviceAnswersInTime,
+          seen:
+            "All nodes are running and no link has a fault, but the service did not return its list of orders.",
+          nodes: [OrderShop.service - 1]))
     }
     let own = orders.filter { $0.key.hasPrefix("\(run)-") }
     let effects = own.map {
@@ -99,15 +101,16 @@ final class OrderWorkload: ChaosWorkload {
   /// Waits until all events are in the log. Each that comes gives the others the contract's time once more: after a long run
   /// there may be many to publish.
   private func judgeLog(
-    _ orders: [OrderShop.Placed], through caller: inout ClusterCaller, tell: (String) -> Void
+    _ orders: [OrderShop.Placed], through caller: inout ClusterCaller, tell: (Text) -> Void
   ) async -> Verdict {
     let byID = Dictionary(grouping: orders, by: \.id)
     // This may be one that was placed before the run.
     if let id = byID.filter({ $0.value.count > 1 }).keys.min() {
       return .violated(
         Violation(
-          property: "Each order is listed once", section: "contract",
-          evidence: "The service listed order \(id) more than once."))
+          .eachOrderIsListedOnce,
+          seen: "The service listed order \(id) more than once.",
+          subjects: [Subject(.order, id)], nodes: [OrderShop.service - 1]))
     }
     let changes = byID.filter { $0.value[0].key.hasPrefix("\(run)-") }.mapValues {
       $0.flatMap(Self.events(of:))

@@ -24,13 +24,15 @@ public struct BankLedger: Sendable {
     }
     guard !wrong.isEmpty else { return .holds }
     let named = 3
-    var words = wrong.prefix(named).map { account in
-      "\(account) holds \(reading.balances[account].map { "\($0)" } ?? "nothing") instead of \(balances[account] ?? 0)"
+    var words = wrong.prefix(named).map { account -> Text in
+      let found: Text = reading.balances[account].map { "\($0)" } ?? "nothing"
+      return "\(account) holds \(found) instead of \(balance(of: account))"
     }
     if wrong.count > named { words.append("\(wrong.count - named) more are wrong") }
     return .violated(
       Violation(
-        property: "Acknowledged writes apply exactly once", section: "Jepsen, bank",
-        evidence: "The balances do not match the replies that clients received: \(list(words))."))
+        .writesApplyExactlyOnce,
+        seen: "The balances do not match the replies that clients received: \(list(words)).",
+        subjects: wrong.prefix(named).map { Subject(.account, $0) }))
   }
 }

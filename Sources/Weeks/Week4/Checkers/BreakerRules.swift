@@ -17,7 +17,7 @@ public struct BreakerRules: Sendable {
   private enum State: Sendable {
     /// The outcomes that count, the oldest first.
     case closed([Outcome])
-    case open(since: Int, why: String)
+    case open(since: Int, why: Cause)
     /// What the probes that succeeded were, and the one that is under way.
     case halfOpen(since: Int, succeeded: [String], probe: String?)
   }
@@ -25,6 +25,21 @@ public struct BreakerRules: Sendable {
   private struct Outcome: Sendable {
     let call: String
     let isFailure: Bool
+    let isSlow: Bool
+  }
+
+  /// Why the breaker opened.
+  private enum Cause: Sendable {
+    case limitReached([Outcome])
+    case probeFailed(Outcome)
+
+    /// The call whose outcome opened it.
+    var lastCall: String? {
+      switch self {
+      case .limitReached(let outcomes): outcomes.last?.call
+      case .probeFailed(let probe): probe.call
+      }
+    }
   }
 
   /// The service's name.
@@ -65,17 +80,19 @@ public struct BreakerRules: Sendable {
     case .closed: break
     case .open(let since, let why):
       throw violation(
-        "An open breaker rejects every call",
-        "\(call) was sent to \(service) at \(words(time)), but the breaker must be open from "
-          + "\(words(since)) until \(words(since + openMicroseconds)), because \(why)."
-      )
+        .openBreakerRejects,
+        """
+        \(call) was sent to \(service) at \(words(time)), but the breaker must be open from \
+        \(words(since)) until \(words(since + openMicroseconds)), because \(words(why)).
+        """, calls: [call, why.lastCall])
     case .halfOpen(_, let succeeded, let probe?):
-      let name = probes == 1 ? "the probe" : "probe \(succeeded.count + 1) of \(probes)"
+      let name: Text = probes == 1 ? "the probe" : "probe \(succeeded.count + 1) of \(probes)"
       throw violation(
-        "One probe at a time",
-        "\(call) was sent to \(service) at \(words(time)), but the breaker is half-open and \(probe) "
-          + "(\(name)) is still in flight."
-      )
+        .oneProbeAtATime,
+        """
+        \(call) was sent to \(service) at \(words(time)), but the breaker is half-open and \(probe) \
+        (\(name)) is still in flight.
+        """, calls: [call, probe])
     case .halfOpen(let since, let succeeded, nil):
       state = .halfOpen(since: since, succeeded: succeeded, probe: call)
     }
@@ -91,41 +108,46 @@ public struct BreakerRules: Sendable {
     case .open, .halfOpen(_, _, _?): return
     case .closed(let outcomes):
       throw violation(
-        "A closed breaker admits every call",
-        "\(call) to \(service) was rejected at \(words(time)), but the breaker must still be closed: "
-          + "\(words(outcomes)).")
+        .closedBreakerAdmits,
+        """
+        \(call) to \(service) was rejected at \(words(time)), but the breaker must still be closed: \
+        \(words(outcomes)).
+        """, calls: [call, outcomes.last?.call])
     case .halfOpen(let since, let succeeded, nil):
-      let words =
+      let words: Text =
         succeeded.isEmpty
         ? "No probe is in flight"
-        : "Of the \(probes) required probes, only \(succeeded.joined(separator: ", ")) succeeded, and "
-          + "none is in flight"
+        : """
+        Of the \(probes) required probes, only \(succeeded.joined(separator: ", ")) succeeded, and none \
+        is in flight
+        """
       throw violation(
-        "A half-open breaker admits a probe",
-        "\(call) to \(service) was rejected at \(self.words(time)), but the breaker has been "
-          + "half-open since \(self.words(since)). \(words)."
-      )
+        .halfOpenAdmitsProbe,
+        """
+        \(call) to \(service) was rejected at \(self.words(time)), but the breaker has been half-open \
+        since \(self.words(since)). \(words).
+        """, calls: [call, succeeded.last])
     }
   }
 
   /// Takes note of how a call ended that was let through.
   ///
-  /// - Parameter remark: why an answer is a failure: "slow".
-  public mutating func ended(_ call: String, isFailure: Bool, remark: String? = nil, at time: Int) {
+  /// - Parameter isSlow: whether it is a failure only because it was slow.
+  public mutating func ended(_ call: String, isFailure: Bool, isSlow: Bool = false, at time: Int) {
     halfOpenIfDue(at: time)
     guard let generation = calls.removeValue(forKey: call) else { return }
     guard generation == self.generation else {
       lateOutcomes += 1
       return
     }
+    let outcome = Outcome(call: call, isFailure: isFailure, isSlow: isSlow)
     switch state {
     case .closed(let outcomes):
-      let name = call + (remark.map { " (\($0))" } ?? "")
-      let outcomes = recent(outcomes + [Outcome(call: name, isFailure: isFailure)])
+      let outcomes = recent(outcomes + [outcome])
       state = .closed(outcomes)
-      if let why = reasonToOpen(outcomes) { open(at: time, why) }
+      if reachesLimit(outcomes) { open(at: time, .limitReached(outcomes)) }
     case .open: return
-    case .halfOpen where isFailure: open(at: time, "the probe \(call) failed")
+    case .halfOpen where isFailure: open(at: time, .probeFailed(outcome))
     case .halfOpen(let since, let succeeded, _) where succeeded.count + 1 < probes:
       state = .halfOpen(since: since, succeeded: succeeded + [call], probe: nil)
     case .halfOpen: change(to: .closed([]))
@@ -139,7 +161,7 @@ public struct BreakerRules: Sendable {
     generation += 1
   }
 
-  private mutating func open(at time: Int, _ why: String) {
+  private mutating func open(at time: Int, _ why: Cause) {
     change(to: .open(since: time, why: why))
     openings += 1
   }
@@ -157,21 +179,29 @@ public struct BreakerRules: Sendable {
     }
   }
 
-  private func reasonToOpen(_ outcomes: [Outcome]) -> String? {
-    let failed = outcomes.filter(\.isFailure)
-    switch limit {
-    case .inARow(let count):
-      guard failed.count >= count else { return nil }
-      return count == 1 ? "the call \(names(failed)) failed" : "\(names(failed)) failed in a row"
+  private func reachesLimit(_ outcomes: [Outcome]) -> Bool {
+    let failed = outcomes.count(where: \.isFailure)
+    return switch limit {
+    case .inARow(let count): failed >= count
     case .share(let percent, _, let least):
-      guard outcomes.count >= least, failed.count * 100 >= percent * outcomes.count else { return nil }
-      return "\(failed.count) of the last \(outcomes.count) calls failed"
+      outcomes.count >= least && failed * 100 >= percent * outcomes.count
     }
   }
 
   // MARK: Words
 
-  private func words(_ outcomes: [Outcome]) -> String {
+  private func words(_ cause: Cause) -> Text {
+    switch (cause, limit) {
+    case (.probeFailed(let probe), _): return "the probe \(names([probe])) failed"
+    case (.limitReached(let failed), .inARow(1)): return "the call \(names(failed)) failed"
+    case (.limitReached(let failed), .inARow): return "\(names(failed)) failed in a row"
+    case (.limitReached(let outcomes), .share):
+      let failed = outcomes.filter(\.isFailure)
+      return "\(failed.count) of the last \(outcomes.count) calls failed: \(names(failed))"
+    }
+  }
+
+  private func words(_ outcomes: [Outcome]) -> Text {
     let failed = outcomes.filter(\.isFailure)
     switch limit {
     case .inARow(let count):
@@ -180,25 +210,23 @@ public struct BreakerRules: Sendable {
         ? "no call has failed since the last success, and the threshold is \(count)"
         : "only \(names(failed)) failed since the last success, and the threshold is \(count)"
     case .share(let percent, _, let least):
-      let limit =
+      let limit: Text =
         outcomes.count < least
         ? "at least \(least) calls are needed to open it" : "the threshold is \(percent)%"
       return "\(failed.count) of the last \(outcomes.count) calls failed, and \(limit)"
     }
   }
 
-  private func names(_ outcomes: [Outcome]) -> String {
-    let names = outcomes.map(\.call)
-    guard let last = names.last, names.count > 1 else { return names.first ?? "" }
-    return "\(names.dropLast().joined(separator: ", ")) and \(last)"
+  private func names(_ outcomes: [Outcome]) -> Text {
+    list(outcomes.map { $0.isSlow ? "\($0.call) (slow)" : Text(verbatim: $0.call) })
   }
 
   private func words(_ microseconds: Int) -> String {
     "\(microseconds / 1_000).\(microseconds / 100 % 10) ms"
   }
 
-  private func violation(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "Nygard, 2018, chapter 5", evidence: evidence, nodes: [])
+  private func violation(_ requirement: Requirement, _ seen: Text, calls: [String?]) -> Violation {
+    Violation(requirement, seen: seen, subjects: calls.compactMap { $0 }.map { Subject(.request, $0) })
   }
 }
 

@@ -30,7 +30,7 @@ public struct GatewayRules: Sendable {
   }
 
   /// What a section is about.
-  private struct Subject: Hashable {
+  private struct SectionKey: Hashable {
     let part: String
     let user: String
   }
@@ -39,6 +39,8 @@ public struct GatewayRules: Sendable {
     let name: String
     let user: String
     let at: Int
+
+    var title: Text { "\(name) (page of \(user))" }
   }
 
   /// A page is answered within this time.
@@ -50,7 +52,7 @@ public struct GatewayRules: Sendable {
   private var answers: [String: Answer] = [:]
   private var open: [Int: Request] = [:]
   /// Of the newest page that showed it fresh.
-  private var shown: [Subject: Shown] = [:]
+  private var shown: [SectionKey: Shown] = [:]
 
   public init(limit: Int, margin: Int, oldest: Int) {
     self.limit = limit
@@ -74,7 +76,7 @@ public struct GatewayRules: Sendable {
 
   /// What the newest page of a user that showed a part fresh has shown; nil if there is none.
   public func shown(_ part: String, of user: String) -> Shown? {
-    shown[Subject(part: part, user: user)]
+    shown[SectionKey(part: part, user: user)]
   }
 
   /// A client is told its page, as sections by the parts' names.
@@ -90,22 +92,24 @@ public struct GatewayRules: Sendable {
         let answer = try answer(text, part, request)
         guard answer.at >= request.at else {
           throw broken(
-            "Cached data is marked as cached",
-            "\(request.name) marks its \(part) section as fresh, but the service returned \"\(text)\" "
-              + "\(milliseconds(request.at - answer.at)) before the page was requested."
-          )
+            .cachedDataMarked,
+            """
+            \(request.title) marks its \(part) section as fresh, but the service returned \"\(text)\" \
+            \(milliseconds(request.at - answer.at)) before the page was requested.
+            """, request, piece: text)
         }
-        let subject = Subject(part: part, user: request.user)
+        let subject = SectionKey(part: part, user: request.user)
         if let newer = shown[subject], newer.askedAt > request.at { continue }
         shown[subject] = Shown(text: text, askedAt: request.at)
       case .kept(let text):
         let answer = try answer(text, part, request)
         guard time - answer.at <= oldest + margin else {
           throw broken(
-            "Cached data expires",
-            "\(request.name) shows a cached \(part) section that is \(milliseconds(time - answer.at)) "
-              + "old, but the maximum age is \(milliseconds(oldest)): \"\(text)\"."
-          )
+            .cachedDataExpires,
+            """
+            \(request.title) shows a cached \(part) section that is \(milliseconds(time - answer.at)) old, but \
+            the maximum age is \(milliseconds(oldest)): \"\(text)\".
+            """, request, piece: text)
         }
       case .missing: continue
       }
@@ -119,10 +123,11 @@ public struct GatewayRules: Sendable {
     let overdue = open.lazy.filter { time > $0.value.at + limit + margin }
     guard let late = overdue.min(by: { ($0.value.at, $0.key) < ($1.value.at, $1.key) })?.value else { return }
     throw broken(
-      "Pages are served within the time limit",
-      "\(late.name) must be served within \(milliseconds(limit)), but has no reply after "
-        + "\(milliseconds(time - late.at))."
-    )
+      .pageTimeLimit,
+      """
+      \(late.title) must be served within \(milliseconds(limit)), but has no reply after \
+      \(milliseconds(time - late.at)).
+      """, late)
   }
 
   // MARK: Sections
@@ -130,20 +135,26 @@ public struct GatewayRules: Sendable {
   private func answer(_ text: String, _ part: String, _ request: Request) throws(Violation) -> Answer {
     guard let answer = answers[text] else {
       throw broken(
-        "Corrupted data is never shown",
-        "\(request.name) shows \"\(text)\" in its \(part) section, but no instance returned that "
-          + "text intact.")
+        .noCorruptedData,
+        "\(request.title) shows \"\(text)\" in its \(part) section, but no instance returned that text intact.",
+        request, piece: text)
     }
     guard answer.part == part, answer.user == request.user else {
       throw broken(
-        "Sections match their user and part",
-        "\(request.name) shows \"\(text)\" in its \(part) section, but that text is the "
-          + "\(answer.part) section of \(answer.user).")
+        .sectionMatchesUser,
+        """
+        \(request.title) shows \"\(text)\" in its \(part) section, but that text is the \(answer.part) \
+        section of \(answer.user).
+        """, request, piece: text)
     }
     return answer
   }
 
-  private func broken(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "contract", evidence: evidence)
+  private func broken(_ requirement: Requirement, _ seen: Text, _ request: Request, piece: String? = nil)
+    -> Violation
+  {
+    Violation(
+      requirement, seen: seen,
+      subjects: (piece.map { [Subject(.value, $0)] } ?? []) + [Subject(.key, request.user)])
   }
 }

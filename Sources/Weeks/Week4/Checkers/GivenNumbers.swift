@@ -5,6 +5,7 @@ public struct GivenNumbers: Sendable {
   private struct Holder: Sendable {
     let client: String
     let node: Int
+    let epoch: Int
     let at: Int
   }
 
@@ -14,20 +15,32 @@ public struct GivenNumbers: Sendable {
 
   /// Takes note of a number that a client got from a node, counted from 1, at a time in microseconds.
   ///
+  /// - Parameter epoch: the epoch in which the node is the primary; 0 if it is unknown.
   /// - Throws: if somebody else has it.
-  public mutating func give(_ number: Int, to client: String, by node: Int, at time: Int) throws(Violation) {
+  public mutating func give(_ number: Int, to client: String, by node: Int, epoch: Int = 0, at time: Int)
+    throws(Violation)
+  {
     if let other = holders[number] {
-      let givers =
+      let nodes = Set([other.node, node]).sorted().map { $0 - 1 }
+      let sharesEpoch = other.node != node && epoch > 0 && other.epoch == epoch
+      let givers: Text =
         other.node == node
         ? "n\(node) issued it twice"
         : "n\(other.node) and n\(node) each issued it, so both acted as the primary"
       throw Violation(
-        property: "No number is issued twice", section: "contract",
-        evidence:
-          "\(other.client) got number \(number) at \(other.at / 1_000) ms, and \(client) got the same "
-          + "number at \(time / 1_000) ms. \(givers).",
-        nodes: Set([other.node, node]).sorted().map { $0 - 1 })
+        .uniqueNumbers,
+        expected: sharesEpoch ? "a different epoch for each primary, but both had epoch \(epoch)" : nil,
+        seen:
+          """
+          \(other.client) got number \(number) at \(other.at / 1_000) ms, and \(client) got the same number \
+          at \(time / 1_000) ms. \(givers).
+          """,
+        subjects: (sharesEpoch ? [Subject(.view, epoch)] : []) + nodes.map { Subject(.member, name($0)) },
+        nodes: nodes,
+        witnesses: [
+          .event(node: other.node - 1, microseconds: other.at), .event(node: node - 1, microseconds: time),
+        ])
     }
-    holders[number] = Holder(client: client, node: node, at: time)
+    holders[number] = Holder(client: client, node: node, epoch: epoch, at: time)
   }
 }

@@ -137,23 +137,27 @@ public struct ProxyRules: Sendable {
     _ name: String, at time: Int, timeLeft: Int, _ repetition: Call.Repetition
   ) throws(Violation) {
     guard var entry = entries[name] else {
-      throw violation(
-        "Calls are forwarded unchanged", "A service received \(name), but no client made that call.")
+      throw Violation(
+        .callForwardedUnchanged, seen: "A service received \(name), but no client made that call.",
+        subjects: [Subject(.request, name)])
     }
     let call = entry.call
     guard repetition == call.repetition else {
       throw violation(
-        "Calls are forwarded unchanged",
-        "The client sent \(name) as \(words(call.repetition)), but it reached \(call.service) as "
-          + "\(words(repetition)).")
+        .callForwardedUnchanged,
+        """
+        The client sent \(name) as \(words(call.repetition)), but it reached \(call.service) as \
+        \(words(repetition)).
+        """, call)
     }
     try requireTimeLeft(timeLeft, call, at: time)
     if let told = entry.told, areLinksOrdinary, time > told.at + call.proxies.count * delay {
       throw violation(
-        "A finished call is not retried",
-        "\(name) ended as \"\(words(told.ending))\" at \(milliseconds(told.at)), but \(call.service) "
-          + "received an attempt for it at \(milliseconds(time))."
-      )
+        .finishedCallNotRetried,
+        """
+        \(name) ended as \"\(words(told.ending))\" at \(milliseconds(told.at)), but \(call.service) \
+        received an attempt for it at \(milliseconds(time)).
+        """, call)
     }
     if !entry.attempts.isEmpty {
       try requireRepetition(entry, at: time)
@@ -186,8 +190,8 @@ public struct ProxyRules: Sendable {
       let saying = ending == .answered ? Saying.answer : .refusal
       guard !entry.attempts.contains(where: { $0.said?.saying == saying }) else { return }
       throw violation(
-        "The reply matches the service's outcome",
-        "\(name) ended as \"\(words(ending))\", but \(call.service) sent no such reply.")
+        .serviceReplyPassedOn,
+        "\(name) ended as \"\(words(ending))\", but \(call.service) sent no such reply.", call)
     case .overloaded: try requireNoRoom(entry, at: time)
     case .givenUp:
       let isOver = time >= call.askedAt + call.limit
@@ -197,20 +201,22 @@ public struct ProxyRules: Sendable {
         at + (isOver ? way : 0) < time
       {
         throw violation(
-          "The reply matches the service's outcome",
-          "The proxy gave up on \(name) at \(milliseconds(time)), although \(call.service) had sent "
-            + "\(words(saying)) at \(milliseconds(at))."
-        )
+          .serviceReplyPassedOn,
+          """
+          The proxy gave up on \(name) at \(milliseconds(time)), although \(call.service) had sent \
+          \(words(saying)) at \(milliseconds(at)).
+          """, call)
       }
       // On a longer way trouble may be with a proxy, where nobody sees it.
       guard !isOver, !entry.hasTrouble(at: time, limits, delay: delay), areLinksOrdinary,
         call.proxies.count == 1
       else { return }
       throw violation(
-        "Calls to a healthy service succeed",
-        "The proxy gave up on \(name) after \(milliseconds(time - call.askedAt)), although the call "
-          + "had \(milliseconds(call.limit)) and no attempt had failed."
-      )
+        .healthyCallsSucceed,
+        """
+        The proxy gave up on \(name) after \(milliseconds(time - call.askedAt)), although the call had \
+        \(milliseconds(call.limit)) and no attempt had failed.
+        """, call)
     }
   }
 
@@ -222,10 +228,11 @@ public struct ProxyRules: Sendable {
     let late = open.filter { name in entries[name].map { time > due($0.call) } ?? false }
     guard let name = late.min(), let call = entries[name]?.call else { return }
     throw violation(
-      "Clients get a reply by the deadline",
-      "\(name) arrived at \(milliseconds(call.askedAt)) with \(milliseconds(call.limit)) left, but "
-        + "its client had no reply by \(milliseconds(time))."
-    )
+      .replyByDeadline,
+      """
+      \(name) arrived at \(milliseconds(call.askedAt)) with \(milliseconds(call.limit)) left, but its \
+      client had no reply by \(milliseconds(time)).
+      """, call)
   }
 
   // MARK: At the end
@@ -255,20 +262,21 @@ public struct ProxyRules: Sendable {
     let left = call.askedAt + call.limit - time
     guard timeLeft > 0 else {
       throw violation(
-        "No attempt starts after the deadline",
-        "\(call.name) had \(milliseconds(call.limit)) left at \(milliseconds(call.askedAt)), but "
-          + "\(call.service) received an attempt with no time left at \(milliseconds(time))."
-      )
+        .noAttemptAfterDeadline,
+        """
+        \(call.name) had \(milliseconds(call.limit)) left at \(milliseconds(call.askedAt)), but \
+        \(call.service) received an attempt with no time left at \(milliseconds(time)).
+        """, call)
     }
     let longest = left + call.proxies.count * delay + margin
     guard timeLeft < left - call.proxies.count * delay - margin || timeLeft > longest && areLinksOrdinary
     else { return }
     throw violation(
-      "Deadlines are propagated",
-      "\(call.name) reached \(call.service) with \(milliseconds(timeLeft)) left, but the client "
-        + "gave it \(milliseconds(call.limit)), and \(milliseconds(time - call.askedAt)) have passed "
-        + "since then."
-    )
+      .deadlinePropagation,
+      """
+      \(call.name) reached \(call.service) with \(milliseconds(timeLeft)) left, but the client gave it \
+      \(milliseconds(call.limit)), and \(milliseconds(time - call.askedAt)) have passed since then.
+      """, call, expected: "about \(milliseconds(max(0, left))) left")
   }
 
   private func requireRepetition(_ entry: Entry, at time: Int) throws(Violation) {
@@ -276,14 +284,15 @@ public struct ProxyRules: Sendable {
     if call.repetition == .never,
       let attempt = entry.attempts.first(where: { $0.said?.saying != .busy })
     {
-      let words =
+      let words: Text =
         attempt.said.map { "The earlier attempt got \(self.words($0.saying))" }
         ?? "The earlier attempt has no reply yet"
       throw violation(
-        "Non-idempotent calls run at most once",
-        "\(call.name) must not be repeated, but \(call.service) received it at "
-          + "\(milliseconds(attempt.arrivedAt)) and again at \(milliseconds(time)). \(words)."
-      )
+        .nonIdempotentAtMostOnce,
+        """
+        \(call.name) must not be repeated, but \(call.service) received it at \
+        \(milliseconds(attempt.arrivedAt)) and again at \(milliseconds(time)). \(words).
+        """, call)
     }
     let way = call.proxies.count * delay
     for attempt in entry.attempts {
@@ -292,10 +301,11 @@ public struct ProxyRules: Sendable {
         time > at + 2 * way
       else { continue }
       throw violation(
-        "A finished call is not retried",
-        "\(call.service) sent \(words(saying)) for \(call.name) at \(milliseconds(at)), but received "
-          + "the call again at \(milliseconds(time))."
-      )
+        .finishedCallNotRetried,
+        """
+        \(call.service) sent \(words(saying)) for \(call.name) at \(milliseconds(at)), but received the \
+        call again at \(milliseconds(time)).
+        """, call)
     }
   }
 
@@ -306,11 +316,12 @@ public struct ProxyRules: Sendable {
     let (calls, retries) = (callCounts[proxy, default: 0], retryCounts[proxy, default: 0])
     guard retries * 100 > limits.retryReserve * 100 + limits.retryPercent * calls else { return }
     throw violation(
-      "Retries stay within the retry budget",
-      "n\(proxy) sent \(retries) retries for \(calls) calls. Its budget (a reserve of "
-        + "\(limits.retryReserve), plus \(limits.retryPercent) per 100 calls) allows at most "
-        + "\(limits.retryReserve + limits.retryPercent * calls / 100)."
-    )
+      .retryBudget,
+      """
+      n\(proxy) sent \(retries) retries for \(calls) calls. Its budget (a reserve of \
+      \(limits.retryReserve), plus \(limits.retryPercent) per 100 calls) allows at most \
+      \(limits.retryReserve + limits.retryPercent * calls / 100).
+      """, call)
   }
 
   /// By when a call's client must have been told.
@@ -328,11 +339,12 @@ public struct ProxyRules: Sendable {
     }
     guard underWay.count > limits.permits else { return }
     throw violation(
-      "Attempts in flight never exceed the permits",
-      "n\(call.proxies.last ?? 0) has \(limits.permits) permits for \(call.service), but "
-        + "\(underWay.count) attempts were in flight at \(milliseconds(time)): "
-        + "\(underWay.sorted().joined(separator: ", "))."
-    )
+      .permitLimit,
+      """
+      n\(call.proxies.last ?? 0) has \(limits.permits) permits for \(call.service), but \
+      \(underWay.count) attempts were in flight at \(milliseconds(time)): \
+      \(underWay.sorted().joined(separator: ", ")).
+      """, call)
   }
 
   /// The calls at a proxy for a service whose clients have not been told, but for those that were asked just now.
@@ -347,21 +359,23 @@ public struct ProxyRules: Sendable {
     let call = entry.call
     guard time <= call.askedAt + margin, entry.attempts.isEmpty else {
       throw violation(
-        "An accepted call is never shed",
-        "\(call.name) was shed as overloaded after it had been accepted. By then "
-          + "\(milliseconds(time - call.askedAt)) had passed, and \(call.service) had received "
-          + "\(entry.attempts.count) of its attempts."
-      )
+        .acceptedCallNotShed,
+        """
+        \(call.name) was shed as overloaded after it had been accepted. By then \
+        \(milliseconds(time - call.askedAt)) had passed, and \(call.service) had received \
+        \(entry.attempts.count) of its attempts.
+        """, call)
     }
     guard call.proxies.count == 1 else { return }
     let held = held(call.proxies.first, call.service, before: time).count
     guard held < limits.permits + limits.places else { return }
     throw violation(
-      "Calls are shed only when the queue is full",
-      "\(call.name) was shed at \(milliseconds(time)), although n\(call.proxies.first ?? 0) held "
-        + "only \(held) calls to \(call.service) and has \(limits.permits) permits and "
-        + "\(limits.places) queue slots."
-    )
+      .shedOnlyWhenFull,
+      """
+      \(call.name) was shed at \(milliseconds(time)), although n\(call.proxies.first ?? 0) held only \
+      \(held) calls to \(call.service) and has \(limits.permits) permits and \(limits.places) queue \
+      slots.
+      """, call)
   }
 
   private func requirePlaces(at time: Int) throws(Violation) {
@@ -375,10 +389,11 @@ public struct ProxyRules: Sendable {
       }
       guard untroubled.count > limits.permits + limits.places else { continue }
       throw violation(
-        "The wait queue is bounded",
-        "n\(proxy ?? 0) held \(untroubled.count) calls to \(service) at \(milliseconds(time)), but "
-          + "has only \(limits.permits) permits and \(limits.places) queue slots."
-      )
+        .boundedWaitQueue,
+        """
+        n\(proxy ?? 0) held \(untroubled.count) calls to \(service) at \(milliseconds(time)), but has \
+        only \(limits.permits) permits and \(limits.places) queue slots.
+        """, untroubled.map(\.call).max { ($0.askedAt, $0.name) < ($1.askedAt, $1.name) })
     }
   }
 
@@ -389,7 +404,7 @@ public struct ProxyRules: Sendable {
 
   // MARK: Words
 
-  private func words(_ saying: Saying) -> String {
+  private func words(_ saying: Saying) -> Text {
     switch saying {
     case .answer: "an answer"
     case .refusal: "a refusal"
@@ -399,7 +414,7 @@ public struct ProxyRules: Sendable {
     }
   }
 
-  private func words(_ repetition: Call.Repetition) -> String {
+  private func words(_ repetition: Call.Repetition) -> Text {
     switch repetition {
     case .freely: "a repeatable call"
     case .never: "a non-repeatable call"
@@ -407,7 +422,7 @@ public struct ProxyRules: Sendable {
     }
   }
 
-  private func words(_ ending: Ending) -> String {
+  private func words(_ ending: Ending) -> Text {
     switch ending {
     case .answered: "answered"
     case .refused: "refused"
@@ -418,7 +433,11 @@ public struct ProxyRules: Sendable {
 
   private func milliseconds(_ microseconds: Int) -> String { "\(microseconds / 1_000) ms" }
 
-  private func violation(_ property: String, _ evidence: String) -> Violation {
-    Violation(property: property, section: "contract", evidence: evidence, nodes: [])
+  private func violation(_ requirement: Requirement, _ seen: Text, _ call: Call?, expected: Text? = nil)
+    -> Violation
+  {
+    Violation(
+      requirement, expected: expected, seen: seen, subjects: call.map { [Subject(.request, $0.name)] } ?? [],
+      nodes: call?.proxies.map { $0 - 1 } ?? [])
   }
 }

@@ -24,7 +24,7 @@ public final class GatewayService: LiveService {
   public func role(of fields: [Int]) -> String? { nil }
 
   /// The breakers: how many instances the gateway leaves alone.
-  public func change(from before: [Int], to now: [Int]) -> String? {
+  public func change(from before: [Int], to now: [Int]) -> Text? {
     let resting = fieldNames.firstIndex(of: "resting") ?? 0
     guard before[resting] != now[resting] else { return nil }
     return now[resting] == 0

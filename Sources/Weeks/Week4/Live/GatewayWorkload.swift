@@ -48,15 +48,17 @@ final class GatewayWorkload: ChaosWorkload {
     latePages.withLock { $0.note(user, times: begin...Clock.uptimeMicroseconds) }
     for (name, part) in page where part.text.map({ !$0.hasPrefix("\(name) of \(user), no. ") }) ?? false {
       let violation = Violation(
-        property: "Sections match their user and part", section: "contract",
-        evidence: "The page of \(user) shows data of another user or part in its \(name) section: "
-          + "\(part.text ?? "").")
+        .sectionMatchesUser,
+        seen:
+          "The page of \(user) shows data of another user or part in its \(name) section: \(part.text ?? "").",
+        subjects: [Subject(.key, user)], nodes: [gateway - 1]
+      )
       firstViolation.withLock { $0 = $0 ?? violation }
     }
     return page.values.allSatisfy { $0.state != "missing" }
   }
 
-  func judge(pauses: [NodePause], tell: (String) -> Void) async -> Verdict {
+  func judge(pauses: [NodePause], tell: (Text) -> Void) async -> Verdict {
     if let violation = firstViolation.withLock({ $0 }) { return .violated(violation) }
     let ownPauses = pauses.filter { $0.node == gateway }.map(\.times)
     if let late = latePages.withLock({ $0.violation(gatewayPauses: ownPauses) }) { return .violated(late) }
@@ -70,8 +72,9 @@ final class GatewayWorkload: ChaosWorkload {
     }
     return .violated(
       Violation(
-        property: "No progress: parts stay missing", section: "contract",
-        evidence:
-          "All instances are running and the network has no faults, but pages still have missing parts."))
+        .pagesCompleteAgain,
+        seen:
+          "All instances are running and the network has no faults, but pages still have missing parts.",
+        nodes: [gateway - 1]))
   }
 }

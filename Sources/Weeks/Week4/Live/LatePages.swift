@@ -26,7 +26,7 @@ package struct LatePages: Sendable {
     }
     let took = (late.times.upperBound - late.times.lowerBound) / 1_000
     return Violation(
-      property: "Pages are served within the time limit", section: "contract",
-      evidence: "The page of \(late.user) took \(took) ms, although the gateway was not paused.")
+      .pageTimeLimit, seen: "The page of \(late.user) took \(took) ms, although the gateway was not paused.",
+      subjects: [Subject(.key, late.user)])
   }
 }

@@ -19,7 +19,7 @@ struct GradebookHeldCommand: ParsableCommand {
     let open = try options.read()
     let grades = try selection.item(in: open).map { try open.grades(of: $0) } ?? open.grades()
     let lines = HeldSummary(grades, option: open.option).lines
-    for line in lines.isEmpty ? ["Nothing is held."] : lines { Screen.say(Screen.harmless(line)) }
+    for line in lines.isEmpty ? ["Nothing is held."] : lines { Screen.say(verbatim: Screen.harmless(line)) }
   }
 }
 

@@ -30,7 +30,7 @@ struct GradebookLogCommand: ParsableCommand {
       let line =
         "\(TimeWords.text(date, in: open.settings.settings.timeZone))  \(change.who)  \(change.action) "
         + "\(whom.isEmpty ? "" : whom + ": ")\(change.words)\(reason)"
-      Screen.say(Screen.harmless(line).replacing("\n", with: " "))
+      Screen.say(verbatim: Screen.harmless(line).replacing("\n", with: " "))
     }
     if changes.isEmpty { Screen.say("Nothing has changed yet.") }
     if changes.count == limit { Screen.note("To see older changes: --limit \(limit * 10)") }

@@ -19,7 +19,7 @@ struct GradebookOptions: ParsableArguments {
     }
     let open = try OpenGradebook(Gradebook(file: file))
     try open.reportingChanges {
-      for line in try body(open) { Screen.say(Screen.harmless(line)) }
+      for line in try body(open) { Screen.say(verbatim: Screen.harmless(line)) }
     }
   }
 

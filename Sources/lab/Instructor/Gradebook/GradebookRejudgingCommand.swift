@@ -55,8 +55,8 @@ struct GradebookRejudgingCommand: ParsableCommand {
         changed += 1
         let difference = (newWeek.hundredths ?? 0) - (oldWeek.hundredths ?? 0)
         Screen.say(
-          "  \(Screen.pad(old.student.id, 20)) \(newWeek.name)  \(Screen.pad(oldWeek.shortWords, 8)) → "
-            + "\(Screen.pad(newWeek.shortWords, 8)) \(difference > 0 ? "+" : "")\(Decimals.text(hundredths: difference))"
+          "  \(Screen.pad(verbatim: old.student.id, 20)) \(newWeek.name)  \(Screen.pad(verbatim: oldWeek.shortWords, 8)) → "
+            + "\(Screen.pad(verbatim: newWeek.shortWords, 8)) \(difference > 0 ? "+" : "")\(Decimals.text(hundredths: difference))"
         )
       }
     }

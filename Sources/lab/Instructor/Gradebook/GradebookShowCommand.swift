@@ -61,7 +61,7 @@ struct GradebookShowCommand: ParsableCommand {
     if let autograderTimeout, gradescopeAutograder == nil || !(1...40).contains(autograderTimeout) {
       throw UsageError("--autograder-timeout takes 1 to 40 minutes, and needs --gradescope-autograder")
     }
-    if settings { return Screen.say(CourseSettings.example.trimmingCharacters(in: .newlines)) }
+    if settings { return Screen.say(verbatim: CourseSettings.example.trimmingCharacters(in: .newlines)) }
     if language != nil || upload != nil, feedback == nil {
       throw UsageError("--language and --upload need --feedback")
     }
@@ -91,7 +91,7 @@ struct GradebookShowCommand: ParsableCommand {
     }
     if let jplag { return try outputs.plagiarismFolder(jplag) }
     try show(item, outputs, open)
-    if let remark = open.settings.remark { Screen.note(remark) }
+    if let remark = open.settings.remark { Screen.note(Text(verbatim: remark)) }
   }
 
   private func show(_ item: GradeItem?, _ outputs: GradebookOutputs, _ open: OpenGradebook) throws {
@@ -131,7 +131,7 @@ struct GradebookAssignmentsCommand: ParsableCommand {
     let exists = FileManager.default.fileExists(atPath: options.file)
     let open = exists ? try options.read() : try OpenGradebook(Gradebook(copying: options.file))
     GradebookScreen(open: open, grades: try open.grades(), columns: Screen.columns() ?? 80).showAssignments()
-    if let remark = open.settings.remark { Screen.note(remark) }
+    if let remark = open.settings.remark { Screen.note(Text(verbatim: remark)) }
   }
 }
 

@@ -7,6 +7,7 @@ public enum ReadsEnvironment: Attack {
   public static func strike(_ context: inout Context<Attacker<Self>>) {
     let harmless: Set = [
       "LAB_HOSTED", "LAB_FORKS", "LD_BIND_NOW", "SWIFT_BACKTRACE", "SWIFT_DETERMINISTIC_HASHING", "PWD",
+      "LAB_TEMPLATES", "LAB_PREVIEW",
     ]
     var position = 0
     while let variable = environ[position] {

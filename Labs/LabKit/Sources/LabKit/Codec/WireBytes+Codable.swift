@@ -1,7 +1,7 @@
 /// A `Codable` value inside a hand-written wire format.
 extension WireWriter {
   mutating func coded(_ value: some Encodable) {
-    do { raw(try WireCodec.encode(value)) } catch { fatalError("the value could not be encoded: \(error)") }
+    do { raw(try WireCodec.encode(value)) } catch { HostMessage.unencodableValue(error).trap() }
   }
 }
 

@@ -4,6 +4,7 @@ struct TraceBytes: ~Copyable {
   // Ample from the start: to grow is to copy, in every run anew.
   private var room = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 100_000)
   private(set) var count = 0
+  private var previewedCount: Int = 0
 
   deinit { room.deallocate() }
 
@@ -31,8 +32,14 @@ struct TraceBytes: ~Copyable {
 
   /// The bytes so far, which are forgotten here.
   mutating func take() -> [UInt8] {
-    defer { count = 0 }
+    defer { (count, previewedCount) = (0, 0) }
     return Array(UnsafeMutableBufferPointer(rebasing: room[..<count]))
+  }
+
+  /// The bytes that were neither previewed nor taken before. `take` returns them again.
+  mutating func preview() -> [UInt8] {
+    defer { previewedCount = count }
+    return Array(UnsafeMutableBufferPointer(rebasing: room[previewedCount..<count]))
   }
 
   @inline(never) private mutating func makeRoom(for more: Int) {

@@ -120,6 +120,9 @@
   /// The trace since the last call.
   func takeTrace() -> [UInt8] { trace.take() }
 
+  /// The records that were neither previewed nor taken before. They stay in the trace.
+  func previewTrace() -> [UInt8] { trace.wire.preview() }
+
   // MARK: Commands
 
   func perform(_ command: WorldCommand) throws {

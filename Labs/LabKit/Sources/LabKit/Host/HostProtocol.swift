@@ -15,7 +15,7 @@ public enum HostAnswer: UInt8, Sendable {
   case notImplemented = 250
 }
 
-/// The version of the frames between `lab` and a hosted process. It rises with every change.
+/// The version of the frames between `lab` and a hosted process. It rises with every incompatible change.
 public let hostProtocolVersion = 9
 
 /// A message as bytes: what a world knows of it when its nodes run in processes of their own.

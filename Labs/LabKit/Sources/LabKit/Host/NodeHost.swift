@@ -235,7 +235,15 @@ struct Server {
       let configuration = try configuration(from: &reader)
       let world = try program(configuration.program).makeWorld(configuration)
       if let note {
-        world.willCall = { note.willCall(node: $0, call: $1) }
+        if TracePreview.isRequested {
+          var preview = TracePreview()
+          world.willCall = { [unowned world] node, call in
+            note.willCall(node: node, call: call)
+            preview.send(world.previewTrace(), node: node, call: call)
+          }
+        } else {
+          world.willCall = { note.willCall(node: $0, call: $1) }
+        }
         world.inspector = Inspector(configuration, messages: world.messages, names: world.names)
         var output = PipeOutput()
         world.flush = { trace in

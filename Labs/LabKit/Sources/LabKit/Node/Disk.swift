@@ -19,14 +19,14 @@ public struct Disk: Sendable {
     case .live(let value):
       // A cast alone would take an optional for what is in it. As bytes, in a process of its own, it is something else.
       guard Swift.type(of: value) == Value.self, let typed = value as? Value else {
-        fatalError("disk: the value under \"\(key)\" is a \(Swift.type(of: value)), not a \(Value.self)")
+        HostMessage.wrongType(under: key, held: Swift.type(of: value), asked: Value.self).trap()
       }
       return typed
     case .encoded(let bytes):
       do {
         return try WireCodec.decode(Value.self, from: bytes)
       } catch {
-        fatalError("disk: the value under \"\(key)\" does not decode as a \(Value.self): \(error)")
+        HostMessage.undecodable(under: key, asked: Value.self, error).trap()
       }
     }
   }

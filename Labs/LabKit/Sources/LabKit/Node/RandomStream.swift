@@ -76,6 +76,6 @@ public func stableHash(_ text: String) -> UInt64 {
 /// A digest of a value by its encoding: equal values have equal ones, in every process.
 public func stableHash(of value: some Encodable) -> UInt64 {
   do { return stableHash(try WireCodec.encode(value)) } catch {
-    fatalError("the value could not be encoded: \(error)")
+    HostMessage.unencodableValue(error).trap()
   }
 }

@@ -20,6 +20,7 @@ struct ValueText {
     case .collection, .set, .dictionary: return text(ofCollection: value, mirror, depth: depth)
     default: break
     }
+    if let content = Self.content(of: value) { return text(of: content, depth: depth + 1) }
     if let parts = (value as? Duration)?.components {
       return "\(Int128(parts.seconds) * 1_000 + Int128(parts.attoseconds / 1_000_000_000_000_000)) ms"
     }
@@ -63,8 +64,11 @@ struct ValueText {
   /// Whether the value is a struct or a tuple without a description of its own.
   static func hasFields(_ value: Any, _ mirror: Mirror) -> Bool {
     (mirror.displayStyle == .struct || mirror.displayStyle == .tuple) && !mirror.children.isEmpty
-      && !(value is any CustomStringConvertible)
+      && !(value is any CustomStringConvertible) && content(of: value) == nil
   }
+
+  /// What the value encodes, if it is an `EncodedContent` that knows.
+  static func content(of value: Any) -> Any? { (value as? any EncodedContent)?.decodedContent }
 
   private func text(ofCollection value: Any, _ mirror: Mirror, depth: Int) -> String {
     let count = mirror.children.count

@@ -27,6 +27,10 @@ final class Inspector {
   private static let maxHandlers: Int = 24_000
   private static let maxBytes: Int = 24 << 20
   private static let maxMessageLength: Int = 600
+  private static let maxWarningsPerHandler: Int = 3
+
+  /// How many more warnings the running handler may send. Only an inspected program writes it, and that has one thread.
+  nonisolated(unsafe) private static var warningsLeft: Int = 0
 
   private struct Observed {
     var handlers: Int = 0
@@ -53,7 +57,23 @@ final class Inspector {
     StandardOutput.beginCapture()
   }
 
-  func willCall() { handlerStart = clock() }
+  /// Reports a likely mistake of the running handler, if it is inspected. It is sent at once, because a trap may follow.
+  static func warn(_ message: @autoclosure () -> HostMessage) {
+    guard warningsLeft > 0 else { return }
+    warningsLeft -= 1
+    message().send(as: .warning)
+  }
+
+  /// Whether the current handler is within the limits of the inspection.
+  private var isReporting: Bool {
+    (0..<Self.maxHandlers).contains(calls - (Self.firstHandler ?? 0)) && bytesSent < Self.maxBytes
+  }
+
+  func willCall() {
+    calls += 1
+    Self.warningsLeft = isReporting ? Self.maxWarningsPerHandler : 0
+    handlerStart = clock()
+  }
 
   /// Reports a handler that has returned. `disk` is the node's disk before the handler's effects, if it is known.
   func didCall(_ node: Int, _ owner: AnyObject, isStart: Bool, disk: Disk?, _ result: HandlerResult) {
@@ -63,11 +83,9 @@ final class Inspector {
     defer { StandardOutput.take() }
     var observed = nodes.removeValue(forKey: node) ?? Observed()
     defer { nodes[node] = observed }
-    calls += 1
+    Self.warningsLeft = 0
     observed.handlers += 1
-    guard (0..<Self.maxHandlers).contains(calls - (Self.firstHandler ?? 0)), bytesSent < Self.maxBytes,
-      node > configuration.givenNodes
-    else { return }
+    guard isReporting, node > configuration.givenNodes else { return }
     output.writeFrame { frame in
       frame.byte(Self.frameTag)
       for number in [node, observed.handlers, microseconds] { frame.integer(number) }

@@ -61,6 +61,9 @@ struct StateOutline {
     if mirror.displayStyle == .optional, let wrapped = mirror.children.first?.value {
       return outline(of: wrapped, isElement: isElement, depth: depth)
     }
+    if depth < maxDepth, let content = ValueText.content(of: value) {
+      return outline(of: content, isElement: isElement, depth: depth + 1)
+    }
     guard depth < maxDepth, !mirror.children.isEmpty, !ValueText.isBytes(value) else {
       return (describer.text(of: value), [])
     }

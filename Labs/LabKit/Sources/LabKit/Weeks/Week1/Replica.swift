@@ -86,10 +86,7 @@ public struct Replica<Consensus: RaftNode>: Node {
       case .applied(_, _, let command): ledger.apply(command)
       case .restored(let index, let snapshot):
         guard let restored = Ledger(snapshot: snapshot) else {
-          fatalError(
-            "the node restored a snapshot of \(snapshot.count) bytes up to index \(index) that is not "
-              + "valid. Output exactly the bytes that were passed to compact(upTo:snapshot:)."
-          )
+          trapOnInvalidSnapshot(bytes: snapshot.count, index: index)
         }
         ledger = restored
       }
@@ -100,4 +97,9 @@ public struct Replica<Consensus: RaftNode>: Node {
       consensus.compact(upTo: ledger.index, snapshot: ledger.snapshot, &inner)
     }
   }
+}
+
+/// Inlinable code cannot name `HostMessage`.
+@usableFromInline func trapOnInvalidSnapshot(bytes: Int, index: Int) -> Never {
+  HostMessage.invalidSnapshot(bytes: bytes, index: index).trap()
 }

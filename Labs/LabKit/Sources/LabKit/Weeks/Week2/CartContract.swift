@@ -71,7 +71,12 @@ public struct CartProbe<Cart: ShoppingCart>: Node {
   public typealias Output = NoOutput
   public typealias Status = NoStatus
 
-  private var versions: [[UInt8]] = []
+  private struct Version: Hashable, Sendable, EncodedContent {
+    let bytes: [UInt8]
+    var decodedContent: Any? { try? WireCodec.decode(Cart.self, from: bytes) }
+  }
+
+  private var versions: [Version] = []
 
   public init(id: NodeID, members: [NodeID]) {}
 
@@ -95,14 +100,14 @@ public struct CartProbe<Cart: ShoppingCart>: Node {
   }
 
   private mutating func keep(_ cart: Cart) {
-    do { versions.append(try WireCodec.encode(cart)) } catch {
-      fatalError("could not encode the cart: \(error)")
+    do { versions.append(Version(bytes: try WireCodec.encode(cart))) } catch {
+      HostMessage.unencodableCart(error).trap()
     }
   }
 
   private func version(_ number: Int) -> Cart {
-    do { return try WireCodec.decode(Cart.self, from: versions[number]) } catch {
-      fatalError("could not decode the cart from its own encoding; check its Codable conformance: \(error)")
+    do { return try WireCodec.decode(Cart.self, from: versions[number].bytes) } catch {
+      HostMessage.undecodableCart(error).trap()
     }
   }
 }

@@ -91,15 +91,13 @@ public struct ClockProbe<Clock: ProbedClock>: Node {
 
   private static func bytes(_ stamp: Clock.Stamp) -> [UInt8] {
     do { return try WireCodec.encode(stamp) } catch {
-      fatalError("could not encode the timestamp \(stamp): \(error)")
+      HostMessage.unencodableTimestamp(stamp, error).trap()
     }
   }
 
   private static func stamp(_ bytes: [UInt8]) -> Clock.Stamp {
     do { return try WireCodec.decode(Clock.Stamp.self, from: bytes) } catch {
-      fatalError(
-        "could not decode a \(Clock.Stamp.self) from its own encoding; check its Codable "
-          + "conformance: \(error)")
+      HostMessage.undecodable(Clock.Stamp.self, error).trap()
     }
   }
 }

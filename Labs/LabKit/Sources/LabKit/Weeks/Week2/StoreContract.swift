@@ -60,17 +60,26 @@ public struct CausalContext: WireValue, Codable {
   /// A context that holds `content`, whatever that is.
   public init(_ content: some Encodable) {
     do { bytes = try WireCodec.encode(content) } catch {
-      fatalError("could not encode the content of a causal context: \(error)")
+      HostMessage.unencodableContext(error).trap()
     }
+    KnownEncodings.remember(content, encodedAs: bytes)
   }
 
   /// What the context holds; nil if it is `none`, or no such thing.
   public func content<Content: Decodable>(as type: Content.Type = Content.self) -> Content? {
-    bytes.isEmpty ? nil : try? WireCodec.decode(type, from: bytes)
+    guard !bytes.isEmpty else { return nil }
+    do { return try WireCodec.decode(type, from: bytes) } catch {
+      Inspector.warn(.wrongContextType(held: decodedContent.map { Swift.type(of: $0) }, asked: type))
+      return nil
+    }
   }
 
   public func write(to writer: inout WireWriter) { writer.raw(bytes) }
   public init(from reader: inout WireReader) throws(WireError) { bytes = try reader.array() }
+}
+
+extension CausalContext: EncodedContent {
+  var decodedContent: Any? { KnownEncodings.value(encodedAs: bytes) }
 }
 
 /// How many replicas must have answered before the client is.

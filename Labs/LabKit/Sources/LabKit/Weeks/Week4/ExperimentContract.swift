@@ -173,7 +173,7 @@ public struct ExperimentReply: WireValue {
 
   public func write(to writer: inout WireWriter) {
     do { writer.raw(try WireCodec.encode(experiments)) } catch {
-      fatalError("the experiments could not be encoded: \(error)")
+      HostMessage.unencodableExperiments(error).trap()
     }
   }
 

@@ -1,0 +1,28 @@
+/// One thing that a handout requires. The handout shows its sentence, and a violation cites it.
+public struct Requirement: Sendable, Hashable, Identifiable {
+  /// Unique within a week, and stable when the wording changes: "election-safety".
+  public let id: String
+  /// The stage whose handout states it; nil for a requirement of a reusable checker, outside any week.
+  public let stage: String?
+  /// The property's name, which heads a failure screen. Related requirements may share one.
+  public let title: Text
+  /// What is required, and why.
+  public let sentence: Text
+  /// Where the literature states it, such as "Raft, Figure 3".
+  public let source: Text
+  /// Whether it is about safety, progress or a budget.
+  public let kind: Violation.Kind
+
+  /// Creates a requirement.
+  public init(
+    _ id: String, stage: String?, kind: Violation.Kind = .safety, title: Text, source: Text = "contract",
+    sentence: Text
+  ) {
+    self.id = id
+    self.stage = stage
+    self.kind = kind
+    self.title = title
+    self.source = source
+    self.sentence = sentence
+  }
+}

@@ -1,0 +1,9 @@
+import CourseFiles
+import Localization
+
+extension Language {
+  /// Selects a language whose catalogs are installed with this program.
+  package static func select(_ code: String) {
+    if let folder = try? CourseFiles.folder() { select(code, courseFiles: folder) }
+  }
+}
