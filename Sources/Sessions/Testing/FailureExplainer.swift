@@ -17,7 +17,7 @@ final class FailureExplainer {
 
   /// The screen that was shown; nil until a failure is explained.
   private(set) var story: FailureStory?
-  /// The smaller runs, by scenario.
+  /// The shrunk runs, by scenario.
   private(set) var shrunk: [String: ShrunkRun] = [:]
 
   /// A longer run is worth waiting for a shorter one.

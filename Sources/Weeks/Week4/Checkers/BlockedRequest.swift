@@ -10,7 +10,7 @@ package struct BlockedRequest {
   let coordinator: Int
   /// How many locked accounts each node reports in its status.
   let lockCounts: [Int: Int]
-  /// When the last served request on each account began. The account was not locked for good before that.
+  /// When the last served request on each account began. Every earlier lock on it was released.
   let lastServedMicroseconds: [AccountID: Int]
 
   /// Creates the description of a blocked request.
