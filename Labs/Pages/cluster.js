@@ -10,6 +10,17 @@ let drag = null;   // the node under a finger: { id, x, y, startX, startY, hasMo
 
 // ---- Small tools
 
+const translations = new Map(Object.entries(JSON.parse(find("translations").textContent)));
+
+// A message in the course's language, with the values in place of {0}, {1} and so on.
+function t(text, ...values) {
+  return (translations.get(text) ?? text).replace(/\{(\d+)\}/g, (placeholder, index) => values[index] ?? placeholder);
+}
+
+const stateNames = {
+  running: t("running"), paused: t("paused"), down: t("down"), leader: t("leader"), candidate: t("candidate"), follower: t("follower"),
+};
+
 const drawn = new Set(["svg", "g", "path", "circle", "rect", "line", "text"]);
 
 function make(name, attributes = {}, ...children) {
@@ -46,7 +57,7 @@ function each(parent, items, keyOf, create, update) {
 // Text from outside: not too much of it, and nothing in it that turns the direction of what stands beside it.
 function clipped(text, length = 160) {
   const shown = text.slice(0, length).replace(/[\u202a-\u202e\u2066-\u2069]/g, mark => "\\u" + mark.charCodeAt(0).toString(16));
-  return text.length > length ? `${shown} … (${text.length.toLocaleString("en")} characters)` : shown;
+  return text.length > length ? t("{0} … ({1} characters)", shown, text.length.toLocaleString("en")) : shown;
 }
 const listed = ids => ids.map(id => "n" + id).join(", ");
 const written = groups => groups.map(group => group.join(",")).join(" | ");
@@ -67,7 +78,7 @@ async function poll() {
   const asked = seenEvent;
   let news = null;
   try {
-    const answer = await fetch(`/_lab/state?events=${seenEvent}&messages=${seenMessage}`,
+    const answer = await fetch(`/_lab/state?texts=localized&events=${seenEvent}&messages=${seenMessage}`,
       { cache: "no-store", signal: AbortSignal.timeout(5000) });
     if (answer.ok) news = await answer.json();
   } catch { /* nobody answers */ }
@@ -81,10 +92,10 @@ async function poll() {
 
 function noteSilence(isSilentNow) {
   if (isSilentNow) {
-    write(find("headline"), "No response; retrying …");
+    write(find("headline"), t("No response; retrying …"));
     find("header").className = "bad";
   }
-  if (isSilent !== isSilentNow) speak(isSilentNow ? "No response; retrying." : "The cluster is responding again.");
+  if (isSilent !== isSilentNow) speak(isSilentNow ? t("No response; retrying.") : t("The cluster is responding again."));
   isSilent = isSilentNow;
   find("stage").classList.toggle("silent", isSilent);
 }
@@ -113,20 +124,20 @@ async function startAgain() {
   find("events").replaceChildren();
   lately.clear();
   contexts.clear();
-  tell("Connected to a new cluster.");
+  tell(t("Connected to a new cluster."));
   await poll();
 }
 
 async function control(change) {
   try {
-    const answer = await fetch("/_lab/control", {
+    const answer = await fetch("/_lab/control?texts=localized", {
       method: "POST", headers: { "Content-Type": "application/json", "X-Lab-Token": token },
       body: JSON.stringify(change), signal: AbortSignal.timeout(15000),
     });
     const { text, error } = await answer.json();
     tell(text ?? error, !answer.ok);
   } catch {
-    tell("No response. The action may or may not have taken effect.", true);
+    tell(t("No response. The action may or may not have taken effect."), true);
   }
   await poll();
 }
@@ -147,7 +158,7 @@ function speak(text) {
   speaking ||= setTimeout(() => {
     speaking = 0;
     const [more, said] = [unsaid.length - 4, unsaid.splice(0).slice(-4)];
-    find("spoken").textContent = said.join(". ") + (more > 0 ? `. Earlier events not read out: ${more}.` : "");
+    find("spoken").textContent = said.join(". ") + (more > 0 ? ". " + t("Earlier events not read out: {0}.", more) : "");
   }, 1200);
 }
 
@@ -169,31 +180,31 @@ const claimants = () => state.nodes.filter(node => node.role === "leader" && nod
 
 // How a node is drawn, and the word below it.
 function look(node) {
-  if (node.process !== "running") return [node.process, node.process];
-  if (node.role !== "leader") return node.role ? [node.role, node.role] : ["plain", node.service ?? (node.kind === "member" ? "" : node.kind)];
-  return node === claimants()[0] && reach(node.id) >= majority() ? ["leader", "leader"] : ["stale", "leader?"];
+  if (node.process !== "running") return [node.process, stateNames[node.process]];
+  if (node.role !== "leader") return node.role ? [node.role, stateNames[node.role] ?? node.role] : ["plain", node.service ?? (node.kind === "member" ? "" : node.kind)];
+  return node === claimants()[0] && reach(node.id) >= majority() ? ["leader", stateNames.leader] : ["stale", stateNames.leader + "?"];
 }
 
 function headline() {
   const count = state.nodes.length, running = state.nodes.filter(node => node.process === "running").length;
-  if (!hasRoles()) return running === count ? [`All ${count} nodes are running`, "good"] : [`${running} of ${count} nodes are running`, "warned"];
+  if (!hasRoles()) return running === count ? [t("All {0} nodes are running", count), "good"] : [t("{0} of {1} nodes are running", running, count), "warned"];
   const leader = claimants()[0];
-  if (leader && reach(leader.id) >= majority()) return [`${leader.name} is the leader of term ${leader.fields.term}`, "good"];
+  if (leader && reach(leader.id) >= majority()) return [t("{0} is the leader of term {1}", leader.name, leader.fields.term), "good"];
   const canElect = groups().some(group => group.filter(isRunning).length >= majority());
-  if (canElect) return ["No leader: waiting for an election", "warned"];
-  return [`No leader: an election needs ${majority()} of ${count} nodes that can reach each other`, "bad"];
+  if (canElect) return [t("No leader: waiting for an election"), "warned"];
+  return [t("No leader: an election needs {0} of {1} nodes that can reach each other", majority(), count), "bad"];
 }
 
 function remarks() {
   const found = [];
   const among = process => state.nodes.filter(node => node.process === process).map(node => node.id);
   const [down, paused] = [among("down"), among("paused")];
-  if (state.history.verdict === "violated") found.push(["bad", "✘ the client history violates a guarantee"]);
-  if (state.groups.length > 1) found.push(["bad", "partition: " + written(state.groups)]);
-  if (down.length) found.push(["bad", `${listed(down)} ${down.length > 1 ? "are" : "is"} down`]);
-  if (paused.length) found.push(["", `${listed(paused)} ${paused.length > 1 ? "are" : "is"} paused`]);
+  if (state.history.verdict === "violated") found.push(["bad", t("✘ the client history violates a guarantee")]);
+  if (state.groups.length > 1) found.push(["bad", t("partition: {0}", written(state.groups))]);
+  if (down.length) found.push(["bad", down.length > 1 ? t("{0} are down", listed(down)) : t("{0} is down", listed(down))]);
+  if (paused.length) found.push(["", paused.length > 1 ? t("{0} are paused", listed(paused)) : t("{0} is paused", listed(paused))]);
   for (const node of claimants().filter(node => look(node)[0] === "stale")) {
-    found.push(["", `${node.name} still acts as the leader of term ${node.fields.term}, but cannot commit`]);
+    found.push(["", t("{0} still acts as the leader of term {1}, but cannot commit", node.name, node.fields.term)]);
   }
   return found;
 }
@@ -252,11 +263,13 @@ function drawNetwork() {
   });
   const pairs = allPairs().filter(([a, b]) => sideOf(a).includes(b));
   each(layers.links, pairs, pair => pair.join(), () => make("g", {}, make("line"), make("text", { class: "harm" })), drawLink);
-  each(layers.cuts, cuts, x => x, () => make("g", {}, make("line", { class: "cut" }), make("text", { class: "cut-word" }, "cut")), (cut, x) => {
+  each(layers.cuts, cuts, x => x, () => make("g", {}, make("line", { class: "cut" }), make("text", { class: "cut-word" }, t("cut"))), (cut, x) => {
     mark(cut.firstChild, { x1: x, x2: x, y1: 22, y2: height });
     mark(cut.lastChild, { x, y: 14 });
   });
-  const hint = !drag?.hasMoved ? "" : aimed ? `n${drag.id} with ${listed(aimed.group.filter(id => id !== drag.id)) || "no other node"}` : `n${drag.id} alone`;
+  const others = aimed ? listed(aimed.group.filter(id => id !== drag.id)) : "";
+  const hint = !drag?.hasMoved ? "" : others ? t("n{0} with {1}", drag.id, others)
+    : aimed ? t("n{0} with no other node", drag.id) : t("n{0} alone", drag.id);
   each(layers.words, hint ? [hint] : [], () => "hint", () => make("text", { class: "drop" }), text => {
     mark(text, { x: Math.min(Math.max(drag.x, 80), width - 80), y: Math.max(drag.y - radius - 12, 16) });
     write(text, hint);
@@ -274,7 +287,7 @@ function drawLink(link, [a, b]) {
 function harmOf(a, b) {
   const harms = state.links.filter(({ from, to }) => from === a && to === b || from === b && to === a);
   const [delay, loss] = ["delayMilliseconds", "lossPercent"].map(name => Math.max(0, ...harms.map(harm => harm[name])));
-  return [delay ? `+${delay} ms` : "", loss ? `${loss} % lost` : ""].filter(Boolean).join(", ");
+  return [delay ? `+${delay} ms` : "", loss ? t("{0} % lost", loss) : ""].filter(Boolean).join(", ");
 }
 
 const cellCount = 10;
@@ -299,8 +312,8 @@ function drawNode(group, node) {
   mark(cross, { d: `M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}` });
   const { term, last } = node.fields;
   write(name, clipped(node.name, 12));
-  write(small, term == null ? "" : radius < 30 ? `t${term}` : `term ${term}`);
-  write(word, node.process === "paused" ? "❚❚ paused" : says);
+  write(small, term == null ? "" : radius < 30 ? `t${term}` : t("term {0}", term));
+  write(word, node.process === "paused" ? "❚❚ " + says : says);
   mark(name, { y: small.textContent ? 1 : 6 });
   mark(small, { y: 15 });
   mark(word, { y: radius + 15 });
@@ -315,7 +328,7 @@ const cellClass = ({ snapshot, commit, last }, index) =>
 
 function describe(node) {
   const claims = Object.entries(node.fields).filter(([name]) => !hasRoles() || ["term", "commit", "last"].includes(name));
-  return `${node.name}, ${look(node)[1] || node.process}, ` + claims.map(([name, value]) => `${name} ${value}`).join(", ");
+  return `${node.name}, ${look(node)[1] || stateNames[node.process]}, ` + claims.map(([name, value]) => `${name} ${value}`).join(", ");
 }
 
 // ---- Messages on their way
@@ -409,7 +422,7 @@ function drawMessage(pen, scale, { from, to, fate, sign }, progress) {
 function showLegend() {
   const signs = [...kinds].slice(0, 12).sort(([, a], [, b]) => a.place - b.place || a.isHollow - b.isHollow)
     .map(([kind, sign]) => [clipped(kind, 24), sign]);
-  signs.push(["not delivered", { shape: crossed, color: "--broken", isHollow: true }]);
+  signs.push([t("not delivered"), { shape: crossed, color: "--broken", isHollow: true }]);
   each(find("legend"), signs, ([kind]) => kind, ([kind, { shape, color, isHollow }]) => make("li", {},
     make("svg", { viewBox: "-8 -8 16 16", "aria-hidden": "true" },
       make("path", { d: shape, fill: isHollow ? "none" : `var(${color})`, stroke: `var(${color})`, "stroke-width": 2 })),
@@ -508,12 +521,13 @@ function updateRow(row, node) {
   mark(row, { class: className + (node.id === chosen ? " chosen" : "") });
   write(name.firstChild, clipped(node.name, 12));
   write(name.lastChild, [node.port ? ":" + node.port : "", node.pid ? "pid " + node.pid : ""].filter(Boolean).join(" "));
-  write(status, says || node.process);
+  write(status, says || stateNames[node.process]);
   write(newest, String(term ?? ""));
-  write(log, last == null ? Object.entries(node.fields).map(([name, value]) => `${name} ${value}`).join(", ") : `${commit} of ${last}`);
-  label(kill, isDown ? "Restart" : "Kill", node);
-  label(pause, isPaused ? "Resume" : "Pause", node);
-  label(move, "⇄", node, state.groups.length > 1 ? `Move ${node.name} to the other side` : `Isolate ${node.name}`);
+  // The catalog translates "{0} of {1}" as a possessive, so this count needs another template.
+  write(log, last == null ? Object.entries(node.fields).map(([name, value]) => `${name} ${value}`).join(", ") : t("{1} of {0}", last, commit));
+  label(kill, isDown ? t("Restart") : t("Kill"), node);
+  label(pause, isPaused ? t("Resume") : t("Pause"), node);
+  label(move, "⇄", node, state.groups.length > 1 ? t("Move {0} to the other side", node.name) : t("Isolate {0}", node.name));
   pause.disabled = isDown;
 }
 
@@ -563,8 +577,8 @@ async function ask(event) {
   const action = document.activeElement === form.elements.value ? "put" : event.submitter.value;
   const number = ++asks, begun = performance.now();
   const answer = text => { if (number === asks) find("answer").replaceChildren(...text); };
-  if (/^\.\.?$/.test(key)) return answer(["A browser cannot request the key “.” or “..”. Use curl --path-as-is."]);
-  answer([`Sending to n${node} …`]);
+  if (/^\.\.?$/.test(key)) return answer([t("A browser cannot request the key “.” or “..”. Use curl --path-as-is.")]);
+  answer([t("Sending to n{0} …", node)]);
   const headers = { "X-Lab-Token": token };
   if (action !== "get" && contexts.has(key)) headers["X-Lab-Context"] = contexts.get(key);
   try {
@@ -576,10 +590,10 @@ async function ask(event) {
     if (context) contexts.set(key, context);
     const text = await response.text(), took = performance.now() - begun;
     const last = Number(response.url.match(/\/_lab\/nodes\/(\d+)\//)?.[1] ?? node);
-    const way = last === node ? "" : `n${node} is not the leader and redirected the request to n${last}. `;
+    const way = last === node ? "" : t("n{0} is not the leader and redirected the request to n{1}.", node, last) + " ";
     answer([way, make("b", {}, `n${last}: `), ...explain(action, response.status, text, last), ` (${took.toFixed(0)} ms)`]);
   } catch {
-    answer([`No reply from n${node}. ${action === "get" ? "" : "The write may or may not have taken effect. Read the key before you retry."}`]);
+    answer([t("No reply from n{0}.", node), " ", action === "get" ? "" : t("The write may or may not have taken effect. Read the key before you retry.")]);
   }
   poll();
 }
@@ -587,20 +601,21 @@ async function ask(event) {
 function explain(action, status, text, node) {
   if (status === 200) return ["“", make("bdi", {}, clipped(text, 2000)), "”"];
   if (status === 204) return [state.writeConfirmation];
-  if (status === 404) return ["key not found."];
+  if (status === 404) return [t("key not found.")];
   if (status === 300) {
     const siblings = JSON.parse(text).siblings.flatMap(value => ["“", make("bdi", {}, clipped(value, 600)), "” "]);
-    return ["siblings from concurrent writes: ", ...siblings, "Your next write replaces all of them."];
+    return [t("siblings from concurrent writes:"), " ", ...siblings, t("Your next write replaces all of them.")];
   }
-  if (status === 503 && hasRoles()) return ["this node is not the leader and knows of no leader. The request had no effect. Retry, or use a node on the majority side."];
+  if (status === 503 && hasRoles()) return [t("this node is not the leader and knows of no leader. The request had no effect. Retry, or use a node on the majority side.")];
   if (status === 504) {
-    return ["the node accepted the request, but the outcome is unknown. ", action === "get" ? "Try again."
-      : "The write may have taken effect, or may do so later. Read the key before you retry" + (action === "append" ? ", or the value may be appended twice." : ".")];
+    return [t("the node accepted the request, but the outcome is unknown."), " ", action === "get" ? t("Try again.")
+      : t("The write may have taken effect, or may do so later.") + " "
+        + (action === "append" ? t("Read the key before you retry, or the value may be appended twice.") : t("Read the key before you retry."))];
   }
-  if (!isRunning(node)) return [`the node is ${nodeOf(node)?.process ?? "gone"} and cannot reply.`];
+  if (!isRunning(node)) return [t("the node is {0} and cannot reply.", stateNames[nodeOf(node)?.process] ?? t("gone"))];
   let error = text;
   try { error = JSON.parse(text).error ?? text; } catch { /* then it is the text */ }
-  return [`status ${status}: `, make("bdi", {}, clipped(error, 600))];
+  return [t("status {0}:", status), " ", make("bdi", {}, clipped(error, 600))];
 }
 
 // ---- Events and history
@@ -615,14 +630,14 @@ function take(news, isFirst) {
     event => make("li", { class: event.kind }, make("time", {}, moment(event.milliseconds)), make("span", {}, clipped(event.text, 400))), () => {});
 }
 
-const verdicts = { holds: "✓ holds", violated: "✘ violated", undecided: "? undecided", none: "" };
+const verdicts = { holds: t("✓ holds"), violated: t("✘ violated"), undecided: t("? undecided"), none: "" };
 let shownHistory = "";
 
 function showHistory({ operations, open, verdict, text, recent }) {
   const signature = [state.run, operations, open, verdict, text].join();
   if (signature === shownHistory) return;
   shownHistory = signature;
-  if (verdict === "violated" && find("verdict").className !== verdict) speak("The client history violates a guarantee: " + text);
+  if (verdict === "violated" && find("verdict").className !== verdict) speak(t("The client history violates a guarantee: {0}", text));
   write(find("verdict"), verdicts[verdict] ?? verdict);
   find("verdict").className = verdict;
   write(find("judgement"), clipped(text, 2000));
@@ -644,7 +659,7 @@ function showTable() {
   if (!state) return;
   each(document.querySelector("#nodes tbody"), state.nodes, node => node.id, createRow, updateRow);
   each(find("troubles"), state.nodes.filter(node => node.trouble), node => node.id, () => make("li"),
-    (item, node) => write(item, `${node.name} exited unexpectedly: ${clipped(node.trouble, 1000)}`));
+    (item, node) => write(item, t("{0} exited unexpectedly: {1}", node.name, clipped(node.trouble, 1000))));
 }
 
 function showHeader() {
@@ -655,20 +670,20 @@ function showHeader() {
   if (state.history.verdict === "violated") find("header").className = "bad";
   each(find("remarks"), found, ([, text]) => text, ([kind, text]) => make("li", { class: kind }, text), () => {});
   write(find("title"), clipped(state.title));
-  write(find("place"), ` · ${state.week} · ${state.nodes.length} nodes · ${state.messagesASecond} messages per second`);
+  write(find("place"), ` · ${state.week} · ` + t("{0} nodes · {1} messages per second", state.nodes.length, state.messagesASecond));
 }
 
 function showTools() {
   const ids = state.nodes.map(node => node.id), half = Math.floor(ids.length / 2);
-  write(find("split"), "Split " + written([ids.slice(0, half), ids.slice(half)]));
+  write(find("split"), t("Split {0}", written([ids.slice(0, half), ids.slice(half)])));
   find("split").disabled = half === 0;
   find("cut-leader").hidden = !hasRoles();
   find("cut-leader").disabled = !claimants().length;
   find("heal").disabled = !state.groups.length && !state.links.length;
   find("store").hidden = !state.pageOperations.length;
   document.querySelector("#request [value=append]").hidden = !state.pageOperations.includes("append");
-  write(find("term-heading"), hasRoles() ? "Term" : "");
-  write(find("log-heading"), hasRoles() ? "Committed" : "Reported state");
+  write(find("term-heading"), hasRoles() ? t("Term") : "");
+  write(find("log-heading"), hasRoles() ? t("Committed") : t("Reported state"));
   write(find("links"), allPairs().filter(pair => harmOf(...pair)).map(([a, b]) => `n${a}–n${b}: ${harmOf(a, b)}`).join("; "));
   for (const select of document.querySelectorAll("select")) {
     if (select.options.length === ids.length) continue;

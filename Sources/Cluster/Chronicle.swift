@@ -1,3 +1,4 @@
+import Localization
 import Platform
 import Synchronization
 
@@ -11,7 +12,7 @@ public final class Chronicle: Sendable {
     public let milliseconds: Double
     public let node: Int?
     public let kind: Kind
-    public let text: String
+    public let text: Text
   }
 
   public struct Message: Codable, Sendable {
@@ -51,7 +52,7 @@ public final class Chronicle: Sendable {
 
   private func milliseconds(at uptime: Int) -> Double { Double((uptime - startMicroseconds) / 100) / 10 }
 
-  func note(_ kind: Event.Kind, _ text: String, node: Int? = nil) {
+  func note(_ kind: Event.Kind, _ text: Text, node: Int? = nil) {
     state.withLock { state in
       state.lastEvent += 1
       state.events.append(

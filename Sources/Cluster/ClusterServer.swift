@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import NIOCore
 import Synchronization
 
@@ -78,8 +79,7 @@ public final class ClusterServer: Sendable {
     var open: [WebListener] = []
     do { open.append(try listen(at: host)) } catch {
       throw ControlRefusal(
-        "cannot listen on port \(port) (\(error)): stop what uses it, or choose other ports with "
-          + "--port")
+        "cannot listen on port \(port) (\(error)): stop what uses it, or choose other ports with --port")
     }
     // Who sits at this machine asks "localhost", and so does lab chaos. Where all addresses are wanted, that one is open.
     if host != "127.0.0.1", let own = try? listen(at: "127.0.0.1") { open.append(own) }
@@ -105,7 +105,7 @@ public final class ClusterServer: Sendable {
     if node.number == 1 {
       if request.path == "/" {
         return request.method == .GET
-          ? ClusterPage.response(token: token, title: cluster.plan.title.english) : .notAllowed("GET")
+          ? ClusterPage.response(token: token, title: cluster.plan.title) : .notAllowed("GET")
       }
       if request.path.hasPrefix("/_lab/") {
         guard request.method == .GET || request.headers["X-Lab-Token"].first == token else {
@@ -122,6 +122,8 @@ public final class ClusterServer: Sendable {
 
   /// Answers what came over the socket, or from the page.
   private func answerOwner(_ request: WebRequest) async -> WebResponse? {
+    let encodings: [String: Text.Encoding] = ["templates": .templates, "localized": .localized]
+    let texts = request.query["texts"].flatMap { encodings[$0] } ?? .english
     switch request.path {
     case "/_lab/state":
       guard request.method == .GET else { return .notAllowed("GET") }
@@ -129,14 +131,14 @@ public final class ClusterServer: Sendable {
         await cluster.state(
           afterEvent: Int(request.query["events"] ?? "") ?? 0,
           afterMessage: Int(request.query["messages"] ?? "") ?? 0,
-          run: run, port: port))
+          run: run, port: port), texts: texts)
     case "/_lab/control":
       guard request.method == .POST else { return .notAllowed("POST") }
       do {
         let order = try JSONDecoder().decode(ControlRequest.self, from: Data(request.body))
-        return .json(["text": try cluster.carryOut(order)])
+        return .json(["text": try cluster.carryOut(order)], texts: texts)
       } catch let refusal as ControlRefusal {
-        return .problem(.badRequest, refusal.description)
+        return .json(["error": refusal.text], .badRequest, texts: texts)
       } catch {
         return .problem(.badRequest, "the body is not a known action. See: lab read cluster-api")
       }

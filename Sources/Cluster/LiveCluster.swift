@@ -1,5 +1,6 @@
 import Foundation
 import LabKit
+import Localization
 import NIOCore
 import NIOPosix
 import Platform
@@ -38,7 +39,7 @@ public final class LiveCluster: Sendable {
       let thread = Thread { [self] in
         do { try NodeWorker(node, in: self).work() } catch {
           node.update { $0.trouble = "\(error)" }
-          nodeChanged(node, to: "is down: \(error)", isTrouble: true)
+          nodeChanged(node, isTrouble: true) { "\($0) is down: \(error)" }
         }
         running.withLock { $0 -= 1 }
       }
@@ -90,9 +91,9 @@ public final class LiveCluster: Sendable {
     }
   }
 
-  func nodeChanged(_ node: LiveNode, to words: String, isTrouble: Bool = false) {
+  func nodeChanged(_ node: LiveNode, isTrouble: Bool = false, message: (_ name: String) -> Text) {
     let service = plan.placements[node.number - 1].service.map { " (\($0))" } ?? ""
-    chronicle.note(isTrouble ? .trouble : .process, "n\(node.number)\(service) \(words)", node: node.number)
+    chronicle.note(isTrouble ? .trouble : .process, message("n\(node.number)\(service)"), node: node.number)
     nodeListener.withLock { $0 }?(node)
   }
 
@@ -100,7 +101,7 @@ public final class LiveCluster: Sendable {
     guard plan.kind(of: node.number) == ClusterPlan.member,
       let words = plan.service.change(from: before, to: now)
     else { return }
-    chronicle.note(.status, "n\(node.number) \(words.english)", node: node.number)
+    chronicle.note(.status, "n\(node.number) \(words)", node: node.number)
   }
 
   /// From now on `listener` is told when a node has come up or gone down.

@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Platform
 
 /// A development container with Swift and this `lab`, for students on macOS or Windows.
@@ -6,7 +7,7 @@ package enum DevContainer {
   private static let archiveName = "lab.tar.gz"
 
   /// Writes `.devcontainer/` into a course folder, and returns what it did. Existing files are kept.
-  package static func write(in course: URL, archive: StudentArchive) throws -> String {
+  package static func write(in course: URL, archive: StudentArchive) throws -> Text {
     let folder = course.appendingPathComponent(".devcontainer")
     let isNew = !FileManager.default.fileExists(atPath: folder.path)
     try writeDefinition(to: folder)

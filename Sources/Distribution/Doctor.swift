@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import Platform
 import Records
 import Runner
@@ -12,31 +13,34 @@ package enum Doctor {
     package enum Status: Sendable { case passed, warning, failed }
 
     /// What was checked.
-    package let topic: String
+    package let topic: Text
     /// How the check ended.
     package let status: Status
     /// What was found.
-    package let text: String
+    package let text: Text
     /// What to do, unless the check passed.
-    package var advice: String?
+    package var advice: Text?
   }
 
   /// Runs the checks in order, and reports each as it ends. Those that need a compiler are skipped without one.
   package static func examine(_ report: (Finding) -> Void) {
     let toolchain = check(
-      "swift", "Install Swift 6 from swift.org. With swiftly, run: swiftly install --use latest", swift)
+      Text(verbatim: "swift"),
+      "Install Swift 6 from swift.org. With swiftly, run: swiftly install --use latest", swift)
     report(toolchain)
     let courseFiles = check(
       "course files", "Unpack the whole archive again, and keep bin, lib and share together."
     ) {
-      try Course.resourcesPath()
+      Text(verbatim: try Course.resourcesPath())
     }
     report(courseFiles)
     if toolchain.status == .passed {
       report(
         check("linker", "Run: sudo apt-get install build-essential libxml2 libncurses6 libedit2", linker))
       if courseFiles.status == .passed {
-        report(check("LabKit", "Check that the temporary folder is writable and not full.", labKit))
+        report(
+          check(Text(verbatim: "LabKit"), "Check that the temporary folder is writable and not full.", labKit)
+        )
       }
     }
     report(runtime())
@@ -46,27 +50,27 @@ package enum Doctor {
     let debugger = DebuggerCheck.start()
     report(
       Finding(
-        topic: "debugger", status: debugger.runs ? .passed : .warning, text: debugger.said,
-        advice: debugger.runs ? nil : DebuggerCheck.mending(debugger.said).english))
+        topic: "debugger", status: debugger.runs ? .passed : .warning, text: Text(verbatim: debugger.said),
+        advice: debugger.runs ? nil : DebuggerCheck.mending(debugger.said)))
   }
 
-  private static func check(_ topic: String, _ advice: String, _ test: () throws -> String) -> Finding {
+  private static func check(_ topic: Text, _ advice: Text, _ test: () throws -> Text) -> Finding {
     do { return Finding(topic: topic, status: .passed, text: try test()) } catch {
       let text = (error as? LabError)?.doctorFinding ?? "\(error)"
       return Finding(topic: topic, status: .failed, text: text, advice: advice)
     }
   }
 
-  private static func swift() throws -> String {
+  private static func swift() throws -> Text {
     let toolchain = try Toolchain.current()
     guard let major = toolchain.release?.split(separator: ".").first.flatMap({ Int($0) }), major >= 6 else {
-      throw LabError("\(toolchain.version): Swift 6 or newer is needed")
+      throw LabError(translatable: "\(toolchain.version): Swift 6 or newer is needed")
     }
     return "\(toolchain.version) in \(toolchain.root.path)"
       + (toolchain.isProxied ? ", through the proxy \(toolchain.command.path)" : "")
   }
 
-  private static func linker() throws -> String {
+  private static func linker() throws -> Text {
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-doctor-\(UUID())")
     try FileManager.default.makeEmptyFolder(at: folder)
     defer { try? FileManager.default.removeItem(at: folder) }
@@ -79,7 +83,7 @@ package enum Doctor {
     return "a small program compiles and runs"
   }
 
-  private static func labKit() throws -> String {
+  private static func labKit() throws -> Text {
     try CompiledLabKit.isPrebuiltUsable()
       ? "precompiled for this compiler"
       : "not precompiled for this compiler: the first build compiles it into \(InstallLayout.cache.path), once"
@@ -87,7 +91,7 @@ package enum Doctor {
 
   /// Fails if libraries are shipped with the program, and the loader has chosen others.
   private static func runtime() -> Finding {
-    let topic = "Swift libraries"
+    let topic: Text = "Swift libraries"
     let loaded = Set(SwiftRuntime.libraries.map { $0.deletingLastPathComponent().path })
     let shipped = [InstallLayout.current.libraries, CurrentProcess.executable.deletingLastPathComponent()]
       .first { FileManager.default.fileExists(atPath: $0.path + "/libswiftCore.so") }?
@@ -95,7 +99,7 @@ package enum Doctor {
     guard let shipped, let other = loaded.subtracting([shipped.path]).min() else {
       return Finding(
         topic: topic, status: .passed,
-        text: loaded.isEmpty ? "linked statically" : loaded.sorted().joined(separator: ", "))
+        text: loaded.isEmpty ? "linked statically" : Text(verbatim: loaded.sorted().joined(separator: ", ")))
     }
     let isOverridden = ProcessInfo.processInfo.environment["LD_LIBRARY_PATH"] != nil
     return Finding(
@@ -105,15 +109,15 @@ package enum Doctor {
           ? "Run: unset LD_LIBRARY_PATH" : "Use an archive made with: lab package --output lab.tar.gz"))
   }
 
-  private static func records() throws -> String {
+  private static func records() throws -> Text {
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("lab-doctor-\(UUID()).sqlite")
     defer { try? FileManager.default.removeItem(at: file) }
     _ = try ProgressStore(file: file.path)
     return "SQLite opens and migrates"
   }
 
-  private static func processes() throws -> String {
-    guard CurrentProcess.hasProcessTable else { throw LabError("/proc is missing") }
+  private static func processes() throws -> Text {
+    guard CurrentProcess.hasProcessTable else { throw LabError(translatable: "/proc is missing") }
     return "/proc is there, \(ProcessInfo.processInfo.activeProcessorCount) cores"
   }
 

@@ -3,7 +3,7 @@ public struct LabError: Error, Sendable, TextConvertible {
   /// The message.
   public let text: Text
   /// The message as `lab doctor` shows it, if `text` refers to that command.
-  package private(set) var doctorFinding: String?
+  package private(set) var doctorFinding: Text?
 
   /// Creates an internal error, which is in English.
   public init(_ description: String) { text = Text(verbatim: description) }
@@ -12,8 +12,8 @@ public struct LabError: Error, Sendable, TextConvertible {
   public init(translatable text: Text) { self.text = text }
 
   /// Creates an error that refers to `lab doctor`. The finding has no final period.
-  init(doctorFinding finding: String) {
-    self.init(finding + "; `lab doctor` says more.")
+  init(doctorFinding finding: Text) {
+    self.init(translatable: "\(finding); `lab doctor` says more.")
     doctorFinding = finding + "."
   }
 }

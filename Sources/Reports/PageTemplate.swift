@@ -18,6 +18,15 @@ public enum PageTemplate {
     }
   }
 
+  /// The translations of the texts that scripts mark as `t("…")`, and of `names`, as JSON for a script element.
+  package static func translations(for scripts: [String], names: [String] = []) throws -> String {
+    guard let translator = Language.translator else { return "{}" }
+    let keys = try scripts.map(text).joined().components(separatedBy: "t(\"").dropFirst()
+      .map { String($0.prefix { $0 != "\"" }) }
+    let entries = (keys + names).reduce(into: [String: String]()) { $0[$1] = translator.catalog[$1] }
+    return PageText.data(json: try JSONEncoder(texts: .localized).encode(entries))
+  }
+
   private static func markup(for name: String) throws -> String {
     if name == "language" { return PageText.markup(Language.translator?.language ?? "en") }
     if name.hasPrefix("t:") { return PageText.markup(Text(template: String(name.dropFirst(2)))) }

@@ -14,6 +14,7 @@ extension Lab {
     guard let typed = arguments.first, !typed.hasPrefix("-") else { return arguments }
     let known = configuration.subcommands.compactMap { $0.configuration.commandName } + ["help"]
     if known.contains(typed.lowercased()) { return [typed.lowercased()] + arguments.dropFirst() }
+    useCourseLanguage()
     let nearest = NearestName.of(typed, among: known)
     let shown = configuration.subcommands.filter { $0.configuration.shouldDisplay }
       .compactMap { $0.configuration.commandName }
@@ -50,6 +51,9 @@ extension Lab {
     return course
   }
 
+  /// Selects the course's language for a command that also works outside a course folder.
+  static func useCourseLanguage() { _ = try? openCourse() }
+
   /// The weeks that were started in a course.
   static func startedSuites(in course: Course) -> [Suite] {
     Suites.all.filter { FileManager.default.fileExists(atPath: course.folder(of: $0).path) }
@@ -82,6 +86,7 @@ extension Lab {
   static func language(_ text: String?) throws(UsageError) -> CourseLanguage? {
     guard let text else { return nil }
     guard let language = CourseLanguage(rawValue: text.lowercased()) else {
+      useCourseLanguage()
       let known = list(CourseLanguage.allCases.map { "\($0.rawValue) (\($0.name))" })
       throw UsageError("--language: handouts come in \(known), not in \"\(text)\"")
     }

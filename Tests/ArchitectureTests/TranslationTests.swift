@@ -36,6 +36,14 @@ struct TranslationTests {
     "Sources/Grades/TimeWords.swift",
     "Sources/Grader/Running/SubmissionGrader.swift",
     "Sources/lab/Student/ReadCommand.swift",
+    "Sources/lab/Cluster",
+    "Sources/lab/OutputFile.swift",
+    "Sources/Cluster/Chaos",
+    "Sources/Cluster/Control",
+    "Sources/Cluster/Screens",
+    "Sources/Cluster/LiveCluster.swift",
+    "Sources/Cluster/Nodes/NodeWorker.swift",
+    "Sources/Distribution/Doctor.swift",
   ]
 
   private static let catalogs: [(String, [String])] =
@@ -96,7 +104,7 @@ struct TranslationTests {
       Set(messages.filter { catalog[$0] == nil }).sorted() == [], "add them to \(folder)/Messages/ko.po")
   }
 
-  @Test func `Every text of the failure page has a Korean translation`() throws {
+  @Test func `Every text of the pages has a Korean translation`() throws {
     let (catalog, messages) = try (catalog(in: "Labs"), pageMessages())
     #expect(messages.count > 30 && messages.contains("Event table"))
     #expect(messages.filter { catalog[$0] == nil } == [])

@@ -26,16 +26,18 @@ struct InstallUsageTests {
   @Test func `Each cause of a refused sandbox gets its own command`() {
     let refusal = SandboxError.refused("setting up uid map: Permission denied")
     var machine = SandboxRemedy.Machine()
-    #expect(!SandboxRemedy.advice(for: refusal, on: machine).lowercased().contains("apparmor"))
+    #expect(!SandboxRemedy.advice(for: refusal, on: machine).english.lowercased().contains("apparmor"))
     machine.isInContainer = true
-    #expect(SandboxRemedy.advice(for: refusal, on: machine).contains("docker run"))
+    #expect(SandboxRemedy.advice(for: refusal, on: machine).english.contains("docker run"))
     machine.settings["kernel.apparmor_restrict_unprivileged_userns"] = "1"
     machine.closedFolders = ["/root"]
     #expect(
-      SandboxRemedy.advice(for: refusal, on: machine).hasSuffix("apparmor_restrict_unprivileged_userns=0"))
+      SandboxRemedy.advice(for: refusal, on: machine).english.hasSuffix(
+        "apparmor_restrict_unprivileged_userns=0"))
     let closed = SandboxError.refused("bwrap: Can't find source path /root/swift/usr: Permission denied")
-    #expect(SandboxRemedy.advice(for: closed, on: machine).hasSuffix("chmod o+x /root"))
-    #expect(SandboxRemedy.advice(for: SandboxError.missing(tool: "bwrap")).hasSuffix("install bubblewrap"))
+    #expect(SandboxRemedy.advice(for: closed, on: machine).english.hasSuffix("chmod o+x /root"))
+    #expect(
+      SandboxRemedy.advice(for: SandboxError.missing(tool: "bwrap")).english.hasSuffix("install bubblewrap"))
   }
 
   @Test func `A proxy without a toolchain is reported in its own words, and the sandbox is not blamed`()

@@ -12,7 +12,7 @@ public struct ChaosRun: Sendable {
     public let answeredAfterMilliseconds: Int?
     /// What became of the nodes until the next fault: who leads now, which breakers opened and closed. Each with its time
     /// after the fault.
-    public let changes: [(afterMilliseconds: Int, words: String)]
+    public let changes: [(afterMilliseconds: Int, words: Text)]
   }
 
   public struct Report: Sendable {
@@ -50,11 +50,11 @@ public struct ChaosRun: Sendable {
   /// Runs to the end of the schedule, and judges it. `tell` is given every fault as it comes and what is waited for in the
   /// end, with the time in milliseconds.
   public func perform(
-    clients: Int, durationMilliseconds: Int, tell: @Sendable (Int, String) -> Void
+    clients: Int, durationMilliseconds: Int, tell: @Sendable (Int, Text) -> Void
   ) async throws -> Report {
     let before = try await remote.currentState()
     let start = Clock.uptimeMicroseconds
-    func tellNow(_ words: String) { tell((Clock.uptimeMicroseconds - start) / 1_000, words) }
+    func tellNow(_ words: Text) { tell((Clock.uptimeMicroseconds - start) / 1_000, words) }
     let log = CallLog()
     let end = start + durationMilliseconds * 1_000
     var pauses: [NodePause] = []
@@ -99,7 +99,7 @@ public struct ChaosRun: Sendable {
     tellNow("the clients are done; checking their history")
     let verdict =
       calls.contains(where: \.isAnswered)
-      ? await workload.judge(pauses: pauses, tell: { tellNow($0.english) })
+      ? await workload.judge(pauses: pauses, tell: { tellNow($0) })
       : .undecided(reason: "no client was ever answered")
     let told = changes.map { event in
       // The cluster's clock began when it was made.
@@ -128,7 +128,7 @@ public struct ChaosRun: Sendable {
   private func order(_ request: ControlRequest) async { try? await remote.bringAbout(request) }
 
   private func report(
-    of calls: [CallLog.Call], _ changes: [(milliseconds: Int, words: String)], since start: Int,
+    of calls: [CallLog.Call], _ changes: [(milliseconds: Int, words: Text)], since start: Int,
     _ verdict: Verdict
   ) -> Report {
     let answers = calls.filter(\.isAnswered)

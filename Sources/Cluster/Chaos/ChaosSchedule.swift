@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 
 /// What a chaos monkey does to a cluster, and when: the same for the same seed.
@@ -53,12 +54,13 @@ public struct ChaosSchedule: Sendable {
   }
 }
 
-extension ChaosSchedule.Fault: CustomStringConvertible {
-  public var description: String {
+extension ChaosSchedule.Fault: TextConvertible {
+  /// The fault as a phrase.
+  public var text: Text {
     switch self {
     case .kill(let node): "kills n\(node)"
     case .pause(let node): "pauses n\(node)"
-    case .cutOff(let nodes): "cuts off \(nodes.map { "n\($0)" }.joined(separator: " and "))"
+    case .cutOff(let nodes): "cuts off \(list(verbatim: nodes.map { "n\($0)" }))"
     case .slow(let node, let delay): "slows n\(node) down by \(delay) ms"
     }
   }

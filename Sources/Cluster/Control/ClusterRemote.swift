@@ -1,5 +1,6 @@
 import CourseFiles
 import Foundation
+import Localization
 import NIOCore
 import NIOPosix
 
@@ -20,11 +21,13 @@ public struct ClusterRemote: Sendable {
       if let client = try? WebClient.connect(socket: path, on: loop).wait() { found.append((port, client)) }
     }
     guard let first = found.first else {
-      let place = wanted.map { " at port \($0)" } ?? ""
-      throw ControlRefusal("no cluster of yours runs\(place). Type: lab cluster up \(CourseFiles.firstWeek)")
+      let week = CourseFiles.firstWeek
+      throw ControlRefusal(
+        wanted.map { "no cluster of yours runs at port \($0). Type: lab cluster up \(week)" }
+          ?? "no cluster of yours runs. Type: lab cluster up \(week)")
     }
     guard found.count == 1 else {
-      let ports = found.map { "\($0.port)" }.joined(separator: " and ")
+      let ports = found.dropFirst().reduce(Text(describing: first.port)) { "\($0) and \($1.port)" }
       throw ControlRefusal("clusters run at ports \(ports): say which one with --port")
     }
     (port, client) = first
@@ -32,7 +35,8 @@ public struct ClusterRemote: Sendable {
 
   /// How the cluster is, with everything it remembers.
   public func state(afterEvent event: Int = 0) throws -> ClusterState {
-    try JSONDecoder().decode(ClusterState.self, from: Data(ask("/_lab/state?events=\(event)")))
+    try JSONDecoder().decode(
+      ClusterState.self, from: Data(ask("/_lab/state?texts=templates&events=\(event)")))
   }
 
   /// What a node has printed last.
@@ -41,14 +45,14 @@ public struct ClusterRemote: Sendable {
   }
 
   /// Has something done, and returns what was done, in words.
-  @discardableResult public func order(_ request: ControlRequest) throws -> String {
-    let answer = try ask("/_lab/control", body: JSONEncoder().encode(request))
-    return try JSONDecoder().decode([String: String].self, from: Data(answer))["text"] ?? ""
+  @discardableResult public func order(_ request: ControlRequest) throws -> Text {
+    let answer = try ask("/_lab/control?texts=templates", body: JSONEncoder().encode(request))
+    return try JSONDecoder().decode([String: Text].self, from: Data(answer))["text"] ?? ""
   }
 
   /// As `state` and `order`, for tasks, which must not hold up their thread.
   package func currentState(afterEvent event: Int = 0) async throws -> ClusterState {
-    let answer = try await begin("/_lab/state?events=\(event)").get()
+    let answer = try await begin("/_lab/state?texts=templates&events=\(event)").get()
     return try JSONDecoder().decode(ClusterState.self, from: Data(body(of: answer)))
   }
 
@@ -70,7 +74,7 @@ public struct ClusterRemote: Sendable {
 
   private func body(of answer: WebClient.Answer) throws(ControlRefusal) -> [UInt8] {
     guard answer.status == 200 else {
-      let words = try? JSONDecoder().decode([String: String].self, from: Data(answer.body))
+      let words = try? JSONDecoder().decode([String: Text].self, from: Data(answer.body))
       throw ControlRefusal(words?["error"] ?? "the cluster answered \(answer.status)")
     }
     return answer.body

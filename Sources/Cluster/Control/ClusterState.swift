@@ -1,3 +1,5 @@
+import Localization
+
 /// How a live cluster is, as cluster-api.md has it.
 public struct ClusterState: Codable, Sendable {
   public struct Node: Codable, Sendable {
@@ -10,7 +12,7 @@ public struct ClusterState: Codable, Sendable {
     public let pid: Int32?
     public let process: String
     public let boot: Int
-    public let trouble: String?
+    public let trouble: Text?
     /// True if the node stopped at `notImplemented()`, and nil otherwise.
     public let isUnimplemented: Bool?
     public let role: String?
@@ -26,7 +28,7 @@ public struct ClusterState: Codable, Sendable {
 
   public let schema: Int
   public let week: String
-  public let title: String
+  public let title: Text
   public let run: String
   public let milliseconds: Double
   public let nodes: [Node]
@@ -40,7 +42,7 @@ public struct ClusterState: Codable, Sendable {
   public let history: HistorySummary
   /// For the page; a cluster that an older `lab` started sends neither.
   public let pageOperations: [String]?
-  public let writeConfirmation: String?
+  public let writeConfirmation: Text?
 }
 
 extension LiveCluster {
@@ -54,7 +56,7 @@ extension LiveCluster {
     let news = chronicle.news(afterEvent: event, afterMessage: message)
     let network = network.withLock { $0 }
     return ClusterState(
-      schema: 1, week: plan.week, title: plan.title.english, run: run, milliseconds: chronicle.milliseconds,
+      schema: 1, week: plan.week, title: plan.title, run: run, milliseconds: chronicle.milliseconds,
       nodes: nodes.map { node in
         let state = node.state
         let fields = zip(plan.fieldNames(of: node.number), state.fields).map { ($0, $1) }
@@ -76,6 +78,6 @@ extension LiveCluster {
       lastEvent: news.lastEvent, events: news.events, lastMessage: news.lastMessage,
       messagesASecond: news.messagesASecond, messages: news.messages,
       history: history, pageOperations: plan.service.pageOperations,
-      writeConfirmation: plan.service.writeConfirmation.english)
+      writeConfirmation: plan.service.writeConfirmation)
   }
 }

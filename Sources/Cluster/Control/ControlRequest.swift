@@ -1,3 +1,5 @@
+import Localization
+
 /// What can be done to a live cluster from outside: by the commands, and by the page.
 public enum ControlRequest: Sendable, Equatable {
   case partition([[Int]])
@@ -12,9 +14,10 @@ public enum ControlRequest: Sendable, Equatable {
 }
 
 /// Why a cluster does not do what it was asked for, in words that say what was expected.
-public struct ControlRefusal: Error, Sendable, Equatable, CustomStringConvertible {
-  public let description: String
-  init(_ description: String) { self.description = description }
+public struct ControlRefusal: Error, Sendable, Equatable, TextConvertible {
+  /// The reason.
+  public let text: Text
+  init(_ text: Text) { self.text = text }
 }
 
 extension ControlRequest: Codable {

@@ -1,6 +1,8 @@
+import Localization
+
 extension LiveCluster {
   /// Does what is asked for, and says what was done.
-  func carryOut(_ request: ControlRequest) throws(ControlRefusal) -> String {
+  func carryOut(_ request: ControlRequest) throws(ControlRefusal) -> Text {
     switch request {
     case .partition(let groups):
       try check(groups)
@@ -18,10 +20,10 @@ extension LiveCluster {
       try node(number).mailbox.put(.start)
       return "n\(number) restarts"
     case .pause(let number):
-      try node(number, that: .running, or: "runs").mailbox.put(.pause)
+      try node(number, that: .running).mailbox.put(.pause)
       return "n\(number) is paused"
     case .resume(let number):
-      try node(number, that: .paused, or: "is paused").mailbox.put(.resume)
+      try node(number, that: .paused).mailbox.put(.resume)
       return "n\(number) resumes"
     case .slow(let number, let delay):
       _ = try node(number)
@@ -50,7 +52,7 @@ extension LiveCluster {
     }
   }
 
-  private func noted(_ words: String) -> String {
+  private func noted(_ words: Text) -> Text {
     chronicle.note(.network, words)
     return words
   }
@@ -63,11 +65,16 @@ extension LiveCluster {
   }
 
   private func node(
-    _ number: Int, that process: LiveNode.State.Process, or expected: String
+    _ number: Int, that process: LiveNode.State.Process
   ) throws(ControlRefusal) -> LiveNode {
     let node = try node(number)
-    guard node.state.process == process else {
-      throw ControlRefusal("n\(number) is \(node.state.process): only a node that \(expected) can do that")
+    let found = node.state.process
+    guard found == process else {
+      let state: Text = found == .down ? "down" : found == .paused ? "paused" : "running"
+      throw ControlRefusal(
+        process == .running
+          ? "n\(number) is \(state): only a node that runs can do that"
+          : "n\(number) is \(state): only a node that is paused can do that")
     }
     return node
   }

@@ -1,5 +1,6 @@
 import Foundation
 import LabKit
+import Localization
 import Platform
 import Synchronization
 
@@ -15,7 +16,7 @@ package final class LiveNode: Sendable {
     /// How often it has started.
     var boot = 0
     /// Why it ended, if it ended by itself.
-    var trouble: String?
+    var trouble: Text?
     /// Whether it last ended in a function that the student has not written yet.
     var isUnimplemented: Bool = false
     /// What the node claims about itself.

@@ -1,5 +1,6 @@
 import Foundation
 import LabKit
+import Localization
 import Platform
 import Runner
 
@@ -76,7 +77,7 @@ struct NodeWorker: ~Copyable {
         $0.trouble = nil
         $0.isUnimplemented = false
       }
-      cluster.nodeChanged(node, to: "starts, process \(process.pid)")
+      cluster.nodeChanged(node) { "\($0) starts, process \(process.pid)" }
       try handle(.start(disk.entries))
     } catch { end(because: error) }
   }
@@ -107,11 +108,13 @@ struct NodeWorker: ~Copyable {
     }
     for reply in node.mailbox.close() + waiting.values { reply(nil) }
     waiting = [:]
-    cluster.nodeChanged(node, to: trouble.map { "is down: \($0)" } ?? "is killed", isTrouble: trouble != nil)
+    cluster.nodeChanged(node, isTrouble: trouble != nil) { name in
+      trouble.map { "\(name) is down: \($0)" } ?? "\(name) is killed"
+    }
   }
 
-  private static func words(_ error: any Error) -> String {
-    (error as? ProgramTrouble)?.message.english ?? "\(error)"
+  private static func words(_ error: any Error) -> Text {
+    (error as? ProgramTrouble)?.message ?? Text(describing: error)
   }
 
   private mutating func pause() {
@@ -119,7 +122,7 @@ struct NodeWorker: ~Copyable {
     Signal.pause.send(to: process.pid)
     node.mailbox.halt(true)
     node.update { $0.process = .paused }
-    cluster.nodeChanged(node, to: "is paused")
+    cluster.nodeChanged(node) { "\($0) is paused" }
   }
 
   private mutating func resume() {
@@ -127,7 +130,7 @@ struct NodeWorker: ~Copyable {
     Signal.resume.send(to: process.pid)
     node.mailbox.halt(false)
     node.update { $0.process = .running }
-    cluster.nodeChanged(node, to: "resumes")
+    cluster.nodeChanged(node) { "\($0) resumes" }
   }
 
   /// Somebody else may have killed it.

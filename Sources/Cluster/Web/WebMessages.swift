@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 import NIOCore
 import NIOHTTP1
 
@@ -62,9 +63,10 @@ public struct WebResponse: Sendable {
     WebResponse(.ok, "text/plain; charset=utf-8", Array(text.utf8))
   }
 
-  package static func json(_ value: some Encodable, _ status: HTTPResponseStatus = .ok) -> WebResponse {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+  package static func json(
+    _ value: some Encodable, _ status: HTTPResponseStatus = .ok, texts: Text.Encoding = .english
+  ) -> WebResponse {
+    let encoder = JSONEncoder(texts: texts)
     let data = (try? encoder.encode(value)) ?? Data("null".utf8)
     return WebResponse(status, "application/json", Array(data) + [UInt8(ascii: "\n")])
   }

@@ -12,7 +12,7 @@ package enum NodeProbe {
       findings.append("It has no writable /var/tmp, where submissions are built.")
     }
     do { if isSandboxed { _ = try SandboxProbe.check() } } catch {
-      findings.append("It has no sandbox: \(error). " + SandboxRemedy.advice(for: error))
+      findings.append("It has no sandbox: \(error). " + SandboxRemedy.advice(for: error).english)
     }
     guard findings.isEmpty else { return findings }
     do { try GradingBench.shared(for: suite, isSandboxed: isSandboxed).prepare() } catch {

@@ -1,6 +1,7 @@
 import Foundation
 import Glibc
 import LinuxCalls
+import Localization
 
 /// A place from which a program reaches nothing but the pipes that it is given: bubblewrap, run by a user without rights.
 ///
@@ -153,16 +154,17 @@ public struct Sandbox: Sendable {
 }
 
 /// Why there is no sandbox on this machine.
-public enum SandboxError: Error, Sendable, Equatable, CustomStringConvertible {
+public enum SandboxError: Error, Sendable, Equatable, TextConvertible {
   case missing(tool: String)
   case refused(String)
   /// Something got out.
   case leaks([String])
 
-  public var description: String {
+  /// The reason for a person.
+  public var text: Text {
     switch self {
     case .missing(let tool):
-      "there is no \(tool) on this machine. Install \(tool == "bwrap" ? "bubblewrap" : "util-linux")"
+      "there is no \(tool) on this machine. Install \(Text(verbatim: tool == "bwrap" ? "bubblewrap" : "util-linux"))"
     case .refused(let reason): "bubblewrap does not start: \(reason)"
     case .leaks(let what): "the sandbox does not hold: \(what.joined(separator: "; "))"
     }

@@ -1,6 +1,7 @@
 import Foundation
 import Glibc
 import LinuxCalls
+import Localization
 
 /// Proves by trying that a node's sandbox holds: `lab` starts itself in one, and tries to get out.
 public enum SandboxProbe {
@@ -27,7 +28,7 @@ public enum SandboxProbe {
   /// Tries the sandboxes of a node and of the compiler, and describes them.
   ///
   /// - Throws: A `SandboxError` if there is none, or if something got out.
-  public static func check() throws -> String {
+  public static func check() throws -> Text {
     let missing = try Bubblewrap.current().missingOptions
     // A copy where everybody may look: this program may lie in a home that is closed to others.
     let folder = URL(fileURLWithPath: "/var/tmp/lab-probe-\(UUID())")

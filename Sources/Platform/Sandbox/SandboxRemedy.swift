@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import Localization
 
 /// Finds out why the sandbox does not start on this machine, and which command fixes that.
 package enum SandboxRemedy {
@@ -39,27 +40,34 @@ package enum SandboxRemedy {
   ]
 
   /// The cause of a failed `SandboxProbe.check`, followed by the command that fixes it.
-  package static func advice(for error: any Error, on machine: Machine = .current) -> String {
+  package static func advice(for error: any Error, on machine: Machine = .current) -> Text {
     switch error as? SandboxError {
     case nil: return "The sandbox needs a working Swift toolchain and a writable /var/tmp."
     case .missing(let tool):
-      return "Run: sudo apt-get install \(tool == "bwrap" ? "bubblewrap" : "util-linux")"
+      let name = tool == "bwrap" ? "bubblewrap" : "util-linux"
+      return "Run: sudo apt-get install \(name)"
     case .leaks: return "Do not grade on this machine until bubblewrap is the system's own again."
     case .refused(let reason):
       if reason.contains("LAB_BUBBLEWRAP") { return "Run: unset LAB_BUBBLEWRAP" }
       // Namespaces come first: if they are refused, bubblewrap never looks at a path.
       if !machine.closedFolders.isEmpty, reason.contains("source path") || reason.contains("execvp") {
         let folders = machine.closedFolders.map(\.asShellWord)
-        return "Root runs the sandbox as the user nobody, who cannot reach the Swift toolchain. "
-          + "Run: chmod o+x \(folders.joined(separator: " "))"
+        return """
+          Root runs the sandbox as the user nobody, who cannot reach the Swift toolchain. Run: chmod o+x \
+          \(folders.joined(separator: " "))
+          """
       }
       if let setting = blockingSettings.first(where: { machine.settings[$0.name] == $0.blocking }) {
-        return "This system forbids unprivileged user namespaces. To allow them until the next boot, run: "
-          + "sudo sysctl \(setting.name)=\(setting.allowing)"
+        return """
+          This system forbids unprivileged user namespaces. To allow them until the next boot, run: sudo \
+          sysctl \(setting.name)=\(setting.allowing)
+          """
       }
       if machine.isInContainer {
-        return "This container forbids the sandbox's namespaces. Start it with: docker run "
-          + "--security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined"
+        return """
+          This container forbids the sandbox's namespaces. Start it with: docker run --security-opt \
+          seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined
+          """
       }
       return "To see whether bubblewrap works at all, run: bwrap --unshare-all --ro-bind / / true"
     }

@@ -27,20 +27,9 @@ public enum SpaceTimeDiagram {
         "findings": findings.isEmpty ? "" : "<ul class=\"findings\">\(findings)</ul>",
         "isProgress": String(facts.kind == .progress),
         "history": facts.contradiction.map(HistoryDiagram.section) ?? "", "data": data,
-        "messages": PageText.data(json: try encoder.encode(scriptMessages(with: facts.givenNodes ?? []))),
+        "messages": try PageTemplate.translations(
+          for: ["space-time.js", "node-contents.js"], names: facts.givenNodes ?? []),
       ])
   }
 
-  /// The translations of the script's own texts, which it marks as `t("…")`, and of the provided nodes' names.
-  private static func scriptMessages(with names: [String]) throws -> [String: String] {
-    guard let translator = Language.translator else { return [:] }
-    let keys = try ["space-time.js", "node-contents.js"].map(PageTemplate.text).joined().components(
-      separatedBy: "t(\""
-    ).dropFirst()
-      .map { String($0.prefix { $0 != "\"" }) }
-    return Dictionary((keys + names).compactMap { key in translator.catalog[key].map { (key, $0) } }) {
-      first, _ in
-      first
-    }
-  }
 }

@@ -45,21 +45,25 @@ struct ChaosCommand: ParsableCommand {
 
   func validate() throws {
     guard (0...1).contains(killProbability) else {
-      throw ValidationError("--kill-probability takes a number from 0 to 1, not \(killProbability)")
+      throw ValidationError(
+        translating: "--kill-probability takes a number from 0 to 1, not \(killProbability)")
     }
     guard (1...64).contains(clients) else {
-      throw ValidationError("--clients takes a number from 1 to 64, not \(clients)")
+      throw ValidationError(translating: "--clients takes a number from 1 to 64, not \(clients)")
     }
     // In less there is no room for a fault.
     guard interval.duration >= .seconds(1), duration.duration > interval.duration else {
-      throw ValidationError("--interval must be at least 1s, and --duration must be longer than --interval")
+      throw ValidationError(
+        translating: "--interval must be at least 1s, and --duration must be longer than --interval")
     }
     guard targetServices?.split(separator: ",").isEmpty != true else {
-      throw ValidationError("--target-services takes a list of nodes, such as n1,n3")
+      throw ValidationError(translating: "--target-services takes a list of nodes, such as n1,n3")
     }
   }
 
   func run() throws {
+    Lab.useCourseLanguage()
+
     let seed = try Lab.parse(seed: seed) ?? UInt64.random(in: .min ... .max)
     let historyFile = try history.map { try OutputFile($0, option: "--history") }
     let running = (try? ClusterRemote(port: options.port)) == nil ? try options.start() : nil

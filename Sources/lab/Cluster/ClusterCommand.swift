@@ -24,8 +24,14 @@ struct ClusterCommand: ParsableCommand {
 struct ClusterChoice: ParsableArguments {
   @Option(help: "The cluster's first port. Needed if several clusters are running.") var port: Int?
 
+  /// Connects to the cluster. From here on, messages are in the course's language.
+  func remote() throws -> ClusterRemote {
+    Lab.useCourseLanguage()
+    return try ClusterRemote(port: port)
+  }
+
   func order(_ request: ControlRequest) throws {
-    Screen.say(verbatim: try ClusterRemote(port: port).order(request))
+    Screen.say(try remote().order(request))
   }
 }
 
@@ -36,7 +42,7 @@ struct StatusOrder: ParsableCommand {
   @Flag(help: "Print the state as JSON.") var json = false
 
   func run() throws {
-    let state = try ClusterRemote(port: choice.port).state()
+    let state = try choice.remote().state()
     if json {
       let encoder = JSONEncoder()
       encoder.outputFormatting = [.sortedKeys, .prettyPrinted, .withoutEscapingSlashes]
@@ -120,6 +126,7 @@ struct DropOrder: ParsableCommand {
   @OptionGroup var choice: ClusterChoice
 
   func run() throws {
+    Lab.useCourseLanguage()
     let ends = link.split(separator: "-").map { NodeName(argument: String($0)) }
     guard ends.count == 2 else { throw UsageError("\"\(link)\" is not a link. Name two nodes, such as 1-2") }
     guard (0...1).contains(rate) else { throw UsageError("--rate takes a number from 0 to 1, not \(rate)") }
@@ -135,7 +142,7 @@ struct LogsOrder: ParsableCommand {
   @OptionGroup var choice: ClusterChoice
 
   func run() throws {
-    let remote = try ClusterRemote(port: choice.port)
+    let remote = try choice.remote()
     let node = try node?.number(in: choice)
     for event in try remote.state().events where node == nil || event.node == node {
       Screen.say(verbatim: ClusterScreen.line(of: event))

@@ -18,10 +18,10 @@ struct ClusterOptions: ParsableArguments {
 
   func validate() throws {
     if let nodes, !(1...9).contains(nodes) {
-      throw ValidationError("--nodes takes a number from 1 to 9, not \(nodes)")
+      throw ValidationError(translating: "--nodes takes a number from 1 to 9, not \(nodes)")
     }
     guard (1...65_500).contains(port) else {
-      throw ValidationError("--port takes a number from 1 to 65500, not \(port)")
+      throw ValidationError(translating: "--port takes a number from 1 to 65500, not \(port)")
     }
   }
 

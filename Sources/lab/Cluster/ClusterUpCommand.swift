@@ -20,11 +20,13 @@ struct ClusterUpCommand: ParsableCommand {
 
   func validate() throws {
     if let kafkaPort, !(1...65_535).contains(kafkaPort) {
-      throw ValidationError("--kafka-port takes a number from 1 to 65535, not \(kafkaPort)")
+      throw ValidationError(translating: "--kafka-port takes a number from 1 to 65535, not \(kafkaPort)")
     }
   }
 
   func run() throws {
+    Lab.useCourseLanguage()
+
     if detach { return try startAlone() }
     let running = try options.start(kafkaPort: kafkaPort)
     greet(running.plan)
@@ -35,10 +37,10 @@ struct ClusterUpCommand: ParsableCommand {
   private func greet(_ plan: ClusterPlan) {
     let port = options.port
     let nodes = plan.nodeCount
-    let place =
+    let place: Text =
       nodes == 1 ? "one node, at port \(port)" : "\(nodes) nodes, at ports \(port) to \(port + nodes - 1)"
     Screen.say("\(plan.week) is running on \(place). Watch it and inject faults at:")
-    Screen.say("\n  http://localhost:\(port)/\n")
+    Screen.say(verbatim: "\n  http://localhost:\(port)/\n")
     showExamples(of: plan.service)
     Screen.say("\nPress Ctrl-C to stop it.\n")
   }
@@ -73,7 +75,7 @@ struct ClusterUpCommand: ParsableCommand {
       )
     }
     guard let program = Bundle.main.executablePath else {
-      throw LabError("lab cannot find its own executable")
+      throw LabError(translatable: "lab cannot find its own executable")
     }
     let log = try ControlSocket.log(port: port)
     _ = FileManager.default.createFile(atPath: log.path, contents: nil)

@@ -19,7 +19,7 @@ struct ChartCommand: ParsableCommand {
 
   func run() throws {
     // The list of charts needs no course folder, but uses its language.
-    _ = try? Lab.openCourse()
+    Lab.useCourseLanguage()
     guard let typed = stage else { return Self.list() }
     let (suite, stage, plan) = try Self.chart(typed)
     guard let seed = try Lab.parse(seed: seed) else { return }
@@ -66,7 +66,7 @@ struct ChartCommand: ParsableCommand {
       try ChartPage.html(chart).write(
         to: folder.appendingPathComponent(name), atomically: true, encoding: .utf8)
     } catch {
-      throw LabError("cannot write .lab/charts/\(name): \(error.localizedDescription)")
+      throw LabError(translatable: "cannot write .lab/charts/\(name): \(error.localizedDescription)")
     }
     return course.displayPath(".lab/charts/\(name)")
   }

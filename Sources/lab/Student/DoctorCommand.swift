@@ -7,6 +7,8 @@ struct DoctorCommand: ParsableCommand {
     commandName: "doctor", abstract: "Check this machine, and show how to fix what is missing.")
 
   func run() throws {
+    Lab.useCourseLanguage()
+
     var isWell = true
     Doctor.examine { finding in
       let mark =
@@ -15,9 +17,9 @@ struct DoctorCommand: ParsableCommand {
         case .warning: Screen.paint("!", .yellow)
         case .failed: Screen.paint("✘", .red)
         }
-      let text = finding.text.split(separator: "\n").prefix(4).map { Screen.harmless(String($0)) }
-      Screen.say("\(mark) \(Screen.pad(verbatim: finding.topic, 18)) \(text.joined(separator: "\n  "))")
-      if let advice = finding.advice { Screen.say(verbatim: "  " + advice) }
+      let text = finding.text.localized.split(separator: "\n").prefix(4).map { Screen.harmless(String($0)) }
+      Screen.say("\(mark) \(Screen.pad(finding.topic, 18)) \(text.joined(separator: "\n  "))")
+      if let advice = finding.advice { Screen.say("  " + advice) }
       if finding.status == .failed { isWell = false }
     }
     if !isWell { throw ExitCode(1) }

@@ -23,13 +23,13 @@ struct ReadCommand: ParsableCommand {
     let page = stage.map { String($0.lowercased().prefix { $0 != "." }) }
     let language = try Lab.language(language) ?? course?.language ?? .english
     if let page, let text = Manual.text(of: page, in: language) { return try show(lines(of: text)) }
+    Language.select(language.rawValue)
     let suite = try suite(with: page, course)
     let handout = try Handout(suite, language)
     let named = suite.stages.first { $0.id.lowercased() == page }
     let essay = suite.essays.first { $0 == page }
     let isWeek = named == nil && essay == nil
     let text = try named.map(handout.part) ?? essay.map(handout.essay) ?? handout.week()
-    Language.select(language.rawValue)
     if let course { try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures")) }
     let pictures = course?.displayPath(".lab/pictures") ?? ".lab/pictures"
     var lines = lines(of: text.replacing("(../../.lab/pictures/", with: "(./\(pictures)/"))

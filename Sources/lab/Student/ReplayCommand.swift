@@ -27,11 +27,15 @@ struct ReplayCommand: ParsableCommand {
   var compare = false
 
   func validate() throws {
-    if at != nil, !debug { throw ValidationError("--at needs --debug: it sets where the debugger stops") }
-    if [step, debug, compare].count(where: { $0 }) > 1 {
-      throw ValidationError("use only one of --step, --debug and --compare")
+    if at != nil, !debug {
+      throw ValidationError(translating: "--at needs --debug: it sets where the debugger stops")
     }
-    if let events, events < 1 { throw ValidationError("--events takes a number from 1 on, not \(events)") }
+    if [step, debug, compare].count(where: { $0 }) > 1 {
+      throw ValidationError(translating: "use only one of --step, --debug and --compare")
+    }
+    if let events, events < 1 {
+      throw ValidationError(translating: "--events takes a number from 1 on, not \(events)")
+    }
   }
 
   func run() throws {

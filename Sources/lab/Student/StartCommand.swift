@@ -20,12 +20,12 @@ struct StartCommand: ParsableCommand {
   func run() throws {
     let language = try Lab.language(language)
     if update { return try updateWeek() }
+    if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
     guard let week else {
       let weeks = Suites.all.map { "  \($0.week)  \($0.title)" }.joined(by: "\n")
       throw UsageError("which week? Type: lab start \(Suites.core[0].week)\n" + weeks)
     }
     let suite = try Lab.suite(week)
-    if let language { Language.select(language.rawValue) }
     let report = try Course.start(suite, in: Lab.currentFolder, language: language)
     let course = try Lab.openCourse()
     for line in report { Screen.say(line) }
@@ -38,7 +38,7 @@ struct StartCommand: ParsableCommand {
 
   private func writeDevContainer(in course: Course) throws {
     guard devcontainer else { return }
-    Screen.say(verbatim: try DevContainer.write(in: course.folder, archive: StudentArchive(Lab.installTree)))
+    Screen.say(try DevContainer.write(in: course.folder, archive: StudentArchive(Lab.installTree)))
   }
 
   private func updateWeek() throws {

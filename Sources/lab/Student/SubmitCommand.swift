@@ -136,10 +136,11 @@ struct SubmitCommand: ParsableCommand {
   private func checkArchive(_ archive: URL, _ digest: String, _ suite: Suite, _ course: Course) throws {
     let sources: GradedSources
     do { sources = try GradedSources(SubmissionReader().read(archive.path), for: suite) } catch {
-      throw LabError("\(archive.path) \(error)")
+      throw LabError(translatable: "\(archive.path) \(error)")
     }
     guard sources.digest == digest else {
-      throw LabError("the archive does not read back as what was packed. Type: lab submit \(suite.week)")
+      throw LabError(
+        translatable: "the archive does not read back as what was packed. Type: lab submit \(suite.week)")
     }
     Screen.note("\nbuilding it as the grader will …")
     let graded = try GradedPackage.write(

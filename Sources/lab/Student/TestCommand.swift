@@ -35,15 +35,19 @@ struct TestCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Write a report in JUnit's XML.", valueName: "file")) var junit: String?
 
   func validate() throws {
-    if let seeds, seeds < 1 { throw ValidationError("--seeds takes a number from 1 on, not \(seeds)") }
-    if let soak, soak.duration == .zero { throw ValidationError("--for takes a time from 1s on") }
-    if soak != nil && seeds != nil {
-      throw ValidationError("--for runs seeds until the time is up: leave --seeds out")
+    if let seeds, seeds < 1 {
+      throw ValidationError(translating: "--seeds takes a number from 1 on, not \(seeds)")
     }
-    if prints && soak != nil { throw ValidationError("--prints and --for do not go together") }
-    if watch && soak != nil { throw ValidationError("--watch and --for do not go together") }
+    if let soak, soak.duration == .zero {
+      throw ValidationError(translating: "--for takes a time from 1s on")
+    }
+    if soak != nil && seeds != nil {
+      throw ValidationError(translating: "--for runs seeds until the time is up: leave --seeds out")
+    }
+    if prints && soak != nil { throw ValidationError(translating: "--prints and --for do not go together") }
+    if watch && soak != nil { throw ValidationError(translating: "--watch and --for do not go together") }
     if watch && (json || junit != nil) {
-      throw ValidationError("--watch is interactive: leave --json and --junit out")
+      throw ValidationError(translating: "--watch is interactive: leave --json and --junit out")
     }
   }
 

@@ -1,5 +1,7 @@
+import Cluster
 import Foundation
 import Localization
+import NIOPosix
 import Runner
 import TestSupport
 import Testing
@@ -96,6 +98,75 @@ struct MadeUpCourseTests {
 
     try edit("Server", replacing: "follower += 1", with: "if id > 0 { fatalError(\"follower\") }")
     #expect(try run("test 0C.once --seed 1", status: 1, quoting: "Fatal error").contains("follower"))
+  }
+
+  @Test func `Usage errors are translated`() throws {
+    try run("start week0 --language ko")
+    for command in ["read 0Z", "tesst", "start", "cluster up", "cluster drop 1 --rate 1"] {
+      try run(command, status: 64, quoting: "tesst byzantine")
+    }
+    let errors = try LabProcess.run("test", "--seeds", "0", in: course, environment: environment).errors
+    #expect(errors.contains(MadeUpLanguage.spelling(of: "takes a number from 1 on, not 0")))
+  }
+
+  @Test func `The doctor's findings are translated`() throws {
+    try run("start week0 --language ko")
+    let output = try LabProcess.run("doctor", in: course, environment: environment).output
+    // The rest of the output is paths and what other programs print, which differ between machines.
+    for text in [
+      "course files", "linker", "a small program compiles and runs", "for this compiler", "Swift libraries",
+      "SQLite opens and migrates", "processes", "sandbox", "debugger",
+    ] {
+      #expect(output.contains(MadeUpLanguage.spelling(of: text)), "\(text)")
+    }
+  }
+
+  @Test func `A live cluster's screens and page are translated, and its JSON is not`() throws {
+    try run("start week1 --language ko")
+    let port = 10_000 + Int.random(in: 0..<2_200) * 10
+    // The cluster runs in another course folder, in which the solution is already built.
+    let built = try PreparedCourse.copy()
+    try Data(contentsOf: course.appendingPathComponent(".lab/course.json")).write(
+      to: built.appendingPathComponent(".lab/course.json"))
+    let cluster = try LabProcess(
+      ["cluster", "up", "week1", "--port", "\(port)"], in: built, environment: environment)
+    defer { if cluster.isRunning { cluster.signal(SIGKILL) } }
+    let hasLeader = LabProcess.waitUntil(seconds: LabProcess.patienceSeconds) {
+      !cluster.isRunning
+        || (try? ClusterRemote(port: port).state())?.nodes.contains { $0.role == "leader" } == true
+    }
+    try #require(hasLeader && cluster.isRunning, "\(cluster.errorsSoFar)")
+
+    try run("chaos --port \(port) --seed 1 --interval 1s --duration 3s --clients 1")
+    for command in [
+      "partition '1,2|3,4,5'", "slow 1 --delay 5ms", "drop 1-2 --rate 0.5", "pause 2", "kill 3", "status",
+      "heal", "logs", "logs 2",
+    ] {
+      try run("cluster \(command) --port \(port)", quoting: "localhost term commit last")
+    }
+    for command in ["kill 9", "resume 1", "partition 1,2"] {
+      try run("cluster \(command) --port \(port)", status: 64)
+    }
+
+    let client = try WebClient.connect(port: port, on: MultiThreadedEventLoopGroup.singleton.next()).wait()
+    defer { client.close() }
+    func get(_ path: String) throws -> String {
+      String(decoding: try client.ask(.GET, path, body: []).wait().body, as: UTF8.self)
+    }
+    let page = try get("/")
+    #expect(try MadeUpLanguage.untranslated(in: MadeUpLanguage.text(ofPage: page), data: ["status"]) == [])
+    #expect(page.contains(MadeUpLanguage.spelling(of: "No leader: waiting for an election")))
+    let healed = "every link is restored"
+    #expect(try get("/_lab/state?texts=localized").contains(MadeUpLanguage.spelling(of: healed)))
+    #expect(try get("/_lab/state").contains(healed))
+    let json = try LabProcess.run(
+      "cluster", "status", "--json", "--port", "\(port)", in: course, environment: environment
+    ).output
+    #expect(json.contains(healed) && !json.contains(/\p{Cyrillic}/))
+
+    try run("cluster down --port \(port)")
+    let examples = MadeUpLanguage.words(in: "http localhost curl status PUT kv hello partition heal")
+    #expect(try MadeUpLanguage.untranslated(in: cluster.wait().output, data: examples) == [])
   }
 
   @Test func `A chart and a submission are translated`() throws {
