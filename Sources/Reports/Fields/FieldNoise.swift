@@ -32,7 +32,7 @@ struct FieldNoise: Sendable {
 
   func contains(_ path: String, value: String) -> Bool { paths.contains(path) || Self.isTimeOrHash(value) }
 
-  private static func isTimeOrHash(_ value: String) -> Bool {
+  static func isTimeOrHash(_ value: String) -> Bool {
     value.hasSuffix(" ms") && Int(value.dropLast(3)) != nil
       || value.utf8.count >= minHashDigits && Int128(value) != nil
   }

@@ -14,7 +14,8 @@ struct Finding: Sendable {
     let end = RunEnd(picture)
     let ofState = end.subjectStates + end.stuckFields + end.peerFields + end.restartLosses + end.replacements
     let ofMessages = end.unusualHandlers + end.discardedMessages + end.stoppedMessages + end.missingTransfers
-    return (ofState + end.stoppedTimers + ofMessages).sorted { $0.weight > $1.weight }
+    let ofHandlers = end.unansweredRequests + end.passiveHandlers + end.fieldHistories
+    return (ofState + end.stoppedTimers + ofMessages + ofHandlers).sorted { $0.weight > $1.weight }
   }
 }
 

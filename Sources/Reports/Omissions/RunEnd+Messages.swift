@@ -15,7 +15,10 @@ extension RunEnd {
       let lastAnswers = Dictionary(
         alike.filter { !$0.sends.isEmpty }.map { ($0.node, $0.id) }, uniquingKeysWith: max)
       let ignored = distinct.filter { copies in
-        guard suspects.contains(copies[0].node), copies.allSatisfy(\.sends.isEmpty) else { return false }
+        // A node's own copy of its broadcast often needs no answer.
+        guard suspects.contains(copies[0].node), copies[0].from != copies[0].node,
+          copies.allSatisfy(\.sends.isEmpty)
+        else { return false }
         // A node that answered a later one has recovered.
         return picture.mentionsSubject(picture.input(of: copies[0]))
           || copies[0].id > lastAnswers[copies[0].node] ?? -1
@@ -33,6 +36,29 @@ extension RunEnd {
       return Finding(
         text: text, weight: min(80, 5 + 45 * usual.count / distinct.count + relevance(copies)),
         events: [event.id])
+    }
+    return findings.max { $0.weight < $1.weight }.map { [$0] } ?? []
+  }
+
+  /// A kind of message about the subject that reaches the stuck node, and that no node ever acts on.
+  var passiveHandlers: [Finding] {
+    guard isStuck else { return [] }
+    let received = handlers.filter { $0.kind == .receive && $0.isInterrupted != true }
+    let findings = received.grouped(by: \.label).compactMap { alike -> Finding? in
+      guard alike.count > 2, alike.allSatisfy({ $0.isInspected == true && $0.effects.isEmpty }),
+        let last = alike.last(where: {
+          suspects.contains($0.node) && picture.mentionsSubject(picture.input(of: $0))
+        })
+      else { return nil }
+      let changes = alike.flatMap(picture.substantialChanges)
+      // An acknowledgement rightly does no more than remove what waited for it.
+      guard changes.allSatisfy({ $0.after != nil }) else { return nil }
+      let changed = Set(changes.map { FieldPath($0.path).container }).sorted().joined(separator: ", ")
+      let text: Text =
+        changed.isEmpty
+        ? "The handler of \(last.label ?? "") ran \(alike.count) times and never did anything"
+        : "The handler of \(last.label ?? "") ran \(alike.count) times and never had an effect: it only changed \(changed)"
+      return Finding(text: text, weight: 50 + min(25, alike.count), events: [last.id])
     }
     return findings.max { $0.weight < $1.weight }.map { [$0] } ?? []
   }
@@ -79,7 +105,7 @@ extension RunEnd {
     let findings = kinds.compactMap { all -> Finding? in
       let kind = all.contains(where: \.isAboutSubject) ? all.filter(\.isAboutSubject) : all
       guard let (id, message, isAboutSubject) = kind.last, isLongAgo(picture.events[id]),
-        states[message.from]?.isUp == true
+        message.from != message.to, states[message.from]?.isUp == true
       else { return nil }
       let event = picture.events[id]
       let effect = event.effects.first { $0.message == message.id }

@@ -3,19 +3,35 @@ extension RunEnd {
   /// The restart that most likely lost something that was needed later.
   var restartLosses: [Finding] {
     let identifiers = relatedIdentifiers
-    let findings = handlers.filter { $0.boot ?? 1 > 1 }.suffix(30).compactMap { restart -> Finding? in
+    let losses = handlers.filter { $0.boot ?? 1 > 1 }.suffix(30).map { restart in
       let lost = picture.rankedChanges(of: restart).filter { $0.before != nil }
         .map { (change: $0, weight: weight(ofLoss: $0, on: restart.node, identifiers)) }
         .sorted { $0.weight > $1.weight }
-      guard let top = lost.first?.weight else { return nil }
-      let text = FieldSummary.text(of: lost.map(\.change), columns: Self.fieldColumns)
-      return Finding(
-        text: "n\(restart.node)'s restart at \(restart.milliseconds) ms did not restore: \(text)",
-        weight: top + (restart.node == suspects.first ? 20 : suspects.contains(restart.node) ? 12 : 0),
-        events: [restart.id])
+      let extra = restart.node == suspects.first ? 20 : suspects.contains(restart.node) ? 12 : 0
+      return (
+        restart: restart, changes: lost.map(\.change), weight: lost.first.map { $0.weight + extra } ?? 0
+      )
     }
     // Of equal ones, the latest.
-    return findings.reversed().max { $0.weight < $1.weight }.map { [$0] } ?? []
+    guard let (restart, changes, weight) = losses.reversed().max(by: { $0.weight < $1.weight }),
+      let top = changes.first
+    else { return [] }
+    let text = FieldSummary.text(of: changes, columns: Self.fieldColumns)
+    let loss = Finding(
+      text: "n\(restart.node)'s restart at \(restart.milliseconds) ms did not restore: \(text)",
+      weight: weight, events: [restart.id])
+    return [loss]
+      + [diskNote(on: top, at: restart)].compactMap { $0.map { Finding(text: $0, weight: weight) } }
+  }
+
+  /// Tells a missing write from a missing read.
+  private func diskNote(on loss: RunPicture.FieldChange, at restart: RunPicture.Event) -> Text? {
+    let disk = picture.contents(of: restart.node, after: restart.id - 1).disk
+    return switch PersistedCopy(ofField: loss.path, value: loss.before ?? "", on: disk) {
+    case .found(let path): "n\(restart.node)'s disk did have \(path) at that restart"
+    case .missing: "n\(restart.node) had not persisted that value of \(FieldPath(loss.path).element)"
+    case .unknown: nil
+    }
   }
 
   private func weight(ofLoss change: RunPicture.FieldChange, on node: Int, _ identifiers: [String]) -> Int {

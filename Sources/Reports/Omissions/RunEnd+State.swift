@@ -46,6 +46,15 @@ extension RunEnd {
     }
   }
 
+  /// How the wrong or stuck node's numbers and flags have changed. It fills the room that other findings leave.
+  var fieldHistories: [Finding] {
+    guard let node = suspects.first, states[node]?.isUp == true else { return [] }
+    let histories = FieldHistory.all(of: node, in: picture, through: picture.lastRelevantEvent)
+    guard histories.contains(where: { $0.values.count > 1 }) else { return [] }
+    let text = FieldHistory.text(of: histories, columns: Self.fieldColumns + 10)
+    return [Finding(text: "n\(node)'s fields over time: \(text)", weight: 47)]
+  }
+
   /// What the peers of a stuck node keep about it, where that differs from what they keep about others.
   var peerFields: [Finding] {
     guard picture.facts.kind == .progress, let stuck = picture.facts.blamedNodes?.first else { return [] }

@@ -36,7 +36,7 @@ extension RunPicture {
     }
 
     /// The fields of "(a 1, b (c 2, d 3))", split only at its own commas.
-    private static func parts(of value: String) -> [Substring] {
+    static func parts(of value: String) -> [Substring] {
       var depth = 0
       return value.dropFirst().dropLast().split { character in
         depth += "([".contains(character) ? 1 : ")]".contains(character) ? -1 : 0

@@ -324,7 +324,7 @@ private struct Artist {
       add(
         Effect(
           kind: .send, words: words + end, label: TraceRecord.label(ofMessage: kind), message: flight.place,
-          content: kind, briefWords: "send \(flight.message.label) to n\(to)" + end))
+          content: kind))
     }
     if copies > 0 { flights[LinkNumber(from: from, to: to, number: linkCounts[from][to])] = flight }
   }

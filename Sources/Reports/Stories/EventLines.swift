@@ -5,6 +5,7 @@ struct EventLines {
 
   private static let indent: String = String(repeating: " ", count: 15)
   private static let maxPrints: Int = 2
+  private static let maxContentsLength: Int = 125
 
   /// A time, right-aligned, as a story's lines begin.
   static func time(_ microseconds: Int) -> String {
@@ -73,11 +74,21 @@ struct EventLines {
     var event = event
     if isDetailed, event.kind == .receive, let message = event.message.map({ picture.messages[$0] }),
       event.content?.contains(where: { $0 == "×" || $0 == "…" }) == true,
-      let contents = message.contents.map(FieldSummary.abbreviated), contents.count <= 110
+      let contents = contents(of: message)
     {
       event.words = "n\(event.node) receives \(message.label + " (" + contents + ")") from n\(message.from)"
     }
     return event.story.mappingValues(FieldSummary.abbreviated)
+  }
+
+  /// What a message carries, without the fields that all messages of the run share if it is too long with them.
+  private func contents(of message: RunPicture.Message) -> String? {
+    guard let contents = message.contents else { return nil }
+    let own = RunPicture.FieldChange.parts(of: "(" + contents + ")").filter { part in
+      !picture.messages.allSatisfy { $0.contents?.contains(part) ?? true }
+    }
+    let candidates = [contents] + (own.isEmpty ? [] : ["…, " + own.joined(separator: ", ")])
+    return candidates.map(FieldSummary.abbreviated).first { $0.count <= Self.maxContentsLength }
   }
 
   /// What a handler did in a few words, where nothing else on its line says so.
@@ -96,7 +107,10 @@ struct EventLines {
   private func changes(of event: RunPicture.Event, isDetailed: Bool) -> [StoryLine] {
     let ofSubject = picture.subjectChanges(of: event).filter { picture.noise?.contains($0) != true }
     var changes = isDetailed ? picture.rankedChanges(of: event) : ofSubject
-    if event.kind != .start { changes.removeAll { picture.noise?.contains($0) == true } }
+    // In a ring or a clock, hashes and times are all the data that a request changes.
+    if event.kind != .start, event.kind != .request || !picture.substantialChanges(of: event).isEmpty {
+      changes.removeAll { picture.noise?.contains($0) == true }
+    }
     guard !changes.isEmpty else { return [] }
     let room = columns - Self.indent.count
     let count = isDetailed && FieldSummary.text(of: ofSubject, columns: 2 * room).count > room ? 2 : 1

@@ -65,7 +65,7 @@ public struct FailureStory: Sendable {
     let foot = self.foot(columns: columns)
     let room = Self.mostLines - head.count - foot.count - 1
     var body = summary(columns: columns, atMost: room)
-    var (events, showsAllFaults) = (Set(lastEvents.map(\.id)), true)
+    var (events, showsAllFaults) = (Set(picture.flatMap(LastHandler.init)?.events.map(\.id) ?? []), true)
     if let picture, outcome == .failed || outcome == .notExercised {
       let timeline = Timeline(picture, columns: columns, atMost: room - body.count - (body.isEmpty ? 0 : 1))
       body = timeline.lines + (body.isEmpty || timeline.lines.isEmpty ? [] : [StoryLine()]) + body
@@ -115,7 +115,8 @@ public struct FailureStory: Sendable {
         separator: "\n", omittingEmptySubsequences: false
       )
       .flatMap { StoryLine.wrapped(Text(verbatim: $0), columns: columns, indent: "    ", atMost: 4) }
-      return Array((said + lastWords(columns: columns) + lastPersists(columns: columns)).prefix(limit))
+      let last = picture.flatMap(LastHandler.init)?.lines(columns: columns, atMost: limit - said.count) ?? []
+      return Array((said + last).prefix(limit))
     }
     switch outcome == .notExercised ? .progress : picture.facts.kind {
     case .progress:
@@ -141,38 +142,6 @@ public struct FailureStory: Sendable {
       if lines.count + more.count < min(limit, Self.maxFindingLines) { lines += more }
     }
     return lines.isEmpty ? [] : [StoryLine("Worth checking:", .bold)] + lines
-  }
-
-  /// The last events of the node whose handler ended the program, and the one that sent its message.
-  private var lastEvents: [RunPicture.Event] {
-    guard let picture, let last = picture.events.last(where: { $0.kind != .lost }) else { return [] }
-    let own = picture.events.filter { $0.node == last.node && $0.kind != .lost }.suffix(5).map(\.id)
-    return Set(own + [picture.sender(of: last.id) ?? last.id]).sorted().map { picture.events[$0] }
-  }
-
-  /// The last node that was called, and what it did before its program ended.
-  private func lastWords(columns: Int) -> [StoryLine] {
-    guard let picture, let last = lastEvents.last else { return [] }
-    let writer = EventLines(picture: picture, columns: columns)
-    let state = "n\(last.node) at that moment: " + NodeStates(picture).words(last.node, isInHandler: true)
-    return [StoryLine(), .row(state, nil, columns: columns, .bold)]
-      + lastEvents.flatMap {
-        writer.lines(
-          of: $0, isViolation: $0.id == last.id, isDetailed: $0.id == last.id || $0.node != last.node)
-      }
-  }
-
-  /// Where a node that did not survive its restart had written its disk.
-  private func lastPersists(columns: Int) -> [StoryLine] {
-    guard let picture, let last = lastEvents.last, last.kind == .start else { return [] }
-    let persists = picture.events.filter { $0.node == last.node }.flatMap(\.effects).filter {
-      $0.kind == .persist
-    }
-    let rows = persists.reversed().grouped(by: \.source).prefix(4).map { alike in
-      StoryLine.row(
-        "  \(alike[0].words)", alike[0].source?.split(separator: "/").last.map(String.init), columns: columns)
-    }
-    return rows.isEmpty ? [] : [StoryLine("What it had written to its disk:", .bold)] + rows
   }
 
   // MARK: What next

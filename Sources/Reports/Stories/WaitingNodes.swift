@@ -15,9 +15,9 @@ struct WaitingNodes {
     where !shown.contains(node) && (!picture.facts.isGiven(node) || states[node]?.isUp != true) {
       shown.append(node)
     }
-    // A finding is about the stuck node, and what repeats may be unrelated.
+    // Findings are about the stuck node, and what repeats may be unrelated.
     let round =
-      picture.violation.findings == nil
+      picture.violation.findings?.count ?? 0 <= 1
       ? RepeatedRound(picture)?.lines(columns: columns, atMost: 3) ?? [] : []
     let asked = picture.operations.filter(\.isConcerned).suffix(2).flatMap(told)
     let room = max(1, limit - round.count - asked.count - 1)

@@ -33,6 +33,7 @@ public struct RunSize: Hashable, Sendable {
     var reader = TraceReader()
     var hasFault = false
     var records = 0
+    var crashes = 0
     var links = TraceLinks()
     // A trace ends where a program did; what was read until then counts. What came after the property broke does not.
     try? reader.read(result.trace) { _, record in
@@ -40,6 +41,7 @@ public struct RunSize: Hashable, Sendable {
       guard result.violation == nil || records <= result.recordsSeen else { return }
       hasFault = hasFault || record.isFault
       links.see(record)
+      if case .crashed = record { crashes += 1 }
       switch record {
       case .sent(let to, _, let fate) where fate != SendFate.ordinary.rawValue && !links.isCut(to: to):
         faults += 1
@@ -58,6 +60,8 @@ public struct RunSize: Hashable, Sendable {
     faults += result.steps.indices.count {
       result.steps[$0] == .fault && !alterations.leftOut.contains($0)
     }
+    // A crash that belongs to the scenario's script is no step of its own.
+    faults = max(faults, crashes)
   }
 }
 

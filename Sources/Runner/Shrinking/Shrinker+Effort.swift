@@ -27,6 +27,9 @@ extension Shrinker {
       self.init(tries: Int(min(1e9, duration / .seconds(1)) * Double(Self.triesPerSecond)))
     }
 
+    /// What a second failure of a stage gets, because the student is already waiting.
+    public var reduced: Effort { Effort(tries: (tries + 3) / 4) }
+
     /// How many tries a run counts as.
     static func tries(for result: SuiteRunner.SeedResult) -> Int {
       if result.outcome.isEndOfProgram {

@@ -58,8 +58,9 @@ final class FailureExplainer {
     guard tried.insert(scenario.id).inserted else { return }
     screen.progress.begin("shrinking the failing run of \(scenario.id)")
     let runner = runner.switched(to: .student(isApart: run.isApart))
+    let effort = stage == best?.stage ? run.shrinkEffort.reduced : run.shrinkEffort
     let candidate = Candidate(
-      result: result, stage: stage, explanation: Explanation(result, runner: runner, effort: run.shrinkEffort)
+      result: result, stage: stage, explanation: Explanation(result, runner: runner, effort: effort)
     )
     Interrupt.stopHereIfPending()
     if let smaller = candidate.explanation?.shrunk {

@@ -63,7 +63,14 @@ package struct StallDiagnosis {
         Stall(text: text, subjects: execution.subjects + [Subject(.view, view)], nodes: [client] + done)
       ]
     }
-    return [normalCase(of: request, behind: behind), viewChange(for: request)].compactMap { $0 }
+    let stall = normalCase(of: request, behind: behind)
+    let views = Set(messages.proposed.filter { $0.digest == request.digest }.map(\.view))
+    // After so many views the timeout is long, and the next view change is probably not due yet.
+    if let stall, views.count > 3 {
+      let text: Text = "Correct primaries proposed the request in \(views.count) views without success."
+      return [stall, Stall(text: text, subjects: [], nodes: [])]
+    }
+    return [stall, viewChange(for: request)].compactMap { $0 }
   }
 
   /// Why the last view did not execute the request; nil if its primary is faulty.
