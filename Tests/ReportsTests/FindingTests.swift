@@ -62,7 +62,7 @@ struct FindingTests {
       week: "toy", scenario: "toy", title: "toy", seed: 1, nodeCount: 1, program: "toy", property: "toy",
       section: nil,
       evidence: "", concernedNodes: [1], descriptions: PlainDescriptions())
-    facts.kind = .progress
+    (facts.kind, facts.subjects) = (.progress, [Subject(.view, 6)])
     var story = FailureStory(scenario: "toy", outcome: outcome, message: "")
     story.picture = try RunPicture(
       trace: world.takeTrace(), about: facts, inspection: JSONDecoder().decode(Inspection.self, from: json))

@@ -50,15 +50,13 @@ extension RunPicture {
     violation.past = isPast.indices.filter { isPast[$0] }
     findDecisive(isPast)
     noise = FieldNoise(events, subjects: subjects)
-    let findings = Finding.all(in: self).filter { $0.weight >= Self.minFindingWeight }.prefix(
-      Self.maxFindings)
+    let findings = Finding.all(in: self).prefix(Self.maxFindings)
     violation.findings = findings.isEmpty ? nil : findings.map(\.text)
     let ranked = EventRanking(self, findings: Array(findings))
     ranking = ranked.order
     violation.decisive = Set(violation.decisive + ranked.keyEvents).sorted()
   }
 
-  private static let minFindingWeight: Int = 45
   private static let maxFindings: Int = 5
 
   /// The event whose handler sent the message that this event received.

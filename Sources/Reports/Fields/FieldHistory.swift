@@ -44,14 +44,16 @@ struct FieldHistory {
     return FieldSummary.text(of: lines, columns: columns, marksAdditions: false)
   }
 
-  private var rank: Int {
+  /// Whether it is a counter, a time or a hash.
+  var isNoise: Bool {
     let numbers = values.compactMap { Int($0) }
     let increments = zip(numbers, numbers.dropFirst()).count { $1 == $0 &+ 1 }
-    if increments > Self.maxValues && 2 * increments > values.count
+    return increments > Self.maxValues && 2 * increments > values.count
       || values.contains(where: FieldNoise.isTimeOrHash)
-    {
-      return 3
-    }
+  }
+
+  private var rank: Int {
+    if isNoise { return 3 }
     if values.count > 1 { return 0 }
     // Any other constant is probably a setting.
     return ["0", "false", "true", "none"].contains(values[0]) ? 1 : 2

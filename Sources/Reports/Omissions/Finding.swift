@@ -6,6 +6,9 @@ struct Finding: Sendable {
   /// The events that it points at.
   var events: [Int] = []
 
+  /// Lighter findings are not shown.
+  static let minWeight: Int = 45
+
   /// The findings of a run, the most telling first.
   static func all(in picture: RunPicture) -> [Finding] {
     guard picture.facts.kind != .budget, picture.facts.kind != .endless, !picture.events.isEmpty else {
@@ -14,8 +17,9 @@ struct Finding: Sendable {
     let end = RunEnd(picture)
     let ofState = end.subjectStates + end.stuckFields + end.peerFields + end.restartLosses + end.replacements
     let ofMessages = end.unusualHandlers + end.discardedMessages + end.stoppedMessages + end.missingTransfers
-    let ofHandlers = end.unansweredRequests + end.passiveHandlers + end.fieldHistories
-    return (ofState + end.stoppedTimers + ofMessages + ofHandlers).sorted { $0.weight > $1.weight }
+    let all = (ofState + end.stoppedTimers + ofMessages + end.unansweredRequests + end.passiveHandlers).filter
+    { $0.weight >= minWeight }
+    return all.isEmpty ? end.fieldHistories : all.sorted { $0.weight > $1.weight }
   }
 }
 

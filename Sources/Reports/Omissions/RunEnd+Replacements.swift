@@ -29,8 +29,10 @@ extension RunEnd {
     let disk = picture.contents(of: restart.node, after: restart.id - 1).disk
     return switch PersistedCopy(ofField: loss.path, value: loss.before ?? "", on: disk) {
     case .found(let path): "n\(restart.node)'s disk did have \(path) at that restart"
-    case .missing: "n\(restart.node) had not persisted that value of \(FieldPath(loss.path).element)"
-    case .unknown: nil
+    // Most other fields need not be persisted.
+    case .missing where picture.subjects.contains(where: { $0.isKey(of: loss.path) }):
+      "n\(restart.node) had not persisted that value of \(FieldPath(loss.path).element)"
+    case .missing, .unknown: nil
     }
   }
 

@@ -30,12 +30,17 @@ extension RunEnd {
     func holdsToken(_ value: String?) -> Bool { value?.ranges(ofWord: token).isEmpty == false }
     let elements = Set((fields[node] ?? [:]).filter { holdsToken($1) }.keys.map { FieldPath($0).element })
     if !elements.isEmpty {
+      // A node that asked others is rightly waiting for them.
+      guard request.sends.isEmpty else { return [] }
       let paths = (fields[node] ?? [:]).keys.filter { elements.contains(FieldPath($0).element) }.sorted()
       let text: Text =
         "n\(node) still keeps the unanswered request of \(time) ms: \(summary(of: paths, on: node))"
       return [Finding(text: text, weight: 72, events: [request.id])]
     }
-    guard let removal = later.last(where: { $0.fieldChanges.contains { holdsToken($0.before) } }) else {
+    // A repeated request replaces the earlier one.
+    guard let removal = later.last(where: { $0.fieldChanges.contains { holdsToken($0.before) } }),
+      removal.kind != .request
+    else {
       return []
     }
     let text: Text =

@@ -46,13 +46,18 @@ extension RunEnd {
     }
   }
 
-  /// How the wrong or stuck node's numbers and flags have changed. It fills the room that other findings leave.
+  /// How the wrong or stuck node's numbers and flags have changed. It is for failures that have no other finding.
   var fieldHistories: [Finding] {
-    guard let node = suspects.first, states[node]?.isUp == true else { return [] }
-    let histories = FieldHistory.all(of: node, in: picture, through: picture.lastRelevantEvent)
+    // The events of a replicated log already show its terms and indices.
+    guard picture.violation.index == nil, let node = suspects.first, states[node]?.isUp == true else {
+      return []
+    }
+    let histories = FieldHistory.all(of: node, in: picture, through: picture.lastRelevantEvent).filter {
+      !$0.isNoise
+    }
     guard histories.contains(where: { $0.values.count > 1 }) else { return [] }
     let text = FieldHistory.text(of: histories, columns: Self.fieldColumns + 10)
-    return [Finding(text: "n\(node)'s fields over time: \(text)", weight: 47)]
+    return [Finding(text: "n\(node)'s fields over time: \(text)", weight: Finding.minWeight)]
   }
 
   /// What the peers of a stuck node keep about it, where that differs from what they keep about others.
