@@ -55,7 +55,7 @@ extension StageReport: Encodable {
 extension ScenarioReport: Encodable {
   private enum Key: String, CodingKey {
     case id, title, outcome, points, maxPoints, seedsRun, seedsFailed, failingSeed, nodes, violation, failure,
-      virtualSeconds, wallSeconds, bands, details
+      virtualSeconds, wallSeconds, bands, details, situation, seedsReached
   }
 
   public func encode(to encoder: any Encoder) throws {
@@ -74,6 +74,8 @@ extension ScenarioReport: Encodable {
     try container.encode(failure, forKey: .failure)
     try container.encode(seconds(result.virtualMilliseconds), forKey: .virtualSeconds)
     try container.encode(seconds(result.wallMilliseconds), forKey: .wallSeconds)
+    try container.encode(result.scenario.situation, forKey: .situation)
+    try container.encode(result.scenario.situation == nil ? nil : result.seedsReached, forKey: .seedsReached)
     try container.encode(BandsReport(result), forKey: .bands)
   }
 }

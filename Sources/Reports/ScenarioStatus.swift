@@ -16,7 +16,7 @@ package struct ScenarioStatus {
   /// But any pass of newer sources shows that a function that was missing has been written.
   package init?(_ scenario: Scenario, histories: [ScenarioHistory]) {
     func hasPassed(_ history: ScenarioHistory) -> Bool {
-      history.seedsPassed >= scenario.seeds && history.failingSeed == nil
+      history.seedsPassed >= scenario.ordinarySeeds && history.failingSeed == nil
     }
     let own = histories.filter { $0.scenario == scenario.id }
     guard let index = own.firstIndex(where: { hasPassed($0) || $0.outcome != nil }) else { return nil }

@@ -39,6 +39,7 @@ public struct TestScreen: Sendable {
     case .scenarioEnded(_, let result):
       say(line(for: result))
       for line in PoolTable(result)?.lines ?? [] { say(Text(verbatim: line)) }
+      if let missed = result.missedSituation { say("      " + paint(missed, .grey)) }
       if let remark = result.namedRemark { warn(remark) }
     }
   }

@@ -4,10 +4,14 @@ import Runner
 package struct CoverageReport {
   private var stages: [(id: String, coverage: Coverage)] = []
 
+  private let scripted: [ScenarioResult]
+
   /// Sums up the coverage of each stage's scenarios.
   package init(_ suite: Suite, _ results: [ScenarioResult]) {
+    scripted = results.filter { $0.scenario.situation != nil }
     for stage in suite.stages {
       let own = results.filter { result in stage.scenarios.contains { $0.id == result.scenario.id } }
+      guard !own.isEmpty else { continue }
       stages.append((stage.id, own.reduce(into: Coverage()) { $0.merge($1.coverage) }))
     }
   }
@@ -21,8 +25,12 @@ package struct CoverageReport {
     let situations = stages.flatMap { id, coverage in
       coverage.situations.sorted { $0.key < $1.key }.map { "  \(id)  \($0.key): \($0.value)" }
     }
+    let scripts = scripted.map {
+      "  \($0.scenario.id)  \($0.seedsReached) of \($0.seedsRun): \($0.scenario.situation?.english ?? "")"
+    }
+    let ofScripts = scripts.isEmpty ? [] : ["Seeds in which a script reached its situation:"] + scripts
     return ["Operations and faults that never occur together:"] + (gaps.isEmpty ? ["  none"] : gaps)
-      + (situations.isEmpty ? [] : ["Situations reached:"] + situations)
+      + (situations.isEmpty ? [] : ["Situations reached:"] + situations) + ofScripts
   }
 
   private static func gaps(in coverage: Coverage, among faults: Set<Coverage.Fault>) -> [String] {

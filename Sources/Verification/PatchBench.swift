@@ -16,16 +16,36 @@ enum PatchBench {
     _ work: @escaping @Sendable (_ patch: URL, _ course: Course) throws -> Result,
     tell: (_ patch: URL, _ result: Result) -> Void
   ) throws {
+    try forEach(patches, { try SolutionCourse.make(suite, patch: $0, worker: $1) }, work, tell: tell)
+  }
+
+  /// The same for programs of any design.
+  static func forEach<Result: Sendable>(
+    _ programs: [CourseProgram], of suite: Suite,
+    _ work: @escaping @Sendable (CourseProgram, Course) throws -> Result,
+    tell: (CourseProgram, Result) throws -> Void
+  ) throws {
+    try forEach(programs, { try $0.course(of: suite, worker: $1) }, work, tell: tell)
+  }
+
+  private static func forEach<Patch: Sendable, Result: Sendable>(
+    _ patches: [Patch], _ makeCourse: @escaping @Sendable (Patch, _ worker: Int) throws -> Course,
+    _ work: @escaping @Sendable (Patch, Course) throws -> Result, tell: (Patch, Result) throws -> Void
+  ) throws {
     let queue = Queue<Result>(count: patches.count)
     // The calling thread tells, and the others work.
     let group = DispatchGroup()
-    defer { group.wait() }
+    defer {
+      // If `tell` throws, the remaining patches are not started.
+      while queue.take() != nil {}
+      group.wait()
+    }
     for worker in 0..<min(workers, patches.count) {
       let thread = Thread {
         while let number = queue.take() {
           queue.put(
             Swift.Result {
-              let course = try SolutionCourse.make(suite, patch: patches[number], worker: worker)
+              let course = try makeCourse(patches[number], worker)
               return try work(patches[number], course)
             }, at: number)
         }
@@ -36,7 +56,7 @@ enum PatchBench {
       group.enter()
       thread.start()
     }
-    for (number, patch) in patches.enumerated() { tell(patch, try queue.wait(for: number)) }
+    for (number, patch) in patches.enumerated() { try tell(patch, queue.wait(for: number)) }
   }
 
   /// What the workers share, behind a lock.

@@ -20,7 +20,7 @@ extension Verifier {
     let pool = runner.makePool()
     for scenario in scenarios {
       for number in 0..<min(seeds ?? 20, scenario.seeds) {
-        let seed = SuiteRunner.seed(number, base: base)
+        let seed = scenario.seed(number, base: base)
         let result = runner.runSeed(scenario, seed, pool)
         Screen.say(
           "\(scenario.id) \(Screen.seed(seed)) \(result.outcome.rawValue) \(String(result.digest, radix: 16))"

@@ -14,13 +14,14 @@ extension Verifier {
   /// three times the worst need.
   package func verifyMargins(_ suite: Suite, _ base: UInt64) throws {
     var needs: [Need] = []
-    for patch in [nil] + (try patches("Variants", suite)).map(Optional.some) {
-      let design = patch?.deletingPathExtension().lastPathComponent ?? "solution"
-      let course = try SolutionCourse.make(suite, patch: patch)
+    let reference = CourseProgram(design: .reference(of: suite, in: try SolutionCourse.repository()))
+    for measured in try [reference] + variants(of: suite) {
+      let design = measured == reference ? "solution" : measured.name
+      let course = try measured.course(of: suite)
       let program = try SwiftBuild(suite, in: course, .release).build()
       Screen.note("measuring \(design)")
       let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(keeping: .measurements))
-      for scenario in try scenarios(for: patch, suite) {
+      for scenario in try scenarios(for: measured.patch, suite) {
         // A scenario that measures nothing in its first run has no budget.
         guard !runner.run(scenario, seeds: 1).measurements.isEmpty else { continue }
         for measurement in runner.run(scenario, seeds: seeds, keepsGoing: true).measurements {

@@ -10,9 +10,15 @@ extension Verifier {
     var survivors = 0
     var stalePictures = 0
     var unlisted: Set<String> = []
+    var staleWitnesses: [String] = []
+    var table = try RequirementWitnesses(of: suite, in: SolutionCourse.repository())
+    let (witnesses, mutants) = (table.witnesses.values, try mutants(of: suite))
+    let width = mutants.map(\.name.count).reduce(34, max)
     Screen.say(
-      "\(Screen.pad(verbatim: "mutant", 34)) caught  by              seeds, most  seconds, most   what broke")
-    try PatchBench.forEach(patches("Mutants", suite), of: suite) { patch, course in
+      "\(Screen.pad(verbatim: "mutant", width)) caught  by              seeds, most  seconds, most   what broke"
+    )
+    try PatchBench.forEach(mutants, of: suite) { mutant, course in
+      guard let patch = mutant.patch else { throw LabError("\(mutant.name) is not a mutant") }
       var program = try SwiftBuild(suite, in: course).build()
       let scenarios = try ordered(scenarios(for: patch, suite), for: patch)
       let started = SuspendingClock.now
@@ -24,17 +30,26 @@ extension Verifier {
         return try firstCatch(
           scenarios, of: suite, SuiteRunner(program: program, baseSeed: SuiteRunner.seed(run, base: base)))
       }
-      let keepsPicture = try self.keepsPicture(
-        patch, suite, SuiteRunner(program: program, baseSeed: base))
-      return (catches: catches, keepsPicture: keepsPicture)
-    } tell: { patch, found in
+      let runner = SuiteRunner(program: program, baseSeed: base)
+      let keepsPicture = try !mutant.design.isReference || self.keepsPicture(patch, suite, runner)
+      let stale = witnesses.filter { $0.mutant == mutant.name && !$0.holds(with: runner) }.map(\.requirement)
+      return (catches: catches, keepsPicture: keepsPicture, stale: stale)
+    } tell: { mutant, found in
+      if write {
+        for id in found.stale { table.witnesses[id] = nil }
+        let new = found.catches.compactMap { $0.result.witness(mutant, base: $0.base) }
+        table.witnesses.merge(new.map { ($0.requirement, $0) }) { old, _ in old }
+        try table.write()
+      } else {
+        staleWitnesses += found.stale
+      }
       if found.catches.count < runs { survivors += 1 }
       if !found.keepsPicture { stalePictures += 1 }
       let cited = found.catches.compactMap(\.result.requirement)
       unlisted.formUnion(cited.filter { !suite.requirements.contains($0) }.map(\.id))
       let broken = found.catches.first.map { $0.result.requirement?.title ?? $0.result.outcome.words }
       let columns = [
-        (patch.deletingPathExtension().lastPathComponent, 34),
+        (mutant.name, width),
         ("\(found.catches.count)/\(runs)", 7),
         (Set(found.catches.map(\.result.scenario.id)).sorted().joined(separator: " "), 15),
         (Self.medianAndMost(found.catches.map(\.result.seedsRun)) { "\($0)" }, 12),
@@ -54,7 +69,10 @@ extension Verifier {
     for id in unlisted.sorted() {
       Screen.say("✘ a violation cites \(id), which is not among the requirements of \(suite.week)'s suite")
     }
-    if survivors + stalePictures + unlisted.count > 0 { throw VerificationFailure() }
+    for id in staleWitnesses.sorted() {
+      Screen.say("✘ the run in requirements.tsv no longer breaks \(id). Run this command again with --write")
+    }
+    if survivors + stalePictures + unlisted.count + staleWitnesses.count > 0 { throw VerificationFailure() }
   }
 
   /// The scenario that is expected to find the bug comes first: whatever `lab test` would say before, it would come to that
@@ -72,7 +90,7 @@ extension Verifier {
   ///
   /// - Throws: A `LabError` if the suite could not judge: that catches nobody.
   func firstCatch(_ scenarios: [Scenario], of suite: Suite, _ runner: SuiteRunner) throws -> (
-    result: ScenarioResult, wallMilliseconds: Int
+    result: ScenarioResult, wallMilliseconds: Int, base: UInt64
   )? {
     var session = SuiteSession(
       suite: suite, runner: runner, only: scenarios.map(\.id), seeds: seeds, runsAll: true)
@@ -83,7 +101,7 @@ extension Verifier {
       throw LabError("\(result.scenario.id): \((result.message ?? result.outcome.words).english)")
     }
     try requireSameAgain(result, runner)
-    return (result, results.reduce(0) { $0 + $1.wallMilliseconds })
+    return (result, results.reduce(0) { $0 + $1.wallMilliseconds }, runner.baseSeed)
   }
 
   /// What a student is shown is the run once more, with all that can be kept of it: that must break in the same way.

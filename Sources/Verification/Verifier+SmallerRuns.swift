@@ -18,7 +18,7 @@ extension Verifier {
     for scenario in scenarios {
       var told: Set<String?> = []
       for number in 0..<scenario.seeds(whereOthersRun: seeds ?? 40) {
-        let seed = SuiteRunner.seed(number, base: base)
+        let seed = scenario.seed(number, base: base)
         let result = runner.runSeed(scenario, seed, pool, alterations: Alterations(drawnFrom: seed))
         count += 1
         guard result.outcome.isEndOfProgram || result.outcome == .failed && result.isUnconditional else {

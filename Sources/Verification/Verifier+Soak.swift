@@ -6,14 +6,13 @@ extension Verifier {
   /// Runs the solution, or one other design after another, through very many seeds. Each scenario is told as it ends: a soak
   /// takes hours, and after an interrupt `--scenarios` runs what is left.
   package func verifySoak(_ suite: Suite, _ base: UInt64) throws {
-    var designs: [URL?] = [nil]
-    if variants { designs = try patches("Variants", suite) }
+    let programs = try variants ? variants(of: suite) : [CourseProgram(design: designs(of: suite)[0])]
     var results: [ScenarioResult] = []
-    for patch in designs {
-      let chosen = try scenarios(for: patch, suite)
+    for soaked in programs {
+      let chosen = try scenarios(for: soaked.patch, suite)
       guard !chosen.isEmpty else { continue }
-      Screen.say(verbatim: patch?.deletingPathExtension().lastPathComponent ?? "the solution")
-      let program = try SwiftBuild(suite, in: SolutionCourse.make(suite, patch: patch), .release).build()
+      Screen.say(verbatim: soaked.name == Design.referenceName ? "the solution" : soaked.name)
+      let program = try SwiftBuild(suite, in: soaked.course(of: suite), .release).build()
       let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(isApart: apart))
       results += try SuiteSession(suite: suite, runner: runner, seeds: seeds ?? 10_000, runsAll: true) {
         event in

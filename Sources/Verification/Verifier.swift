@@ -15,14 +15,19 @@ package struct Verifier {
   package var scenarioNames: [String] = []
   package var shard: Shard?
   package var apart = false
+  package var design: String?
+  package var mistakes: Bool = false
 
   /// Creates a verifier with the default options.
   package init() {}
 
   package static func verifySolution(
-    _ suite: Suite, _ base: UInt64, seeds: Int? = nil, isApart: Bool = false, showsCoverage: Bool = false
+    _ suite: Suite, _ base: UInt64, design: Design? = nil, only: [String] = [], seeds: Int? = nil,
+    isApart: Bool = false, showsCoverage: Bool = false
   ) throws {
-    let course = try SolutionCourse.make(suite)
+    _ = try suite.selection(only)
+    let course =
+      try design.map { try CourseProgram(design: $0).course(of: suite) } ?? SolutionCourse.make(suite)
     Screen.note("building \(suite.week)'s solution")
     let program = try SwiftBuild(suite, in: course, .release).build()
     try Canary.check(suite, program: program, baseSeed: base)
@@ -30,7 +35,9 @@ package struct Verifier {
     let screen = TestScreen()
     let mode = RunMode.verification(isApart: isApart, keeping: showsCoverage ? .coverage : nil)
     let runner = SuiteRunner(program: program, baseSeed: base, mode: mode) { screen.progress.advance(to: $0) }
-    let session = SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true) { screen.show($0) }
+    let session = SuiteSession(suite: suite, runner: runner, only: only, seeds: seeds, runsAll: true) {
+      screen.show($0)
+    }
     let results = try session.run()
     let wall = Int((ContinuousClock.now - started) / .milliseconds(1))
     func points(isBonus: Bool) -> Int {
@@ -39,8 +46,9 @@ package struct Verifier {
     let sum = Screen.points(
       points(isBonus: false), of: suite.maxPoints, bonus: points(isBonus: true), of: suite.maxBonusPoints)
     if showsCoverage {
-      Screen.say(
-        verbatim: "\n" + CoverageReport(suite, results.flatMap(\.scenarios)).lines.joined(separator: "\n"))
+      let gaps = only.isEmpty ? try GapReport(suite, in: SolutionCourse.repository()).lines : []
+      let lines = CoverageReport(suite, results.flatMap(\.scenarios)).lines + gaps
+      Screen.say(verbatim: "\n" + lines.joined(separator: "\n"))
     }
     Screen.say("\n\(sum) in \(Screen.seconds(wall))")
     for result in results.flatMap(\.scenarios) where result.outcome != .passed {
@@ -53,19 +61,6 @@ package struct Verifier {
   package static func failure(_ result: ScenarioResult) -> Text {
     let seed = result.failingSeed.map(Screen.seed) ?? "-"
     return "\(result.scenario.id) \(result.outcome.words), seed \(seed): \(result.message ?? "")"
-  }
-
-  package func patches(_ folder: String, _ suite: Suite) throws -> [URL] {
-    let place = try SolutionCourse.repository().appendingPathComponent("Tests/\(folder)/\(suite.week)")
-    let found = try Course.sourceFiles(in: place).filter { $0.hasSuffix(".patch") }
-    let named = found.filter { only.map($0.contains) ?? true }
-    if let only, named.isEmpty {
-      throw LabError(
-        "no patch in \(place.path) has \"\(only)\" in its name; --only takes part of a patch's name")
-    }
-    let chosen = shard?.part(of: named) ?? named
-    guard !chosen.isEmpty else { throw LabError("there are no matching patches in \(place.path)") }
-    return chosen.map { place.appendingPathComponent($0) }
   }
 
   /// The scenarios that were asked for, of the stages that a patch is for: these are all unless it names some.
@@ -84,20 +79,20 @@ package struct Verifier {
     // To optimise takes longer than a few seeds do without it.
     let configuration: SwiftBuild.Configuration = seeds.map { $0 <= 20 } ?? false ? .debug : .release
     var rejected = 0
-    let covering = try patches("Variants", suite).filter { try !scenarios(for: $0, suite).isEmpty }
+    let covering = try variants(of: suite).filter { try !scenarios(for: $0.patch, suite).isEmpty }
     guard !covering.isEmpty else {
       throw UsageError("none of these variants covers \(scenarioNames.joined(separator: " "))")
     }
-    try PatchBench.forEach(covering, of: suite) { patch, course in
+    try PatchBench.forEach(covering, of: suite) { variant, course in
       let program = try SwiftBuild(suite, in: course, configuration).build()
       let runner = SuiteRunner(program: program, baseSeed: base)
       return try SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true).run(
-        scenarios(for: patch, suite)
-      )
-      .filter { $0.outcome != .passed }
-    } tell: { patch, failed in
-      let name = patch.deletingPathExtension().lastPathComponent
-      if failed.isEmpty { return Screen.say("✔ \(name)") }
+        scenarios(for: variant.patch, suite))
+    } tell: { variant, results in
+      let (name, failed) = (variant.name, results.filter { $0.outcome != .passed })
+      let missed = results.filter { $0.scenario.situation != nil && $0.seedsReached == 0 }.map(\.scenario.id)
+      let note = missed.isEmpty ? "" : " (situation not reached: \(missed.joined(separator: " ")))"
+      if failed.isEmpty { return Screen.say("✔ \(name)\(note)") }
       rejected += 1
       for result in failed { Screen.say("✘ \(name): \(Self.failure(result))") }
     }

@@ -56,6 +56,6 @@ struct MutationTests {
     #expect(mutations.compactMap(list.reason) == ["It is ignored."])
     try Data("\nA.swift\tdrop\tcontext.cancelTimer(.a)\t\n".utf8).write(to: file)
     let error = #expect(throws: (any Error).self) { try HarmlessMutations(file: file) }
-    #expect("\(try #require(error))".contains("harmless.tsv:2: a row needs four"))
+    #expect("\(try #require(error))".contains("harmless.tsv:2: a row needs 4"))
   }
 }

@@ -54,7 +54,7 @@ public struct FailingRuns {
     let violated = score.violated(among: bench.suite.requirements, week: bench.suite.week)
     let end = SuspendingClock.now + Self.patience
     for number in 0..<Self.mostTries where SuspendingClock.now < end {
-      let runner = first.seeded(SuiteRunner.seed(number, base: seed))
+      let runner = first.seeded(scenario.seed(number, like: seed))
       let result = runner.run(scenario, seeds: 1)
       guard result.outcome.rawValue == score.outcome,
         violated.isEmpty || violated.contains(where: { $0.id == result.requirement?.id })

@@ -57,7 +57,11 @@ public enum SolutionCourse {
   }
 
   /// A worker's folder with the starter, the solution's sources in their place, and a patch if one is given.
-  public static func make(_ suite: Suite, patch: URL? = nil, worker: Int = 0) throws -> Course {
+  ///
+  /// - Parameter design: The folder of another solution, whose `Sources` replace all of the starter's.
+  public static func make(_ suite: Suite, design: URL? = nil, patch: URL? = nil, worker: Int = 0) throws
+    -> Course
+  {
     let repository = try repository()
     let files = FileManager.default
     let folder = try folder(worker: worker)
@@ -65,11 +69,12 @@ public enum SolutionCourse {
     let course = Course(folder: folder)
     try course.write(Course.Versions())
     _ = try course.bringUpToDate()
-    let solution = repository.appendingPathComponent("Solutions/\(suite.folder)")
+    let solution = design ?? repository.appendingPathComponent("Solutions/\(suite.folder)")
     let week = course.folder(of: suite)
     var contents: [String: Data] = [:]
     for file in try Starter(suite).files { contents[file.name] = try Data(contentsOf: file.source) }
-    for path in try Course.sourceFiles(in: solution) {
+    if design != nil { contents = contents.filter { !$0.key.hasPrefix("Sources/") } }
+    for path in try Course.sourceFiles(in: solution) where path.hasPrefix("Sources/") {
       contents[path] = try Data(contentsOf: solution.appendingPathComponent(path))
     }
     if let patch { try UnifiedPatch(file: patch).apply(to: &contents) }

@@ -53,7 +53,7 @@ public struct DeterminismSurvey: Sendable {
     DispatchQueue.concurrentPerform(iterations: rounds) { round in
       let scenario = scenarios[round % scenarios.count]
       // Four seeds a scenario, again and again: a trace must be the same on any day of the process's life.
-      let seed = SuiteRunner.seed(round / scenarios.count % 4, base: baseSeed)
+      let seed = scenario.seed(round / scenarios.count % 4, base: baseSeed)
       for way in Self.ways {
         let runner = SuiteRunner(program: program, baseSeed: seed, mode: .verification(isApart: way.isApart))
         let tunables = way.usesEveryInstruction ? nil : Self.withoutFusedMultiplyAdd

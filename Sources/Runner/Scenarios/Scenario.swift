@@ -8,8 +8,12 @@ public struct Scenario: Sendable {
   public let points: Int
   /// What it demands beside the properties that hold everywhere, as the handout prints it; nil for progress alone.
   public let bound: Text?
-  /// How many seeds an ordinary `lab test` runs.
-  public let seeds: Int
+  /// How many seeds `lab test` runs, without the extended ones.
+  public let ordinarySeeds: Int
+  /// Nil if it has no extended seeds.
+  var extendedSeeds: ExtendedSeeds?
+  /// What its script aims at; nil if it has no script, or if no design can avoid what the script does.
+  public internal(set) var situation: Text?
   /// Which of the program's nodes runs in the world.
   public let program: String
   /// The sizes of cluster that a seed chooses from.
@@ -24,7 +28,7 @@ public struct Scenario: Sendable {
   /// Judges all seeds together, once each of them has passed; nil if there is no more to judge.
   public let pool: Pool?
   /// Runs one seed; throws what broke.
-  public let run: @Sendable (Trial) throws -> Void
+  public internal(set) var run: @Sendable (Trial) throws -> Void
   /// How its traces are shown: as its suite says, once it is part of one.
   public fileprivate(set) var descriptions: any TraceDescriptions = PlainDescriptions()
   /// What an instructor changed; nil in the course's own scenarios.
@@ -39,7 +43,7 @@ public struct Scenario: Sendable {
     self.title = title
     self.points = points
     self.bound = bound
-    self.seeds = seeds
+    ordinarySeeds = seeds
     self.program = program
     self.clusterSizes = clusterSizes
     self.spareNodes = spareNodes
@@ -54,7 +58,7 @@ extension Scenario {
   /// How many seeds it runs where `count` are asked for, as in grading and in a soak: all of them, and enough to be judged
   /// together, if they are. One whose runs are so long that it has ten at most by itself runs so many of each hundred.
   public func seeds(whereOthersRun count: Int) -> Int {
-    max(seeds > 10 ? count : (count * seeds + 99) / 100, pool?.leastSeeds ?? 0)
+    max(ordinarySeeds > 10 ? count : (count * seeds + 99) / 100, pool?.leastSeeds ?? 0)
   }
 }
 

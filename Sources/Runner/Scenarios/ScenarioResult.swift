@@ -6,6 +6,8 @@ public struct ScenarioResult: Sendable {
   public var outcome: Outcome
   public var seedsRun = 0
   public var seedsFailed = 0
+  /// How many seeds reached the scenario's situation.
+  public var seedsReached: Int = 0
   public var failingSeed: UInt64?
   /// A seed in which what the scenario waits for did not come about, if it never did.
   public var idleSeed: UInt64?

@@ -65,7 +65,7 @@ extension Scenario {
   /// A private scenario that runs this one with a variation.
   public func varied(_ variation: ScenarioVariation, id: String, title: String, points: Int) -> Scenario {
     var scenario = Scenario(
-      id, Text(verbatim: title), points: points, bound: bound, seeds: seeds, program: program,
+      id, Text(verbatim: title), points: points, bound: bound, seeds: ordinarySeeds, program: program,
       clusterSizes: variation.clusterSizes,
       spareNodes: spareNodes, isScattered: isScattered, isShrunk: isShrunk
     ) { trial in

@@ -66,6 +66,7 @@ final class SeedQueue: @unchecked Sendable {
   private func addToSum(_ ended: Ended) {
     let result = ended.result
     sum.seedsRun += 1
+    if result.hasReachedSituation { sum.seedsReached += 1 }
     sum.virtualMilliseconds += result.virtualMilliseconds
     sum.calls += result.calls
     sum.hasPrinted = sum.hasPrinted || result.hasPrinted

@@ -11,7 +11,7 @@ extension SuiteRunner.SeedResult {
     )
     (trace, requestBodies, tally) = (trial.recording ?? [], trial.requestBodies, trial.tally)
     (probeMicroseconds, subjects) = (trial.probeMicroseconds, trial.subjects)
-    isUnconditional = trial.isUnconditional
+    (isUnconditional, hasReachedSituation) = (trial.isUnconditional, trial.hasReachedSituation)
     if outcome != .passed { (steps, clientOperations) = (trial.steps, trial.clientOperations) }
   }
 }

@@ -48,7 +48,7 @@ struct SeedSearch {
     let started = SuspendingClock.now
     // Each run of a scattered scenario has a process per node already, and does not repeat itself.
     for number in 0..<(scenario.isScattered ? max(0, scenario.seeds - trusted.seedsRun) : scenario.seeds) {
-      let seed = SuiteRunner.seed(number, base: runner.baseSeed)
+      let seed = scenario.seed(number, base: runner.baseSeed)
       let isSearched = !scenario.isScattered && unconfirmed < Self.maxUnconfirmed
       allowance.processorSeconds = available - used
       var run = SuiteRunner.SeedResult(outcome: .incomplete)
@@ -64,6 +64,7 @@ struct SeedSearch {
         break
       }
       result.seedsRun += 1
+      if run.hasReachedSituation { result.seedsReached += 1 }
       result.virtualMilliseconds += run.virtualMilliseconds
       if Self.failures.contains(run.outcome) || run.outcome == .labError {
         (result.outcome, result.message, result.failingSeed) = (run.outcome, run.message, seed)

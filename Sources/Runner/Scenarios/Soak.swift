@@ -92,6 +92,7 @@ extension ScenarioResult {
     sum.seedsFailed = seedsFailed + other.seedsFailed
     sum.virtualMilliseconds = virtualMilliseconds + other.virtualMilliseconds
     sum.wallMilliseconds = wallMilliseconds + other.wallMilliseconds
+    sum.seedsReached = seedsReached + other.seedsReached
     sum.calls = calls + other.calls
     return sum
   }

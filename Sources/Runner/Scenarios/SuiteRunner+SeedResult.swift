@@ -21,6 +21,8 @@ extension SuiteRunner {
     /// What the clients asked for, by the number of the request, if the trace was recorded.
     public var requestBodies: [Int: [UInt8]] = [:]
     public var measurements: [BoundedQuantity] = []
+    /// Whether the trace showed the scenario's situation.
+    public var hasReachedSituation: Bool = false
     /// What it adds to the sum over all seeds.
     public var tally = Tally()
     /// Whether it had to hold whatever the scenario did or left out.

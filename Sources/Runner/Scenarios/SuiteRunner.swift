@@ -72,7 +72,7 @@ public struct SuiteRunner: Sendable {
   ) -> WorldConfiguration {
     let seed = alterations.seed ?? seed
     var stream = RandomStream(seed: Mixing.combine(seed, 0x73697A65))
-    let members = alterations.nodes ?? stream.element(of: scenario.clusterSizes)
+    let members = alterations.nodes ?? stream.element(of: scenario.clusterSizes(for: seed))
     return WorldConfiguration(
       seed: seed, nodes: GivenNodes.beside(scenario.program).count + members + scenario.spareNodes,
       firstMembers: members, program: scenario.program)
@@ -113,7 +113,7 @@ public struct SuiteRunner: Sendable {
         }
         guard let number = queue.next(below: limit) else { break }
         if pool.program != bestProgram { pool = makePool(worker: worker) }
-        let seed = Self.seed(number, base: baseSeed)
+        let seed = scenario.seed(number, base: baseSeed)
         var allowance = whole
         allowance?.processorSeconds -= queue.usedProcessorSeconds
         let before = mode.processorBudget == nil ? 0 : pool.processorSeconds

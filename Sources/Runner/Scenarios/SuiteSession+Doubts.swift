@@ -14,7 +14,7 @@ extension SuiteSession {
     guard checksIsolation else { return [] }
     var stream = RandomStream(seed: Mixing.combine(runner.baseSeed, stableHash(scenarios.first?.id ?? "")))
     let isEnough = seeds.map { $0 == 1 || $0 >= Self.fewestSeedsForCheck } ?? true
-    let eligible = scenarios.filter { isEnough && $0.seeds >= Self.fewestSeedsForCheck }
+    let eligible = scenarios.filter { isEnough && $0.ordinarySeeds >= Self.fewestSeedsForCheck }
     return Set(stream.shuffled(eligible).prefix(checkedScenariosPerStage).map(\.id))
   }
 

@@ -14,7 +14,7 @@ extension SuiteSession {
           continue
         }
         for scenario in selected.scenarios where !unwritten.contains(stage.id) {
-          let isSlow = scenario.seeds <= Self.maxSeedsOfSlowScenario
+          let isSlow = scenario.ordinarySeeds <= Self.maxSeedsOfSlowScenario
           guard limit == 0 ? earlierFailures[scenario.id] != nil : !isSlow else { continue }
           try tell(.previewing(scenario))
           let result = runs.run(scenario, seeds: seeds(of: scenario, in: selected), below: limit)

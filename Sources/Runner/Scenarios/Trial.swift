@@ -75,6 +75,12 @@ public final class Trial {
   public internal(set) var faultScript: [ScenarioVariation.Step] = []
   /// Whether a nemesis has taken a step of that script.
   public var hasFollowedFaultScript = false
+  /// Whether this is one of the scenario's extended seeds.
+  public internal(set) var isExtended: Bool = false
+  /// Whether the trace has shown the scenario's situation.
+  public internal(set) var hasReachedSituation: Bool = false
+  /// The nodes that never restart.
+  public private(set) var lostNodes: [Int] = []
   /// Nil unless the run's coverage is wanted.
   var coverageRecorder: CoverageRecorder?
   /// Whether the program trapped in a feature that it need not have.
@@ -415,8 +421,15 @@ public final class Trial {
   // MARK: Faults
 
   public func boot(_ nodes: some Sequence<Int>) { for node in nodes { boot(node) } }
-  public func boot(_ node: Int) { if takes(.boot) { commands.append(.boot(node: node)) } }
+  public func boot(_ node: Int) { command(.boot(node: node)) }
   public func crash(_ node: Int) { if takes(.fault) { commands.append(.crash(node: node)) } }
+
+  /// Crashes a node, and ignores every later command to boot it.
+  public func crashForever(_ node: Int) {
+    guard takes(.fault) else { return }
+    commands.append(.crash(node: node))
+    lostNodes.append(node)
+  }
 
   /// Lets links between the groups lose everything; links within a group work.
   public func partition(_ groups: [[Int]]) { if takes(.fault) { connect(groups) } }
@@ -462,11 +475,14 @@ public final class Trial {
 
   public func command(_ command: WorldCommand) {
     if let step = command.step, !takes(step) { return }
-    commands.append(command)
+    commandAlways(command)
   }
 
   /// Gives a command that is part of a step which was taken already.
-  public func commandAlways(_ command: WorldCommand) { commands.append(command) }
+  public func commandAlways(_ command: WorldCommand) {
+    if case .boot(let node) = command, lostNodes.contains(node) { return }
+    commands.append(command)
+  }
 
   /// Hands a request to a node, now or later; its reply appears in `replies` under the number returned. A smaller run may
   /// do without it if it is a step.

@@ -198,8 +198,8 @@ private final class Search {
 
   private func otherSeed(_ number: Int) -> Alterations {
     var start = Alterations()
-    start.seed = SuiteRunner.seed(number, base: shrinker.seed)
-    start.nodes = scenario.clusterSizes.min()
+    start.seed = scenario.seed(number, like: shrinker.seed)
+    start.nodes = scenario.clusterSizes(for: shrinker.seed).min()
     start.judgesEarly = best.judgesEarly
     return start
   }
@@ -215,11 +215,12 @@ private final class Search {
 
   /// Another seed may do it with fewer nodes.
   func takeFewerNodes() {
-    for size in scenario.clusterSizes.sorted() where size + scenario.spareNodes < nodes(best) {
+    for size in scenario.clusterSizes(for: shrinker.seed).sorted()
+    where size + scenario.spareNodes < nodes(best) {
       let candidates = (0..<16).map { number in
         var candidate = best
         candidate.nodes = size
-        candidate.seed = number == 0 ? nil : SuiteRunner.seed(number, base: shrinker.seed)
+        candidate.seed = number == 0 ? nil : scenario.seed(number, like: shrinker.seed)
         return candidate
       }
       if adopt(first: candidates) { return }

@@ -44,7 +44,7 @@ enum Advice {
   private static func afterPass(_ report: RunReport, next: Stage?) -> Text {
     guard let next else { return "Next: every stage is done. lab test --for 10m searches for rare bugs." }
     let short = report.stages.map(\.result).filter { stage in
-      stage.scenarios.contains { $0.outcome == .passed && $0.seedsRun < $0.scenario.seeds }
+      stage.scenarios.contains { $0.outcome == .passed && $0.seedsRun < $0.scenario.ordinarySeeds }
     }.map(\.stage.id)
     guard !short.isEmpty else { return next.invitation }
     let advice = Stage.shortRunAdvice(for: short)

@@ -41,7 +41,7 @@ public struct FailureSignature: Codable, Sendable, Equatable {
       var ways: Set<String> = []
       var (failed, run) = (0, 0)
       while run < Self.mostRuns, failed < Self.mostFailures, run == 0 || SuspendingClock.now < end {
-        let result = runner.seeded(SuiteRunner.seed(run, base: base)).run(scenario, seeds: 1)
+        let result = runner.seeded(scenario.seed(run, base: base)).run(scenario, seeds: 1)
         run += 1
         guard Self.tells(result.outcome) else { continue }
         failed += 1

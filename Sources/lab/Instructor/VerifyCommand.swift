@@ -12,7 +12,7 @@ struct VerifyCommand: ParsableCommand {
     discussion: "Needs an instructor's installation, or a checkout of the course's repository.")
 
   @Argument(help: "The week.") var week = "week1"
-  @Flag(help: "Run the mutants (the solution with one deliberate bug). Each must be caught.") var mutants =
+  @Flag(help: "Run the mutants (a solution with one deliberate bug). Each must be caught.") var mutants =
     false
   @Flag(help: "Run the variants (alternative correct designs). Each must pass.") var variants = false
   @Flag(
@@ -39,7 +39,17 @@ struct VerifyCommand: ParsableCommand {
   var pictures = false
   @Flag(help: "Check that every mutant has a failure signature, which lab diagnose needs.")
   var signatures = false
-  @Flag(help: "With --pictures or --signatures: regenerate those that are missing or out of date.")
+  @Flag(help: "List the requirements and the handouts' common mistakes that lack a mutant.")
+  var gaps: Bool = false
+  @Flag(help: "With --mutants: only those that make one of the handouts' common mistakes.")
+  var mistakes: Bool = false
+  @Option(
+    help: ArgumentHelp("Only this design: reference, or a folder in Tests/Designs/WEEK.", valueName: "name"))
+  var design: String?
+  @Flag(
+    help: ArgumentHelp(
+      "With --pictures or --signatures: regenerate those that are missing or out of date. With --mutants or "
+        + "--gaps: record which requirements the mutants break."))
   var write = false
   @Flag(help: "Print each bound next to the worst value measured for the solution and the variants.")
   var margins = false
@@ -50,38 +60,40 @@ struct VerifyCommand: ParsableCommand {
   var soak = false
   @Option(
     help: ArgumentHelp(
-      "Generate this many mutants from the solution at random, and list those that survive.",
+      "Generate this many mutants from the designs at random, and list those that survive.",
       valueName: "count"))
   var generate: Int?
   @Option(help: "The number of runs per mutant, each with a different base seed.") var runs = 1
   @Option(help: "The number of seeds per scenario. Slow scenarios run fewer.") var seeds: Int?
   @Option(help: "The base seed, in hexadecimal.") var seed: String?
-  @Option(help: "Only the patches whose names contain this text.") var only: String?
+  @Option(help: "Only the patches whose names contain this text, or one of several with commas between.")
+  var only: String?
   @Option(
     name: .customLong("scenarios"), parsing: .upToNextOption,
     help: ArgumentHelp(
-      "With --soak, --digests, --variants or --smaller-runs: only these stages and scenarios.",
+      "Alone, or with --soak, --digests, --variants, --smaller-runs or --gaps: only these stages and scenarios.",
       valueName: "name")
   ) var scenarioNames: [String] = []
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
   var shard: Shard?
   @Flag(help: "Run each node in its own process.") var apart = false
 
-  /// Whether more is asked for than that the solution or the other designs pass.
-  private var hasOtherCheck: Bool {
-    mutants || determinism || margins || shrinking || screens || smallerRuns || pictures || signatures
-      || generate != nil
+  /// The checks besides that the solution or the other designs pass.
+  private var otherChecks: Int {
+    [
+      mutants, determinism, margins, shrinking, screens, smallerRuns, pictures, signatures, gaps,
+      generate != nil,
+    ].count { $0 }
   }
 
+  private var hasOtherCheck: Bool { otherChecks > 0 }
+
   private var usesPatches: Bool {
-    mutants || variants || margins || shrinking || screens || pictures || signatures
+    mutants || variants || margins || shrinking || screens || pictures || signatures || gaps && write
   }
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
-  private var heedsScenarios: Bool {
-    soak || digests || (variants && !hasOtherCheck)
-      || (smallerRuns && !usesPatches && !determinism && generate == nil)
-  }
+  private var heedsScenarios: Bool { otherChecks == [smallerRuns, gaps && write].count { $0 } }
 
   @Option(
     name: .customLong("private"),
@@ -105,7 +117,13 @@ struct VerifyCommand: ParsableCommand {
     }
     if !scenarioNames.isEmpty, !heedsScenarios {
       throw ValidationError(
-        "--scenarios needs --soak or --digests, or --smaller-runs or --variants without other checks")
+        "--scenarios needs --soak, --digests, --smaller-runs, --variants or --gaps --write, or no check at all"
+      )
+    }
+    if mistakes, !mutants { throw ValidationError("--mistakes needs --mutants") }
+    if design != nil, digests || determinism || shrinking || screens || smallerRuns || pictures || signatures
+    {
+      throw ValidationError("this check uses only the reference solution, so leave out --design")
     }
     if runs < 1 { throw ValidationError("--runs must be at least 1, not \(runs)") }
     if let generate, generate < 1 { throw ValidationError("--generate must be at least 1, not \(generate)") }
@@ -123,6 +141,8 @@ struct VerifyCommand: ParsableCommand {
     (verifier.variants, verifier.write, verifier.apart) = (variants, write, apart)
     (verifier.runs, verifier.seeds) = (runs, seeds)
     (verifier.only, verifier.scenarioNames, verifier.shard) = (only, scenarioNames, shard)
+    (verifier.design, verifier.mistakes) = (design, mistakes)
+    if design != nil { _ = try verifier.designs(of: suite) }
     if soak { return try verifier.verifySoak(suite, base) }
     if digests { return try verifier.printDigests(suite, base, program: program) }
     if mutants { try verifier.verifyMutants(suite, base) }
@@ -135,8 +155,11 @@ struct VerifyCommand: ParsableCommand {
     if smallerRuns { try verifier.verifySmallerRuns(suite, base) }
     if pictures { try verifier.verifyPictures(suite, base) }
     if signatures { try verifier.verifySignatures(suite, base) }
+    if gaps { try verifier.verifyGaps(suite, base) }
     if !variants && !hasOtherCheck {
-      try Verifier.verifySolution(suite, base, seeds: seeds, isApart: apart, showsCoverage: true)
+      try Verifier.verifySolution(
+        suite, base, design: verifier.designs(of: suite).first, only: scenarioNames, seeds: seeds,
+        isApart: apart, showsCoverage: true)
     }
   }
 }

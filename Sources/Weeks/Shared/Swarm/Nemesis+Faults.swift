@@ -52,7 +52,7 @@ extension Nemesis {
   }
 
   /// Replaces the current partition.
-  private func cut(where isCut: (_ from: Int, _ to: Int) -> Bool) {
+  func cut(where isCut: (_ from: Int, _ to: Int) -> Bool) {
     guard trial.takes(.fault) else { return }
     for (from, to) in targets.links { trial.commandAlways(.cut(from: from, to: to, isCut(from, to))) }
   }

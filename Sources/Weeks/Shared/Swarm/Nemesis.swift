@@ -14,6 +14,8 @@ package final class Nemesis {
   package var didHeal: () -> Void = {}
   /// Called when a node restarts while messages of its previous incarnation are still in flight.
   package var didRestartWithDelayedMessages: (_ node: Int) -> Void = { _ in }
+  /// What an extended seed may do besides.
+  package var lasting: LastingFaults = LastingFaults()
   /// Strikes right after rare events.
   package let followUps: FollowUps
 
@@ -64,7 +66,9 @@ package final class Nemesis {
   {
     let pace = swarm.setting("pace", 1, or: 3)
     begin()
-    for _ in 0..<max(rounds * pace, trial.faultScript.count) {
+    let lastingRound = trial.isExtended ? trial.choices.next(in: 0...max(0, rounds * pace - 1)) : nil
+    for round in 0..<max(rounds * pace, trial.faultScript.count) {
+      if round == lastingRound { try injectLastingFaults(work: work) }
       let length = try step() ?? trial.choices.next(in: milliseconds) / pace
       try work(length)
       guard continuation != nil else { continue }
@@ -105,7 +109,7 @@ package final class Nemesis {
     return continuation != nil || isRepeatingVictim ? trial.choices.next(in: 5...120) : nil
   }
 
-  private func nextVictim() -> Int {
+  func nextVictim() -> Int {
     let candidates = crashesNodes ? targets.restartable : targets.connected
     let (random, prefers) = (
       trial.choices.element(of: candidates), trial.choices.chance(partsPerMillion: 500_000)

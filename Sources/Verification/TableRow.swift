@@ -1,0 +1,33 @@
+import Foundation
+import Platform
+
+/// A row of one of the tab-separated files beside the mutants.
+struct TableRow {
+  let cells: [String]
+  /// The file and the line.
+  let location: String
+
+  /// Reads a file without a header, in which no cell is empty. A missing file has no rows.
+  static func all(in file: URL, columns: [String]) throws -> [TableRow] {
+    guard FileManager.default.fileExists(atPath: file.path) else { return [] }
+    let data = try Data(contentsOf: file)
+    let isWide = data.starts(with: [0xFF, 0xFE]) || data.starts(with: [0xFE, 0xFF])
+    guard let text = String(data: data, encoding: isWide ? .utf16 : .utf8) else {
+      throw LabError("\(file.path) is not UTF-8. Save it with that encoding.")
+    }
+    let lines = text.trimmingPrefix("\u{FEFF}").split(
+      omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    return try lines.enumerated().filter { !$1.allSatisfy(\.isWhitespace) }.map { index, line in
+      let cells = line.split(separator: "\t").map { $0.trimmingCharacters(in: .whitespaces) }.filter {
+        !$0.isEmpty
+      }
+      let location = "\(file.path):\(index + 1)"
+      guard cells.count == columns.count else {
+        throw LabError(
+          "\(location): a row needs \(columns.count) tab-separated columns: \(columns.joined(separator: ", "))"
+        )
+      }
+      return TableRow(cells: cells, location: location)
+    }
+  }
+}
