@@ -67,6 +67,11 @@ final class AccountClients {
   let trial: Trial
   let run: ServiceRun
   var habits = Habits()
+  /// Whether clients never retry a request that a crash left unanswered.
+  var abandonsRequests: Bool = false
+  /// Whether a node has answered a query before its rebuild had read all events.
+  private(set) var hasQueryDuringRebuild: Bool = false
+  private var operatorRequests: OperatorRequests = OperatorRequests()
   /// Whether no message is lost or late and nobody falls but where the judge waits for it.
   private let isCalm: Bool
   private var rules = AccountRules(leastLetterCents: Letter.leastCents)
@@ -302,6 +307,8 @@ final class AccountClients {
         if isCalm { throw unanswered(wish, client, AccountBounds.answerMilliseconds) }
         // Somebody who waits in vain turns to the other.
         askAnother(client, than: last)
+      } else if abandonsRequests, !wish.requests.isEmpty {
+        wishes[client] = nil
       } else {
         askAnother(client, than: wish.requests.last)
       }
@@ -360,6 +367,7 @@ final class AccountClients {
   /// Keeps what a node has told, if it still lives.
   private func note(_ asked: Asked, _ change: (inout Told) -> Void) {
     guard var told = told[asked.node], told.boot == asked.boot else { return }
+    if rebuilds.contains(where: { $0.node == asked.node }) { hasQueryDuringRebuild = true }
     change(&told)
     self.told[asked.node] = told
   }
@@ -396,12 +404,13 @@ final class AccountClients {
   /// An operator lets a node make anew what it answers queries from.
   func rebuild(_ node: Int) {
     guard trial.isUp[node], trial.takes(.request) else { return }
-    _ = trial.request(
+    let request = trial.request(
       AccountRequest.rebuild, to: node, client: Self.clientCount + 2, afterMicroseconds: 1, isStep: false)
     trial.note(operation: "rebuild")
     reads.allowAll(node)
     // Elsewhere a fall may take it.
     guard isCalm else { return }
+    operatorRequests.add(request, AccountRequest.rebuild.words, to: node, in: trial)
     rebuilds.append(
       Rebuild(
         node: node, boot: trial.boots[node], atMilliseconds: trial.nowMilliseconds, position: rules.position))
@@ -416,6 +425,7 @@ final class AccountClients {
   }
 
   private func judgeRebuilds() throws {
+    try operatorRequests.requireAnswers(withinMilliseconds: AccountBounds.answerMilliseconds, in: trial)
     rebuilds.removeAll { !trial.isUp[$0.node] || trial.boots[$0.node] != $0.boot }
     guard let late = rebuilds.first(where: { $0.read < $0.position }),
       trial.nowMilliseconds - late.atMilliseconds > AccountBounds.rebuildMilliseconds
@@ -440,6 +450,8 @@ final class AccountClients {
       let end = trial.nowMilliseconds + letterLimit
       try rest(withinMilliseconds: limit)
       try demandEnd(before: end)
+      // After a long outage, a node may still be backing off from the store.
+      if trial.isExtended { try trial.pass(milliseconds: max(0, end - trial.nowMilliseconds)) }
       // A fall would excuse them.
       while rebuilds.contains(where: { $0.read < $0.position }) { try step(milliseconds: 100) }
       try lookAtAll()

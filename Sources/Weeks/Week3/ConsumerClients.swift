@@ -36,7 +36,7 @@ final class ConsumerClients {
   /// The orders that were cancelled or came back, by what is or will be told.
   private var over: Set<String> = []
   /// What the provider has done.
-  private var transfers: [Transfer] = []
+  private(set) var transfers: [Transfer] = []
   private var notOver: [PlacedOrder] = []
   private var nextAtMilliseconds = 0
   /// Another member of the groups, which takes partitions and does nothing with them.

@@ -20,6 +20,9 @@ final class DispatchClients {
   var strikesRedrives = false
   /// Whether the limit on rejections is checked despite crashes. The network must be reliable.
   var countsReceivedRejections = false
+  /// Whether an operator has redriven parcels that were held back.
+  var hasRedriven: Bool { !redrives.isEmpty }
+  private var operatorRequests: OperatorRequests = OperatorRequests()
   private let isCalm: Bool
   private var receivedRejections = ReceivedRejections()
   /// The customers that have had a poison parcel. Their parcels may be held back, and then are not in flight.
@@ -180,6 +183,7 @@ final class DispatchClients {
   }
 
   private func lookAfter() throws {
+    try operatorRequests.requireAnswers(withinMilliseconds: DispatchBounds.answerMilliseconds, in: trial)
     for (customer, request) in looks {
       guard let reply = trial.replies[request] else { continue }
       looks.removeAll { $0.request == request }
@@ -202,6 +206,9 @@ final class DispatchClients {
       DispatchRequest.redrive(customer: customer), to: Self.service, client: 2, afterMicroseconds: 1,
       isStep: false)
     redrives.append((customer, request, trial.boots[Self.service]))
+    guard isCalm else { return }
+    operatorRequests.add(
+      request, "redrive the parcels of \(customer)", to: Self.service, in: trial)
   }
 
   /// Operators who were not answered ask again.

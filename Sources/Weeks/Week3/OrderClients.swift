@@ -40,6 +40,18 @@ final class OrderClients {
   private var cancelled: Set<String> = []
   private var isClosing = false
   var restMilliseconds = 0...80
+  /// Whether users never retry a request that a crash left unanswered.
+  var abandonsRequests: Bool = false
+
+  /// How many orders were acknowledged.
+  var orderCount: Int { ids.count }
+
+  /// Whether a key was used again while the first request with it was waiting for its reply.
+  var hasConcurrentRetry: Bool {
+    Dictionary(grouping: requests, by: \.name).values.contains {
+      $0.count > 1 && $0[1].call < $0[0].time ?? 0
+    }
+  }
 
   init(_ trial: Trial, clients: Int = 3) {
     self.trial = trial
@@ -101,6 +113,16 @@ final class OrderClients {
     }
   }
 
+  /// Retries the first requests after a long pause and some new orders, either of which may evict a cached key.
+  func retryOldestKeysMuchLater() throws {
+    try trial.advanceLong()
+    try work(milliseconds: 100)
+    try settle()
+    for (client, old) in zip(clients.indices, asked) where trial.takes(.request) {
+      openPlace(user: old.user, key: old.key, old.order, by: client)
+    }
+  }
+
   func openPlace(user: String, key: String, _ order: Order, by number: Int) {
     asked.append((user, key, order))
     ask(.place(user: user, key: key, order), by: number)
@@ -152,7 +174,7 @@ final class OrderClients {
         try take(OrderReply(wireBytes: reply.body), at: reply.timeMicroseconds, to: open)
       } else if open.boot != trial.boots[Self.service] || !trial.isUp[Self.service] {
         clients[number].open = nil
-        clients[number].unanswered = open.body
+        if !abandonsRequests { clients[number].unanswered = open.body }
       } else if isCatalogueInReach,
         trial.nowMicroseconds - max(open.call, outOfReachUntil) > OrderBounds.answerMilliseconds * 1_000
       {

@@ -80,12 +80,14 @@ extension Stage {
     }
     try clients.closeInCalm()
   }
+  .reaching("a broker serves some partitions while others are unavailable")
 
   private static let crash = Scenario(
     "3A.crash", "nodes crash between effects; acknowledged data survives", points: 2,
     program: "log", clusterSizes: [3]
   ) { trial in
     let clients = LogClients(trial, LogBehaviour(members: 2))
+    trial.reachSituationAtCrashInHandler()
     try clients.start()
     for round in 0..<6 {
       trial.setAllLinks(round % 2 == 0 ? LinkProfile() : .harsh)
@@ -103,6 +105,7 @@ extension Stage {
     for _ in 0..<2 { try clients.strikeHalfway(andFetch: LogClients.group(of: "orders")) }
     try clients.closeInCalm()
   }
+  .reaching("a node crashes between two effects of a handler")
 
   private static let groups = Scenario(
     "3A.groups", "members join, leave and time out; the group rebalances", points: 3,
@@ -112,7 +115,8 @@ extension Stage {
     let clients = LogClients(trial)
     try clients.start()
     let group = LogClients.group(of: "orders")
-    var members = Members(clients, group)
+    var members = GroupMembers(clients, group)
+    if trial.isExtended { try members.requireSlowMembersToStay() }
     for round in 0..<6 {
       switch trial.choices.next(in: 0...2) {
       case 0 where members.present.count > 1: try members.leave()
@@ -122,8 +126,11 @@ extension Stage {
       try members.requireSharing()
       try members.requireCommits()
     }
+    if trial.isExtended { try members.requireVanishedMembersToExpire() }
     try clients.closeInCalm()
   }
+  .reaching("a member times out, and the others take over its partitions")
+  .extended(oneIn: 4)
 
   private static let offsets = Scenario(
     "3A.offsets", "commits are durable and monotonic; stale ones are rejected", points: 2,
@@ -140,7 +147,10 @@ extension Stage {
     trial.crash(trial.choices.next(in: trial.nodes))
     try clients.work(milliseconds: 500)
     try clients.closeInCalm()
+    let commits = clients.groups.values.flatMap(\.commits)
+    if commits.contains(where: { $0.end != .committed && $0.end != .unknown }) { trial.reachSituation() }
   }
+  .reaching("a broker refuses a commit")
 
   private static let retain = Scenario(
     "3A.retain", "retention deletes old records but keeps unconsumed ones", points: 2, program: "log",
@@ -159,6 +169,7 @@ extension Stage {
     try clients.closeInCalm()
     try clients.requireNewRecordsToStay()
   }
+  .reaching("retention keeps old records because a group has not committed them")
 
   private static let chaos = Scenario(
     "3A.chaos", "crashes and network partitions under load", points: 1, program: "log",
@@ -169,7 +180,7 @@ extension Stage {
       trial,
       LogBehaviour(
         topics: swarm.subset("topics", of: ["orders", "payments"]),
-        producers: swarm.setting("producers", 2, or: 1),
+        producers: swarm.setting("producers", 2, or: trial.isExtended ? 8 : 1),
         members: swarm.rate("members", 2, or: 4), keys: swarm.setting("keys", 5, or: 1),
         foreignPartsPerMillion: swarm.rate("foreign-commits", 100_000, or: 400_000),
         absencePartsPerMillion: swarm.rate("absences", 30_000, or: 150_000),
@@ -180,131 +191,16 @@ extension Stage {
     try Nemesis(swarm, FaultTargets(allOf: trial))
       .run(rounds: 12, milliseconds: 50...600, work: clients.work(milliseconds:))
     try clients.closeInCalm()
+    guard trial.isExtended, !swarm.enables("no-lost-broker") else { return }
+    // Partitions are not replicated, so from here on requests need a reply but may fail.
+    trial.crashForever(trial.choices.next(in: trial.nodes))
+    trial.note(situation: "node-never-returns")
+    try trial.pass(milliseconds: 1)
+    try clients.work(milliseconds: 3_000)
+    try clients.settle()
+    try clients.judge()
   }
-}
-
-/// The members of one group, who join again in time; no node fails meanwhile.
-private struct Members {
-  let clients: LogClients
-  let group: ConsumerGroup
-  var present: [String] = []
-  private var former: (member: String, generation: Int, partitions: [Int])?
-  /// Whether the former member stopped sending heartbeats, rather than leaving.
-  private var hasFormerTimedOut: Bool = false
-  private var assigned: [String: (generation: Int, partitions: [Int])] = [:]
-
-  init(_ clients: LogClients, _ group: ConsumerGroup) {
-    self.clients = clients
-    self.group = group
-  }
-
-  private var anyNode: Int { clients.trial.choices.next(in: clients.trial.nodes) }
-
-  mutating func come(_ member: String) throws {
-    present.append(member)
-    assigned[member] = try clients.join(group, member, through: anyNode)
-  }
-
-  mutating func leave() throws {
-    let member = remove()
-    hasFormerTimedOut = false
-    try clients.leave(group, member, through: anyNode)
-  }
-
-  /// One member is heard no more; the others join again as long as it takes.
-  mutating func fallSilent() throws {
-    _ = remove()
-    hasFormerTimedOut = true
-    for _ in 0..<(LogBounds.expiryMilliseconds / 400 + 1) {
-      try clients.trial.advance(milliseconds: 400)
-      for member in present { assigned[member] = try clients.join(group, member, through: anyNode) }
-    }
-  }
-
-  private mutating func remove() -> String {
-    let member = clients.trial.choices.element(of: present)
-    present.removeAll { $0 == member }
-    former = assigned[member].map { (member, $0.generation, $0.partitions) }
-    return member
-  }
-
-  /// Once everyone has joined again, in one generation, each partition is somebody's, and nobody has two more than another.
-  mutating func requireSharing() throws {
-    let rounds = 2
-    for round in 0..<rounds {
-      for member in present {
-        let before = assigned[member]
-        assigned[member] = try clients.join(group, member, through: anyNode)
-        guard round == rounds - 1, let before, before.generation != assigned[member]?.generation else {
-          continue
-        }
-        throw Violation(
-          .noUnnecessaryRebalance,
-          seen: """
-            Generation \(before.generation) of group \(group) ended when \(member) rejoined in time, although \
-            no member had joined or left.
-            """,
-          subjects: [Subject(.member, member), Subject(.group, group)])
-      }
-    }
-    let shares = present.map { assigned[$0]?.partitions ?? [] }
-    let unowned = (0..<LogBounds.partitions).filter { !shares.joined().contains($0) }
-    if let first = unowned.first {
-      let generations = present.compactMap { assigned[$0]?.generation }
-      let departed = former.flatMap { generations.contains($0.generation) ? $0.member : nil }
-      throw Violation(
-        departed == nil ? .eachPartitionIsAssignedToOneMember : .departedMembersAreRemoved,
-        expected: departed.map(expectedRemoval),
-        seen: """
-          All members of group \(group) have rejoined (\(present.sorted().joined(separator: ", "))), but \
-          partition \(first) is not assigned to any of them.
-          """,
-        subjects: (departed.map { [Subject(.member, $0)] } ?? []) + [Subject(.group, group)])
-    }
-    let counts = shares.map(\.count)
-    if let most = counts.max(), let least = counts.min(), most > least + 1 {
-      throw Violation(
-        .partitionsAreAssignedEvenly,
-        seen: "One member of group \(group) has \(most) partitions, but another has only \(least).",
-        subjects: [Subject(.group, group)])
-    }
-  }
-
-  private func expectedRemoval(of member: String) -> Text {
-    hasFormerTimedOut
-      ? "a new generation without \(member), which has sent no heartbeat for \(LogBounds.expiryMilliseconds) ms"
-      : "a new generation without \(member), which has left"
-  }
-
-  /// Who has a partition commits it; who had one does not.
-  mutating func requireCommits() throws {
-    let member = clients.trial.choices.element(of: present)
-    guard let (generation, partitions) = assigned[member] else { return }
-    if let former {
-      _ = try clients.commit(
-        group, former.member, generation: former.generation,
-        Dictionary(uniqueKeysWithValues: former.partitions.map { ($0, 1) }), through: anyNode)
-    }
-    // Nor does who has it still, in the name of a generation that is over.
-    if let former, former.generation != generation {
-      _ = try clients.commit(
-        group, member, generation: former.generation,
-        Dictionary(uniqueKeysWithValues: partitions.map { ($0, 1) }), through: 1)
-    }
-    let offset = clients.trial.choices.next(in: 1...9)
-    let reply = try clients.commit(
-      group, member, generation: generation,
-      Dictionary(uniqueKeysWithValues: partitions.map { ($0, offset) }),
-      through: anyNode)
-    guard reply != .committed else { return }
-    throw Violation(
-      .validCommitsAreAccepted,
-      seen: """
-        Member \(member) of group \(group) had just been assigned partitions \(partitions) in generation \
-        \(generation), but its commit for them was rejected.
-        """,
-      subjects: [Subject(.member, member), Subject(.group, group)])
-  }
+  .extended(oneIn: 5)
 }
 
 extension LogClients {
@@ -322,6 +218,7 @@ extension LogClients {
       zip(partitions, answers).filter { $1 == nil || $1 == .unknown }.map(\.0)
     )
     if !read.isEmpty {
+      if !resting.isEmpty { trial.reachSituation() }
       // Who asks for what rests is told so, however many ask for the rest meanwhile.
       for partition in resting.prefix(1) { openPoll(partition, from: 0, limit: 1, node, nil) }
       for _ in 0..<(LogBounds.answerMilliseconds / 50 + 2) where !resting.isEmpty {
@@ -350,6 +247,7 @@ extension LogClients {
         return before.filter { $0.offset >= read }.count
       }
       let kept = max(last, unread.max() ?? 0)
+      if kept > last { trial.reachSituation() }
       guard after != before.suffix(kept) || after.contains(where: { $0.offset < from }) else { continue }
       throw Violation(
         .retentionKeepsExactlyTheRequiredRecords,

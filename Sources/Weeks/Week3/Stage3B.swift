@@ -29,14 +29,15 @@ extension Stage {
     "3B.again", "keys are reused: in flight, after a crash, for another order", points: 4,
     bound: "each reply within \(OrderBounds.answerMilliseconds) ms", program: "orders", clusterSizes: [1]
   ) { trial in
-    let clients = OrderClients(trial, clients: 4)
-    clients.restMilliseconds = 0...4
+    let writers = trial.isExtended ? 8 : 3
+    let clients = OrderClients(trial, clients: writers + 1)
+    clients.restMilliseconds = trial.isExtended ? 0...40 : 0...4
     try clients.start()
     for round in 0..<5 {
       let order = Order(item: "book", quantity: 1)
       let other = Order(item: "lamp", quantity: trial.choices.next(in: 1...2))
       // They all come before the price does.
-      for client in 0..<3 {
+      for client in 0..<writers {
         let isOther = client > 0 && trial.choices.chance(partsPerMillion: 300_000)
         let user = client == 2 && trial.choices.chance(partsPerMillion: 500_000) ? "ben" : "ana"
         if trial.takes(.request) {
@@ -50,8 +51,12 @@ extension Stage {
       }
       try clients.settle()
     }
+    if clients.hasConcurrentRetry { trial.reachSituation() }
+    if trial.isExtended { try clients.retryOldestKeysMuchLater() }
     try clients.closeInCalm()
   }
+  .reaching("a retry arrives before the first request is answered")
+  .extended(oneIn: 10)
 
   private static let between = Scenario(
     "3B.between", "the service crashes between any two effects", points: 4,
@@ -59,6 +64,7 @@ extension Stage {
     program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
+    trial.reachSituationAtCrashInHandler()
     try clients.start()
     for _ in 0..<8 {
       clients.run.strikeService(within: 4)
@@ -69,6 +75,7 @@ extension Stage {
     try clients.work(untilServiceFallsOrMilliseconds: 300)
     try clients.closeInCalm()
   }
+  .reaching("a node crashes between two effects of a handler")
 
   private static let away = Scenario(
     "3B.away", "orders are accepted while the log is down or unreachable", points: 3,
@@ -83,15 +90,20 @@ extension Stage {
       } else {
         trial.isolate([OrderClients.log])
       }
+      let before = clients.orderCount
       try clients.work(milliseconds: trial.choices.next(in: 200...3_000))
+      if clients.orderCount > before { trial.reachSituation() }
       // What the service keeps meanwhile, it keeps through a crash.
       if trial.choices.chance(partsPerMillion: 500_000) { trial.crash(OrderClients.service) }
       try clients.run.raiseTheFallen()
       trial.heal()
       try clients.work(milliseconds: trial.choices.next(in: 0...300))
     }
+    try clients.run.holdOutage(ofOneOf: [OrderClients.log]) { try clients.work(milliseconds: $0) }
     try clients.closeInCalm()
   }
+  .reaching("an order is accepted while the log is unavailable")
+  .extended(oneIn: 12)
 
   private static let late = Scenario(
     "3B.late", "messages to and from the log are lost, duplicated, delayed", points: 3,
@@ -115,9 +127,15 @@ extension Stage {
     trial.command(.cut(from: OrderClients.service, to: OrderClients.log, true))
     trial.crash(OrderClients.service)
     try clients.run.raiseTheFallen()
+    let cutEnd = trial.nowMilliseconds + 400
+    trial.reachSituation(seeingMessages: true) { [unowned trial] record in
+      guard case .delivered(OrderClients.service, OrderClients.log, _, _) = record else { return false }
+      return trial.nowMilliseconds < cutEnd
+    }
     try clients.work(milliseconds: 400)
     try clients.closeInCalm()
   }
+  .reaching("an acknowledgement for the previous incarnation arrives after a restart")
 
   private static let chaos = Scenario(
     "3B.chaos", "all faults combined", points: 3,
@@ -137,8 +155,14 @@ extension Stage {
       }
       nemesis.didHeal = { if !clients.isCatalogueInReach { clients.catalogueIsBack() } }
     }
+    clients.abandonsRequests = trial.isExtended && swarm.enables("vanishing-clients")
     try clients.start()
     try nemesis.run(rounds: 12, milliseconds: 50...700, work: clients.work(milliseconds:))
+    if trial.isExtended, !swarm.enables("no-catalogue-outage") {
+      clients.isCatalogueInReach = false
+      try clients.run.holdOutage(ofOneOf: [OrderClients.catalogue], work: clients.work(milliseconds:))
+    }
     try clients.closeInCalm()
   }
+  .extended(oneIn: 6)
 }

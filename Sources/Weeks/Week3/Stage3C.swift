@@ -36,10 +36,15 @@ extension Stage {
     clients.habits = .init(restMilliseconds: 0...20, repeatsPercent: 30, overtakenPercent: 30)
     try trial.start()
     try clients.work(milliseconds: 1_500)
+    if trial.isExtended {
+      try trial.advanceLong()
+      try clients.work(milliseconds: 100)
+    }
     clients.tellAgain(40)
     try clients.work(milliseconds: 200)
     try clients.closeInCalm(withinMilliseconds: ConsumerBounds.calmMilliseconds)
   }
+  .extended(oneIn: 20)
 
   private static let between = Scenario(
     "3C.between", "the inventory service crashes between any two effects", points: 3, bound: settleBound,
@@ -47,6 +52,7 @@ extension Stage {
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
     clients.habits.restMilliseconds = 0...20
+    trial.reachSituationAtCrashInHandler()
     try trial.start()
     for _ in 0..<8 {
       clients.run.strikeService(within: 6, at: [.persisted, .persisted, .sent])
@@ -55,22 +61,27 @@ extension Stage {
     }
     try clients.closeInCalm()
   }
+  .reaching("a node crashes between two effects of a handler")
 
   private static let members = Scenario(
     "3C.members", "an idle member takes partitions mid-batch, then disappears", points: 3,
     bound: settleBound, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
-    clients.habits.restMilliseconds = 0...15
+    clients.habits.restMilliseconds = trial.isExtended ? 0...50 : 0...15
     try trial.start()
-    for _ in 0..<3 {
+    for _ in 0..<3 where !trial.isExtended {
       try clients.work(milliseconds: trial.choices.next(in: 100...400))
       clients.idlerComes()
       try clients.work(milliseconds: trial.choices.next(in: 50...1_500))
       clients.idlerGoes(leaving: trial.choices.chance(partsPerMillion: 600_000))
     }
+    if trial.isExtended { try clients.rebalanceWithLateReplies() }
     try clients.closeInCalm()
+    if trial.sentCount(like: ConsumerClients.refusal) > 0 { trial.reachSituation() }
   }
+  .reaching("the log refuses a commit after a rebalance")
+  .extended(oneIn: 4)
 
   private static let pay = Scenario(
     "3C.pay", "each order is charged once and refunded at most once", points: 3, bound: calmBound,
@@ -115,8 +126,13 @@ extension Stage {
       try clients.work(milliseconds: trial.choices.next(in: 50...600), untilServiceFalls: true)
       try clients.run.raiseTheFallen()
     }
+    try clients.run.holdOutage(ofOneOf: [ConsumerClients.provider, ConsumerClients.provider, ServiceRun.log])
+    { try clients.work(milliseconds: $0) }
     try clients.closeInCalm()
+    if trial.sentCount(like: .transferred(id: "")) > clients.transfers.count { trial.reachSituation() }
   }
+  .reaching("the provider receives a transfer that it has already executed")
+  .extended(oneIn: 12)
 
   private static let chaos = Scenario(
     "3C.chaos", "all faults combined", points: 2, bound: settleBound, program: "payments", clusterSizes: [1]
@@ -142,4 +158,5 @@ extension Stage {
     try clients.work(milliseconds: 300)
     try clients.closeInCalm()
   }
+  .extended(oneIn: 6)
 }

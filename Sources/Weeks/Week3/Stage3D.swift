@@ -33,10 +33,12 @@ extension Stage {
     let clients = SagaClients(trial, isCalm: true)
     clients.trouble.refusedPercent = 60
     clients.trouble.mostTimesPutOff = 3
+    trial.reachSituation(atSagaEffect: .undone)
     try trial.start()
     try clients.work(milliseconds: 1_000)
     try clients.closeInCalm(withinMilliseconds: SagaBounds.decisionMilliseconds)
   }
+  .reaching("a finished step is compensated")
 
   private static let slow = Scenario(
     "3D.slow", "a slow step finishes after its timeout", points: 4,
@@ -47,10 +49,12 @@ extension Stage {
     let clients = SagaClients(trial, isCalm: true)
     clients.trouble.slowPercent = 60
     clients.trouble.mostTimesPutOff = 1
+    trial.reachSituation(atSagaEffect: .blocked)
     try trial.start()
     try clients.work(milliseconds: 1_000)
     try clients.closeInCalm(withinMilliseconds: SagaBounds.decisionMilliseconds)
   }
+  .reaching("a compensation blocks a step that is not done yet")
 
   private static let between = Scenario(
     "3D.between", "the orchestrator crashes between effects; starts are retried", points: 3,
@@ -59,6 +63,7 @@ extension Stage {
     let clients = SagaClients(trial, isCalm: false)
     clients.trouble = .init(
       refusedPercent: 30, slowPercent: 20, mostTimesPutOff: 2, repeatsPercent: 25, restMilliseconds: 0...120)
+    trial.reachSituationAtCrashInHandler()
     try trial.start()
     for _ in 0..<8 {
       clients.run.strikeService(within: 8)
@@ -67,6 +72,7 @@ extension Stage {
     }
     try clients.closeInCalm()
   }
+  .reaching("a node crashes between two effects of a handler")
 
   private static let late = Scenario(
     "3D.late", "messages sent before an orchestrator crash arrive late", points: 2,
@@ -75,6 +81,7 @@ extension Stage {
     let clients = SagaClients(trial, isCalm: false)
     let service = SagaClients.service
     let patience = SagaBounds.patienceMilliseconds
+    trial.reachSituation(atRestartWithMessagesFrom: service)
     try trial.start()
     for _ in 0..<6 {
       let step = trial.choices.element(of: [SagaStep.payment, .inventory])
@@ -99,6 +106,7 @@ extension Stage {
     }
     try clients.closeInCalm()
   }
+  .reaching("the orchestrator restarts while its messages are in flight")
 
   private static let lost = Scenario(
     "3D.lost", "messages are lost, duplicated or late; participants crash", points: 1,
@@ -108,15 +116,17 @@ extension Stage {
     clients.trouble = .init(
       refusedPercent: 20, slowPercent: 20, mostTimesPutOff: 2, restMilliseconds: 0...300)
     try trial.start()
-    for _ in 0..<4 {
+    for _ in 0..<(trial.isExtended ? 1 : 4) {
       trial.setAllLinks(.harsh)
       try clients.work(milliseconds: trial.choices.next(in: 200...1_500))
       trial.crash(trial.choices.next(in: 1...4))
       try clients.work(milliseconds: trial.choices.next(in: 50...3_500))
       try clients.run.raiseTheFallen()
     }
+    try clients.run.holdOutage(ofOneOf: Array(1...4)) { try clients.work(milliseconds: $0) }
     try clients.closeInCalm()
   }
+  .extended(oneIn: 4)
 
   private static let chaos = Scenario(
     "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1]
@@ -138,4 +148,5 @@ extension Stage {
     try nemesis.run(rounds: 12, milliseconds: 50...800) { try clients.work(milliseconds: $0) }
     try clients.closeInCalm()
   }
+  .extended(oneIn: 6)
 }

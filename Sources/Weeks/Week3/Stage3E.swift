@@ -36,7 +36,9 @@ extension Stage {
     try trial.start()
     try clients.work(milliseconds: 1_000)
     try clients.closeInCalm()
+    if trial.sentCount(like: .storeAnswer(.conflict(version: 0), call: 0)) > 0 { trial.reachSituation() }
   }
+  .reaching("the store refuses an append because of a version conflict")
 
   private static let old = Scenario(
     "3E.old", "the store holds events in an old schema", points: 2, bound: calmBound,
@@ -90,7 +92,9 @@ extension Stage {
     }
     try clients.work(milliseconds: 300)
     try clients.closeInCalm()
+    if clients.hasQueryDuringRebuild { trial.reachSituation() }
   }
+  .reaching("a node answers a query during a rebuild")
 
   private static let between = Scenario(
     "3E.between", "nodes crash between any two effects", points: 2, bound: settleBound,
@@ -99,6 +103,7 @@ extension Stage {
     let clients = AccountClients(trial, isCalm: false)
     clients.habits = .init(restMilliseconds: 0...20, accounts: 3, withdrawsPercent: 50)
     clients.fill(events: trial.choices.next(in: 0...60))
+    trial.reachSituationAtCrashInHandler()
     try trial.start()
     for _ in 0..<8 {
       let service = trial.choices.next(in: AccountClients.services)
@@ -123,8 +128,13 @@ extension Stage {
     for service in AccountClients.services { clients.run.strikeAfterWrite(service, at: .replied) }
     clients.habits.asksPercent = 0
     try clients.work(milliseconds: 100)
+    try clients.run.holdOutage(ofOneOf: [AccountClients.store, AccountClients.post]) {
+      try clients.work(milliseconds: $0)
+    }
     try clients.closeInCalm()
   }
+  .reaching("a node crashes between two effects of a handler")
+  .extended(oneIn: 8)
 
   private static let chaos = Scenario(
     "3E.chaos", "all faults combined", points: 2, bound: settleBound, program: "accounts", clusterSizes: [2]
@@ -143,6 +153,7 @@ extension Stage {
       swarm, FaultTargets(crashable: services, crashableBetweenHandlers: given, connected: given + services))
     nemesis.preferredVictim = { trial.choices.element(of: services) }
     nemesis.add("rebuild") { _ in clients.rebuild(trial.choices.element(of: services)) }
+    clients.abandonsRequests = trial.isExtended && !swarm.enables("no-vanishing-clients")
     try trial.start()
     try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
     clients.habits = usual
@@ -160,4 +171,5 @@ extension Stage {
     try clients.work(milliseconds: 200)
     try clients.closeInCalm()
   }
+  .extended(oneIn: 7)
 }

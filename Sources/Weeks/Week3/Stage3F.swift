@@ -30,10 +30,17 @@ extension Stage {
     let clients = DispatchClients(trial, isCalm: true)
     clients.refusedPercent = 8
     clients.rejectedPercent = 4
+    trial.reachSituation { record in
+      guard case .output(ServiceRun.log, let body) = record,
+        case .appended(_, Parcel.deadLetters)? = try? LogNews(wireBytes: body)
+      else { return false }
+      return true
+    }
     try trial.start()
     try clients.work(milliseconds: 2_000)
     try clients.closeInCalm(withinMilliseconds: DispatchBounds.calmMilliseconds)
   }
+  .reaching("a parcel reaches the dead-letter queue")
 
   private static let redrive = Scenario(
     "3F.redrive", "an operator redrives parcels that the carrier now accepts",
@@ -50,7 +57,9 @@ extension Stage {
     }
     try clients.work(milliseconds: 300)
     try clients.closeInCalm(withinMilliseconds: DispatchBounds.calmMilliseconds)
+    if clients.hasRedriven { trial.reachSituation() }
   }
+  .reaching("an operator redrives parcels that are held back")
 
   private static let flood = Scenario(
     "3F.flood", "parcels arrive faster than the carrier can accept them", points: 1,
@@ -59,6 +68,11 @@ extension Stage {
     let restarts = Swarm(trial).setting("restarts", 0, or: 6)
     let clients = DispatchClients(trial, isCalm: restarts == 0)
     clients.rejectedPercent = 0
+    trial.reachSituation { record in
+      guard case .status(ServiceRun.log, let fields) = record else { return false }
+      let lag = fields[1]
+      return lag > DispatchBounds.mostInHand
+    }
     try trial.start()
     try clients.work(milliseconds: 100)
     // A customer's parcel waits its turn for long, or for very long.
@@ -75,6 +89,7 @@ extension Stage {
     try clients.work(milliseconds: 2_000)
     try clients.closeInCalm()
   }
+  .reaching("the consumer lag exceeds the limit on parcels in flight")
 
   private static let chaos = Scenario(
     "3F.chaos", "all faults combined", points: 2,
@@ -109,6 +124,12 @@ extension Stage {
       clients.run.strikeAfterWrite(service, at: .persisted)
       try clients.work(milliseconds: 200, untilServiceFalls: true)
     }
+    if trial.isExtended, swarm.enables("no-outage") {
+      // The nemesis has had no outage in this seed. It seldom picks the carrier, which never crashes.
+      clients.countsReceivedRejections = false
+      try clients.run.holdOutage(ofOneOf: [carrier, log]) { try clients.work(milliseconds: $0) }
+    }
     try clients.closeInCalm()
   }
+  .extended(oneIn: 6)
 }

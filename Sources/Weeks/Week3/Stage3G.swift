@@ -23,10 +23,12 @@ extension Stage {
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: true)
     clients.trouble = .init(refusedPercent: 40, mostTimesPutOff: 2)
+    trial.reachSituation(atSagaEffect: .undone)
     try trial.start()
     try clients.work(milliseconds: 1_500)
     try clients.closeInCalm(withinMilliseconds: ChoreographyBounds.decisionMilliseconds)
   }
+  .reaching("a finished step is compensated")
 
   private static let cancel = Scenario(
     "3G.cancel", "users cancel at any time; steps are slow or never finish", points: 2,
@@ -40,10 +42,12 @@ extension Stage {
     let clients = ChoreographyClients(trial, isCalm: true)
     clients.trouble = .init(
       refusedPercent: 10, slowPercent: 60, cancelledPercent: 50, mostTimesPutOff: 1, repeatsPercent: 20)
+    trial.reachSituation(atSagaEffect: .blocked)
     try trial.start()
     try clients.work(milliseconds: 2_000)
     try clients.closeInCalm(withinMilliseconds: ChoreographyBounds.decisionMilliseconds)
   }
+  .reaching("a compensation blocks a step that is not done yet")
 
   private static let between = Scenario(
     "3G.between", "services crash between any two effects while users cancel", points: 1,
@@ -52,6 +56,7 @@ extension Stage {
     let clients = ChoreographyClients(trial, isCalm: false)
     clients.trouble = .init(
       refusedPercent: 20, slowPercent: 20, cancelledPercent: 10, mostTimesPutOff: 1, repeatsPercent: 10)
+    trial.reachSituationAtCrashInHandler()
     try trial.start()
     for _ in 0..<8 {
       clients.strikeSomeService()
@@ -61,8 +66,13 @@ extension Stage {
       try clients.work(milliseconds: trial.choices.next(in: 0...400))
       try clients.run.raiseTheFallen()
     }
+    try clients.run.holdOutage(ofOneOf: [ServiceRun.log, SagaStep.shipping.participant.number]) {
+      try clients.work(milliseconds: $0)
+    }
     try clients.closeInCalm()
   }
+  .reaching("a node crashes between two effects of a handler")
+  .extended(oneIn: 20)
 
   private static let chaos = Scenario(
     "3G.chaos", "all faults combined", points: 1, bound: settleBound, seeds: 30, program: "choreography",
@@ -81,8 +91,11 @@ extension Stage {
       swarm,
       FaultTargets(crashable: services, crashableBetweenHandlers: provided, connected: Array(trial.nodes)))
     nemesis.preferredVictim = { trial.choices.element(of: services) }
+    // Six polling consumers make idle time expensive.
+    nemesis.lasting.maxOutageSeconds = 60
     try trial.start()
     try nemesis.run(rounds: 12, milliseconds: 50...800) { try clients.work(milliseconds: $0) }
     try clients.closeInCalm()
   }
+  .extended(oneIn: 6)
 }

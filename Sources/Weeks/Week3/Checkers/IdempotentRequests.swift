@@ -76,6 +76,11 @@ public struct IdempotentRequests: Sendable {
     var byName: [UserKey: Effect] = [:]
     var byID: [String: Effect] = [:]
     for effect in effects {
+      if byID[effect.id]?.name == effect.name {
+        throw Violation(
+          .eachOrderIsListedOnce, seen: "The list of orders contains \(effect.id) twice.",
+          subjects: [Subject(.order, effect.id)])
+      }
       if let other = byName.updateValue(effect, forKey: effect.name) {
         throw Violation(
           .oneOrderPerIdempotencyKey,
