@@ -10,7 +10,8 @@ final class BroadcastRun {
   /// What the correct origins were asked to broadcast, in order.
   private var requested: [BroadcastValue] = []
   private var delivered: [(node: Int, what: BroadcastValue)] = []
-  private var count: Int = 0
+  /// How many broadcasts each origin has started.
+  private var counts: [NodeID: Int] = [:]
 
   init(_ trial: Trial, liars: Int) throws {
     nodes = try FaultyNodes(trial, faulty: trial.randomMembers(liars))
@@ -24,16 +25,11 @@ final class BroadcastRun {
   }
 
   /// Starts some broadcasts, one after the other, then lets the network become fast and waits for all deliveries.
-  func run(broadcasts: Int, lies: [BroadcastLie], requiresTotality: Bool) throws {
-    for index in 0..<broadcasts {
-      let origin = trial.choices.element(
-        of: index == 0 || lies.isEmpty || trial.choices.chance(percent: 25) ? nodes.correct : nodes.faulty)
-      count += 1
-      let id = BroadcastID(origin: origin, number: count)
-      let request = BroadcastValue(id, value: BroadcastLie.values[0])
-      if nodes.correct.contains(origin), nodes.ask(request, at: origin) != nil { requested.append(request) }
-      if !lies.isEmpty { trial.choices.element(of: lies).tell(about: id, through: nodes) }
-      try trial.advance(milliseconds: trial.choices.next(in: 1...60))
+  func run(broadcasts: Int, lies: [BroadcastLie], hasSlowNode: Bool, requiresTotality: Bool) throws {
+    if hasSlowNode {
+      try SlowNode(trial, among: nodes.correct).slowDown(rounds: broadcasts) { try start($0, lies: lies) }
+    } else {
+      for index in 0..<broadcasts { try start(index, lies: lies) }
     }
     trial.setAllLinks(LinkProfile())
     try trial.always {
@@ -57,6 +53,17 @@ final class BroadcastRun {
     }
   }
 
+  private func start(_ index: Int, lies: [BroadcastLie]) throws {
+    let origin = trial.choices.element(
+      of: index == 0 || lies.isEmpty || trial.choices.chance(percent: 25) ? nodes.correct : nodes.faulty)
+    counts[origin, default: 0] += 1
+    let id = BroadcastID(origin: origin, number: trial.isExtended ? counts[origin, default: 0] : index + 1)
+    let request = BroadcastValue(id, value: BroadcastLie.values[0])
+    if nodes.correct.contains(origin), nodes.ask(request, at: origin) != nil { requested.append(request) }
+    if !lies.isEmpty { trial.choices.element(of: lies).tell(about: id, through: nodes) }
+    try trial.advance(milliseconds: trial.choices.next(in: 1...60))
+  }
+
   private func missing(_ id: BroadcastID) -> NodeID? {
     nodes.correct.first { node in !delivered.contains { $0.node == node.number && $0.what.id == id } }
   }
@@ -64,6 +71,7 @@ final class BroadcastRun {
   private func check(_ what: BroadcastValue, at node: Int) throws {
     let earlier = delivered.filter { $0.what.id == what.id }
     delivered.append((node, what))
+    if nodes.faulty.contains(what.id.origin) { trial.reachSituation() }
     if earlier.contains(where: { $0.node == node }) {
       throw Violation(
         .broadcastIntegrity,

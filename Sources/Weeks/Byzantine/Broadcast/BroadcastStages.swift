@@ -4,6 +4,9 @@ import Runner
 import WeekSupport
 
 extension Stage {
+  /// Sizes that are not 3f + 1.
+  private static let extendedSizes: [Int] = [5, 6, 8]
+
   /// BA: a crash-tolerant majority protocol, and what it takes to survive a lie.
   static let oneLiar: Stage = Stage(
     "BA", "One lying node", needs: [], hours: 1,
@@ -14,7 +17,8 @@ extension Stage {
       broadcast(
         "BA.sizes", "clusters whose size is not 3f + 1", points: 3, sizes: [5, 6],
         lies: [.equivocate, .withhold]),
-      broadcast("BA.chaos", "f nodes use every lie on a slow network", points: 4, isSlow: true),
+      broadcast("BA.chaos", "f nodes use every lie on a slow network", points: 4, isSlow: true)
+        .extended(clusterSizes: extendedSizes),
     ])
 
   /// BB: Bracha's reliable broadcast.
@@ -24,11 +28,14 @@ extension Stage {
       broadcast("BB.silent", "f nodes stay silent", points: 4, lies: []),
       broadcast(
         "BB.withhold", "faulty nodes send each message to some nodes only", points: 6, seeds: 500,
-        lies: [.withhold]),
+        lies: [.withhold]
+      ).reaching("a correct node delivers a broadcast of a faulty origin"),
       broadcast(
         "BB.equivocate", "faulty nodes support two values", points: 4, seeds: 300,
-        lies: [.equivocate, .contradict]),
-      broadcast("BB.chaos", "f nodes use every lie on a slow network", points: 6, isSlow: true),
+        lies: [.equivocate, .contradict]
+      ).extended(oneIn: 8, clusterSizes: extendedSizes),
+      broadcast("BB.chaos", "f nodes use every lie on a slow network", points: 6, isSlow: true)
+        .extended(clusterSizes: extendedSizes),
     ])
 
   private static func broadcast(
@@ -43,7 +50,7 @@ extension Stage {
       if isSlow { run.nodes.slowDown(Swarm(trial)) }
       try run.run(
         broadcasts: 5, lies: isSlow ? Swarm(trial).subset("lies", of: lies) : lies,
-        requiresTotality: isReliable)
+        hasSlowNode: isSlow && trial.isExtended, requiresTotality: isReliable)
     }
   }
 }

@@ -16,6 +16,14 @@ extension Adversary {
       requests: [])
   }
 
+  /// Has every faulty replica ask for a view, without certificates.
+  func ask(forView view: Int) {
+    for liar in nodes.faulty {
+      let vote = signed(PBFT.ViewChange(view: view, certificates: []), by: liar)
+      send(.viewChange(vote), from: liar, to: nodes.correct)
+    }
+  }
+
   func react(to vote: Signed<PBFT.ViewChange>) {
     let view = vote.content.view
     guard vote.isValid, !tricks.isEmpty,

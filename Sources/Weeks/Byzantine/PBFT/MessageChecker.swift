@@ -39,7 +39,7 @@ package struct MessageChecker {
   private(set) var starts: [Int: [[PBFT.Assignment]]] = [0: [[]]]
   /// The last valid request of each client.
   private(set) var requests: [NodeID: PBFT.Request] = [:]
-  private var invalid: InvalidMessages = InvalidMessages()
+  private(set) var invalid: InvalidMessages = InvalidMessages()
 
   /// Creates a checker that has seen no message.
   package init(_ group: ReplicaGroup) { self.group = group }

@@ -5,6 +5,7 @@ extension Requirement {
   static let pbft: [Requirement] = [
     oneAssignment, validProposal, prepared, committed, order, once, result, progress, leftView, certificates,
     validCertificates, newView, invalidCertificateIgnored, verifiedNewView, carriedAssignments, stable,
+    noRunningAhead,
   ]
 
   static let oneAssignment: Requirement = Requirement(
@@ -125,4 +126,12 @@ extension Requirement {
     title: "Faulty replicas cannot force a view change", source: "PBFT, 4.5",
     sentence:
       "While the primary is correct and the network is fast, no correct replica asks for another view.")
+
+  static let noRunningAhead: Requirement = Requirement(
+    "a-lone-replica-does-not-run-ahead", stage: "BD", title: "A lone replica does not run ahead",
+    source: "PBFT, 4.5.2",
+    sentence: """
+      A replica gives up on the view that it waits for only after 2f + 1 replicas have asked for that view \
+      or a later one, or to join f + 1 replicas in a later one.
+      """)
 }

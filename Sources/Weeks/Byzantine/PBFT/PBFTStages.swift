@@ -36,14 +36,20 @@ extension Stage {
           tricks: swarm.subset("tricks", of: [.vote, .cheat, .misinform]))
         run.nodes.slowDown(swarm)
         return run
-      },
+      } inExtendedSeeds: { trial in
+        try PBFTRun.checkSlowReplica(
+          trial, faulty: trial.randomMembers(trial.maxFaulty, from: 2), tricks: [.vote, .cheat, .misinform])
+      }.extended(),
     ])
 
   /// BD: replacing a faulty primary.
   static let viewChange: Stage = Stage(
     "BD", "View change", needs: ["BC"], hours: 4,
     scenarios: [
-      pbft("BD.silent", "the first f primaries stay silent", points: 6, seeds: 40) { trial in
+      pbft(
+        "BD.silent", "the first f primaries stay silent", points: 6, seeds: 40,
+        reaching: .correctPrimaryTakesOver
+      ) { trial in
         try PBFTRun(trial, faulty: Array(1...trial.maxFaulty), tricks: [])
       },
       pbft("BD.stable", "faulty backups ask for new views", points: 5, seeds: 60) { trial in
@@ -51,36 +57,60 @@ extension Stage {
           trial, faulty: trial.randomMembers(trial.maxFaulty, from: 2), tricks: [.disrupt, .cheat])
         run.requiresStableView = true
         return run
-      },
-      pbft("BD.handover", "primaries stop with requests half prepared", points: 8, seeds: 300) { trial in
+      } inExtendedSeeds: { trial in
+        try PBFTRun.checkStableView(
+          trial, faulty: trial.randomMembers(trial.maxFaulty, from: 2), tricks: [.disrupt, .cheat])
+      }.extended(oneIn: 6, clusterSizes: [4]),
+      pbft(
+        "BD.handover", "primaries stop with requests half prepared", points: 8, seeds: 300,
+        reaching: .partlyExecutedRequestIsCarried
+      ) { trial in
         try PBFTRun(trial, faulty: Array(1...trial.maxFaulty), tricks: [.vote, .lead])
       },
-      pbft("BD.forged", "faulty replicas forge certificates and new views", points: 8) { trial in
+      pbft(
+        "BD.forged", "faulty replicas forge certificates and new views", points: 8,
+        reaching: .takeoverAfterForgery
+      ) { trial in
         try PBFTRun(trial, faulty: Array(1...trial.maxFaulty), tricks: [.vote, .mislead, .forgeViews])
       },
-      pbft("BD.chaos", "any f replicas use every trick on a slow network", points: 8) { trial in
+      pbft(
+        "BD.chaos", "any f replicas use every trick on a slow network", points: 8,
+        reaching: .primaryProposesAgain
+      ) { trial in
         let swarm = Swarm(trial)
         let faulty = trial.choices.shuffled(Array(1...trial.maxFaulty + 2)).prefix(trial.maxFaulty)
         let run = try PBFTRun(
           trial, faulty: Array(faulty), tricks: swarm.subset("tricks", of: Adversary.Trick.allCases))
+        run.forbidsRunningAhead = true
         run.nodes.slowDown(swarm)
         return run
-      },
+      } inExtendedSeeds: { trial in
+        if trial.firstMembers == PrimaryRotation.clusterSize, trial.choices.chance(percent: 50) {
+          return try PrimaryRotation(trial).play()
+        }
+        try PBFTRun.checkSlowReplica(
+          trial, faulty: trial.randomMembers(trial.maxFaulty), tricks: Adversary.Trick.allCases,
+          forbidsRunningAhead: true)
+      }.extended(oneIn: 3, clusterSizes: [4, 4, 4, 7]),
     ])
 
   /// A scenario in which the clients must get their results.
   private static func pbft(
-    _ id: String, _ title: Text, points: Int, seeds: Int = 100,
-    start: @escaping @Sendable (Trial) throws -> PBFTRun
+    _ id: String, _ title: Text, points: Int, seeds: Int = 100, reaching situation: PBFTSituation? = nil,
+    start: @escaping @Sendable (Trial) throws -> PBFTRun,
+    inExtendedSeeds extended: (@Sendable (Trial) throws -> Void)? = nil
   ) -> Scenario {
-    Scenario(
+    let scenario = Scenario(
       id, title, points: points, bound: "results within \(ByzantineBounds.progressSeconds) s", seeds: seeds,
       program: PBFTRun.program,
       clusterSizes: [4, 7], spareNodes: PBFTRun.clientCount
     ) { trial in
+      if trial.isExtended, let extended { return try extended(trial) }
       let run = try start(trial)
-      try run.work(milliseconds: 4_000)
+      run.situation = situation
+      try run.work(milliseconds: PBFTRun.faultMilliseconds)
       try run.finish()
     }
+    return situation.map { scenario.reaching($0.text) } ?? scenario
   }
 }
