@@ -21,7 +21,7 @@ final class ManyKeys {
   private func key(_ number: Int) -> String { names?[number] ?? KeyRange.key(10_000 + number) }
 
   /// Writes each key once, through one node after the other, and waits until all are stored.
-  func write(_ keys: Range<Int>, quorum: Int, through nodes: [Int]? = nil) throws {
+  func write(_ keys: Range<Int>, quorum: Int, isSloppy: Bool = false, through nodes: [Int]? = nil) throws {
     let nodes = nodes ?? Array(trial.nodes)
     var open: [Int] = []
     for number in keys {
@@ -31,7 +31,8 @@ final class ManyKeys {
       let value = String(repeating: "v", count: StoreBounds.valueBytes - 8) + "\(10_000_000 + count)"
       open.append(
         trial.request(
-          StoreRequest.put(key(number), StoreVersion(write, value), .none, .strict(quorum)),
+          StoreRequest.put(
+            key(number), StoreVersion(write, value), .none, isSloppy ? .sloppy(quorum) : .strict(quorum)),
           to: nodes[number % nodes.count], client: 9, afterMicroseconds: open.count * 200, isStep: false))
     }
     let limit = keys.count / 5 + StoreBounds.answerMilliseconds
@@ -42,6 +43,13 @@ final class ManyKeys {
     guard isDone, stored == keys.count else {
       let failed = zip(keys, open).filter { trial.replies[$1]?.body != StoreReply.stored.wireBytes }.prefix(1)
         .map(\.0)
+      if isSloppy {
+        throw Violation(
+          .sloppyQuorumAvailable,
+          seen:
+            "All \(keys.count) sloppy writes with W = \(quorum) must succeed, because enough nodes were reachable, but only \(stored) did.",
+          subjects: failed.map { Subject(.key, key($0)) }, nodes: nodes.map { $0 - 1 })
+      }
       throw Violation(
         .requestsSucceed,
         seen:

@@ -28,6 +28,7 @@ final class RegisterClients {
 
   private struct Client {
     var open: Open?
+    var writes: Int = 0
     var restsUntilMilliseconds = 0
   }
 
@@ -144,14 +145,31 @@ final class RegisterClients {
   func demandHalfWritten(_ key: Int) throws {
     let holders = trial.choices.shuffled(try locate(key))
     let strike = trial.strike(holders[0], occurrence: 1)
-    _ = try perform(.put, key, through: holders[0])
+    let isInterrupted = try !perform(.put, key, through: holders[0]) && trial.hits(of: strike) > 0
     trial.unwatch(strike)
     trial.boot(trial.nodes.filter { !trial.isUp[$0] })
     for pair in [holders.prefix(2), holders.suffix(2)] {
       trial.isolate(trial.nodes.filter { !pair.contains($0) })
       try demand(.get, key, through: holders[1], "two of the key's three replicas are reachable")
+      if isInterrupted, trial.clientOperations.last?.output == .value("v\(writes)") { trial.reachSituation() }
       trial.heal()
     }
+  }
+
+  /// Cuts all links as soon as a replica persists a put, until the put has its reply. Then reads from each majority.
+  func putWithPartitionBetweenRounds(_ key: Int) throws {
+    let holders = trial.choices.shuffled(try locate(key))
+    let watches = holders.map { holder in
+      trial.watch(Watch(.persisted, on: holder)) { [unowned trial] _, _ in trial.isolate(Array(trial.nodes)) }
+    }
+    _ = try perform(.put, key, through: trial.choices.next(in: trial.nodes))
+    for watch in watches { trial.unwatch(watch) }
+    for (index, holder) in holders.enumerated() {
+      trial.isolate([holders[(index + 1) % holders.count]])
+      _ = try perform(.get, key, through: holder)
+    }
+    trial.heal()
+    try judge()
   }
 
   /// Requires a get through a replica to succeed although the replica that answers it first crashes right afterwards.
@@ -164,6 +182,7 @@ final class RegisterClients {
       hit.effects.count...hit.effects.count
     }
     try demand(.get, key, through: node, "two of the key's three replicas are reachable")
+    if trial.hits(of: strike) > 0 { trial.reachSituation() }
     trial.setAllLinks(LinkProfile())
     try trial.endCrashes(planned: [strike])
   }
@@ -192,7 +211,10 @@ final class RegisterClients {
       input = .get(name)
     case .put:
       writes += 1
-      let version = StoreVersion(WriteID(client: number + 1, number: writes), "v\(writes)")
+      clients[number].writes += 1
+      // Numbers that increase across all clients would happen to work as timestamps.
+      let writeNumber = trial.isExtended ? clients[number].writes : writes
+      let version = StoreVersion(WriteID(client: number + 1, number: writeNumber), "v\(writes)")
       body = .put(name, version, .none, .linearizable)
       input = .put(name, version.value ?? "")
     }

@@ -58,12 +58,13 @@ extension Stage {
     let swarm = Swarm(trial)
     trial.setAllLinks(swarm.setting("links", stormyLinks, or: swarm.link()))
     trial.boot(trial.nodes)
-    try run.live(.init(hasCrashes: true))
+    try run.live(.init(hasCrashes: true), rounds: trial.isExtended ? 90 : 30)
     guard run.events.contains(where: { $0.process.boot > 1 }) else {
       throw NotExercised("no node had an event after a restart")
     }
     try run.judgeOrders()
   }
+  .extended(oneIn: 8, clusterSizes: [2, 6, 12])
 
   private static let merge = Scenario(
     "2A.merge", "a merged vector clock covers the events of both inputs", points: 1,

@@ -17,6 +17,8 @@ extension Stage {
     _ = (try run.owners(), try run.lists(1))
     var servers = run.servers(8)
     try run.add(servers[0])
+    // Removing a node that is not present must change nothing.
+    if trial.isExtended { try run.remove(servers[1]) }
     for _ in 0..<6 {
       servers = trial.choices.shuffled(servers)
       let isThere = run.members().contains(servers[0])
@@ -31,6 +33,7 @@ extension Stage {
       }
     }
   }
+  .extended(oneIn: 10)
 
   // MARK: Balance
 
@@ -159,7 +162,7 @@ extension Stage {
   ) { trial in
     let run = try PlacementRun(trial, keys: 50)
     for (number, server) in run.servers(6).enumerated() {
-      try run.add(server)
+      try run.add(server, weight: trial.isExtended ? trial.choices.next(in: 1...4) : 1)
       let count = trial.choices.next(in: 1...5)
       let lists = try run.lists(count)
       // A longer list goes on where a shorter one ends.
@@ -174,6 +177,7 @@ extension Stage {
       }
     }
   }
+  .extended(oneIn: 10)
 
   // MARK: The same everywhere
 
@@ -202,7 +206,7 @@ extension Stage {
     let bits = PlacementBounds.collidingBits
     let run = try PlacementRun(
       trial, keys: 150, hash: PlacementHash(seed: trial.choices.next(), bits: bits))
-    let servers = run.servers(4)
+    let servers = run.servers(trial.isExtended ? 8 : 4)
     let lists = try run.buildAlike(servers)
     // Whoever goes takes nothing of the others' along.
     let gone = servers[trial.choices.next(in: 0...3)]
@@ -228,6 +232,7 @@ extension Stage {
         """)
     }
   }
+  .extended(oneIn: 5)
 
   /// How many keys each server owns.
   private static func counts(_ owners: [Int]) -> [Int: Int] {

@@ -60,6 +60,7 @@ extension Stage {
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2))
     try clients.start()
+    if trial.isExtended { return try clients.requireTimeoutUnderLoad() }
     for round in 0..<4 {
       let key = round % 2
       let holders = try clients.locate(StoreClients.key(key), askingNode: 1)
@@ -83,6 +84,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .extended(oneIn: 16, clusterSizes: [3, 4, 6])
 
   private static let overlap = Scenario(
     "2C.overlap", "R + W > N: reads see the latest write despite loss and delay", points: 3,
@@ -109,6 +111,7 @@ extension Stage {
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 3)]))
     try clients.start()
+    if trial.isExtended { return try clients.writeWhileSecondReplicaCrashes() }
     for round in 0..<8 {
       let (key, client) = (round % 2, trial.choices.next(in: 0...3))
       let holders = trial.choices.shuffled(try clients.locate(StoreClients.key(key), askingNode: 1))
@@ -144,6 +147,8 @@ extension Stage {
     try clients.writeBeforeLateAnswers()
     try clients.closeInCalm()
   }
+  .extended(oneIn: 16, clusterSizes: [3, 4, 6])
+  .reaching("a coordinator restarts during a write, and delayed messages reach it during its next write")
 
   private static let lost = Scenario(
     "2C.lost", "acknowledged writes survive permanent loss of W - 1 replicas", points: 3,
@@ -215,11 +220,13 @@ extension Stage {
     "2C.chaos", "all faults combined", points: 3, program: "store", clusterSizes: [3, 5]
   ) { trial in
     let swarm = Swarm(trial)
-    let clients = StoreClients(trial, StoreBehaviour(swarm, concurrency: .lastWriterWins))
+    let clients = StoreClients(
+      trial, StoreBehaviour(swarm, concurrency: .lastWriterWins).toleratingLostNode(in: swarm))
     try clients.start()
-    try clients.endureFaults(swarm)
+    try clients.endureFaults(swarm, expendable: Array(trial.nodes))
     try clients.closeInCalm()
   }
+  .extended(oneIn: 7, clusterSizes: [3, 4, 6])
 }
 
 extension Trial {
@@ -259,10 +266,11 @@ extension StoreClients {
         .setLink(from: other, to: node, LinkProfile(delayMicroseconds: 200_000...400_000)))
     }
     strike(node, occurrence: 1) { hit, _ in hit.effects.count...hit.effects.count }
-    try write(1, by: 1, through: node, quorum: 2)
+    let isInterrupted = try write(1, by: 1, through: node, quorum: 2) == .none
     try raiseTheFallen()
     for other in others { trial.command(.cut(from: node, to: other, true)) }
-    try write(0, by: 0, through: node)
+    let isReached = try trial.deliversMessage(to: node) { try write(0, by: 0, through: node) }
+    if isInterrupted, isReached { trial.reachSituation() }
     trial.isolate([node])
     try demandRead(0, by: 2, through: holders[0].first { $0 != node }, nodes: 2)
   }

@@ -13,10 +13,11 @@ extension Stage {
     "2D.siblings", "concurrent writes stay siblings until a write merges them", points: 3,
     bound: "a read returns all siblings and nothing else", program: "store", clusterSizes: [3, 5]
   ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings))
+    let count = trial.isExtended ? 24 : 4
+    let clients = StoreClients(trial, StoreBehaviour(clients: count, keys: 1, concurrency: .siblings))
     try clients.start()
     for _ in 0..<4 {
-      let writers = trial.choices.shuffled([0, 1, 2, 3]).prefix(trial.choices.next(in: 2...4))
+      let writers = trial.choices.shuffled(Array(0..<count)).prefix(trial.choices.next(in: 2...count))
       for writer in writers { try clients.demandRead(0, by: writer) }
       for writer in trial.choices.shuffled(Array(writers)) { try clients.demandWrite(0, by: writer) }
       let resolver = trial.choices.next(in: 0...3)
@@ -28,6 +29,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .extended(oneIn: 16, clusterSizes: [4, 6])
 
   private static let coordinator = Scenario(
     "2D.coordinator", "concurrent writes through the same coordinator", points: 3,
@@ -157,16 +159,20 @@ extension Stage {
     "2D.chaos", "all faults combined, with deletions", points: 3, program: "store", clusterSizes: [3, 5]
   ) { trial in
     let swarm = Swarm(trial)
-    let clients = StoreClients(trial, StoreBehaviour(swarm, concurrency: .siblings))
+    let clients = StoreClients(
+      trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm))
     try clients.start()
-    try clients.endureFaults(swarm)
+    try clients.endureFaults(swarm, expendable: Array(trial.nodes))
     try clients.closeInCalm()
     try trial.always {
-      try clients.demandRead(0, by: 0, quorum: clients.replicas)
+      let surviving = clients.replicas - trial.lostNodes.count
+      try clients.demandRead(0, by: 0, quorum: surviving, nodes: surviving)
       try clients.awaitRepair()
-      try clients.requireKnowing(0, clients.locate(StoreClients.key(0), askingNode: 1))
+      let holders = try clients.locate(StoreClients.key(0), askingNode: clients.reachable[0])
+      try clients.requireKnowing(0, holders.filter(clients.reachable.contains))
     }
   }
+  .extended(oneIn: 7, clusterSizes: [3, 4, 6])
 }
 
 extension StoreClients {

@@ -16,6 +16,10 @@ extension Stage {
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings))
     try clients.start()
+    if trial.isExtended {
+      return try trial.nodeCount > 6
+        ? clients.requireWritesOnIsolatedNodes() : clients.requireLoneHintsToSurvive()
+    }
     for round in 0..<4 {
       let key = round % 2
       let sides = clients.split()
@@ -35,6 +39,7 @@ extension Stage {
     }
     try clients.requireAgreement()
   }
+  .extended(oneIn: 4, clusterSizes: [6, 6, 12])
 
   private static let strict = Scenario(
     "2E.strict", "a strict quorum counts only replicas, not other nodes", points: 2,
@@ -61,6 +66,7 @@ extension Stage {
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings))
     try clients.start()
+    if trial.isExtended { return try clients.requireBacklogHandoff() }
     for key in 0...1 {
       let holders = try clients.locate(StoreClients.key(key), askingNode: 1)
       let inside = Array(
@@ -106,6 +112,8 @@ extension Stage {
     try clients.keepMoreBeforeTheFirstIsConfirmed()
     try clients.requireAgreement()
   }
+  .extended(oneIn: 51, clusterSizes: [4])
+  .reaching("a fallback replica stores a second write, and then receives delayed messages from before it")
 
   private static let entropy = Scenario(
     "2E.entropy", "replicas converge without client reads or writes", points: 4,
@@ -126,7 +134,7 @@ extension Stage {
         let holder = trial.choices.element(of: try clients.locate(StoreClients.key(key), askingNode: 1))
         let isStruck = trial.choices.chance(partsPerMillion: 600_000)
         if isStruck { clients.strikeAfterPersisting(holder) }
-        try clients.write(key, by: key, through: holder)
+        if try clients.write(key, by: key, through: holder) == .none { trial.reachSituation() }
         try clients.raiseTheFallen()
       }
       let away = trial.choices.element(of: Array(trial.nodes))
@@ -144,6 +152,7 @@ extension Stage {
     }
     try clients.requireAgreement()
   }
+  .reaching("a coordinator crashes after persisting and before replying to a write")
 
   private static let delete = Scenario(
     "2E.delete", "deleted values stay deleted after a long partition", points: 3,
@@ -225,10 +234,13 @@ extension Stage {
     clusterSizes: [3, 5, 6]
   ) { trial in
     let swarm = Swarm(trial)
-    let clients = StoreClients(trial, StoreBehaviour(swarm, concurrency: .siblings))
+    let clients = StoreClients(
+      trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm))
     clients.behaviour.isSloppy = swarm.enables("sloppy")
     try clients.start()
-    try clients.endureFaults(swarm)
+    // A hint for a lost replica need not reach the other replicas, so only a fallback replica may be lost.
+    let holders = swarm.losesNode ? try clients.locate(StoreClients.key(0), askingNode: 1) : []
+    try clients.endureFaults(swarm, expendable: trial.nodes.filter { !holders.contains($0) })
     try trial.always {
       try clients.endFaults()
       // Before anybody reads: a read repairs.
@@ -236,6 +248,7 @@ extension Stage {
       try clients.work(untilSucceeded: 20)
     }
   }
+  .extended(oneIn: 7, clusterSizes: [4, 6])
 }
 
 extension StoreClients {
@@ -282,8 +295,9 @@ extension StoreClients {
     try trial.advance(milliseconds: 2_100)
     trial.setAllLinks(LinkProfile())
     for node in others { trial.command(.cut(from: keeper, to: node, true)) }
-    try write(0, by: 1, through: keeper, quorum: 1)
-    try trial.advance(milliseconds: 5_000)
+    let isStored = try write(0, by: 1, through: keeper, quorum: 1) == .stored
+    let isReached = try trial.deliversMessage(to: keeper) { try trial.advance(milliseconds: 5_000) }
+    if isStored, isReached { trial.reachSituation() }
     trial.heal()
     // Only the hints hold that write, so it is lost if the replicas confirm it before they persist it.
     let strikes = holders.map { trial.strikeHalfway($0, restarts: true) }

@@ -25,6 +25,7 @@ extension Stage {
       try clients.work(milliseconds: 300)
       let members = trial.choices.shuffled(service.members)
       service.first = members[0]
+      var staleReads: [Int] = []
       switch trial.choices.next(in: 0...2) {
       case 0:
         // Some of those who hold keys cannot reach the new node for a time; the others can.
@@ -39,9 +40,13 @@ extension Stage {
         // One of them is behind and reaches the new node alone. What these two say before the others have handed
         // the keys over counts no longer when the change is closed.
         try clients.ask(members[0], thatIsBehindAndReaches: node)
+        staleReads = (0..<clients.behaviour.clients).compactMap(clients.pendingRequest)
       }
       let end = trial.choices.next(in: 500...3_000)
       try clients.change(service, to: service.members + [node]) { milliseconds in
+        if service.next == nil, staleReads.contains(where: { trial.replies[$0] == nil }) {
+          trial.reachSituation()
+        }
         if milliseconds >= end { trial.heal() }
         return milliseconds < end
       }
@@ -50,12 +55,16 @@ extension Stage {
     }
     try clients.close()
   }
+  .reaching("a read on a stale member is still pending when the change closes")
 
   private static let leave = Scenario(
     "2F.leave", "a node leaves without losing data", points: 3, bound: settling, seeds: 30,
     program: "store",
     clusterSizes: [5, 6]
   ) { trial in
+    if trial.isExtended {
+      return try StoreClients.moveOneKey(trial, writeQuorum: 2) { try $0.removeWithRepeatedView($1) }
+    }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(1, 3), (2, 2)], restMilliseconds: 0...150))
     try clients.begin()
@@ -93,6 +102,8 @@ extension Stage {
     try clients.requireAgreement()
     try clients.requireSiblings()
   }
+  .extended(oneIn: 6, clusterSizes: [4, 6])
+  .reaching("a sloppy write is stored after the leaving node has transferred its records")
 
   private static let lost = Scenario(
     "2F.lost", "a node is lost permanently, and its keys are re-replicated", points: 3, bound: settling,
@@ -131,6 +142,13 @@ extension Stage {
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 25, program: "store",
     clusterSizes: [4, 5], spareNodes: 1
   ) { trial in
+    if trial.isExtended {
+      let delaysReply = trial.firstMembers > 4 && trial.choices.chance(partsPerMillion: 750_000)
+      return try StoreClients.moveOneKey(trial, writeQuorum: delaysReply ? 3 : 2) { clients, service in
+        try delaysReply ? clients.changeWithDelayedReply(service) : clients.changeWithSplitViews(service)
+        try clients.requireKnowledge(service)
+      }
+    }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2)], restMilliseconds: 0...250))
     try clients.begin()
@@ -160,11 +178,20 @@ extension Stage {
     }
     try clients.close()
   }
+  .extended(oneIn: 2, clusterSizes: [4, 6, 6])
+  .reaching("the two sides of a partition serve a key under different views")
 
   private static let crash = Scenario(
     "2F.crash", "nodes crash during handoff and restart", points: 2, bound: settling,
     seeds: 30, program: "store", clusterSizes: [4, 5], spareNodes: 1
   ) { trial in
+    if trial.isExtended {
+      return try StoreClients.moveOneKey(trial, writeQuorum: trial.choices.next(in: 1...2)) {
+        clients, service in
+        try clients.changeWithBlockedTransfer(service)
+        try clients.requireKnowledge(service)
+      }
+    }
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150))
     var places: Set<String> = []
@@ -185,6 +212,9 @@ extension Stage {
         }
         guard milliseconds / 400 > fallen else { return true }
         if joiner, fallen == 3 {
+          if service.next != nil, service.unsettled.contains(where: service.members.contains) {
+            trial.reachSituation()
+          }
           for node in service.members { trial.crash(node) }
           trial.boot(service.members)
           trial.heal()
@@ -217,6 +247,8 @@ extension Stage {
       names.indices, through: service.members[0], quorum: 2, citing: .restartAfterChanges)
     try clients.close()
   }
+  .extended(oneIn: 3, clusterSizes: [4, 6])
+  .reaching("a member restarts before it has settled the view that opens a change")
 
   private static let balance = Scenario(
     "2F.balance",
@@ -283,9 +315,22 @@ extension Stage {
     try clients.changeUnderFaults(service, Swarm(trial, phase: 2))
     try clients.requireAgreement()
   }
+  .extended(oneIn: 8, clusterSizes: [4, 6])
 }
 
 extension StoreClients {
+  /// Runs a script on one key, without view delays and without random requests, which would repair what it loses.
+  fileprivate static func moveOneKey(
+    _ trial: Trial, writeQuorum: Int, script: (StoreClients, ViewService) throws -> Void
+  ) throws {
+    let quorums = (write: writeQuorum, read: StoreBounds.replicas + 1 - writeQuorum)
+    let clients = StoreClients(trial, StoreBehaviour(keys: 1, busyKeys: 0, quorums: [quorums]))
+    try clients.begin()
+    let service = ViewService(trial)
+    service.delayMilliseconds = 0...0
+    try script(clients, service)
+  }
+
   /// Boots all nodes, and writes the keys that clients leave alone from then on. The clients ask the members.
   fileprivate func begin() throws {
     try start()

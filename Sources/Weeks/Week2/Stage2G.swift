@@ -36,8 +36,9 @@ extension Stage {
     points: 5,
     program: "store", clusterSizes: [3, 5]
   ) { trial in
-    let clients = RegisterClients(trial, clients: 4, keys: 2)
+    let clients = RegisterClients(trial, clients: trial.isExtended ? 6 : 4, keys: trial.isExtended ? 1 : 2)
     try clients.start()
+    if trial.isExtended { try clients.putWithPartitionBetweenRounds(1) }
     for key in 0...1 { try clients.demandHalfWritten(key) }
     trial.setAllLinks(.harsh)
     for _ in 0..<8 {
@@ -56,6 +57,8 @@ extension Stage {
       try clients.judge()
     }
   }
+  .extended(oneIn: 5, clusterSizes: [3, 4, 6])
+  .reaching("a get returns a put whose coordinator crashed before replying")
 
   private static let minority = Scenario(
     "2G.minority", "linearizable requests succeed only on the majority side", points: 2,
@@ -81,8 +84,9 @@ extension Stage {
       trial.heal()
       try clients.requireGet(key, through: holders[1], despiteCrashOf: holders[0])
     }
-    try Nemesis(Swarm(trial), FaultTargets(allOf: trial))
-      .run(rounds: 6, milliseconds: 100...500, work: clients.work(milliseconds:))
+    let nemesis = Nemesis(Swarm(trial), FaultTargets(allOf: trial))
+    nemesis.lasting.expendable = Array(trial.nodes)
+    try nemesis.run(rounds: 6, milliseconds: 100...500, work: clients.work(milliseconds:))
     try trial.always {
       trial.endFaults(restart: trial.restartCrashedNodes)
       try trial.advance(milliseconds: 1)
@@ -90,4 +94,6 @@ extension Stage {
     }
     try clients.judge()
   }
+  .extended(oneIn: 8, clusterSizes: [3, 4, 6])
+  .reaching("a replica crashes right after sending to the coordinator of a pending get")
 }

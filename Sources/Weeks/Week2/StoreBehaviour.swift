@@ -3,6 +3,8 @@ import WeekSupport
 /// How the clients of a store behave.
 struct StoreBehaviour {
   var clients: Int = 4
+  /// Further clients, which arrive one by one and never return after their first write.
+  var oneTimeClients: Int = 0
   var keys: Int = 3
   /// How many of them clients choose from at random, if not all: the first ones.
   var busyKeys: Int?
@@ -31,5 +33,18 @@ extension StoreBehaviour {
     deletionsPartsPerMillion = swarm.rate("deletes", 200_000, or: 600_000)
     blindPartsPerMillion = swarm.rate("blind-writes", 80_000, or: 300_000)
     if concurrency == .siblings { repeatsPartsPerMillion = swarm.rate("retries", 200_000, or: 900_000) }
+    if swarm.trial.isExtended, swarm.enables("one-time-clients") { oneTimeClients = 24 }
   }
+
+  /// These clients with one key and quorums that tolerate a lost node, if the seed loses one.
+  func toleratingLostNode(in swarm: Swarm) -> StoreBehaviour {
+    var behaviour = self
+    if swarm.losesNode { (behaviour.keys, behaviour.quorums) = (1, [(2, 2)]) }
+    return behaviour
+  }
+}
+
+extension Swarm {
+  /// Whether a `Nemesis` stops one of its expendable nodes permanently in this seed.
+  var losesNode: Bool { trial.isExtended && !enables("no-lost-node") }
 }

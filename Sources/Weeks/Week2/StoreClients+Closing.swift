@@ -86,6 +86,27 @@ extension StoreClients {
     if let fallback { try removeAfterIsolation(fallback, service) }
   }
 
+  /// Removes a replica that gets the only copy of a sloppy write after its transfer, and then the opening view again.
+  func removeWithRepeatedView(_ service: ViewService) throws {
+    guard try trySloppyQuorums() else { return }
+    // The hint of that first write must be gone, or it could hide the loss of the next one.
+    try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
+    let leaver = trial.choices.element(of: try locate(Self.key(0), askingNode: reachable[0]))
+    try change(
+      service, to: service.members.filter { $0 != leaver },
+      whenClosing: {
+        try writeAlone(through: [leaver], restartsAfterEach: false)
+        try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
+        service.repeatPreviousView(to: leaver)
+        try trial.advance(milliseconds: 20)
+        try service.serve(only: leaver)
+        try trial.advance(milliseconds: 20)
+        trial.heal()
+      })
+    trial.crash(leaver)
+    try requireAgreement()
+  }
+
   /// Isolates a member until its retries have ended, then removes it and switches it off as soon as it has settled.
   func removeAfterIsolation(_ node: Int, _ service: ViewService) throws {
     trial.isolate([node])
@@ -128,6 +149,7 @@ extension StoreClients {
         if restartsAfterEach { strikeAfterReplying(writer) }
         if try write(key, by: client, through: writer, quorum: 1) == .stored {
           trial.note(situation: "sloppy-put-after-transfer")
+          trial.reachSituation()
         }
         try raiseTheFallen()
       }

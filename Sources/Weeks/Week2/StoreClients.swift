@@ -74,6 +74,7 @@ final class StoreClients {
     self.behaviour = behaviour
     histories = (0..<behaviour.keys).map { VersionHistory(key: Self.key($0)) }
     clients = Array(repeating: Client(), count: behaviour.clients)
+    clients += (0..<behaviour.oneTimeClients).map { Client(restsUntilMilliseconds: 100 * $0) }
     reachable = Array(trial.nodes)
   }
 
@@ -144,7 +145,7 @@ final class StoreClients {
       return
     }
     let up = reachable.filter { trial.isUp[$0] }
-    guard !up.isEmpty else { return }
+    guard !up.isEmpty, behaviour.busyKeys != 0 else { return }
     clients[number].restsUntilMilliseconds =
       trial.nowMilliseconds + trial.choices.next(in: behaviour.restMilliseconds)
     let node = up[trial.choices.next(in: 0...(up.count - 1))]
@@ -156,6 +157,7 @@ final class StoreClients {
     // Who has never read a key reads it first.
     if writes, isBlind || client.contexts[key] != nil {
       openWrite(key, by: number, through: node, deletes: isDeletion, passesContext: !isBlind)
+      if number >= behaviour.clients { clients[number].restsUntilMilliseconds = .max }
     } else {
       openRead(key, by: number, through: node, quorum: quorums(of: key).read)
     }
@@ -320,7 +322,11 @@ final class StoreClients {
       .read(overlaps: knowsEverything ? nil : isSloppy ? 0 : quorum), key, quorum, by: client, through: node)
   }
 
-  private func openWrite(
+  /// The number of the request that a client is waiting for.
+  func pendingRequest(of client: Int) -> Int? { clients[client].open?.request }
+
+  /// Writes a key and does not wait for the answer.
+  func openWrite(
     _ key: Int, by client: Int, through node: Int, quorum: Int? = nil, deletes: Bool = false,
     passesContext: Bool = true
   ) {
@@ -450,7 +456,9 @@ final class StoreClients {
   func close() throws {
     try settle()
     for key in 0..<behaviour.keys {
-      for node in reachable where trial.isUp[node] { try demandRead(key, by: 0, through: node) }
+      for node in reachable where trial.isUp[node] {
+        try demandRead(key, by: 0, through: node, nodes: replicas - trial.lostNodes.count)
+      }
     }
     try judge()
   }
@@ -528,10 +536,12 @@ final class StoreClients {
     for node in reachable where !trial.isUp[node] { trial.commandAlways(.boot(node: node)) }
   }
 
-  /// Lets the clients work while the swarm's faults come and go.
-  func endureFaults(_ swarm: Swarm) throws {
-    try Nemesis(swarm, FaultTargets(allOf: trial)).run(
-      rounds: 11, milliseconds: 50...600, work: work(milliseconds:))
+  /// Lets the clients work while the swarm's faults come and go. An extended seed may lose one of the `expendable` nodes.
+  func endureFaults(_ swarm: Swarm, expendable: [Int]) throws {
+    let nemesis = Nemesis(swarm, FaultTargets(allOf: trial))
+    if swarm.losesNode { nemesis.lasting.expendable = expendable }
+    try nemesis.run(rounds: 11, milliseconds: 50...600, work: work(milliseconds:))
+    reachable.removeAll(where: trial.lostNodes.contains)
   }
 
   // MARK: Agreement
@@ -578,7 +588,7 @@ final class StoreClients {
   }
 
   private func askLocation(of key: String, _ node: Int) -> Int {
-    trial.request(StoreRequest.locate(key), to: node, client: behaviour.clients + 1, isStep: false)
+    trial.request(StoreRequest.locate(key), to: node, client: clients.count + 1, isStep: false)
   }
 
   private func hear(location key: String, _ request: Int, from node: Int) throws -> [Int] {

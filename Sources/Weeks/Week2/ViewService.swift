@@ -152,9 +152,13 @@ final class ViewService {
         subjects: [Subject(.view, self.number)], nodes: [node - 1])
     }
     settled.insert(node)
-    if repeatsOldViews, views.count == 2 {
-      _ = trial.request(StoreRequest.view(views[0]), to: node, client: Self.client)
-    }
+    if repeatsOldViews { repeatPreviousView(to: node) }
+  }
+
+  /// Delivers a delayed copy of the view before the current one, which needs no reply.
+  func repeatPreviousView(to node: Int) {
+    guard views.count == 2 else { return }
+    _ = trial.request(StoreRequest.view(views[0]), to: node, client: Self.client)
   }
 }
 
