@@ -18,12 +18,12 @@ public enum PageTemplate {
     }
   }
 
-  /// The translations of the texts that scripts mark as `t("…")`, and of `names`, as JSON for a script element.
-  package static func translations(for scripts: [String], names: [String] = []) throws -> String {
+  /// The translations of the texts that scripts mark as `t("…")`, as JSON for a script element.
+  package static func translations(for scripts: [String]) throws -> String {
     guard let translator = Language.translator else { return "{}" }
     let keys = try scripts.map(text).joined().components(separatedBy: "t(\"").dropFirst()
       .map { String($0.prefix { $0 != "\"" }) }
-    let entries = (keys + names).reduce(into: [String: String]()) { $0[$1] = translator.catalog[$1] }
+    let entries = keys.reduce(into: [String: String]()) { $0[$1] = translator.catalog[$1] }
     return PageText.data(json: try JSONEncoder(texts: .localized).encode(entries))
   }
 

@@ -28,7 +28,7 @@ public enum SpaceTimeDiagram {
         "isProgress": String(facts.kind == .progress),
         "history": facts.contradiction.map(HistoryDiagram.section) ?? "", "data": data,
         "messages": try PageTemplate.translations(
-          for: ["space-time.js", "node-contents.js"], names: facts.givenNodes ?? []),
+          for: ["space-time.js", "node-contents.js"]),
       ])
   }
 

@@ -95,7 +95,7 @@ public struct FailureStory: Sendable {
       lines += StoryLine.wrapped(text, columns: columns, indent: "  ", atMost: 4, .bold)
     }
     if let given = facts.givenNodes {
-      let names = given.enumerated().map { "n\($0 + 1) \(Text(template: $1))" }.joined(by: ", ")
+      let names = given.enumerated().map { "n\($0 + 1) \($1)" }.joined(separator: ", ")
       let own = (1...facts.nodeCount).dropFirst(given.count).map { "n\($0)" }.joined(separator: " ")
       lines += StoryLine.wrapped(
         "Provided: \(names). Yours: \(own)", columns: columns, indent: "  ", atMost: 2, .grey)
