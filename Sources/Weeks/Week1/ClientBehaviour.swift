@@ -20,6 +20,8 @@ struct ClientBehaviour {
   var mix: [Kind] = [.get, .get, .get, .get, .put, .put, .append, .append, .compareAndSet, .delete]
   /// Whether each operation starts at a random node, not at the one that answered last.
   var startsAnywhere: Bool = false
+  /// How many of the clients are replaced by a new one, with a new session, after each operation.
+  var oneShotClients: Int = 0
 }
 
 extension ClientBehaviour {
@@ -31,6 +33,7 @@ extension ClientBehaviour {
     lostAnswersPartsPerMillion = swarm.rate("lost-replies", 50_000, or: 300_000)
     repeatedRequestsPartsPerMillion = swarm.rate("repeated-requests", 100_000, or: 500_000)
     startsAnywhere = swarm.setting("starts-anywhere", false, or: true)
+    if swarm.trial.isExtended { oneShotClients = swarm.setting("one-shot-clients", 1, or: 3) }
     // Without reads, nothing would show a wrong value.
     mix =
       Array(repeating: .get, count: swarm.setting("reads", 4, or: 1, 16))

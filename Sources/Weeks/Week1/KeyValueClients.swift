@@ -237,6 +237,10 @@ final class KeyValueClients {
       let operation = draw(number)
       if behaviour.startsAnywhere { turn(number, to: trial.choices.next(in: trial.nodes)) }
       guard trial.takesRequest(about: ["client \(number)", operation.input.key]) else { return rest(number) }
+      if number < behaviour.oneShotClients {
+        clients[number].session = newSession()
+        clients[number].sequence = 0
+      }
       open(operation, by: number)
       clients[number].open?.isDispensable = true
     }

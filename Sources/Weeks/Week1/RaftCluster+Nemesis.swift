@@ -8,6 +8,9 @@ extension RaftCluster {
     let nodes = Array(trial.nodes)
     let nemesis = Nemesis(swarm, FaultTargets(crashable: crashes ? nodes : [], connected: nodes))
     nemesis.preferredVictim = { self.leader(among: nodes) }
+    nemesis.lasting.maxOutageSeconds = 60
+    // Where the members change, a cluster may shrink until it needs every one of them.
+    if trial.firstMembers == trial.nodeCount, trial.nodeCount > 2 { nemesis.lasting.expendable = nodes }
     nemesis.followUps.add("election", Self.election)
     for (name, field) in [("snapshot", RaftStatus.Field.snapshotIndex), ("membership-change", .members)] {
       nemesis.followUps.add(
@@ -19,7 +22,7 @@ extension RaftCluster {
     return nemesis
   }
 
-  private static var election: Watch {
+  static var election: Watch {
     let role = RaftStatus.Field.role.rawValue
     return Watch(
       .statusChanged, where: [StatusCondition(field: role, .became, RaftState.Role.leader.rawValue)])

@@ -171,6 +171,9 @@ final class RaftCluster {
   func isCandidate(_ node: Int) -> Bool { trial.isUp[node] && trial.statuses[node][0] == 1 }
   func isLeader(_ node: Int) -> Bool { trial.isUp[node] && trial.statuses[node][0] == 2 }
 
+  /// All nodes except those that never restart.
+  var survivors: [Int] { trial.nodes.filter { !trial.lostNodes.contains($0) } }
+
   /// The leader of the newest term among some nodes, if there is one.
   func leader(among nodes: [Int]) -> Int? {
     nodes.filter(isLeader).max { term($0) < term($1) }
@@ -196,7 +199,7 @@ final class RaftCluster {
   ) throws
     -> Int
   {
-    let nodes = nodes ?? Array(trial.nodes)
+    let nodes = nodes ?? survivors
     return try awaitingProgress(of: nodes, withinMilliseconds: limit) {
       try leader(followedBy: nodes, withinMilliseconds: limit)
     }
@@ -255,7 +258,7 @@ final class RaftCluster {
   /// Whoever is asked to take a command in answers, if only that it does not lead.
   func requireAnswers() throws {
     try trial.always {
-      for node in trial.nodes {
+      for node in survivors {
         let request = proposeForReply(to: node)
         guard try !trial.advance(until: { trial.replies[request] != nil }, withinMilliseconds: 1_000) else {
           continue
@@ -306,7 +309,7 @@ final class RaftCluster {
   )
     throws
   {
-    let nodes = nodes ?? Array(trial.nodes)
+    let nodes = nodes ?? survivors
     try awaitingProgress(of: nodes, withinMilliseconds: limit) {
       try proposeAndAwait(count, among: nodes, withinMilliseconds: limit)
     }

@@ -61,6 +61,7 @@ extension Stage {
       try cluster.awaitLeader()
     }
   }
+  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 
   private static let majority = Scenario(
     "1A.majority", "no node becomes leader without a majority", points: 2,
@@ -68,6 +69,7 @@ extension Stage {
     program: "raft", clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
+    if trial.isExtended { return try cluster.deliverVotesInLaterTerm() }
     let minority = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(trial.nodeCount / 2))
     let rest = trial.nodes.filter { !minority.contains($0) }
     // From the start on the groups cannot hear each other; half of an even number is no majority either.
@@ -88,6 +90,8 @@ extension Stage {
     trial.heal()
     try cluster.awaitLeader()
   }
+  .extended(oneIn: 10)
+  .reaching("a candidate receives the votes from its earlier election")
 
   private static let seven = Scenario(
     "1A.seven", "three of seven nodes are repeatedly isolated", points: 2, program: "raft",
@@ -110,11 +114,16 @@ extension Stage {
     "1A.tie", "split votes are resolved", points: 2, program: "raft", clusterSizes: [3, 4, 5]
   ) { trial in
     let cluster = RaftCluster(trial)
+    cluster.claimChanged = { [unowned cluster, unowned trial] node, _, _ in
+      let candidates = trial.nodes.count { cluster.isCandidate($0) && cluster.term($0) == cluster.term(node) }
+      if candidates > 1 { trial.reachSituation() }
+    }
     // Equal delays, one instant: nodes that wait a fixed time stand for ever at the same moment.
     trial.setAllLinks(LinkProfile(delayMicroseconds: 5_000...5_000))
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
   }
+  .reaching("two nodes are candidates in the same term")
 
   private static let heard = Scenario(
     "1A.heard", "a leader learns of a higher term from a reply", points: 1, program: "raft",
@@ -133,12 +142,14 @@ extension Stage {
       try cluster.awaitLeader()
       return
     }
+    trial.reachSituation()
     // Then its clock all but stops: it will not ask for votes, and only its answers tell of its term.
     cluster.setClocks(of: [away], driftPartsPerMillion: -999_000)
     trial.heal()
     try cluster.awaitLeader()
     cluster.setClocks(of: [away], driftPartsPerMillion: 0)
   }
+  .reaching("a follower returns with a higher term than the leader's")
 
   private static let idleMessages = RaftBounds.idleMessagesASecond
 

@@ -46,6 +46,10 @@ extension Stage {
     let cluster = RaftCluster(trial)
     trial.boot(trial.nodes)
     for _ in 0..<3 {
+      if trial.isExtended {
+        try cluster.rejoinAfterTwoElections()
+        continue
+      }
       let leader = try cluster.awaitLeader()
       try cluster.agree(on: 2)
       trial.isolate([leader])
@@ -56,6 +60,8 @@ extension Stage {
     }
     try cluster.agree(on: 1)
   }
+  .extended(oneIn: 6, clusterSizes: [3, 4, 5])
+  .reaching("a follower has a conflicting entry at a new leader's last index")
 
   private static let minority = Scenario(
     "1B.minority", "a leader without a majority commits nothing", points: 3,
@@ -98,7 +104,7 @@ extension Stage {
     for _ in 0..<4 {
       let leader = try cluster.awaitLeader()
       let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
-      let kept = [leader] + others.prefix(trial.choices.next(in: 0...(trial.majority - 2)))
+      let kept = [leader] + others.prefix(trial.choices.next(in: 0...(trial.nodeCount - trial.majority - 1)))
       let rest = trial.nodes.filter { !kept.contains($0) }
       trial.partition([kept, rest])
       for _ in 0..<trial.choices.next(in: 1...12) { cluster.propose(to: leader) }
@@ -109,6 +115,7 @@ extension Stage {
     try cluster.endureFaults(rounds: 15, crashes: false, maxProposals: 3)
     try cluster.calm()
   }
+  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 
   private static let concurrent = Scenario(
     "1B.concurrent", "many concurrent proposals", points: 1,
@@ -157,6 +164,7 @@ extension Stage {
       if let leader = cluster.leader(among: others) { commands.append(cluster.propose(to: leader)) }
       try trial.advance(milliseconds: 30)
     }
+    if cluster.vote(deaf) == deaf, cluster.isCandidate(deaf) { trial.reachSituation() }
     let agreed = commands.count { command in others.allSatisfy { cluster.hasApplied($0, command) } }
     try trial.measure(
       "commands applied while one node receives no messages", agreed,
@@ -166,6 +174,7 @@ extension Stage {
     cluster.setClocks(of: [deaf], driftPartsPerMillion: 0)
     try cluster.agree(on: 1)
   }
+  .reaching("a node that receives no messages starts elections")
 
   private static let behind = Scenario(
     "1B.behind", "a node with 50 conflicting entries from 5 terms catches up", points: 1,
@@ -207,7 +216,8 @@ extension Stage {
       }
       trial.partition([[laggard] + voters, [deposer]])
       guard try trial.advance(until: { cluster.isLeader(laggard) }, withinMilliseconds: 10_000) else {
-        throw NotExercised("n\(laggard) was not re-elected")
+        trial.unwatch(reigns)
+        return try cluster.endScript()
       }
     }
     trial.unwatch(reigns)
@@ -239,6 +249,7 @@ extension Stage {
       if now > heardAt, now - heardAt < 1_000, last <= shortest { trips += 1 }
       (heardAt, shortest) = (now, min(shortest, last))
     }
+    if cluster.lastIndex(laggard) >= shared + 50 { trial.reachSituation() }
     let start = trial.nowMilliseconds
     trial.partition([rest + [laggard], [first]])
     let hasCaughtUp = try trial.advance(
@@ -261,6 +272,7 @@ extension Stage {
       .atMost(RaftBounds.mostRoundTripsToCatchUp), requirement: .laggingFollowerCatchesUpQuickly,
       nodes: [second - 1, laggard - 1])
   }
+  .reaching("a follower returns with 50 conflicting entries")
 
   private static let budget = Scenario(
     "1B.budget", "ten commands on three nodes take few messages", points: 1,

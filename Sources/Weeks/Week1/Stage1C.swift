@@ -70,6 +70,7 @@ extension Stage {
   ) { trial in
     let cluster = RaftCluster(trial)
     trial.boot(trial.nodes)
+    if trial.isExtended { return try cluster.playFigure8WithBacklog() }
     // (a) The leader's entry reaches one follower.
     let first = try cluster.awaitLeader()
     try cluster.agree(on: 2)
@@ -99,6 +100,8 @@ extension Stage {
     cluster.setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
     try cluster.calm()
   }
+  .extended(oneIn: 3, clusterSizes: [3, 4, 5])
+  .reaching("a node is elected without an older entry that a majority stores")
 
   private static let falling = Scenario(
     "1C.falling", "leaders crash right after appending an entry", points: 2, program: "raft",
@@ -152,6 +155,7 @@ extension Stage {
     try cluster.calm()
     try cluster.requireAnswers()
   }
+  .extended(oneIn: 10, clusterSizes: [3, 4, 5, 6])
 
   private static let answers = Scenario(
     "1C.answers", "AppendEntries replies from an earlier term arrive late", points: 2, program: "raft",
@@ -178,7 +182,8 @@ extension Stage {
     // The first leader leads again: the clocks of the others hardly run, and the rival falls.
     try cluster.letLead(leader, insteadOf: rival)
     guard cluster.isLeader(leader), trial.nowMilliseconds < sent + delay - 100 else {
-      throw NotExercised("n\(leader) was not re-elected before the delayed replies arrived")
+      // Elections may be too slow for this script. Progress was already required after the partition.
+      return
     }
     try trial.advance(milliseconds: sent + delay - 60 - trial.nowMilliseconds)
     // One follower hears it: with the late answers of the other, it may believe in a majority.
@@ -188,10 +193,12 @@ extension Stage {
     trial.partition([[leader, ally], trial.nodes.filter { $0 != leader && $0 != ally }])
     trial.command(.cut(from: follower, to: leader, false))
     for _ in 0..<12 { cluster.propose(to: leader) }
+    trial.reachSituation()
     try trial.advance(milliseconds: 400)
     cluster.setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
     try cluster.calm()
   }
+  .reaching("a leader is re-elected before the replies from its earlier term arrive")
 }
 
 /// Nodes that are struck down in the midst of a handler.

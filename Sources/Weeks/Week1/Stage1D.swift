@@ -120,6 +120,7 @@ extension Stage {
     try cluster.calm()
     try cluster.requireSnapshots()
   }
+  .reaching("a follower becomes leader before its old leader's delayed message arrives")
 
   private static let inside = Scenario(
     "1D.inside", "a leader resends entries that a follower has compacted", points: 1,
@@ -127,6 +128,7 @@ extension Stage {
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
     trial.boot(trial.nodes)
+    if trial.isExtended { return try cluster.resendCompactedEntries() }
     for _ in 0..<4 {
       let leader = try cluster.awaitLeader()
       let silent = trial.choices.element(of: trial.nodes.filter { $0 != leader })
@@ -138,10 +140,13 @@ extension Stage {
         try trial.advance(milliseconds: trial.choices.next(in: 3...20))
         guard cluster.snapshotIndex(silent) <= cluster.snapshotIndex(leader) else { break }
       }
+      if cluster.snapshotIndex(silent) > cluster.snapshotIndex(leader) { trial.reachSituation() }
       trial.heal()
       try cluster.agree(on: 1)
     }
   }
+  .extended(oneIn: 8)
+  .reaching("a follower whose replies are lost compacts further than its leader")
 
   private static let overhang = Scenario(
     "1D.overhang", "a follower's log conflicts after the snapshot's last index", points: 1,
@@ -150,6 +155,11 @@ extension Stage {
   ) { trial in
     let cluster = RaftCluster(trial, replicatesLedger: true)
     trial.boot(trial.nodes)
+    cluster.observeSnapshotBeforeConflict()
+    if trial.isExtended {
+      try cluster.provokeSnapshotBeforeConflict()
+      return try cluster.endScript()
+    }
     let fallen = try cluster.awaitLeader()
     let others = trial.nodes.filter { $0 != fallen }
     // A leader hears of a majority before its followers do, and so its snapshot often ends earlier than theirs.
@@ -169,6 +179,8 @@ extension Stage {
     trial.heal()
     try cluster.agree(on: 2)
   }
+  .extended(oneIn: 6)
+  .reaching("a follower receives a snapshot that ends before its conflicting entries")
 
   private static let candidate = Scenario(
     "1D.candidate", "a leader's first message to a candidate is a snapshot", points: 1, program: "replica",
@@ -198,6 +210,7 @@ extension Stage {
       // Time for one message, but not for another campaign.
       try trial.advance(milliseconds: 25)
       if isElected, isRival, let new, cluster.isLeader(new), cluster.term(away) == cluster.term(new) {
+        trial.reachSituation()
         guard !cluster.isCandidate(away) else {
           throw Violation(
             .candidateFollowsLeaderOfItsTerm,
@@ -217,9 +230,8 @@ extension Stage {
       trial.heal()
       try cluster.agree(on: 1)
     }
-    guard canBeRival else { return }
-    throw NotExercised("in 40 rounds, the lagging node was never a candidate in a term that another node won")
   }
+  .reaching("a node that needs a snapshot is a candidate in a term that another node wins")
 
   private static let between = Scenario(
     "1D.between", "crashes between effects while taking or installing snapshots", points: 2,
@@ -250,6 +262,7 @@ extension Stage {
     try cluster.calm()
     try cluster.requireCompactLogs()
   }
+  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 }
 
 extension RaftCluster {
@@ -298,6 +311,7 @@ extension RaftCluster {
     if isLeader(new), rest > 0 {
       try trial.advance(milliseconds: rest)
       let wasLeader = isLeader(new)
+      if wasLeader { trial.reachSituation() }
       let term = term(new)
       // It may lose the lead for another reason in that very moment: only what it does when it hears this counts.
       let fall = trial.watch(

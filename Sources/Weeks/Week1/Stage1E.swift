@@ -112,10 +112,12 @@ extension Stage {
     try clients.work(milliseconds: 100)
     trial.setAllLinks(LinkProfile())
     try trial.advance(milliseconds: 1_500)
+    if cluster.isLeader(old) { trial.reachSituation() }
     cluster.setClocks(of: others, driftPartsPerMillion: 0)
     try cluster.awaitLeader()
     try clients.close()
   }
+  .reaching("a restarted leader is re-elected while duplicates may be in flight")
 
   private static let fresh = Scenario(
     "1E.fresh", "a new leader gets a read before it knows what is committed", points: 4, seeds: 200,
@@ -138,6 +140,7 @@ extension Stage {
       let isElected = try trial.advance(
         until: { cluster.leader(among: others) != nil }, withinMilliseconds: 8_000, stepMilliseconds: 4)
       if isElected, let new = cluster.leader(among: others) {
+        if cluster.commitIndex(new) < cluster.safety.highestCommitted { trial.reachSituation() }
         clients.turn(1, to: new)
         try clients.tryOnce(.get("k0"), by: 1, withinMilliseconds: 400)
       }
@@ -157,6 +160,7 @@ extension Stage {
     trial.boot([first, second])
     try cluster.awaitLeader(among: [first, second])
   }
+  .reaching("a new leader gets a read while its commit index is behind")
 
   private static let stale = Scenario(
     "1E.stale", "reads at an old leader as a new one writes, with clock drift", points: 4,
@@ -167,6 +171,14 @@ extension Stage {
     trial.boot(trial.nodes)
     let clients = KeyValueClients(cluster, ClientBehaviour(clients: 2, keys: 1, patienceMilliseconds: 5_000))
     clients.isClosing = true
+    if trial.isExtended {
+      try clients.readWhileOldRepliesArrive()
+      return try trial.always {
+        try cluster.endFaults()
+        try cluster.awaitLeader()
+        try clients.close()
+      }
+    }
     for round in 0..<7 {
       if round == 6 { try cluster.reElectWithDelayedMessages() }
       let old = try cluster.awaitLeader()
@@ -198,6 +210,7 @@ extension Stage {
       if isElected, let new = cluster.leader(among: others) {
         clients.turn(0, to: new)
         try clients.perform(.put("k0", "after \(round)"), by: 0)
+        if cluster.isLeader(old) { trial.reachSituation() }
         clients.turn(1, to: old)
         try clients.tryOnce(.get("k0"), by: 1, withinMilliseconds: 300)
       }
@@ -209,6 +222,8 @@ extension Stage {
     try cluster.awaitLeader()
     try clients.close()
   }
+  .extended(oneIn: 6, clusterSizes: [3, 4, 5])
+  .reaching("an old leader gets a read after a new leader has completed a write")
 
   private static let deposed = Scenario(
     "1E.deposed", "an isolated leader steps down and replies to its clients", points: 3,
@@ -298,4 +313,5 @@ extension Stage {
       try clients.close()
     }
   }
+  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
 }

@@ -35,6 +35,7 @@ extension Stage {
         trial.heal()
       }
       guard cluster.isLeader(leader), cluster.term(leader) == term else { continue }
+      if cluster.lastIndex(target) < cluster.lastIndex(leader) { trial.reachSituation() }
       cluster.administer(.transfer(to: NodeID(target)), at: leader)
       let start = trial.nowMilliseconds
       let limit = RaftBounds.transferMilliseconds
@@ -66,6 +67,7 @@ extension Stage {
     }
     try cluster.agree(on: 1)
   }
+  .reaching("the target of a leadership transfer lacks entries")
 
   private static let abandoned = Scenario(
     "1F.abandoned", "a leader aborts a transfer to an unreachable node", points: 1,
@@ -262,6 +264,7 @@ extension Stage {
     trial.isolate([leader])
     cluster.administer(.remove(NodeID(leader)), at: leader)
     _ = try trial.advance(until: { !cluster.members(leader).contains(leader) }, withinMilliseconds: 100)
+    if !cluster.members(leader).contains(leader) { trial.reachSituation() }
     let term = cluster.term(leader)
     trial.crash(leader)
     trial.heal()
@@ -271,6 +274,7 @@ extension Stage {
       among: [leader] + kept, after: term,
       citing: cluster.members(leader).contains(leader) ? .noProgressNoNewLeader : .removedNodeCanBeElected)
   }
+  .reaching("a leader crashes with the only copy of its own removal")
 
   private static let early = Scenario(
     "1F.early", "a membership change reaches a leader before its first commit", points: 2,
@@ -294,6 +298,7 @@ extension Stage {
       cluster.administer(.remove(NodeID(trial.choices.element(of: others))), at: old)
       try trial.advance(milliseconds: 5)
       let new = try cluster.awaitNewLeader(among: others, after: cluster.term(old))
+      if cluster.entryTerm(new, at: cluster.commitIndex(new)) != cluster.term(new) { trial.reachSituation() }
       // Another change, which need not have a node in common with the first.
       let other = trial.choices.element(of: others.filter { $0 != new })
       cluster.administer(.remove(NodeID(other)), at: new)
@@ -306,6 +311,7 @@ extension Stage {
       }
     }
   }
+  .reaching("a leader gets a membership request before it has committed in its term")
 
   private static let rollback = Scenario(
     "1F.rollback", "an uncommitted membership change is rolled back", points: 1, program: "elastic",
@@ -328,6 +334,7 @@ extension Stage {
       let term = cluster.term(old)
       // It may let the new node catch up first.
       _ = try trial.advance(until: { cluster.members(old).contains(spare) }, withinMilliseconds: 1_000)
+      if cluster.members(old).contains(spare) { trial.reachSituation() }
       let rest = others.filter { !kept.contains($0) }
       _ = try cluster.awaitNewLeader(among: rest, after: term)
       try cluster.agree(on: 2, among: rest)
@@ -346,6 +353,7 @@ extension Stage {
     }
     _ = try cluster.add(spare, to: members)
   }
+  .reaching("a leader without a majority appends a membership change")
 
   private static let snapshot = Scenario(
     "1F.snapshot", "the membership is restored from a snapshot", points: 1, program: "elastic-replica",
@@ -408,6 +416,7 @@ extension Stage {
     try cluster.endFaults()
     try cluster.agreeAmongMembers()
   }
+  .extended(oneIn: 6, clusterSizes: [3, 4])
 }
 
 extension RaftCluster {
