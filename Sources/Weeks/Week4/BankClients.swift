@@ -50,6 +50,7 @@ final class BankClients {
     var asksAgainAtMilliseconds: Int?
     var restsUntilMilliseconds = 0
     var turns = 0
+    var actsOnce: Bool = false
     /// What it chooses in its present turn. It has nothing to do with other turns: a smaller run leaves some out, and those
     /// that remain are as before.
     var choices = RandomStream(seed: 0)
@@ -122,9 +123,21 @@ final class BankClients {
       })
   }
 
+  /// Adds clients that all send a request at once, and never another one.
+  func addOneTimeClients(_ count: Int) { clients += Array(repeating: Client(actsOnce: true), count: count) }
+
+  /// Whether a node has crashed with a request unanswered, and is still down.
+  var hasInterruptedRequest: Bool {
+    clients.contains { client in
+      client.wish.map { reply(to: $0) == nil } == true && !trial.isUp[client.node]
+        && client.boot == trial.boots[client.node]
+    }
+  }
+
   private func rest(_ number: Int) {
     clients[number].restsUntilMilliseconds =
-      trial.nowMilliseconds + clients[number].choices.next(in: habits.restMilliseconds)
+      clients[number].actsOnce
+      ? .max : trial.nowMilliseconds + clients[number].choices.next(in: habits.restMilliseconds)
   }
 
   /// Lets a client that waits for nothing ask a node for something. Returns the place of its wish.
@@ -221,6 +234,25 @@ final class BankClients {
     try trial.advance(milliseconds: 100)
   }
 
+  /// Crashes the coordinator or a participant of a transfer when the coordinator writes or replies. The bank must be idle.
+  func interruptTransfer() throws {
+    let nodes = trial.choices.shuffled(Array(trial.nodes))
+    let accounts = nodes[1...2].compactMap { node in AccountID.all.first { $0.home.number == node } }
+    let (coordinator, victim) = (nodes[0], nodes[trial.choices.next(in: 0...1)])
+    let event = trial.choices.element(of: [Watch.Event.persisted, .replied])
+    let occurrence = event == .persisted ? trial.choices.next(in: 1...2) : 1
+    let watch = trial.watch(Watch(event, on: coordinator, occurrence: occurrence)) { [unowned trial] hit, _ in
+      trial.applyFirst(victim == coordinator ? hit.afterFirstWrite.lowerBound : hit.effects.count)
+      trial.crash(victim)
+    }
+    if trial.takes(.request) {
+      ask(.transfer(cents: 1, from: accounts[0], to: accounts[1]), coordinator, by: 0)
+    }
+    try trial.advance(milliseconds: 1_000)
+    trial.unwatch(watch)
+    try hear()
+  }
+
   /// Two clients withdraw at once, each from one of two accounts that are linked: as much as both hold together, or a little less.
   func withdraw(from pair: [AccountID]) throws {
     let most = pair.reduce(0) { $0 + ledger.balance(of: "\($1)") }
@@ -228,6 +260,9 @@ final class BankClients {
       let (cents, node) = (trial.choices.next(in: most / 2 + 1...most), trial.choices.next(in: trial.nodes))
       let rest = trial.choices.next(in: 0...30)
       if trial.takes(.request) {
+        if number == 1, clients[0].wish != nil, clients[0].copies.allSatisfy({ trial.replies[$0] == nil }) {
+          trial.reachSituation()
+        }
         ask(.withdrawLinked(cents: cents, from: pair[number], linked: pair[1 - number]), node, by: number)
       }
       try trial.advance(milliseconds: rest)

@@ -128,6 +128,26 @@ final class CallerClients {
     }
   }
 
+  /// Calls both services during a long outage or a slowdown. Afterward, one of them may be down forever.
+  func endureLastingFaults(_ swarm: Swarm) throws {
+    func callBoth(andWait milliseconds: Int) throws {
+      for service in 0...1 {
+        let plan = plan(service)
+        guard trial.takesRequest(about: ["service \(service)"]) else { continue }
+        try keepClear(of: service)
+        trial.note(operation: "call")
+        call(service, plan)
+      }
+      try trial.advance(milliseconds: milliseconds)
+    }
+    let nemesis = Nemesis(swarm, FaultTargets(crashable: [], connected: Array(trial.nodes)))
+    nemesis.lasting.maxDelayMilliseconds = min(
+      settings.timeoutMilliseconds, nemesis.lasting.maxDelayMilliseconds)
+    nemesis.lasting.expendable = Self.services
+    nemesis.lasting.spreadOverOutages(callBoth)
+    try nemesis.injectLastingFaults(work: callBoth)
+  }
+
   /// Calls both services, which fail after a while.
   func beginFailures() throws {
     let plan = Plan(outcome: .fails, milliseconds: settings.timeoutMilliseconds / 2)

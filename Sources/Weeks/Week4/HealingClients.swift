@@ -74,7 +74,9 @@ final class HealingClients {
       away.remove(node)
       try breakOff(at: node, isCrash: true)
     case .status(let node, let fields) where Self.instances.contains(node):
-      let isAway = InstanceStatus(fields: fields).version == 0
+      let status = InstanceStatus(fields: fields)
+      if isPlanned, status.epoch == 0, status.open > 0 { trial.reachSituation() }
+      let isAway = status.version == 0
       if isAway, away.insert(node).inserted {
         suspicions.fell(node, at: time)
         try breakOff(at: node, isCrash: false)

@@ -127,6 +127,7 @@ final class ProxyClients {
       // Whatever was under way is over.
       try settle(milliseconds: 5_000)
       for (service, proxies) in [(0, [Self.front]), (1, [Self.front]), (0, [Self.front, Self.back])] {
+        guard !trial.lostNodes.contains(Self.services[service]) else { continue }
         let names = (0..<settings.permits + settings.places).map { _ in
           ask(service, through: proxies, within: 5_000)
         }
@@ -135,7 +136,7 @@ final class ProxyClients {
         throw broken(
           .permitsReleased,
           """
-          With both services healthy and nothing else in flight, \(settings.permits) permits and \
+          With the service healthy and nothing else in flight, \(settings.permits) permits and \
           \(settings.places) queue slots must serve \(names.count) simultaneous calls to \
           \(Self.names[service]). \(name) was not answered within 4000 ms. Look for a leaked permit.
           """,

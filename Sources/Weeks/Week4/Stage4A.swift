@@ -107,9 +107,10 @@ extension Stage {
       if trial.choices.chance(partsPerMillion: 400_000) { try clients.restartCaller() }
       try clients.use(settings(isShare: trial.choices.chance(partsPerMillion: 500_000), trial))
     }
+    if trial.isExtended { try clients.endureLastingFaults(swarm) }
     try clients.work(rounds: 10)
     try clients.close()
-  }
+  }.extended()
 
   /// Any settings of a kind.
   private static func settings(isShare: Bool, _ trial: Trial) -> BreakerSettings {

@@ -242,8 +242,9 @@ extension Stage {
       try clients.settle(milliseconds: 2_000)
       let before = clients.rules.attempts
       clients.setMood(of: 0, outage)
+      var failing: [String] = []
       for _ in 0..<200 {
-        clients.ask(0, through: chain, within: 2_000)
+        failing.append(clients.ask(0, through: chain, within: 2_000))
         try trial.advance(milliseconds: trial.choices.next(in: 60...120))
       }
       try clients.settle(milliseconds: 2_000)
@@ -258,6 +259,10 @@ extension Stage {
           """,
           ProxyClients.back)
       }
+      let retried = clients.rules.arrivals(of: failing, attempt: 2).count
+      if retried > 0, retried < clients.rules.arrivals(of: failing, attempt: 1).count {
+        trial.reachSituation()
+      }
       clients.setMood(of: 0, .answers)
       let names = try (0..<20).map { _ in
         try trial.advance(milliseconds: 50)
@@ -270,7 +275,7 @@ extension Stage {
         "The users service has recovered, but \(name) was not answered.",
         ProxyClients.front, calls: [name])
     }
-  }
+  }.reaching("the retry budget runs out during an outage")
 
   private static func words(_ outage: Manner.Outcome) -> Text {
     switch outage {
@@ -300,13 +305,15 @@ extension Stage {
         let burst = trial.choices.next(in: 1...8)
         let limit = trial.choices.next(in: 300...3_000)
         let repetition = clients.repetition()
+        var calls: [String] = []
         if trial.takes(.request) {
-          for _ in 0..<burst { clients.ask(sick, through: direct, within: limit, repetition) }
+          calls = (0..<burst).map { _ in clients.ask(sick, through: direct, within: limit, repetition) }
         }
         guard trial.takes(.request) else { continue }
         try trial.always {
           let well = clients.ask(1 - sick, through: direct, within: 1_000)
           try trial.advance(milliseconds: 60)
+          if calls.contains(where: { clients.rules.ending(of: $0) == .overloaded }) { trial.reachSituation() }
           guard clients.rules.ending(of: well) != .answered else { return }
           throw clients.broken(
             .bulkheadIsolation,
@@ -321,7 +328,7 @@ extension Stage {
       try clients.settle(milliseconds: 3_000)
     }
     try clients.closeInCalm()
-  }
+  }.reaching("a call arrives while the other service's bulkhead is full")
 
   private static let chaos = Scenario(
     "4B.chaos", "all faults combined, with lost and delayed messages", points: 1,
@@ -341,9 +348,7 @@ extension Stage {
       "outcomes", of: [Manner.Outcome.answers, .answers, .refuses, .fails, .isSilent, .isBusy])
     let nemesis = Nemesis(
       swarm, FaultTargets(crashable: [], connected: Array(trial.nodes), allowsDuplicates: false))
-    nemesis.begin()
-    for call in 0..<100 {
-      if call.isMultiple(of: 10) { try nemesis.step() }
+    func ask(andWait milliseconds: Int?) throws {
       let service = trial.choices.next(in: 0...swarm.setting("services", 1, or: 0))
       let route = trial.choices.chance(partsPerMillion: 600_000) ? direct : chain
       let repetition = clients.repetition()
@@ -356,9 +361,18 @@ extension Stage {
           service, through: route, within: limit, repetition,
           manners: outcomes.map { ($0, milliseconds: takes) })
       }
-      try trial.advance(milliseconds: rest)
+      try trial.advance(milliseconds: milliseconds ?? rest)
+    }
+    nemesis.lasting.maxDelayMilliseconds = settings.attemptMilliseconds
+    nemesis.lasting.expendable = ProxyClients.services
+    nemesis.lasting.spreadOverOutages(ask)
+    nemesis.begin()
+    for call in 0..<100 {
+      if call == 50 { try nemesis.injectLastingFaults(work: ask) }
+      if call.isMultiple(of: 10) { try nemesis.step() }
+      try ask(andWait: nil)
     }
     nemesis.end()
     try clients.closeInCalm()
-  }
+  }.extended()
 }

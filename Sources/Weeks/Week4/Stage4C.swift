@@ -69,6 +69,7 @@ extension Stage {
         if dies { trial.crash(instance) } else { clients.setMood(of: [instance], mood) }
       }
       try trial.advance(milliseconds: 1)
+      let asksBefore = clients.asks(to: sick)
       var requests: [Int] = []
       for _ in 0..<15 {
         let user = trial.choices.next(in: 1...9)
@@ -77,6 +78,7 @@ extension Stage {
         try trial.advance(milliseconds: rest)
       }
       try clients.settle()
+      if clients.asks(to: sick) > asksBefore { trial.reachSituation() }
       for told in requests.compactMap({ clients.told[$0] }) {
         for (part, sick) in zip(PagePart.allCases, sick) { sections.append((told.page[part], part, sick)) }
       }
@@ -103,7 +105,7 @@ extension Stage {
       fresh. For example, while n\(sick) was faulty and \(names(well)) was healthy, the \(part) section \
       of a page showed: \(section.message).
       """, subjects: (well + [NodeID(sick)]).map { Subject(.member, $0) })
-  }
+  }.reaching("the gateway calls a faulty instance").extended(oneIn: 5)
 
   /// Whatever happens to the instances and the network, every page is on time and shows only what it may.
   private static func endureFaults(_ clients: GatewayClients) throws {
@@ -115,11 +117,43 @@ extension Stage {
       clients.setMood(of: [trial.choices.element(of: instances)], trial.choices.element(of: troubles))
     }
     nemesis.didHeal = { clients.setMood(of: instances, InstanceMood()) }
-    try nemesis.run(rounds: 12, milliseconds: 20...300) { milliseconds in
+    func work(milliseconds: Int) throws {
       for _ in 0..<2 { clients.ask(for: trial.choices.next(in: 1...users)) }
       try trial.advance(milliseconds: milliseconds)
     }
+    nemesis.lasting.maxDelayMilliseconds = GatewayBounds.limitMilliseconds
+    // No outage lasts until the cache expires, because a gateway cannot know the exact age of a delayed piece.
+    nemesis.lasting.maxOutageSeconds = 36
+    nemesis.lasting.expendable = instances
+    nemesis.lasting.spreadOverOutages(work)
+    try nemesis.run(rounds: 12, milliseconds: 20...300, work: work)
     try clients.settle()
+    if trial.isExtended { try trial.always { try requireCompletePage(clients) } }
+  }
+
+  /// Each of these users asks only once, so the cache cannot complete their pages.
+  private static func requireCompletePage(_ clients: GatewayClients) throws {
+    let (trial, users) = (clients.trial, 101...160)
+    trial.heal()
+    trial.setAllLinks(LinkProfile())
+    clients.setMood(of: GatewayClients.instances, InstanceMood())
+    try trial.advance(milliseconds: lateTimeoutMilliseconds + GatewayBounds.restMilliseconds)
+    let requests = try users.map { user in
+      try trial.advance(milliseconds: 100)
+      return clients.ask(for: user)
+    }
+    try clients.settle()
+    let pages = requests.compactMap { clients.told[$0] }
+    let gaps = pages.compactMap { told in
+      PagePart.allCases.first { told.page[$0] == .missing }.map(told.subjects)
+    }
+    guard gaps.count == pages.count else { return }
+    throw clients.broken(
+      .pagesCompleteAgain,
+      """
+      Every service has a healthy instance and the faults have ended, but none of \(users.count) pages for new \
+      users was complete.
+      """, subjects: gaps.last ?? [])
   }
 
   private static let troubles = [
@@ -166,6 +200,12 @@ extension Stage {
         try trial.advance(milliseconds: 1)
       }
       let isLong = trial.choices.chance(partsPerMillion: 200_000)
+      // Enough failed probes for an open period that grows to exceed its limit.
+      for _ in 0..<(trial.isExtended && isLong ? 60 : 0) {
+        clients.ask(for: 10)
+        try trial.advance(milliseconds: GatewayBounds.restMilliseconds)
+      }
+      if trial.isExtended { try clients.settle() }
       for _ in 0..<12 {
         let (user, rest) = (
           trial.choices.next(in: 1...9), trial.choices.next(in: 0...(isLong ? 15_000 : 400))
@@ -211,7 +251,7 @@ extension Stage {
       }
     }
     try trial.always { try requireFewRequestsDuringOutage(clients) }
-  }
+  }.reaching("a page shows a cached piece while its service is down").extended(oneIn: 8)
 
   /// A gateway without circuit breakers asks both failing instances for every page.
   private static func requireFewRequestsDuringOutage(_ clients: GatewayClients) throws {
@@ -250,6 +290,7 @@ extension Stage {
     switch told.page[down] {
     case .fresh: return
     case .kept(let text):
+      clients.trial.reachSituation()
       guard let time = clients.rules.time(of: text), time < shown.askedAt else { return }
       throw clients.broken(
         .cacheHoldsNewest,

@@ -66,7 +66,7 @@ extension Stage {
       try clients.withdraw(from: pair)
     }
     try clients.closeInCalm()
-  }
+  }.reaching("two withdrawals from linked accounts overlap")
 
   private static let between = Scenario(
     "4D.between", "nodes crash between any two effects", points: 4, bound: settleBound, program: "bank",
@@ -76,18 +76,20 @@ extension Stage {
     clients.habits = .init(transfers: 4, readings: 1, transactions: 1, repeatsPercent: 20)
     try trial.start()
     for _ in 0..<6 {
+      if trial.isExtended { clients.run.strikeHalfway(trial.choices.next(in: trial.nodes)) }
       for _ in 0..<trial.choices.next(in: 1...2) {
         clients.run.strike(
           trial.choices.next(in: trial.nodes), at: trial.choices.element(of: [.persisted, .sent, .replied]),
           occurrence: trial.choices.next(in: 1...12))
       }
       try clients.work(milliseconds: trial.choices.next(in: 100...700))
+      if clients.hasInterruptedRequest { trial.reachSituation() }
       try clients.run.raiseTheFallen()
       try clients.work(milliseconds: trial.choices.next(in: 100...700))
     }
     if trial.takes(.fault) { try trial.always { try clients.transferInTwoLives() } }
     try clients.closeInCalm()
-  }
+  }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 8)
 
   private static let gone = Scenario(
     "4D.gone", "a node crashes while replying and stays down for long", points: 3, bound: settleBound,
@@ -96,6 +98,13 @@ extension Stage {
     let clients = BankClients(trial)
     clients.habits = .init(transfers: 5, readings: 1, restMilliseconds: 0...500)
     try trial.start()
+    if trial.isExtended {
+      try clients.interruptTransfer()
+      try trial.advance(milliseconds: 180_000)
+      try clients.work(milliseconds: 1_000)
+      if clients.hasInterruptedRequest { trial.reachSituation() }
+      return try clients.closeInCalm()
+    }
     // A promise holds for a minute as well. Nobody asks for anything then: soon every client would wait for who is gone.
     // Not in every run: a minute is long for nodes that look at the time every few milliseconds.
     let waitsAMinute = trial.choices.chance(partsPerMillion: 500_000)
@@ -114,13 +123,14 @@ extension Stage {
       let away = trial.choices.next(in: trial.nodes)
       if trial.choices.chance(partsPerMillion: 500_000) { trial.isolate([away]) }
       try clients.work(milliseconds: trial.choices.next(in: 3_000...15_000))
+      if clients.hasInterruptedRequest { trial.reachSituation() }
       try clients.run.raiseTheFallen()
       try clients.work(milliseconds: trial.choices.next(in: 10...200))
       trial.heal()
       try clients.work(milliseconds: trial.choices.next(in: 500...2_000))
     }
     try clients.closeInCalm()
-  }
+  }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 5)
 
   private static let snapshot = Scenario(
     "4D.snapshot", "reads and appends under faults: snapshot isolation", points: 3,
@@ -157,6 +167,7 @@ extension Stage {
   ) { trial in
     let clients = BankClients(trial)
     try trial.start()
+    if trial.isExtended { return try endureLastingFaults(clients) }
     for phase in 0..<20 {
       let swarm = Swarm(trial, phase: phase)
       clients.habits = .init(
@@ -167,6 +178,23 @@ extension Stage {
         .run(rounds: 6, milliseconds: 200...3_000, work: clients.work(milliseconds:))
       try clients.run.endFaults()
       try clients.work(milliseconds: max(1_000, (phase + 1) * 15_000 - trial.nowMilliseconds))
+    }
+    try clients.closeInCalm()
+  }.extended(oneIn: 2)
+
+  /// A busier bank than usual, so that an outage or a slowdown begins with transactions in progress.
+  private static func endureLastingFaults(_ clients: BankClients) throws {
+    for phase in 0..<2 {
+      let swarm = Swarm(clients.trial, phase: phase)
+      clients.habits = .init(
+        transfers: 5, readings: 1, transactions: 1,
+        accounts: swarm.setting("accounts", AccountID.all, or: Array(AccountID.all.prefix(2))),
+        restMilliseconds: 0...600, repeatsPercent: swarm.rate("retries", 10, or: 50))
+      clients.addOneTimeClients(6)
+      try Nemesis(swarm, FaultTargets(allOf: clients.trial))
+        .run(rounds: 4, milliseconds: 200...1_000, work: clients.work(milliseconds:))
+      try clients.run.endFaults()
+      try clients.work(milliseconds: 3_000)
     }
     try clients.closeInCalm()
   }

@@ -41,6 +41,7 @@ extension Stage {
     try trial.start()
     try trial.advance(milliseconds: trial.choices.next(in: 4_000...8_000))
     let node = trial.choices.element(of: HealingClients.instances)
+    if trial.isExtended { try crashRepeatedly(node, clients) }
     for _ in 0..<2 {
       try clients.letFall(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
       try trial.advance(milliseconds: trial.choices.next(in: 15_000...25_000))
@@ -48,6 +49,17 @@ extension Stage {
       try trial.pass(milliseconds: HealingBounds.detectionMilliseconds)
       try clients.requireTrust(in: node)
       try trial.advance(milliseconds: trial.choices.next(in: 0...2_000))
+    }
+  }.extended()
+
+  /// Long outages with only a few heartbeats between them, so that even a short history of intervals spans a restart.
+  private static func crashRepeatedly(_ node: Int, _ clients: HealingClients) throws {
+    let trial = clients.trial
+    for _ in 0..<3 {
+      try clients.letFall(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
+      try trial.advance(milliseconds: trial.choices.element(of: [10_000, 20_000, 120_000]))
+      trial.boot(node)
+      try trial.pass(milliseconds: trial.choices.next(in: 450...750))
     }
   }
 
@@ -60,14 +72,18 @@ extension Stage {
     try clients.begin()
     for _ in 0..<2 {
       guard let primary = clients.leaders.last else { continue }
-      trial.crash(primary)
+      if trial.isExtended, trial.lostNodes.isEmpty {
+        trial.crashForever(primary)
+      } else {
+        trial.crash(primary)
+      }
       try clients.workUntilAnotherLeads(than: primary)
       try clients.work(milliseconds: trial.choices.next(in: 0...500))
       trial.boot(primary)
       try trial.advance(milliseconds: trial.choices.next(in: 1_000...3_000))
     }
     try clients.settle()
-  }
+  }.extended()
 
   private static let still = Scenario(
     "4F.still", "a paused or partitioned primary returns after failover", points: 3,
@@ -90,11 +106,12 @@ extension Stage {
     }
     try clients.workUntilAnotherLeads(than: primary)
     try clients.work(milliseconds: 300)
+    if clients.leaders.count > 1 { trial.reachSituation() }
     for instance in HealingClients.instances { trial.command(.resume(node: instance)) }
     trial.heal()
     try clients.work(milliseconds: trial.choices.next(in: 200...1_000))
     try clients.settle()
-  }
+  }.reaching("an old primary returns while its successor is the primary")
 
   private static let upgrade = Scenario(
     "4F.upgrade", "a rolling upgrade of all instances under client load", points: 3,
@@ -121,7 +138,7 @@ extension Stage {
     try clients.work(milliseconds: 500)
     try clients.upgrade(to: 3)
     try clients.settle()
-  }
+  }.reaching("a primary steps down with requests in flight")
 
   private static let chaos = Scenario(
     "4F.chaos", "supervisor and instances crash, and messages are lost", points: 1,
@@ -144,6 +161,8 @@ extension Stage {
       try clients.run.endFaults()
       // Whoever waits begins to wait now.
       try clients.upgrade(to: 2)
+      // Without a limit, the run would never end if the upgrade left no primary.
+      clients.patienceMilliseconds = trial.nowMilliseconds + HealingBounds.upgradeSeconds * 1_000
       try clients.settle()
       // A supervisor that has just restarted knows an instance by a single heartbeat.
       trial.crash(HealingClients.supervisor)
@@ -153,7 +172,7 @@ extension Stage {
         trial.choices.element(of: HealingClients.instances),
         suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
     }
-  }
+  }.extended(oneIn: 3)
 
   private static let failoverBound: Text =
     "every client gets a number within \(HealingBounds.failoverMilliseconds / 1_000) s"
