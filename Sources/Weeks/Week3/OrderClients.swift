@@ -113,12 +113,13 @@ final class OrderClients {
     }
   }
 
-  /// Retries the first requests after a long pause and some new orders, either of which may evict a cached key.
-  func retryOldestKeysMuchLater() throws {
+  /// Retries some requests after a long pause and some new orders, either of which may evict a cached key.
+  func retryOldKeysMuchLater() throws {
+    let sample = asked.prefix(3) + asked.suffix(3) + trial.choices.shuffled(asked)
     try trial.advanceLong()
     try work(milliseconds: 100)
     try settle()
-    for (client, old) in zip(clients.indices, asked) where trial.takes(.request) {
+    for (client, old) in zip(clients.indices, sample) where trial.takes(.request) {
       openPlace(user: old.user, key: old.key, old.order, by: client)
     }
   }

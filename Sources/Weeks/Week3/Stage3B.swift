@@ -52,7 +52,7 @@ extension Stage {
       try clients.settle()
     }
     if clients.hasConcurrentRetry { trial.reachSituation() }
-    if trial.isExtended { try clients.retryOldestKeysMuchLater() }
+    if trial.isExtended { try clients.retryOldKeysMuchLater() }
     try clients.closeInCalm()
   }
   .reaching("a retry arrives before the first request is answered")

@@ -113,6 +113,7 @@ extension Stage {
     nemesis.preferredVictim = { service }
     nemesis.add("redrive") { _ in clients.redrive() }
     try trial.start()
+    if trial.isExtended, !swarm.enables("no-outage") { try clients.crashBetweenWritesOfRejections() }
     if swarm.setting("flood", false, or: true) { clients.flood(parcels: 200, carrierMilliseconds: 20) }
     clients.countsReceivedRejections = !nemesis.disturbsNetwork
     try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
