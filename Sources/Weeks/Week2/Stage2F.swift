@@ -143,9 +143,10 @@ extension Stage {
     clusterSizes: [4, 5], spareNodes: 1
   ) { trial in
     if trial.isExtended {
-      let delaysReply = trial.firstMembers > 4 && trial.choices.chance(partsPerMillion: 750_000)
-      return try StoreClients.moveOneKey(trial, writeQuorum: delaysReply ? 3 : 2) { clients, service in
-        try delaysReply ? clients.changeWithDelayedReply(service) : clients.changeWithSplitViews(service)
+      return try StoreClients.moveOneKey(trial, writeQuorum: 3) { clients, service in
+        if trial.firstMembers > 4 { try clients.changeWithDelayedReply(service) }
+        clients.behaviour.quorums = [(2, 2)]
+        try clients.changeWithSplitViews(service)
         try clients.requireKnowledge(service)
       }
     }

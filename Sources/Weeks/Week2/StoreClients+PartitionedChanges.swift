@@ -56,6 +56,7 @@ extension StoreClients {
       return false
     }
     try settle()
+    try judge()
     trial.endFaults {}
   }
 
