@@ -44,8 +44,9 @@ public struct AccountService: AccountNode {
   {
     switch message {
     case .posted(let id): subscription.acknowledge(letter: id, &context)
-    case .storeAnswer(.events(let events), Subscription.call):
-      subscription.receive(events, &context)
+    case .storeAnswer(.events(let events), let call)
+    where call == Subscription.call || call == subscription.rebuildCall:
+      subscription.receive(events, call: call, &context)
       let waiting = queries
       queries = []
       for query in waiting { answer(query, &context) }
@@ -72,7 +73,7 @@ public struct AccountService: AccountNode {
       answer(Query(account: account, minVersion: version, token: token), &context)
     case .total: context.reply(.total(cents: projection.total, position: projection.position), to: token)
     case .rebuild:
-      subscription.rebuild()
+      subscription.rebuild(&context)
       context.reply(.rebuilding, to: token)
     }
   }

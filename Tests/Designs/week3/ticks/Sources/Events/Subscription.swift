@@ -7,11 +7,13 @@ struct Subscription: Hashable {
     var letters: [Letter] = []
   }
 
-  /// Events carry their positions, so all reads can share one call id.
+  /// Events carry their positions, so all reads for the live projection can share one call id.
   static let call: Int = 0
 
   private(set) var state: State = State()
   private var rebuilt: Projection?
+  /// Each rebuild has its own call id, so that it uses no page that was read before it began.
+  private(set) var rebuildCall: Int = 0
 
   mutating func restore(from disk: Disk) {
     state = disk.value(under: "subscription") ?? State()
@@ -19,23 +21,27 @@ struct Subscription: Hashable {
 
   func tick(_ context: inout Context<AccountService>) {
     read(after: state.projection.position, &context)
-    if let rebuilt { read(after: rebuilt.position, &context) }
+    if let rebuilt { read(after: rebuilt.position, call: rebuildCall, &context) }
     for letter in state.letters { context.send(.post(letter), to: .postOffice) }
   }
 
-  mutating func rebuild() {
+  mutating func rebuild(_ context: inout Context<AccountService>) {
+    rebuildCall = context.newCallID()
     rebuilt = Projection()
   }
 
-  mutating func receive(_ events: [StoredEvent], _ context: inout Context<AccountService>) {
+  mutating func receive(_ events: [StoredEvent], call: Int, _ context: inout Context<AccountService>) {
     let new = state.projection.apply(events)
     state.letters += new.compactMap(Self.letter)
     if !new.isEmpty {
       save(&context)
       if events.count == StoreQuestion.pageSize { read(after: state.projection.position, &context) }
     }
-    guard rebuilt?.apply(events).isEmpty == false, let projection = rebuilt else { return }
-    if projection.position < state.projection.position { return read(after: projection.position, &context) }
+    guard call == rebuildCall, let applied = rebuilt?.apply(events), let projection = rebuilt else { return }
+    guard events.count < StoreQuestion.pageSize, projection.position == state.projection.position else {
+      if !applied.isEmpty { read(after: projection.position, call: call, &context) }
+      return
+    }
     (state.projection, rebuilt) = (projection, nil)
     save(&context)
   }
@@ -50,8 +56,8 @@ struct Subscription: Hashable {
     return Letter(id: "\(event.account)/\(event.version)", account: event.account, version: event.version)
   }
 
-  private func read(after position: Int, _ context: inout Context<AccountService>) {
-    context.send(.askStore(.readAll(afterPosition: position), call: Self.call), to: .eventStore)
+  private func read(after position: Int, call: Int = Self.call, _ context: inout Context<AccountService>) {
+    context.send(.askStore(.readAll(afterPosition: position), call: call), to: .eventStore)
   }
 
   private func save(_ context: inout Context<AccountService>) {
