@@ -160,6 +160,16 @@ final class KeyValueClients {
     try finish(number)
   }
 
+  /// A client gives up after some seconds, so a script of puts would otherwise pass without any of them completing.
+  func requireCompletedPut() throws {
+    let puts = operations.filter { if case .put = $0.input { true } else { false } }
+    guard let first = puts.first, puts.allSatisfy({ $0.output == nil }) else { return }
+    throw Violation(
+      .noProgressOperationNeverCompletes,
+      seen: "No put completed in this run, although the first one was sent to the leader before any fault.",
+      subjects: subjects(of: first.id), nodes: cluster.leaderFirst(trial.nodes), witnesses: [first.witness])
+  }
+
   private func finish(_ number: Int) throws {
     let end = trial.nowMilliseconds + RaftBounds.progressSeconds * 1_000
     while clients[number].open != nil, trial.nowMilliseconds < end { try step(within: 50) }

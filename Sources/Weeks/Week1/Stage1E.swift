@@ -149,6 +149,7 @@ extension Stage {
     }
     try cluster.awaitLeader()
     try clients.close()
+    try clients.requireCompletedPut()
     // A leader falls right after it has begun, and comes back. What it committed with one other, it holds without that one.
     let first = try cluster.awaitLeader()
     trial.crash(first)
@@ -173,6 +174,7 @@ extension Stage {
     clients.isClosing = true
     if trial.isExtended {
       try clients.readWhileOldRepliesArrive()
+      try clients.requireCompletedPut()
       return try trial.always {
         try cluster.endFaults()
         try cluster.awaitLeader()
