@@ -46,7 +46,7 @@ extension Verifier {
       if found.catches.count < runs { survivors += 1 }
       if !found.keepsPicture { stalePictures += 1 }
       let cited = found.catches.compactMap(\.result.requirement)
-      unlisted.formUnion(cited.filter { !suite.requirements.contains($0) }.map(\.id))
+      unlisted.formUnion(Set(cited.map(\.id)).subtracting(suite.requirements.map(\.id)))
       let broken = found.catches.first.map { $0.result.requirement?.title ?? $0.result.outcome.words }
       let columns = [
         (mutant.name, width),

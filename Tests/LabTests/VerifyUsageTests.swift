@@ -9,6 +9,8 @@ struct VerifyUsageTests {
       ("--soak --only 1C", "To select stages, use --scenarios"),
       ("--program a", "--program needs --digests"), ("--digests --mutants", "cannot be combined"),
       ("--digests --program nothing", "nothing is not an executable file"),
+      ("--design etdc", "It has: reference, etcd"), ("--mistakes", "needs --mutants"),
+      ("--pictures --design etcd", "only the reference solution"),
       ("--shard 1/2", "add --mutants or --variants"),
       ("--mutants --scenarios 1C", "needs --soak"),
       ("--smaller-runs --signatures --scenarios 1C", "needs --soak"),

@@ -1,5 +1,6 @@
 import Foundation
 import Testing
+import Verification
 import Weeks
 
 @Suite("README")
@@ -20,9 +21,10 @@ struct ReadmeTests {
       line.wholeMatch(of: /\| (\w+) \|.*\| (\d+) \| (\d+) \| (\d+) \|/)?.output
     }.map { [$0.2, $0.3, $0.4].compactMap { Int($0) } }
     let counted = try Suites.all.map { suite in
-      [
-        suite.stages.flatMap(\.scenarios).count, try patches("Mutants", suite.week),
-        try patches("Variants", suite.week),
+      let designs = Design.all(of: suite, in: Self.repository)
+      return [
+        suite.stages.flatMap(\.scenarios).count, designs.flatMap(\.mutants).count,
+        try patches("Variants", suite.week) + designs.count - 1,
       ]
     }
     #expect(told == counted)

@@ -31,15 +31,12 @@ public struct ClassPage {
 
   private func section(_ index: Int) -> String {
     let item = grades.columns[index]
-    let spread = PointSpread(
-      grades.rows.compactMap { $0.cells[index].submission == nil ? nil : $0.cells[index].hundredths },
-      most: 100 * item.maxPoints)
-    let missing = grades.rows.count { $0.cells[index].submission == nil }
+    let summary = ColumnSummary(of: index, in: grades)
     return """
       <section>
       <h2>\(PageText.markup(item.label))</h2>
-      <p>\(PageText.markup(spread.summary(missing: missing)))</p>
-      \(spread.count > 0 ? figure(spread, item) : "")
+      <p>\(PageText.markup(summary.text))</p>
+      \(summary.spread.count > 0 ? figure(summary.spread, item) : "")
       \(scenarios(statistics[index]))
       </section>
       """

@@ -61,13 +61,8 @@ package struct GradebookScreen {
 
   private func saySummary(_ index: Int) {
     let item = grades.columns[index]
-    let handedIn = grades.rows.filter {
-      $0.cells[index].submission != nil || $0.cells[index].state == .graded
-    }
-    guard !handedIn.isEmpty else { return }
-    let spread = PointSpread(handedIn.compactMap { $0.cells[index].hundredths }, most: 100 * item.maxPoints)
-    Screen.say(
-      "\(Screen.harmless(item.label)): \(spread.summary(missing: grades.rows.count - handedIn.count))")
+    let summary = ColumnSummary(of: index, in: grades)
+    if summary.hasWork { Screen.say("\(Screen.harmless(item.label)): \(summary.text)") }
   }
 
   /// What is left to do, or what one may look at.

@@ -43,8 +43,3 @@ extension StoreBehaviour {
     return behaviour
   }
 }
-
-extension Swarm {
-  /// Whether a `Nemesis` stops one of its expendable nodes permanently in this seed.
-  var losesNode: Bool { trial.isExtended && !enables("no-lost-node") }
-}

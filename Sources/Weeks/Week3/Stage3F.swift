@@ -113,7 +113,7 @@ extension Stage {
     nemesis.preferredVictim = { service }
     nemesis.add("redrive") { _ in clients.redrive() }
     try trial.start()
-    if trial.isExtended, !swarm.enables("no-outage") { try clients.crashBetweenWritesOfRejections() }
+    if swarm.hasLongOutage { try clients.crashBetweenWritesOfRejections() }
     if swarm.setting("flood", false, or: true) { clients.flood(parcels: 200, carrierMilliseconds: 20) }
     clients.countsReceivedRejections = !nemesis.disturbsNetwork
     try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
@@ -125,7 +125,7 @@ extension Stage {
       clients.run.strikeAfterWrite(service, at: .persisted)
       try clients.work(milliseconds: 200, untilServiceFalls: true)
     }
-    if trial.isExtended, swarm.enables("no-outage") {
+    if trial.isExtended, !swarm.hasLongOutage {
       // The nemesis has had no outage in this seed. It seldom picks the carrier, which never crashes.
       clients.countsReceivedRejections = false
       try clients.run.holdOutage(ofOneOf: [carrier, log]) { try clients.work(milliseconds: $0) }

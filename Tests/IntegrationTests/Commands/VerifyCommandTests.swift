@@ -28,6 +28,15 @@ struct VerifyCommandTests {
       said.output.contains("the screen shows the cause for 1 of 1 mutants"), "\(said.output)\(said.errors)")
   }
 
+  @Test func `Figure 8 is caught in a design that sends batches, which itself passes`() throws {
+    let mutant = try verify("week1 --mutants --only etcd/figure8-with-batches-of-four --seed 1")
+    #expect(
+      mutant.status == 0 && mutant.output.contains(/four +1\/1 +1C\.figure8/),
+      "\(mutant.output)\(mutant.errors)")
+    let correct = try verify("week1 --variants --design etcd --scenarios 1C.figure8 --seeds 20 --seed 1")
+    #expect(correct.output == "✔ etcd\n", "\(correct.errors)")
+  }
+
   @Test func `Digests differ between seeds, and are equal for two builds of the solution`() throws {
     let own = try verify("week0 --digests --seed 1 --seeds 3 --scenarios 0A")
     let digests = own.output.matches(of: /(?m)^0A\.\w+ 0x\w+ passed (\w+)$/).map(\.1)

@@ -66,7 +66,7 @@ struct StudentArchiveTests {
     let secrets = try secretPassages()
     #expect(secrets.count > 1_000)
     let paths = try FileManager.default.subpathsOfDirectory(atPath: lab.path)
-    #expect(paths.filter { $0.contains(/Solutions|Mutants|Variants|instructor$|\.patch$/) } == [])
+    #expect(paths.filter { $0.contains(/Solutions|Designs|Mutants|Variants|instructor$|\.patch$/) } == [])
     for path in try Course.sourceFiles(in: lab) where !path.hasPrefix("lib/") && path != "bin/lab" {
       // A handout's first steps show a few lines of the solution on purpose.
       let found = Set(try passages(in: lab, path).filter { secrets[$0] != nil })

@@ -35,6 +35,17 @@ struct TermMistakeTests {
     #expect(try term.points(in: "week1-1A") == ["ana": "15", "bo": "15"])
   }
 
+  @Test func `An excused student does not count as one who has not submitted`() throws {
+    let term = try Term()
+    try term.submit("ana", at: "2020-09-01")
+    func missing() throws -> Int {
+      try term.lab("gradebook").firstMatch(of: /(\d+) not submitted/).flatMap { Int($0.1) } ?? 0
+    }
+    let before = try missing()
+    try term.lab("gradebook excuse bo week1 --reason ill")
+    #expect(try missing() == before - 1)
+  }
+
   @Test func `An undo takes back only its own kind of decision`() throws {
     let term = try Term()
     try term.submit("ana", at: "2020-09-01")

@@ -25,12 +25,12 @@ extension Nemesis {
   /// Injects the lasting faults that this seed has. `run` does that once, in a random round.
   package func injectLastingFaults(work: Work) throws {
     guard trial.isExtended, trial.faultScript.isEmpty else { return }
-    if lasting.maxOutageSeconds > 0, !swarm.enables("no-outage") {
+    if lasting.maxOutageSeconds > 0, swarm.hasLongOutage {
       try holdOutage(work: work)
     } else if lasting.maxDelayMilliseconds > 0, disturbsNetwork {
       try slowDown(work: work)
     }
-    if !lasting.expendable.isEmpty, trial.lostNodes.isEmpty, !swarm.enables("no-lost-node") {
+    if !lasting.expendable.isEmpty, trial.lostNodes.isEmpty, swarm.losesNode {
       let victim = nextVictim()
       trial.crashForever(
         lasting.expendable.contains(victim) ? victim : trial.choices.element(of: lasting.expendable))
@@ -88,4 +88,12 @@ extension Nemesis {
     healNetwork()
     try work(Self.workMilliseconds)
   }
+}
+
+extension Swarm {
+  /// Whether a `Nemesis` has a long outage in this seed, and not a slowdown. Three extended seeds in eight do.
+  package var hasLongOutage: Bool { trial.isExtended && !enables("no-outage") }
+
+  /// Whether a `Nemesis` stops one of its expendable nodes permanently in this seed.
+  package var losesNode: Bool { trial.isExtended && !enables("no-lost-node") }
 }
