@@ -93,6 +93,8 @@ private struct Scenario: Encodable {
   @Explicit var nodes: Int?
   @Explicit var violation: String?
   @Explicit var details: String?
+  @Explicit var situation: String?
+  @Explicit var seedsReached: Int?
   @Explicit var failure: Int?
   let virtualSeconds, wallSeconds: Double
   @Explicit var bands: String?

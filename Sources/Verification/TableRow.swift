@@ -27,7 +27,11 @@ struct TableRow {
           "\(location): a row needs \(columns.count) tab-separated columns: \(columns.joined(separator: ", "))"
         )
       }
-      return TableRow(cells: cells, location: location)
+      // A spreadsheet may quote every cell. Otherwise quotes belong to the text, such as a line of code.
+      let isQuoted = cells.allSatisfy { $0.hasPrefix("\"") && $0.hasSuffix("\"") }
+      let plain =
+        isQuoted ? cells.map { String($0.dropFirst().dropLast()).replacing("\"\"", with: "\"") } : cells
+      return TableRow(cells: plain, location: location)
     }
   }
 }

@@ -32,7 +32,7 @@ struct DesignTests {
   }
 
   @Test func `Each design needs a mutant or a reason for each common mistake`() throws {
-    let report = try gaps(mistakes: "\u{FEFF}1A.1\town\t\r\n\r\n1A.3\tnone: it has no timer\r\n")
+    let report = try gaps(mistakes: "\u{FEFF}\"1a.1\"\t\"own\"\t\r\n\r\n1A.3\tnone: it has no timer\r\n")
     #expect(report.contains("reference: 1 planted, 1 not applicable\n  ✘ not planted: 1A.2 1A.4 1A.5 1B.1"))
     #expect(report.contains("other: 1 planted, 0 not applicable\n  ✘ not planted: 1A.1 1A.3"))
   }

@@ -32,7 +32,7 @@ package struct PlantedMistakes {
     }
     let table = design.mutantFolder.appendingPathComponent("mistakes.tsv")
     for row in try TableRow.all(in: table, columns: ["mistake", "mutant or \"none: REASON\""]) {
-      let (mistake, name) = (row.cells[0], row.cells[1])
+      let (mistake, name) = (row.cells[0].uppercased(), row.cells[1])
       guard listed.contains(mistake) else {
         throw LabError("\(row.location): the handouts of \(suite.week) have no mistake \(mistake)")
       }
