@@ -75,8 +75,9 @@ extension Stage {
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 1, concurrency: .siblings))
+      trial, StoreBehaviour(keys: trial.isExtended ? 4 : 1, concurrency: .siblings))
     try clients.start()
+    if trial.isExtended { return try clients.requireRepairOfMissingKeys() }
     try clients.demandRead(0, by: 0)
     try clients.demandWrite(0, by: 0)
     for round in 0..<3 {
@@ -103,6 +104,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .extended(oneIn: 6, clusterSizes: [3, 4])
 
   private static let delete = Scenario(
     "2D.delete", "deleted values stay deleted after a long replica outage", points: 4,
@@ -176,6 +178,23 @@ extension Stage {
 }
 
 extension StoreClients {
+  /// Requires a read to repair a replica that missed every write to the key.
+  fileprivate func requireRepairOfMissingKeys() throws {
+    for key in 0..<behaviour.keys {
+      let holders = trial.choices.shuffled(try locate(Self.key(key), askingNode: 1))
+      trial.isolate([holders[0]])
+      try demandWrite(key, by: 0, through: holders[1], nodes: 2)
+      try trial.advance(milliseconds: trial.choices.next(in: 4_000...6_000))
+      trial.heal()
+      // With one replica isolated, anti-entropy is less likely to hide a missing repair.
+      trial.isolate([holders[2]])
+      reachable = trial.nodes.filter { $0 != holders[2] }
+      try demandRead(key, by: 1, nodes: 2)
+      try awaitRepair()
+      try requireKnowing(key, [holders[0]])
+    }
+  }
+
   /// Lets as much time pass as a repair may take, and a little more: who looks at the time twice a second only sends it at the
   /// very end. A smaller run waits as long: sooner, nobody promises it.
   fileprivate func awaitRepair() throws {

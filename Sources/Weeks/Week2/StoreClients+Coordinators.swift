@@ -30,7 +30,24 @@ extension StoreClients {
     try raiseTheFallen()
     try read(0, by: 1, through: holders[1], quorum: 2)
     try judge()
+    try writeThroughNonReplicaWhileReplicaCrashes()
     try closeInCalm()
+  }
+
+  /// Crashes the only replica that a non-replica coordinator can reach during a write, and then reads from all replicas.
+  private func writeThroughNonReplicaWhileReplicaCrashes() throws {
+    let holders = trial.choices.shuffled(try locate(Self.key(1), askingNode: 1))
+    guard let coordinator = trial.nodes.first(where: { !holders.contains($0) }) else { return }
+    trial.partition([
+      [coordinator, holders[0]], trial.nodes.filter { $0 != coordinator && $0 != holders[0] },
+    ])
+    strikeHalfway([holders[0]])
+    try write(1, through: coordinator, quorum: 1)
+    // The coordinator's retries could otherwise replace the lost copy.
+    trial.isolate([coordinator])
+    try raiseTheFallen()
+    try read(1, by: 1, through: holders[0], quorum: replicas)
+    try judge()
   }
 
   /// Requires every node to accept a sloppy write with W = 1 while it reaches no other node.
