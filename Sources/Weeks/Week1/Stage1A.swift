@@ -69,7 +69,10 @@ extension Stage {
     program: "raft", clusterSizes: [3, 4, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial)
-    if trial.isExtended { return try cluster.deliverVotesInLaterTerm() }
+    if trial.isExtended {
+      try cluster.deliverVotesInLaterTerm()
+      return try cluster.electAfterLongQuorumLoss()
+    }
     let minority = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(trial.nodeCount / 2))
     let rest = trial.nodes.filter { !minority.contains($0) }
     // From the start on the groups cannot hear each other; half of an even number is no majority either.

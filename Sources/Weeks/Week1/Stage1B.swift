@@ -93,7 +93,9 @@ extension Stage {
     }
     trial.heal()
     try cluster.agree(on: 2)
+    if trial.isExtended { try cluster.reelectFormerLeader() }
   }
+  .extended(oneIn: 10, clusterSizes: [3])
 
   private static let rejoin = Scenario(
     "1B.rejoin", "rejoining nodes discard conflicting entries and catch up", points: 3, program: "raft",

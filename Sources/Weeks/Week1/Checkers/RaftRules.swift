@@ -103,6 +103,26 @@ extension RaftSafety {
     throw differentPrefix(node, index, mark.term, previousTerm, known)
   }
 
+  /// The first entry after a new snapshot must follow the committed entry at which the snapshot ends.
+  mutating func checkSuffixAfterSnapshot(_ node: Int, _ state: RaftState) throws(Violation) {
+    let index = state.snapshotIndex
+    guard index < min(state.lastIndex, logs[node].count), logs[node][index] != .unseen,
+      let last = committed(at: index)
+    else { return }
+    do {
+      try checkLogMatching(node, index + 1, last.term)
+    } catch {
+      throw Violation(
+        .logMatching,
+        seen: """
+          A node must discard its whole log if it conflicts with a snapshot. \(name(node)) installed a \
+          snapshot that ends at index \(index) in term \(last.term), but kept entries that followed an \
+          entry of another term at that index.
+          """,
+        subjects: [Subject(.entry, index + 1), Subject(.entry, index)], nodes: [node])
+    }
+  }
+
   private func differentContent(_ node: Int, _ other: Int, _ index: Int, _ term: Int) -> Violation {
     Violation(
       .logMatching,

@@ -154,6 +154,7 @@ public struct RaftSafety: Sendable {
       try checkCommit(node, from: before, to: state, changedFrom: changedFrom)
       members[node].changedFrom = .max
     }
+    if state.snapshotIndex > before.snapshotIndex { try checkSuffixAfterSnapshot(node, state) }
     if state.role == .leader, before.role != .leader || before.term != state.term {
       try checkLeaderCompleteness(node, state)
     }
