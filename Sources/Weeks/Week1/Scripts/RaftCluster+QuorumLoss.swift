@@ -3,12 +3,12 @@ import Runner
 
 /// Scripts in which every node is isolated, and then only a bare majority reconnects.
 extension RaftCluster {
-  /// Elections fail for a minute, so a node that backs off without a cap or gives up misses the end of the outage.
+  /// Elections fail for 30 to 60 s, so a node that backs off without a cap or gives up misses the end of the outage.
   func electAfterLongQuorumLoss() throws {
     // Let a no-op reach every node, so that any of them can win.
     try trial.advance(milliseconds: 2 * Self.roundMilliseconds)
     trial.isolate(Array(trial.nodes))
-    try trial.advance(milliseconds: 60_000)
+    try trial.advance(milliseconds: trial.choices.next(in: 30_000...60_000))
     let connected = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(trial.majority))
     trial.isolate(trial.nodes.filter { !connected.contains($0) })
     try awaitLeader(among: connected)
