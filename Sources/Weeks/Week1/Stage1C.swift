@@ -48,6 +48,7 @@ extension Stage {
     clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial)
+    if trial.isExtended { return try cluster.requestVotesAcrossRestarts() }
     // Delays of the length of a timeout: several candidates ask in one term.
     trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
     let strikes = cluster.strike(
@@ -64,6 +65,7 @@ extension Stage {
     try strikes.end()
     try cluster.calm()
   }
+  .extended(oneIn: 16, clusterSizes: [5])
 
   private static let figure8 = Scenario(
     "1C.figure8", "Figure 8 of the paper, step by step", points: 2, program: "raft", clusterSizes: [5]

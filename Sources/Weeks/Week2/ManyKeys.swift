@@ -18,6 +18,19 @@ final class ManyKeys {
     self.names = names
   }
 
+  /// Requires keys that are empty or contain common separators to survive a restart of all nodes.
+  static func requireUnusualKeysAfterRestart(_ trial: Trial) throws {
+    let names = ["", "/", "cart/1/2", "cart:1|2", "cart-1_2.3", "장바구니 #1"]
+    let store = ManyKeys(trial, named: names)
+    try trial.always {
+      try store.write(names.indices, quorum: 2)
+      for node in trial.nodes { trial.crash(node) }
+      trial.boot(trial.nodes)
+      try trial.advance(milliseconds: 1)
+      try store.requireNewest(names.indices, through: 1, quorum: 2, citing: .acknowledgedWritesVisible)
+    }
+  }
+
   private func key(_ number: Int) -> String { names?[number] ?? KeyRange.key(10_000 + number) }
 
   /// Writes each key once, through one node after the other, and waits until all are stored.

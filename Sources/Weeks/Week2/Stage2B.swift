@@ -23,14 +23,7 @@ extension Stage {
       servers = trial.choices.shuffled(servers)
       let isThere = run.members().contains(servers[0])
       if isThere, run.members().count > 1 { try run.remove(servers[0]) } else { try run.add(servers[0]) }
-      try run.requireSame(
-        try run.lists(1), try run.owners().map { [$0] }, .ownerFirst
-      ) { key, actual, expected in
-        """
-        The preference list of key \(key) must start with its owner, \(expected), but it starts with \
-        \(actual).
-        """
-      }
+      try run.requireOwnerFirst()
     }
   }
   .extended(oneIn: 10)
@@ -208,6 +201,7 @@ extension Stage {
       trial, keys: 150, hash: PlacementHash(seed: trial.choices.next(), bits: bits))
     let servers = run.servers(trial.isExtended ? 8 : 4)
     let lists = try run.buildAlike(servers)
+    if trial.isExtended { try run.requireOwnerFirst() }
     // Whoever goes takes nothing of the others' along.
     let gone = servers[trial.choices.next(in: 0...3)]
     try run.remove(gone)
@@ -241,6 +235,17 @@ extension Stage {
 }
 
 extension PlacementRun {
+  fileprivate func requireOwnerFirst() throws {
+    try requireSame(
+      try lists(1), try owners().map { [$0] }, .ownerFirst
+    ) { key, actual, expected in
+      """
+      The preference list of key \(key) must start with its owner, \(expected), but it starts with \
+      \(actual).
+      """
+    }
+  }
+
   /// Lets every probe add the same servers, each in an order of its own, and one more that goes again. Returns the whole
   /// preference lists, which must be alike.
   @discardableResult

@@ -16,6 +16,7 @@ extension Stage {
   ) { trial in
     let clients = StoreClients(trial)
     try clients.start()
+    if trial.isExtended { return try ManyKeys.requireUnusualKeysAfterRestart(trial) }
     try clients.requireOnePlacement()
     for round in 0..<6 {
       let key = round % 3
@@ -28,6 +29,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .extended(oneIn: 26, clusterSizes: [3, 4])
 
   private static let lag = Scenario(
     "2C.lag", "requests do not wait for a replica that lags by seconds", points: 3,

@@ -189,7 +189,9 @@ extension StoreClients {
       // With one replica isolated, anti-entropy is less likely to hide a missing repair.
       trial.isolate([holders[2]])
       reachable = trial.nodes.filter { $0 != holders[2] }
-      try demandRead(key, by: 1, nodes: 2)
+      // With R = 1 through the stale replica, the newer record arrives after the reply to the client.
+      let isLocal = key.isMultiple(of: 2)
+      try demandRead(key, by: 1, through: isLocal ? holders[0] : nil, quorum: isLocal ? 1 : nil, nodes: 2)
       try awaitRepair()
       try requireKnowing(key, [holders[0]])
     }
