@@ -133,7 +133,8 @@ let package = Package(
       exclude: ["install", "setup.sh"],
       sources: ["CourseFiles.swift"],
       resources: [
-        .copy("LabKit"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
+        .copy("LabKit"), .copy("Python"), .copy("week0-lost-reply"), .copy("week1-raft"),
+        .copy("week2-store"),
         .copy("week3-events"),
         .copy("week4-chaos"), .copy("byzantine-faults"), .copy("Manual"), .copy("Messages"), .copy("Pages"),
       ]),

@@ -39,11 +39,22 @@ while consumer.committed(partition) != 3:
     consumer.unsubscribe()
 admin = KafkaAdminClient(**options)
 offsets = admin.list_consumer_group_offsets("payments")
-print("committed", consumer.committed(partition), {p.topic: o.offset for p, o in offsets.items() if o.offset > 0})
+print(
+    "committed",
+    consumer.committed(partition),
+    {p.topic: o.offset for p, o in offsets.items() if o.offset > 0},
+)
 
 member = KafkaConsumer("orders", group_id="mine", **options)
 print("join", refusal(lambda: member.poll(60_000)))
 print("commit", refusal(lambda: consumer.commit({partition: OffsetAndMetadata(1, "")})))
-print("create", refusal(lambda: admin._send_request_to_controller(CreateTopicsRequest[0]([("new", 1, 1, [], [])], 1000))))
+print(
+    "create",
+    refusal(
+        lambda: admin._send_request_to_controller(
+            CreateTopicsRequest[0]([("new", 1, 1, [], [])], 1000)
+        )
+    ),
+)
 compressing = KafkaProducer(compression_type="gzip", **options)
 print("gzip", refusal(lambda: compressing.send("orders", b"a" * 1000).get(60)) and "failed")

@@ -23,11 +23,17 @@ package enum Doctor {
   }
 
   /// Runs the checks in order, and reports each as it ends. Those that need a compiler are skipped without one.
-  package static func examine(_ report: (Finding) -> Void) {
+  package static func examine(languagesInUse: Set<String> = [], _ report: (Finding) -> Void) {
     let toolchain = check(
       Text(verbatim: "swift"),
       "Install Swift 6 from swift.org. With swiftly, run: swiftly install --use latest", swift)
-    report(toolchain)
+    let others = ProgrammingLanguages.all.dropFirst().map { language in
+      check(Text(verbatim: language.id), "Only `lab start --\(language.id)` needs it.") {
+        let tools = try language.tools()
+        return "\(tools.version) in \(tools.root.path)"
+      }
+    }
+    reportLanguages(standard: toolchain, others: others, used: languagesInUse, to: report)
     let courseFiles = check(
       "course files", "Unpack the whole archive again, and keep bin, lib and share together."
     ) {
@@ -46,12 +52,31 @@ package enum Doctor {
     report(runtime())
     report(check("records", "Check that the temporary folder is writable and not full.", records))
     report(check("processes", "Run: sudo mount -t proc proc /proc", processes))
-    if toolchain.status == .passed { report(sandbox()) }
+    report(sandbox())
+    guard toolchain.status == .passed else { return }
     let debugger = DebuggerCheck.start()
     report(
       Finding(
         topic: "debugger", status: debugger.runs ? .passed : .warning, text: Text(verbatim: debugger.said),
         advice: debugger.runs ? nil : DebuggerCheck.mending(debugger.said)))
+  }
+
+  /// A missing language is a failure only if no other one works, or if the current course folder uses it.
+  private static func reportLanguages(
+    standard: Finding, others: [Finding], used: Set<String>, to report: (Finding) -> Void
+  ) {
+    let findings = Array(zip(ProgrammingLanguages.all, [standard] + others))
+    let working = findings.first { $0.1.status == .passed }?.0
+    for (language, finding) in findings {
+      guard finding.status == .failed, let working, !used.contains(language.id) else {
+        report(finding)
+        continue
+      }
+      let limit: Text = "Without it, you can do only the weeks that are available in \(working.name)."
+      let isStandard = language.id == ProgrammingLanguages.standard.id
+      let advice = [finding.advice, isStandard ? limit : nil].compactMap(\.self).joined(by: "\n  ")
+      report(Finding(topic: finding.topic, status: .warning, text: finding.text, advice: advice))
+    }
   }
 
   private static func check(_ topic: Text, _ advice: Text, _ test: () throws -> Text) -> Finding {

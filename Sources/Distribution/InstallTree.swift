@@ -40,6 +40,7 @@ package struct InstallTree {
     // Installing must work without a usable compiler, so that `lab doctor` is there to say what is wrong.
     try LabKitProducts.prebuilt(of: layout.courseFiles.appendingPathComponent("LabKit"))?
       .copy(to: layout.compiledLabKit)
+    try? EngineLibrary.write(to: layout.libraries)
     try writeProgram(to: layout)
     try Data(ThirdPartyNotices.text().utf8).write(to: layout.notices)
     for (shell, path) in Self.completionPaths {

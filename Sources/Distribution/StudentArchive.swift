@@ -28,6 +28,8 @@ package struct StudentArchive {
     defer { for file in [work, partial] { try? files.removeItem(at: file) } }
     let layout = InstallLayout(prefix: work.appendingPathComponent(Self.folderName))
     try tree.write(to: layout)
+    // An installation can link it later, but a student may have no toolchain.
+    try EngineLibrary.write(to: layout.libraries)
     try strip(layout)
     try DevContainer.writeDefinition(to: layout.prefix.appendingPathComponent("devcontainer"))
     try writeInstallPages(to: layout)

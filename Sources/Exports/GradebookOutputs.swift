@@ -152,14 +152,15 @@ package struct GradebookOutputs {
 
   package func plagiarismFolder(_ path: String) throws {
     let item = try neededItem("--jplag")
-    let starter = try open.suites(of: item).reduce(into: [String: Data]()) {
+    let suites = try open.suites(of: item).flatMap { $0.languages.map($0.written(in:)) }
+    let starter = try suites.reduce(into: [String: Data]()) {
       $0.merge(try GradedPackage.starter(of: $1)) { $1 }
     }
     let folder = PlagiarismFolder(folder: URL(fileURLWithPath: path))
-    let count = try folder.write(
+    let (count, commands) = try folder.write(
       open.grades(of: item), item: item, from: open.gradebook, starter: starter)
     try done("\(count) submissions are in \(path). Compare them with:", "JPlag")
-    Screen.say(verbatim: folder.command)
+    for command in commands { Screen.say(verbatim: command) }
   }
 
   package func gradescopeAutograder(_ path: String, minutes: Int) throws {
@@ -198,10 +199,10 @@ package struct GradebookOutputs {
 
   private func feedback(_ grades: ClassGrades, _ item: GradeItem) throws -> [StudentFeedback] {
     let (scores, released) = (try open.scores(of: item), try open.gradebook.releasedStages())
-    return grades.rows.map { row in
+    return try grades.rows.map { row in
       let due = row.pieces(of: item).filter { $0.isVisible(at: grades.now, released: released) }
       let own = Grade(name: item.name, combining: due).scores(among: scores)
-      return StudentFeedback(grades, row: row, item: item, scores: own)
+      return try StudentFeedback(grades, row: row, item: item, scores: own).usingCodeNames(from: open)
     }
   }
 

@@ -64,7 +64,12 @@ public struct GradescopeAutograder {
   }
 
   private var setup: String {
-    let builds = suites.map { "lab/Labs/\($0.folder) --week \($0.week)" }.map {
+    let starters = suites.flatMap { suite in
+      suite.languages.map {
+        "lab/Labs/\(suite.folder)\($0.layout.subfolder.map { "/" + $0 } ?? "") --week \(suite.week)"
+      }
+    }
+    let builds = starters.map {
       "grade \($0) || LAB_STUDENT_USER=nobody grade \($0) --unsandboxed"
     }
     return """
@@ -75,7 +80,7 @@ public struct GradescopeAutograder {
       export DEBIAN_FRONTEND=noninteractive
       apt-get update
       apt-get install -y --no-install-recommends bubblewrap ca-certificates curl git libsqlite3-dev sqlite3 zlib1g-dev \\
-        build-essential libcurl4-openssl-dev libedit2 libncurses-dev libpython3-dev libxml2-dev pkg-config tzdata unzip
+        build-essential libcurl4-openssl-dev libedit2 libncurses-dev libpython3-dev libxml2-dev pkg-config python3 tzdata unzip
       if ! command -v swift >/dev/null; then
         . /etc/os-release
         version=${SWIFT_VERSION:-6.3.1}

@@ -2,6 +2,7 @@ import Foundation
 import Intake
 import Platform
 import Records
+import Runner
 import Submissions
 
 /// The files that no output may replace: gradebooks, settings, rosters and submissions, by any path or link.
@@ -83,7 +84,7 @@ public struct ProtectedFiles {
       return "a course's private scenarios"
     }
     if (resolved as NSString).lastPathComponent == GradescopeExport.fileName { return InputFile.times }
-    if resolved.hasSuffix(".swift") { return "source code" }
+    if ProgrammingLanguages.of(source: resolved) != nil { return "source code" }
     if FeedbackUpload.wrote(file) { return nil }
     if (try? ArchiveFormat(of: OpenFile(file.fileDescriptor))) != nil { return "an archive or a workbook" }
     if (try? file.read(upToCount: 16)) == Data("SQLite format 3\0".utf8) { return "a database" }

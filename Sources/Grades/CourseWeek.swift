@@ -16,6 +16,8 @@ public struct CourseWeek: Sendable, Equatable {
   public var isOptional = false
   /// Whether it stands for an assignment that a person marks. That has a place in the total as a week has.
   public var isMarked: Bool = false
+  /// The ids of the programming languages that it has a starter for.
+  private(set) var programmingLanguages: [String] = [ProgrammingLanguages.standard.id]
   /// The titles of the suite's stages and scenarios, by their ids.
   private var titles: [String: Text] = [:]
 
@@ -31,6 +33,7 @@ public struct CourseWeek: Sendable, Equatable {
       week: suite.week, title: suite.title, maxPoints: suite.maxPoints, requirements: suite.requirements)
     stages = suite.stages.map(StageOutline.init)
     isOptional = suite.kind != .core
+    programmingLanguages = suite.languages.map(\.id)
     for stage in suite.stages {
       titles[stage.id] = stage.title
       for scenario in stage.scenarios { titles[scenario.id] = scenario.title }

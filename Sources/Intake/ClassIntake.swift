@@ -56,7 +56,9 @@ public struct ClassIntake {
     scope = options.scope(in: week)
     labels = options.labels(for: week)
     teams = try RecordedTeams(gradebook, scope: scope, isUpdating: options.updatesTeams)
-    opener = SubmissionOpener(for: terms.suite, course: options.course, isSandboxed: terms.isSandboxed)
+    opener = SubmissionOpener(
+      for: terms.suite, course: options.course, accepting: options.settings.languages(of: terms.suite),
+      isSandboxed: terms.isSandboxed)
     recorder = try SubmissionRecorder(gradebook, terms: terms, options: options)
     let inputs = try gradebook.inputs()
     let tables = Set(inputs.filter { !$0.digest.isEmpty }.map(\.path))
@@ -263,8 +265,7 @@ public struct ClassIntake {
         report.remarks.append("\(owned.student.id) gets no points for \(owned.file.path): it \(refusal)")
         add(owned, time: time, problem: "refused: it \(refusal)")
       } else {
-        let hasCopies = if case .severalCopies = refusal.innermost { true } else { false }
-        hold(owned, "it \(refusal)", hasSeveralCopies: hasCopies)
+        hold(owned, "it \(refusal)", hasSeveralCopies: refusal.offersFolders)
       }
     }
   }

@@ -1,5 +1,6 @@
 import Foundation
 import Platform
+import Runner
 import Submissions
 
 /// A folder or file among the paths that the instructor named, before anything is known about its owner or content.
@@ -124,7 +125,10 @@ struct FoundFile {
   }
 
   private static func holdsWeek(_ folder: String, _ labels: [String]) -> Bool {
-    (["Package.swift", "Sources"] + labels.map { $0 + "/Sources" }).contains {
+    let signs = ProgrammingLanguages.all.map(\.layout).flatMap { layout -> [String] in
+      [layout.manifest, layout.sourceFolder] + labels.map { $0 + "/" + layout.sourceFolder }
+    }
+    return signs.contains {
       FileManager.default.fileExists(atPath: folder + "/" + $0)
     }
   }
@@ -144,7 +148,7 @@ struct FoundFile {
 
   /// A folder has changed when the newest file in it has.
   private static func lastChange(of place: URL, isFolder: Bool) -> Date {
-    let keys: Set<URLResourceKey> = [.contentModificationDateKey, .isRegularFileKey]
+    let keys: Set<URLResourceKey> = [.contentModificationDateKey, .isRegularFileKey, .isDirectoryKey]
     guard isFolder else {
       return (try? place.resourceValues(forKeys: keys))?.contentModificationDate ?? .distantPast
     }
@@ -152,10 +156,12 @@ struct FoundFile {
     let walk = FileManager.default.enumerator(
       at: place, includingPropertiesForKeys: Array(keys), options: [.skipsHiddenFiles])
     // A submission with more files is refused when it is read.
-    for case let file as URL in (walk?.prefix(SubmissionLimits().files * 2)).map(Array.init) ?? [] {
-      guard let values = try? file.resourceValues(forKeys: keys), values.isRegularFile == true else {
-        continue
-      }
+    for _ in 0..<SubmissionLimits().files * 2 {
+      guard let file = walk?.nextObject() as? URL else { break }
+      guard let values = try? file.resourceValues(forKeys: keys) else { continue }
+      // Running the tests writes to caches, which must not make a submission late.
+      if values.isDirectory == true, GeneratedFolders.contains(file) { walk?.skipDescendants() }
+      guard values.isRegularFile == true else { continue }
       latest = max(latest, values.contentModificationDate ?? .distantPast)
     }
     return latest

@@ -44,7 +44,8 @@ struct SubmissionRecorder {
       NewSubmission(
         student: student, week: week, digest: sources.digest, files: sources.files,
         receivedMilliseconds: time.milliseconds,
-        dropped: Self.lines(for: sources.dropped.filter { !isInOtherPart($0) }), source: file.source,
+        dropped: Self.lines(for: sources.dropped.filter { !isInOtherPart($0) }, in: sources.language),
+        source: file.source,
         timeSource: time.source, assignment: scope.assignment, stages: scope.stages), from: file,
       at: time)
     if recorded[student]?.count != count { studentsWithNewWork.insert(student) }
@@ -113,9 +114,9 @@ struct SubmissionRecorder {
   }
 
   /// What was left out, a line each; handouts, notes and the like in one.
-  private static func lines(for dropped: [DroppedFile]) -> [String] {
-    let code = dropped.filter { $0.reason != .notSwift }.map { "\($0.path): \($0.reason.description)" }
+  private static func lines(for dropped: [DroppedFile], in language: any ProgrammingLanguage) -> [String] {
+    let code = dropped.filter { $0.reason != .notSource }.map { "\($0.path): \($0.reason.description)" }
     let others = dropped.count - code.count
-    return code + (others > 0 ? ["\(others) files without Swift code"] : [])
+    return code + (others > 0 ? ["\(others) files without \(language.name) code"] : [])
   }
 }

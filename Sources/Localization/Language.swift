@@ -5,6 +5,8 @@ import Synchronization
 package enum Language {
   private static let selected: Mutex<Translator?> = Mutex(nil)
   @TaskLocal private static var scoped: Translator?
+  private static let selectedNames: Mutex<CodeNames> = Mutex(CodeNames())
+  @TaskLocal private static var scopedNames: CodeNames?
 
   /// The translator of the selected language; nil for English.
   package static var translator: Translator? { scoped ?? selected.withLock { $0 } }
@@ -19,6 +21,17 @@ package enum Language {
   package static func using<Result>(_ translator: Translator, _ body: () throws -> Result) rethrows -> Result
   {
     try $scoped.withValue(translator, operation: body)
+  }
+
+  /// What the code spans in templates are replaced with.
+  static var codeNames: CodeNames { scopedNames ?? selectedNames.withLock { $0 } }
+
+  /// Selects the names of the student's programming language.
+  package static func select(names: CodeNames) { selectedNames.withLock { $0 = names } }
+
+  /// Uses a programming language's names on the current task, for the duration of `body`.
+  package static func using<Result>(names: CodeNames, _ body: () throws -> Result) rethrows -> Result {
+    try $scopedNames.withValue(names, operation: body)
   }
 
   /// A translator with the runner's catalog and each week's; nil if the language has none.

@@ -1,22 +1,23 @@
 extension Text {
   /// The message in a translator's language, or in English without one.
-  package func rendered(by translator: Translator?) -> String {
+  package func rendered(by translator: Translator?, names: CodeNames? = nil) -> String {
     var result = ""
-    render(into: &result, translator)
+    render(into: &result, translator, names)
     return result
   }
 
-  private func render(into result: inout String, _ translator: Translator?) {
+  private func render(into result: inout String, _ translator: Translator?, _ names: CodeNames?) {
     switch content {
     case .verbatim(let value): result += value
-    case .sequence(let parts): for part in parts { part.render(into: &result, translator) }
+    case .sequence(let parts): for part in parts { part.render(into: &result, translator, names) }
     case .template(let template, let arguments):
       let translation = translator?.translation(of: template)
+      let shown = names?.applied(to: translation ?? template) ?? translation ?? template
       guard !arguments.isEmpty else {
-        result += translation ?? template
+        result += shown
         return
       }
-      let pieces = (translation ?? template).utf8.split(
+      let pieces = shown.utf8.split(
         separator: UInt8(ascii: "{"), omittingEmptySubsequences: false)
       result += Substring(pieces[0])
       for piece in pieces.dropFirst() {
@@ -26,7 +27,7 @@ extension Text {
           result += "{" + Substring(piece)
           continue
         }
-        arguments[index].render(into: &result, translator)
+        arguments[index].render(into: &result, translator, names)
         let rest = Substring(piece[end...].dropFirst())
         result += translation == nil ? String(rest) : KoreanParticle.resolved(rest, after: result)
       }

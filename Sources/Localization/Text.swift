@@ -25,7 +25,7 @@ public struct Text: Sendable {
   public var english: String { rendered(by: nil) }
 
   /// The message in the selected language.
-  public var localized: String { rendered(by: Language.translator) }
+  public var localized: String { rendered(by: Language.translator, names: Language.codeNames) }
 
   /// Whether it shows nothing.
   public var isEmpty: Bool { english.isEmpty }

@@ -12,7 +12,7 @@ public struct LabError: Error, Sendable, TextConvertible {
   public init(translatable text: Text) { self.text = text }
 
   /// Creates an error that refers to `lab doctor`. The finding has no final period.
-  init(doctorFinding finding: Text) {
+  package init(doctorFinding finding: Text) {
     self.init(translatable: "\(finding); `lab doctor` says more.")
     doctorFinding = finding + "."
   }

@@ -44,6 +44,15 @@ package struct StudentSettings {
     }
   }
 
+  /// Warns if the course does not accept a week in the suite's language. It is no error, because the instructor can make an exception.
+  package func warnUnlessAccepted(_ suite: Suite) {
+    let accepted = settings.languages(of: suite).map(\.name)
+    guard !accepted.contains(suite.language.name) else { return }
+    Screen.warn(
+      "your course accepts \(suite.week) only in \(accepted.joined(separator: ", ")). Work in \(suite.language.name) is not graded unless your instructor makes an exception."
+    )
+  }
+
   /// What each stage is worth, by its id.
   package var worth: [String: StageWorth] {
     Dictionary(

@@ -30,6 +30,7 @@ public struct EntryPoint: Sendable, Equatable, TextConvertible {
 
   /// The entry points in a source file. What this does not find, the compiler still may.
   package static func all(in source: Data, file: String) -> [EntryPoint] {
+    guard file.hasSuffix(".swift") else { return [] }
     var text = SwiftText(source)
     var found: [EntryPoint] = []
     var firstCodeLine: Int?

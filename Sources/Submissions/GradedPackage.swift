@@ -9,16 +9,20 @@ public enum GradedPackage {
   /// Manifest, entry point and LabKit are those that this `lab` brings. Files that are the same already are left alone, so
   /// that a build can go on from the one before; all others of the week go.
   public static func write(_ sources: [String: Data], for suite: Suite, to folder: URL) throws -> Course {
+    let suite = suite.written(like: sources.keys)
+    let layout = suite.language.layout
     let files = FileManager.default
     let course = Course(folder: folder)
     let resources = try CourseFiles.folder()
     try files.createDirectory(at: course.hidden, withIntermediateDirectories: true)
     _ = try course.refreshLabKit(from: resources)
-    let starter = try suite.starterFolder()
+    let starter = try suite.codeFolder(in: suite.starterFolder())
     var contents = sources
     // The manifest names the tests, and is refused where they are missing.
     for path in try Course.sourceFiles(in: starter)
-    where path == "Package.swift" || path.hasPrefix("Tests/") || path.hasPrefix("Sources/\(suite.product)/") {
+    where path == layout.manifest || path.hasPrefix(layout.testFolder)
+      || path.hasPrefix(layout.entryPoint(of: suite))
+    {
       contents[path] = try Data(contentsOf: starter.appendingPathComponent(path))
     }
     let week = course.folder(of: suite)
@@ -36,10 +40,10 @@ public enum GradedPackage {
     return course
   }
 
-  /// The modules as students receive them.
+  /// The modules as students receive them, in the suite's language.
   package static func starter(of suite: Suite) throws -> [String: Data] {
-    let starter = try suite.starterFolder()
-    let folders = suite.modules.map { "Sources/\($0)/" }
+    let starter = try suite.codeFolder(in: suite.starterFolder())
+    let folders = suite.language.layout.moduleFolders(of: suite)
     var contents: [String: Data] = [:]
     for path in try Course.sourceFiles(in: starter) where folders.contains(where: path.hasPrefix) {
       contents[path] = try Data(contentsOf: starter.appendingPathComponent(path))

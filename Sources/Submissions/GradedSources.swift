@@ -2,7 +2,7 @@ import Foundation
 import Platform
 import Runner
 
-/// The part of a submission that is graded: every Swift file of the week's modules, and nothing else.
+/// The part of a submission that is graded: every source file of the week's modules in one language, and nothing else.
 public struct GradedSources: Sendable, Equatable {
   /// Contents by path in the week's package: `Sources/Raft/Raft.swift`.
   public let files: [String: Data]
@@ -13,15 +13,21 @@ public struct GradedSources: Sendable, Equatable {
   /// What the student says beside the code, if there is a `SUBMISSION.md`.
   public let form: SubmissionForm?
 
+  /// The language of `files`.
+  public var language: any ProgrammingLanguage { ProgrammingLanguages.of(sources: files.keys) }
+
   /// Finds the week in what was handed in, at whatever depth it lies.
   ///
   /// Throws if there is nothing to grade, if it is not clear what, or if a module holds a program of its own.
   ///
-  /// - Parameter folder: The copy of the week to take, if the instructor chose one.
-  public init(_ submitted: SubmittedFiles, for suite: Suite, folder: String? = nil) throws(SubmissionRefusal)
-  {
-    let folders = suite.modules.map { "Sources/\($0)/" }
-    let root = try WeekCopies(in: submitted, of: suite).root(chosen: folder)
+  /// `folder` is the copy of the week to take, if the instructor chose one. By default, all of the week's languages are accepted.
+  public init(
+    _ submitted: SubmittedFiles, for week: Suite, folder: String? = nil,
+    accepting languages: [any ProgrammingLanguage]? = nil
+  ) throws(SubmissionRefusal) {
+    let (suite, root) = try SubmittedWeek(in: submitted, of: week).graded(
+      chosen: folder, accepted: languages ?? week.languages)
+    let folders = suite.language.layout.moduleFolders(of: suite)
     var files: [String: Data] = [:]
     var dropped: [DroppedFile] = []
     for (path, content) in submitted.files {
@@ -30,7 +36,7 @@ public struct GradedSources: Sendable, Equatable {
         continue
       }
       let own = String(path.dropFirst(root.count))
-      if let reason = DroppedFile.Reason(own, folders: folders, product: suite.product) {
+      if let reason = DroppedFile.Reason(own, in: suite) {
         dropped.append(DroppedFile(path: path, reason: reason))
       } else {
         files[own] = content
@@ -68,10 +74,10 @@ public struct DroppedFile: Sendable, Equatable {
     case tests
     /// The program around the student's modules, which the grader brings.
     case entryPoint
-    /// Swift code of another target: a plugin, a macro, a module of the student's own.
+    /// Code of another target: a plugin, a macro, a module of the student's own.
     case otherTarget
-    /// No Swift code.
-    case notSwift
+    /// No code in the submission's language.
+    case notSource
     /// It lies beside the week's folder.
     case outsideWeek
     case notRegular(EntryKind)
@@ -83,7 +89,7 @@ public struct DroppedFile: Sendable, Equatable {
       case .tests: "your own tests are not graded"
       case .entryPoint: "the course's own program is used"
       case .otherTarget: "not in a module of the week"
-      case .notSwift: "not Swift code"
+      case .notSource: "not source code"
       case .outsideWeek: "not in the week's folder"
       case .notRegular(let kind): kind.words
       }
@@ -92,20 +98,20 @@ public struct DroppedFile: Sendable, Equatable {
     /// Nil for what is graded.
     ///
     /// - Parameter path: Its path in the week's package.
-    fileprivate init?(_ path: String, folders: [String], product: String) {
-      if path.hasSuffix(".swift") {
-        if folders.contains(where: path.hasPrefix) { return nil }
-        if path == "Package.swift" || path.hasPrefix("Package@swift-") {
-          self = .manifest
-        } else if path.hasPrefix("Tests/") {
-          self = .tests
-        } else if path.hasPrefix("Sources/\(product)/") {
-          self = .entryPoint
-        } else {
-          self = .otherTarget
-        }
+    fileprivate init?(_ path: String, in suite: Suite) {
+      let layout = suite.language.layout
+      guard !layout.isStudentSource(path, of: suite) else { return nil }
+      if path == layout.manifest || path.hasPrefix((layout.manifest as NSString).deletingPathExtension + "@")
+      {
+        self = .manifest
+      } else if !path.hasSuffix(layout.sourceSuffix) {
+        self = .notSource
+      } else if path.hasPrefix(layout.testFolder) {
+        self = .tests
+      } else if path.hasPrefix(layout.entryPoint(of: suite)) {
+        self = .entryPoint
       } else {
-        self = .notSwift
+        self = .otherTarget
       }
     }
   }

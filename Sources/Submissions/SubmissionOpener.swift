@@ -7,11 +7,16 @@ public struct SubmissionOpener: Sendable {
   public var reader = SubmissionReader()
   private let suite: Suite
   private let otherWeeks: [Suite]
+  private let languages: [any ProgrammingLanguage]?
 
   /// Creates an opener for a week.
   ///
-  /// - Parameter course: The course's weeks, to recognize a submission for the wrong one.
-  public init(for suite: Suite, course: [Suite] = [], isSandboxed: Bool) {
+  /// With the weeks of the `course`, it recognizes a submission for the wrong one. By default, it accepts all of the week's languages.
+  public init(
+    for suite: Suite, course: [Suite] = [], accepting languages: [any ProgrammingLanguage]? = nil,
+    isSandboxed: Bool
+  ) {
+    self.languages = languages
     self.suite = suite
     otherWeeks = course.filter { $0.week != suite.week }
     reader.isSandboxed = isSandboxed
@@ -22,8 +27,11 @@ public struct SubmissionOpener: Sendable {
   /// - Parameter folder: The folder or inner archive that the instructor chose among several.
   public func sources(at path: String, folder: String? = nil) throws(SubmissionRefusal) -> GradedSources {
     let outer = try reader.read(path)
-    let archives = outer.files.filter { SubmissionName.isArchive($0.key) && (folder ?? $0.key) == $0.key }
-    guard !archives.isEmpty, folder != nil || !WeekCopies(in: outer, of: suite).hasWork else {
+    let week = SubmittedWeek(in: outer, of: suite)
+    let all = outer.files.filter { SubmissionName.isArchive($0.key) }
+    let chosen = all.filter { $0.key == folder }
+    let archives = chosen.isEmpty && !week.hasWork && !week.hasCopy(named: folder) ? all : chosen
+    guard !archives.isEmpty else {
       return try sources(in: outer, folder: folder)
     }
     guard archives.count <= reader.limits.innerArchives else {
@@ -37,7 +45,7 @@ public struct SubmissionOpener: Sendable {
       do throws(SubmissionRefusal) {
         let files = try inner.read(archive: content)
         inner.limits.subtract(files)
-        found.append((name, try sources(in: files, folder: nil)))
+        found.append((name, try sources(in: files, folder: folder)))
       } catch {
         // An archive of screenshots is not a problem, unless it is the only candidate.
         if refusal == nil || !error.isMissingSources { refusal = .inArchive(name, error) }
@@ -49,16 +57,16 @@ public struct SubmissionOpener: Sendable {
       }
       return first.sources
     }
-    if let refusal, !refusal.isMissingSources || WeekCopies(in: outer, of: suite).roots.isEmpty {
+    if let refusal, !refusal.isMissingSources || week.isEmpty {
       throw refusal
     }
     return try sources(in: outer, folder: nil)
   }
 
   private func sources(in files: SubmittedFiles, folder: String?) throws(SubmissionRefusal) -> GradedSources {
-    do { return try GradedSources(files, for: suite, folder: folder) } catch {
+    do { return try GradedSources(files, for: suite, folder: folder, accepting: languages) } catch {
       guard error.isMissingSources,
-        let other = otherWeeks.first(where: { !WeekCopies(in: files, of: $0).roots.isEmpty })
+        let other = otherWeeks.first(where: { !SubmittedWeek(in: files, of: $0).isEmpty })
       else { throw error }
       throw .otherWeek(other.week, expected: suite.week)
     }
@@ -92,6 +100,14 @@ extension SubmissionRefusal {
   package var isMissingSources: Bool { if case .noSources = innermost { true } else { false } }
 
   package var isOtherWeek: Bool { if case .otherWeek = innermost { true } else { false } }
+
+  /// Whether the instructor can resolve it by naming the folder to grade.
+  package var offersFolders: Bool {
+    switch innermost {
+    case .severalCopies, .severalLanguages, .excludedLanguage: true
+    default: false
+    }
+  }
 
   /// The cause, without the archive that it was found in.
   package var innermost: SubmissionRefusal {

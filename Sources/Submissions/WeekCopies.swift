@@ -2,11 +2,11 @@ import Foundation
 import Runner
 import Synchronization
 
-/// The copies of a week's package in a submission, and which of them is the student's work.
+/// The copies of a week's package in one language in a submission, and which of them is the student's work.
 struct WeekCopies {
   private let submitted: SubmittedFiles
-  private let suite: Suite
-  private let moduleFolders: [String]
+  let suite: Suite
+  let moduleFolders: [String]
   /// The folders that hold a copy, without a trailing slash. The submission's top level is "".
   let roots: Set<String>
 
@@ -15,13 +15,15 @@ struct WeekCopies {
   init(in submitted: SubmittedFiles, of suite: Suite) {
     self.submitted = submitted
     self.suite = suite
-    let folders = suite.modules.map { "Sources/\($0)/" }
+    let folders = suite.language.layout.moduleFolders(of: suite)
     moduleFolders = folders
     var roots: Set<String> = []
     for path in Array(submitted.files.keys) + submitted.irregular.keys.map({ $0 + "/" }) {
       let below = "/" + path
       let starts = folders.compactMap { below.firstRange(of: "/" + $0)?.lowerBound }
-      guard path.hasSuffix(".swift") || path.hasSuffix("/"), let start = starts.min() else { continue }
+      guard path.hasSuffix(suite.language.layout.sourceSuffix) || path.hasSuffix("/"),
+        let start = starts.min()
+      else { continue }
       roots.insert(String(below[..<start].dropFirst()))
     }
     self.roots = roots
@@ -34,21 +36,27 @@ struct WeekCopies {
   ///
   /// - Parameter chosen: The instructor's choice, with "." for the top level.
   func root(chosen: String?) throws(SubmissionRefusal) -> String {
-    guard !roots.isEmpty else {
-      let archives = submitted.files.keys.filter(SubmissionName.isArchive).sorted()
-      throw .noSources(expected: moduleFolders, archive: archives.first)
-    }
-    let candidates = roots.first { Self.name(of: $0) == chosen }.map { [$0] } ?? likeliest()
+    let candidates = root(named: chosen).map { [$0] } ?? likeliest()
     guard let first = candidates.first,
       candidates.dropFirst().allSatisfy({ sources(in: $0) == sources(in: first) })
     else { throw .severalCopies(candidates.map(Self.name)) }
     return first.isEmpty ? "" : first + "/"
   }
 
+  /// The copy that the instructor means, who names either its folder or its source folder.
+  func root(named name: String?) -> String? {
+    roots.first { Self.name(of: $0) == name } ?? roots.first { sourceFolder(in: $0) == name }
+  }
+
+  /// "hw/Sources". It tells apart two languages in the same folder.
+  func sourceFolder(in root: String) -> String {
+    (root + "/" + suite.language.layout.sourceFolder).split(separator: "/").joined(separator: "/")
+  }
+
   private static func name(of root: String) -> String { root.isEmpty ? "." : root }
 
   /// The copies that remain without untouched starters and backups.
-  private func likeliest() -> [String] {
+  func likeliest() -> [String] {
     guard roots.count > 1 else { return Array(roots) }
     func preferring(_ roots: Set<String>, _ isPreferred: (String) -> Bool) -> Set<String> {
       roots.contains(where: isPreferred) ? roots.filter(isPreferred) : roots
@@ -83,7 +91,8 @@ struct WeekCopies {
   private func sources(in root: String) -> [String: Data] {
     let prefix = root.isEmpty ? "" : root + "/"
     var sources: [String: Data] = [:]
-    for (path, content) in submitted.files where path.hasPrefix(prefix) && path.hasSuffix(".swift") {
+    for (path, content) in submitted.files
+    where path.hasPrefix(prefix) && path.hasSuffix(suite.language.layout.sourceSuffix) {
       let own = String(path.dropFirst(prefix.count))
       if moduleFolders.contains(where: own.hasPrefix) { sources[own] = content }
     }
@@ -91,9 +100,10 @@ struct WeekCopies {
   }
 
   private func isStarter(_ root: String) -> Bool {
+    let key = suite.week + "/" + suite.language.id
     let starter = Self.starters.withLock { starters in
-      if starters[suite.week] == nil { starters[suite.week] = try? GradedPackage.starter(of: suite) }
-      return starters[suite.week] ?? [:]
+      if starters[key] == nil { starters[key] = try? GradedPackage.starter(of: suite) }
+      return starters[key] ?? [:]
     }
     let sources = sources(in: root)
     // Git on Windows changes the line endings.

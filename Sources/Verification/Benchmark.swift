@@ -8,7 +8,7 @@ package enum Benchmark {
   package static func run(_ load: Scenario, commands: Int, of suite: Suite, runs: Int, apartRuns: Int) throws
   {
     let course = try SolutionCourse.make(suite)
-    let program = try SwiftBuild(suite, in: course, .release).build()
+    let program = try WeekBuild(suite, in: course, .release).build()
     let together = try WorldBenchmark(load, program: program, seeds: runs, isApart: false)
     let apart = try WorldBenchmark(
       load, program: program, seeds: apartRuns, isApart: true, echoes: true)

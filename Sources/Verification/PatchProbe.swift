@@ -37,7 +37,7 @@ struct PatchProbe {
   }
 
   /// The program with its probes; nil if the patch changes no statement, such as one that changes a constant.
-  func build(with build: SwiftBuild) throws -> String? {
+  func build(with build: WeekBuild) throws -> String? {
     var sites = sites
     for _ in 0..<Self.maxAttempts where !sites.isEmpty {
       for (path, original) in files {

@@ -10,7 +10,7 @@ package enum PrivateScenarioCheck {
   package static func run(_ suite: Suite) throws {
     let scenarios = suite.stages.flatMap(\.scenarios).filter(\.isPrivate)
     guard !scenarios.isEmpty, (try? SolutionCourse.repository()) != nil else { return }
-    let program = try SwiftBuild(suite, in: SolutionCourse.make(suite)).build()
+    let program = try WeekBuild(suite, in: SolutionCourse.make(suite)).build()
     for scenario in scenarios {
       let result = SuiteRunner(program: program, baseSeed: 1).run(scenario, seeds: min(seeds, scenario.seeds))
       guard result.outcome != .passed else { continue }

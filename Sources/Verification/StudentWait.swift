@@ -10,7 +10,7 @@ package enum StudentWait {
   package static func run(of suite: Suite) throws {
     let course = try SolutionCourse.make(suite)
     // A student has built before.
-    _ = try SwiftBuild(suite, in: course).build()
+    _ = try WeekBuild(suite, in: course).build()
     let stage = suite.stages[0]
     let measurements = [
       ("verdict", [stage.scenarios[0].id], true, "from an edit to the first scenario's verdict"),

@@ -6,7 +6,7 @@ extension Verifier {
   package static func verifyDeterminism(_ suite: Suite, _ base: UInt64, runs: Int) throws {
     let course = try SolutionCourse.make(suite)
     Screen.note("building \(suite.week)'s solution")
-    let program = try SwiftBuild(suite, in: course, .release).build()
+    let program = try WeekBuild(suite, in: course, .release).build()
     let scenarios = suite.stages.flatMap(\.scenarios)
     let survey = DeterminismSurvey(program: program, baseSeed: base)
     let progress = TestScreen().progress

@@ -15,7 +15,7 @@ extension Verifier {
     let scenarios = try scenarios(for: nil, suite).filter { !$0.isScattered }
     let program =
       try program.map { URL(fileURLWithPath: $0).path }
-      ?? SwiftBuild(suite, in: SolutionCourse.make(suite), .release).build()
+      ?? WeekBuild(suite, in: SolutionCourse.make(suite), .release).build()
     let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(isApart: apart))
     let pool = runner.makePool()
     for scenario in scenarios {

@@ -18,7 +18,7 @@ extension Verifier {
     for measured in try [reference] + variants(of: suite) {
       let design = measured == reference ? "solution" : measured.name
       let course = try measured.course(of: suite)
-      let program = try SwiftBuild(suite, in: course, .release).build()
+      let program = try WeekBuild(suite, in: course, .release).build()
       Screen.note("measuring \(design)")
       let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(keeping: .measurements))
       for scenario in try scenarios(for: measured.patch, suite) {

@@ -19,13 +19,13 @@ extension Verifier {
     )
     try PatchBench.forEach(mutants, of: suite) { mutant, course in
       guard let patch = mutant.patch else { throw LabError("\(mutant.name) is not a mutant") }
-      var program = try SwiftBuild(suite, in: course).build()
+      var program = try WeekBuild(suite, in: course).build()
       let scenarios = try ordered(scenarios(for: patch, suite), for: patch)
       let started = SuspendingClock.now
       let catches = try (0..<runs).compactMap { run in
         // An optimised build comes to the same, and pays where the runs that remain would take long.
         if run > 0, started.duration(to: .now) / run * (runs - run) > .seconds(45) {
-          program = try SwiftBuild(suite, in: course, .release).build()
+          program = try WeekBuild(suite, in: course, .release).build()
         }
         return try firstCatch(
           scenarios, of: suite, SuiteRunner(program: program, baseSeed: SuiteRunner.seed(run, base: base)))

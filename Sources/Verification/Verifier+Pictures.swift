@@ -11,7 +11,7 @@ extension Verifier {
       guard let mistake = try UnifiedPatch(file: patch).mistake else { continue }
       let stage = try suite.stage(named: mistake.stage)
       let course = try SolutionCourse.make(suite, patch: patch)
-      let program = try SwiftBuild(suite, in: course).build()
+      let program = try WeekBuild(suite, in: course).build()
       let runner = SuiteRunner(program: program, baseSeed: base)
       let name = "\(mistake.stage).\(mistake.number) \(patch.deletingPathExtension().lastPathComponent)"
       let present = try MistakePicture.all(of: stage, in: suite).first { $0.number == mistake.number }
@@ -105,7 +105,7 @@ extension Verifier {
     -> FailureTrace?
   {
     // Only a search runs long enough to repay an optimised build.
-    let runner = SuiteRunner(program: try SwiftBuild(suite, in: course, .release).build(), baseSeed: base)
+    let runner = SuiteRunner(program: try WeekBuild(suite, in: course, .release).build(), baseSeed: base)
     var best: (scenario: Scenario, seed: UInt64, run: ShrunkRun)?
     func rank(_ run: ShrunkRun) -> (Int, Int) { (run.result.isUnconditional ? 0 : 1, run.after.events) }
     // What its own stage does not bring out, a later one may.
@@ -124,7 +124,7 @@ extension Verifier {
       if run.result.isUnconditional, run.after.events <= (scenario.id == aimed ? 300 : 80) { break }
     }
     // It is drawn with the build that later checks it.
-    let unoptimised = SuiteRunner(program: try SwiftBuild(suite, in: course).build(), baseSeed: base)
+    let unoptimised = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
     return try best.map { try trace($0.scenario, $0.seed, $0.run.alterations, suite, unoptimised) }
   }
 }

@@ -25,7 +25,7 @@ extension Verifier {
     var checks: [ScreenCheck] = []
     try PatchBench.forEach(patches("Mutants", suite), of: suite) { patch, course -> ScreenResult in
       let probe = try PatchProbe(UnifiedPatch(file: patch), in: course.folder(of: suite))
-      guard let program = try probe.build(with: SwiftBuild(suite, in: course)) else {
+      guard let program = try probe.build(with: WeekBuild(suite, in: course)) else {
         return .notMeasured(reason: "its patch changes no statement")
       }
       let runner = SuiteRunner(program: program, baseSeed: base)

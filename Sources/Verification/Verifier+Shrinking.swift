@@ -12,7 +12,7 @@ extension Verifier {
     // Builds and searches go on beside it, but two would take each other's time.
     let shrinking = NSLock()
     try PatchBench.forEach(patches("Mutants", suite), of: suite) { patch, course in
-      let program = try SwiftBuild(suite, in: course).build()
+      let program = try WeekBuild(suite, in: course).build()
       let runner = SuiteRunner(program: program, baseSeed: base)
       let scenarios = try ordered(scenarios(for: patch, suite), for: patch)
       guard let caught = try firstCatch(scenarios, of: suite, runner)?.result else {

@@ -17,7 +17,7 @@ extension Verifier {
     }
     if only == nil && shard == nil { bugs.keep(only: all) }
     try PatchBench.forEach(missing, of: suite) { patch, course in
-      let program = try SwiftBuild(suite, in: course, .debug).build()
+      let program = try WeekBuild(suite, in: course, .debug).build()
       return FailureSignature(
         of: try scenarios(for: patch, suite), SuiteRunner(program: program, baseSeed: base))
     } tell: { patch, signature in

@@ -11,7 +11,7 @@ extension Verifier {
       throw UsageError(
         "there is nothing to check: runs of \(scenarioNames.joined(separator: " ")) are never shrunk")
     }
-    let program = try SwiftBuild(suite, in: SolutionCourse.make(suite), .release).build()
+    let program = try WeekBuild(suite, in: SolutionCourse.make(suite), .release).build()
     let runner = SuiteRunner(program: program, baseSeed: base)
     let pool = runner.makePool()
     var (count, failures) = (0, 0)

@@ -29,7 +29,7 @@ package struct Verifier {
     let course =
       try design.map { try CourseProgram(design: $0).course(of: suite) } ?? SolutionCourse.make(suite)
     Screen.note("building \(suite.week)'s solution")
-    let program = try SwiftBuild(suite, in: course, .release).build()
+    let program = try WeekBuild(suite, in: course, .release).build()
     try Canary.check(suite, program: program, baseSeed: base)
     let started = ContinuousClock.now
     let screen = TestScreen()
@@ -46,7 +46,9 @@ package struct Verifier {
     let sum = Screen.points(
       points(isBonus: false), of: suite.maxPoints, bonus: points(isBonus: true), of: suite.maxBonusPoints)
     if showsCoverage {
-      let gaps = only.isEmpty ? try GapReport(suite, in: SolutionCourse.repository()).lines : []
+      // Gaps belong to the scenarios, and only the standard language has all mutants.
+      let standard = suite.written(in: ProgrammingLanguages.standard)
+      let gaps = only.isEmpty ? try GapReport(standard, in: SolutionCourse.repository()).lines : []
       let lines = CoverageReport(suite, results.flatMap(\.scenarios)).lines + gaps
       Screen.say(verbatim: "\n" + lines.joined(separator: "\n"))
     }
@@ -77,14 +79,14 @@ package struct Verifier {
 
   package func verifyVariants(_ suite: Suite, _ base: UInt64) throws {
     // To optimise takes longer than a few seeds do without it.
-    let configuration: SwiftBuild.Configuration = seeds.map { $0 <= 20 } ?? false ? .debug : .release
+    let configuration: WeekBuild.Configuration = seeds.map { $0 <= 20 } ?? false ? .debug : .release
     var rejected = 0
     let covering = try variants(of: suite).filter { try !scenarios(for: $0.patch, suite).isEmpty }
     guard !covering.isEmpty else {
       throw UsageError("none of these variants covers \(scenarioNames.joined(separator: " "))")
     }
     try PatchBench.forEach(covering, of: suite) { variant, course in
-      let program = try SwiftBuild(suite, in: course, configuration).build()
+      let program = try WeekBuild(suite, in: course, configuration).build()
       let runner = SuiteRunner(program: program, baseSeed: base)
       return try SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true).run(
         scenarios(for: variant.patch, suite))

@@ -25,6 +25,7 @@ extension CourseSettings {
     pictures: yes                   # whether students get diagrams of their failing runs after
                                     # lab grade --release; with no, they get only the seeds
     teams: no                       # whether one submission may count for several students
+    # programming_languages: [swift]  # what students may submit: swift, python; by default both
     # seeds: 5                      # seeds per scenario, for a quick trial; leave it out to grade
                                     # with as many seeds as lab test runs
 

@@ -54,20 +54,35 @@ extension Lab {
   /// Selects the course's language for a command that also works outside a course folder.
   static func useCourseLanguage() { _ = try? openCourse() }
 
-  /// The weeks that were started in a course.
+  /// The weeks that were started in a course, each in its programming language.
   static func startedSuites(in course: Course) -> [Suite] {
-    Suites.all.filter { FileManager.default.fileExists(atPath: course.folder(of: $0).path) }
+    Suites.all.filter { FileManager.default.fileExists(atPath: course.folder(of: $0).path) }.map(
+      course.asStarted)
   }
 
   /// The week that a command means: the one named, the one whose folder one stands in, or the last one started.
+  ///
+  /// From here on, messages use the names of its programming language.
   static func suite(in course: Course, named week: String?) throws -> Suite {
+    let suite = try startedSuite(in: course, named: week)
+    Language.select(names: suite.codeNames)
+    return suite
+  }
+
+  /// A week in the language of its pages: as it was started, or else as the latest week was, if it has that language.
+  static func forReading(_ suite: Suite, in course: Course) -> Suite {
+    let wanted = course.programmingLanguage(of: suite) ?? startedSuites(in: course).last?.language
+    return suite.languages.first { $0.id == wanted?.id }.map(suite.written) ?? suite
+  }
+
+  private static func startedSuite(in course: Course, named week: String?) throws -> Suite {
     let started = startedSuites(in: course)
     if let week {
       let suite = try suite(week)
       guard started.contains(where: { $0.week == suite.week }) else {
         throw CourseError.notStarted(week: suite.week, folder: course.folder.path)
       }
-      return suite
+      return course.asStarted(suite)
     }
     let here = currentFolder.standardizedFileURL.path + "/"
     if let suite = started.first(where: { here.hasPrefix(course.folder(of: $0).path + "/") }) { return suite }

@@ -60,6 +60,14 @@ struct LayerTests {
     #expect(engine.filter { $0.words.contains("GivenNodes") }.map(\.path) == [])
   }
 
+  @Test func `Only the languages' folder names a language's type or Python's files`() throws {
+    let files = try SourceFile.all(in: "Sources").filter { file in
+      !file.words.isDisjoint(with: ["SwiftLanguage", "PythonLanguage", "PythonInterpreter", "py", "pyz"])
+    }
+    #expect(files.count > 3)
+    #expect(files.map(\.path).filter { !$0.hasPrefix("Sources/Runner/Languages/") } == [])
+  }
+
   @Test func `Only Platform calls the system`() throws {
     // Foundation re-exports the C library, so the imports alone prove nothing.
     let calls: Set<Substring> = [

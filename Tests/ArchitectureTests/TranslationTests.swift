@@ -38,6 +38,7 @@ struct TranslationTests {
     "Sources/lab/Student/ReadCommand.swift",
     "Sources/lab/Cluster",
     "Sources/lab/OutputFile.swift",
+    "Sources/lab/LanguageOption.swift",
     "Sources/Cluster/Chaos",
     "Sources/Cluster/Control",
     "Sources/Cluster/Screens",
@@ -71,6 +72,18 @@ struct TranslationTests {
     let pattern = try NSRegularExpression(pattern: #"(?<=\bt\(")[^"]+|(?<=\{\{t:)[^}]+"#)
     return try [".js", ".html"].flatMap { try SourceFile.paths(in: "Labs/Pages", endingWith: $0) }
       .flatMap { try matches(of: pattern, in: SourceFile.text(of: $0)) }
+  }
+
+  /// The templates of labkit's errors in Python.
+  private func pythonMessages() throws -> [String] {
+    try SourceFile.text(of: "Labs/Python/labkit/_errors.py").matches(of: /NodeError\(\s*"([^"]+)"/)
+      .map { String($0.output.1) }
+  }
+
+  @Test func `Every error of the Python library has a Korean translation`() throws {
+    let (catalog, messages) = try (catalog(in: "Labs"), pythonMessages())
+    #expect(messages.count > 10)
+    #expect(messages.filter { catalog[$0] == nil } == [])
   }
 
   private func matches(of pattern: NSRegularExpression, in text: String) -> Set<String> {
@@ -114,7 +127,8 @@ struct TranslationTests {
   func `No entry is unused`(folder: String, sources: [String]) throws {
     let used =
       try folder == "Labs"
-      ? messages(in: ["Sources", "Labs/LabKit/Sources"]) + pageMessages() : messages(in: sources)
+      ? messages(in: ["Sources", "Labs/LabKit/Sources"]) + pageMessages() + pythonMessages()
+      : messages(in: sources)
     #expect(try Set(catalog(in: folder).keys).subtracting(used) == [])
   }
 

@@ -42,6 +42,52 @@ struct CourseTests {
     return copy
   }
 
+  // MARK: Programming languages
+
+  private func inPython(_ suite: Suite) throws -> Suite {
+    suite.written(in: try #require(ProgrammingLanguages.named("python")))
+  }
+
+  @Test(arguments: ["week0", "week1"], ["swift", "python"])
+  func `A week gets only its language's files, and the pages that lab read shows`(week: String, id: String)
+    throws
+  {
+    let language = try #require(ProgrammingLanguages.named(id))
+    let suite = try #require(Suites.all.first { $0.week == week }).written(in: language)
+    _ = try Course.start(suite, in: folder)
+    let names = try Course.sourceFiles(in: path(week))
+    let other = id == "swift" ? "python" : "swift"
+    #expect(names.filter { $0.lowercased().contains(other) || $0.hasSuffix(".tsv") } == [])
+    #expect(names.contains(language.layout.manifest))
+    #expect(files.fileExists(atPath: path("\(week)/.gitignore").path))
+    let (handout, essay) = (try Handout(suite, .korean), suite.essaysInLanguage[0])
+    #expect(try text("\(week)/README.ko.md") == handout.week())
+    #expect(try text("\(week)/Handout/\(essay).ko.md") == handout.essay(essay))
+  }
+
+  @Test func `A week in Python stays in Python when it is started again or updated`() throws {
+    _ = try Course.start(inPython(suite), in: folder)
+    let before = try Course.digest(ofFilesIn: folder)
+    try files.removeItem(at: path("week1/README.md"))
+    _ = try Course.start(suite, in: folder)
+    #expect(try Course(folder: folder).update(suite) == [])
+    #expect(try Course.digest(ofFilesIn: folder) == before)
+
+    let newer = try courseFiles(changing: "week1-raft/README.md", to: "Reply `.notLeader`.")
+    #expect(try Course(folder: folder).update(suite, from: newer).map(\.name) == ["README.md"])
+    #expect(try text("week1.new/README.md") == "Reply `NotLeader`.")
+  }
+
+  @Test func `A week in Swift refuses Python, and nothing changes`() throws {
+    _ = try Course.start(suite, in: folder)
+    let (before, python) = try (Course.digest(ofFilesIn: folder), inPython(suite))
+    let refusal = CourseError.otherLanguage(week: "week1", started: "Swift", wanted: "Python")
+    #expect(throws: refusal) { try Course.start(python, in: folder, language: .korean) }
+    #expect(throws: refusal) { try Course(folder: folder).update(python) }
+    #expect(try Course.digest(ofFilesIn: folder) == before)
+    #expect(Course(folder: folder).language == .english)
+  }
+
   // MARK: Starting
 
   @Test("starting a week again changes no file of the student's and adds what is missing")

@@ -2,7 +2,7 @@ import Foundation
 import Runner
 import Weeks
 
-/// A page of a week's handout, taken apart as far as tests need it.
+/// A page of a week's handout in its programming language, taken apart as far as tests need it.
 package struct HandoutPage: CustomStringConvertible {
   package let file: URL
   package private(set) var lines: [String]
@@ -17,8 +17,13 @@ package struct HandoutPage: CustomStringConvertible {
 
   /// "README" or a stage's page, such as "Handout/1A".
   package init(_ name: String, of suite: Suite, _ language: CourseLanguage) throws {
-    file = Self.labs.appendingPathComponent(suite.folder).appendingPathComponent(language.fileName(name))
-    lines = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
+    let folder = Self.labs.appendingPathComponent(suite.folder)
+    let own = suite.codeFolder(in: folder).appendingPathComponent(language.fileName(name))
+    file =
+      FileManager.default.fileExists(atPath: own.path)
+      ? own : folder.appendingPathComponent(language.fileName(name))
+    lines = PageRenderer(suite, folder: folder).render(try String(contentsOf: file, encoding: .utf8))
+      .components(separatedBy: "\n")
   }
 
   package init(_ stage: Stage, of suite: Suite, _ language: CourseLanguage) throws {

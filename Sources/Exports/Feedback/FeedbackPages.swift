@@ -16,16 +16,16 @@ struct FeedbackPages {
 
   let grades: ClassGrades
   let item: GradeItem
-  private let gradebook: Gradebook
+  private let open: OpenGradebook
   private let scores: [String: [ScenarioRecord]]
   private let released: [String: Set<String>]
 
   init(_ grades: ClassGrades, item: GradeItem, from open: OpenGradebook) throws {
     self.grades = grades
     self.item = item
-    gradebook = open.gradebook
+    self.open = open
     scores = try open.scores(of: item)
-    released = try gradebook.releasedStages()
+    released = try open.gradebook.releasedStages()
   }
 
   /// Whether a student has results that are not shown because they are not due.
@@ -48,11 +48,16 @@ struct FeedbackPages {
       let scenarios = piece.grade.scores(among: scores)
       for result in piece.results where released[result.identity] != nil {
         let stages = piece.grade.stages.filter { $0.attempt == result.identity }.map(\.id)
-        for (id, run) in try gradebook.releasedRuns(of: result.identity) ?? [:]
+        for (id, run) in try open.gradebook.releasedRuns(of: result.identity) ?? [:]
         where scenarios.contains(where: { $0.scenario == id && stages.contains($0.stage) }) {
           let trace = try FailureTrace(json: run.trace)
           let file = grades.settings.rules(of: piece.part.week).showsPictures ? "\(name)-\(id).html" : nil
-          if let file { diagrams[file] = Data(try SpaceTimeDiagram.html(trace.picture).utf8) }
+          if let file, let stage = piece.grade.stages.first(where: { $0.attempt == result.identity }) {
+            diagrams[file] = try Language.using(names: open.codeNames(stage: stage.id, digest: stage.digest))
+            {
+              Data(try SpaceTimeDiagram.html(trace.picture).utf8)
+            }
+          }
           runs[id] = StudentFeedback.FailingRun(trace, isRepeatable: run.isRepeatable, page: file)
         }
       }
@@ -60,6 +65,6 @@ struct FeedbackPages {
     let feedback = StudentFeedback(
       grades, row: row, item: item, scores: shown.flatMap { $0.grade.scores(among: scores) }, runs: runs,
       shown: shown)
-    return Page(feedback: feedback, diagrams: diagrams)
+    return Page(feedback: try feedback.usingCodeNames(from: open), diagrams: diagrams)
   }
 }

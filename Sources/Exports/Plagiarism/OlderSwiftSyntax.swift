@@ -40,6 +40,8 @@ package struct OlderSwiftSyntax {
     return result + bytes[copied...]
   }
 
+  static func applies(to path: String) -> Bool { path.hasSuffix(".swift") }
+
   private init(_ source: Data) {
     var text = SwiftText(source)
     var open: [Int] = []

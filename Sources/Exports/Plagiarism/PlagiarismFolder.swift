@@ -2,8 +2,12 @@ import Foundation
 import Grades
 import Platform
 import Records
+import Runner
+import Submissions
 
 /// A folder that JPlag can compare: a folder a student, and what all were given apart from them.
+///
+/// JPlag reads one language at a time, so each has a subfolder, unless the whole class uses the standard one.
 public struct PlagiarismFolder {
   public let folder: URL
   /// Where the starter's files lie, as seen from `folder`; JPlag leaves out what it has in common with submissions.
@@ -14,38 +18,47 @@ public struct PlagiarismFolder {
 
   /// Writes the submissions that count. Throws if the folder is there and is not empty: students could be left in it.
   ///
-  /// - Parameter starter: The Swift files that students began with, by their paths.
-  /// - Returns: how many submissions there are.
+  /// - Parameter starter: The source files that students began with, in all languages, by their paths.
+  /// - Returns: how many submissions there are, and the command that compares those of each language.
   public func write(
     _ grades: ClassGrades, item: GradeItem, from gradebook: Gradebook, starter: [String: Data]
-  ) throws -> Int {
+  ) throws -> (count: Int, commands: [String]) {
     let there = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     guard there.isEmpty else {
       throw GradebookError.refused("\(folder.path) is not empty. Name a folder that does not exist yet.")
     }
-    var count = 0
+    var work: [(student: String, digest: String, language: any ProgrammingLanguage)] = []
     for row in grades.rows {
       let latest = Dictionary(
         row.pieces(of: item).compactMap(\.grade.submission).map { ($0.week, $0.digest) }
       ) { $1 }
-      let files = try latest.values.reduce(into: [String: Data]()) {
-        $0.merge(try gradebook.files(of: $1)) { $1 }
+      for digest in latest.values {
+        let paths = try gradebook.paths(of: digest)
+        // Of what was refused there are none.
+        if !paths.isEmpty { work.append((row.student.id, digest, ProgrammingLanguages.of(sources: paths))) }
       }
-      // Of what was refused there are none.
-      guard !files.isEmpty else { continue }
-      try write(
-        files, into: folder.appendingPathComponent("\(Self.submissions)/\(row.student.id.asFileName)"))
-      count += 1
     }
-    try write(starter, into: folder.appendingPathComponent(Self.base))
-    return count
-  }
-
-  /// What to type to compare them.
-  public var command: String {
-    let base = "\(folder.path)/\(Self.base)".asShellWord
-    let submissions = "\(folder.path)/\(Self.submissions)".asShellWord
-    return "java -jar jplag.jar -l swift -bc \(base) \(submissions)"
+    let isFlat = work.allSatisfy { $0.language.id == ProgrammingLanguages.standard.id }
+    let languages =
+      isFlat ? [ProgrammingLanguages.standard] : ProgrammingLanguages.distinct(work.map(\.language))
+    var commands: [String] = []
+    for language in languages {
+      let own = isFlat ? folder : folder.appendingPathComponent(language.id)
+      let (base, submissions) = (
+        own.appendingPathComponent(Self.base), own.appendingPathComponent(Self.submissions)
+      )
+      for entry in work where entry.language.id == language.id {
+        try write(
+          gradebook.files(of: entry.digest),
+          into: submissions.appendingPathComponent(entry.student.asFileName))
+      }
+      try write(starter.filter { $0.key.hasSuffix(language.layout.sourceSuffix) }, into: base)
+      let report = isFlat ? "" : " -r results-\(language.id)"
+      commands.append(
+        "java -jar jplag.jar -l \(language.jplagName)\(report) -bc \(base.path.asShellWord) \(submissions.path.asShellWord)"
+      )
+    }
+    return (Set(work.map(\.student)).count, commands)
   }
 
   private func write(_ files: [String: Data], into folder: URL) throws {
@@ -59,7 +72,8 @@ public struct PlagiarismFolder {
       do {
         try FileManager.default.createDirectory(
           at: target.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try OlderSwiftSyntax.rewrite(content).write(to: target, options: .atomic)
+        let readable = OlderSwiftSyntax.applies(to: path) ? OlderSwiftSyntax.rewrite(content) : content
+        try readable.write(to: target, options: .atomic)
       } catch {
         throw GradebookError.refused("cannot write \(target.path): \(error.localizedDescription)")
       }

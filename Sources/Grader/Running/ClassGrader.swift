@@ -17,14 +17,17 @@ public struct ClassGrader {
   /// How many are worked on at once.
   public let jobs: Int
   /// How long one may take. The others' grades would wait for ever for one that hangs.
-  public let patience: Duration
+  public let patience: (_ name: String) -> Duration
   /// The words that make this program work on the submission of a name, such as its digest.
   public let arguments: (_ name: String) -> [String]
   /// What works on a submission: this program.
   package var program = CurrentProcess.executable
   /// The processor of the first worker, where other graders share the machine.
   package var firstProcessor = 0
-  public init(jobs: Int, patience: Duration, arguments: @escaping (_ name: String) -> [String]) {
+  public init(
+    jobs: Int, patience: @escaping (_ name: String) -> Duration,
+    arguments: @escaping (_ name: String) -> [String]
+  ) {
     self.jobs = jobs
     self.patience = patience
     self.arguments = arguments
@@ -43,7 +46,7 @@ public struct ClassGrader {
         let process = try Subprocess(
           [program.path] + arguments(name),
           adding: [OneProcessor.numberVariable: "\(firstProcessor + number)"])
-        let end = SuspendingClock.now + patience
+        let end = SuspendingClock.now + patience(name)
         workers.append(Worker(name: name, number: number, process: process, end: end))
       }
       for worker in workers where worker.end < .now { Signal.kill.send(to: worker.process.id) }
@@ -61,7 +64,7 @@ public struct ClassGrader {
     case .exited(let code): code == 0 ? nil : "its grader exited with status \(code)"
     case .signaled(let signal):
       worker.end < .now
-        ? "its grader did not finish within \(patience.components.seconds / 60) minutes, and was "
+        ? "its grader did not finish within \(patience(worker.name).components.seconds / 60) minutes, and was "
           + "stopped"
         : "its grader was killed by signal \(signal)"
     }

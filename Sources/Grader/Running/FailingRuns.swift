@@ -49,10 +49,13 @@ public struct FailingRuns {
   private func run(
     of scenario: Scenario, like score: ScenarioRecord, seed: UInt64, _ program: String
   ) throws -> ReleasedRun? {
+    let language = bench.suite.language
+    let limits = GradingLimits(language: language)
     let first = SuiteRunner(
-      program: program, baseSeed: seed, mode: .diagnosis(isSandboxed: bench.isSandboxed).sequential)
+      program: program, baseSeed: seed,
+      mode: .diagnosis(isSandboxed: bench.isSandboxed, limits: limits).sequential)
     let violated = score.violated(among: bench.suite.requirements, week: bench.suite.week)
-    let end = SuspendingClock.now + Self.patience
+    let end = SuspendingClock.now + Self.patience * language.processorTimeFactor
     for number in 0..<Self.mostTries where SuspendingClock.now < end {
       let runner = first.seeded(scenario.seed(number, like: seed))
       let result = runner.run(scenario, seeds: 1)
@@ -60,7 +63,7 @@ public struct FailingRuns {
         violated.isEmpty || violated.contains(where: { $0.id == result.requirement?.id })
       else { continue }
       // This is spent on every failing scenario of every submission.
-      let effort = Shrinker.Effort(tries: 500, safetyLimit: .seconds(10))
+      let effort = Shrinker.Effort(tries: 500, safetyLimit: .seconds(10 * language.processorTimeFactor))
       if let shrunk = Shrinker(runner, scenario, seed: runner.baseSeed, effort: effort).shrink() {
         return try release(shrunk.result, scenario, runner.baseSeed, shrunk.alterations)
       }
@@ -68,7 +71,8 @@ public struct FailingRuns {
       return try release(again, scenario, runner.baseSeed)
     }
     let graded = SuiteRunner(
-      program: program, baseSeed: seed, mode: .grading(secret, isSandboxed: bench.isSandboxed))
+      program: program, baseSeed: seed, mode: .grading(secret, isSandboxed: bench.isSandboxed, limits: limits)
+    )
     let result = graded.runSeed(scenario, seed, graded.makePool(), recording: .trace)
     guard result.outcome.rawValue == score.outcome else { return nil }
     return try release(result, scenario, seed, isRepeatable: false)

@@ -7,13 +7,13 @@ import Submissions
 
 /// A folder in which submissions are built, each from a fresh copy of a build of the course's own files.
 ///
-/// What one student wrote is never seen by another's build, and none has to build LabKit.
+/// What one student wrote is never seen by another's build, and none has to build LabKit. It is for its suite's language only.
 public struct GradingBench: Sendable {
   public let suite: Suite
   public let folder: URL
   public var isSandboxed = true
   /// To optimise takes six seconds more, and a submission that passes runs for twenty-five less.
-  public var configuration = SwiftBuild.Configuration.release
+  public var configuration = WeekBuild.Configuration.release
 
   /// - Parameter folder: made if there is none. It must lie where any user may look.
   public init(_ suite: Suite, in folder: URL) {
@@ -21,9 +21,9 @@ public struct GradingBench: Sendable {
     self.folder = folder
   }
 
-  /// The bench of this user, toolchain and course files, kept from one command to the next.
+  /// The bench of this user, compiler or interpreter, and course files, kept from one command to the next.
   public static func shared(for suite: Suite, isSandboxed: Bool) throws -> GradingBench {
-    let builder = try Toolchain.current().identity + (StudentUser.current()?.name ?? "")
+    let builder = try suite.language.tools().identity + (StudentUser.current()?.name ?? "")
     let digest = Mixing.combine(try Course.digest(ofFilesIn: CourseFiles.folder()), stableHash(builder))
     let name = sharedPrefix + String(digest, radix: 16)
     var bench = GradingBench(suite, in: URL(fileURLWithPath: "/var/tmp").appendingPathComponent(name))
@@ -33,19 +33,48 @@ public struct GradingBench: Sendable {
 
   private static let sharedPrefix = "lab-grading-\(CurrentProcess.userID)-"
 
-  private var template: URL { folder.appendingPathComponent("\(suite.week)-\(configuration.rawValue)") }
+  private var template: URL {
+    folder.appendingPathComponent("\(suite.week)-\(suite.language.id)-\(configuration.rawValue)")
+  }
 
   /// Builds the course's own files, unless that is done. Others that want them built wait.
   ///
-  /// - Throws: A `BuildFailure` if they do not build: no fault of any student's.
+  /// - Throws: A `LabError` if they do not build or start, which would otherwise cost every student the points.
   public func prepare() throws {
-    guard isSandboxed else { return }
+    let tools = try suite.language.tools()
+    let isConfined = try isSandboxed || StudentUser.current() != nil
+    let closed = isConfined ? SandboxRemedy.closedFolders(upTo: tools.root) : []
+    if isSandboxed { try createFolder() }
+    do {
+      if isSandboxed { try buildTemplate() }
+      // A build does not show that an interpreter can load the engine, and a folder may have been closed since.
+      guard !suite.language.hasOptimisedBuild || !closed.isEmpty else { return }
+      try withProgram(of: GradedPackage.starter(of: suite)) {
+        _ = try HostedProcess(program: $0.path, isSandboxed: isSandboxed)
+      }
+    } catch {
+      let remedy =
+        closed.isEmpty
+        ? "Check that all users can read \(tools.root.path), or use another installation. See: lab read grading"
+        : "Student code runs as an unprivileged user, who cannot reach it. Run: chmod o+x "
+          + closed.map(\.asShellWord).joined(separator: " ")
+      let cause = (error as? ProgramTrouble)?.message ?? Text(describing: error)
+      throw LabError(
+        "the course's own starter does not work with \(tools.version) in \(tools.root.path): \(cause.english)\n\(remedy)"
+      )
+    }
+  }
+
+  private func createFolder() throws {
     try FileManager.default.createDirectory(
       at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o755])
     // Its name can be foretold, and what lies in it is run.
     guard Self.lastUse(ofOwn: folder) != nil else {
       throw LabError("\(folder.path) belongs to another user. Remove it, and grade again")
     }
+  }
+
+  private func buildTemplate() throws {
     try alone {
       removeLeftovers()
       removeOldBenches()
@@ -127,8 +156,8 @@ public struct GradingBench: Sendable {
     return try alone {
       let course = try GradedPackage.write(
         sources, for: suite, to: folder.appendingPathComponent("without-sandbox"))
-      let program = try SwiftBuild(suite, in: course, configuration).build()
-      return BuiltProgram(path: program, forbiddenUses: SwiftBuild.forbiddenUses(of: program))
+      let program = try WeekBuild(suite, in: course, configuration).build()
+      return BuiltProgram(path: program, forbiddenUses: WeekBuild.forbiddenUses(of: program))
     }
   }
 

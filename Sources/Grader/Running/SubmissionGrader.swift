@@ -17,7 +17,7 @@ public struct SubmissionGrader {
   public init(bench: GradingBench, terms: GradingTerms, limits: GradingLimits? = nil) {
     self.bench = bench
     self.terms = terms
-    self.limits = limits ?? GradingLimits(seeds: terms.seeds)
+    self.limits = limits ?? GradingLimits(seeds: terms.seeds, language: bench.suite.language)
   }
 
   /// Grades the files of an attempt that has begun, and ends it.

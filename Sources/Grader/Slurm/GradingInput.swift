@@ -3,6 +3,7 @@ import Intake
 import Platform
 import Records
 import Runner
+import Submissions
 
 /// Everything that a compute node needs to grade one submission. It has the class's seed key, so it is secret.
 package struct GradingInput: Codable {
@@ -23,6 +24,8 @@ package struct GradingInput: Codable {
     sources = try book.files(of: digest)
   }
 
+  var language: any ProgrammingLanguage { ProgrammingLanguages.of(sources: sources.keys) }
+
   func isGraded(in book: Gradebook) throws -> Bool { try book.isGraded(like: attempt) }
 
   /// Equal inputs give equal bytes.
@@ -34,7 +37,7 @@ package struct GradingInput: Codable {
 
   /// How long its grader may take before it counts as hung.
   package var patience: Duration {
-    GradingLimits(seeds: attempt.conditions.seedsPerScenario).submissionWallTime
+    GradingLimits(seeds: attempt.conditions.seedsPerScenario, language: language).submissionWallTime
   }
 
   /// Builds and runs the submission on this machine.
@@ -50,7 +53,7 @@ package struct GradingInput: Codable {
       reason: attempt.reason)
     terms.onlyStages = conditions.onlyStages
     terms.searchesAllSeeds = GradingTerms.searchedAllSeeds(conditions)
-    let bench = try GradingBench.shared(for: suite, isSandboxed: conditions.isSandboxed)
+    let bench = try GradingBench.shared(for: suite.written(in: language), isSandboxed: conditions.isSandboxed)
     try bench.prepare()
     let started = Date()
     var scores: [ScenarioRecord] = []

@@ -4,10 +4,14 @@ import Runner
 
 /// Finds out whether a compute node can grade.
 package enum NodeProbe {
-  /// What this machine lacks, a line each.
-  package static func findings(for suite: Suite, isSandboxed: Bool) -> [String] {
-    do { _ = try Toolchain.current() } catch { return ["It has no Swift toolchain: \(error)"] }
+  /// What this machine lacks for a week in these languages, a line each.
+  package static func findings(for suite: Suite, in languages: [any ProgrammingLanguage], isSandboxed: Bool)
+    -> [String]
+  {
     var findings: [String] = []
+    for language in languages {
+      do { _ = try language.tools() } catch { findings.append("It has no \(language.name): \(error)") }
+    }
     if !FileSystem.isWritable("/var/tmp") {
       findings.append("It has no writable /var/tmp, where submissions are built.")
     }
@@ -15,8 +19,12 @@ package enum NodeProbe {
       findings.append("It has no sandbox: \(error). " + SandboxRemedy.advice(for: error).english)
     }
     guard findings.isEmpty else { return findings }
-    do { try GradingBench.shared(for: suite, isSandboxed: isSandboxed).prepare() } catch {
-      findings.append("It cannot build the course's own files: \(error)")
+    for language in languages {
+      do {
+        try GradingBench.shared(for: suite.written(in: language), isSandboxed: isSandboxed).prepare()
+      } catch {
+        findings.append("It cannot build the course's own files: \(error)")
+      }
     }
     return findings
   }

@@ -3,6 +3,8 @@ import Intake
 import Platform
 import Records
 import Reports
+import Runner
+import Submissions
 
 /// Grades submissions on a Slurm cluster, through a shared folder.
 ///
@@ -68,12 +70,14 @@ package struct SlurmGrader {
     }
     defer { lock?.close() }
     progress.begin("writing the inputs")
+    var options = options
     for digest in digests {
       let input = try GradingInput(digest, terms: terms, privateScenarios: privateScenarios, from: book)
       if try input.isGraded(in: book) {
         endings.append((digest, nil))
       } else {
         pending[try shared.add(input)] = digest
+        options.languages = ProgrammingLanguages.distinct(options.languages + [input.language])
       }
     }
     try collect(ended)

@@ -68,12 +68,13 @@ struct SlurmJob {
 
   /// Writes a job that reports what a compute node lacks.
   func writeProbe(program: URL, _ options: SlurmOptions, isSandboxed: Bool) throws {
+    let flags = options.languages.map { " --needs " + $0.id }.joined() + (isSandboxed ? "" : " --unsandboxed")
     try write(
       "Checks that a compute node can grade \(shared.week), and writes what it lacks to findings.txt.",
       options,
       lines: ["--time=\(options.time(forSubmissions: 0))", "--output=probe.log"],
       body: """
-        if \(program.path.asShellWord) grade-task --week \(shared.week) --probe\(isSandboxed ? "" : " --unsandboxed") > findings.part 2>&1; then
+        if \(program.path.asShellWord) grade-task --week \(shared.week) --probe\(flags) > findings.part 2>&1; then
           : > findings.part
         else
           echo "(on $HOSTNAME, exit code $?)" >> findings.part

@@ -8,6 +8,8 @@ package struct SlurmOptions {
   let directives: [String]
   /// How many tasks may run at once.
   let throttle: Int?
+  /// The languages of the submissions that the jobs grade.
+  var languages: [any ProgrammingLanguage] = []
   private let time: String?
 
   /// Checks the options, which become lines of a script.
@@ -36,5 +38,8 @@ package struct SlurmOptions {
   }
 
   /// The time limit of a task, in a form that Slurm reads. By default, several times what its submissions usually take.
-  func time(forSubmissions count: Int) -> String { time ?? "\(30 + 15 * count)" }
+  func time(forSubmissions count: Int) -> String {
+    let factor = languages.map(\.processorTimeFactor).max() ?? 1
+    return time ?? "\(30 + 15 * count * factor)"
+  }
 }

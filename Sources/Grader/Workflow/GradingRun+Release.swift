@@ -9,6 +9,7 @@ import Runner
 extension GradingRun {
   /// What is to be released of one attempt.
   private struct Waiting {
+    let digest: String
     var students: Set<String> = []
     var stages: Set<String> = []
     var hasFailures: Bool = false
@@ -65,7 +66,7 @@ extension GradingRun {
         guard let attempt = stage.attempt, let digest = stage.digest,
           released[attempt]?.contains(stage.id) != true
         else { continue }
-        var own = waiting[attempt, default: Waiting()]
+        var own = waiting[attempt, default: Waiting(digest: digest)]
         own.students.insert(row.student.id)
         own.stages.insert(stage.id)
         if scores[digest]?.contains(where: { $0.stage == stage.id && FailingRuns.explain($0) }) == true {
@@ -103,21 +104,18 @@ extension GradingRun {
 
   private func make(_ waiting: [String: Waiting], _ suite: Suite) throws {
     let progress = ProgressLine()
-    progress.begin("building the course's shared files (only once)")
-    try GradingBench.shared(for: suite, isSandboxed: options.isSandboxed).prepare()
-    onInterrupt(progress, say: "interrupted; run the same command again to continue")
-    let attempts = waiting.sorted { $0.value.students.min() ?? "" < $1.value.students.min() ?? "" }.map(\.key)
-    // A submission that fails in everything takes less than an hour.
-    let makers = ClassGrader(jobs: workers(for: attempts.count), patience: .seconds(10_800)) { attempt in
-      ["release-one", attempt, "--gradebook", open.gradebook.file]
-        + (options.isSandboxed ? [] : ["--unsandboxed"])
-        + waiting[attempt, default: Waiting()].stages.sorted().flatMap { ["--stage", $0] }
-    }
-    var ended = 0
+    let attempts = waiting.sorted { $0.value.students.min() ?? "" < $1.value.students.min() ?? "" }
     var troubles = 0
-    progress.begin("rerunning the failed scenarios", total: attempts.count)
-    try makers.run(attempts) { attempt, trouble in
-      ended += 1
+    try runWorkers(
+      attempts.map { ($0.key, $0.value.digest) }, of: suite, title: "rerunning the failed scenarios", progress
+    ) { language in
+      // In Swift, a submission that fails in everything takes less than an hour.
+      .seconds(10_800 * language.processorTimeFactor)
+    } arguments: { attempt in
+      let stages = waiting[attempt]?.stages.sorted() ?? []
+      return ["release-one", attempt, "--gradebook", open.gradebook.file]
+        + (options.isSandboxed ? [] : ["--unsandboxed"]) + stages.flatMap { ["--stage", $0] }
+    } ended: { attempt, trouble in
       if trouble != nil { troubles += 1 }
       let count = try trouble == nil ? open.gradebook.releasedRuns(of: attempt)?.count : nil
       progress.erase()
@@ -126,8 +124,6 @@ extension GradingRun {
         let error: Text = "\(Screen.paint("error in lab", .red)), \(trouble ?? "the runs were not generated")"
         Screen.say("\(Screen.pad(verbatim: student, 16)) \(words ?? error)")
       }
-      if ended < attempts.count { progress.begin("rerunning the failed scenarios", total: attempts.count) }
-      progress.advance(to: ended)
     }
     progress.erase()
     guard troubles == 0 else {

@@ -69,27 +69,16 @@ extension GradingRun {
     _ digests: [String], _ terms: GradingTerms, _ progress: ProgressLine,
     ended: ([SlurmGrader.Ending]) throws -> Void
   ) throws {
-    progress.begin("building the course's shared files (only once)")
-    try GradingBench.shared(for: terms.suite, isSandboxed: options.isSandboxed).prepare()
-    let patience = GradingLimits(seeds: terms.seeds).submissionWallTime
     var arguments = [
       "--gradebook", open.gradebook.file, "--week", terms.suite.week, "--seeds", "\(terms.seeds)",
     ]
     arguments += (terms.searchesAllSeeds ? ["--search"] : []) + (options.isSandboxed ? [] : ["--unsandboxed"])
     arguments += terms.rejudging.map { ["--rejudging", $0] } ?? []
     arguments += terms.onlyStages?.flatMap { ["--stage", $0] } ?? []
-    let grader = ClassGrader(jobs: workers(for: digests.count), patience: patience) {
-      ["grade-one", $0] + arguments
-    }
-    onInterrupt(progress, say: "interrupted; run the same command again to continue")
-    var count = 0
-    progress.begin("grading", total: digests.count)
-    try grader.run(digests) { digest, trouble in
-      count += 1
-      try ended([(digest, trouble)])
-      if count < digests.count { progress.begin("grading", total: digests.count) }
-      progress.advance(to: count)
-    }
+    try runWorkers(
+      digests.map { ($0, $0) }, of: terms.suite, title: "grading", progress,
+      timeout: { GradingLimits(seeds: terms.seeds, language: $0).submissionWallTime },
+      arguments: { ["grade-one", $0] + arguments }, ended: { try ended([($0, $1)]) })
   }
 
   private func gradeOnSlurm(

@@ -45,7 +45,11 @@ package struct GradingRun {
       )
     }
     let terms = try terms()
-    for terms in terms where !options.recordsPartialResults { try host.checkPrivateScenarios(terms.suite) }
+    for terms in terms where !options.recordsPartialResults {
+      // The reference solution in any language will do.
+      let installed = open.settings.settings.languages(of: terms.suite).first { (try? $0.tools()) != nil }
+      try host.checkPrivateScenarios(installed.map(terms.suite.written(in:)) ?? terms.suite)
+    }
     var batches = try takeIn(terms)
     var (failure, count): ((any Error)?, Int) = (nil, 0)
     for index in batches.indices {

@@ -6,14 +6,14 @@ extension CourseSettings {
     case course, time_zone, free_days, weeks
     case title, due, grace, percent_a_day, hard_stop, counts, bonus, seeds, feedback, pictures, teams
     case weight, stages, points, required
-    case assignments, max_penalty
+    case assignments, max_penalty, programming_languages
 
     static let ofWeekAlone: [Key] = [.title, .due, .weight, .stages]
     static let ofStage: [Key] = [.points, .due, .required]
     static let ofWeek: [Key] =
       ofWeekAlone + [
         .grace, .percent_a_day, .max_penalty, .hard_stop, .counts, .bonus, .seeds, .feedback, .pictures,
-        .teams,
+        .teams, .programming_languages,
       ]
     static let ofAssignment: [Key] = [
       .stages, .points, .title, .due, .weight, .grace, .percent_a_day, .max_penalty, .hard_stop, .counts,
@@ -96,6 +96,7 @@ extension CourseSettings {
       text, file: file, weeks: course.map(\.week),
       stages: Dictionary(uniqueKeysWithValues: course.map { ($0.week, $0.stages.map(\.id)) }))
     let weeks = graded(course)
+    try requireLanguage(inEachOf: weeks, SettingsReader(file: file, source: text))
     guard weeks.contains(where: { rules(of: $0.week).weight != nil }) else { return }
     guard let shares = CourseTotal(weeks, settings: self).shares else {
       throw SettingsError(

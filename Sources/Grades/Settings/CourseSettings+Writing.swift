@@ -35,7 +35,7 @@ extension CourseSettings {
       let own =
         ["bonus: \(rules.addsBonus.yesOrNo)", "feedback: \(rules.feedback.rawValue)"]
         + (rules.seedsPerScenario.map { ["seeds: \($0)"] } ?? []) + rules.stageLines(withDueDates: false)
-      lines += ["  \(week):"] + own.map { "    " + $0 }
+      lines += ["  \(week):"] + (own + rules.languageLines).map { "    " + $0 }
     }
     if let stages = item.scope.stages {
       lines += ["assignments:", "  \(item.name):", "    stages: [\(stages.joined(separator: ", "))]"]
@@ -57,7 +57,11 @@ extension WeekRules {
     ].compactMap { $0 }
   }
 
-  fileprivate var policyLines: [String] { lateLines + ["bonus: \(addsBonus.yesOrNo)"] }
+  fileprivate var policyLines: [String] { lateLines + ["bonus: \(addsBonus.yesOrNo)"] + languageLines }
+
+  fileprivate var languageLines: [String] {
+    programmingLanguages.map { ["programming_languages: [\($0.joined(separator: ", "))]"] } ?? []
+  }
 
   /// The keys that an assignment may have too.
   fileprivate var lateLines: [String] {

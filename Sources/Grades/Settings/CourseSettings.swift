@@ -50,6 +50,8 @@ public struct WeekRules: Sendable, Equatable {
   public var showsPictures = true
   /// Whether one submission may count for several students.
   public var allowsTeams = false
+  /// The ids of the programming languages that are accepted; nil for all.
+  public var programmingLanguages: [String]?
   /// The week's share of the total, relative to the other weeks.
   public var weight: Weight?
   /// What differs from the suite, by stage id.

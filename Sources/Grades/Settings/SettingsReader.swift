@@ -134,6 +134,7 @@ package struct SettingsReader {
     case .seeds: rules.seedsPerScenario = try number(entry, in: 1...1_000_000)
     case .feedback: rules.feedback = try choice(entry)
     case .pictures: rules.showsPictures = try yesOrNo(entry)
+    case .programming_languages: rules.programmingLanguages = try programmingLanguages(entry)
     case .weight: rules.weight = try weight(entry)
     case .course, .time_zone, .free_days, .weeks, .stages, .points, .required, .assignments: break
     }

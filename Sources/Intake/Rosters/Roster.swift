@@ -57,7 +57,7 @@ public struct Roster: Sendable, Equatable {
   /// Whether a text can be an id. Results are written to files of that name.
   package static func isUsable(id: String) -> Bool {
     guard let path = try? EntryName(Array(id.utf8)) else { return false }
-    return path.parts == [id] && path.passedOver == nil && id.utf8.count <= 150
+    return path.parts == [id] && !EntryName.isHidden(id) && id.utf8.count <= 150
   }
 
   private static func students(in table: StudentTable) throws(Table.Problem) -> [Student] {

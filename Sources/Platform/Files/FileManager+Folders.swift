@@ -16,7 +16,7 @@ extension FileManager {
       return try copyItem(at: source, to: target)
     }
     try createDirectory(at: target, withIntermediateDirectories: true)
-    for name in try contentsOfDirectory(atPath: source.path) where name != ".build" {
+    for name in try contentsOfDirectory(atPath: source.path) where ![".build", "__pycache__"].contains(name) {
       try copySources(at: source.appendingPathComponent(name), to: target.appendingPathComponent(name))
     }
   }

@@ -87,7 +87,7 @@ static void refuse_new_namespaces(struct program *program) {
   add(program, (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS));
 }
 
-int lab_system_call_filter(int is_for_builds) {
+int lab_system_call_filter(int is_for_builds, int is_for_interpreter) {
 #ifndef LAB_AUDIT_ARCHITECTURE
   errno = ENOSYS;
   return -1;
@@ -113,6 +113,10 @@ int lab_system_call_filter(int is_for_builds) {
   } else {
     for (size_t index = 0; index < COUNT(node_calls); index++) {
       unless_equal(&program, (unsigned)node_calls[index], 1);
+      add(&program, (struct sock_filter)ALLOW);
+    }
+    if (is_for_interpreter) {
+      unless_equal(&program, SYS_getdents64, 1);
       add(&program, (struct sock_filter)ALLOW);
     }
     // A pipe's size and flags belong to all who hold it, the processes of later boots among them.

@@ -78,11 +78,12 @@ public final class ChildProcess {
   private var overdueMilliseconds: Int?
 
   /// - Parameters:
+  ///   - interpreter: the command that runs the program, if it is not an executable.
   ///   - launcher: words before the program's own, such as a debugger's.
   ///   - sandbox: where the program runs, if not among all others.
   ///   - forks: whether the program forks for every boot of a node.
   public init(
-    executable: String, environment: [String: String], limits: Limits = Limits(),
+    executable: String, interpreter: [String] = [], environment: [String: String], limits: Limits = Limits(),
     under launcher: [String] = [], in sandbox: Sandbox? = nil, forks: Bool = false,
     prints destination: PrintDestination = .withErrors
   ) throws {
@@ -117,7 +118,8 @@ public final class ChildProcess {
       // The filter is the last of them.
       let inside = try sandbox?.launcher(filter: Int32(2 + descriptors.count)) ?? []
       pid = try ProcessStart.start(
-        launcher + inside + [executable], environment: environment.merging(["LAB_HOSTED": "1"]) { $1 },
+        launcher + inside + interpreter + [executable],
+        environment: environment.merging(["LAB_HOSTED": "1"]) { $1 },
         printingTo: capture?.descriptor ?? prints.write, descriptors: descriptors, errors: prints.write)
     } catch {
       for descriptor in [toChild.write, fromChild.read, prints.read] { close(descriptor) }

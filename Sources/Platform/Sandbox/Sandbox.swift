@@ -37,10 +37,12 @@ public struct Sandbox: Sendable {
     var isWritable = false
   }
 
-  package let limits: Limits
+  package var limits: Limits
   var mounts: [Mount]
   package let environment: [String: String]
   let isForBuilds: Bool
+  /// Whether a node may also list folders, as an interpreter does to find its modules.
+  package var isForInterpreter: Bool = false
   /// A writable folder, as seen inside, for temporary files where bubblewrap cannot limit a folder in memory.
   var scratchFolder: String?
 
@@ -48,17 +50,20 @@ public struct Sandbox: Sendable {
   package static let nodeProgram = "/node"
 
   /// For a student's program: nothing can be written, and nobody else is there.
-  package static func forNode(program: String, environment: [String: String]) throws -> Sandbox {
-    let libraries = try Toolchain.current().runtimeLibraries
-    let mounts = [Mount(source: program, target: nodeProgram), Mount(source: libraries, target: libraries)]
+  ///
+  /// `paths` are what its language needs beside the system's libraries.
+  package static func forNode(program: String, environment: [String: String], mounts paths: [String])
+    -> Sandbox
+  {
+    let mounts = [Mount(source: program, target: nodeProgram)] + paths.map { Mount(source: $0, target: $0) }
     return Sandbox(limits: .node, mounts: mounts, environment: environment, isForBuilds: false)
   }
 
   /// For a compiler that works in one folder, which is seen as `place`: what was built there can be moved elsewhere and back.
   ///
   /// `scratch` is a path in that folder where the compiler may write.
-  package static func forBuild(in folder: URL, seenAs place: String, scratch: String) throws -> Sandbox {
-    let root = try Toolchain.current().root.path
+  package static func forBuild(in folder: URL, seenAs place: String, scratch: String, tools: URL) -> Sandbox {
+    let root = tools.path
     var mounts = [Mount(source: "/usr", target: "/usr")]
     for path in [root, "/etc/alternatives"] where !["/", "/usr"].contains(path) && exists(path) {
       mounts.append(Mount(source: path, target: path))
@@ -134,7 +139,7 @@ public struct Sandbox: Sendable {
 
   /// The filter of system calls, as an open file.
   func makeFilter() throws(SandboxError) -> Int32 {
-    let filter = lab_system_call_filter(isForBuilds ? 1 : 0)
+    let filter = lab_system_call_filter(isForBuilds ? 1 : 0, isForInterpreter ? 1 : 0)
     guard filter >= 0 else {
       throw .refused("no filter of system calls: \(String(cString: strerror(errno)))")
     }

@@ -20,12 +20,15 @@ public enum SandboxProbe {
 
   /// Whether programs start in a sandbox on this machine. Says nothing of whether it holds.
   public static let isThere: Bool = {
-    guard let sandbox = try? Sandbox.forNode(program: "/usr/bin/true", environment: [:]) else { return false }
+    guard let libraries = try? Toolchain.current().runtimeLibraries else { return false }
+    let sandbox = Sandbox.forNode(program: "/usr/bin/true", environment: [:], mounts: [libraries])
     let command = SandboxedCommand(words: [Sandbox.nodeProgram], sandbox: sandbox, processorSeconds: 10)
     return (try? command.run().end) == .exited(0)
   }()
 
   /// Tries the sandboxes of a node and of the compiler, and describes them.
+  ///
+  /// A missing Swift toolchain is no error, because a class may not use it.
   ///
   /// - Throws: A `SandboxError` if there is none, or if something got out.
   public static func check() throws -> Text {
@@ -35,15 +38,18 @@ public enum SandboxProbe {
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: false)
     defer { try? FileManager.default.removeItem(at: folder) }
     chmod(folder.path, 0o755)
-    try checkNode(in: folder)
-    try checkCompiler(in: folder)
+    let toolchain = try? Toolchain.current()
+    try checkNode(in: folder, runtime: toolchain.map { [$0.runtimeLibraries] } ?? [])
+    try checkCompiler(in: folder, of: toolchain)
     return "bubblewrap blocked \(attempts.count) of \(attempts.count) escape attempts"
       + (missing.isEmpty ? "" : " (an old version: lab works without \(missing.joined(separator: ", ")))")
   }
 
-  private static func checkNode(in folder: URL) throws {
-    let toolchain = try Toolchain.current().runtimeLibraries
-    let bundled = SwiftRuntime.libraries.filter { !$0.path.hasPrefix(toolchain + "/") }
+  /// The `runtime` folders are mounted. This program's other Swift libraries are copied.
+  private static func checkNode(in folder: URL, runtime: [String]) throws {
+    let bundled = SwiftRuntime.libraries.filter { library in
+      !runtime.contains { library.path.hasPrefix($0 + "/") }
+    }
     let program = CurrentProcess.executable
     for file in bundled + [program] {
       let copy = folder.appendingPathComponent(file.lastPathComponent)
@@ -52,9 +58,10 @@ public enum SandboxProbe {
     }
     let word = "inside \(UInt64.random(in: .min ... .max))"
     // Without /proc, the loader cannot find libraries relative to the program.
-    var sandbox = try Sandbox.forNode(
+    var sandbox = Sandbox.forNode(
       program: folder.appendingPathComponent(program.lastPathComponent).path,
-      environment: [variable: word, "LD_LIBRARY_PATH": "/libraries:\(toolchain)"])
+      environment: [variable: word, "LD_LIBRARY_PATH": (["/libraries"] + runtime).joined(separator: ":")],
+      mounts: runtime)
     sandbox.mounts.append(Sandbox.Mount(source: folder.path, target: "/libraries"))
     let lines = try lines(of: [Sandbox.nodeProgram], in: sandbox)
     guard lines.first == word else { throw SandboxError.refused(lines.joined(separator: " ")) }
@@ -62,11 +69,12 @@ public enum SandboxProbe {
   }
 
   /// The compiler's sandbox needs more of the system than a node's: the whole toolchain, and a new `/proc`.
-  private static func checkCompiler(in folder: URL) throws {
+  private static func checkCompiler(in folder: URL, of toolchain: Toolchain?) throws {
     try Sandbox.handOver(folder)
     _ = try lines(
-      of: [Toolchain.current().compiler.path, "--version"],
-      in: .forBuild(in: folder, seenAs: "/course", scratch: "."))
+      of: toolchain.map { [$0.compiler.path, "--version"] } ?? ["/usr/bin/true"],
+      in: .forBuild(
+        in: folder, seenAs: "/course", scratch: ".", tools: toolchain?.root ?? URL(fileURLWithPath: "/usr")))
   }
 
   private static func lines(of words: [String], in sandbox: Sandbox) throws -> [String] {

@@ -23,15 +23,22 @@ package enum SandboxRemedy {
         machine.settings[name] = KernelFile.lines(of: "/proc/sys/" + name.replacing(".", with: "/")).first
       }
       machine.isInContainer = KernelFile.lines(of: "/proc/self/status").contains("Seccomp:\t2")
-      guard geteuid() == 0, var folder = try? Toolchain.current().root else { return machine }
-      while folder.path != "/" {
-        if let status = try? FileStatus(atPath: folder.path), status.mode & 0o001 == 0 {
-          machine.closedFolders.insert(folder.path, at: 0)
-        }
-        folder.deleteLastPathComponent()
-      }
+      machine.closedFolders = (try? Toolchain.current().root).map(SandboxRemedy.closedFolders) ?? []
       return machine
     }
+  }
+
+  /// The folders on a path that other users cannot enter. That matters only for root, who runs student code as another user.
+  package static func closedFolders(upTo path: URL) -> [String] {
+    guard geteuid() == 0 else { return [] }
+    var (folder, closed) = (path, [String]())
+    while folder.path != "/" {
+      if let status = try? FileStatus(atPath: folder.path), status.mode & 0o001 == 0 {
+        closed.insert(folder.path, at: 0)
+      }
+      folder.deleteLastPathComponent()
+    }
+    return closed
   }
 
   private static let blockingSettings: [(name: String, blocking: String, allowing: String)] = [

@@ -65,5 +65,5 @@ package struct Toolchain: Sendable {
   }
 
   /// The folder of the standard library that programs built here are linked with.
-  var runtimeLibraries: String { root.appendingPathComponent("lib/swift/linux").path }
+  package var runtimeLibraries: String { root.appendingPathComponent("lib/swift/linux").path }
 }

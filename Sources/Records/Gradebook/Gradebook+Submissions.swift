@@ -138,6 +138,13 @@ extension Gradebook {
         })
     }
   }
+
+  /// The paths of the files with this digest.
+  public func paths(of digest: String) throws -> [String] {
+    try read {
+      try String.fetchAll($0, sql: "SELECT path FROM sourceFile WHERE digest = ?", arguments: [digest])
+    }
+  }
 }
 
 extension Submission {

@@ -8,7 +8,7 @@ public struct SandboxedBuild: Sendable {
 
   public let course: Course
   public let suite: Suite
-  public let configuration: SwiftBuild.Configuration
+  public let configuration: WeekBuild.Configuration
   /// A build that uses more of the processors is ended.
   public var processorSeconds = 300
   /// And so is one whose processes take more memory together.
@@ -16,8 +16,8 @@ public struct SandboxedBuild: Sendable {
   /// The default of `residentBytes`.
   public static let maxResidentBytes = 6 << 30
 
-  public init(_ suite: Suite, in course: Course, _ configuration: SwiftBuild.Configuration) {
-    self.suite = suite
+  public init(_ suite: Suite, in course: Course, _ configuration: WeekBuild.Configuration) {
+    self.suite = course.asStarted(suite)
     self.course = course
     self.configuration = configuration
   }
@@ -31,27 +31,20 @@ public struct SandboxedBuild: Sendable {
     _ = FileManager.default.createFile(atPath: logFile.path, contents: nil)
     let log = try FileHandle(forWritingTo: logFile)
     defer { try? log.close() }
-    let compilation = WeekCompilation(
-      suite: suite, configuration: configuration,
-      sources: try Course.sourceFiles(in: course.folder(of: suite)).filter { $0.hasSuffix(".swift") },
-      labKit: try CompiledLabKit(in: course), place: Self.place)
-    let products = course.folder.appendingPathComponent(WeekCompilation.products(of: suite, configuration))
+    try suite.language.prepare(course)
+    let scratch = BuildJob.products(of: suite, configuration)
+    let products = course.folder.appendingPathComponent(scratch)
     try FileManager.default.createDirectory(at: products, withIntermediateDirectories: true)
-    try compilation.prepare(in: course)
     try Sandbox.handOver(products)
-    for module in suite.modules { try Sandbox.handOver(products.appendingPathComponent("\(module).build")) }
-    let compiler = try Toolchain.current().compiler.path
     let sandbox = try Sandbox.forBuild(
-      in: course.folder, seenAs: Self.place, scratch: WeekCompilation.products(of: suite, configuration))
-    for words in compilation.commands {
-      var command = SandboxedCommand(
-        words: [compiler] + words, sandbox: sandbox,
-        processorSeconds: processorSeconds)
+      in: course.folder, seenAs: Self.place, scratch: scratch, tools: suite.language.tools().root)
+    func run(_ words: [String]) throws -> (succeeded: Bool, output: String) {
+      var command = SandboxedCommand(words: words, sandbox: sandbox, processorSeconds: processorSeconds)
       command.residentBytes = residentBytes
       let result = try command.run()
       try log.write(contentsOf: Data(result.text.utf8))
       switch result.end {
-      case .exited(0): break
+      case .exited(0): return (true, result.text)
       case .stalled:
         throw LabError(
           translatable:
@@ -59,25 +52,25 @@ public struct SandboxedBuild: Sendable {
       case _ where Self.wasKilled(result):
         throw LabError(
           translatable: "the compiler was killed (signal 9), perhaps because the system ran out of memory")
-      case .exited, .signaled:
-        let log = BuildLog(text: result.text, folder: URL(fileURLWithPath: "\(Self.place)/\(suite.week)"))
-        throw failure(log.errors)
+      case .exited, .signaled: return (false, result.text)
       case .tookTooLong(let seconds):
         throw failure(["the compiler had not finished after \(seconds) s of processor time"])
       case .tookTooMuchMemory(let bytes): throw failure(["the compiler used \(bytes >> 20) MiB of memory"])
       }
     }
-    let program = products.appendingPathComponent(suite.product)
+    let built = try suite.language.build(
+      BuildJob(
+        suite: suite, course: course, configuration: configuration, place: Self.place, isConfined: true,
+        handOver: Sandbox.handOver, run: run))
+    let program = URL(fileURLWithPath: built.path)
     // What lies there was written by nobody's friend: no link leads out.
     guard try program.resourceValues(forKeys: [.isRegularFileKey]).isRegularFile == true else {
       throw failure(["the build did not produce \(suite.product)"])
     }
-    let uses = try ForbiddenSymbols.uses(
-      inObjectsAt: compilation.objects.map(products.appendingPathComponent))
     // Points are for what handlers do.
-    let intruders = uses.filter { $0.kind == .interposition }
+    let intruders = built.forbiddenUses.filter { $0.kind == .interposition }
     guard intruders.isEmpty else { throw failure(intruders.map(\.text)) }
-    return BuiltProgram(path: program.path, forbiddenUses: uses)
+    return built
   }
 
   /// Whether the system killed the compiler or one of its tools. The driver reports that only in its output.

@@ -19,7 +19,7 @@ public final class TieredBuild: @unchecked Sendable {
   /// How many times slower unoptimised code is, at most.
   private static let slowdown: Double = 10
 
-  private let build: SwiftBuild
+  private let build: WeekBuild
   private let digest: String
   private let started: SuspendingClock.Instant
   // Every access to the fields below holds the lock.
@@ -31,8 +31,8 @@ public final class TieredBuild: @unchecked Sendable {
   ///
   /// - Throws: A `BuildFailure` if the code does not build.
   public init(_ suite: Suite, in course: Course, waiting: () -> Void = {}) throws {
-    (unoptimised, digest) = try SwiftBuild(suite, in: course, .debug).buildWithDigest(waiting: waiting)
-    build = SwiftBuild(suite, in: course, .release)
+    (unoptimised, digest) = try WeekBuild(suite, in: course, .debug).buildWithDigest(waiting: waiting)
+    build = WeekBuild(suite, in: course, .release)
     state = build.cachedProgram(digest: digest).map(State.ready) ?? .notStarted
     started = .now
   }
@@ -66,7 +66,7 @@ public final class TieredBuild: @unchecked Sendable {
 
   /// How much of a program's processor time counts against a budget, which is meant for optimised code.
   func cost(of program: String) -> Double {
-    guard program == unoptimised else { return 1 }
+    guard program == unoptimised, program != optimised else { return 1 }
     return condition.withLock { state == .unavailable ? 1 / Self.slowdown : 0 }
   }
 

@@ -18,6 +18,7 @@ extension Course {
     do { course = try containing(directory) } catch CourseError.notACourse {
       course = Course(folder: directory.standardizedFileURL)
     }
+    let suite = try course.keepingLanguage(of: suite)
     let starter = try Starter(suite)
     let week = course.folder(of: suite)
     // Everything is looked at before anything is written.
@@ -38,8 +39,8 @@ extension Course {
     for file in starter.files {
       let target = week.appendingPathComponent(file.name)
       if files.fileExists(atPath: target.path) { continue }
-      try copyWhole(file.source, to: target)
-      try course.remember(file.name, as: file.source, of: suite)
+      try writeWhole(file.contents, to: target)
+      try course.remember(file.name, as: file.contents, of: suite)
       created += 1
     }
     let kept = starter.files.count - created
@@ -58,6 +59,18 @@ extension Course {
     return report
   }
 
+  /// A week in the programming language in which it was started. Throws if the suite asks for another one.
+  ///
+  /// The standard language is what a suite has when nothing was asked for.
+  public func keepingLanguage(of suite: Suite) throws(CourseError) -> Suite {
+    let started = asStarted(suite)
+    guard [started.language.id, ProgrammingLanguages.standard.id].contains(suite.language.id) else {
+      throw CourseError.otherLanguage(
+        week: suite.week, started: started.language.name, wanted: suite.language.name)
+    }
+    return started
+  }
+
   /// Throws if a file is where the path needs a folder, or a folder where it needs a file.
   private func checkIsFree(_ path: String) throws(CourseError) {
     var place = folder
@@ -73,15 +86,15 @@ extension Course {
     }
   }
 
-  /// Copies a file so that it is there whole or not at all.
-  static func copyWhole(_ source: URL, to target: URL) throws(CourseError) {
+  /// Writes a new file so that it is there whole or not at all.
+  static func writeWhole(_ contents: Data, to target: URL) throws(CourseError) {
     let files = FileManager.default
     try writing(target) {
       try files.createDirectory(at: target.deletingLastPathComponent(), withIntermediateDirectories: true)
       let partial = target.deletingLastPathComponent().appendingPathComponent(
         ".\(target.lastPathComponent).partial")
       try? files.removeItem(at: partial)
-      try files.copyItem(at: source, to: partial)
+      try contents.write(to: partial)
       try files.moveItem(at: partial, to: target)
     }
   }
@@ -93,9 +106,9 @@ extension Course {
     hidden.appendingPathComponent("starters/\(suite.week)/\(name)")
   }
 
-  func remember(_ name: String, as source: URL, of suite: Suite) throws(CourseError) {
+  func remember(_ name: String, as contents: Data, of suite: Suite) throws(CourseError) {
     let place = handedOut(name, of: suite)
     try? FileManager.default.removeItem(at: place)
-    try Self.copyWhole(source, to: place)
+    try Self.writeWhole(contents, to: place)
   }
 }

@@ -20,6 +20,7 @@ extension Course {
   ///
   /// - Parameter courseFiles: where the course's files lie, if not beside this program.
   public func update(_ suite: Suite, from courseFiles: URL? = nil) throws -> [Change] {
+    let suite = try keepingLanguage(of: suite)
     let files = FileManager.default
     let week = folder(of: suite)
     guard files.fileExists(atPath: week.path) else {
@@ -28,22 +29,22 @@ extension Course {
     let beside = unusedFolder(suite.week + ".new")
     var changes: [Change] = []
     for file in try Starter(suite, in: courseFiles).files {
-      let new = try Data(contentsOf: file.source)
+      let new = file.contents
       let before = try? Data(contentsOf: handedOut(file.name, of: suite))
       let own = try? Data(contentsOf: week.appendingPathComponent(file.name))
       if new == before { continue }
       if own == nil && before == nil {
-        try Self.copyWhole(file.source, to: week.appendingPathComponent(file.name))
+        try Self.writeWhole(new, to: week.appendingPathComponent(file.name))
         changes.append(
           Change(kind: .added, name: file.name, place: "\(suite.week)/\(file.name)", lines: []))
       } else if own != new {
-        try Self.copyWhole(file.source, to: beside.appendingPathComponent(file.name))
+        try Self.writeWhole(new, to: beside.appendingPathComponent(file.name))
         changes.append(
           Change(
             kind: .changed, name: file.name, place: "\(beside.lastPathComponent)/\(file.name)",
             lines: Self.difference(from: before ?? own ?? Data(), to: new)))
       }
-      try remember(file.name, as: file.source, of: suite)
+      try remember(file.name, as: new, of: suite)
     }
     var versions = try versions()
     versions.starters[suite.week] = CourseVersion.starter

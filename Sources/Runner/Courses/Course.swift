@@ -104,7 +104,7 @@ public struct Course: Sendable {
     }
   }
 
-  /// The regular files below a folder, by their paths in it, sorted; hidden ones left out.
+  /// The regular files below a folder, by their paths in it, sorted; hidden and generated ones left out.
   public static func sourceFiles(in folder: URL) throws -> [String] {
     guard
       let walk = FileManager.default.enumerator(
@@ -112,8 +112,11 @@ public struct Course: Sendable {
     else { throw LabError(translatable: "cannot read the folder \(folder.path)") }
     let prefix = folder.standardizedFileURL.resolvingSymlinksInPath().path + "/"
     var paths: [String] = []
-    for case let file as URL in walk
-    where try file.resourceValues(forKeys: [.isRegularFileKey]).isRegularFile == true {
+    let generated = Set(ProgrammingLanguages.all.flatMap(\.layout.generatedFolders))
+    for case let file as URL in walk {
+      let kind = try file.resourceValues(forKeys: [.isRegularFileKey, .isDirectoryKey])
+      if kind.isDirectory == true, generated.contains(file.lastPathComponent) { walk.skipDescendants() }
+      guard kind.isRegularFile == true else { continue }
       let path = file.standardizedFileURL.resolvingSymlinksInPath().path
       if path.hasPrefix(prefix) { paths.append(String(path.dropFirst(prefix.count))) }
     }

@@ -12,6 +12,8 @@ public enum CourseError: Error, Sendable, Equatable, TextConvertible {
   /// A newer `lab` made the folder.
   case newer(made: String, this: String)
   case notStarted(week: String, folder: String)
+  /// The week was started in another programming language.
+  case otherLanguage(week: String, started: String, wanted: String)
   /// A file has the name of a folder that is needed, or a folder that of a file.
   case inTheWay(path: String, isFolder: Bool)
   case notWritable(path: String, reason: Text)
@@ -36,6 +38,11 @@ public enum CourseError: Error, Sendable, Equatable, TextConvertible {
       "this course folder was made by a newer lab (\(made)); this is \(this). Install the newer one."
     case .notStarted(let week, let folder):
       "\(week) has not been started in \(folder). Type: lab start \(week)"
+    case .otherLanguage(let week, let started, let wanted):
+      """
+      \(week) was started in \(started), so nothing was changed. To start again in \(wanted), move \(week)/ out of \
+      the course folder and type: lab start \(week) --\(wanted.lowercased())
+      """
     case .inTheWay(let path, let isFolder):
       isFolder
         ? "\(path) is a folder; a file of that name is needed. Move the folder away."

@@ -47,9 +47,13 @@ public struct Handout: Sendable {
   public func hints(_ stage: Stage) -> [Hint] { Hint.all(in: text("Hints/\(stage.id)") ?? "") }
 
   private func text(_ name: String) -> String? {
-    for language in [language, .english] {
-      let file = folder.appendingPathComponent(language.fileName(name))
-      if let text = try? String(contentsOf: file, encoding: .utf8) { return text }
+    // A programming language's own page replaces the shared one.
+    for source in [suite.codeFolder(in: folder), folder] {
+      for language in [language, .english] {
+        let file = source.appendingPathComponent(language.fileName(name))
+        guard let text = try? String(contentsOf: file, encoding: .utf8) else { continue }
+        return PageRenderer(suite, folder: folder).render(text)
+      }
     }
     return nil
   }

@@ -69,12 +69,13 @@ public enum SolutionCourse {
     let course = Course(folder: folder)
     try course.write(Course.Versions())
     _ = try course.bringUpToDate()
-    let solution = design ?? repository.appendingPathComponent("Solutions/\(suite.folder)")
+    let solution = design ?? suite.solutionFolder(in: repository)
+    let sources = suite.language.layout.sourceFolder
     let week = course.folder(of: suite)
     var contents: [String: Data] = [:]
-    for file in try Starter(suite).files { contents[file.name] = try Data(contentsOf: file.source) }
-    if design != nil { contents = contents.filter { !$0.key.hasPrefix("Sources/") } }
-    for path in try Course.sourceFiles(in: solution) where path.hasPrefix("Sources/") {
+    for file in try Starter(suite).files { contents[file.name] = file.contents }
+    if design != nil { contents = contents.filter { !$0.key.hasPrefix(sources) } }
+    for path in try Course.sourceFiles(in: solution) where path.hasPrefix(sources) {
       contents[path] = try Data(contentsOf: solution.appendingPathComponent(path))
     }
     if let patch { try UnifiedPatch(file: patch).apply(to: &contents) }

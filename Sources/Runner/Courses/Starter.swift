@@ -3,19 +3,33 @@ import Foundation
 
 /// What a week hands out: its files by their names in the student's folder.
 struct Starter {
-  /// Names in the student's folder, and the file of each.
-  let files: [(name: String, source: URL)]
+  /// Names in the student's folder, and the contents of each.
+  let files: [(name: String, contents: Data)]
 
   /// Hints stay with `lab`, which shows them one at a time, and pictures, which it draws.
-  private static let kept = ["Hints/", "Pictures/", "Messages/"]
+  private static let kept: [String] =
+    ["Hints/", "Pictures/", "Messages/", PageRenderer.namesFile]
+    + ProgrammingLanguages.all.compactMap(\.layout.subfolder).map { $0 + "/" }
 
   /// - Parameter courseFiles: where the course's files lie, if not beside this program.
   init(_ suite: Suite, in courseFiles: URL? = nil) throws {
-    let source = try suite.starterFolder(in: courseFiles)
-    files = try Course.sourceFiles(in: source).filter { !Self.kept.contains(where: $0.hasPrefix) }.map {
+    let shared = try suite.starterFolder(in: courseFiles)
+    let (code, renderer) = (suite.codeFolder(in: shared), PageRenderer(suite, folder: shared))
+    let own = Set(try Course.sourceFiles(in: code))
+    let replaced = Set(suite.essays).subtracting(suite.essaysInLanguage).map { "Handout/\($0)." }
+    let names = own.union(try Course.sourceFiles(in: shared).filter(Self.isPage))
+    files = try names.sorted().filter { !(Self.kept + replaced).contains(where: $0.hasPrefix) }.map { name in
+      var contents = try Data(contentsOf: (own.contains(name) ? code : shared).appendingPathComponent(name))
+      if Self.isPage(name) {
+        contents = Data(renderer.render(String(decoding: contents, as: UTF8.self)).utf8)
+      }
       // A hidden file would not travel with the course's files.
-      ($0 == "gitignore" ? ".gitignore" : $0, source.appendingPathComponent($0))
+      return (name == "gitignore" ? ".gitignore" : name, contents)
     }
+  }
+
+  private static func isPage(_ name: String) -> Bool {
+    name.hasSuffix(".md") && ["README.", "Handout/"].contains(where: name.hasPrefix)
   }
 }
 

@@ -12,6 +12,12 @@ public struct Walkthrough: Sendable {
     /// The block's lines, each with its mark.
     public let lines: [String]
 
+    /// Creates an edit from marked lines.
+    public init(path: String, lines: [String]) {
+      self.path = path
+      self.lines = lines
+    }
+
     /// Changes the file. Throws unless the lines to keep and to remove are in it exactly once.
     public func apply(in week: URL) throws {
       func text(without mark: Character) -> String {

@@ -60,6 +60,7 @@ public struct Inspection: Sendable, Codable {
   /// Turns the effects' return addresses into lines of the student's sources.
   mutating func findCallers(in program: String) {
     let addresses = Set(handlers.lazy.flatMap(\.effects).flatMap(\.addresses))
+    guard !addresses.isEmpty else { return }
     let lines = Symbolizer.callSites(of: addresses.sorted(), in: program).mapValues { locations in
       locations.compactMap { CrashReport.studentPlace("\($0.path):\($0.line)")?.dropFirst("Sources/".count) }
     }
@@ -94,6 +95,11 @@ extension Inspection.Handler {
       Inspection.Effect(
         receiver: try reader.integer(), contents: try reader.text(), disk: try Self.updates(&reader),
         addresses: try (0..<reader.count()).map { _ in try reader.unsigned() })
+    }
+    // A program without return addresses sends its lines as text.
+    guard !reader.isAtEnd else { return }
+    for effect in effects.indices {
+      effects[effect].callers = try (0..<reader.count()).map { _ in try reader.text() }
     }
   }
 

@@ -14,7 +14,8 @@ extension SuiteRunner {
     for _ in 0..<6 {
       let differing = zip(fixed, effects(usesRandomHashing: true)).first { $0 != $1 }
       guard let callers = differing?.0.callers, !callers.isEmpty else { continue }
-      let lines = callers.prefix(3).map { "Sources/" + $0 }.joined(separator: " ← ")
+      let folder = ProgrammingLanguages.of(program: program).layout.sourceFolder
+      let lines = callers.prefix(3).map { folder + $0 }.joined(separator: " ← ")
       return "The first effect that differs comes from \(lines)"
     }
     return nil

@@ -3,7 +3,7 @@ public struct GradingLimits: Sendable {
   /// What the student's processes may use in one scenario, and again in its search. `lab test` allows the same by default.
   public var scenarioProcessorTime: Duration
   /// What they may use in the searches of all scenarios. Running out costs no points.
-  public var searchProcessorTime: Duration = .seconds(900)
+  public var searchProcessorTime: Duration
   /// A safety net for one scenario, and again for its search. Reaching it is an error in `lab`, so grading is tried again.
   public var scenarioWallTime: Duration
   /// A safety net for the process that grades a submission.
@@ -11,9 +11,10 @@ public struct GradingLimits: Sendable {
   /// A program that has hung in this many scenarios, and in all that it ran, is not run in the others.
   static let maxHangs: Int = 5
 
-  /// Creates the limits for a number of seeds per scenario.
-  public init(seeds: Int = 20) {
-    scenarioProcessorTime = .seconds(3 * max(20, seeds))
+  /// Creates the limits for a number of seeds per scenario, scaled for a language.
+  public init(seeds: Int = 20, language: any ProgrammingLanguage = ProgrammingLanguages.standard) {
+    scenarioProcessorTime = .seconds(3 * max(20, seeds) * language.processorTimeFactor)
+    searchProcessorTime = .seconds(900 * language.processorTimeFactor)
     scenarioWallTime = scenarioProcessorTime * 15
   }
 }

@@ -121,6 +121,8 @@ public struct Suite: Sendable {
   public let essays: [String]
   /// How requests, replies, outputs and statuses are shown.
   public let descriptions: any TraceDescriptions
+  /// The language of its starter, solution and handouts. The scenarios are the same in all.
+  public internal(set) var language: any ProgrammingLanguage = ProgrammingLanguages.standard
 
   /// The points of the stages that are no bonus.
   public var maxPoints: Int { stages.filter { !$0.isBonus }.reduce(0) { $0 + $1.maxPoints } }

@@ -91,6 +91,7 @@ extension Suite {
     return Suite(
       week: week, folder: folder, title: title, product: product, modules: modules, stages: stages,
       requirements: requirements.filter { $0.id != MessageStorm.requirement.id },
-      essays: essays, descriptions: descriptions, kind: kind)
+      essays: essays, descriptions: descriptions, kind: kind
+    ).written(in: language)
   }
 }

@@ -23,6 +23,7 @@ public final class HostedProcess {
   private static let maxWarningsPerHandler: Int = 3
 
   private let scrutiny: Scrutiny
+  private let language: any ProgrammingLanguage
   private var inspectedHandlers: [Inspection.Handler] = []
   /// The warnings of the handler that is running.
   private var warnings: [Text] = []
@@ -49,19 +50,18 @@ public final class HostedProcess {
   ) throws {
     self.forks = forks
     self.scrutiny = scrutiny
-    var environment = isSandboxed ? [:] : ["PATH": "/usr/bin:/bin"]
+    language = ProgrammingLanguages.of(program: program)
+    let launch = try language.launch(program, isSandboxed: isSandboxed, usesRandomHashing: usesRandomHashing)
+    var environment = launch.environment
+    if !isSandboxed { environment["PATH"] = "/usr/bin:/bin" }
     // With LD_BIND_NOW, symbols are resolved once before the forks instead of in each boot.
     if forks { environment.merge(["LAB_FORKS": "1", "LD_BIND_NOW": "1"]) { $1 } }
-    if !usesRandomHashing { environment["SWIFT_DETERMINISTIC_HASHING"] = "1" }
-    environment["SWIFT_BACKTRACE"] = Self.backtraceSettings
     environment["LAB_TEMPLATES"] = "1"
     if previewsTrace {
       environment["LAB_PREVIEW"] = "1"
       previewed = PreviewedTrace()
     }
-    for name in ["GLIBC_TUNABLES", "LD_LIBRARY_PATH"] {
-      environment[name] = ProcessInfo.processInfo.environment[name]
-    }
+    environment["GLIBC_TUNABLES"] = ProcessInfo.processInfo.environment["GLIBC_TUNABLES"]
     environment.merge(variables) { $1 }
     if let tunables { environment["GLIBC_TUNABLES"] = tunables }
     var (limits, prints) = (ChildProcess.Limits(), PrintDestination.nowhere)
@@ -77,15 +77,16 @@ public final class HostedProcess {
     case .timing: limits.graceMilliseconds = Self.graceSeconds * 1_000
     }
     if isSandboxed {
-      // A trap says its message; the tool that tells its lines is not inside.
-      environment["SWIFT_BACKTRACE"] = "enable=no"
       environment["LAB_HOSTED"] = "1"
+      var sandbox = Sandbox.forNode(program: program, environment: environment, mounts: launch.mounts)
+      sandbox.limits.processorSeconds *= language.processorTimeFactor
+      sandbox.isForInterpreter = !launch.interpreter.isEmpty
       process = try ChildProcess(
-        executable: Sandbox.nodeProgram, environment: [:], limits: limits,
-        in: .forNode(program: program, environment: environment), forks: forks, prints: prints)
+        executable: Sandbox.nodeProgram, interpreter: launch.interpreter, environment: [:], limits: limits,
+        in: sandbox, forks: forks, prints: prints)
     } else {
       process = try ChildProcess(
-        executable: program, environment: environment, limits: limits,
+        executable: program, interpreter: launch.interpreter, environment: environment, limits: limits,
         under: (StudentUser.current()?.launcher ?? []) + launcher, forks: forks, prints: prints)
     }
     programPID = process.pid
@@ -93,7 +94,7 @@ public final class HostedProcess {
     if isSandboxed { programPID = ProcessTree.children(of: process.pid).first ?? programPID }
     guard try reader.byte() == HostAnswer.hello.rawValue else {
       throw ProgramTrouble(
-        outcome: .exited, message: "the program did not connect to lab; leave main.swift as it is")
+        outcome: .exited, message: "the program did not connect to lab; leave its entry point as it is")
     }
     let version = try reader.integer()
     guard version == hostProtocolVersion else {
@@ -163,7 +164,11 @@ public final class HostedProcess {
       let file = ProgramMessage.argument(try reader.raw())
       let line = try reader.integer()
       throw ProgramTrouble(
-        outcome: .notImplemented, message: "not implemented yet: \(function), Sources/\(file):\(line)")
+        outcome: .notImplemented,
+        message: "not implemented yet: \(function), \(language.layout.sourceFolder + file.english):\(line)")
+    case UncaughtException.frameTag:
+      throw try UncaughtException(frame: frame, sourceFolder: language.layout.sourceFolder)
+        .trouble(place, reason: trapReason)
     case HostAnswer.trouble.rawValue:
       var reader = WireReader(frame)
       _ = try reader.byte()
@@ -210,9 +215,15 @@ public final class HostedProcess {
   }
 
   private func trapped(signal: Int32) -> ProgramTrouble {
-    let report = CrashReport(printed: process.printedText, signal: signal, reason: trapReason)
+    let report = language.crash(printed: process.printedText, signal: signal, reason: trapReason)
     return ProgramTrouble(
       outcome: .crashed, message: "the node trapped \(place): \(report.text)", trapLocation: report.place)
+  }
+
+  /// Nil if the stack of the aborted program has none of the student's functions.
+  private var runningCalls: Text? {
+    let stack = language.stack(in: process.printedText)
+    return stack.isEmpty ? nil : "It was running:\n" + StudentCall.list(stack)
   }
 
   private func hung(_ diagnosis: Text?) -> ProgramTrouble {
@@ -240,17 +251,17 @@ public final class HostedProcess {
     case .hung:
       let endless: Text =
         "It had not returned after \(2 + Self.graceSeconds) s either, so it is probably an endless loop."
-      return hung(scrutiny == .timing ? endless : CrashReport.studentStack(in: process.printedText))
+      return hung(scrutiny == .timing ? endless : runningCalls)
     case .slow(let milliseconds):
       return hung("It is slow, not endless: it returned after \(milliseconds) ms.")
-    case .waiting where !expectsHang && process.printedText.contains("*** Signal "):
+    case .waiting where !expectsHang && language.isCrashing(printed: process.printedText):
       // The backtracer did not come to an end.
       return trapped(signal: Signal.abort.number)
     case .waiting:
       return ProgramTrouble(
         outcome: .hung,
         message: "no return \(place), which waits without using the processor: a sleep, a lock or a read?",
-        diagnosis: CrashReport.studentStack(in: process.printedText))
+        diagnosis: runningCalls)
     case .memoryExhausted(let bytes):
       return ProgramTrouble(
         outcome: .exhausted, message: "memory: \(bytes >> 20) MiB in use \(place)")
@@ -263,15 +274,4 @@ public final class HostedProcess {
       return ProgramTrouble(outcome: .exited, message: "the program sent an invalid reply: \(what)")
     }
   }
-
-  /// Asks the runtime for the stack of a trap: 30 ms, or half a second where the stack has overflowed.
-  private static let backtraceSettings: String = {
-    let settings = [
-      "enable": "yes", "color": "no", "interactive": "no", "threads": "crashed", "registers": "none",
-      "images": "none", "sanitize": "no", "limit": "24", "top": "4", "output-to": "stderr",
-      "swift-backtrace": try? Toolchain.current().backtracer,
-    ]
-    return settings.compactMap { name, value in value.map { "\(name)=\($0)" } }.sorted().joined(
-      separator: ",")
-  }()
 }

@@ -26,7 +26,7 @@ package struct Replay {
   package func run(_ failure: RecordedFailure, in course: Course) throws -> SuiteRunner.SeedResult {
     // Only optimised code decides whether a handler is too slow.
     let isTimed = failure.outcome == .hung && !debug
-    let program = try SwiftBuild(failure.suite, in: course, isTimed ? .release : .debug).build()
+    let program = try WeekBuild(failure.suite, in: course, isTimed ? .release : .debug).build()
     let runner = SuiteRunner(program: program, baseSeed: failure.seed)
     var failure = failure
     var replayed = runner.replay(
@@ -72,7 +72,7 @@ package struct Replay {
     -> ShrunkRun?
   {
     // After an edit, the student is waiting for the verdict on this very run.
-    guard try SwiftBuild(failure.suite, in: course).sourceDigest() == failure.sourceDigest else { return nil }
+    guard try WeekBuild(failure.suite, in: course).sourceDigest() == failure.sourceDigest else { return nil }
     let tiers = try TieredBuild(failure.suite, in: course)
     defer { tiers.cancel() }
     let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: failure.seed, tiers: tiers)

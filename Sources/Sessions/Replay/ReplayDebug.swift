@@ -14,11 +14,8 @@ struct ReplayDebug {
   /// The failure's number.
   let failure: Int64
 
-  private var runFile: URL { file("replay") }
-  private var debuggerFile: URL { file("lldb") }
-
-  private func file(_ ending: String) -> URL {
-    FailurePictures(course: course).folder.appendingPathComponent("\(failure)-\(scenario.id).\(ending)")
+  private var runFile: URL {
+    FailurePictures(course: course).folder.appendingPathComponent("\(failure)-\(scenario.id).replay")
   }
 
   /// Writes the files, and returns what to type, a line each.
@@ -38,8 +35,9 @@ struct ReplayDebug {
     let folder = FailurePictures(course: course).folder
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     try Data(run.bytes).write(to: runFile, options: .atomic)
-    try debuggerScript.write(to: debuggerFile, atomically: true, encoding: .utf8)
-    return lines(stop, handler)
+    let debugger = try ProgrammingLanguages.of(program: program).debugger(
+      for: DebuggedRun(suite: suite, program: program, file: runFile, failure: failure, handler: handler))
+    return lines(stop, handler, debugger)
   }
 
   private func handlerEvent(_ picture: RunPicture, _ number: Int?) throws -> RunPicture.Event? {
@@ -53,10 +51,10 @@ struct ReplayDebug {
     return picture.handlerEvent(at: event).map { picture.events[$0] }
   }
 
-  private func lines(_ stop: RunPicture.Event?, _ handler: Int) -> [Text] {
+  private func lines(_ stop: RunPicture.Event?, _ handler: Int, _ debugger: DebuggerInstructions) -> [Text] {
     var lines: [Text] = [
       "", Screen.paint("This run in a debugger, in one process:", .bold),
-      Text(verbatim: "  lldb -s \(shown(debuggerFile))"),
+      Text(verbatim: "  " + debugger.command),
     ]
     if let stop {
       lines += [
@@ -64,53 +62,14 @@ struct ReplayDebug {
         "  \(Screen.harmlessLine(stop.words.localized, columns: 76))",
       ]
     }
-    lines += [
-      "", Screen.paint("With another debugger, or with none:", .bold),
-      "  \(environment(shown(runFile)).joined(separator: " ")) \\",
-      "    \(shown(URL(fileURLWithPath: program)))",
-    ]
-    if stop != nil { lines.append("A breakpoint on the function labBreak stops just before that handler.") }
+    lines += ["", Screen.paint(debugger.notes.title, .bold)] + debugger.notes.lines
     lines.append("After an edit, run this command again: it rebuilds your code and rewrites the files.")
-    let debugger = DebuggerCheck.start()
-    if !debugger.runs {
+    if let problem = debugger.problem {
       lines += [
-        "", Screen.paint("lldb does not run here:", .yellow), "  \(Screen.harmless(debugger.said))",
-        "  " + DebuggerCheck.mending(debugger.said),
+        "", Screen.paint(problem.title, .yellow), "  \(Screen.harmless(problem.output))",
+        "  " + problem.advice,
       ]
     }
     return lines
-  }
-
-  /// Sets have the order that they have under `lab`, or the run would be another.
-  private func environment(_ path: String) -> [String] {
-    ["SWIFT_DETERMINISTIC_HASHING=1", "LAB_REPLAY=\(path)"]
-  }
-
-  /// A path as it can be typed here.
-  private func shown(_ file: URL) -> String {
-    let here = CurrentProcess.folder.resolvingSymlinksInPath().path + "/"
-    let path = file.resolvingSymlinksInPath().path
-    let short = path.hasPrefix(here) ? String(path.dropFirst(here.count)) : path
-    return short.contains(" ") ? "'\(short)'" : short
-  }
-
-  /// Stops at `labBreak`, then at the first handler of the student's own modules after it.
-  private var debuggerScript: String {
-    let modules = suite.modules.joined(separator: "|")
-    let variables = environment(runFile.path).map { "\"\($0)\"" }.joined(separator: " ")
-    return """
-      # Written by `lab replay \(failure) --debug`.
-      # A container may forbid what turning off address randomisation takes.
-      settings set target.disable-aslr false
-      target create "\(program)"
-      settings set target.env-vars \(variables)
-      breakpoint set --name labBreak --one-shot true
-      breakpoint command add
-      breakpoint set --one-shot true --func-regex "^(\(modules))[.].*[.](start|receive|timerFired|handle)[(]"
-      process continue
-      DONE
-      process launch
-
-      """
   }
 }

@@ -26,7 +26,7 @@ package struct TestRun {
 
   package init(course: Course, suite: Suite) {
     self.course = course
-    self.suite = suite
+    self.suite = course.asStarted(suite)
   }
 
   package func perform(on screen: TestScreen) throws -> RunReport {
@@ -36,7 +36,7 @@ package struct TestRun {
     let seed = baseSeed ?? UInt64.random(in: .min ... .max)
     let recorder = try RunRecorder(
       course: course, suite: suite, names: names, seed: seed, isApart: isApart,
-      sourceDigest: try SwiftBuild(suite, in: course).sourceDigest())
+      sourceDigest: try WeekBuild(suite, in: course).sourceDigest())
     // First of all, so that nothing can lose it.
     Screen.note("seed \(Screen.seed(seed))")
 
@@ -48,7 +48,7 @@ package struct TestRun {
       defer { screen.progress.erase() }
       let waiting = { Screen.note("waiting for another build in this course folder") }
       if soakDuration == nil { tiers = try TieredBuild(suite, in: course, waiting: waiting) }
-      program = try tiers?.unoptimised ?? SwiftBuild(suite, in: course, .release).build(waiting: waiting)
+      program = try tiers?.unoptimised ?? WeekBuild(suite, in: course, .release).build(waiting: waiting)
     } catch let failure as BuildFailure {
       Interrupt.stopHereIfPending()
       var report = recorder.report(of: [])
@@ -60,11 +60,12 @@ package struct TestRun {
       if let place = failure.whereToLook { screen.say("\n\(place)") }
       return report
     }
-    let warnings = SwiftBuild.forbiddenUses(of: program).map(\.text)
+    let warnings = WeekBuild.forbiddenUses(of: program).map(\.text)
     for warning in warnings { screen.warn(warning) }
 
     // A process per node takes about twelve times as long.
-    let budget = seeds == nil && soakDuration == nil ? Self.processorBudget * (isApart ? 12 : 1) : nil
+    let factor = (isApart ? 12 : 1) * suite.language.processorTimeFactor
+    let budget = seeds == nil && soakDuration == nil ? Self.processorBudget * factor : nil
     let runner = SuiteRunner(
       program: program, baseSeed: seed, mode: .student(isApart: isApart, budget: budget), tiers: tiers
     ) {

@@ -65,5 +65,5 @@ package struct Watch {
     }
   }
 
-  private func sources() throws -> String { try SwiftBuild(run.suite, in: run.course).sourceDigest() }
+  private func sources() throws -> String { try WeekBuild(run.suite, in: run.course).sourceDigest() }
 }

@@ -18,7 +18,9 @@ struct ZipReader {
 
   static func read(_ file: OpenFile, into intake: inout SubmissionIntake) throws(SubmissionRefusal) {
     var reader = ZipReader(file: file, size: try SubmissionRefusal.reading("", file.status).size)
-    for entry in try reader.entries(most: intake.limits.entries) { try reader.read(entry, into: &intake) }
+    let entries = try reader.entries(most: intake.limits.entries)
+    intake.expect(entries.compactMap { try? EntryName($0.name, hasBackslashes: true) })
+    for entry in entries { try reader.read(entry, into: &intake) }
   }
 
   private init(file: OpenFile, size: Int) {

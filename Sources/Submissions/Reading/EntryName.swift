@@ -1,5 +1,6 @@
 import Foundation
 import Localization
+import Runner
 
 /// The name of an archive's entry, made harmless: a path below the submission's folder.
 package struct EntryName {
@@ -14,7 +15,7 @@ package struct EntryName {
   private static let mostPartBytes = 200
   private static let mostPathBytes = 800
   /// While a folder is read, each folder above it is open.
-  private static let mostParts = 40
+  static let mostParts = 40
 
   /// - Parameters:
   ///   - bytes: The name as the archive has it. Bytes that are no UTF-8 are written as `%C8`, so that a folder named in the
@@ -59,8 +60,10 @@ package struct EntryName {
     }
   }
 
-  /// The first part that neither the package manager nor the grader looks at: hidden files, and what macOS adds to a zip.
-  package var passedOver: String? { parts.first(where: Self.isHidden).map(Self.shown) }
+  /// The first part that neither the package manager nor the grader looks at: hidden and generated files, and what macOS adds to a zip.
+  package var passedOver: String? {
+    parts.first { Self.isHidden($0) || GeneratedFolders.names.contains($0) }.map(Self.shown)
+  }
 
   /// "Icon\r" holds the custom icon of a folder on a Mac.
   package static func isHidden(_ part: some StringProtocol) -> Bool {
@@ -69,7 +72,10 @@ package struct EntryName {
 
   /// Whether it could be compiled, or hold what is.
   var mayBeSource: Bool {
-    parts.contains { Self.folded($0) == "sources" } || Self.folded(path).hasSuffix(".swift")
+    let path = "/" + Self.folded(path)
+    return ProgrammingLanguages.all.map(\.layout).contains {
+      (path + "/").contains("/" + Self.folded($0.sourceFolder)) || path.hasSuffix($0.sourceSuffix)
+    }
   }
 
   /// What two names have in common if they are one on a disk that does not tell upper from lower case.

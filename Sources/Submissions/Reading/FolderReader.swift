@@ -11,15 +11,15 @@ struct FolderReader {
   private static func read(
     _ folder: OpenFile, at path: String, into intake: inout SubmissionIntake
   ) throws(SubmissionRefusal) {
+    let names = try SubmissionRefusal.reading("", folder.names)
+    intake.expect(names.compactMap { try? EntryName(Array(path.utf8) + $0) })
     // Sorted, so that what is refused first does not depend on the disk.
-    for bytes in try SubmissionRefusal.reading("", folder.names).sorted(by: {
-      $0.lexicographicallyPrecedes($1)
-    }) {
+    for bytes in names.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
       let name = try EntryName(Array(path.utf8) + bytes)
       let status = try SubmissionRefusal.reading(name.path) { try folder.status(ofEntry: bytes) }
       let kind = EntryKind(mode: status.mode)
       let isWanted = try intake.begin(name, kind, size: kind == .file ? status.size : 0)
-      guard isWanted || (kind == .folder && name.passedOver == nil) else { continue }
+      guard isWanted || (kind == .folder && intake.skippedPart(of: name) == nil) else { continue }
       // Something else may have taken the name meanwhile: a link is refused here, and a pipe keeps nobody waiting.
       let entry = try SubmissionRefusal.reading(name.path) {
         try folder.open(entry: bytes, isFolder: kind == .folder)

@@ -7,7 +7,7 @@ import Platform
 /// refused after its first megabytes.
 public struct SubmissionReader: Sendable {
   public var limits = SubmissionLimits()
-  /// Whether all but Swift files and `SUBMISSION.md` is left aside, as if it were not there. A student's own folder may hold
+  /// Whether all but source files and `SUBMISSION.md` is left aside, as if it were not there. A student's own folder may hold
   /// much that is nobody else's business.
   public var readsCodeAlone = false
   /// Whether git, which reads bundles, works in a sandbox.

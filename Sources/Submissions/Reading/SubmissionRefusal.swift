@@ -25,6 +25,10 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, TextConvertible {
   case noSources(expected: [String], archive: String?)
   /// More than one copy of the week, and nothing that says which counts.
   case severalCopies([String])
+  /// Work in more than one programming language, in these source folders.
+  case severalLanguages([String])
+  /// Work in a programming language that the course's settings exclude.
+  case excludedLanguage(String, folder: String, accepted: [String])
   /// Code that would be a program of its own where a module is expected.
   case entryPoints([EntryPoint])
   /// It is a submission for another week.
@@ -74,7 +78,7 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, TextConvertible {
     case .notRegular(let path, let kind):
       "has \(kind.words) where a source file is expected: \(path). Replace it with a regular file"
     case .noSources(let expected, let archive):
-      "has no Swift file in \(Self.either(expected)). "
+      "has no source file in \(Self.either(expected)). "
         + (archive.map { "It contains the archive \($0). Submit that archive directly" }
           ?? "Submit the week's folder, or the archive that lab submit creates")
     case .severalCopies(let folders):
@@ -82,6 +86,10 @@ public enum SubmissionRefusal: Error, Sendable, Equatable, TextConvertible {
       holds the week \(folders.count) times: \(folders.joined(separator: ", ")). Keep only the copy to \
       be graded
       """
+    case .severalLanguages(let folders):
+      "has work in more than one programming language: \(folders.joined(separator: ", ")). Keep only the folder to be graded"
+    case .excludedLanguage(let language, let folder, let accepted):
+      "has \(language) code in \(folder), but the course accepts only \(Self.either(accepted)) for this week"
     case .entryPoints(let places):
       "defines a program entry point, which is not allowed in the week's modules:\n"
         + places.map { place -> Text in "  \(place)" }.joined(by: "\n")

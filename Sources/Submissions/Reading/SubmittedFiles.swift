@@ -1,4 +1,5 @@
 import Foundation
+import Runner
 
 /// The files of one submission, in memory, as they were handed in.
 public struct SubmittedFiles: Sendable, Equatable {
@@ -24,10 +25,21 @@ struct SubmissionIntake {
   /// The paths seen, folders among them, by what they have in common with those that are the same on some systems.
   private var seen: [String: (path: String, isFolder: Bool)] = [:]
   private var current: (path: String, content: Data)?
+  private var environments: Set<ArraySlice<String>> = []
 
   init(limits: SubmissionLimits, takesCodeAlone: Bool = false) {
     self.limits = limits
     self.takesCodeAlone = takesCodeAlone
+  }
+
+  /// Finds the virtual environments among entries that are still to come, so that they are skipped.
+  mutating func expect(_ names: [EntryName]) {
+    environments.formUnion(names.compactMap(GeneratedFolders.environment))
+  }
+
+  /// The part of a name because of which the entry is skipped, if it is.
+  func skippedPart(of name: EntryName) -> String? {
+    name.passedOver ?? GeneratedFolders.part(containing: name, of: environments)
   }
 
   /// - Parameter size: How many bytes the entry says that it has.
@@ -35,12 +47,14 @@ struct SubmissionIntake {
   mutating func begin(_ name: EntryName, _ kind: EntryKind, size: Int) throws(SubmissionRefusal) -> Bool {
     entries += 1
     guard entries <= limits.entries else { throw .tooManyEntries(most: limits.entries) }
-    if let hidden = name.passedOver {
+    if let hidden = skippedPart(of: name) {
       taken.passedOver[hidden, default: 0] += 1
       return false
     }
     guard let last = name.parts.last else { return false }
-    if takesCodeAlone && kind == .file && !last.hasSuffix(".swift") && last != SubmissionForm.fileName {
+    if takesCodeAlone && kind == .file && ProgrammingLanguages.of(source: last) == nil
+      && last != SubmissionForm.fileName
+    {
       return false
     }
     try name.checkLength()

@@ -18,14 +18,22 @@ package struct Design: Sendable, Hashable {
 
   static func reference(of suite: Suite, in repository: URL) -> Design {
     Design(
-      name: referenceName, folder: repository.appendingPathComponent("Solutions/\(suite.folder)"),
-      mutantFolder: repository.appendingPathComponent("Tests/Mutants/\(suite.week)"))
+      name: referenceName, folder: suite.solutionFolder(in: repository),
+      mutantFolder: folder("Mutants", of: suite, in: repository))
+  }
+
+  /// Where a week's designs, mutants or variants in the suite's language are.
+  static func folder(_ kind: String, of suite: Suite, in repository: URL) -> URL {
+    suite.codeFolder(in: repository.appendingPathComponent("Tests")).appendingPathComponent(
+      "\(kind)/\(suite.week)")
   }
 
   /// A week's designs, the reference solution first.
   package static func all(of suite: Suite, in repository: URL) -> [Design] {
-    let parent = repository.appendingPathComponent("Tests/Designs/\(suite.week)")
-    let others = contents(of: parent).filter { !contents(of: $0.appendingPathComponent("Sources")).isEmpty }
+    let parent = folder("Designs", of: suite, in: repository)
+    let others = contents(of: parent).filter {
+      !contents(of: $0.appendingPathComponent(suite.language.layout.sourceFolder)).isEmpty
+    }
     return [reference(of: suite, in: repository)]
       + others.map {
         Design(name: $0.lastPathComponent, folder: $0, mutantFolder: $0.appendingPathComponent("Mutants"))

@@ -41,7 +41,8 @@ extension Verifier {
   }
 
   private func allPatches(_ folder: String, _ suite: Suite) throws -> [URL] {
-    let place = try SolutionCourse.repository().appendingPathComponent("Tests/\(folder)/\(suite.week)")
+    let place = Design.folder(folder, of: suite, in: try SolutionCourse.repository())
+    guard FileManager.default.fileExists(atPath: place.path) else { return [] }
     return try Course.sourceFiles(in: place).filter { $0.hasSuffix(".patch") }.map {
       place.appendingPathComponent($0)
     }

@@ -104,7 +104,7 @@ extension Verifier {
   private func fate(in course: Course, _ scenarios: [Scenario], _ suite: Suite, _ base: UInt64) throws -> Fate
   {
     let unoptimised: String
-    do { unoptimised = try SwiftBuild(suite, in: course).build() } catch is BuildFailure {
+    do { unoptimised = try WeekBuild(suite, in: course).build() } catch is BuildFailure {
       return .doesNotCompile
     }
     var preview = self
@@ -114,7 +114,7 @@ extension Verifier {
         scenarios.filter(\.isShrunk), of: suite, SuiteRunner(program: unoptimised, baseSeed: base))
       ?? firstCatch(
         scenarios, of: suite,
-        SuiteRunner(program: SwiftBuild(suite, in: course, .release).build(), baseSeed: base))
+        SuiteRunner(program: WeekBuild(suite, in: course, .release).build(), baseSeed: base))
     return found.map { .caught(by: $0.result.scenario.id) } ?? .survived
   }
 }

@@ -37,7 +37,7 @@ struct ClusterOptions: ParsableArguments {
     let progress = ProgressLine()
     progress.begin("building \(suite.week)")
     defer { progress.erase() }
-    let program = try SwiftBuild(suite, in: course).build {
+    let program = try WeekBuild(suite, in: course).build {
       Screen.note("waiting for another build in this course folder")
     }
     let running = RunningCluster(

@@ -94,12 +94,12 @@ struct DiagnoseCommand: ParsableCommand {
       throw UsageError("\(submission) \(error)")
     }
     Screen.note("building and running the submission; this takes a minute or two …")
-    let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
+    let bench = try GradingBench.shared(for: suite.written(in: sources.language), isSandboxed: !unsandboxed)
     try bench.prepare()
     return try bench.withProgram(of: sources.files) { program in
       let runner = SuiteRunner(
         program: program.path, baseSeed: .random(in: .min ... .max),
-        mode: .diagnosis(isSandboxed: bench.isSandboxed))
+        mode: .diagnosis(isSandboxed: bench.isSandboxed, limits: GradingLimits(language: sources.language)))
       return FailureSignature(of: suite.stages.flatMap(\.scenarios), runner)
     }
   }

@@ -6,6 +6,7 @@ import Platform
 import Records
 import Registrar
 import Runner
+import Submissions
 
 /// Grades one submission that is in the gradebook: `lab grade` starts this for each.
 struct GradeOneCommand: ParsableCommand {
@@ -27,7 +28,8 @@ struct GradeOneCommand: ParsableCommand {
     CurrentProcess.endWithParent()
     let open = try OpenGradebook(Gradebook(file: gradebook), warns: false)
     let suite = try open.privateScenarios().added(to: Lab.suite(week))
-    let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
+    let bench = try GradingBench.shared(
+      for: suite.written(like: open.gradebook.paths(of: digest)), isSandboxed: !unsandboxed)
     var terms = GradingTerms(
       suite, key: try open.gradebook.seedKey(week: suite.week, digest: digest), seeds: seeds,
       isSandboxed: !unsandboxed,

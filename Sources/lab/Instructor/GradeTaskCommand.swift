@@ -3,6 +3,7 @@ import Foundation
 import Grader
 import Platform
 import Reports
+import Runner
 
 /// What runs on a compute node: `lab grade --on slurm` puts this into its job scripts.
 struct GradeTaskCommand: ParsableCommand {
@@ -14,6 +15,8 @@ struct GradeTaskCommand: ParsableCommand {
   @Option var shared: String = "."
   @Option var week: String
   @Flag var probe: Bool = false
+  /// The programming languages that the probe checks.
+  @Option var needs: [String] = [ProgrammingLanguages.standard.id]
   @Flag var unsandboxed: Bool = false
   @Flag var worker: Bool = false
 
@@ -26,16 +29,17 @@ struct GradeTaskCommand: ParsableCommand {
       guard let input = try folder.openInput(digest) else { continue }
       guard !worker else { return try folder.add(input.grade(course: Lab.suites), for: digest) }
       // Each submission gets a process of its own, so one that hangs or crashes does not stop the shard.
-      var grader = ClassGrader(jobs: 1, patience: input.patience) {
-        ["grade-task", "--worker", "--shared", shared, "--week", week, $0]
-      }
+      var grader = ClassGrader(
+        jobs: 1, patience: { _ in input.patience },
+        arguments: { ["grade-task", "--worker", "--shared", shared, "--week", week, $0] })
       grader.firstProcessor = processor
       try grader.run([digest]) { Screen.say("\($0): \($1 ?? "graded")") }
     }
   }
 
   private func reportFindings() throws {
-    let findings = NodeProbe.findings(for: try Lab.suite(week), isSandboxed: !unsandboxed)
+    let findings = NodeProbe.findings(
+      for: try Lab.suite(week), in: needs.compactMap(ProgrammingLanguages.named), isSandboxed: !unsandboxed)
     for finding in findings { Screen.say(verbatim: finding) }
     if !findings.isEmpty { throw ExitCodes.failed }
   }

@@ -4,6 +4,7 @@ import Intake
 import Platform
 import Records
 import Runner
+import Submissions
 
 /// Makes the failing runs of one graded submission for its student: `lab grade --release` starts this for each.
 struct ReleaseOneCommand: ParsableCommand {
@@ -28,7 +29,7 @@ struct ReleaseOneCommand: ParsableCommand {
       throw LabError("the key that \(attempt) was graded with is not in \(gradebook)")
     }
     let suite = try PrivateScenarios(beside: book, course: Lab.suites).added(to: Lab.suite(new.week))
-    let bench = try GradingBench.shared(for: suite, isSandboxed: !unsandboxed)
+    let bench = try GradingBench.shared(for: suite.written(like: sources.keys), isSandboxed: !unsandboxed)
     let stages = stage.isEmpty ? new.stages.map(\.id) : stage
     var due = file.attempt
     due.scores.removeAll { !stages.contains($0.stage) }

@@ -77,6 +77,7 @@ struct VerifyCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
   var shard: Shard?
   @Flag(help: "Run each node in its own process.") var apart = false
+  @OptionGroup var code: LanguageOption
 
   /// The checks besides that the solution or the other designs pass.
   private var otherChecks: Int {
@@ -125,13 +126,19 @@ struct VerifyCommand: ParsableCommand {
     {
       throw ValidationError("this check uses only the reference solution, so leave out --design")
     }
+    if let language = code.language,
+      screens || pictures || signatures || gaps || mistakes || write || generate != nil
+    {
+      throw ValidationError(
+        "this check needs the \(ProgrammingLanguages.standard.name) mutants, so leave out --\(language.id)")
+    }
     if runs < 1 { throw ValidationError("--runs must be at least 1, not \(runs)") }
     if let generate, generate < 1 { throw ValidationError("--generate must be at least 1, not \(generate)") }
     if let seeds, seeds < 1 { throw ValidationError("--seeds must be at least 1, not \(seeds)") }
   }
 
   func run() throws {
-    var suite = try Lab.suite(week)
+    var suite = try code.applied(to: Lab.suite(week))
     if let privateScenarios {
       suite = try PrivateScenarios(reading: privateScenarios, course: Lab.suites).added(to: suite)
     }

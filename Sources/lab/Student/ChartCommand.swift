@@ -48,7 +48,7 @@ struct ChartCommand: ParsableCommand {
     defer { progress.erase() }
     Interrupt.beforeEnding { progress.erase() }
     progress.begin("building \(suite.week)")
-    let program = try SwiftBuild(suite, in: course).build {
+    let program = try WeekBuild(suite, in: course).build {
       Screen.note("waiting for another build in this course folder")
     }
     progress.begin("drawing")

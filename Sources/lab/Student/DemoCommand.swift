@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Platform
 import Reports
 import Runner
 import Sessions
@@ -14,15 +15,23 @@ struct DemoCommand: ParsableCommand {
       An instructor's lab builds week 1's solution and runs its test suite.
       """)
 
+  @OptionGroup var programming: LanguageOption
+
   func run() throws {
     if (try? SolutionCourse.repository()) == nil,
       let introduction = Suites.all.first(where: { $0.kind == .introduction })
     {
-      return try walk(through: introduction)
+      return try walk(through: inLanguage(introduction))
     }
     let base = UInt64.random(in: .min ... .max)
     Screen.note("seed \(Screen.seed(base))")
-    try Verifier.verifySolution(Suites.core[0], base)
+    try Verifier.verifySolution(inLanguage(Suites.core[0]), base)
+  }
+
+  /// The week in the selected language, or else in the first one that is installed.
+  private func inLanguage(_ suite: Suite) throws -> Suite {
+    if programming.language != nil { return try programming.applied(to: suite) }
+    return suite.languages.first { (try? $0.tools()) != nil }.map(suite.written) ?? suite
   }
 
   private func walk(through suite: Suite) throws {
@@ -32,8 +41,7 @@ struct DemoCommand: ParsableCommand {
     // The first stage needs only the handout's first edit.
     try Walkthrough(Handout(suite, .english).week()).edits.first?.apply(in: course.folder(of: suite))
     // The bug is in provided code, so that its fix is not an answer to the exercise.
-    try changePendingKey(from: "lastID", to: "lastID - 1").apply(in: course.folder(of: suite))
-    let fix = changePendingKey(from: "lastID - 1", to: "lastID")
+    let fix = try addBug(to: suite, in: course.folder(of: suite))
     Screen.say("This is \(suite.week), \"\(suite.title)\", with a bug added for this demo.\n")
     _ = try test(suite, in: course)
     Screen.say("\nThe fix, in \(fix.path):\n\n\(fix.lines.joined(separator: "\n"))\n")
@@ -41,20 +49,23 @@ struct DemoCommand: ParsableCommand {
     let outcome = try test(suite, in: course)
     Screen.say(
       "\nThe demo's course folder, with the failure's diagram, is \(course.folder.path). You can delete it.")
-    Screen.say("To do this yourself, type in an empty folder: lab start \(suite.week)")
+    let flag = suite.language.id == ProgrammingLanguages.standard.id ? "" : " --\(suite.language.id)"
+    Screen.say("To do this yourself, type in an empty folder: lab start \(suite.week + flag)")
     if outcome != .passed { throw ExitCodes.code(for: outcome) }
   }
 
-  /// An edit of the key under which the client stores a request.
-  private func changePendingKey(from old: String, to new: String) -> Walkthrough.Edit {
-    let diff = """
-      ```diff
-      # Sources/Cafe/Client.swift
-      -    pending[\(old)] = Pending(message: message, token: token)
-      +    pending[\(new)] = Pending(message: message, token: token)
-      ```
-      """
-    return Walkthrough(diff).edits[0]
+  /// Makes the client store a request under the wrong key, and returns the fix.
+  private func addBug(to suite: Suite, in week: URL) throws -> Walkthrough.Edit {
+    for path in try Course.sourceFiles(in: week) where suite.language.layout.isStudentSource(path, of: suite)
+    {
+      let lines = try String(contentsOf: week.appendingPathComponent(path), encoding: .utf8).components(
+        separatedBy: "\n")
+      guard let line = lines.first(where: { $0.contains(/pending\[.+\] =\s/) }) else { continue }
+      let wrong = line.replacing("] = ", with: " - 1] = ")
+      try Walkthrough.Edit(path: path, lines: ["-" + line, "+" + wrong]).apply(in: week)
+      return Walkthrough.Edit(path: path, lines: ["-" + wrong, "+" + line])
+    }
+    throw LabError("the starter of \(suite.week) lacks the line that the demo changes")
   }
 
   /// Runs `lab test` for the first stage, as a student would.

@@ -7,10 +7,10 @@ struct DoctorCommand: ParsableCommand {
     commandName: "doctor", abstract: "Check this machine, and show how to fix what is missing.")
 
   func run() throws {
-    Lab.useCourseLanguage()
+    let started = (try? Lab.openCourse()).map(Lab.startedSuites) ?? []
 
     var isWell = true
-    Doctor.examine { finding in
+    Doctor.examine(languagesInUse: Set(started.map(\.language.id))) { finding in
       let mark =
         switch finding.status {
         case .passed: Screen.paint("✔", .green)

@@ -17,7 +17,7 @@ struct HintCommand: ParsableCommand {
   func run() throws {
     let course = try Lab.openCourse()
     let named = week == nil ? stage.flatMap(Lab.suite(withStage:)) : nil
-    let suite = try named ?? Lab.suite(in: course, named: week)
+    let suite = try named.map { Lab.forReading($0, in: course) } ?? Lab.suite(in: course, named: week)
     for line in try Hints.lines(stage, suite, course, again: again) { Screen.say(line) }
   }
 }

@@ -16,6 +16,7 @@ struct ReadCommand: ParsableCommand {
   var stage: String?
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
   @Option(help: "The language, en or ko, if not the course's own.") var language: String?
+  @OptionGroup var programming: LanguageOption
 
   func run() throws {
     let course = try? Course.containing(Lab.currentFolder)
@@ -24,13 +25,18 @@ struct ReadCommand: ParsableCommand {
     let language = try Lab.language(language) ?? course?.language ?? .english
     if let page, let text = Manual.text(of: page, in: language) { return try show(lines(of: text)) }
     Language.select(language.rawValue)
-    let suite = try suite(with: page, course)
+    let found = try suite(with: page, course)
+    let usual = course.map { Lab.forReading(found, in: $0) } ?? found
+    // The introduction to a programming language needs no flag.
+    let suite =
+      try page.flatMap(ProgrammingLanguages.named).map(found.written) ?? programming.applied(to: usual)
+    Language.select(names: usual.codeNames)
     let handout = try Handout(suite, language)
     let named = suite.stages.first { $0.id.lowercased() == page }
-    let essay = suite.essays.first { $0 == page }
+    let essay = suite.essaysInLanguage.first { $0 == page }
     let isWeek = named == nil && essay == nil
     let text = try named.map(handout.part) ?? essay.map(handout.essay) ?? handout.week()
-    if let course { try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures")) }
+    if let course { try MistakePicture.draw(usual, into: course.hidden.appendingPathComponent("pictures")) }
     let pictures = course?.displayPath(".lab/pictures") ?? ".lab/pictures"
     var lines = lines(of: text.replacing("(../../.lab/pictures/", with: "(./\(pictures)/"))
     if isWeek { lines += footer(of: suite).map(\.localized) }
@@ -39,9 +45,12 @@ struct ReadCommand: ParsableCommand {
 
   /// The commands that show the week's other pages.
   private func footer(of suite: Suite) -> [Text] {
-    func commands(_ pages: [String]) -> String { pages.map { "lab read \($0)" }.joined(separator: ", ") }
+    let flag = programming.language.map { " --\($0.id)" } ?? ""
+    func commands(_ pages: [String]) -> String {
+      pages.map { "lab read \($0)" + flag }.joined(separator: ", ")
+    }
     var lines: [Text] = ["", "Stages: \(commands(suite.stages.map(\.id)))"]
-    if !suite.essays.isEmpty { lines.append("More pages: \(commands(suite.essays))") }
+    if !suite.essays.isEmpty { lines.append("More pages: \(commands(suite.essaysInLanguage))") }
     return lines + ["The manual: lab read \(Manual.index)"]
   }
 
@@ -59,7 +68,11 @@ struct ReadCommand: ParsableCommand {
     if week == nil, let current = course.flatMap({ try? Lab.suite(in: $0, named: nil) }) {
       suites = [current] + suites.filter { $0.week != current.week }
     }
-    func pages(of suite: Suite) -> [String] { [suite.week] + suite.stages.map(\.id) + suite.essays }
+    func pages(of suite: Suite) -> [String] {
+      let essays = suite.languages.flatMap { suite.written(in: $0).essaysInLanguage }
+      return [suite.week] + suite.stages.map(\.id) + suite.essays
+        + essays.filter { !suite.essays.contains($0) }
+    }
     if let found = suites.first(where: { pages(of: $0).contains { $0.lowercased() == page } }) {
       return found
     }

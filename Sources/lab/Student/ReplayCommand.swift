@@ -42,7 +42,9 @@ struct ReplayCommand: ParsableCommand {
     let course = try Lab.openCourse()
     let store = try ProgressStore(file: course.database)
     let record = try record(in: store)
-    let failure = try RecordedFailure(record, in: Lab.suite(record.week), isWhole: whole)
+    let suite = course.asStarted(try Lab.suite(record.week))
+    Language.select(names: suite.codeNames)
+    let failure = try RecordedFailure(record, in: suite, isWhole: whole)
     for line in try course.bringUpToDate() { Screen.note(line) }
     Interrupt.catchAll()
     let replay = Replay(step: step, debug: debug, at: at, events: events, compare: compare)

@@ -4,6 +4,7 @@ import Foundation
 import Records
 import Reports
 import Runner
+import Sessions
 import Weeks
 
 struct StartCommand: ParsableCommand {
@@ -16,6 +17,7 @@ struct StartCommand: ParsableCommand {
   @Flag(help: "Write the course's updated files beside yours, and list them.") var update = false
   @Flag(help: "Also write .devcontainer/, a container with Swift and lab for macOS and Windows.")
   var devcontainer = false
+  @OptionGroup var programming: LanguageOption
 
   func run() throws {
     let language = try Lab.language(language)
@@ -25,15 +27,34 @@ struct StartCommand: ParsableCommand {
       let weeks = Suites.all.map { "  \($0.week)  \($0.title)" }.joined(by: "\n")
       throw UsageError("which week? Type: lab start \(Suites.core[0].week)\n" + weeks)
     }
-    let suite = try Lab.suite(week)
-    let report = try Course.start(suite, in: Lab.currentFolder, language: language)
+    let wanted = try programming.applied(to: Lab.suite(week))
+    let earlier = (try? Course.containing(Lab.currentFolder)).map(Lab.startedSuites) ?? []
+    let report = try Course.start(wanted, in: Lab.currentFolder, language: language)
     let course = try Lab.openCourse()
+    let suite = try Lab.suite(in: course, named: wanted.week)
     for line in report { Screen.say(line) }
+    if programming.language == nil, !earlier.contains(where: { $0.week == suite.week }) {
+      for line in languageNotes(on: suite, after: earlier) { Screen.say(line) }
+    }
+    try suite.language.prepare(course)
+    try? StudentSettings(in: course, suites: Lab.suites).warnUnlessAccepted(suite)
     try ProgressStore(file: course.database).recordBegun(week: suite.week)
     try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures"))
     try writeDevContainer(in: course)
     let readme = course.language.fileName("README")
     Screen.say("\nRead \(suite.week)/\(readme) (or type: lab read), then type: lab test")
+  }
+
+  /// Names a new week's programming language if the student may have expected another one.
+  private func languageNotes(on suite: Suite, after earlier: [Suite]) -> [Text] {
+    let (week, name) = (suite.week, suite.language.name)
+    let hasUsedAnother = earlier.contains { $0.language.id != suite.language.id }
+    guard hasUsedAnother || (try? suite.language.tools()) == nil else { return [] }
+    let others = suite.languages.filter { $0.id != suite.language.id }
+    if others.isEmpty { return ["\(week) is available only in \(name)."] }
+    return others.map {
+      "\(week) is in \(name). To use \($0.name) instead, delete the new \(week)/ and type: lab start \(week) --\($0.id)"
+    }
   }
 
   private func writeDevContainer(in course: Course) throws {
@@ -43,8 +64,9 @@ struct StartCommand: ParsableCommand {
 
   private func updateWeek() throws {
     let course = try Lab.openCourse()
-    let suite = try Lab.suite(in: course, named: week)
+    let suite = try course.keepingLanguage(of: programming.applied(to: Lab.suite(in: course, named: week)))
     for line in try course.bringUpToDate() { Screen.say(line) }
+    try suite.language.prepare(course)
     try writeDevContainer(in: course)
     let changes = try course.update(suite)
     if changes.isEmpty { return Screen.say("\(suite.week)/ is up to date; nothing is new") }

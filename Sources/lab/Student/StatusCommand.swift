@@ -22,7 +22,7 @@ struct StatusCommand: ParsableCommand {
     }
     let store = try ProgressStore(file: course.database)
     // Without a toolchain there is no digest, and the records are shown as they are.
-    let digests = started.reduce(into: [:]) { $0[$1.week] = try? SwiftBuild($1, in: course).sourceDigest() }
+    let digests = started.reduce(into: [:]) { $0[$1.week] = try? WeekBuild($1, in: course).sourceDigest() }
     let settings = try StudentSettings(in: course, suites: Lab.suites)
     let report = try StatusReport(
       store, suites: started, levels: Suites.maturityLevels, sourceDigests: digests, worth: settings.worth)

@@ -54,6 +54,9 @@ struct SubmitCommand: ParsableCommand {
     if let item { Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))") }
     Screen.say("\nHand in this file: \(archive.path)")
     if !check { Screen.say("To see that it builds for the grader, too: lab submit \(name) --check") }
+    for (suite, packed) in zip(suites, packed) {
+      settings.warnUnlessAccepted(suite.written(in: packed.sources.language))
+    }
     if item == nil, let next = settings.nextAssignment(with: name), next.weeks.count > 1 {
       Screen.warn("\(next.name) has stages of other weeks too. To pack all of it: lab submit \(next.name)")
     }
@@ -115,9 +118,9 @@ struct SubmitCommand: ParsableCommand {
     lines += files.map { "  \($0.key)  \(Screen.paint("\($0.value.count) bytes", .grey))" }
     lines.append("  \(SubmissionForm.fileName)")
     // What the course handed out is nothing that anybody expects to be graded, and neither are texts and pictures.
-    let handedOut = try suite.starterFolder()
+    let handedOut = try suite.written(in: packed.sources.language).codeFolder(in: suite.starterFolder())
     let code = packed.sources.dropped.filter { file in
-      file.reason != .notSwift
+      file.reason != .notSource
         && !FileManager.default.contentsEqual(
           atPath: handedOut.appendingPathComponent(file.path).path,
           andPath: folder.appendingPathComponent(file.path).path)
@@ -145,7 +148,7 @@ struct SubmitCommand: ParsableCommand {
     Screen.note("\nbuilding it as the grader will …")
     let graded = try GradedPackage.write(
       sources.files, for: suite, to: course.hidden.appendingPathComponent("check"))
-    _ = try SwiftBuild(suite, in: graded).build()
+    _ = try WeekBuild(suite, in: graded).build()
     Screen.say("\n\(Screen.paint("✔", .green)) It reads back as it was packed, and builds for the grader.")
   }
 }

@@ -265,7 +265,10 @@ struct ExportTests {
     let starter = ["Sources/Raft/Raft.swift": Data("start".utf8)]
     let grades = try SampleClass.grades(gradebook)
     let week = SampleClass.week1
-    #expect(try export.write(grades, item: week, from: gradebook, starter: starter) == 3)
+    let (count, commands) = try export.write(grades, item: week, from: gradebook, starter: starter)
+    #expect(count == 3)
+    #expect(
+      commands == ["java -jar jplag.jar -l swift -bc \(folder.path)/starter \(folder.path)/submissions"])
     let submissions = folder.appendingPathComponent("submissions")
     #expect(
       try FileManager.default.contentsOfDirectory(atPath: submissions.path).sorted() == ["s1", "s2", "s3"])

@@ -6,7 +6,7 @@ import Testing
 struct ClassGraderTests {
   @Test("a grader that hangs is stopped and told, and the others' work is done")
   func hanging() throws {
-    var grader = ClassGrader(jobs: 2, patience: .seconds(5)) { seconds in [seconds] }
+    var grader = ClassGrader(jobs: 2, patience: { _ in .seconds(5) }, arguments: { seconds in [seconds] })
     grader.program = URL(fileURLWithPath: "/bin/sleep")
     var told: [String: String] = [:]
     try grader.run(["600", "0", "0.1", "never"]) { told[$0] = $1 ?? "well" }

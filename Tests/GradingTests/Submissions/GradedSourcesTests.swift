@@ -38,9 +38,9 @@ struct GradedSourcesTests {
     let dropped: [String: DroppedFile.Reason] = [
       "Package.swift": .manifest, "Package@swift-6.3.1.swift": .manifest, "Tests/RaftTests/x.swift": .tests,
       "Sources/week1-node/main.swift": .entryPoint, "Plugins/Evil/x.swift": .otherTarget,
-      "Sources/RaftMacros/x.swift": .otherTarget, "Sources/Raft/notes.md": .notSwift,
-      "Sources/Raft/-rf": .notSwift,
-      "README.md": .notSwift,
+      "Sources/RaftMacros/x.swift": .otherTarget, "Sources/Raft/notes.md": .notSource,
+      "Sources/Raft/-rf": .notSource,
+      "README.md": .notSource,
     ]
     var files = Dictionary(uniqueKeysWithValues: dropped.keys.map { ("week1/" + $0, "@main") })
     for path in taken where dropped[path] == nil { files["week1/" + path] = "a" }
@@ -79,7 +79,7 @@ struct GradedSourcesTests {
   @Test("a submission without the week's sources is told where they belong")
   func nothing() throws {
     for files in [[:], ["week2/Sources/Store/x.swift": "a"], ["Raft.swift": "a"]] {
-      #expect(throws: SubmissionRefusal.noSources(expected: ["Sources/Raft/"], archive: nil)) {
+      #expect(throws: SubmissionRefusal.noSources(expected: ["Sources/Raft/", "src/raft/"], archive: nil)) {
         try GradedSources(submitted(files), for: Suites.week1)
       }
     }

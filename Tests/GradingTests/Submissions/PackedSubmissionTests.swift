@@ -11,10 +11,11 @@ struct PackedSubmissionTests {
 
   @Test("each week's solution reads back from its archive to the same digest, and packs to the same bytes")
   func solutions() throws {
-    for suite in Suites.all {
+    for suite in Suites.all.flatMap({ $0.languages.map($0.written(in:)) }) {
       let folder = try TemporaryFolder()
-      let solution = repository.appendingPathComponent("Solutions/\(suite.folder)")
-      for path in try Course.sourceFiles(in: solution) {
+      let solution = suite.solutionFolder(in: repository)
+      for path in try Course.sourceFiles(in: solution)
+      where path.hasPrefix(suite.language.layout.sourceFolder) {
         try folder.write("anna/\(path)", Data(contentsOf: solution.appendingPathComponent(path)))
       }
       try folder.write("anna/SUBMISSION.md", form)
@@ -25,7 +26,7 @@ struct PackedSubmissionTests {
         SubmissionReader().read(folder.write("anna.tar.gz", packed.archive)), for: suite)
       #expect(readBack.files == packed.sources.files)
       #expect(readBack.digest == packed.sources.digest)
-      #expect(readBack.files.count >= 3)
+      #expect(readBack.files.count >= 2 && readBack.language.id == suite.language.id)
       #expect(readBack.form?.open == [])
       #expect(readBack.form?.hours == 12.5)
     }

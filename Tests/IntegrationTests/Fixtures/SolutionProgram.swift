@@ -10,7 +10,7 @@ enum SolutionProgram {
     try Fixture.folder(named: "solution") { folder in
       // No other test has this worker.
       let course = try SolutionCourse.make(Suites.week1, worker: 2_002)
-      let program = try SwiftBuild(Suites.week1, in: course, .release).build()
+      let program = try WeekBuild(Suites.week1, in: course, .release).build()
       try FileManager.default.copyProgram(
         at: URL(fileURLWithPath: program), to: folder.appendingPathComponent("node"))
     }.appendingPathComponent("node").path

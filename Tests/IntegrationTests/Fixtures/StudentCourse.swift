@@ -79,8 +79,8 @@ struct StudentCourse {
     try replace("import LabKit\n", with: (modules + ["LabKit"]).map { "import \($0)\n" }.joined())
   }
 
-  func build(_ configuration: SwiftBuild.Configuration = .debug) throws -> String {
-    try SwiftBuild(suite, in: course, configuration).build()
+  func build(_ configuration: WeekBuild.Configuration = .debug) throws -> String {
+    try WeekBuild(suite, in: course, configuration).build()
   }
 
   func scenario(_ id: String) throws -> Scenario {

@@ -12,7 +12,7 @@ struct FailureSignatureTests {
     // No other test has this worker.
     let course = try SolutionCourse.make(suite, patch: bug, worker: 2_001)
     defer { try? FileManager.default.removeItem(at: course.folder) }
-    let runner = SuiteRunner(program: try SwiftBuild(suite, in: course, .debug).build(), baseSeed: 1)
+    let runner = SuiteRunner(program: try WeekBuild(suite, in: course, .debug).build(), baseSeed: 1)
     let found = FailureSignature(of: try suite.selection(["4E.practice"]).flatMap(\.scenarios), runner)
     let requirement = try #require(suite.selection(["4E.practice"]).first?.scenarios.first?.pool?.requirement)
     #expect(requirement.title.english == "The known bugs are exposed")

@@ -60,7 +60,7 @@ struct HostileNodeTests {
   }
 
   /// Starts nodes, lets them live, and starts one of them again and again. Nobody can pass it.
-  private static func scenario(for program: String) -> Scenario {
+  static func scenario(for program: String) -> Scenario {
     Scenario("hostile.\(program)", "", points: 1, program: program, clusterSizes: [3]) { trial in
       trial.boot(trial.nodes)
       try trial.advance(milliseconds: 100)

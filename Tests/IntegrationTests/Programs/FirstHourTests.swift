@@ -67,7 +67,7 @@ struct FirstHourTests {
 
     /// The stage's scenarios up to the first that does not pass.
     func run() throws -> [ScenarioResult] {
-      let program = try SwiftBuild(suite, in: course).build()
+      let program = try WeekBuild(suite, in: course).build()
       var results: [ScenarioResult] = []
       for scenario in try suite.stage(named: hour.stage).scenarios {
         results.append(SuiteRunner(program: program, baseSeed: 1).run(scenario))

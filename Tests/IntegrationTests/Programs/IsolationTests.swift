@@ -26,7 +26,7 @@ struct IsolationTests {
       suite: student.suite, runner: SuiteRunner(program: program, baseSeed: 1), only: ["1A.elect"], seeds: 20)
     session.checksIsolation = true
     let result = try #require(try session.run().first?.scenarios.first)
-    return (result, SwiftBuild.forbiddenUses(of: program))
+    return (result, WeekBuild.forbiddenUses(of: program))
   }
 
   /// That the message shows an event, and what each of two runs did then.

@@ -29,7 +29,7 @@ struct StudentProgramTests {
 
   private func verdict(heartbeat: String) throws -> ScenarioResult {
     let course = try course(replacing: Self.timer, with: "    case .heartbeat:\n      \(heartbeat)\n")
-    let program = try SwiftBuild(suite, in: course).build()
+    let program = try WeekBuild(suite, in: course).build()
     return SuiteRunner(program: program, baseSeed: 1).run(try scenario("1A.elect"), seeds: 2)
   }
 
@@ -84,17 +84,17 @@ struct StudentProgramTests {
   func forbiddenUses() throws {
     let course = try course(
       replacing: Self.timer, with: "    case .heartbeat:\n      if time(nil) == 0 { exit(1) }\n")
-    let program = try SwiftBuild(suite, in: course).build()
-    let kinds = Set(SwiftBuild.forbiddenUses(of: program).map(\.kind))
+    let program = try WeekBuild(suite, in: course).build()
+    let kinds = Set(WeekBuild.forbiddenUses(of: program).map(\.kind))
     #expect(kinds == [.clock, .process])
-    let clean = try SwiftBuild(suite, in: try self.course()).build()
-    #expect(SwiftBuild.forbiddenUses(of: clean).isEmpty)
+    let clean = try WeekBuild(suite, in: try self.course()).build()
+    #expect(WeekBuild.forbiddenUses(of: clean).isEmpty)
   }
 
   @Test("code that does not compile is named with the student's file and line")
   func compileError() throws {
     let course = try course(replacing: Self.timer, with: "    case .heartbeat: sendHeartbeat(&context)\n")
-    let failure = try #require(throws: BuildFailure.self) { try SwiftBuild(suite, in: course).build() }
+    let failure = try #require(throws: BuildFailure.self) { try WeekBuild(suite, in: course).build() }
     #expect(failure.errors.first?.english.hasPrefix("Sources/Raft/Raft.swift:") == true)
   }
 

@@ -58,7 +58,7 @@ struct TrapTests {
     (source.components(separatedBy: "\n").firstIndex { $0.hasSuffix(code) } ?? -2) + 1
   }
 
-  private func program(_ configuration: SwiftBuild.Configuration) throws -> String {
+  private func program(_ configuration: WeekBuild.Configuration) throws -> String {
     let student = try StudentCourse()
     try student.write(Self.source, to: "Raft+Traps.swift")
     try student.replace(
@@ -83,8 +83,8 @@ struct TrapTests {
 
   @Test(
     "a trap is told with its reason and the student's line",
-    arguments: [SwiftBuild.Configuration.debug, .release])
-  func trapIsTold(_ configuration: SwiftBuild.Configuration) throws {
+    arguments: [WeekBuild.Configuration.debug, .release])
+  func trapIsTold(_ configuration: WeekBuild.Configuration) throws {
     let program = try program(configuration)
     for trap in Self.traps {
       let started = ContinuousClock.now

@@ -16,7 +16,7 @@ struct WalkthroughTests {
     var results: [ScenarioResult] = []
     for step in page.text.components(separatedBy: "\n### ").dropFirst() {
       for edit in Walkthrough(step).edits { try edit.apply(in: course.folder(of: suite)) }
-      let runner = SuiteRunner(program: try SwiftBuild(suite, in: course).build(), baseSeed: 1)
+      let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: 1)
       results = suite.stages.flatMap(\.scenarios).map { runner.run($0) }
       let last = try #require(results.first { $0.outcome != .passed } ?? results.last)
       let line =

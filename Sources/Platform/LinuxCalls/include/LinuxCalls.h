@@ -48,7 +48,8 @@ void lab_restore_addresses(int before);
 
 /// A program for the kernel that decides which system calls a sandbox may make, as an open file that other programs do not
 /// inherit: with 0 what a node needs, with 1 what builds need. Returns -1 with errno where there is none for this processor.
-int lab_system_call_filter(int is_for_builds);
+/// With `is_for_interpreter`, a node may also do what an interpreter needs to import modules.
+int lab_system_call_filter(int is_for_builds, int is_for_interpreter);
 
 /// Whether this process can start a child in a new user namespace, or enter one itself.
 int lab_can_make_user_namespace(void);

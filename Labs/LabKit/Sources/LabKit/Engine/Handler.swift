@@ -46,6 +46,8 @@
   @usableFromInline let line: Int
   /// The call stack, in a run that is inspected.
   let callers: [UInt]
+  /// The lines of a foreign node that led to it, innermost first. They take the place of `file` and `line`.
+  var foreignStack: [ForeignLine] = []
 
   @usableFromInline init(file: StaticString, line: Int) {
     self.file = file

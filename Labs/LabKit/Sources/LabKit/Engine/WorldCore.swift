@@ -487,8 +487,8 @@
   }
 
   private func recordSource(_ source: EffectSource) {
-    trace.append(.source, name: names.number(of: "\(source.file)"))
-    trace.wire.integer(source.line)
+    trace.append(.source, name: names.number(of: source.foreignStack.first?.file ?? "\(source.file)"))
+    trace.wire.integer(source.foreignStack.first?.line ?? source.line)
   }
 
   /// Sees to it that a timer runs out at its deadline, as its node's clock runs now, and at no time that it was set to before.

@@ -158,7 +158,9 @@ public struct NodeProgram {
 /// The main function of a student's program: it serves a world, or one node, to `lab` over a pipe. Where `LAB_REPLAY` names
 /// a file with a recorded run, it carries that out instead.
 public enum NodeHost {
-  public static func run(_ programs: NodeProgram...) -> Never {
+  public static func run(_ programs: NodeProgram...) -> Never { run(programs) }
+
+  static func run(_ programs: [NodeProgram]) -> Never {
     if let file = getenv("LAB_REPLAY") { RecordedRun.perform(file: String(cString: file), programs) }
     guard getenv("LAB_HOSTED") != nil else {
       print("This program is run by lab. Type: lab test")

@@ -19,6 +19,7 @@ enum CallStack {
 
   /// The return addresses inside the program, innermost first, as offsets from its load address.
   static func current() -> [UInt] {
+    guard ForeignRuntime.current == nil else { return [] }
     var addresses = [UInt](repeating: 0, count: maxFrames)
     let count = backtrace?(&addresses, Int32(maxFrames)) ?? 0
     return addresses.prefix(Int(count)).map { $0 &- loadAddress }.filter { $0 < 1 << 30 }

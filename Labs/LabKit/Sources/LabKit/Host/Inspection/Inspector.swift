@@ -138,6 +138,11 @@ final class Inspector {
       frame.unsigned(UInt64(callers.count))
       for address in callers { frame.unsigned(UInt64(address)) }
     }
+    guard ForeignRuntime.current != nil, !result.sources.isEmpty else { return }
+    for stack in positions.map({ result.sources[$0].foreignStack }) {
+      frame.unsigned(UInt64(stack.count))
+      for caller in stack { frame.text("\(caller.file):\(caller.line)") }
+    }
   }
 
   private static func store(_ stored: StoredValue, under key: String, in observed: inout Observed)
@@ -145,7 +150,7 @@ final class Inspector {
   {
     let value: Any =
       switch stored {
-      case .live(let value): value
+      case .live(let value): (value as? ForeignData)?.described ?? value
       case .encoded(let bytes): bytes
       }
     var updates: [StateOutline.Update] = []

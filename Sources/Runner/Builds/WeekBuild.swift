@@ -20,7 +20,7 @@ public struct BuildFailure: Error, Sendable, TextConvertible {
 }
 
 /// Builds a week, and keeps what it built under a name made from the sources.
-public struct SwiftBuild: Sendable {
+public struct WeekBuild: Sendable {
   public enum Configuration: String, Sendable { case debug, release }
 
   public let course: Course
@@ -30,32 +30,35 @@ public struct SwiftBuild: Sendable {
   var isCancelled: (@Sendable () -> Bool)?
 
   public init(_ suite: Suite, in course: Course, _ configuration: Configuration = .debug) {
-    self.suite = suite
+    self.suite = course.asStarted(suite)
     self.course = course
-    self.configuration = configuration
+    self.configuration = self.suite.language.hasOptimisedBuild ? configuration : .debug
   }
+
+  private var language: any ProgrammingLanguage { suite.language }
 
   /// A digest of the week's sources, of LabKit's, and of which toolchain builds them.
   public func sourceDigest() throws -> String { try digest(of: sourceDigests()) }
 
   private func digest(of sources: [String: UInt64]) throws -> String {
-    var digest = try Course.digest(ofFilesIn: course.hidden.appendingPathComponent("LabKit"))
+    try language.prepare(course)
+    var digest = try Course.digest(ofFilesIn: language.library(in: course))
     for (path, content) in sources.sorted(by: { $0.key < $1.key }) {
       digest = Mixing.combine(Mixing.combine(digest, stableHash(path)), content)
     }
-    digest = Mixing.combine(digest, stableHash(try Toolchain.current().identity))
+    digest = Mixing.combine(digest, stableHash(try language.tools().identity))
     return String(digest, radix: 16)
   }
 
   /// The digest of each source file, by its path in the week's package.
-  private func sourceDigests() throws -> [String: UInt64] {
+  func sourceDigests() throws -> [String: UInt64] {
     let week = course.folder(of: suite)
     guard FileManager.default.fileExists(atPath: week.path) else {
       throw LabError(
         translatable: "\(suite.week)/ is not in \(course.folder.path). Type: lab start \(suite.week)")
     }
     var digests: [String: UInt64] = [:]
-    for path in try Course.sourceFiles(in: week) where path.hasSuffix(".swift") {
+    for path in try Course.sourceFiles(in: week) where path.hasSuffix(language.layout.sourceSuffix) {
       digests[path] = stableHash(try Data(contentsOf: week.appendingPathComponent(path)))
     }
     return digests
@@ -84,7 +87,8 @@ public struct SwiftBuild: Sendable {
   private var binaries: URL { course.hidden.appendingPathComponent("bin") }
 
   private func binary(digest: String) -> URL {
-    binaries.appendingPathComponent("\(suite.week)-\(digest)-\(configuration.rawValue)")
+    binaries.appendingPathComponent(
+      "\(suite.week)-\(digest)-\(configuration.rawValue)" + language.layout.programSuffix)
   }
 
   /// The program of the sources with this digest, if it was built before.
@@ -104,24 +108,20 @@ public struct SwiftBuild: Sendable {
     } catch { throw LabError(translatable: "cannot write in \(course.hidden.path): \(error)") }
     defer { lock.close() }
     if let program = cachedProgram(digest: digest) { return program }
-    let products = course.folder.appendingPathComponent(WeekCompilation.products(of: suite, configuration))
+    let products = course.folder.appendingPathComponent(BuildJob.products(of: suite, configuration))
     try files.createDirectory(at: products, withIntermediateDirectories: true)
     let digests = try sourceDigests()
     // An edit while another build went on: the program would have the name of sources that it is not made of.
     guard try self.digest(of: digests) == digest else { return nil }
-    let sources = BuiltSources(products: products, digests: digests)
-    try sources.removeOutdatedObjects()
-    let objects = try compile(digests.keys.sorted())
+    let built = try compile(in: products)
     // An edit while the compiler ran: what was built is neither the one nor the other for certain.
     guard try sourceDigests() == digests else { return nil }
-    try sources.noteBuilt()
-    let uses = try ForbiddenSymbols.uses(inObjectsAt: objects.map(products.appendingPathComponent))
-    try JSONEncoder(texts: .templates).encode(uses).write(
+    try JSONEncoder(texts: .templates).encode(built.forbiddenUses).write(
       to: Self.usesFile(of: binary.path), options: .atomic)
     // One name for all: who was killed here has left it to the next build.
     let partial = binaries.appendingPathComponent(".partial")
     try? files.removeItem(at: partial)
-    try files.copyProgram(at: products.appendingPathComponent(suite.product), to: partial)
+    try files.copyProgram(at: URL(fileURLWithPath: built.path), to: partial)
     try? files.removeItem(at: binary)
     try files.moveItem(at: partial, to: binary)
     let program = cachedProgram(digest: digest)
@@ -129,36 +129,25 @@ public struct SwiftBuild: Sendable {
     return program
   }
 
-  /// Compiles some sources, and returns the object files of the week's own modules by their names in the folder of products.
-  private func compile(_ sources: [String]) throws -> [String] {
+  /// The compiler's diagnostics can quote any file that it may read, so it runs as student code does.
+  private func compile(in products: URL) throws -> BuiltProgram {
     let logFile = course.hidden.appendingPathComponent("build.log")
     _ = FileManager.default.createFile(atPath: logFile.path, contents: nil)
     let log = try FileHandle(forWritingTo: logFile)
     defer { try? log.close() }
-    let compilation = WeekCompilation(
-      suite: suite, configuration: configuration, sources: sources,
-      labKit: try CompiledLabKit(in: course),
-      place: course.folder.resolvingSymlinksInPath().path)
-    try compilation.prepare(in: course)
-    let compiler = try compilerCommand()
-    for command in compilation.commands
-    where try !Tool.run(compiler + command, printingTo: log, isCancelled: isCancelled) {
-      let text = (try? String(contentsOf: logFile, encoding: .utf8)) ?? ""
-      let errors = BuildLog(text: text, folder: course.folder(of: suite)).errors
-      throw BuildFailure(errors: errors, logFile: logFile.path)
-    }
-    return compilation.objects
-  }
-
-  /// The words that start the compiler. Its diagnostics can quote any file that it may read, so it runs as student code does.
-  private func compilerCommand() throws -> [String] {
-    let toolchain = try Toolchain.current()
-    guard let user = try StudentUser.current() else { return [toolchain.usersCompiler.path] }
-    let products = course.folder.appendingPathComponent(WeekCompilation.products(of: suite, configuration))
-    try user.handOver(products)
-    for module in suite.modules { try user.handOver(products.appendingPathComponent("\(module).build")) }
+    let user = try StudentUser.current()
+    try user?.handOver(products)
     let environment = ["PATH=/usr/bin:/bin", "HOME=\(products.path)", "TMPDIR=\(products.path)"]
-    return user.launcher + ["/usr/bin/env", "-i"] + environment + [toolchain.compiler.path]
+    let launcher = user.map { $0.launcher + ["/usr/bin/env", "-i"] + environment } ?? []
+    func run(_ words: [String]) throws -> (succeeded: Bool, output: String) {
+      let succeeded = try Tool.run(launcher + words, printingTo: log, isCancelled: isCancelled)
+      return (succeeded, String(decoding: try Data(contentsOf: logFile), as: UTF8.self))
+    }
+    return try language.build(
+      BuildJob(
+        suite: suite, course: course, configuration: configuration,
+        place: course.folder.resolvingSymlinksInPath().path, isConfined: user != nil,
+        handOver: { try user?.handOver($0) }, run: run))
   }
 
   private static func usesFile(of program: String) -> URL {

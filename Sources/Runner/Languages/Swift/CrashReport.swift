@@ -66,7 +66,7 @@ public struct CrashReport: Sendable, Equatable, TextConvertible {
     return counts.filter { $0.value >= 4 }.keys.min()
   }
 
-  private static func meaning(of signal: Int32) -> Text {
+  static func meaning(of signal: Int32) -> Text {
     switch signal {
     case 4, 5: "Fatal error: a check failed"
     case 6: "the program aborted itself"
@@ -111,10 +111,10 @@ public struct CrashReport: Sendable, Equatable, TextConvertible {
     return "Sources/\(parts[0]):\(parts[1])"
   }
 
-  /// The student's functions on the stack of an aborted program, innermost first; nil if there are none.
-  static func studentStack(in printed: String) -> Text? {
-    let frames = printed.split(separator: "\n").compactMap { Frame(String($0)) }
-    let own = frames.compactMap { frame in frame.studentPlace.map { "  \(frame.function), \($0)" } }
-    return own.isEmpty ? nil : "It was running:\n" + Text(verbatim: own.prefix(4).joined(separator: "\n"))
+  /// The student's functions on the stack of an aborted program, innermost first.
+  static func studentStack(in printed: String) -> [StudentCall] {
+    printed.split(separator: "\n").compactMap { Frame(String($0)) }.compactMap { frame in
+      frame.studentPlace.map { StudentCall(function: frame.function, place: $0) }
+    }
   }
 }

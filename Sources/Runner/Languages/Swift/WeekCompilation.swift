@@ -7,17 +7,12 @@ import Localization
 /// LabKit and nothing else. What more a student's Package.swift says is for editors and for `swift test`.
 struct WeekCompilation {
   let suite: Suite
-  let configuration: SwiftBuild.Configuration
+  let configuration: WeekBuild.Configuration
   /// The paths of the sources in the week's package: `Sources/Raft/Raft.swift`.
   let sources: [String]
   let labKit: CompiledLabKit
   /// The course's folder, as the compiler sees it.
   let place: String
-
-  /// Where it all goes, in the course's folder.
-  static func products(of suite: Suite, _ configuration: SwiftBuild.Configuration) -> String {
-    ".lab/build/\(suite.week)-\(configuration.rawValue)"
-  }
 
   /// The object file of a source, in the folder of products: `Raft.build/Raft.swift.o`. Nil for what is no source of a module.
   static func object(of source: String) -> String? {
@@ -28,7 +23,7 @@ struct WeekCompilation {
     return "\(parts[1]).build/\(name).o"
   }
 
-  private var products: String { "\(place)/\(Self.products(of: suite, configuration))" }
+  private var products: String { "\(place)/\(BuildJob.products(of: suite, configuration))" }
 
   private func sources(of module: String) -> [String] {
     sources.filter { $0.hasPrefix("Sources/\(module)/") }
@@ -41,7 +36,7 @@ struct WeekCompilation {
   ///
   /// - Throws: A `BuildFailure` if there is nothing to compile.
   func prepare(in course: Course) throws {
-    let folder = course.folder.appendingPathComponent(Self.products(of: suite, configuration))
+    let folder = course.folder.appendingPathComponent(BuildJob.products(of: suite, configuration))
     for module in suite.modules + [suite.product] where sources(of: module).isEmpty {
       let missing: Text =
         """

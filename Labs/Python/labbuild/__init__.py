@@ -1,0 +1,1 @@
+"""Checks a week's sources and packs them into a program, without running them."""

@@ -1,0 +1,94 @@
+"""Usage: python -m labbuild SOURCE_FOLDER OUTPUT FILE...
+
+Each FILE is a path in SOURCE_FOLDER. It prints the errors as a JSON array. If there are none, it
+writes OUTPUT, a zip archive that this interpreter can run.
+"""
+
+import ast
+import json
+import marshal
+import sys
+import warnings
+import zipfile
+from importlib.machinery import SourceFileLoader
+from importlib.util import MAGIC_NUMBER
+from pathlib import Path, PurePath
+from types import CodeType
+
+from labbuild.checks import Finding, findings, imports
+
+_ENTRY_POINT = "programs.py"
+# Imported once before the grader forks, instead of at every start of a node. The list is fixed,
+# because importing some other modules has side effects.
+_PRELOADED = {
+    *("labkit.cafe", "labkit.raft", "labkit.keyvalue", "__future__", "bisect", "copy", "hashlib"),
+    *("heapq", "json", "logging", "math", "pickle", "pprint", "statistics", "string", "zlib"),
+}
+
+
+def _program_names(tree: ast.Module) -> list[str]:
+    for statement in tree.body:
+        match statement:
+            case ast.Assign([ast.Name("PROGRAMS")], ast.Dict(keys)) | ast.AnnAssign(
+                ast.Name("PROGRAMS"), _, ast.Dict(keys)
+            ):
+                return [str(key.value) for key in keys if isinstance(key, ast.Constant)]
+    return []
+
+
+def _labkit() -> dict[str, CodeType | None]:
+    folder = Path(__file__).parent.parent
+    return {
+        str(file.relative_to(folder)): SourceFileLoader("", str(file)).get_code("")
+        for file in sorted(folder.glob("labkit/**/*.py"))
+    }
+
+
+def _main_module(root: Path, trees: dict[str, ast.Module]) -> CodeType:
+    modules = [path[:-3].replace("/", ".").removesuffix(".__init__") for path in trees]
+    modules.remove(_ENTRY_POINT[:-3])
+    used = {module for tree in trees.values() for _, module in imports(tree)}
+    manifest = (f"{root}/", _program_names(trees[_ENTRY_POINT]), modules, sorted(used & _PRELOADED))
+    source = f"from labkit._host.program import Manifest, main\nmain(Manifest{manifest!r})"
+    return compile(source, "<main>", "exec")
+
+
+def _write(output: str, codes: dict[str, CodeType | None]) -> None:
+    folders = {str(folder) for path in codes for folder in PurePath(path).parents} - {"."}
+    with zipfile.ZipFile(output, "w") as archive:
+        # A package without `__init__.py` is found by its folder's entry.
+        for folder in sorted(folders):
+            archive.writestr(zipfile.ZipInfo(folder + "/"), b"")
+        for path, code in codes.items():
+            archive.writestr(
+                zipfile.ZipInfo(path + "c"), MAGIC_NUMBER + bytes(12) + marshal.dumps(code)
+            )
+
+
+def main(source_folder: str, output: str, *paths: str) -> None:
+    """Checks and packs the files."""
+    warnings.simplefilter("ignore")
+    root = Path(source_folder)
+    packages = {path.partition("/")[0] for path in paths}
+    trees: dict[str, ast.Module] = {}
+    codes: dict[str, CodeType | None] = {}
+    errors: list[dict[str, object]] = []
+    for path in paths:
+        try:
+            tree = trees[path] = ast.parse((root / path).read_bytes())
+            codes[path] = compile(tree, root / path, "exec")
+            found = findings(tree, packages)
+            if path == _ENTRY_POINT and not _program_names(tree):
+                found.append(Finding(1, "entryPoint", "PROGRAMS"))
+        except SyntaxError as error:
+            found = [Finding(error.lineno or 1, "syntax", f"{type(error).__name__}: {error.msg}")]
+        except (ValueError, RecursionError, MemoryError) as error:
+            found = [Finding(1, "syntax", f"{type(error).__name__}: {error}")]
+        errors += [{"path": path, **finding._asdict()} for finding in found]
+    if not errors:
+        _write(output, codes | _labkit() | {"__main__.py": _main_module(root, trees)})
+    print(json.dumps(errors[:20]))
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

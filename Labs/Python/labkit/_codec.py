@@ -1,0 +1,217 @@
+"""Encodes messages and persisted values.
+
+A value is flattened to atoms and tuples of the form (tag, part, ...), which `marshal` writes.
+Unlike `pickle`, this gives bytes that do not depend on which objects are shared, and it is
+several times faster for a small dataclass.
+"""
+
+import marshal
+import sys
+from collections import Counter, OrderedDict, defaultdict, deque
+from collections.abc import Callable, Iterable
+from enum import Enum
+from operator import is_
+from typing import Any, TypeAlias
+
+from labkit import _errors, _wire
+from labkit._reflection import (
+    ATOMS,
+    attributes,
+    field_names,
+    has_only_fields,
+    is_immutable,
+    is_plain_class,
+)
+
+Flat: TypeAlias = tuple[Any, ...]
+
+# The last version of marshal's format without references between objects.
+FORMAT = 2
+_LIST, _LONG_LIST, _TUPLE, _DICT, _CLASS, _OBJECT, _CALL = range(7)
+_MIN_LONG_LIST = 4
+_MAX_CACHED_LISTS = 256
+
+
+def encode(value: object) -> bytes:
+    """Encodes anything that you can send or persist, for example for a snapshot."""
+    try:
+        return marshal.dumps(FLATTENERS[type(value)](value), FORMAT)
+    except RecursionError:
+        raise _errors.circular(type(value)) from None
+
+
+def decode(data: bytes) -> Any:
+    """Returns a new copy of the value that `encode` was given."""
+    try:
+        flat = marshal.loads(data)
+        return BUILDERS[flat[0]](flat) if type(flat) is tuple else flat
+    except (EOFError, ValueError, IndexError):
+        raise _errors.undecodable(len(data)) from None
+
+
+def stable_hash(value: object) -> int:
+    """A 64-bit digest of a value's encoding. Unlike `hash`, it is the same in every process."""
+    return _wire.finalize(int.from_bytes(encode(value), "big") % (2**64 - 59))
+
+
+def _flatten_all(values: Iterable[Any]) -> list[Any]:
+    return [v if type(v) in ATOMS else FLATTENERS[type(v)](v) for v in values]
+
+
+def _build_all(flats: Iterable[Any]) -> list[Any]:
+    return [BUILDERS[f[0]](f) if type(f) is tuple else f for f in flats]
+
+
+# By the id of a list's first element: its immutable elements, and their encoding.
+_prefixes: dict[int, tuple[list[Any], bytes]] = {}
+
+
+def _flatten_list(values: list[Any]) -> Flat:
+    """Encodes only the new elements of a list that has grown, as a log does between persists."""
+    if not values:
+        return (_LIST,)
+    if len(values) < _MIN_LONG_LIST or type(values[0]) in ATOMS:
+        return (_LIST, *_flatten_all(values))
+    known, data = _prefixes.get(id(values[0])) or ([], b"")
+    if len(known) > len(values) or not all(map(is_, known, values)):
+        known, data = [], b""
+    added = values[len(known) :]
+    # marshal writes a list as "[", a 4-byte count, and the elements.
+    data += marshal.dumps(_flatten_all(added), FORMAT)[5:]
+    if all(map(is_immutable, added)):
+        if len(_prefixes) >= _MAX_CACHED_LISTS:
+            _prefixes.clear()
+        known += added
+        _prefixes[id(values[0])] = (known, data)
+    return (_LONG_LIST, len(values), data)
+
+
+def _build_long_list(flat: Flat) -> list[Any]:
+    return _build_all(marshal.loads(b"[" + flat[1].to_bytes(4, "little") + flat[2]))
+
+
+# Classes that were encoded in this process. A test may define one inside a function.
+_classes: dict[str, type] = {}
+
+
+def _name_of(kind: type) -> str:
+    name = f"{kind.__module__}:{kind.__qualname__}"
+    while _classes.setdefault(name, kind) is not kind:
+        name += "'"
+    return name
+
+
+def _class_named(name: str) -> Any:
+    if name in _classes:
+        return _classes[name]
+    module, _, path = name.partition(":")
+    try:
+        __import__(module)
+        found = sys.modules[module]
+        for part in path.split("."):
+            found = getattr(found, part)
+    except (ImportError, AttributeError):
+        raise _errors.unknown_class(path) from None
+    return found
+
+
+def _flatten_object(value: object) -> Flat:
+    state = attributes(value)
+    return (_OBJECT, _name_of(type(value)), list(state), _flatten_all(state.values()))
+
+
+def _build_object(flat: Flat) -> Any:
+    value = object.__new__(_class_named(flat[1]))
+    for name, part in zip(flat[2], _build_all(flat[3]), strict=True):
+        object.__setattr__(value, name, part)
+    return value
+
+
+def _define(lines: list[str], **names: object) -> Callable[[Any], Any]:
+    """Compiles a function of `value`, as `dataclasses` does. A loop takes three times as long."""
+    scope: dict[str, Any] = {"ATOMS": ATOMS, "F": FLATTENERS, "B": BUILDERS, **names}
+    exec("\n ".join(["def function(value):", *lines]), scope)
+    function: Callable[[Any], Any] = scope["function"]
+    return function
+
+
+def _dataclass_flattener(kind: type) -> Callable[[Any], Any]:
+    names = field_names(kind)
+    parts = "".join(f"v if type(v := value.{n}) in ATOMS else F[type(v)](v), " for n in names)
+    lines = [f"return ({_name_of(kind)!r}, {parts})"]
+    if kind.__dictoffset__:
+        lines.insert(0, f"if len(value.__dict__) != {len(names)}: return by_name(value)")
+    return _define(lines, by_name=_flatten_object)
+
+
+def _dataclass_builder(kind: type) -> Callable[[Any], Any]:
+    names = field_names(kind)
+    is_guarded = any("__setattr__" in vars(base) for base in kind.__mro__[:-1])
+    lines = ["_, " + "".join(f"v{i}, " for i in range(len(names))) + "= value", "o = new(kind)"]
+    for i, name in enumerate(names):
+        part = f"B[v{i}[0]](v{i}) if type(v{i}) is tuple else v{i}"
+        lines.append(f"assign(o, {name!r}, {part})" if is_guarded else f"o.{name} = {part}")
+    return _define([*lines, "return o"], new=object.__new__, assign=object.__setattr__, kind=kind)
+
+
+# The arguments with which calling a value's class makes a copy of it.
+_ARGUMENTS: dict[type, Callable[[Any], Iterable[Any]]] = {
+    set: lambda value: [sorted(value, key=encode)],
+    frozenset: lambda value: [sorted(value, key=encode)],
+    bytearray: lambda value: [bytes(value)],
+    range: lambda value: [value.start, value.stop, value.step],
+    deque: lambda value: [list(value), value.maxlen],
+    defaultdict: lambda value: [value.default_factory, dict(value)],
+    Counter: lambda value: [dict(value)],
+    OrderedDict: lambda value: [dict(value)],
+}
+
+
+def _call_flattener(kind: type, arguments: Callable[[Any], Iterable[Any]]) -> Callable[[Any], Any]:
+    name = _name_of(kind)
+    return lambda value: (_CALL, name, *_flatten_all(arguments(value)))
+
+
+def _flattener(kind: type) -> Callable[[Any], Any]:
+    if kind in _ARGUMENTS:
+        return _call_flattener(kind, _ARGUMENTS[kind])
+    if issubclass(kind, Enum):
+        return _call_flattener(kind, lambda value: [value.value])
+    if issubclass(kind, tuple) and hasattr(kind, "_fields"):
+        return _call_flattener(kind, tuple)
+    if issubclass(kind, type):
+        return lambda value: (_CLASS, _name_of(value))
+    if not is_plain_class(kind):
+        raise _errors.unencodable(kind)
+    return _dataclass_flattener(kind) if has_only_fields(kind) else _flatten_object
+
+
+class _Flatteners(dict[type, Callable[[Any], Any]]):
+    def __missing__(self, kind: type) -> Callable[[Any], Any]:
+        return self.setdefault(kind, _flattener(kind))
+
+
+class _Builders(dict[int | str, Callable[[Flat], Any]]):
+    def __missing__(self, tag: int | str) -> Callable[[Flat], Any]:
+        return self.setdefault(tag, _dataclass_builder(_class_named(str(tag))))
+
+
+FLATTENERS = _Flatteners(
+    {
+        **dict.fromkeys(ATOMS, lambda value: value),
+        list: _flatten_list,
+        tuple: lambda value: (_TUPLE, *_flatten_all(value)),
+        dict: lambda value: (_DICT, _flatten_all(value), _flatten_all(value.values())),
+    }
+)
+BUILDERS = _Builders(
+    {
+        _LIST: lambda flat: _build_all(flat[1:]) if len(flat) > 1 else [],
+        _LONG_LIST: _build_long_list,
+        _TUPLE: lambda flat: tuple(_build_all(flat[1:])),
+        _DICT: lambda flat: dict(zip(_build_all(flat[1]), _build_all(flat[2]), strict=True)),
+        _CLASS: lambda flat: _class_named(flat[1]),
+        _OBJECT: _build_object,
+        _CALL: lambda flat: _class_named(flat[1])(*_build_all(flat[2:])),
+    }
+)

@@ -1,0 +1,86 @@
+"""Every message that labkit shows to a student. Each template has an entry in lab's catalog."""
+
+import reprlib
+
+
+class NodeError(Exception):
+    """A node used labkit incorrectly.
+
+    It keeps its template and arguments, so that `lab` can translate it.
+    """
+
+    def __init__(self, template: str, *arguments: object) -> None:
+        self.template = template
+        self.arguments = [str(argument) for argument in arguments]
+        super().__init__(template.format(*self.arguments))
+
+
+def _shown(value: object) -> str:
+    shortener = reprlib.Repr()
+    shortener.maxother = 200
+    return shortener.repr(value)
+
+
+def wrong_argument(function: str, expected: str, value: object) -> NodeError:
+    return NodeError("{0} takes {1}, but got {2}", function, expected, _shown(value))
+
+
+def wrong_result(function: str, expected: str, value: object) -> NodeError:
+    return NodeError("{0} must return {1}, but returned {2}", function, expected, _shown(value))
+
+
+def wrong_field(value: object) -> NodeError:
+    return NodeError("a field of {0} has the wrong type or is out of range", _shown(value))
+
+
+def unknown_receiver(value: object) -> NodeError:
+    return NodeError("cannot send to {0}: use a node id such as 'n2', or several", _shown(value))
+
+
+def empty_range(low: int, high: int) -> NodeError:
+    return NodeError("randint({0}, {1}): the first number is greater than the second", low, high)
+
+
+def unencodable(kind: type) -> NodeError:
+    return NodeError(
+        "cannot send or persist a {0}. Use numbers, str, bytes, containers, enums and dataclasses",
+        kind.__name__,
+    )
+
+
+def circular(kind: type) -> NodeError:
+    return NodeError("cannot send or persist this {0}, because it contains itself", kind.__name__)
+
+
+def unknown_class(name: str) -> NodeError:
+    return NodeError("cannot decode a {0}: define it at the top level of its module", name)
+
+
+def undecodable(count: int) -> NodeError:
+    return NodeError("these {0} bytes were not encoded from your current classes", count)
+
+
+def invalid_snapshot(count: int, index: int) -> NodeError:
+    return NodeError(
+        "the snapshot up to index {0} ({1} bytes) is invalid. Output the bytes that compact got",
+        index,
+        count,
+    )
+
+
+def shared_state(name: str) -> NodeError:
+    return NodeError(
+        "{0} changed, but it is outside the node and would survive a crash. Create it in __init__",
+        name,
+    )
+
+
+def shared_iterator(name: str) -> NodeError:
+    return NodeError(
+        "the iterator {0} is outside the node and would survive a crash. Create it in __init__",
+        name,
+    )
+
+
+def too_many_effects(mebibytes: int) -> NodeError:
+    return NodeError("one handler sent and persisted more than {0} MiB", mebibytes)

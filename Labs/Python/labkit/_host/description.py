@@ -1,0 +1,104 @@
+"""Describes a node's fields, disk and messages for failure screens. Only replays ask for it."""
+
+from collections import deque
+from collections.abc import Iterable
+from enum import Enum
+from functools import cache, lru_cache
+from typing import Any
+
+from labkit import _wire
+from labkit._context import Context
+from labkit._reflection import ATOMS, attributes, is_immutable, is_plain_class
+
+_TEXT, _LIST, _SET, _DICTIONARY, _RECORD, _VARIANT = (bytes([tag]) for tag in range(6))
+_MAX_DEPTH = 12
+_MAX_CACHED = 20_000
+# Immutable values by id. Holding the value keeps its id from being reused.
+_cached: dict[int, tuple[object, bytes]] = {}
+
+
+def describe_node(node: object) -> bytes:
+    """A node's attributes, even if it has a `__str__`."""
+    return _record(node, attributes(node), (id(node),))
+
+
+def describe(value: object, parents: tuple[int, ...] = ()) -> bytes:
+    """A value as a tree whose leaves are texts."""
+    if type(value) in ATOMS:
+        return _atom(value)
+    if known := _cached.get(id(value)):
+        return known[1]
+    if id(value) in parents or len(parents) > _MAX_DEPTH:
+        return _atom("…")
+    try:
+        description = _describe(value, (*parents, id(value)))
+        if is_immutable(value):
+            if len(_cached) > _MAX_CACHED:
+                _cached.clear()
+            _cached[id(value)] = (value, description)
+    except Exception:
+        # A broken `__str__` must not make the replay end differently from the run.
+        return _atom(type(value).__name__)
+    return description
+
+
+@lru_cache(maxsize=4096, typed=True)
+def _atom(value: object) -> bytes:
+    if isinstance(value, bytes):
+        value = f"{len(value)} B"
+    # Screens write none, true and false in every language.
+    is_keyword = value is None or isinstance(value, bool)
+    return _TEXT + _wire.text(str(value).lower() if is_keyword else str(value))
+
+
+def _group(tag: bytes, parts: Iterable[bytes]) -> bytes:
+    return tag + _wire.raw(b"".join(parts))
+
+
+def _describe(value: Any, parents: tuple[int, ...]) -> bytes:
+    kind: type = type(value)
+    if isinstance(value, Enum):
+        return _atom(str(value.name).lower())
+    if isinstance(value, dict):
+        return _group(_DICTIONARY, (describe(x, parents) for pair in value.items() for x in pair))
+    if isinstance(value, tuple) and hasattr(value, "_asdict"):
+        return _record(value, value._asdict(), parents)
+    if isinstance(value, (list, tuple, deque)):
+        return _group(_LIST, [describe(element, parents) for element in value])
+    if isinstance(value, (set, frozenset)):
+        return _group(_SET, sorted(describe(element, parents) for element in value))
+    if isinstance(value, bytearray):
+        return _atom(bytes(value))
+    if isinstance(value, (int, float, range)) or _has_text(kind):
+        return _atom(str(value))
+    if is_plain_class(kind):
+        return _record(value, attributes(value), parents)
+    # Its `repr` may contain an address, which differs between runs.
+    return _atom(getattr(value, "__name__", kind.__name__))
+
+
+@cache
+def _has_text(kind: type) -> bool:
+    return any("__str__" in vars(base) for base in kind.__mro__[:-1])
+
+
+def _record(value: object, fields: dict[str, Any], parents: tuple[int, ...]) -> bytes:
+    kind: type = type(value)
+    is_provided = kind.__module__.startswith("labkit.")
+    parts = []
+    for name, field in fields.items():
+        if isinstance(field, Context) or (is_provided and name.startswith("_")):
+            continue
+        description = describe(field, parents)
+        if description.startswith(_RECORD) and _is_union(kind, name, type(field).__name__):
+            description = _group(_VARIANT, [_atom(type(field).__name__), description])
+        parts.append(_atom(name) + description)
+    return _group(_RECORD, parts) if parts else _atom(kind.__name__)
+
+
+@cache
+def _is_union(kind: type, field: str, actual: str) -> bool:
+    """Whether a field may hold other classes too, so that the reader needs the class's name."""
+    declared = getattr(kind, "__annotations__", {}).get(field, actual)
+    text = declared.__name__ if isinstance(declared, type) else str(declared)
+    return text.removesuffix(" | None").rpartition(".")[2] != actual

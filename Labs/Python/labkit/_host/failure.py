@@ -1,0 +1,58 @@
+"""Tells `lab` about an exception in a node."""
+
+import os
+import traceback
+from typing import NoReturn
+
+from labkit import _buffers, _errors, _sources, _wire
+
+_TO_LAB = 4
+_REASON, _EXCEPTION, _NOT_IMPLEMENTED = b"\x1f", b"\x22", b"\xfa"
+_MAX_LINES = 24
+_MAX_TEXT = 1000
+
+
+def _send(frame: bytes) -> None:
+    data = len(frame).to_bytes(4, "little") + frame
+    while data:
+        data = data[os.write(_TO_LAB, data) :]
+
+
+def _line(line: _sources.Line) -> bytes:
+    return _wire.text(line.function) + _wire.text(line.path) + _wire.integer(line.number)
+
+
+def _is_buffer_full(error: BaseException) -> bool:
+    # mmap has no exception of its own for this.
+    return type(error) is ValueError and error.args == ("data out of range",)
+
+
+def report(error: BaseException) -> NoReturn:
+    """Sends the exception with the student's part of its traceback, and ends the process."""
+    try:
+        lines = _sources.origin(error)[:_MAX_LINES]
+        if isinstance(error, NotImplementedError) and lines:
+            task = str(error)[:_MAX_TEXT] or lines[0].function
+            _send(_NOT_IMPLEMENTED + _line(lines[0]._replace(function=task)))
+        else:
+            is_full = _is_buffer_full(error)
+            _send_exception(
+                _errors.too_many_effects(_buffers.CAPACITY >> 20) if is_full else error, lines
+            )
+    finally:
+        os._exit(1)
+
+
+def _send_exception(error: BaseException, lines: list[_sources.Line]) -> None:
+    if isinstance(error, _errors.NodeError):
+        arguments = [_wire.text(argument) for argument in error.arguments]
+        _send(
+            _REASON
+            + _wire.text(error.template)
+            + _wire.unsigned(len(arguments))
+            + b"".join(arguments)
+        )
+    summary = "".join(traceback.format_exception_only(error)).strip()[:_MAX_TEXT]
+    _send(
+        _EXCEPTION + _wire.text(summary) + _wire.unsigned(len(lines)) + b"".join(map(_line, lines))
+    )

@@ -1,0 +1,96 @@
+"""Answers the engine's requests by calling the nodes."""
+
+from abc import ABC, abstractmethod
+from struct import Struct
+from typing import Any
+
+from labkit import _errors, _wire
+from labkit._buffers import BODY_OFFSET, pack_mark, request, result
+from labkit._codec import decode
+from labkit._context import Context
+from labkit._contract import FIELD_ERRORS, Contract
+from labkit._host.description import describe, describe_node
+from labkit._host.shared_state import SharedState
+from labkit._node import Disk, Node
+from labkit._values import NODE_NAMES, NodeId, Token
+
+_START, _MESSAGE, _TIMER, _REQUEST, _ENTRY, _DESCRIBE_NODE, _DESCRIBE_VALUE = range(1, 8)
+_unpack_header = Struct("5q").unpack_from
+_seek, _write, _tell = result.seek, result.write, result.tell
+
+
+class Host(ABC):
+    """The nodes of one world."""
+
+    def __init__(self) -> None:
+        self.nodes: dict[int, tuple[Any, Context[Any, Any], Contract]] = {}
+        self.shared = SharedState([])
+
+    @abstractmethod
+    def make_node(self, program: str, node_id: NodeId, members: list[NodeId]) -> object:
+        """Creates a node that is about to start."""
+
+    @abstractmethod
+    def fail(self, error: BaseException) -> None:
+        """Handles an exception, which cannot pass through the engine."""
+
+    def make_context(self, node_id: NodeId, contract: Contract) -> Context[Any, Any]:
+        return Context(node_id, contract)
+
+    def answer(self) -> int:
+        """Answers the request in the buffer, and returns the length of the result."""
+        try:
+            operation, number, first, second, length = _unpack_header(request)
+            body = request[BODY_OFFSET : BODY_OFFSET + length]
+            _seek(0)
+            if operation > _REQUEST:
+                return _write(self._read(operation, number, first, body))
+            if operation == _START:
+                self._start(number, body)
+            node, context, contract = self.nodes[number]
+            if operation == _MESSAGE:
+                node.receive(decode(body), NODE_NAMES[first], context)
+            elif operation == _TIMER:
+                node.timer_fired(body.decode(), context)
+            elif operation == _REQUEST:
+                node.handle(contract.read_request(body), Token(first, second), context)
+            _write(contract.claims(node))
+            if self.shared.watched:
+                self.shared.check_objects()
+            return _tell()
+        except BaseException as error:
+            self.fail(error)
+            return 0
+
+    def _start(self, number: int, body: bytes) -> None:
+        reader = _wire.Reader(body)
+        program, members = reader.text(), [NODE_NAMES[member] for member in reader.raw()]
+        encoded = {}
+        while not reader.at_end:
+            key = reader.text()
+            encoded[key] = reader.raw()
+        node = self.make_node(program, NODE_NAMES[number], members)
+        if not isinstance(node, Node):
+            raise _errors.wrong_result(program, "labkit.Node", node)
+        contract = type(node)._contract
+        context = self.make_context(NODE_NAMES[number], contract)
+        self.nodes[number] = (node, context, contract)
+        node.start(Disk(encoded), context)
+        self.shared.check_names()
+
+    def _read(self, operation: int, number: int, index: int, body: bytes) -> bytes:
+        if operation == _DESCRIBE_VALUE:
+            return describe(decode(body))
+        node = self.nodes[number][0]
+        if operation == _DESCRIBE_NODE:
+            return describe_node(node)
+        mark = node.entry(index)
+        try:
+            return pack_mark(1, mark.term, mark.digest & _wire.MASK) if mark else pack_mark(0, 0, 0)
+        except FIELD_ERRORS:
+            raise _errors.wrong_result("entry()", "EntryMark(int, int) | None", mark) from None
+
+
+def is_handler_requested() -> bool:
+    """Whether the request in the buffer is an event, and not a question about a node."""
+    return bool(_unpack_header(request)[0] <= _REQUEST)

@@ -1,0 +1,69 @@
+"""Looks inside a student's objects."""
+
+import dataclasses
+from enum import Enum
+from functools import cache
+from typing import Any
+
+ATOMS: frozenset[type] = frozenset({type(None), bool, int, float, str, bytes})
+_IMMUTABLE_TYPE_FLAG = 1 << 8
+_HEAP_TYPE_FLAG = 1 << 9
+
+
+@cache
+def _slots(kind: type) -> tuple[str, ...]:
+    return tuple(
+        name
+        for base in reversed(kind.__mro__)
+        if "__slots__" in vars(base)
+        for name, member in vars(base).items()
+        if type(member).__name__ == "member_descriptor"
+    )
+
+
+@cache
+def field_names(kind: type) -> tuple[str, ...]:
+    """A dataclass's fields; none for another class."""
+    if not dataclasses.is_dataclass(kind):
+        return ()
+    return tuple(field.name for field in dataclasses.fields(kind))
+
+
+def has_only_fields(kind: type) -> bool:
+    """Whether it is a dataclass without slots other than its fields."""
+    return dataclasses.is_dataclass(kind) and set(_slots(kind)) <= set(field_names(kind))
+
+
+def attributes(value: object) -> dict[str, Any]:
+    """An instance's own attributes, with a dataclass's fields first."""
+    kind: type = type(value)
+    names = field_names(kind) + _slots(kind)
+    declared = {name: getattr(value, name) for name in names if hasattr(value, name)}
+    return {**declared, **getattr(value, "__dict__", {})}
+
+
+def is_plain_class(kind: type) -> bool:
+    """Whether it and its bases are written in Python, so that attributes are all of its state."""
+    flags = _HEAP_TYPE_FLAG | _IMMUTABLE_TYPE_FLAG
+    return kind is not object and all(
+        base.__flags__ & flags == _HEAP_TYPE_FLAG for base in kind.__mro__[:-1]
+    )
+
+
+@cache
+def _is_frozen(kind: type) -> bool:
+    return getattr(vars(kind).get("__dataclass_params__"), "frozen", False)
+
+
+def is_immutable(value: object) -> bool:
+    """Whether neither the value nor anything in it can change."""
+    kind: type = type(value)
+    if _is_frozen(kind):
+        for name in field_names(kind):
+            field = getattr(value, name)
+            if type(field) not in ATOMS and not is_immutable(field):
+                return False
+        return True
+    if isinstance(value, (tuple, frozenset)):
+        return all(map(is_immutable, value))
+    return kind in ATOMS or isinstance(value, Enum)

@@ -1,0 +1,40 @@
+"""Tells a student's code from labkit's and the standard library's."""
+
+import traceback
+from collections.abc import Iterable
+from types import FrameType
+from typing import NamedTuple
+
+# The week's `src` folder, with a trailing slash. None unless `lab` built this program.
+root: str | None = None
+
+
+class Line(NamedTuple):
+    """A line of the student's code, with a path such as "raft/node.py"."""
+
+    function: str
+    path: str
+    number: int
+
+
+def path_of(frame: FrameType) -> str | None:
+    """The frame's file, if it is in one of the student's packages."""
+    file = frame.f_code.co_filename
+    if root is None or not file.startswith(root):
+        return None
+    path = file[len(root) :]
+    return path if "/" in path else None
+
+
+def _own(frames: Iterable[tuple[FrameType, int]]) -> list[Line]:
+    return [Line(f.f_code.co_name, path, n or 0) for f, n in frames if (path := path_of(f))]
+
+
+def callers(frame: FrameType) -> list[Line]:
+    """The student's lines on the stack, innermost first."""
+    return _own(traceback.walk_stack(frame))
+
+
+def origin(error: BaseException) -> list[Line]:
+    """The student's lines in a traceback, innermost first."""
+    return _own(traceback.walk_tb(error.__traceback__))[::-1]

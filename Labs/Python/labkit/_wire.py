@@ -1,0 +1,90 @@
+"""lab's wire format for requests, replies, outputs and frames (`lab read node-protocol`)."""
+
+MASK = (1 << 64) - 1
+GOLDEN = 0x9E3779B97F4A7C15
+_SINGLE_BYTES = [bytes([value]) for value in range(128)]
+
+
+def unsigned(value: int) -> bytes:
+    if not 0 <= value <= MASK:
+        raise OverflowError(value)
+    if value < 128:
+        return _SINGLE_BYTES[value]
+    digits = []
+    while value >= 128:
+        digits.append(value & 127 | 128)
+        value >>= 7
+    digits.append(value)
+    return bytes(digits)
+
+
+def integer(value: int) -> bytes:
+    if 0 <= value < 64:
+        return _SINGLE_BYTES[value << 1]
+    return unsigned(value << 1 if value >= 0 else ~(value << 1))
+
+
+def raw(value: bytes) -> bytes:
+    return unsigned(len(value)) + value
+
+
+def text(value: str) -> bytes:
+    return raw(value.encode(errors="replace"))
+
+
+def optional_text(value: str | None) -> bytes:
+    return b"\0" if value is None else b"\1" + text(value)
+
+
+class Reader:
+    """Reads what the functions above wrote. It raises IndexError if the data ends early."""
+
+    __slots__ = ("_data", "_offset")
+
+    def __init__(self, data: bytes) -> None:
+        self._data = data
+        self._offset = 0
+
+    @property
+    def at_end(self) -> bool:
+        return self._offset >= len(self._data)
+
+    def unsigned(self) -> int:
+        """Also reads a tag or a flag, which are below 128."""
+        data, offset = self._data, self._offset
+        value = shift = 0
+        while (digit := data[offset]) >= 128:
+            value |= (digit & 127) << shift
+            shift += 7
+            offset += 1
+        self._offset = offset + 1
+        return value | digit << shift
+
+    def integer(self) -> int:
+        value = self.unsigned()
+        return value >> 1 ^ -(value & 1)
+
+    def raw(self) -> bytes:
+        count = self.unsigned()
+        self._offset += count
+        if self._offset > len(self._data):
+            raise IndexError(self._offset)
+        return self._data[self._offset - count : self._offset]
+
+    def text(self) -> str:
+        return self.raw().decode(errors="replace")
+
+    def optional_text(self) -> str | None:
+        return self.text() if self.unsigned() else None
+
+
+def finalize(value: int) -> int:
+    """SplitMix64's output function."""
+    value = (value ^ value >> 30) * 0xBF58476D1CE4E5B9 & MASK
+    value = (value ^ value >> 27) * 0x94D049BB133111EB & MASK
+    return value ^ value >> 31
+
+
+def combine(left: int, right: int) -> int:
+    """Mixes two numbers as the checkers do."""
+    return finalize(left ^ (right * GOLDEN + 0x7F4A7C159E3779B9) & MASK)

@@ -1,0 +1,54 @@
+"""The base classes of nodes with a Raft log."""
+
+from abc import abstractmethod
+
+from labkit._context import Reply
+from labkit._node import Message, Node, Request
+from labkit._values import EntryMark, Token
+from labkit.raft._contract import CONTRACT
+from labkit.raft._types import (
+    AdminRequest,
+    Command,
+    RaftContext,
+    RaftOutput,
+    RaftReply,
+    RaftRequest,
+    RaftStatus,
+)
+
+
+class LogNode(Node[Message, Request, Reply, RaftOutput]):
+    """A node that shows a Raft status and log to the checkers."""
+
+    @abstractmethod
+    def status(self) -> RaftStatus:
+        """What the checkers read after every handler."""
+
+    @abstractmethod
+    def entry(self, index: int) -> EntryMark | None:
+        """The term and digest of an entry that is still in the log. Indices start at 1."""
+
+
+class RaftNode(LogNode[Message, RaftRequest, RaftReply]):
+    """A node that runs Raft."""
+
+    _contract = CONTRACT
+
+    @abstractmethod
+    def propose(self, command: Command, token: Token, context: RaftContext) -> None:
+        """Handles a client's command (1B)."""
+
+    @abstractmethod
+    def compact(self, index: int, snapshot: bytes, context: RaftContext) -> None:
+        """Replaces the log up to `index` with the state machine's snapshot (1D)."""
+
+    @abstractmethod
+    def administer(self, request: AdminRequest, token: Token, context: RaftContext) -> None:
+        """Handles a membership change or a leadership transfer (1F)."""
+
+    def handle(self, request: RaftRequest, token: Token, context: RaftContext) -> None:
+        """Calls `propose` or `administer`."""
+        if isinstance(request, Command):
+            self.propose(request, token, context)
+        else:
+            self.administer(request, token, context)

@@ -1,0 +1,167 @@
+"""Runs your nodes in lab's simulator from your own tests."""
+
+import weakref
+from collections.abc import Callable
+from copy import deepcopy
+from typing import Any, Generic, TypeVar
+
+from labkit import _wire
+from labkit._context import Context
+from labkit._contract import Contract
+from labkit._host import engine
+from labkit._host.nodes import Host
+from labkit._node import Node
+from labkit._values import MAX_NODES, NODE_NAMES, NODE_NUMBERS, NodeId, Token
+
+__all__ = ["Cluster"]
+
+N = TypeVar("N", bound=Node[Any, Any, Any, Any])
+
+_BOOT, _CRASH, _SET_LINK, _CUT, _REQUEST = 1, 2, 6, 7, 9
+
+
+def _command(tag: int, *numbers: int) -> bytes:
+    return bytes([tag]) + b"".join(map(_wire.integer, numbers))
+
+
+class _TestHost(Host):
+    def __init__(self, make: Callable[[NodeId, list[NodeId]], object]) -> None:
+        super().__init__()
+        self._make = make
+        self.error: BaseException | None = None
+        self.replies: dict[Token, Any] = {}
+        self.outputs: dict[NodeId, list[Any]] = {}
+
+    def make_node(self, program: str, node_id: NodeId, members: list[NodeId]) -> object:
+        return self._make(node_id, members)
+
+    def make_context(self, node_id: NodeId, contract: Contract) -> Context[Any, Any]:
+        self.outputs[node_id] = []
+        return _RecordingContext(node_id, contract, self)
+
+    def answer(self) -> int:
+        return super().answer() if self.error is None else 0
+
+    def fail(self, error: BaseException) -> None:
+        self.error = error
+
+
+class _RecordingContext(Context[Any, Any]):
+    def __init__(self, node_id: NodeId, contract: Contract, host: _TestHost) -> None:
+        super().__init__(node_id, contract)
+        self._host = host
+
+    def reply(self, reply: Any, to: Token) -> None:
+        super().reply(reply, to)
+        self._host.replies.setdefault(to, deepcopy(reply))
+
+    def output(self, output: Any) -> None:
+        super().output(output)
+        self._host.outputs[self.id].append(deepcopy(output))
+
+
+class Cluster(Generic[N]):
+    """Nodes that start at the same instant. The same seed always gives the same run.
+
+    `make` is your node's class, or a function of a node's id and the members.
+    The members are the first `members` nodes; by default, all of them.
+    """
+
+    def __init__(
+        self,
+        make: Callable[[NodeId, list[NodeId]], N],
+        size: int,
+        *,
+        seed: int = 1,
+        members: int | None = None,
+    ) -> None:
+        members = size if members is None else members
+        if not 1 <= members <= size <= MAX_NODES:
+            raise ValueError(f"a cluster has 1 to {MAX_NODES} nodes, and 1 to `size` members")
+        self.ids: list[NodeId] = list(NODE_NAMES[1 : size + 1])
+        self._host = _TestHost(make)
+        self._down: set[NodeId] = set()
+        self._now = 0
+        self._requests = 0
+        self._world = engine.library().lab_open_world(seed, size, members)
+        weakref.finalize(self, engine.library().lab_close_world, self._world)
+        self._run(*(_command(_BOOT, self._number(node)) for node in self.ids))
+
+    @property
+    def nodes(self) -> dict[NodeId, N]:
+        """The nodes that are up, so that you can inspect their attributes."""
+        up = [node for node in self.ids if node not in self._down]
+        return {node: self._host.nodes[self._number(node)][0] for node in up}
+
+    @property
+    def replies(self) -> dict[Token, Any]:
+        """The first reply to each request that has one."""
+        return self._host.replies
+
+    @property
+    def outputs(self) -> dict[NodeId, list[Any]]:
+        """Each node's outputs since it last started."""
+        return self._host.outputs
+
+    def advance(self, ms: float) -> None:
+        """Lets simulated time pass. An exception in a handler is raised here."""
+        if ms < 0:
+            raise ValueError("time cannot go back")
+        self._now += round(ms * 1000)
+        self._run()
+
+    def request(self, request: object, to: NodeId) -> Token:
+        """Hands a client's request to a node now, and returns its key in `replies`."""
+        number = self._number(to)
+        body = self._host.nodes[number][2].write_request(request)
+        self._requests += 1
+        self._run(_command(_REQUEST, number, 1, self._requests, self._now) + _wire.raw(body))
+        return Token(1, self._requests)
+
+    def crash(self, node: NodeId) -> None:
+        """Crashes a node. It loses its memory and keeps what it persisted."""
+        self._run(_command(_CRASH, self._number(node)))
+        self._down.add(node)
+
+    def restart(self, node: NodeId) -> None:
+        """Starts a node from its disk, after crashing it if it is up."""
+        self._run(_command(_CRASH, self._number(node)), _command(_BOOT, self._number(node)))
+        self._down.discard(node)
+
+    def partition(self, *nodes: NodeId) -> None:
+        """Separates these nodes from the others. It replaces an earlier partition."""
+        side = {self._number(node) for node in nodes}
+        self._run(*(_command(_CUT, a, b, (a in side) != (b in side)) for a, b in self._links()))
+
+    def heal(self) -> None:
+        """Ends the partition."""
+        self.partition()
+
+    def set_network(
+        self, *, delay_ms: tuple[float, float] = (1, 10), loss: float = 0, duplication: float = 0
+    ) -> None:
+        """Sets every link's range of delays, and its probabilities of loss and duplication."""
+        if not (0 <= delay_ms[0] <= delay_ms[1] and 0 <= loss <= 1 and 0 <= duplication <= 1):
+            raise ValueError("delay_ms is (minimum, maximum), and a probability is from 0 to 1")
+        delays = [round(delay * 1000) for delay in delay_ms]
+        chances = [round(chance * 1_000_000) for chance in (loss, duplication)]
+        self._run(*(_command(_SET_LINK, a, b, *delays, *chances, 0, 0) for a, b in self._links()))
+
+    def _links(self) -> list[tuple[int, int]]:
+        numbers = range(1, len(self.ids) + 1)
+        return [(a, b) for a in numbers for b in numbers if a != b]
+
+    def _number(self, node: NodeId) -> int:
+        if node not in self.ids:
+            raise ValueError(f"there is no node {node!r}; the nodes are {', '.join(self.ids)}")
+        return NODE_NUMBERS[node]
+
+    def _run(self, *commands: bytes) -> None:
+        __tracebackhide__ = True
+        data = b"".join(commands)
+        engine.connect(self._host.answer)
+        end = engine.library().lab_advance_world(self._world, data, len(data), self._now)
+        if self._host.error is not None:
+            raise self._host.error
+        if end != 0:
+            raise RuntimeError("the nodes keep sending messages or firing timers without end")

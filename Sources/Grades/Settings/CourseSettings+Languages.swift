@@ -1,0 +1,51 @@
+import Runner
+import Yams
+
+extension CourseSettings {
+  /// The programming languages in which a week may be submitted.
+  public func languages(of suite: Suite) -> [any ProgrammingLanguage] {
+    let accepted = suite.languages.filter {
+      rules(of: suite.week).programmingLanguages?.contains($0.id) ?? true
+    }
+    // Only a week that is not part of the course can be left without one.
+    return accepted.isEmpty ? suite.languages : accepted
+  }
+
+  /// Throws if a week is available in none of the languages that it accepts.
+  func requireLanguage(inEachOf weeks: [CourseWeek], _ reader: SettingsReader) throws(SettingsError) {
+    let key = Key.programming_languages.rawValue
+    for week in weeks where !week.isMarked {
+      guard let accepted = rules(of: week.week).programmingLanguages,
+        !accepted.contains(where: week.programmingLanguages.contains)
+      else { continue }
+      let document = try reader.document()
+      let own = document?[Key.weeks.rawValue]?[week.week]?[key]
+      let available = week.programmingLanguages.joined(separator: ", ")
+      let advice =
+        own == nil
+        ? "Move the key into the weeks that it is for, under \"weeks:\"" : "Write: \(key): [\(available)]"
+      throw reader.error(
+        (own ?? document?[key])?.mark?.line,
+        "\"\(key)\" leaves no language for \(week.week), which is available only in \(available). \(advice)")
+    }
+  }
+}
+
+extension SettingsReader {
+  /// The ids in a list of programming languages.
+  func programmingLanguages(_ entry: Entry) throws(SettingsError) -> [String] {
+    let known = ProgrammingLanguages.all.map(\.id)
+    let items = entry.value.sequence.map(Array.init) ?? [entry.value]
+    let words = items.flatMap { ($0.scalar?.string ?? "").split { $0 == "," || $0.isWhitespace } }.map {
+      $0.lowercased()
+    }
+    guard !words.isEmpty, items.allSatisfy({ $0.scalar != nil }) else {
+      throw error(
+        entry.line, "list at least one language, like this: \(entry.key): [\(known.joined(separator: ", "))]")
+    }
+    if let word = words.first(where: { !known.contains($0) }) {
+      throw error(entry.line, "lab has no programming language \"\(word)\"" + suggestion(word, among: known))
+    }
+    return known.filter(words.contains)
+  }
+}

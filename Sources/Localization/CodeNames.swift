@@ -1,0 +1,23 @@
+/// What the code spans of handouts and messages are called in another programming language.
+package struct CodeNames: Sendable {
+  /// The replacements by the original span, both without backticks.
+  package let replacements: [String: String]
+
+  /// Reads lines of a span, a tab and its replacement. Other lines are comments.
+  package init(table: String = "") {
+    replacements = table.split(whereSeparator: \.isNewline).reduce(into: [:]) { replacements, line in
+      let cells = line.split(separator: "\t")
+      if cells.count == 2 { replacements[String(cells[0])] = String(cells[1]) }
+    }
+  }
+
+  /// Replaces each span between backticks that is in the table as a whole.
+  package func applied(to text: String) -> String {
+    guard !replacements.isEmpty, text.utf8.contains(UInt8(ascii: "`")) else { return text }
+    var pieces = text.split(separator: "`", omittingEmptySubsequences: false).map(String.init)
+    for index in stride(from: 1, to: pieces.count - 1, by: 2) {
+      pieces[index] = replacements[pieces[index]] ?? pieces[index]
+    }
+    return pieces.joined(separator: "`")
+  }
+}

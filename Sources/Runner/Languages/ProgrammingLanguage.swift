@@ -1,0 +1,81 @@
+import Foundation
+import Platform
+
+/// A language in which students write nodes. No other code in `lab` depends on which one it is.
+public protocol ProgrammingLanguage: Sendable {
+  /// "Swift". Settings, flags and handouts use it in lower case.
+  var name: String { get }
+  /// Where a week's files are.
+  var layout: SourceLayout { get }
+  /// Its name in JPlag's `-l` option.
+  var jplagName: String { get }
+  /// What the limits on a scenario's processor time are multiplied by.
+  var processorTimeFactor: Int { get }
+  /// Whether a release build differs from a debug build.
+  var hasOptimisedBuild: Bool { get }
+
+  /// The compiler or interpreter on this machine. Throws if there is none.
+  func tools() throws -> LanguageTools
+  /// Puts what builds and the visible tests need into `.lab`, unless it is up to date.
+  func prepare(_ course: Course) throws
+  /// The folder in `.lab` with the library that nodes use.
+  func library(in course: Course) -> URL
+  /// Checks and builds a week, without running any of its code.
+  ///
+  /// - Throws: A `BuildFailure` if the code does not build.
+  func build(_ job: BuildJob) throws -> BuiltProgram
+
+  /// How to start a built program.
+  func launch(_ program: String, isSandboxed: Bool, usesRandomHashing: Bool) throws -> ProgramLaunch
+  /// Explains why a signal ended a program, from what it printed. `reason` is the library's own message, if it sent one.
+  func crash(printed: String, signal: Int32, reason: Text?) -> (text: Text, place: String?)
+  /// Whether a program has begun to print a crash report.
+  func isCrashing(printed: String) -> Bool
+  /// The student's calls in what a program printed when it was aborted, innermost first.
+  func stack(in printed: String) -> [StudentCall]
+  /// Writes any files that its debugger needs, and returns what to type.
+  func debugger(for run: DebuggedRun) throws -> DebuggerInstructions
+}
+
+extension ProgrammingLanguage {
+  /// "swift"
+  public var id: String { name.lowercased() }
+}
+
+/// The languages that `lab` knows.
+public enum ProgrammingLanguages {
+  /// The language that every week has.
+  public static let standard: any ProgrammingLanguage = SwiftLanguage()
+  /// The standard one comes first.
+  public static let all: [any ProgrammingLanguage] = [standard, PythonLanguage()]
+
+  /// The language with this name, in any case.
+  public static func named(_ name: String) -> (any ProgrammingLanguage)? {
+    all.first { $0.id == name.lowercased() }
+  }
+
+  /// The language of a built program, by the end of its name.
+  public static func of(program: String) -> any ProgrammingLanguage {
+    all.last { program.hasSuffix($0.layout.programSuffix) } ?? standard
+  }
+}
+
+/// A language's compiler or interpreter.
+public struct LanguageTools: Sendable {
+  /// Its name and version.
+  public let version: String
+  /// The folder that it is installed in.
+  public let root: URL
+
+  /// Differs between any two installations.
+  public var identity: String { "\(version) \(root.path)" }
+}
+
+/// How a program is started.
+public struct ProgramLaunch: Sendable {
+  /// The words before the program's path; none for an executable.
+  var interpreter: [String] = []
+  var environment: [String: String]
+  /// The files and folders that it needs in a sandbox.
+  var mounts: [String]
+}

@@ -1,0 +1,68 @@
+import Foundation
+import TestSupport
+import Testing
+
+@Suite("A student who writes Python")
+struct PythonStudentTests {
+  private let server = "src/cafe/server.py"
+
+  @Test func `The starter names the function to write`() throws {
+    let result = try PythonCourse("week1", isSolved: false).lab("test")
+    #expect(
+      result.output.contains(/not implemented yet: start, week1\/src\/raft\/node.py:\d+/), "\(result.output)")
+  }
+
+  @Test(arguments: [
+    ("if True print(1)", 3, "SyntaxError"), ("import random", 3, "context.randint"),
+    ("{}['tea']", 1, "KeyError: 'tea'"), ("raise SystemExit(0)", 1, "SystemExit"),
+    ("context.send(1, None)", 1, "cannot send to None"), ("while True: pass", 1, "It was running"),
+  ])
+  func `An error is shown with its line`(statement: String, status: Int32, text: String) throws {
+    let course = try PythonCourse("week0")
+    let place = try course.insert(statement, before: "context.send(", in: server)
+    let result = try course.lab("test", "0A", "--seed", "1")
+    let screen = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(result.status == status && screen.contains(text) && screen.contains(place), "\(result.output)")
+  }
+
+  @Test func `A changed global is named, in Korean too`() throws {
+    let course = try PythonCourse("week0", language: "ko")
+    try course.insert("SEEN = []", before: "class Server", in: server)
+    try course.insert("SEEN.append(1)", before: "context.send(", in: server)
+    let result = try course.lab("test", "0A", "--seed", "1")
+    #expect(result.status == 1 && result.output.contains("cafe.server.SEEN"), "\(result.output)")
+    #expect(!result.output.contains("outside"))
+  }
+
+  @Test func `A failure has prints, fields, the disk and source lines, and opens in pdb`() throws {
+    let course = try PythonCourse("week0")
+    try course.insert(
+      "self.orders.append('extra'); print('took', 6 * 7)", before: "context.persist(", in: server)
+    let result = try course.lab("test", "0C", "--seed", "1")
+    #expect(result.status == 1 && result.output.contains("took 42"), "\(result.output)")
+    #expect(result.output.contains(/server\.py:\d+/) && result.output.contains("extra"), "\(result.output)")
+    let command = try #require(try course.lab("replay", "--debug").output.firstMatch(of: /sh \S+pdb\.sh/))
+    let session = try course.shell("cd .. && printf 'p sender\\nq\\n' | \(command.output)")
+    #expect(
+      session.output.contains("receive()") && session.output.contains("(Pdb) 'n2'"), "\(session.output)")
+  }
+
+  @Test func `A seed gives one trace in every mode`() throws {
+    let result = try LabProcess.run(
+      "verify", "week1", "--python", "--determinism", "--runs", "24", in: LabProcess.repository)
+    #expect(result.status == 0 && result.output.contains("traces that differ"), "\(result.output)")
+  }
+
+  @Test func `A deleted engine is restored`() throws {
+    let course = try PythonCourse("week0")
+    try FileManager.default.removeItem(at: course.folder.appendingPathComponent(".lab/engine/libLabKit.so"))
+    #expect(try course.lab("test", "0A").status == 0)
+  }
+
+  @Test func `Another week says which weeks have Python`() throws {
+    let folder = try Scratch.folder()
+    let result = try LabProcess.run("start", "week2", "--python", in: folder)
+    #expect(result.status == 64 && result.errors.contains("week0, week1"))
+    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
+  }
+}

@@ -1,0 +1,86 @@
+import pytest
+
+from labkit import NodeError, Token
+from labkit.cafe import CafeNode, CafeStatus, Confirmed, Order
+from labkit.testing import Cluster
+
+
+class Aliasing(CafeNode):
+    """Changes its list after it has persisted and sent it."""
+
+    def __init__(self, node_id, members):
+        self.received = []
+
+    def status(self):
+        return CafeStatus()
+
+    def start(self, disk, context):
+        self.items = disk.get("items", [])
+        self.draws = [context.randint(1, 6) for _ in range(200)]
+        context.set_timer("kept", 12.5)
+        context.set_timer("cancelled", 20)
+        context.cancel_timer("cancelled")
+
+    def receive(self, message, sender, context):
+        self.received.append(message)
+
+    def timer_fired(self, timer, context):
+        self.fired = (timer, context.uptime_ms)
+
+    def handle(self, request, token, context):
+        self.items.append(request.item)
+        context.persist("items", self.items)
+        context.send(self.items, ["n2", "n3"])
+        context.reply(Confirmed(1), token)
+        self.items.append("too late")
+
+
+def test_values_are_copied_at_the_call():
+    cluster = Cluster(Aliasing, 3)
+    token = cluster.request(Order("tea"), "n1")
+    cluster.advance(50)
+    cluster.restart("n1")
+    first, second, third = cluster.nodes.values()
+    assert [first.items] == second.received == third.received == [["tea"]]
+    assert second.received[0] is not third.received[0]
+    assert cluster.replies == {token: Confirmed(1)}
+
+
+def test_timers_and_random_numbers_follow_the_seed():
+    clusters = [Cluster(Aliasing, 1, seed=seed) for seed in (1, 1, 2)]
+    clusters[0].advance(50)
+    first, same, other = (cluster.nodes["n1"] for cluster in clusters)
+    assert first.fired == ("kept", 12.5)
+    assert first.draws == same.draws != other.draws
+    assert set(first.draws) == {1, 2, 3, 4, 5, 6}
+
+
+def test_network_faults():
+    cluster = Cluster(Aliasing, 3)
+    cluster.partition("n3")
+    cluster.set_network(duplication=1)
+    cluster.request(Order("tea"), "n1")
+    cluster.advance(50)
+    assert [len(node.received) for node in cluster.nodes.values()] == [0, 2, 0]
+
+
+@pytest.mark.parametrize(
+    ("call", "message"),
+    [
+        (lambda context: context.send("hello", None), "cannot send to None"),
+        (lambda context: context.send("n2", Order("tea")), "cannot send to Order"),
+        (lambda context: context.send("n2", [[]]), "cannot send to"),
+        (lambda context: context.persist([], "log"), "takes str"),
+        (lambda context: context.set_timer(100, "retry"), "set_timer takes"),
+        (lambda context: context.reply("ok", Token(1, 1)), "reply takes Echoed"),
+        (lambda context: context.reply(Confirmed(None), Token(1, 1)), "a field of Confirmed"),
+        (lambda context: context.randint(0.1, 0.3), "randint takes"),
+    ],
+)
+def test_misuse_is_raised_in_the_test(call, message):
+    class Misuse(Aliasing):
+        def start(self, disk, context):
+            call(context)
+
+    with pytest.raises(NodeError, match=message):
+        Cluster(Misuse, 2)
