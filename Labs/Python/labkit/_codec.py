@@ -5,12 +5,11 @@ Unlike `pickle`, this gives bytes that do not depend on which objects are shared
 several times faster for a small dataclass.
 """
 
-import marshal
 import sys
 from collections import Counter, OrderedDict, defaultdict, deque
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from enum import Enum
-from operator import is_
+from marshal import dumps, loads
 from typing import Any, TypeAlias
 
 from labkit import _errors, _wire
@@ -27,15 +26,14 @@ Flat: TypeAlias = tuple[Any, ...]
 
 # The last version of marshal's format without references between objects.
 FORMAT = 2
-_LIST, _LONG_LIST, _TUPLE, _DICT, _CLASS, _OBJECT, _CALL = range(7)
-_MIN_LONG_LIST = 4
-_MAX_CACHED_LISTS = 256
+_LIST, _TUPLE, _DICT, _CLASS, _OBJECT, _CALL = range(6)
+_MAX_CACHED_BYTES = 1 << 20
 
 
 def encode(value: object) -> bytes:
     """Encodes anything that you can send or persist, for example for a snapshot."""
     try:
-        return marshal.dumps(FLATTENERS[type(value)](value), FORMAT)
+        return dumps(FLATTENERS[type(value)](value), FORMAT)
     except RecursionError:
         raise _errors.circular(type(value)) from None
 
@@ -43,7 +41,7 @@ def encode(value: object) -> bytes:
 def decode(data: bytes) -> Any:
     """Returns a new copy of the value that `encode` was given."""
     try:
-        flat = marshal.loads(data)
+        flat = loads(data)
         return BUILDERS[flat[0]](flat) if type(flat) is tuple else flat
     except (EOFError, ValueError, IndexError):
         raise _errors.undecodable(len(data)) from None
@@ -62,32 +60,60 @@ def _build_all(flats: Iterable[Any]) -> list[Any]:
     return [BUILDERS[f[0]](f) if type(f) is tuple else f for f in flats]
 
 
-# By the id of a list's first element: its immutable elements, and their encoding.
-_prefixes: dict[int, tuple[list[Any], bytes]] = {}
+# A log's entries are persisted, sent and received many times. Those that cannot change are
+# encoded and decoded only once. Holding a value keeps its id from being reused.
+_held: list[object] = []
+_encodings: dict[int, bytes] = {}
+_decodings: dict[bytes, object] = {}
+_cached_bytes = 0
 
 
-def _flatten_list(values: list[Any]) -> Flat:
-    """Encodes only the new elements of a list that has grown, as a log does between persists."""
-    if not values:
-        return (_LIST,)
-    if len(values) < _MIN_LONG_LIST or type(values[0]) in ATOMS:
-        return (_LIST, *_flatten_all(values))
-    known, data = _prefixes.get(id(values[0])) or ([], b"")
-    if len(known) > len(values) or not all(map(is_, known, values)):
-        known, data = [], b""
-    added = values[len(known) :]
-    # marshal writes a list as "[", a 4-byte count, and the elements.
-    data += marshal.dumps(_flatten_all(added), FORMAT)[5:]
-    if all(map(is_immutable, added)):
-        if len(_prefixes) >= _MAX_CACHED_LISTS:
-            _prefixes.clear()
-        known += added
-        _prefixes[id(values[0])] = (known, data)
-    return (_LONG_LIST, len(values), data)
+def _remember(value: object, data: bytes) -> bool:
+    global _cached_bytes
+    if not is_immutable(value):
+        return False
+    if _cached_bytes > _MAX_CACHED_BYTES:
+        for cache in (_held, _encodings, _decodings):
+            cache.clear()
+        _cached_bytes = 0
+    _cached_bytes += len(data)
+    _held.append(value)
+    _encodings[id(value)] = data
+    return True
 
 
-def _build_long_list(flat: Flat) -> list[Any]:
-    return _build_all(marshal.loads(b"[" + flat[1].to_bytes(4, "little") + flat[2]))
+def _encode_element(value: object) -> bytes:
+    data = dumps(FLATTENERS[type(value)](value), FORMAT)
+    _remember(value, data)
+    return data
+
+
+def _decode_element(data: bytes) -> Any:
+    value = decode(data)
+    if _remember(value, data):
+        _decodings[data] = value
+    return value
+
+
+def _flatten_list(values: Sequence[Any], tag: int = _LIST) -> Any:
+    if not values or type(values[0]) in ATOMS:
+        # marshal copies a list of atoms by itself.
+        if tag == _LIST and (not values or ATOMS.issuperset(map(type, values))):
+            return values
+        return (tag, _flatten_all(values), None)
+    encodings = list(map(_encodings.get, map(id, values)))
+    # Usually at most the last element is new.
+    encodings[-1] = encodings[-1] or _encode_element(values[-1])
+    if not all(encodings):
+        encodings = [data or _encode_element(v) for data, v in zip(encodings, values, strict=True)]
+    return (tag, None, encodings)
+
+
+def _build_list(flat: Flat) -> list[Any]:
+    _, parts, encodings = flat
+    if encodings is None:
+        return _build_all(parts)
+    return [_decodings.get(data) or _decode_element(data) for data in encodings]
 
 
 # Classes that were encoded in this process. A test may define one inside a function.
@@ -200,15 +226,14 @@ FLATTENERS = _Flatteners(
     {
         **dict.fromkeys(ATOMS, lambda value: value),
         list: _flatten_list,
-        tuple: lambda value: (_TUPLE, *_flatten_all(value)),
+        tuple: lambda value: _flatten_list(value, _TUPLE),
         dict: lambda value: (_DICT, _flatten_all(value), _flatten_all(value.values())),
     }
 )
 BUILDERS = _Builders(
     {
-        _LIST: lambda flat: _build_all(flat[1:]) if len(flat) > 1 else [],
-        _LONG_LIST: _build_long_list,
-        _TUPLE: lambda flat: tuple(_build_all(flat[1:])),
+        _LIST: _build_list,
+        _TUPLE: lambda flat: tuple(_build_list(flat)),
         _DICT: lambda flat: dict(zip(_build_all(flat[1]), _build_all(flat[2]), strict=True)),
         _CLASS: lambda flat: _class_named(flat[1]),
         _OBJECT: _build_object,

@@ -68,6 +68,9 @@ class PartResult(Generic[Reply, Output]):
         self.replies = replies
         self.outputs = outputs
 
+    def __repr__(self) -> str:
+        return f"PartResult({self.replies!r}, {self.outputs!r})"
+
 
 NO_RESULT: PartResult[Any, Any] = PartResult((), ())
 
@@ -113,14 +116,14 @@ class Context(Generic[Reply, Output]):
         body = encode(message)
         kind = getattr(message, "kind", None)
         name = (type(message).__name__ if kind is None or callable(kind) else _kind(kind)).encode()
+        # Nearly every handler sends to one node, so that case avoids further calls.
+        if type(to) is str and to in NODE_NUMBERS and not header[WANTS_SOURCES]:
+            _write(pack_record(SEND, NODE_NUMBERS[to], 0, len(name), len(body)) + name + body)
+            return
         for receiver in (to,) if isinstance(to, str) or not isinstance(to, Iterable) else to:
-            number = isinstance(receiver, str) and NODE_NUMBERS.get(receiver)
-            if not number:
+            if not isinstance(receiver, str) or receiver not in NODE_NUMBERS:
                 raise _errors.unknown_receiver(receiver)
-            # `_record` is inlined here and in `set_timer`, which nearly every handler calls.
-            if header[WANTS_SOURCES]:
-                _record_source()
-            _write(pack_record(SEND, number, 0, len(name), len(body)) + name + body)
+            _record(SEND, name, body, NODE_NUMBERS[receiver])
 
     def set_timer(self, name: str, after_ms: float) -> None:
         """Sets a timer that fires once. It replaces a running timer of the same name."""

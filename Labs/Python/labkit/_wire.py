@@ -1,5 +1,7 @@
 """lab's wire format for requests, replies, outputs and frames (`lab read node-protocol`)."""
 
+from functools import lru_cache
+
 MASK = (1 << 64) - 1
 GOLDEN = 0x9E3779B97F4A7C15
 _SINGLE_BYTES = [bytes([value]) for value in range(128)]
@@ -18,9 +20,8 @@ def unsigned(value: int) -> bytes:
     return bytes(digits)
 
 
+@lru_cache(maxsize=4096, typed=True)
 def integer(value: int) -> bytes:
-    if 0 <= value < 64:
-        return _SINGLE_BYTES[value << 1]
     return unsigned(value << 1 if value >= 0 else ~(value << 1))
 
 
@@ -85,6 +86,8 @@ def finalize(value: int) -> int:
     return value ^ value >> 31
 
 
+# Every node applies the same commands at about the same time.
+@lru_cache(maxsize=256)
 def combine(left: int, right: int) -> int:
     """Mixes two numbers as the checkers do."""
     return finalize(left ^ (right * GOLDEN + 0x7F4A7C159E3779B9) & MASK)

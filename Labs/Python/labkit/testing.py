@@ -14,6 +14,8 @@ from labkit._node import Node
 from labkit._values import MAX_NODES, NODE_NAMES, NODE_NUMBERS, NodeId, Token
 
 __all__ = ["Cluster"]
+# pytest leaves these frames out of a traceback.
+__tracebackhide__ = True
 
 N = TypeVar("N", bound=Node[Any, Any, Any, Any])
 
@@ -157,7 +159,6 @@ class Cluster(Generic[N]):
         return NODE_NUMBERS[node]
 
     def _run(self, *commands: bytes) -> None:
-        __tracebackhide__ = True
         data = b"".join(commands)
         engine.connect(self._host.answer)
         end = engine.library().lab_advance_world(self._world, data, len(data), self._now)

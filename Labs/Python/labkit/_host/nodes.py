@@ -14,6 +14,8 @@ from labkit._host.shared_state import SharedState
 from labkit._node import Disk, Node
 from labkit._values import NODE_NAMES, NodeId, Token
 
+__tracebackhide__ = True
+
 _START, _MESSAGE, _TIMER, _REQUEST, _ENTRY, _DESCRIBE_NODE, _DESCRIBE_VALUE = range(1, 8)
 _unpack_header = Struct("5q").unpack_from
 _seek, _write, _tell = result.seek, result.write, result.tell

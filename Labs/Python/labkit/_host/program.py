@@ -61,6 +61,7 @@ def serve(manifest: Manifest, host: Host) -> None:
             __import__(name)
     # Otherwise the collector would touch, and so copy, every page in each forked process.
     gc.freeze()
+    gc.set_threshold(20_000)
     engine.connect(host.answer)
     engine.library().lab_serve(" ".join(manifest.programs).encode())
 

@@ -91,6 +91,9 @@ class Role(IntEnum):
     def __str__(self) -> str:
         return self.name
 
+    def __bool__(self) -> bool:
+        return True
+
 
 @dataclass(slots=True)
 class RaftStatus:
