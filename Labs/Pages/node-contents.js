@@ -76,7 +76,7 @@ function nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames
   function handler(event) {
     const sections = [
       ["prints", t("Printed"), event.prints ?? []],
-      ["changed-fields", t("Stored properties that changed"), changesOf(event, "fields").map(changeText)],
+      ["changed-fields", t("Fields that changed"), changesOf(event, "fields").map(changeText)],
       ["changed-disk", t("Changes on the disk"), changesOf(event, "disk").map(changeText)],
     ];
     return sections.flatMap(([id, title, lines]) => lines.length ? [element("h3", title), listing(id, lines)] : []);
@@ -96,7 +96,7 @@ function nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames
     const contents = contentsAfter(event.node, event.id);
     if (!contents.fields.size) return [];
     const lines = values => [...values].sort((a, b) => order.compare(a[0], b[0])).map(([path, text]) => path + (text && ": " + text));
-    const fields = section("fields", t("Stored properties of n{0}", event.node), listing("fields", lines(contents.fields)));
+    const fields = section("fields", t("Fields of n{0}", event.node), listing("fields", lines(contents.fields)));
     const disk = section("disk", t("Disk of n{0}", event.node), listing("disk", contents.disk.size ? lines(contents.disk) : [t("empty")]));
     return contents.isUp ? [fields, disk] : [disk];
   }

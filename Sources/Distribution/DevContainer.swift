@@ -49,7 +49,7 @@ package enum DevContainer {
     return """
       # The platform is the one that lab was built for. Docker emulates it on other processors.
       FROM --platform=\(platform) \(image)
-      RUN apt-get update && apt-get install -y --no-install-recommends libsqlite3-0 curl less && rm -rf /var/lib/apt/lists/*
+      RUN apt-get update && apt-get install -y --no-install-recommends libsqlite3-0 curl less python3 python3-pytest && rm -rf /var/lib/apt/lists/*
       ADD \(archiveName) /opt/
       RUN ln -s /opt/\(StudentArchive.folderName)/bin/lab /usr/local/bin/lab
 

@@ -72,9 +72,10 @@ package enum Doctor {
         report(finding)
         continue
       }
-      let limit: Text = "Without it, you can do only the weeks that are available in \(working.name)."
+      let limit: Text =
+        "You do not need it for the weeks that are available in \(working.name). For the others:"
       let isStandard = language.id == ProgrammingLanguages.standard.id
-      let advice = [finding.advice, isStandard ? limit : nil].compactMap(\.self).joined(by: "\n  ")
+      let advice = [isStandard ? limit : nil, finding.advice].compactMap(\.self).joined(by: "\n  ")
       report(Finding(topic: finding.topic, status: .warning, text: finding.text, advice: advice))
     }
   }

@@ -15,7 +15,7 @@ extension Verifier {
   package func verifyMargins(_ suite: Suite, _ base: UInt64) throws {
     var needs: [Need] = []
     let reference = CourseProgram(design: .reference(of: suite, in: try SolutionCourse.repository()))
-    for measured in try [reference] + variants(of: suite) {
+    for measured in try [reference] + variants(of: suite, allowingNone: true) {
       let design = measured == reference ? "solution" : measured.name
       let course = try measured.course(of: suite)
       let program = try WeekBuild(suite, in: course, .release).build()

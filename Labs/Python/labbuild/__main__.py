@@ -1,6 +1,6 @@
 """Usage: python -m labbuild SOURCE_FOLDER OUTPUT FILE...
 
-Each FILE is a path in SOURCE_FOLDER. It prints the errors as a JSON array. If there are none, it
+Each FILE is a path in SOURCE_FOLDER. It prints errors and typos as JSON. Without errors, it
 writes OUTPUT, a zip archive that this interpreter can run.
 """
 
@@ -16,6 +16,7 @@ from pathlib import Path, PurePath
 from types import CodeType
 
 from labbuild.checks import Finding, findings, imports
+from labbuild.typos import typos
 
 _ENTRY_POINT = "programs.py"
 # Imported once before the grader forks, instead of at every start of a node. The list is fixed,
@@ -87,7 +88,7 @@ def main(source_folder: str, output: str, *paths: str) -> None:
         errors += [{"path": path, **finding._asdict()} for finding in found]
     if not errors:
         _write(output, codes | _labkit() | {"__main__.py": _main_module(root, trees)})
-    print(json.dumps(errors[:20]))
+    print(json.dumps({"errors": errors[:20], "typos": [typo._asdict() for typo in typos(trees)]}))
 
 
 if __name__ == "__main__":

@@ -15,6 +15,14 @@ class NodeError(Exception):
         super().__init__(template.format(*self.arguments))
 
 
+class MissingHandlerError(NotImplementedError):
+    """A node's class lacks a handler that only a later stage needs."""
+
+    def __init__(self, handler: str, kind: type) -> None:
+        super().__init__(handler)
+        self.path = kind.__module__.replace(".", "/") + ".py"
+
+
 def _shown(value: object) -> str:
     shortener = reprlib.Repr()
     shortener.maxother = 200

@@ -47,7 +47,7 @@ public struct MistakePicture: Sendable {
     let files = FileManager.default
     let stampFile = folder.appendingPathComponent(".\(suite.week)-drawn")
     let built = try FileStatus(atPath: CurrentProcess.executable.path).modified
-    let drawer = "\(Language.translator?.language ?? "en") \(built)"
+    let drawer = "\(Language.translator?.language ?? "en") \(suite.language.id) \(built)"
     let stamp = ((try? String(contentsOf: stampFile, encoding: .utf8)) ?? "").split(separator: "\n")
     if stamp.first == drawer[...],
       stamp.dropFirst().allSatisfy({ files.fileExists(atPath: "\(folder.path)/\($0)") })

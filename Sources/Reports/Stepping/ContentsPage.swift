@@ -12,7 +12,7 @@ struct ContentsPage {
   func lines(of node: Int) -> [StoryLine] {
     let contents = picture.contents(of: node, after: event)
     guard !contents.fields.isEmpty else { return [] }
-    return section("Stored properties:", contents.fields)
+    return section("Fields:", contents.fields)
       + section(contents.disk.isEmpty ? "The disk is empty." : "Disk:", contents.disk)
   }
 

@@ -20,7 +20,7 @@ struct EventPage {
       lines.append(row("  \(Screen.pad(verbatim: change.field, 9)) \(change.before) → \(change.after)"))
     }
     if let logChange = event.logChange { lines.append(row("  \(Screen.pad("log", 9)) \(logChange)")) }
-    lines += changes(event.fieldChanges, under: "  stored properties that changed:")
+    lines += changes(event.fieldChanges, under: "  fields that changed:")
     lines += changes(event.diskChanges, under: "  on the disk:")
     if event.effects.isEmpty {
       if event.kind != .lost && event.kind != .crash { lines.append(row("  no effects")) }

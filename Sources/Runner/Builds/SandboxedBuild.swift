@@ -93,6 +93,8 @@ public struct BuiltProgram: Sendable {
   public let path: String
   /// What the code uses although a node may not.
   public let forbiddenUses: [ForbiddenUse]
+  /// Likely mistakes that the build found.
+  var warnings: [Text] = []
 
   public init(path: String, forbiddenUses: [ForbiddenUse]) {
     self.path = path

@@ -118,6 +118,8 @@ public struct WeekBuild: Sendable {
     guard try sourceDigests() == digests else { return nil }
     try JSONEncoder(texts: .templates).encode(built.forbiddenUses).write(
       to: Self.usesFile(of: binary.path), options: .atomic)
+    try JSONEncoder(texts: .templates).encode(built.warnings).write(
+      to: Self.warningsFile(of: binary.path), options: .atomic)
     // One name for all: who was killed here has left it to the next build.
     let partial = binaries.appendingPathComponent(".partial")
     try? files.removeItem(at: partial)
@@ -161,6 +163,16 @@ public struct WeekBuild: Sendable {
     return (try? JSONDecoder().decode([ForbiddenUse].self, from: data)) ?? []
   }
 
+  private static func warningsFile(of program: String) -> URL {
+    usesFile(of: program).deletingPathExtension().appendingPathExtension("warnings")
+  }
+
+  /// All that a student should know about a built program: its forbidden uses, and likely mistakes.
+  public static func warnings(of program: String) -> [Text] {
+    let others = try? JSONDecoder().decode([Text].self, from: Data(contentsOf: warningsFile(of: program)))
+    return forbiddenUses(of: program).map(\.text) + (others ?? [])
+  }
+
   private func removeOldBinaries(in folder: URL, keeping count: Int) throws {
     let files = try FileManager.default.contentsOfDirectory(
       at: folder, includingPropertiesForKeys: [.contentModificationDateKey], options: [.skipsHiddenFiles])
@@ -173,6 +185,7 @@ public struct WeekBuild: Sendable {
     }
     for (file, _) in dated.sorted(by: { $0.1 > $1.1 }).dropFirst(count) where ProgramsInUse.remove(file) {
       try? FileManager.default.removeItem(at: Self.usesFile(of: file.path))
+      try? FileManager.default.removeItem(at: Self.warningsFile(of: file.path))
     }
   }
 }

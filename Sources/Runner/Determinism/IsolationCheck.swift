@@ -84,17 +84,18 @@ public struct IsolationCheck: Sendable {
       return finding(
         """
         The nodes share state: they behave differently in one process than in a process each. Keep all of a node's \
-        state in its own stored properties, without globals, locks or shared classes.
+        state in its own fields, without globals, locks or shared classes.
         """, parting, together, apart)
     }
     if once.digest != digest { return remembering(scenario, seed, once, ordinary) }
     guard let scattered else { return nil }
     let place = [runner.firstOrderDependence(in: scenario, seed: seed)].compactMap(\.self)
     let difference = words(parting(apart, "one order", scattered, "another", of: scenario), apart, scattered)
+    let collection = ProgrammingLanguages.of(program: runner.program).terms.unorderedCollection
     return .hashOrder(
       """
-      A node's behaviour depends on the order of a set or dictionary, which differs in every process. Sort it before \
-      you iterate.
+      A node's behaviour depends on the order of \(collection), which differs in every process. Sort it before \
+      you iterate. The order alone costs no points.
       \((place + [difference]).joined(by: "\n"))
       """)
   }
@@ -113,7 +114,7 @@ public struct IsolationCheck: Sendable {
     let introduction: Text =
       """
       The program remembers earlier runs: this seed does something else in a process that has run other seeds. \
-      Keep all that a node knows in its stored properties, without globals.
+      Keep all that a node knows in its fields, without globals.
       """
     guard used.digest != fresh.digest else { return .nonDeterministic(introduction, parting: nil) }
     return finding(introduction, parting(fresh, "fresh", used, "used", of: scenario), fresh, used)

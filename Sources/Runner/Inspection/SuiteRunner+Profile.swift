@@ -5,7 +5,7 @@ extension SuiteRunner {
   /// Names the handler that takes the most processor time in a scenario's first seed.
   func slowestHandler(in scenario: Scenario) -> Text? {
     let run = inspect(scenario, seed: baseSeed)
-    let names = Self.handlerNames(in: run.trace)
+    let names = handlerNames(in: run.trace)
     var totals: [String: (microseconds: Int, calls: Int)] = [:]
     for handler in run.inspection?.handlers ?? [] {
       guard let own = names[handler.node], own.indices.contains(handler.number - 1) else { continue }
@@ -20,15 +20,16 @@ extension SuiteRunner {
   }
 
   /// By node, the handlers that it ran.
-  private static func handlerNames(in trace: [UInt8]) -> [Int: [String]] {
+  private func handlerNames(in trace: [UInt8]) -> [Int: [String]] {
     var names: [Int: [String]] = [:]
+    let timerHandler = ProgrammingLanguages.of(program: program).terms.timerHandler
     var reader = TraceReader()
     try? reader.read(trace) { _, record in
       switch record {
       case .started(let node, _): names[node, default: []].append("start")
       case .delivered(let node, _, let kind, _):
         names[node, default: []].append("receive(\(TraceRecord.label(ofMessage: kind)))")
-      case .timerFired(let node, let timer): names[node, default: []].append("timerFired(\(timer))")
+      case .timerFired(let node, let timer): names[node, default: []].append("\(timerHandler)(\(timer))")
       case .requested(let node, _, _): names[node, default: []].append("handle")
       case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed, .paused,
         .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed, .source:

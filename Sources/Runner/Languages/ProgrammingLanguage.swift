@@ -13,6 +13,8 @@ public protocol ProgrammingLanguage: Sendable {
   var processorTimeFactor: Int { get }
   /// Whether a release build differs from a debug build.
   var hasOptimisedBuild: Bool { get }
+  /// What messages call the handler of timers, and a collection whose order differs between processes.
+  var terms: (timerHandler: String, unorderedCollection: Text) { get }
 
   /// The compiler or interpreter on this machine. Throws if there is none.
   func tools() throws -> LanguageTools

@@ -9,7 +9,7 @@ public struct StudentCall: Sendable, Equatable {
 
   private static let maxShown: Int = 4
 
-  /// The innermost calls of a stack, one per line.
+  /// The first calls of a stack, one per line.
   static func list(_ stack: [StudentCall], limit: Int = maxShown) -> Text {
     Text(verbatim: stack.prefix(limit).map { "  \($0.function), \($0.place)" }.joined(separator: "\n"))
   }
@@ -39,9 +39,12 @@ struct UncaughtException {
 
   /// - Parameter reason: The library's own message, if the library raised the exception.
   func trouble(_ place: Text, reason: Text?) -> ProgramTrouble {
-    var message: Text = "the node raised an exception \(place): \(reason ?? summary)"
+    var message: Text =
+      reason.map { "lab stopped the node \(place): \($0)" }
+      ?? "the node raised an exception \(place): \(summary)"
     if !stack.isEmpty {
-      message += "\nTraceback, innermost call first:\n" + StudentCall.list(stack, limit: Self.maxCalls)
+      message +=
+        "\nTraceback (most recent call last):\n" + StudentCall.list(stack.reversed(), limit: Self.maxCalls)
     }
     return ProgramTrouble(outcome: .crashed, message: message, trapLocation: stack.first?.place)
   }

@@ -60,7 +60,7 @@ package struct TestRun {
       if let place = failure.whereToLook { screen.say("\n\(place)") }
       return report
     }
-    let warnings = WeekBuild.forbiddenUses(of: program).map(\.text)
+    let warnings = WeekBuild.warnings(of: program)
     for warning in warnings { screen.warn(warning) }
 
     // A process per node takes about twelve times as long.

@@ -38,8 +38,9 @@ struct DemoCommand: ParsableCommand {
     let course = Course(
       folder: FileManager.default.temporaryDirectory.appendingPathComponent("lab-demo-\(UUID())"))
     _ = try Course.start(suite, in: course.folder)
-    // The first stage needs only the handout's first edit.
-    try Walkthrough(Handout(suite, .english).week()).edits.first?.apply(in: course.folder(of: suite))
+    for edit in try Walkthrough(Handout(suite, .english).part(suite.stages[0])).edits {
+      try edit.apply(in: course.folder(of: suite))
+    }
     // The bug is in provided code, so that its fix is not an answer to the exercise.
     let fix = try addBug(to: suite, in: course.folder(of: suite))
     Screen.say("This is \(suite.week), \"\(suite.title)\", with a bug added for this demo.\n")

@@ -41,10 +41,11 @@ struct StudentArchiveTests {
   private func secretPassages() throws -> [String: String] {
     var secrets: [String: String] = [:]
     // An introduction's handout shows its whole solution.
-    for suite in Suites.all where suite.kind != .introduction {
-      let starter = LabProcess.repository.appendingPathComponent("Labs/\(suite.folder)/Sources")
+    for suite in Suites.all.flatMap({ $0.languages.map($0.written) }) where suite.kind != .introduction {
+      let starter = suite.codeFolder(in: LabProcess.repository.appendingPathComponent("Labs/\(suite.folder)"))
+        .appendingPathComponent(suite.language.layout.sourceFolder)
       let handedOut = Set(try Course.sourceFiles(in: starter).flatMap { try passages(in: starter, $0) })
-      let solution = LabProcess.repository.appendingPathComponent("Solutions/\(suite.folder)")
+      let solution = suite.solutionFolder(in: LabProcess.repository)
       for path in try Course.sourceFiles(in: solution) {
         for passage in try passages(in: solution, path) where !handedOut.contains(passage) {
           secrets[passage] = "\(suite.folder)/\(path)"

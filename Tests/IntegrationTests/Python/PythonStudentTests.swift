@@ -14,7 +14,8 @@ struct PythonStudentTests {
 
   @Test(arguments: [
     ("if True print(1)", 3, "SyntaxError"), ("import random", 3, "context.randint"),
-    ("{}['tea']", 1, "KeyError: 'tea'"), ("raise SystemExit(0)", 1, "SystemExit"),
+    ("{}['tea']", 1, "KeyError: 'tea'"), ("self.ordres", 1, "Did you mean: 'orders'"),
+    ("raise SystemExit(0)", 1, "SystemExit"),
     ("context.send(1, None)", 1, "cannot send to None"), ("while True: pass", 1, "It was running"),
   ])
   func `An error is shown with its line`(statement: String, status: Int32, text: String) throws {
@@ -23,6 +24,23 @@ struct PythonStudentTests {
     let result = try course.lab("test", "0A", "--seed", "1")
     let screen = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(result.status == status && screen.contains(text) && screen.contains(place), "\(result.output)")
+  }
+
+  @Test func `An assignment to a misspelled attribute gets a warning, also from a cached build`() throws {
+    let course = try PythonCourse("week0")
+    try course.insert("self.ordres = []", before: "context.send(", in: server)
+    for _ in 0..<2 {
+      let result = try course.lab("test", "0A")
+      #expect(result.status == 0 && (result.output + result.errors).contains(/(?s)`ordres`.*`orders`/))
+    }
+  }
+
+  @Test func `The student archive's demo needs no Swift toolchain`() throws {
+    let demo = try InstalledLab.run(
+      ["demo"], with: InstalledLab.student(), in: Scratch.folder(),
+      environment: ["PATH": Scratch.folder().path])
+    #expect(demo.status == 0, "\(demo.errors)")
+    #expect(demo.output.contains(/(?s)0A\.echo failed.*The fix.*lab start week0 --python/), "\(demo.output)")
   }
 
   @Test func `A changed global is named, in Korean too`() throws {

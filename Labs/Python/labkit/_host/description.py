@@ -11,7 +11,7 @@ from labkit._context import Context
 from labkit._reflection import ATOMS, attributes, is_immutable, is_plain_class
 
 _TEXT, _LIST, _SET, _DICTIONARY, _RECORD, _VARIANT = (bytes([tag]) for tag in range(6))
-_MAX_DEPTH = 12
+_MAX_PARENTS = 40
 _MAX_CACHED = 20_000
 # Immutable values by id. Holding the value keeps its id from being reused.
 _cached: dict[int, tuple[object, bytes]] = {}
@@ -23,12 +23,12 @@ def describe_node(node: object) -> bytes:
 
 
 def describe(value: object, parents: tuple[int, ...] = ()) -> bytes:
-    """A value as a tree whose leaves are texts."""
+    """A value as a tree whose leaves are texts. `parents` are the ids of what is shown above it."""
     if type(value) in ATOMS:
         return _atom(value)
     if known := _cached.get(id(value)):
         return known[1]
-    if id(value) in parents or len(parents) > _MAX_DEPTH:
+    if id(value) in parents or len(parents) > _MAX_PARENTS:
         return _atom("…")
     try:
         description = _describe(value, (*parents, id(value)))
@@ -85,15 +85,34 @@ def _has_text(kind: type) -> bool:
 def _record(value: object, fields: dict[str, Any], parents: tuple[int, ...]) -> bytes:
     kind: type = type(value)
     is_provided = kind.__module__.startswith("labkit.")
+    # An object that several share, such as a node's state in each role, is shown only once.
+    owned = [id(f) for f in fields.values() if _is_record(f) and not is_immutable(f)]
     parts = []
     for name, field in fields.items():
-        if isinstance(field, Context) or (is_provided and name.startswith("_")):
+        is_hidden = isinstance(field, Context) or (is_provided and name.startswith("_"))
+        if is_hidden or id(field) in parents:
             continue
-        description = describe(field, parents)
-        if description.startswith(_RECORD) and _is_union(kind, name, type(field).__name__):
-            description = _group(_VARIANT, [_atom(type(field).__name__), description])
+        others = [other for other in owned if other != id(field)] if id(field) in owned else []
+        description = describe(field, (*parents, *others))
+        if description.startswith(_RECORD):
+            actual: type = type(field)
+            if _is_union(kind, name, actual.__name__):
+                description = _group(_VARIANT, [_atom(actual.__name__), description])
+            elif _has_siblings(actual):
+                parts.append(_atom(f"{name}.__class__") + _atom(actual.__name__))
         parts.append(_atom(name) + description)
     return _group(_RECORD, parts) if parts else _atom(kind.__name__)
+
+
+def _is_record(value: object) -> bool:
+    return type(value) not in ATOMS and is_plain_class(type(value))
+
+
+@cache
+def _has_siblings(kind: type) -> bool:
+    """Whether it extends one of the student's classes, as the classes of a node's roles may."""
+    package = kind.__module__.partition(".")[0]
+    return any(base.__module__.partition(".")[0] == package for base in kind.__bases__)
 
 
 @cache

@@ -1,7 +1,10 @@
 """Tells `lab` about an exception in a node."""
 
+import io
 import os
+import sys
 import traceback
+from contextlib import redirect_stderr
 from typing import NoReturn
 
 from labkit import _buffers, _errors, _sources, _wire
@@ -27,10 +30,23 @@ def _is_buffer_full(error: BaseException) -> bool:
     return type(error) is ValueError and error.args == ("data out of range",)
 
 
+def _summary(error: BaseException) -> str:
+    """The last line of Python's own traceback, which may end with "Did you mean"."""
+    # Before Python 3.12, only the interpreter's hook makes suggestions, and not `traceback`.
+    if isinstance(error, (AttributeError, NameError)):
+        with redirect_stderr(io.StringIO()) as text:
+            sys.__excepthook__(type(error), error, error.__traceback__)
+        if lines := text.getvalue().splitlines():
+            return lines[-1]
+    return "".join(traceback.format_exception_only(error)).strip()
+
+
 def report(error: BaseException) -> NoReturn:
     """Sends the exception with the student's part of its traceback, and ends the process."""
     try:
         lines = _sources.origin(error)[:_MAX_LINES]
+        if isinstance(error, _errors.MissingHandlerError):
+            lines = [_sources.Line(str(error), error.path, 1)]
         if isinstance(error, NotImplementedError) and lines:
             task = str(error)[:_MAX_TEXT] or lines[0].function
             _send(_NOT_IMPLEMENTED + _line(lines[0]._replace(function=task)))
@@ -52,7 +68,7 @@ def _send_exception(error: BaseException, lines: list[_sources.Line]) -> None:
             + _wire.unsigned(len(arguments))
             + b"".join(arguments)
         )
-    summary = "".join(traceback.format_exception_only(error)).strip()[:_MAX_TEXT]
+    summary = _summary(error)[:_MAX_TEXT]
     _send(
         _EXCEPTION + _wire.text(summary) + _wire.unsigned(len(lines)) + b"".join(map(_line, lines))
     )

@@ -68,7 +68,7 @@ class SharedState:
         self._seen.add(id(value))
         if isinstance(value, type):
             if value.__module__ in self._modules:
-                self._add_namespace(value.__qualname__, vars(value))
+                self._add_namespace(f"{value.__module__}.{value.__qualname__}", vars(value))
         elif isinstance(value, FunctionType):
             self._add_function(value)
         elif isinstance(value, (staticmethod, classmethod)):
@@ -101,7 +101,7 @@ class SharedState:
     def _add_function(self, function: FunctionType) -> None:
         if function.__globals__.get("__name__") not in self._modules:
             return
-        code, owner = function.__code__, function.__qualname__
+        code, owner = function.__code__, f"{function.__module__}.{function.__qualname__}"
         parameters = code.co_varnames[: code.co_argcount]
         defaults = dict(zip(parameters[::-1], (function.__defaults__ or ())[::-1], strict=False))
         for name, value in (defaults | (function.__kwdefaults__ or {})).items():

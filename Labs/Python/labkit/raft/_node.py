@@ -3,6 +3,7 @@
 from abc import abstractmethod
 
 from labkit._context import Reply
+from labkit._errors import MissingHandlerError
 from labkit._node import Message, Node, Request
 from labkit._values import EntryMark, Token
 from labkit.raft._contract import CONTRACT
@@ -34,17 +35,17 @@ class RaftNode(LogNode[Message, RaftRequest, RaftReply]):
 
     _contract = CONTRACT
 
-    @abstractmethod
     def propose(self, command: Command, token: Token, context: RaftContext) -> None:
         """Handles a client's command (1B)."""
+        raise MissingHandlerError("propose", type(self))
 
-    @abstractmethod
     def compact(self, index: int, snapshot: bytes, context: RaftContext) -> None:
         """Replaces the log up to `index` with the state machine's snapshot (1D)."""
+        raise MissingHandlerError("compact", type(self))
 
-    @abstractmethod
     def administer(self, request: AdminRequest, token: Token, context: RaftContext) -> None:
         """Handles a membership change or a leadership transfer (1F)."""
+        raise MissingHandlerError("administer", type(self))
 
     def handle(self, request: RaftRequest, token: Token, context: RaftContext) -> None:
         """Calls `propose` or `administer`."""

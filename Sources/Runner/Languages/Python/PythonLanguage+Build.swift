@@ -23,15 +23,32 @@ extension PythonLanguage {
         "-m", "labbuild", "\(job.place)/\(suite.week)/\(layout.sourceFolder)", "\(job.place)/\(program)",
       ] + sources.sorted().map { String($0.dropFirst(layout.sourceFolder.count)) })
     guard result.succeeded, let json = result.output.split(separator: "\n").last,
-      let findings = try? JSONDecoder().decode([Finding].self, from: Data(json.utf8))
+      let report = try? JSONDecoder().decode(Report.self, from: Data(json.utf8))
     else {
       throw LabError(translatable: "Python could not check the sources: \(String(result.output.suffix(600)))")
     }
-    guard findings.isEmpty else {
-      throw BuildFailure(errors: findings.map { $0.text(in: layout, of: suite) }, logFile: nil)
+    guard report.errors.isEmpty else {
+      throw BuildFailure(errors: report.errors.map { $0.text(in: layout, of: suite) }, logFile: nil)
     }
-    return BuiltProgram(path: job.course.folder.appendingPathComponent(program).path, forbiddenUses: [])
+    var built = BuiltProgram(path: job.course.folder.appendingPathComponent(program).path, forbiddenUses: [])
+    built.warnings = report.typos.map {
+      "\(layout.sourceFolder + $0.path):\($0.line): the attribute `\($0.name)` is assigned but never read. Did you mean `\($0.similar)`?"
+    }
+    return built
   }
+}
+
+/// What `labbuild` prints.
+private struct Report: Decodable {
+  struct Typo: Decodable {
+    let path: String
+    let line: Int
+    let name: String
+    let similar: String
+  }
+
+  let errors: [Finding]
+  let typos: [Typo]
 }
 
 /// An error that `labbuild` found.
