@@ -23,24 +23,27 @@ package enum Doctor {
   }
 
   /// Runs the checks in order, and reports each as it ends. Those that need a compiler are skipped without one.
-  package static func examine(languagesInUse: Set<String> = [], _ report: (Finding) -> Void) {
-    let toolchain = check(
-      Text(verbatim: "swift"),
-      "Install Swift 6 from swift.org. With swiftly, run: swiftly install --use latest", swift)
-    let others = ProgrammingLanguages.all.dropFirst().map { language in
-      check(Text(verbatim: language.id), "Only `lab start --\(language.id)` needs it.") {
-        let tools = try language.tools()
-        return "\(tools.version) in \(tools.root.path)"
-      }
+  ///
+  /// Only the `languages` are checked; the standard one, if there are none.
+  package static func examine(languages: [any ProgrammingLanguage] = [], _ report: (Finding) -> Void) {
+    let standard = ProgrammingLanguages.standard.id
+    let ids = Set(languages.isEmpty ? [standard] : languages.map(\.id))
+    let toolchain = ids.contains(standard) ? check(Text(verbatim: "swift"), swiftAdvice, swift) : nil
+    if let toolchain { report(toolchain) }
+    for language in ProgrammingLanguages.all.dropFirst() where ids.contains(language.id) {
+      report(
+        check(Text(verbatim: language.id), "See: lab read install") {
+          let tools = try language.tools()
+          return "\(tools.version) in \(tools.root.path)"
+        })
     }
-    reportLanguages(standard: toolchain, others: others, used: languagesInUse, to: report)
     let courseFiles = check(
       "course files", "Unpack the whole archive again, and keep bin, lib and share together."
     ) {
       Text(verbatim: try Course.resourcesPath())
     }
     report(courseFiles)
-    if toolchain.status == .passed {
+    if toolchain?.status == .passed {
       report(
         check("linker", "Run: sudo apt-get install build-essential libxml2 libncurses6 libedit2", linker))
       if courseFiles.status == .passed {
@@ -52,8 +55,8 @@ package enum Doctor {
     report(runtime())
     report(check("records", "Check that the temporary folder is writable and not full.", records))
     report(check("processes", "Run: sudo mount -t proc proc /proc", processes))
-    report(sandbox())
-    guard toolchain.status == .passed else { return }
+    if toolchain?.status != .failed { report(sandbox()) }
+    guard toolchain != nil else { return }
     let debugger = DebuggerCheck.start()
     report(
       Finding(
@@ -61,23 +64,12 @@ package enum Doctor {
         advice: debugger.runs ? nil : DebuggerCheck.mending(debugger.said)))
   }
 
-  /// A missing language is a failure only if no other one works, or if the current course folder uses it.
-  private static func reportLanguages(
-    standard: Finding, others: [Finding], used: Set<String>, to report: (Finding) -> Void
-  ) {
-    let findings = Array(zip(ProgrammingLanguages.all, [standard] + others))
-    let working = findings.first { $0.1.status == .passed }?.0
-    for (language, finding) in findings {
-      guard finding.status == .failed, let working, !used.contains(language.id) else {
-        report(finding)
-        continue
-      }
-      let limit: Text =
-        "You do not need it for the weeks that are available in \(working.name). For the others:"
-      let isStandard = language.id == ProgrammingLanguages.standard.id
-      let advice = [isStandard ? limit : nil, finding.advice].compactMap(\.self).joined(by: "\n  ")
-      report(Finding(topic: finding.topic, status: .warning, text: finding.text, advice: advice))
+  private static var swiftAdvice: Text {
+    let install: Text = "Install Swift 6 from swift.org. With swiftly, run: swiftly install --use latest"
+    let others: [Text] = ProgrammingLanguages.all.dropFirst().map {
+      "If you use only \($0.name), you need no Swift. Type: lab doctor --\($0.id)"
     }
+    return ([install] + others).joined(by: "\n  ")
   }
 
   private static func check(_ topic: Text, _ advice: Text, _ test: () throws -> Text) -> Finding {

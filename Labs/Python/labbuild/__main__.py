@@ -10,6 +10,7 @@ import marshal
 import sys
 import warnings
 import zipfile
+from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from importlib.machinery import SourceFileLoader
 from importlib.util import MAGIC_NUMBER
 from pathlib import Path, PurePath
@@ -25,6 +26,12 @@ _PRELOADED = {
     *("labkit.cafe", "labkit.raft", "labkit.keyvalue", "__future__", "bisect", "copy", "hashlib"),
     *("heapq", "json", "logging", "math", "pickle", "pprint", "statistics", "string", "zlib"),
 }
+
+
+def _read(file: Path) -> bytes | str:
+    """Python handles a UTF-8 byte order mark itself, but not the UTF-16 that Notepad can write."""
+    data = file.read_bytes()
+    return data.decode("utf-16") if data.startswith((BOM_UTF16_LE, BOM_UTF16_BE)) else data
 
 
 def _program_names(tree: ast.Module) -> list[str]:
@@ -76,7 +83,7 @@ def main(source_folder: str, output: str, *paths: str) -> None:
     errors: list[dict[str, object]] = []
     for path in paths:
         try:
-            tree = trees[path] = ast.parse((root / path).read_bytes())
+            tree = trees[path] = ast.parse(_read(root / path))
             codes[path] = compile(tree, root / path, "exec")
             found = findings(tree, packages)
             if path == _ENTRY_POINT and not _program_names(tree):

@@ -37,6 +37,10 @@ def wrong_result(function: str, expected: str, value: object) -> NodeError:
     return NodeError("{0} must return {1}, but returned {2}", function, expected, _shown(value))
 
 
+def not_a_method(name: str) -> NodeError:
+    return NodeError("{0} must be an ordinary method, not a property or an attribute", name)
+
+
 def wrong_field(value: object) -> NodeError:
     return NodeError("a field of {0} has the wrong type or is out of range", _shown(value))
 

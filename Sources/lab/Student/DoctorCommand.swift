@@ -6,11 +6,13 @@ struct DoctorCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "doctor", abstract: "Check this machine, and show how to fix what is missing.")
 
+  @OptionGroup var programming: LanguageOption
+
   func run() throws {
     let started = (try? Lab.openCourse()).map(Lab.startedSuites) ?? []
 
     var isWell = true
-    Doctor.examine(languagesInUse: Set(started.map(\.language.id))) { finding in
+    Doctor.examine(languages: programming.language.map { [$0] } ?? started.map(\.language)) { finding in
       let mark =
         switch finding.status {
         case .passed: Screen.paint("✔", .green)

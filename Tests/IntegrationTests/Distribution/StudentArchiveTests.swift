@@ -184,6 +184,7 @@ struct StudentArchiveTests {
     let line = """
       set -e
       for library in '\(lab.path)'/lib/lab/*.so; do
+        [ "${library##*/}" != libLabKit.so ] || continue
         original='\(try Toolchain.current().root.path)'/lib/swift/linux/${library##*/}
         objcopy -O binary "$library" shipped
         objcopy -O binary "$original" original

@@ -14,7 +14,7 @@ struct PythonStudentTests {
 
   @Test(arguments: [
     ("if True print(1)", 3, "SyntaxError"), ("import random", 3, "context.randint"),
-    ("{}['tea']", 1, "KeyError: 'tea'"), ("self.ordres", 1, "Did you mean: 'orders'"),
+    ("{}['tea']", 1, "KeyError: 'tea'"), ("self.orderss", 1, "Did you mean: 'orders'"),
     ("raise SystemExit(0)", 1, "SystemExit"),
     ("context.send(1, None)", 1, "cannot send to None"), ("while True: pass", 1, "It was running"),
   ])
@@ -69,6 +69,15 @@ struct PythonStudentTests {
     let result = try LabProcess.run(
       "verify", "week1", "--python", "--determinism", "--runs", "24", in: LabProcess.repository)
     #expect(result.status == 0 && result.output.contains("traces that differ"), "\(result.output)")
+  }
+
+  @Test func `Without Swift, lab doctor passes in a Python course or with --python`() throws {
+    let (empty, course) = try (Scratch.folder(), PythonCourse("week0").folder)
+    let environment = ["PATH": empty.path]
+    #expect(try LabProcess.run("doctor", in: course, environment: environment).status == 0)
+    #expect(try LabProcess.run("doctor", "--python", in: empty, environment: environment).status == 0)
+    let missing = try LabProcess.run("doctor", in: course, environment: ["LAB_PYTHON": "/usr/bin/false"])
+    #expect(missing.status == 1 && missing.output.contains("LAB_PYTHON"))
   }
 
   @Test func `A deleted engine is restored`() throws {

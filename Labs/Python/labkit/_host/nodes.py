@@ -74,6 +74,8 @@ class Host(ABC):
         node = self.make_node(program, NODE_NAMES[number], members)
         if not isinstance(node, Node):
             raise _errors.wrong_result(program, "labkit.Node", node)
+        if not callable(getattr(type(node), "status", None)) or "status" in vars(node):
+            raise _errors.not_a_method("status")
         contract = type(node)._contract
         context = self.make_context(NODE_NAMES[number], contract)
         self.nodes[number] = (node, context, contract)

@@ -32,12 +32,16 @@ class ProgramHost(Host):
     def __init__(self, manifest: Manifest) -> None:
         super().__init__()
         self._manifest = manifest
+        self._imported: list[str] = []
         self._programs: dict[str, Callable[[NodeId, list[NodeId]], object]] = {}
 
     def make_node(self, program: str, node_id: NodeId, members: list[NodeId]) -> object:
         if not self._programs:
             self._programs = __import__("programs").PROGRAMS
-            names = [name for name in self._manifest.modules if name in sys.modules]
+        # A function may import a further module later.
+        names = [name for name in self._manifest.modules if name in sys.modules]
+        if names != self._imported:
+            self._imported = names
             self.shared = SharedState(sys.modules[name] for name in names)
         return self._programs[program](node_id, members)
 

@@ -111,7 +111,7 @@ class SharedState:
         # Generated methods, such as a dataclass's, have no state of the student's.
         cells = () if code.co_filename.startswith("<") else function.__closure__ or ()
         for name, cell in zip(code.co_freevars, cells, strict=False):
-            if name != "__class__":
+            if not _is_internal(name):
                 self._watch_cell(f"{owner}.{name}", cell)
 
     def _watch_cell(self, name: str, cell: Any) -> None:
