@@ -5,6 +5,7 @@ import gc
 import io
 import os
 import signal
+import stat
 import sys
 from collections.abc import Callable
 from contextlib import suppress
@@ -72,14 +73,19 @@ def serve(manifest: Manifest, host: Host) -> None:
 
 def main(manifest: Manifest) -> None:
     """Serves `lab`, or repeats the recorded run that LAB_REPLAY names."""
-    signal.signal(signal.SIGINT, signal.SIG_DFL)
     if "LAB_REPLAY" in os.environ:
         from labkit._host.debugger import DebuggedHost
 
         return serve(manifest, DebuggedHost(manifest, int(sys.argv[1]) if sys.argv[1:] else 0))
+    # On Ctrl-C, `lab` ends the program. Ending first would look like a crash.
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
     # `lab` sends SIGABRT to see where a slow handler is.
     signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGABRT])
     faulthandler.enable(2, all_threads=False)
-    sys.stdout = sys.stderr = _Prints()
+    # A live cluster reads prints from a pipe, where the engine's buffer would hold them back.
+    if stat.S_ISFIFO(os.fstat(1).st_mode):
+        sys.stdout = sys.stderr
+    else:
+        sys.stdout = sys.stderr = _Prints()
     sys.breakpointhook = lambda *_, **__: None
     return serve(manifest, ProgramHost(manifest))
