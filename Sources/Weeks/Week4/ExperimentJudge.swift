@@ -22,11 +22,14 @@ struct ExperimentTarget: Sendable {
   }
 }
 
-/// Carries out a student's experiments, one run a build and seed, and judges all runs together.
+/// Carries out a student's experiments, a few runs per build and seed, and judges all runs together.
 struct ExperimentJudge: Sendable {
   /// A build is exposed by an experiment that refutes its hypothesis in so many runs of a hundred, of those that it began.
   static let exposedPercent = 80
   static let seeds = 20
+  /// Per seed. Even the best experiment misses some bugs in one run of 20 by chance. With one run per seed, it would stay
+  /// below `exposedPercent` for about 1 % of the base seeds.
+  private static let runsPerBuggyBuild: Int = 3
   /// So that nobody keeps a judge busy for ever.
   private static let mostParts = 100
 
@@ -53,13 +56,15 @@ struct ExperimentJudge: Sendable {
         tally.note("\(trouble) \(number + 1)", report.outcome.message)
       }
       for (position, build) in target.buggy.enumerated() {
-        let seed = Mixing.combine(seed, UInt64(position + 1))
-        let report = try build.carryOut(experiment, seed: seed)
         let name = Self.build(position, of: target, number)
-        if case .notSteady = report.outcome { continue }
-        tally.add("began " + name)
-        if report.exposes { tally.add("exposed " + name) }
-        if case .wentTooFar = report.outcome { tally.add(Self.tooFar(number)) }
+        for run in 0..<Self.runsPerBuggyBuild {
+          let seed = SuiteRunner.seed(run, base: Mixing.combine(seed, UInt64(position + 1)))
+          let report = try build.carryOut(experiment, seed: seed)
+          if case .notSteady = report.outcome { continue }
+          tally.add("began " + name)
+          if report.exposes { tally.add("exposed " + name) }
+          if case .wentTooFar = report.outcome { tally.add(Self.tooFar(number)) }
+        }
       }
     }
     trial.tally = tally
@@ -137,7 +142,9 @@ struct ExperimentJudge: Sendable {
         let name = Self.build(position, of: target, number)
         let (began, exposed) = (tally.count("began " + name), tally.count("exposed " + name))
         // Where the steady state hardly ever holds it is a wrong one.
-        guard began * 2 > tally.count("runs"), exposed * 100 >= began * Self.exposedPercent else {
+        guard began * 2 > tally.count("runs") * Self.runsPerBuggyBuild,
+          exposed * 100 >= began * Self.exposedPercent
+        else {
           return nil
         }
         return "\(target.page.name) \(position)"
