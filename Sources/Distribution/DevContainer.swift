@@ -20,9 +20,9 @@ package enum DevContainer {
 
   /// Writes the definition, which needs the student archive beside it.
   static func writeDefinition(to folder: URL) throws {
-    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     let system = (try? String(contentsOfFile: "/etc/os-release", encoding: .utf8)) ?? ""
     let image = image(release: try Toolchain.current().release, system: system)
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     let files = [
       "devcontainer.json": settings, "Dockerfile": dockerfile(from: image), ".gitignore": "\(archiveName)*\n",
     ]

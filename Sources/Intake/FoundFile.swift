@@ -125,11 +125,16 @@ struct FoundFile {
   }
 
   private static func holdsWeek(_ folder: String, _ labels: [String]) -> Bool {
-    let signs = ProgrammingLanguages.all.map(\.layout).flatMap { layout -> [String] in
-      [layout.manifest, layout.sourceFolder] + labels.map { $0 + "/" + layout.sourceFolder }
+    func entries(of path: String) -> [String] {
+      ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).map { path + "/" + $0 }
     }
-    return signs.contains {
-      FileManager.default.fileExists(atPath: folder + "/" + $0)
+    return ProgrammingLanguages.all.map(\.layout).contains { layout in
+      let sources = ([folder] + labels.map { folder + "/" + $0 }).map { $0 + "/" + layout.sourceFolder }
+      if layout.subfolder == nil {
+        return (sources + [folder + "/" + layout.manifest]).contains(where: FileManager.default.fileExists)
+      }
+      // These names are also common for an instructor's scripts, so only a package of code counts.
+      return sources.flatMap(entries).flatMap(entries).contains { $0.hasSuffix(layout.sourceSuffix) }
     }
   }
 

@@ -44,7 +44,7 @@ package struct StudentSettings {
     }
   }
 
-  /// Warns if the course does not accept a week in the suite's language. It is no error, because the instructor can make an exception.
+  /// Warns if the course does not accept a week in the suite's language. It is not an error, because the instructor can make an exception.
   package func warnUnlessAccepted(_ suite: Suite) {
     let accepted = settings.languages(of: suite).map(\.name)
     guard !accepted.contains(suite.language.name) else { return }

@@ -48,7 +48,7 @@ public struct GradingBench: Sendable {
     do {
       if isSandboxed { try buildTemplate() }
       // A build does not show that an interpreter can load the engine, and a folder may have been closed since.
-      guard !suite.language.hasOptimisedBuild || !closed.isEmpty else { return }
+      guard suite.language.isInterpreted || !closed.isEmpty else { return }
       try withProgram(of: GradedPackage.starter(of: suite)) {
         _ = try HostedProcess(program: $0.path, isSandboxed: isSandboxed)
       }

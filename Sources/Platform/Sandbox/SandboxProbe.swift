@@ -28,7 +28,7 @@ public enum SandboxProbe {
 
   /// Tries the sandboxes of a node and of the compiler, and describes them.
   ///
-  /// A missing Swift toolchain is no error, because a class may not use it.
+  /// A missing Swift toolchain is not an error, because a class may not use it.
   ///
   /// - Throws: A `SandboxError` if there is none, or if something got out.
   public static func check() throws -> Text {

@@ -23,7 +23,7 @@ public struct BuildJob {
 
   var products: URL { course.folder.appendingPathComponent(Self.products(of: suite, configuration)) }
 
-  /// The file with all that the commands printed.
+  /// The log of the commands' output.
   var logFile: String { course.hidden.appendingPathComponent("build.log").path }
 
   /// The digest of each source file now, by its path in the week's folder.

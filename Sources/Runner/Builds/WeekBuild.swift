@@ -167,7 +167,7 @@ public struct WeekBuild: Sendable {
     usesFile(of: program).deletingPathExtension().appendingPathExtension("warnings")
   }
 
-  /// All that a student should know about a built program: its forbidden uses, and likely mistakes.
+  /// A built program's warnings: forbidden uses and likely mistakes.
   public static func warnings(of program: String) -> [Text] {
     let others = try? JSONDecoder().decode([Text].self, from: Data(contentsOf: warningsFile(of: program)))
     return forbiddenUses(of: program).map(\.text) + (others ?? [])

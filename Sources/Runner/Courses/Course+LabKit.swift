@@ -56,7 +56,7 @@ extension Course {
     // An interpreted program has the paths of its sources, for its debugger.
     let programs = hidden.appendingPathComponent("bin")
     for name in (try? FileManager.default.contentsOfDirectory(atPath: programs.path)) ?? []
-    where !ProgrammingLanguages.of(program: name).hasOptimisedBuild {
+    where ProgrammingLanguages.of(program: name).isInterpreted {
       _ = ProgramsInUse.remove(programs.appendingPathComponent(name))
     }
     try? here.write(to: note, atomically: true, encoding: .utf8)

@@ -49,7 +49,7 @@ extension Suite {
     (try? PageRenderer(self, folder: starterFolder()).names) ?? CodeNames()
   }
 
-  /// Its `essays`, in which the introduction to the standard language gives way to the one to its own.
+  /// Its `essays`, with the introduction to Swift replaced by this language's.
   public var essaysInLanguage: [String] {
     essays.map { $0 == ProgrammingLanguages.standard.id ? language.id : $0 }
   }

@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// A language in which students write nodes. No other code in `lab` depends on which one it is.
+/// A language in which students write nodes.
 public protocol ProgrammingLanguage: Sendable {
   /// "Swift". Settings, flags and handouts use it in lower case.
   var name: String { get }
@@ -13,6 +13,8 @@ public protocol ProgrammingLanguage: Sendable {
   var processorTimeFactor: Int { get }
   /// Whether a release build differs from a debug build.
   var hasOptimisedBuild: Bool { get }
+  /// Whether its programs need an interpreter, which loads the engine and finds the sources at run time.
+  var isInterpreted: Bool { get }
   /// What messages call the handler of timers, and a collection whose order differs between processes.
   var terms: (timerHandler: String, unorderedCollection: Text) { get }
 
@@ -75,7 +77,7 @@ public struct LanguageTools: Sendable {
 
 /// How a program is started.
 public struct ProgramLaunch: Sendable {
-  /// The words before the program's path; none for an executable.
+  /// The interpreter and its arguments; empty for an executable.
   var interpreter: [String] = []
   var environment: [String: String]
   /// The files and folders that it needs in a sandbox.

@@ -17,11 +17,6 @@ extension Suite {
     return suite
   }
 
-  /// The languages in which some files have code of this week, by their paths in the week's folder.
-  public func languages(among paths: some Collection<String>) -> [any ProgrammingLanguage] {
-    languages.filter { language in paths.contains { language.layout.isStudentSource($0, of: self) } }
-  }
-
   /// The reference solution in this suite's language. It has no code in another one, so it can be graded as it is.
   public func solutionFolder(in repository: URL) -> URL {
     codeFolder(in: repository.appendingPathComponent("Solutions")).appendingPathComponent(folder)

@@ -37,7 +37,7 @@ struct SubmissionIntake {
     environments.formUnion(names.compactMap(GeneratedFolders.environment))
   }
 
-  /// The part of a name because of which the entry is skipped, if it is.
+  /// The path component that causes the entry to be skipped, if any.
   func skippedPart(of name: EntryName) -> String? {
     name.passedOver ?? GeneratedFolders.part(containing: name, of: environments)
   }

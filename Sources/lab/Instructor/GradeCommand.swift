@@ -179,8 +179,7 @@ struct GradeCommand: ParsableCommand {
     if let shard { options.isInShard = shard.holds }
     (options.printsJSON, options.recordsPartialResults) = (json, partial)
     // A dry run builds nothing, so a machine without a sandbox can check its files too.
-    options.isSandboxed =
-      !unsandboxed && (!dryRun || (try? SandboxProbe.check()) != nil)
+    options.isSandboxed = !unsandboxed && (!dryRun || (try? SandboxProbe.check()) != nil)
     options.slurm = cluster.place == .slurm ? try cluster.options(jobs: jobs) : nil
     options.sharedFolder = cluster.shared
     return options

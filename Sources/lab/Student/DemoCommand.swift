@@ -35,6 +35,7 @@ struct DemoCommand: ParsableCommand {
   }
 
   private func walk(through suite: Suite) throws {
+    Language.select(names: suite.codeNames)
     let course = Course(
       folder: FileManager.default.temporaryDirectory.appendingPathComponent("lab-demo-\(UUID())"))
     _ = try Course.start(suite, in: course.folder)

@@ -13,6 +13,7 @@ struct PythonLanguage: ProgrammingLanguage {
   let jplagName: String = "python3"
   let processorTimeFactor: Int = 5
   let hasOptimisedBuild: Bool = false
+  let isInterpreted: Bool = true
   let terms: (timerHandler: String, unorderedCollection: Text) = ("timer_fired", "a set")
 
   /// The folder with the packages `labkit` and `labbuild`.

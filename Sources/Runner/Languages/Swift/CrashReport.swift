@@ -66,7 +66,7 @@ public struct CrashReport: Sendable, Equatable, TextConvertible {
     return counts.filter { $0.value >= 4 }.keys.min()
   }
 
-  static func meaning(of signal: Int32) -> Text {
+  private static func meaning(of signal: Int32) -> Text {
     switch signal {
     case 4, 5: "Fatal error: a check failed"
     case 6: "the program aborted itself"

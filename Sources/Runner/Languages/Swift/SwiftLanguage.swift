@@ -11,6 +11,7 @@ struct SwiftLanguage: ProgrammingLanguage {
   let jplagName: String = "swift"
   let processorTimeFactor: Int = 1
   let hasOptimisedBuild: Bool = true
+  let isInterpreted: Bool = false
   let terms: (timerHandler: String, unorderedCollection: Text) = ("timerFired", "a set or dictionary")
 
   func tools() throws -> LanguageTools {
