@@ -44,9 +44,12 @@ let package = Package(
       name: "lab",
       dependencies: [
         "Weeks", "Verification", "Sessions", "Grader", "Cluster", "Reports", "Runner", "Records", "Checkers",
-        "Histories", "Platform", "Distribution",
+        "Histories", "Platform", "Distribution", "Projects",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ]),
+    .target(
+      name: "Projects",
+      dependencies: ["Checkers", "Cluster", "LabKit", "Platform", "Reports", "Runner", "WeekSupport"]),
     .target(
       name: "Weeks", dependencies: weeks.map { .target(name: $0) } + ["WeekSupport", "Grades", "Runner"],
       exclude: weeks + ["Shared"]),
@@ -135,7 +138,7 @@ let package = Package(
       resources: [
         .copy("LabKit"), .copy("Python"), .copy("week0-lost-reply"), .copy("week1-raft"),
         .copy("week2-store"),
-        .copy("week3-events"),
+        .copy("week3-events"), .copy("project"),
         .copy("week4-chaos"), .copy("byzantine-faults"), .copy("Manual"), .copy("Messages"), .copy("Pages"),
       ]),
     // All tests are linked into one program, and this with them.

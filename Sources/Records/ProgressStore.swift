@@ -211,9 +211,11 @@ public struct ProgressStore: Sendable {
       """, [scenario, scenario])
   }
 
-  /// The first failure of the newest run that has one.
-  public func latestFailure() throws -> FailureRecord? {
-    try fetchFailure("SELECT * FROM failure ORDER BY COALESCE(run, 0) DESC, id LIMIT 1", [])
+  /// The first failure of the newest run that has one, in any week or project unless one is named.
+  public func latestFailure(inWeek week: String? = nil) throws -> FailureRecord? {
+    try fetchFailure(
+      "SELECT * FROM failure WHERE week = COALESCE(?, week) ORDER BY COALESCE(run, 0) DESC, id LIMIT 1",
+      [week])
   }
 
   private func fetchFailure(_ sql: String, _ arguments: StatementArguments) throws -> FailureRecord? {

@@ -28,7 +28,11 @@ public struct RunReport: Sendable {
 
   /// "85 of 100 points", and those of a bonus if there is one.
   public var pointsInWords: Text {
-    Screen.points(points, of: maxPoints, bonus: bonusPoints, of: maxBonusPoints)
+    let results = stages.flatMap(\.result.scenarios)
+    if results.contains(where: \.scenario.isSelfChecked) {
+      return "\(results.count { $0.outcome == .passed }) of \(results.count) scenarios passed"
+    }
+    return Screen.points(points, of: maxPoints, bonus: bonusPoints, of: maxBonusPoints)
   }
 
   private func sum(_ points: (StageResult) -> Int, isBonus: Bool) -> Int {

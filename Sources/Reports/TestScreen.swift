@@ -78,7 +78,9 @@ public struct TestScreen: Sendable {
     let end = result.outcome == .passed ? rate : result.outcome.words + share
     let points = "\(result.points)/\(result.scenario.points)"
     let before: Text =
-      "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: points, 5)) "
+      result.scenario.isSelfChecked
+      ? "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 20)) "
+      : "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: points, 5)) "
     // A narrow terminal gets a shorter title rather than a broken line.
     let room = Screen.columns(of: stream).map { max(12, $0 - 25 - end.localized.displayColumns - 1) }
     let whole = result.scenario.title

@@ -8,6 +8,7 @@ package enum Hints {
   package static func lines(_ name: String?, _ suite: Suite, _ course: Course, again: Bool = false) throws
     -> [Text]
   {
+    guard suite.kind != .project else { return ["A project has no hints. See: lab read projects"] }
     let store = try ProgressStore(file: course.database)
     let stage: Stage
     if let name {

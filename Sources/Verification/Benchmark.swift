@@ -5,8 +5,9 @@ import Runner
 /// Measures how fast the engine runs a solution, in-process and with a process per node.
 package enum Benchmark {
   /// Prints the figures of `lab bench`. One run of `load` submits `commands` commands.
-  package static func run(_ load: Scenario, commands: Int, of suite: Suite, runs: Int, apartRuns: Int) throws
-  {
+  package static func run(
+    _ load: Scenario, commands: Int, of suite: Suite, project: Suite, runs: Int, apartRuns: Int
+  ) throws {
     let course = try SolutionCourse.make(suite)
     let program = try WeekBuild(suite, in: course, .release).build()
     let together = try WorldBenchmark(load, program: program, seeds: runs, isApart: false)
@@ -26,6 +27,17 @@ package enum Benchmark {
       "lab test", together.calls, per: both,
       "calls per second of both processes' processor time, every property checked; "
         + "\(Int(Double(together.virtualMilliseconds) / 1_000 / both)) virtual seconds per second")
+    let own = try measure(project, runs: runs)
+    let speed =
+      Double(own.calls) / own.programProcessorSeconds
+      / (Double(together.calls) / together.programProcessorSeconds)
+    let whole =
+      Double(own.calls) / (own.programProcessorSeconds + own.labProcessorSeconds)
+      / (Double(together.calls) / both)
+    Self.row(
+      "project", own.calls, per: own.programProcessorSeconds,
+      "calls per second in the project of lab new, with its invariant: \(rounded(speed)) of engine, and \(rounded(whole)) of lab test"
+    )
     Self.row(
       "apart", apart.calls, per: apart.wallSeconds, "calls per second of wall time, \(apart.calls) calls")
     Self.row(
@@ -39,6 +51,17 @@ package enum Benchmark {
     Screen.say(
       "\(Screen.pad(verbatim: "apart/echo", 11)) \(Self.rounded(wall)) by wall time, \(Self.rounded(processor)) by processor time"
     )
+  }
+
+  private static func measure(_ project: Suite, runs: Int) throws -> WorldBenchmark {
+    let course = Course(
+      folder: FileManager.default.temporaryDirectory.appendingPathComponent("lab-bench-\(UUID())"))
+    defer { try? FileManager.default.removeItem(at: course.folder) }
+    try course.create()
+    _ = try Course.start(project, in: course.folder)
+    let program = try WeekBuild(project, in: course, .release).build()
+    let suite = try project.loaded(by: SuiteRunner(program: program, baseSeed: 1))
+    return try WorldBenchmark(suite.stages[0].scenarios[0], program: program, seeds: runs, isApart: false)
   }
 
   private static func row(_ name: String, _ count: Int, per seconds: Double, _ words: String) {

@@ -46,13 +46,16 @@ extension Lab {
 
   /// The course folder that the user is in. From here on, messages are in its language.
   static func openCourse() throws -> Course {
+    try createCourseOfCurrentProject()
     let course = try Course.containing(currentFolder)
     Language.select(course.language.rawValue)
     return course
   }
 
   /// Selects the course's language for a command that also works outside a course folder.
-  static func useCourseLanguage() { _ = try? openCourse() }
+  static func useCourseLanguage() {
+    if let course = try? Course.containing(currentFolder) { Language.select(course.language.rawValue) }
+  }
 
   /// The weeks that were started in a course, each in its programming language.
   static func startedSuites(in course: Course) -> [Suite] {
@@ -60,11 +63,11 @@ extension Lab {
       course.asStarted)
   }
 
-  /// The week that a command means: the one named, the one whose folder one stands in, or the last one started.
+  /// The week or project that a command means: the one named, the one whose folder one stands in, or the last one started.
   ///
   /// From here on, messages use the names of its programming language.
   static func suite(in course: Course, named week: String?) throws -> Suite {
-    let suite = try startedSuite(in: course, named: week)
+    let suite = try project(in: course, named: week) ?? startedSuite(in: course, named: week)
     Language.select(names: suite.codeNames)
     return suite
   }

@@ -25,10 +25,11 @@ import Verification
     version: CourseVersion.lab,
     subcommands: [
       StartCommand.self, TestCommand.self, StatusCommand.self, ReplayCommand.self, HintCommand.self,
-      ReadCommand.self, SubmitCommand.self, ClusterCommand.self, ChaosCommand.self, ChartCommand.self,
+      NewCommand.self, ReadCommand.self, SubmitCommand.self, ClusterCommand.self, ChaosCommand.self,
+      ChartCommand.self,
       CheckHistoryCommand.self, VerifyCommand.self,
       DemoCommand.self,
-      BenchCommand.self, GradeCommand.self, GradebookCommand.self, DiagnoseCommand.self,
+      BenchCommand.self, GradeCommand.self, GradebookCommand.self, DiagnoseCommand.self, RerunCommand.self,
       DoctorCommand.self, InstallCommand.self, PackageCommand.self, GradeOneCommand.self,
       ReleaseOneCommand.self, GradeTaskCommand.self,
     ])

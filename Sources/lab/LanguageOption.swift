@@ -14,7 +14,7 @@ struct LanguageOption: ParsableArguments {
   func applied(to suite: Suite) throws(UsageError) -> Suite {
     guard let language else { return suite }
     let weeks = Suites.all.filter { $0.languages.contains { $0.id == language.id } }.map(\.week)
-    guard weeks.contains(suite.week) else {
+    guard weeks.contains(suite.week) || suite.kind == .project else {
       throw UsageError(
         "\(suite.week) is not available in \(language.name). These weeks are: \(weeks.joined(separator: ", "))"
       )

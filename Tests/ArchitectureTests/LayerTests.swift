@@ -5,7 +5,7 @@ import Testing
 struct LayerTests {
   /// From the top down. A module imports only modules of lower layers.
   private static let layers: [[String]] = [
-    ["lab", "checkers-benchmark"], ["Weeks", "Verification", "Distribution"],
+    ["lab", "checkers-benchmark"], ["Projects"], ["Weeks", "Verification", "Distribution"],
     ["Grader", "Cluster", "Sessions"], ["Exports"], ["Registrar"], ["Intake"], ["Grades", "Submissions"],
     ["Reports"],
     ["Runner", "Histories"], ["Checkers", "Records", "CourseFiles"], ["Platform"],

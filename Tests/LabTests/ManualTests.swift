@@ -61,11 +61,15 @@ struct ManualTests {
     }
   }
 
-  @Test(arguments: ["install", "student-guide"])
+  @Test(arguments: ["install", "student-guide", "projects", "project-tutorial", "final-projects"])
   func `A Korean page has the English page's commands, and is not listed separately`(page: String) throws {
     let (english, korean) = (try text(of: "\(page).md"), try text(of: "\(page).ko.md"))
     func commands(_ text: String) -> [Substring] { text.matches(of: /(?m)^\$ .*$/).map(\.output) }
     func code(_ text: String) -> Set<Substring> { Set(text.matches(of: /`[^`\n]+`/).map(\.output)) }
+    func blocks(_ text: String) -> [Substring] {
+      text.matches(of: /(?s)```(?:swift|python|diff)\n.*?```/).map(\.output)
+    }
+    #expect(blocks(korean) == blocks(english))
     #expect(commands(korean) == commands(english))
     #expect(code(korean).symmetricDifference(code(english)) == [])
     #expect(Manual.pages.filter { $0.hasPrefix(page) } == [page])

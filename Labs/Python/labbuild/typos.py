@@ -19,7 +19,8 @@ class Typo(NamedTuple):
 def typos(trees: dict[str, ast.Module]) -> list[Typo]:
     """The likely typos in a program's modules."""
     read: set[str] = set()
-    declared: set[str] = set()
+    # labkit itself reads the `client.node` that a workload assigns.
+    declared = {"node"}
     assigned: dict[str, list[tuple[str, int]]] = {}
     for path, tree in trees.items():
         for node in ast.walk(tree):

@@ -1,7 +1,7 @@
 """Write a node of a distributed system, and let `lab` test it.
 
 `labkit.cafe`, `labkit.raft` and `labkit.keyvalue` have the weeks' own types.
-`labkit.testing` runs your nodes under pytest.
+`labkit.testing` runs your nodes under pytest. `labkit.project` is for your own systems.
 """
 
 from labkit._codec import decode, encode, stable_hash

@@ -17,3 +17,4 @@ class Contract(NamedTuple):
     write_output: Callable[[Any], bytes]
     # Reads a node's status and the end of its log, for `_buffers.pack_claims`.
     claims: Callable[[Any], bytes]
+    has_status: bool = True

@@ -96,3 +96,15 @@ def shared_iterator(name: str) -> NodeError:
 
 def too_many_effects(mebibytes: int) -> NodeError:
     return NodeError("one handler sent and persisted more than {0} MiB", mebibytes)
+
+
+def reply_is_none() -> NodeError:
+    return NodeError("a reply cannot be None, which stands for no reply. Wrap it in a dataclass")
+
+
+def output_in_project() -> NodeError:
+    return NodeError("a project has no outputs. Keep the value in an attribute for your invariants")
+
+
+def unnamed_check(kind: str) -> NodeError:
+    return NodeError("a check needs a name, as in @project.{0}('Agreement')", kind)

@@ -8,6 +8,7 @@ from labkit._codec import decode
 from labkit._context import Context, Output, Reply
 from labkit._contract import Contract
 from labkit._values import NodeId, Token
+from labkit._wire import Reader
 
 Message = TypeVar("Message")
 Request = TypeVar("Request")
@@ -30,6 +31,15 @@ class Disk(Mapping[str, Any]):
 
     def __repr__(self) -> str:
         return f"Disk({dict(self)!r})"
+
+
+def read_disk(reader: Reader) -> Disk:
+    """Reads the engine's keys and values, up to the end."""
+    encoded = {}
+    while not reader.at_end:
+        key = reader.text()
+        encoded[key] = reader.raw()
+    return Disk(encoded)
 
 
 class Node(ABC, Generic[Message, Request, Reply, Output]):

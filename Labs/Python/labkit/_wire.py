@@ -1,6 +1,7 @@
 """lab's wire format for requests, replies, outputs and frames (`lab read node-protocol`)."""
 
 from functools import lru_cache
+from typing import NamedTuple
 
 MASK = (1 << 64) - 1
 GOLDEN = 0x9E3779B97F4A7C15
@@ -35,6 +36,25 @@ def text(value: str) -> bytes:
 
 def optional_text(value: str | None) -> bytes:
     return b"\0" if value is None else b"\1" + text(value)
+
+
+class Maybe(NamedTuple):
+    """An optional value, for `pack`."""
+
+    value: object
+
+
+def pack(value: object) -> bytes:
+    """Encodes as LabKit's `WireCodec` does. A tuple is a struct, and a list an array."""
+    if isinstance(value, Maybe):
+        return b"\0" if value.value is None else b"\1" + pack(value.value)
+    if isinstance(value, tuple):
+        return b"".join(map(pack, value))
+    if isinstance(value, list):
+        return b"".join(b"\1" + pack(element) for element in value) + b"\0"
+    if isinstance(value, int):
+        return unsigned(value) if isinstance(value, bool) else integer(value)
+    return raw(value) if isinstance(value, bytes) else text(str(value))
 
 
 class Reader:

@@ -141,6 +141,11 @@ public final class ChildProcess {
     forkServer == nil ? (Int(truncatingIfNeeded: note[1]), Int(truncatingIfNeeded: note[0])) : nil
   }
 
+  /// What the program noted about the code that it runs outside a handler; empty if there is none.
+  public var activity: [UInt8] {
+    Array(UnsafeRawBufferPointer(start: note + 3, count: 256).prefix { $0 != 0 })
+  }
+
   /// Whether the program has written to its standard output.
   public var hasPrinted: Bool { note[2] != 0 }
 

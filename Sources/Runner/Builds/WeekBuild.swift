@@ -19,6 +19,11 @@ public struct BuildFailure: Error, Sendable, TextConvertible {
   }
 }
 
+extension BuildFailure {
+  /// Creates a failure that no compiler reported.
+  public init(_ errors: [Text]) { self.init(errors: errors, logFile: nil) }
+}
+
 /// Builds a week, and keeps what it built under a name made from the sources.
 public struct WeekBuild: Sendable {
   public enum Configuration: String, Sendable { case debug, release }

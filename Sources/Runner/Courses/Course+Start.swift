@@ -25,15 +25,7 @@ extension Course {
     try course.checkIsFree("\(versionsFile(in: course.folder).path.dropFirst(course.folder.path.count + 1))")
     for file in starter.files { try course.checkIsFree("\(suite.week)/\(file.name)") }
 
-    try writing(course.hidden) {
-      try files.createDirectory(at: course.hidden, withIntermediateDirectories: true)
-    }
-    var versions = Versions()
-    if files.fileExists(atPath: versionsFile(in: course.folder).path) {
-      versions = try course.versions()
-    } else {
-      try course.write(versions)
-    }
+    var versions = try course.createIfMissing()
     var report = try course.bringUpToDate()
     var created = 0
     for file in starter.files {
@@ -57,6 +49,16 @@ extension Course {
     versions.starters[suite.week] = versions.starters[suite.week] ?? CourseVersion.starter
     try course.write(versions)
     return report
+  }
+
+  /// Makes the folder a course folder, unless it is one.
+  public func create() throws { _ = try createIfMissing() }
+
+  private func createIfMissing() throws -> Versions {
+    let files = FileManager.default
+    try Self.writing(hidden) { try files.createDirectory(at: hidden, withIntermediateDirectories: true) }
+    if !files.fileExists(atPath: Self.versionsFile(in: folder).path) { try write(Versions()) }
+    return try versions()
   }
 
   /// A week in the programming language in which it was started. Throws if the suite asks for another one.

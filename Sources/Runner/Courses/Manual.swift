@@ -6,6 +6,9 @@ package enum Manual {
   /// The name under which `lab read` shows the table of pages, which is `README.md`.
   package static let index = "manual"
 
+  /// The pages that have sections per programming language. Others may quote the markers.
+  package static let pagesWithCode: [String] = ["projects", "project-tutorial"]
+
   private static var folder: URL? { try? CourseFiles.folder().appendingPathComponent("Manual") }
 
   /// The names of the pages.

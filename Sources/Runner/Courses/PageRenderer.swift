@@ -19,6 +19,9 @@ package struct PageRenderer: Sendable {
     names = CodeNames(table: (try? String(contentsOf: table, encoding: .utf8)) ?? "")
   }
 
+  /// Renders a page that belongs to no week.
+  package init(_ language: any ProgrammingLanguage) { (languageID, names) = (language.id, CodeNames()) }
+
   /// The page as a student reads it. A marker without its partner stays visible, so that no text is lost.
   package func render(_ page: String) -> String {
     names.applied(to: ProgrammingLanguages.all.map(\.id).reduce(page, resolving))

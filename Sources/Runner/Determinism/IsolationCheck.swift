@@ -31,7 +31,7 @@ public struct IsolationCheck: Sendable {
   private func run(_ scenario: Scenario, _ seed: UInt64, _ way: Way, recording: Recording = .nothing)
     -> SuiteRunner.SeedResult
   {
-    let runner = runner.running(apart: way != .together)
+    let runner = runner.running(apart: way != .together && !scenario.isSelfChecked)
     let pool = runner.makePool(usesRandomHashing: way == .scattered)
     return runner.runSeed(scenario, seed, pool, recording: recording)
   }

@@ -31,6 +31,8 @@ public struct Scenario: Sendable {
   public internal(set) var run: @Sendable (Trial) throws -> Void
   /// How its traces are shown: as its suite says, once it is part of one.
   public fileprivate(set) var descriptions: any TraceDescriptions = PlainDescriptions()
+  /// Whether the program checks itself, as a project's does. It then needs all nodes in one process, and earns no points.
+  public var isSelfChecked: Bool = false
   /// What an instructor changed; nil in the course's own scenarios.
   public internal(set) var variation: ScenarioVariation?
 
@@ -102,6 +104,8 @@ public struct Suite: Sendable {
     case core, elective
     /// Its handout is a `Walkthrough` to the full solution.
     case introduction
+    /// A user's own system, whose program declares the scenarios.
+    case project
   }
 
   public let kind: Kind
@@ -123,6 +127,8 @@ public struct Suite: Sendable {
   public let descriptions: any TraceDescriptions
   /// The language of its starter, solution and handouts. The scenarios are the same in all.
   public internal(set) var language: any ProgrammingLanguage = ProgrammingLanguages.standard
+  /// For a project: returns the suite with the stages that its built program declares.
+  public var load: (@Sendable (SuiteRunner) throws -> Suite)?
 
   /// The points of the stages that are no bonus.
   public var maxPoints: Int { stages.filter { !$0.isBonus }.reduce(0) { $0 + $1.maxPoints } }

@@ -24,6 +24,13 @@ extension Suite {
     }
   }
 
+  /// The suite with all its stages. A week has them from the start, and a project only once it is built.
+  ///
+  /// - Throws: A `BuildFailure` if a project's declarations are invalid.
+  public func loaded(by runner: SuiteRunner) throws -> Suite {
+    try load?(runner).written(in: language) ?? self
+  }
+
   /// The stage that a name means.
   public func stage(named name: String) throws(UnknownScenario) -> Stage {
     let wanted = name.lowercased()

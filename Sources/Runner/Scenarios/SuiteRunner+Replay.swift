@@ -67,7 +67,10 @@ extension SuiteRunner {
     guard again.outcome == outcome, let records = try? TraceText.records(again.trace, of: scenario),
       let last = records.last(where: \.isEvent)
     else { return nil }
-    let handler: Text = "\nThe handler: \(last.text), at \(last.time) of virtual time"
+    let handler: Text =
+      again.endedInHandler
+      ? "\nThe handler: \(last.text), at \(last.time) of virtual time"
+      : "\nThe last event before that: \(last.text), at \(last.time) of virtual time"
     return (handler + (again.diagnosis.map { "\n" + $0 } ?? ""), again)
   }
 }

@@ -49,6 +49,8 @@ extension SuiteRunner {
     public var diagnosis: Text?
     /// The line of the student's code that trapped, if it is known.
     var trapLocation: String?
+    /// False if the program ended in a project's workload or checks.
+    public var endedInHandler: Bool = true
     /// What the run exercised, if it passed and the runner keeps that.
     public var coverage: Coverage?
 

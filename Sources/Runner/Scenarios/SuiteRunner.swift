@@ -235,6 +235,7 @@ public struct SuiteRunner: Sendable {
       pool.discard()
       var ended = result(trouble.outcome, trouble.message)
       (ended.diagnosis, ended.trapLocation) = (trouble.diagnosis, trouble.trapLocation)
+      ended.endedInHandler = processes.allSatisfy(\.isInHandler)
       if let previewed = processes.first?.previewed, let handler = previewed.handler {
         ended.trace += previewed.records
         ended.calls = max(ended.calls, handler.call)

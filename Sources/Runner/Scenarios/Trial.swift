@@ -86,7 +86,7 @@ public final class Trial {
   /// Whether the program trapped in a feature that it need not have.
   var hasEndedProgram = false
 
-  private let world: any SimulatedWorld
+  let world: any SimulatedWorld
   private var reader = TraceReader()
   // Kinds are few: looking through them is faster than hashing.
   private var sentCounts: [(kind: String, count: Int)] = []

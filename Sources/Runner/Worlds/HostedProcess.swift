@@ -168,7 +168,7 @@ public final class HostedProcess {
         message: "not implemented yet: \(function), \(language.layout.sourceFolder + file.english):\(line)")
     case UncaughtException.frameTag:
       throw try UncaughtException(frame: frame, sourceFolder: language.layout.sourceFolder)
-        .trouble(place, reason: trapReason)
+        .trouble(place, isInHandler: isInHandler, reason: trapReason)
     case HostAnswer.trouble.rawValue:
       var reader = WireReader(frame)
       _ = try reader.byte()
@@ -207,7 +207,11 @@ public final class HostedProcess {
     if case .inspection(_, let expectsHang) = scrutiny { expectsHang } else { false }
   }
 
+  /// False while a project's workload or checks run.
+  var isInHandler: Bool { process.activity.isEmpty }
+
   private var place: Text {
+    if let place = Self.place(ofActivity: process.activity) { return place }
     // After a slow handler has returned, the shared page already names a later one.
     if let (node, call) = previewed?.handler { return "in handler \(call), on n\(node)" }
     guard let call = process.lastCall else { return "in a handler" }
@@ -217,7 +221,10 @@ public final class HostedProcess {
   private func trapped(signal: Int32) -> ProgramTrouble {
     let report = language.crash(printed: process.printedText, signal: signal, reason: trapReason)
     return ProgramTrouble(
-      outcome: .crashed, message: "the node trapped \(place): \(report.text)", trapLocation: report.place)
+      outcome: .crashed,
+      message: isInHandler
+        ? "the node trapped \(place): \(report.text)" : "your code trapped \(place): \(report.text)",
+      trapLocation: report.place)
   }
 
   /// Nil if the stack of the aborted program has none of the student's functions.
@@ -229,7 +236,9 @@ public final class HostedProcess {
   private func hung(_ diagnosis: Text?) -> ProgramTrouble {
     ProgramTrouble(
       outcome: .hung,
-      message: "no return after 2 s of processor time \(place): that is the limit per handler",
+      message: isInHandler
+        ? "no return after 2 s of processor time \(place): that is the limit per handler"
+        : "no return after 2 s of processor time \(place)",
       diagnosis: diagnosis)
   }
 

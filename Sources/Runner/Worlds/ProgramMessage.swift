@@ -1,6 +1,11 @@
 import LabKit
 import Localization
 
+extension Text {
+  /// A text that a student's program made, as one line of bounded length.
+  package init(fromProgram text: String) { self = ProgramMessage.argument(ArraySlice(text.utf8)) }
+}
+
 /// Reads the messages that LabKit sends from a student's process. Student code can forge them, so they are not trusted.
 package enum ProgramMessage {
   static let trapTag: UInt8 = 31

@@ -67,6 +67,14 @@ public final class TogetherWorld: SimulatedWorld {
     try process.send(frame)
   }
 
+  /// Sends a frame that is answered with exactly one.
+  func exchange(_ frame: [UInt8]) throws -> ArraySlice<UInt8> {
+    try send(frame)
+    let answer = try process.receive()
+    try budget?.spend(bytes: answer.count)
+    return answer
+  }
+
   public func run(
     _ commands: [WorldCommand], until timeMicroseconds: Int, stopsOnReply: Bool, stepMicroseconds: Int,
     consume: ([UInt8]) throws -> Void

@@ -38,10 +38,11 @@ struct UncaughtException {
   }
 
   /// - Parameter reason: The library's own message, if the library raised the exception.
-  func trouble(_ place: Text, reason: Text?) -> ProgramTrouble {
+  func trouble(_ place: Text, isInHandler: Bool, reason: Text?) -> ProgramTrouble {
     var message: Text =
       reason.map { "lab stopped the node \(place): \($0)" }
       ?? "the node raised an exception \(place): \(summary)"
+    if !isInHandler { message = "your code raised an exception \(place): \(reason ?? summary)" }
     if !stack.isEmpty {
       message +=
         "\nTraceback (most recent call last):\n" + StudentCall.list(stack.reversed(), limit: Self.maxCalls)

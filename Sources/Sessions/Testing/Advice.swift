@@ -41,6 +41,20 @@ enum Advice {
     }
   }
 
+  /// A project has no stages and no hints.
+  static func next(afterProject report: RunReport, explained: FailureStory?) -> Text {
+    guard let main = report.mainFailure(explained: explained) else {
+      return "Next: lab test --for 10m searches for rare bugs."
+    }
+    if [.notImplemented, .incomplete, .labError].contains(main.result.outcome) {
+      return next(after: report, next: nil, explained: explained)
+    }
+    guard let number = main.failure, main.result.outcome != .notExercised else {
+      return "Next: lab read projects explains workloads and scenarios."
+    }
+    return "Next: lab replay \(number) shows the failing run."
+  }
+
   private static func afterPass(_ report: RunReport, next: Stage?) -> Text {
     guard let next else { return "Next: every stage is done. lab test --for 10m searches for rare bugs." }
     let short = report.stages.map(\.result).filter { stage in

@@ -6,7 +6,8 @@ import Runner
 /// Writes a run into the records while it goes on.
 package final class RunRecorder {
   private let store: ProgressStore
-  private let suite: Suite
+  /// A project's gets its stages after the run has begun.
+  var suite: Suite
   private let seed: UInt64
   private let isApart: Bool
   private let sourceDigest: String

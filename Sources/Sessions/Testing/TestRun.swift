@@ -7,7 +7,7 @@ import Runner
 /// One `lab test`: builds, runs, records each scenario as it ends, shows it.
 package struct TestRun {
   package let course: Course
-  package let suite: Suite
+  package private(set) var suite: Suite
   package var names: [String] = []
   /// Drawn if there is none.
   package var baseSeed: UInt64?
@@ -43,12 +43,15 @@ package struct TestRun {
     var tiers: TieredBuild?
     defer { tiers?.cancel() }
     let program: String
+    var loaded = self
     do {
       screen.progress.begin("building \(suite.week)")
       defer { screen.progress.erase() }
       let waiting = { Screen.note("waiting for another build in this course folder") }
       if soakDuration == nil { tiers = try TieredBuild(suite, in: course, waiting: waiting) }
       program = try tiers?.unoptimised ?? WeekBuild(suite, in: course, .release).build(waiting: waiting)
+      loaded.suite = try suite.loaded(by: SuiteRunner(program: program, baseSeed: seed))
+      recorder.suite = loaded.suite
     } catch let failure as BuildFailure {
       Interrupt.stopHereIfPending()
       var report = recorder.report(of: [])
@@ -71,8 +74,8 @@ package struct TestRun {
     ) {
       [screen] in screen.progress.advance(to: $0)
     }
-    let explainer = FailureExplainer(of: self, recorder: recorder, screen: screen)
-    var report = recorder.report(of: try results(with: runner, recorder, explainer, screen))
+    let explainer = FailureExplainer(of: loaded, recorder: recorder, screen: screen)
+    var report = recorder.report(of: try loaded.results(with: runner, recorder, explainer, screen))
     report.warnings = (warnings + report.stages.flatMap(\.scenarios).compactMap(\.result.namedRemark)).map(
       \.english)
     report.shrunk = report.failures.first.flatMap { explainer.shrunk[$0.result.scenario.id] }
@@ -80,7 +83,9 @@ package struct TestRun {
     if !showsPrints { screen.pointOutPrints(of: report) }
     screen.finish(
       report, explained: explainer.story,
-      next: Advice.next(after: report, next: try recorder.nextStage(), explained: explainer.story))
+      next: suite.kind == .project
+        ? Advice.next(afterProject: report, explained: explainer.story)
+        : Advice.next(after: report, next: try recorder.nextStage(), explained: explainer.story))
     return report
   }
 

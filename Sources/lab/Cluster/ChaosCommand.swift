@@ -70,7 +70,7 @@ struct ChaosCommand: ParsableCommand {
     defer { running?.stop() }
     let remote = try ClusterRemote(port: options.port)
     let state = try remote.state()
-    if let week = options.week, try Lab.suite(week).week != state.week {
+    if let week = options.week, week != state.week, try Lab.suite(week).week != state.week {
       throw UsageError(
         """
         the cluster at port \(options.port) is running \(state.week). Stop it with: lab cluster down \

@@ -2,13 +2,15 @@ import ArgumentParser
 import Cluster
 import Foundation
 import Platform
+import Projects
 import Reports
 import Runner
 import Weeks
 
 /// Which cluster to start.
 struct ClusterOptions: ParsableArguments {
-  @Argument(help: "The week, such as week1. By default, the week of the current folder.") var week: String?
+  @Argument(help: "The week or project, such as week1. By default, that of the current folder.") var week:
+    String?
   @Option(help: "The number of nodes that run your program. The default depends on the week.")
   var nodes: Int?
   @Option(help: "The first node's port. The other nodes use the following ports.") var port = 8080
@@ -28,10 +30,11 @@ struct ClusterOptions: ParsableArguments {
   /// Builds the week, and starts its nodes. An interrupt ends them from now on.
   func start(kafkaPort: Int? = nil) throws -> RunningCluster {
     let (course, suite) = try place()
-    guard let service = Week.all.first(where: { $0.name == suite.week })?.makeService() else {
+    let provided = Week.all.first { $0.name == suite.week }?.makeService()
+    guard provided != nil || suite.kind == .project else {
       throw UsageError("\(suite.week) has no live cluster")
     }
-    guard kafkaPort == nil || service.makeKafkaLog != nil else {
+    guard kafkaPort == nil || provided?.makeKafkaLog != nil else {
       throw UsageError("--kafka-port: \(suite.week) has no event log. Use it with week3")
     }
     let progress = ProgressLine()
@@ -40,6 +43,7 @@ struct ClusterOptions: ParsableArguments {
     let program = try WeekBuild(suite, in: course).build {
       Screen.note("waiting for another build in this course folder")
     }
+    let service = try provided ?? ProjectService(program: program, nodes: nodes)
     let running = RunningCluster(
       ClusterPlan(
         week: suite.week, title: suite.title, program: program, service: service,
@@ -53,13 +57,20 @@ struct ClusterOptions: ParsableArguments {
     return running
   }
 
+  /// The service of a cluster that these options have started in another process.
+  func service(of week: String) throws -> (any LiveService)? {
+    if let week = Week.all.first(where: { $0.name == week }) { return week.makeService() }
+    let (course, suite) = try place()
+    return try ProjectService(program: WeekBuild(suite, in: course).build(), nodes: nodes)
+  }
+
   /// The course whose code runs: the student's, or one made of the solution.
   private func place() throws -> (Course, Suite) {
     if solution {
       let suite = try Lab.suite(week ?? Suites.core[0].week)
       return (try SolutionCourse.make(suite), suite)
     }
-    let course = try Course.containing(Lab.currentFolder)
+    let course = try Lab.openCourse()
     let suite = try Lab.suite(in: course, named: week)
     for line in try course.bringUpToDate() { Screen.note(line) }
     return (course, suite)

@@ -4,11 +4,11 @@ import Foundation
 import Platform
 import Reports
 import Runner
-import Weeks
 
 struct ClusterUpCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "up", abstract: "Build your code for a week and start each node in its own process.",
+    commandName: "up",
+    abstract: "Build your code for a week or project and start each node in its own process.",
     discussion: "The nodes start with empty disks every time. Stop them with Ctrl-C or: lab cluster down")
 
   @OptionGroup var options: ClusterOptions
@@ -92,7 +92,7 @@ struct ClusterUpCommand: ParsableCommand {
         state.nodes.allSatisfy({ $0.process != "down" || $0.trouble != nil })
       {
         for line in ClusterScreen.lines(of: state) { Screen.say(verbatim: line) }
-        if let service = Week.all.first(where: { $0.name == state.week })?.makeService() {
+        if let service = try? options.service(of: state.week) {
           Screen.say("\nTry:")
           showExamples(of: service)
         }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Projects
 import Verification
 import Weeks
 
@@ -19,7 +20,8 @@ struct BenchCommand: ParsableCommand {
 
   func run() throws {
     try Benchmark.run(
-      Suites.raftLoad, commands: Suites.raftLoadCommands, of: Suites.week1, runs: runs, apartRuns: apartRuns)
+      Suites.raftLoad, commands: Suites.raftLoadCommands, of: Suites.week1,
+      project: .project(named: "counter"), runs: runs, apartRuns: apartRuns)
     if !engineOnly { try StudentWait.run(of: Suites.week1) }
   }
 }

@@ -21,9 +21,15 @@ struct ReadCommand: ParsableCommand {
   func run() throws {
     let course = try? Course.containing(Lab.currentFolder)
     // A scenario is read of in its stage's part.
-    let page = stage.map { String($0.lowercased().prefix { $0 != "." }) }
+    let current = course.flatMap { try? Lab.suite(in: $0, named: week) }
+    let page =
+      stage.map { String($0.lowercased().prefix { $0 != "." }) }
+      ?? (current?.kind == .project ? "projects" : nil)
     let language = try Lab.language(language) ?? course?.language ?? .english
-    if let page, let text = Manual.text(of: page, in: language) { return try show(lines(of: text)) }
+    if let page, let text = Manual.text(of: page, in: language) {
+      let renderer = PageRenderer(programming.language ?? current?.language ?? ProgrammingLanguages.standard)
+      return try show(lines(of: Manual.pagesWithCode.contains(page) ? renderer.render(text) : text))
+    }
     Language.select(language.rawValue)
     let found = try suite(with: page, course)
     let usual = course.map { Lab.forReading(found, in: $0) } ?? found
@@ -65,7 +71,9 @@ struct ReadCommand: ParsableCommand {
     }
     var suites = try week.map { [try Lab.suite($0)] } ?? Suites.all
     // Every week has an API page: the current week's is meant.
-    if week == nil, let current = course.flatMap({ try? Lab.suite(in: $0, named: nil) }) {
+    if week == nil, let current = course.flatMap({ try? Lab.suite(in: $0, named: nil) }),
+      current.kind != .project
+    {
       suites = [current] + suites.filter { $0.week != current.week }
     }
     func pages(of suite: Suite) -> [String] {

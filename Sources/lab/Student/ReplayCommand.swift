@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import Platform
+import Projects
 import Records
 import Reports
 import Runner
@@ -41,20 +42,30 @@ struct ReplayCommand: ParsableCommand {
   func run() throws {
     let course = try Lab.openCourse()
     let store = try ProgressStore(file: course.database)
-    let record = try record(in: store)
-    let suite = course.asStarted(try Lab.suite(record.week))
-    Language.select(names: suite.codeNames)
-    let failure = try RecordedFailure(record, in: suite, isWhole: whole)
+    let record = try record(in: store, of: ProjectFolder.containing(Lab.currentFolder)?.lastPathComponent)
     for line in try course.bringUpToDate() { Screen.note(line) }
     Interrupt.catchAll()
+    let suite = try suite(named: record.week, in: course)
+    Language.select(names: suite.codeNames)
+    let failure = try RecordedFailure(record, in: suite, isWhole: whole)
     let replay = Replay(step: step, debug: debug, at: at, events: events, compare: compare)
     let result = try replay.run(failure, in: course)
     if result.outcome != .passed { throw ExitCode(1) }
   }
 
-  private func record(in store: ProgressStore) throws -> FailureRecord {
+  private func suite(named name: String, in course: Course) throws -> Suite {
+    guard let project = try Lab.project(in: course, named: name) else {
+      guard let week = Lab.suites.first(where: { $0.week == name }) else {
+        throw UsageError("the failure belongs to \(name)/, which is no longer in this course folder")
+      }
+      return course.asStarted(week)
+    }
+    return try project.loaded(by: SuiteRunner(program: WeekBuild(project, in: course).build(), baseSeed: 0))
+  }
+
+  private func record(in store: ProgressStore, of project: String?) throws -> FailureRecord {
     guard let failure else {
-      if let latest = try store.latestFailure() { return latest }
+      if let latest = try store.latestFailure(inWeek: project) { return latest }
       Screen.note("no failure has been recorded yet. Type: lab test")
       throw ExitCodes.nothingRun
     }
@@ -63,6 +74,7 @@ struct ReplayCommand: ParsableCommand {
       throw UsageError(
         "there is no failure \(number). The saved ones are in .lab/failures, in the course folder")
     }
+    if let project, let own = try store.latestFailure(of: "\(project).\(failure)") { return own }
     if let latest = try store.latestFailure(of: failure) { return latest }
     // A name that no scenario has is told with those that are like it.
     if let suite = Lab.suite(withStage: failure) { _ = try suite.selection([failure]) }

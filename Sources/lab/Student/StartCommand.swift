@@ -27,6 +27,13 @@ struct StartCommand: ParsableCommand {
       let weeks = Suites.all.map { "  \($0.week)  \($0.title)" }.joined(by: "\n")
       throw UsageError("which week? Type: lab start \(Suites.core[0].week)\n" + weeks)
     }
+    if let course = try? Course.containing(Lab.currentFolder), (try? Lab.suite(week)) == nil,
+      let project = try Lab.project(in: course, named: week)
+    {
+      // Build errors suggest this command for restoring a missing file.
+      for line in try Course.start(project, in: course.folder, language: language) { Screen.say(line) }
+      return
+    }
     let wanted = try programming.applied(to: Lab.suite(week))
     let earlier = (try? Course.containing(Lab.currentFolder)).map(Lab.startedSuites) ?? []
     let report = try Course.start(wanted, in: Lab.currentFolder, language: language)

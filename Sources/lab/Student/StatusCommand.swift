@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Projects
 import Records
 import Reports
 import Runner
@@ -17,7 +18,14 @@ struct StatusCommand: ParsableCommand {
   func run() throws {
     let course = try Lab.openCourse()
     let started = Lab.startedSuites(in: course)
+    let projects = ProjectFolder.all(in: course).map(\.week)
+    defer {
+      if !projects.isEmpty {
+        Screen.say("Your projects, which have no points: \(projects.joined(separator: ", "))")
+      }
+    }
     guard !started.isEmpty else {
+      guard projects.isEmpty else { return }
       throw CourseError.notStarted(week: Suites.core[0].week, folder: course.folder.path)
     }
     let store = try ProgressStore(file: course.database)

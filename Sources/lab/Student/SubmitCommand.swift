@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import Grades
 import Platform
+import Projects
 import Records
 import Reports
 import Runner
@@ -19,7 +20,7 @@ struct SubmitCommand: ParsableCommand {
       assignment has stages of.
       """)
 
-  @Argument(help: "The week or the assignment. By default, the week whose folder you are in.") var week:
+  @Argument(help: "The week, assignment or project. By default, the one whose folder you are in.") var week:
     String?
   @Option(help: ArgumentHelp("The assignment, in place of <week>.", valueName: "name")) var assignment:
     String?
@@ -28,7 +29,8 @@ struct SubmitCommand: ParsableCommand {
   func run() throws {
     let course = try Lab.openCourse()
     let settings = try settings(in: course)
-    let item = try chosenAssignment(settings.schedule)
+    let isProject = try assignment == nil && Lab.project(in: course, named: week) != nil
+    let item = isProject ? nil : try chosenAssignment(settings.schedule)
     if week == nil, item == nil { try requireOneWeek(in: course, settings) }
     let suites =
       try item?.weeks.map { try Lab.suite(in: course, named: $0) } ?? [Lab.suite(in: course, named: week)]
@@ -54,7 +56,7 @@ struct SubmitCommand: ParsableCommand {
     if let item { Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))") }
     Screen.say("\nHand in this file: \(archive.path)")
     if !check { Screen.say("To see that it builds for the grader, too: lab submit \(name) --check") }
-    for (suite, packed) in zip(suites, packed) {
+    for (suite, packed) in zip(suites, packed) where !isProject {
       settings.warnUnlessAccepted(suite.written(in: packed.sources.language))
     }
     if item == nil, let next = settings.nextAssignment(with: name), next.weeks.count > 1 {
@@ -102,7 +104,7 @@ struct SubmitCommand: ParsableCommand {
 
   /// Throws if several weeks are started, and the current folder is none of them: nobody hands in the wrong one by chance.
   private func requireOneWeek(in course: Course, _ settings: StudentSettings) throws {
-    let started = Lab.startedSuites(in: course).map(\.week)
+    let started = (Lab.startedSuites(in: course) + ProjectFolder.all(in: course)).map(\.week)
     guard started.count > 1, Lab.currentFolder.standardizedFileURL == course.folder.standardizedFileURL else {
       return
     }

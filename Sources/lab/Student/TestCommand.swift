@@ -2,6 +2,7 @@ import ArgumentParser
 import Exports
 import Foundation
 import Platform
+import Projects
 import Reports
 import Runner
 import Sessions
@@ -13,7 +14,7 @@ struct TestCommand: ParsableCommand {
 
   @Argument(help: "Stages or scenarios, such as 1A or 1A.elect. By default, all of them.") var names:
     [String] = []
-  @Option(help: "The week, where it is not clear from the folder.") var week: String?
+  @Option(help: "The week or project, where it is not clear from the folder.") var week: String?
   @Option(help: "The first seed, hexadecimal. With --seeds 1, exactly this run.") var seed: String?
   @Option(help: "How many seeds each scenario runs. Slow scenarios run fewer, unless you name them.")
   var seeds: Int?
@@ -53,10 +54,17 @@ struct TestCommand: ParsableCommand {
 
   func run() throws {
     let course = try Lab.openCourse()
-    let suite = try Lab.suite(in: course, named: week ?? weekAmongNames)
+    let named = try week ?? work(namedIn: course)
+    let suite = try Lab.suite(in: course, named: named)
+    if named == nil { try Lab.announceChoice(of: suite, in: course) }
+    guard !apart || suite.kind != .project else {
+      throw UsageError("--apart: " + "a project's invariants need all nodes in one process")
+    }
     // `lab test week1` is the whole week, stage by stage as ever.
-    let names = names.filter { ![suite.week, suite.week + "/"].contains($0.lowercased()) }
-    _ = try suite.selection(names)
+    let names = names.filter {
+      ![$0.lowercased(), $0.lowercased() + "/"].contains(suite.week.lowercased() + "/")
+    }
+    if suite.kind != .project { _ = try suite.selection(names) }
     if let junit { try checkIsWritable(junit) }
     Interrupt.catchAll()
     let screen = TestScreen(on: json ? .error : .output)
@@ -79,6 +87,16 @@ struct TestCommand: ParsableCommand {
     if let junit { try write(report.junit(), to: junit) }
     let code = ExitCodes.code(for: report.outcome)
     if code != .success { throw code }
+  }
+
+  /// The week or project that the names belong to, if they say.
+  private func work(namedIn course: Course) throws -> String? {
+    if let project = try names.compactMap({ try Lab.project(in: course, named: $0) }).first {
+      return project.week
+    }
+    // A project's scenario may be called "weekly".
+    let isInProject = ProjectFolder.containing(Lab.currentFolder) != nil
+    return weekAmongNames.flatMap { isInProject && (try? Lab.suite($0)) == nil ? nil : $0 }
   }
 
   /// The week that the names on the line speak of, if they do.

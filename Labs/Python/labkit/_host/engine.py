@@ -29,7 +29,16 @@ def library() -> ctypes.PyDLL:
     engine.lab_advance_world.argtypes = [c_void_p, c_char_p, c_int64, c_int64]
     engine.lab_advance_world.restype = c_int64
     engine.lab_close_world.argtypes = [c_void_p]
+    engine.lab_read_node.argtypes = [c_int64, c_void_p, c_int64]
+    engine.lab_read_node.restype = c_int64
     return engine
+
+
+def read_node(number: int) -> bytes:
+    """During a project's check: a node's uptime and disk, as the engine encodes them."""
+    # The check's own result is written only afterwards.
+    length: int = library().lab_read_node(number, _address(_buffers.result), _buffers.CAPACITY)
+    return _buffers.result[:length]
 
 
 def _address(buffer: mmap.mmap) -> int:

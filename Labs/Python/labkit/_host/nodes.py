@@ -11,7 +11,7 @@ from labkit._context import Context
 from labkit._contract import FIELD_ERRORS, Contract
 from labkit._host.description import describe, describe_node
 from labkit._host.shared_state import SharedState
-from labkit._node import Disk, Node
+from labkit._node import Node, read_disk
 from labkit._values import NODE_NAMES, NodeId, Token
 
 __tracebackhide__ = True
@@ -36,6 +36,12 @@ class Host(ABC):
     def fail(self, error: BaseException) -> None:
         """Handles an exception, which cannot pass through the engine."""
 
+    def ask_project(
+        self, operation: int, number: int, first: int, second: int, body: bytes
+    ) -> bytes:
+        """Answers a question that the engine asks only about a project."""
+        raise NotImplementedError
+
     def make_context(self, node_id: NodeId, contract: Contract) -> Context[Any, Any]:
         return Context(node_id, contract)
 
@@ -46,6 +52,8 @@ class Host(ABC):
             body = request[BODY_OFFSET : BODY_OFFSET + length]
             _seek(0)
             if operation > _REQUEST:
+                if operation > _DESCRIBE_VALUE:
+                    return _write(self.ask_project(operation, number, first, second, body))
                 return _write(self._read(operation, number, first, body))
             if operation == _START:
                 self._start(number, body)
@@ -67,19 +75,16 @@ class Host(ABC):
     def _start(self, number: int, body: bytes) -> None:
         reader = _wire.Reader(body)
         program, members = reader.text(), [NODE_NAMES[member] for member in reader.raw()]
-        encoded = {}
-        while not reader.at_end:
-            key = reader.text()
-            encoded[key] = reader.raw()
         node = self.make_node(program, NODE_NAMES[number], members)
         if not isinstance(node, Node):
             raise _errors.wrong_result(program, "labkit.Node", node)
-        if not callable(getattr(type(node), "status", None)) or "status" in vars(node):
-            raise _errors.not_a_method("status")
         contract = type(node)._contract
+        is_method = callable(getattr(type(node), "status", None)) and "status" not in vars(node)
+        if contract.has_status and not is_method:
+            raise _errors.not_a_method("status")
         context = self.make_context(NODE_NAMES[number], contract)
         self.nodes[number] = (node, context, contract)
-        node.start(Disk(encoded), context)
+        node.start(read_disk(reader), context)
         self.shared.check_names()
 
     def _read(self, operation: int, number: int, index: int, body: bytes) -> bytes:

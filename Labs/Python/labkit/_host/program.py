@@ -9,13 +9,19 @@ import stat
 import sys
 from collections.abc import Callable
 from contextlib import suppress
-from typing import NamedTuple
+from functools import cached_property
+from typing import TYPE_CHECKING, NamedTuple
 
 from labkit import _sources
 from labkit._host import engine, failure
 from labkit._host.nodes import Host
 from labkit._host.shared_state import SharedState
 from labkit._values import NodeId
+
+if TYPE_CHECKING:
+    from labkit.project._run import ProjectRun
+
+_PROJECT = "project"
 
 
 class Manifest(NamedTuple):
@@ -44,7 +50,21 @@ class ProgramHost(Host):
         if names != self._imported:
             self._imported = names
             self.shared = SharedState(sys.modules[name] for name in names)
+        if program == _PROJECT:
+            return self._project.make_node(node_id, members)
         return self._programs[program](node_id, members)
+
+    def ask_project(
+        self, operation: int, number: int, first: int, second: int, body: bytes
+    ) -> bytes:
+        return self._project.answer(operation, number, first, second, body)
+
+    @cached_property
+    def _project(self) -> "ProjectRun":
+        from labkit.project._run import ProjectRun
+
+        project = __import__("programs").PROGRAMS[_PROJECT]()
+        return ProjectRun(project, self.nodes, self._manifest.modules)
 
     def fail(self, error: BaseException) -> None:
         failure.report(error)

@@ -11,6 +11,12 @@ package struct FaultTargets {
   package var connected: [Int]
   /// Whether the network may duplicate messages.
   package var allowsDuplicates: Bool
+  /// Whether links may be cut.
+  package var allowsPartitions: Bool = true
+  /// Whether the network may lose messages at random.
+  package var allowsLoss: Bool = true
+  /// Whether messages may take seconds.
+  package var allowsDelays: Bool = true
 
   /// Creates targets from their lists.
   package init(
@@ -24,6 +30,17 @@ package struct FaultTargets {
 
   /// Every node and every link of a run.
   package init(allOf trial: Trial) { self.init(crashable: Array(trial.nodes), connected: Array(trial.nodes)) }
+
+  var allowsUnreliableLinks: Bool { allowsDuplicates || allowsLoss || allowsDelays }
+
+  /// A link without the faults that are not allowed.
+  func allowed(of link: LinkProfile) -> LinkProfile {
+    var link = link
+    if !allowsDuplicates { link.duplicationPartsPerMillion = 0 }
+    if !allowsLoss { link.lossPartsPerMillion = 0 }
+    if !allowsDelays { link.tailPartsPerMillion = 0 }
+    return allowsUnreliableLinks ? link : LinkProfile()
+  }
 
   var restartable: [Int] { crashable + crashableBetweenHandlers }
 

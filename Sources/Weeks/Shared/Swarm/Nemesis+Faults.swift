@@ -17,13 +17,17 @@ extension Nemesis {
   }
 
   var networkFaults: [Fault] {
-    [
+    let cuts: [Fault] = [
       { [unowned self] in isolate($0) },
       { [unowned self] _ in partition() },
       { [unowned self] in cutOneWay($0) },
-      { [unowned self] in setLinks(of: $0, to: swarm.link(allowsDuplicates: targets.allowsDuplicates)) },
-      { [unowned self] in delayMessages(of: $0) },
     ]
+    var faults = targets.allowsPartitions ? cuts : []
+    if targets.allowsUnreliableLinks {
+      faults.append { [unowned self] in setLinks(of: $0, to: targets.allowed(of: swarm.link())) }
+    }
+    if targets.allowsDelays { faults.append { [unowned self] in delayMessages(of: $0) } }
+    return faults
   }
 
   func crashInHandler(_ node: Int) {

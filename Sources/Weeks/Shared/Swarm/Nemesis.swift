@@ -40,24 +40,25 @@ package final class Nemesis {
     self.swarm = swarm
     self.targets = targets
     trial = swarm.trial
-    let possible = ["network"] + (targets.crashable.isEmpty ? [] : ["crashes"])
+    let hasNetworkFaults = targets.allowsPartitions || targets.allowsUnreliableLinks
+    let possible = (hasNetworkFaults ? ["network"] : []) + (targets.crashable.isEmpty ? [] : ["crashes"])
     let isScripted = !trial.faultScript.isEmpty
-    let families = isScripted ? possible : swarm.subset("families", of: possible)
+    let families = isScripted || possible.isEmpty ? possible : swarm.subset("families", of: possible)
     (crashesNodes, disturbsNetwork) = (families.contains("crashes"), families.contains("network"))
     usualLink =
       disturbsNetwork && !isScripted && swarm.enables("always-unreliable")
-      ? swarm.link(allowsDuplicates: targets.allowsDuplicates) : LinkProfile()
+      ? targets.allowed(of: swarm.link()) : LinkProfile()
     followUps = FollowUps(swarm, crashing: crashesNodes ? targets.crashable : [])
     if crashesNodes { faults += swarm.subset("crashes", of: crashFaults) }
     if disturbsNetwork {
       faults += swarm.subset("network", of: networkFaults)
-      followUps.isolate = { [unowned self] in isolate($0) }
+      if targets.allowsPartitions { followUps.isolate = { [unowned self] in isolate($0) } }
     }
   }
 
   /// Adds a fault or an operator's action that is specific to a stage. Only some seeds have it.
   package func add(_ name: String, _ fault: @escaping Fault) {
-    if swarm.enables(name) { faults.append(fault) }
+    if swarm.enables(name) || faults.isEmpty { faults.append(fault) }
   }
 
   /// Alternates between a fault or a repair, and the clients' `work`. The last faults stay in effect.
@@ -93,6 +94,7 @@ package final class Nemesis {
   @discardableResult
   package func step() throws -> Int? {
     guard trial.faultScript.isEmpty else { return try followScript() }
+    guard !faults.isEmpty else { return nil }
     if !swarm.enables("long-outages") { try restartCrashedNodes() }
     followUps.plan()
     if let next = continuation.take() {

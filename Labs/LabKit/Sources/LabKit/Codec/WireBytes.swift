@@ -144,6 +144,9 @@ public struct WireReader: Sendable {
 
 /// A type of the course that writes itself in LabKit's wire format.
 public protocol WireValue: Hashable, Sendable {
+  /// `Void` if the type has a format of its own, which `Codable` then uses too. `Never` if it is the other way round.
+  associatedtype WireFormat = Void
+
   func write(to writer: inout WireWriter)
   init(from reader: inout WireReader) throws(WireError)
 }

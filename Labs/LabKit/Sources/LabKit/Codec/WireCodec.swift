@@ -236,7 +236,7 @@ extension Dictionary: WireForm where Key: Codable, Value: Codable {
 
 // Types of the course that are `Codable` as well are coded as they write themselves: what the compiler would make for each
 // of them takes a fifth of the time that LabKit needs to build, for which a student's first run waits.
-extension WireValue {
+extension WireValue where WireFormat == Void {
   public func encode(to encoder: any Encoder) throws {
     if let encoder = encoder as? WireEncoder { return write(to: &encoder.coder.writer) }
     var container = encoder.singleValueContainer()

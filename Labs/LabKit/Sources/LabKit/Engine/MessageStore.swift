@@ -3,6 +3,8 @@
   @exclusivity(unchecked) private(set) var kinds: [Int32] = []
   @exclusivity(unchecked) private var uses: [Int32] = []
   @exclusivity(unchecked) private var free: [Int32] = []
+  /// If set, the kind of every message in a run that is not drawn.
+  @exclusivity(unchecked) @usableFromInline final var commonKind: Int32?
 
   @usableFromInline init() {}
 
@@ -65,7 +67,10 @@
 
   /// With `inWords`, its kind says also what it says.
   @inlinable func store(_ message: consuming Message, _ names: NameTable, inWords: Bool = false) -> Int32 {
-    let kind = names.number(of: inWords ? message.words : message.kind)
+    let kind =
+      if let commonKind, !inWords { commonKind } else {
+        names.number(of: inWords ? message.words : message.kind)
+      }
     return store(message, kind: kind)
   }
 

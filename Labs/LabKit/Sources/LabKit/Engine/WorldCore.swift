@@ -79,7 +79,7 @@
   /// The node whose handler the trace is in.
   @exclusivity(unchecked) private var nodeInTrace = 0
   @exclusivity(unchecked) private var weighsMessages = false
-  @exclusivity(unchecked) private var notesSources = false
+  @exclusivity(unchecked) private(set) var notesSources = false
   /// The messages that are treated as their links say, in order; nil for all of them.
   @exclusivity(unchecked) private var extraordinary: [LinkMessage]?
   /// What a branch lets happen out of turn, in order, and after which handler the first of it is due.
@@ -92,6 +92,10 @@
   var willCall: ((Int, Int) -> Void)?
   /// Reports each handler of a replay.
   @exclusivity(unchecked) var inspector: Inspector?
+  /// Once it is set, no further event runs: a trap that follows would hide the cause.
+  @exclusivity(unchecked) private var hasBrokenInvariant: Bool = false
+  /// Runs a project's own checks.
+  @exclusivity(unchecked) var monitor: ProjectMonitor?
   /// Handed the trace so far whenever it has grown long, so that a long advance needs no long memory.
   var flush: (([UInt8]) throws -> Void)?
   private static var batchBytes: Int { 1 << 17 }
@@ -262,7 +266,7 @@
     defer { hasReplied = false }
     if try tellNextHit() { return .watch }
     if stopsOnReply && hasReplied { return .reply }
-    while true {
+    while !hasBrokenInvariant {
       if calls >= nextTurn { takeTurns() }
       guard let event = queue.popFirst(until: time) else { break }
       if event.time > now {
@@ -367,7 +371,7 @@
       trace.wire.integer(token.operation)
       processes[index].openRequests.insert(token.operation)
       callsBeforeSecond += Self.callsOfRequest
-      try call(index, .request(body, token))
+      try call(index, .request(monitor == nil ? body : DescribedBody(wireBytes: body).bytes, token))
     }
   }
 
@@ -414,6 +418,15 @@
     for position in 0..<applied { try handOver(position, of: &result, index) }
     while let slot = result.slots.popLast() { messages.releaseIfUnused(slot) }
     if isCutShort { crash(index, isCutShort: true) }
+    if monitor != nil { try checkInvariants(after: index) }
+  }
+
+  /// Waits until no effect is pending, so that invariants never see a state that a crash then keeps from being persisted.
+  private func checkInvariants(after index: Int) throws {
+    guard stopped.isEmpty, let failure = try monitor?.checkInvariants(in: self) else { return }
+    trace.append(.output, node: index + 1)
+    trace.wire.raw(failure)
+    hasBrokenInvariant = true
   }
 
   /// Lets the next effects of a stopped handler take place.
@@ -441,6 +454,7 @@
       let handler = stopped.removeLast()
       for slot in handler.result.slots { messages.releaseIfUnused(slot) }
       if handler.isCutShort { crash(handler.node, isCutShort: true) }
+      try checkInvariants(after: handler.node)
       for command in handler.postponed { try perform(command) }
     }
     return false
@@ -478,7 +492,8 @@
       trace.wire.integer(token.client)
       trace.wire.integer(token.operation)
       trace.wire.byte(isAccepted ? 1 : 0)
-      trace.wire.raw(body)
+      let operation = isAccepted ? token.operation : nil
+      trace.wire.raw(try monitor?.record(reply: body, to: operation, isDescribed: notesSources) ?? body)
     case .output(let position):
       hasOutput = true
       trace.append(.output, node: index + 1)

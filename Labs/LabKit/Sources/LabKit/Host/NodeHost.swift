@@ -13,6 +13,8 @@ public struct NodeProgram {
   let givenNodes: Int
   let makeWorld: (WorldConfiguration) -> WorldCore
   @usableFromInline let makeNode: (NodeID, [NodeID]) -> HostedNode
+  /// Nil unless it is a project's program.
+  var makeProjectCode: (() -> any ProjectCode)?
 
   @inlinable public init<N: Node>(_ name: String, _ type: N.Type) {
     self.init(name) { N(id: $0, members: $1) }
@@ -63,6 +65,11 @@ public struct NodeProgram {
     self.messages = messages
     self.exchange = exchange
     self.names = names
+  }
+
+  /// A new node with its handlers behind another box.
+  func wrapped(_ wrap: (NodeBox) -> NodeBox) -> HostedNode {
+    HostedNode(box: wrap(box), messages: messages, exchange: exchange, names: names)
   }
 
   /// Reports its handlers from now on, if `lab` inspects this run.
@@ -232,10 +239,22 @@ struct Server {
   mutating func answer(_ frame: ArraySlice<UInt8>, into writer: inout WireWriter) throws {
     var reader = WireReader(frame)
     defer { note?.notePrints() }
-    switch HostRequest(rawValue: try reader.byte()) {
+    let tag = try reader.byte()
+    if tag == ProjectQuery.frameTag {
+      writer.byte(tag)
+      if let world, let monitor = world.monitor {
+        return try monitor.answer(&reader, in: world, into: &writer)
+      }
+      // Before the first world, only the manifest can be asked for.
+      return writer.coded(
+        try program(ProjectManifest.program).makeProjectCode?().begin(nil) ?? ProjectManifest())
+    }
+    switch HostRequest(rawValue: tag) {
     case .makeWorld:
       let configuration = try configuration(from: &reader)
-      let world = try program(configuration.program).makeWorld(configuration)
+      let program = try program(configuration.program)
+      let world = program.makeWorld(configuration)
+      world.monitor = try program.makeProjectCode.map { try ProjectMonitor($0(), of: world, note: note) }
       if let note {
         if TracePreview.isRequested {
           var preview = TracePreview()

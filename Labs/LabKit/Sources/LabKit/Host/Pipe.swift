@@ -126,6 +126,13 @@ struct HostNote: @unchecked Sendable {
     slots?[0] &+= 1
   }
 
+  /// Says which code runs outside a handler: a `ProjectActivity`, a name and a zero.
+  func beginActivity(_ label: [UInt8]) {
+    slots.map { UnsafeMutableRawPointer($0 + 3) }?.copyMemory(from: label, byteCount: label.count)
+  }
+
+  func endActivity() { slots?[3] = 0 }
+
   /// Tells `lab` whether the program has printed anything.
   func notePrints() {
     if StandardOutput.isUsed { slots?[2] = 1 }

@@ -26,6 +26,16 @@ extension ForeignData: CustomReflectable {
   var customMirror: Mirror { Mirror(reflecting: described) }
 }
 
+extension Disk {
+  /// Writes each key, and its value in the foreign runtime's encoding.
+  func writeForeignValues(to writer: inout WireWriter) {
+    for key in names {
+      writer.text(key)
+      writer.raw(value(ForeignData.self, under: key)?.bytes ?? [])
+    }
+  }
+}
+
 /// A request, reply or output that the foreign runtime reads and writes in the week's wire format.
 struct ForeignBody: WireValue {
   let bytes: [UInt8]

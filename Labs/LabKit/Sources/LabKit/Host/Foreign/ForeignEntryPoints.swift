@@ -13,7 +13,9 @@ public func connectForeignRuntime(
 /// Serves `lab` with the programs that are named, separated by spaces. It never returns.
 @_cdecl("lab_serve") @_spi(Foreign)
 public func serveForeignPrograms(_ names: UnsafePointer<CChar>) {
-  NodeHost.run(String(cString: names).split(separator: " ").map { ForeignNode.program(named: String($0)) })
+  let programs = String(cString: names).split(separator: " ").map { ForeignNode.program(named: String($0)) }
+  NodeHost.run(
+    programs.flatMap { $0.name == ProjectManifest.program ? $0.asProject(ForeignProjectCode.init) : [$0] })
 }
 
 /// Prints UTF-8 text where `lab` looks for a node's prints.

@@ -49,10 +49,7 @@ struct ForeignNode: Node {
     var body = WireWriter()
     body.text(program)
     body.raw(members.map { UInt8(truncatingIfNeeded: $0.number) })
-    for key in disk.names {
-      body.text(key)
-      body.raw(disk.value(ForeignData.self, under: key)?.bytes ?? [])
-    }
+    disk.writeForeignValues(to: &body)
     run(.start, body: body.bytes, &context)
   }
 

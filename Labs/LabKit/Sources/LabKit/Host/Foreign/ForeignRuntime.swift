@@ -10,6 +10,7 @@ final class ForeignRuntime {
     case start = 1
     case message, timer, request
     case entry, describeNode, describeValue
+    case beginProject, check, nextRequest, recordReply, history, fromJSON, toJSON
   }
 
   private static let headerWords: Int = 9

@@ -1,0 +1,33 @@
+"""The base class of a project's nodes."""
+
+from typing import Any, NoReturn, TypeAlias
+
+from labkit import _errors
+from labkit._buffers import pack_claims
+from labkit._codec import decode, encode
+from labkit._context import Context
+from labkit._contract import Contract
+from labkit._node import Node
+
+ProjectContext: TypeAlias = Context[Any, NoReturn]
+"""The context of a project's handlers."""
+
+_NO_CLAIMS = pack_claims(*[0] * 14)
+
+
+def _write_reply(reply: object) -> bytes:
+    if reply is None:
+        raise _errors.reply_is_none()
+    return encode(reply)
+
+
+def _write_output(_: object) -> NoReturn:
+    raise _errors.output_in_project()
+
+
+class ProjectNode(Node[Any, Any, Any, NoReturn]):
+    """A node of your own system. Requests and replies can be anything that you can send."""
+
+    _contract = Contract(
+        decode, encode, _write_reply, _write_output, lambda _: _NO_CLAIMS, has_status=False
+    )

@@ -1,0 +1,40 @@
+import ArgumentParser
+import Projects
+import Reports
+import Runner
+
+struct NewCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "new", abstract: "Start a project, to test a system of your own.",
+    discussion: """
+      Writes a small project that already passes: a node, a workload, an invariant, a goal and a scenario. It works in a \
+      course folder or an empty one, and never changes existing files. See: lab read project-tutorial
+      """)
+
+  @Argument(help: "The name of the project and of its folder, such as paxos.") var name: String
+  @Option(help: "The language of the manual and of messages: en or ko.") var language: String?
+  @OptionGroup var programming: LanguageOption
+
+  func run() throws {
+    let language = try Lab.language(language)
+    if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
+    let name = name.hasSuffix("/") ? String(name.dropLast()) : name
+    try Lab.createCourseOfCurrentProject()
+    let parent = (try? Course.containing(Lab.currentFolder))?.folder ?? Lab.currentFolder
+    try ProjectFolder.validate(name, in: parent, beside: Lab.suites)
+    let project = Suite.project(named: name)
+    for line in try Course.start(
+      programming.language.map(project.written) ?? project, in: parent, language: language)
+    {
+      Screen.say(line)
+    }
+    let course = try Lab.openCourse()
+    let suite = course.asStarted(project)
+    try suite.language.prepare(course)
+    let folder = course.displayPrefix(of: suite)
+    Screen.say("Your code is in \(folder + suite.language.layout.moduleFolders(of: suite)[0])")
+    let command = (folder.isEmpty ? [] : ["cd", folder, "&&"]) + ["lab", "test"]
+    Screen.say("\nTo run it, type: \(command.joined(separator: " "))")
+    Screen.say("Then read the tutorial (lab read project-tutorial) or the reference (lab read projects).")
+  }
+}
