@@ -12,7 +12,7 @@ let optimisedInDebug: [SwiftSetting] = [
     .when(configuration: .debug))
 ]
 
-// For the two modules that handle every event in `lab bench`. There, run-time exclusivity checks took 23 % (Runner) and 6 %
+// For the modules that handle every event or state in `lab bench`. There, run-time exclusivity checks took 23 % (Runner) and 6 %
 // (Week1) of lab's processor time, and in the other weeks under 1 % each. Debug builds keep the checks.
 let uncheckedExclusivity: [SwiftSetting] = [
   .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
@@ -59,7 +59,7 @@ let package = Package(
     .target(
       name: "Verification",
       dependencies: [
-        "Checkers", "Intake", "Platform", "Records", "Reports", "Runner", "Sessions",
+        "Checkers", "Explorer", "Intake", "Platform", "Records", "Reports", "Runner", "Sessions",
         "LabKit",
       ]),
     .target(
@@ -68,10 +68,14 @@ let package = Package(
     .target(
       name: "Sessions",
       dependencies: [
-        "Checkers", "Grades", "Histories", "Platform", "Records", "Reports", "Runner", "Submissions",
+        "Checkers", "Explorer", "Grades", "Histories", "Platform", "Records", "Reports", "Runner",
+        "Submissions",
         "LabKit",
       ]),
     .target(name: "LabKit", path: "Labs/LabKit/Sources/LabKit", swiftSettings: optimisedInDebug),
+    .target(
+      name: "Explorer", dependencies: ["Checkers", "LabKit", "Platform", "Runner"],
+      swiftSettings: uncheckedExclusivity),
     .target(name: "Localization"),
     .target(name: "Checkers", dependencies: ["Localization"], swiftSettings: optimisedInDebug),
     .target(name: "Histories", dependencies: ["Checkers"]),

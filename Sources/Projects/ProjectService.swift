@@ -25,7 +25,8 @@ package struct ProjectService: LiveService {
     ) { trial in
       for number in 1...20 {
         let turn = ProjectTurn(
-          scenario: plan.name, client: 1, number: number, node: 1, seed: number, isFinal: false)
+          scenario: plan.name, client: 1, number: number, node: (number - 1) % trial.nodeCount + 1,
+          seed: number, isFinal: false)
         let chosen: ProjectCall? = try trial.ask(.nextRequest, turn)
         guard let call = chosen, trial.nodes.contains(call.node) else { continue }
         let json: String = try trial.ask(.json, call.body.bytes)

@@ -1,13 +1,16 @@
 import Checkers
 
 /// A violation as data, in the document of `lab test --json`.
-struct ViolationDetails: Encodable {
+package struct ViolationDetails: Encodable {
   private enum Key: String, CodingKey { case requirement, subjects, expected, seen }
   private enum RequirementKey: String, CodingKey { case id, stage, sentence }
 
   let violation: Violation
 
-  func encode(to encoder: any Encoder) throws {
+  /// Wraps a violation.
+  package init(violation: Violation) { self.violation = violation }
+
+  package func encode(to encoder: any Encoder) throws {
     var container = encoder.container(keyedBy: Key.self)
     var requirement = container.nestedContainer(keyedBy: RequirementKey.self, forKey: .requirement)
     try requirement.encode(violation.requirement.id, forKey: .id)

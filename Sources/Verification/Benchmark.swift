@@ -1,4 +1,6 @@
+import Explorer
 import Foundation
+import Platform
 import Reports
 import Runner
 
@@ -6,7 +8,7 @@ import Runner
 package enum Benchmark {
   /// Prints the figures of `lab bench`. One run of `load` submits `commands` commands.
   package static func run(
-    _ load: Scenario, commands: Int, of suite: Suite, project: Suite, runs: Int, apartRuns: Int
+    _ load: Scenario, commands: Int, of suite: Suite, project: Suite?, runs: Int, apartRuns: Int
   ) throws {
     let course = try SolutionCourse.make(suite)
     let program = try WeekBuild(suite, in: course, .release).build()
@@ -27,17 +29,26 @@ package enum Benchmark {
       "lab test", together.calls, per: both,
       "calls per second of both processes' processor time, every property checked; "
         + "\(Int(Double(together.virtualMilliseconds) / 1_000 / both)) virtual seconds per second")
-    let own = try measure(project, runs: runs)
-    let speed =
-      Double(own.calls) / own.programProcessorSeconds
-      / (Double(together.calls) / together.programProcessorSeconds)
-    let whole =
-      Double(own.calls) / (own.programProcessorSeconds + own.labProcessorSeconds)
-      / (Double(together.calls) / both)
-    Self.row(
-      "project", own.calls, per: own.programProcessorSeconds,
-      "calls per second in the project of lab new, with its invariant: \(rounded(speed)) of engine, and \(rounded(whole)) of lab test"
-    )
+    if let project {
+      let repository = try SolutionCourse.repository()
+      let wrapped = [
+        suite.solutionFolder(in: repository).appendingPathComponent(
+          suite.language.layout.moduleFolders(of: suite)[0]),
+        repository.appendingPathComponent("Tests/Benchmarks/\(suite.week)"),
+      ]
+      for (name, sources, meaning) in [
+        ("project", wrapped, "the same nodes and load as a project, with an invariant"),
+        ("lab new", [], "the project that lab new writes, with its faults and client requests"),
+      ] {
+        let own = try measure(project, sources: sources, runs: runs)
+        let ratio =
+          Double(own.calls) / own.programProcessorSeconds
+          / (Double(together.calls) / together.programProcessorSeconds)
+        row(
+          name, own.calls, per: own.programProcessorSeconds,
+          "calls per second, \(rounded(ratio)) of engine: \(meaning)")
+      }
+    }
     Self.row(
       "apart", apart.calls, per: apart.wallSeconds, "calls per second of wall time, \(apart.calls) calls")
     Self.row(
@@ -53,12 +64,33 @@ package enum Benchmark {
     )
   }
 
-  private static func measure(_ project: Suite, runs: Int) throws -> WorldBenchmark {
+  /// Prints the speed and the memory of `lab explore` in one plan, on the solution. Call it first, while the heap is small.
+  package static func explore(_ name: String, of suite: Suite) throws {
+    let runner = SuiteRunner(
+      program: try WeekBuild(suite, in: SolutionCourse.make(suite), .release).build(), baseSeed: 1)
+    for explorer in suite.stages.compactMap({ StageExplorer($0, in: suite, runner: runner) }) {
+      guard var plan = explorer.exploration.plans.first(where: { $0.name == name }) else { continue }
+      // In a small search, the memory that `lab` needs anyway would dominate.
+      plan.search.bounds[.duplicates] = 1
+      let result = try explorer.explore(plan)
+      row(
+        "explore", result.states, per: Double(result.milliseconds) / 1_000,
+        "states per second of wall time in the plan \(name) with a duplicate: \(result.states) states, \(result.handlerCalls) handler calls, "
+          + "\(result.residentBytes / max(1, result.states)) bytes of resident memory per state")
+    }
+  }
+
+  /// The files in the folders `sources`, if there are any, replace the new project's code.
+  private static func measure(_ project: Suite, sources: [URL], runs: Int) throws -> WorldBenchmark {
     let course = Course(
       folder: FileManager.default.temporaryDirectory.appendingPathComponent("lab-bench-\(UUID())"))
     defer { try? FileManager.default.removeItem(at: course.folder) }
     try course.create()
     _ = try Course.start(project, in: course.folder)
+    let module = course.folder(of: project).appendingPathComponent(
+      project.language.layout.moduleFolders(of: project)[0])
+    if !sources.isEmpty { try FileManager.default.makeEmptyFolder(at: module) }
+    for folder in sources { try FileManager.default.copySources(at: folder, to: module) }
     let program = try WeekBuild(project, in: course, .release).build()
     let suite = try project.loaded(by: SuiteRunner(program: program, baseSeed: 1))
     return try WorldBenchmark(suite.stages[0].scenarios[0], program: program, seeds: runs, isApart: false)

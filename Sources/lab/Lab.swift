@@ -25,7 +25,8 @@ import Verification
     version: CourseVersion.lab,
     subcommands: [
       StartCommand.self, TestCommand.self, StatusCommand.self, ReplayCommand.self, HintCommand.self,
-      NewCommand.self, ReadCommand.self, SubmitCommand.self, ClusterCommand.self, ChaosCommand.self,
+      ExploreCommand.self, NewCommand.self, ReadCommand.self, SubmitCommand.self, ClusterCommand.self,
+      ChaosCommand.self,
       ChartCommand.self,
       CheckHistoryCommand.self, VerifyCommand.self,
       DemoCommand.self,

@@ -7,7 +7,7 @@ struct LayerTests {
   private static let layers: [[String]] = [
     ["lab", "checkers-benchmark"], ["Projects"], ["Weeks", "Verification", "Distribution"],
     ["Grader", "Cluster", "Sessions"], ["Exports"], ["Registrar"], ["Intake"], ["Grades", "Submissions"],
-    ["Reports"],
+    ["Reports", "Explorer"],
     ["Runner", "Histories"], ["Checkers", "Records", "CourseFiles"], ["Platform"],
     ["LabKit", "CZlib", "LinuxCalls", "Localization"],
   ]

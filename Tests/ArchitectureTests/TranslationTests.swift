@@ -12,6 +12,8 @@ struct TranslationTests {
     "Sources/Runner",
     "Sources/Checkers",
     "Sources/Weeks/Shared",
+    "Sources/Explorer",
+    "Sources/lab/Student/ExploreCommand.swift",
     "Sources/Projects/Testing",
     "Sources/Projects/ProjectFolder.swift",
     "Sources/lab/Lab+Projects.swift",

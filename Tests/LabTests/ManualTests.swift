@@ -61,7 +61,7 @@ struct ManualTests {
     }
   }
 
-  @Test(arguments: ["install", "student-guide", "projects", "project-tutorial", "final-projects"])
+  @Test(arguments: ["install", "student-guide", "projects", "project-tutorial", "final-projects", "explore"])
   func `A Korean page has the English page's commands, and is not listed separately`(page: String) throws {
     let (english, korean) = (try text(of: "\(page).md"), try text(of: "\(page).ko.md"))
     func commands(_ text: String) -> [Substring] { text.matches(of: /(?m)^\$ .*$/).map(\.output) }

@@ -108,3 +108,9 @@ def output_in_project() -> NodeError:
 
 def unnamed_check(kind: str) -> NodeError:
     return NodeError("a check needs a name, as in @project.{0}('Agreement')", kind)
+
+
+def incomparable(kind: type) -> NodeError:
+    return NodeError(
+        "lab explore cannot compare a {0}. Keep the node's state in plain values", kind.__name__
+    )

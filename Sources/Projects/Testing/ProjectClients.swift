@@ -23,7 +23,7 @@ final class ProjectClients {
   private var requests: [Request] = []
   private var turns: Int = 0
   private var checkedReplies: Int = 0
-  private var hasCheckedOperation: Bool = false
+  private var hasCheckedRead: Bool = false
   /// Apart from the nemesis's choices, so that removing a fault does not change the requests.
   private var random: RandomStream
 
@@ -74,8 +74,10 @@ final class ProjectClients {
   func requireActivity() throws {
     guard plan.clients > 0 else { return }
     guard !trial.replies.isEmpty else { throw NotExercised("No request got a reply, so nothing was tested.") }
-    guard model == nil || hasCheckedOperation else {
-      throw NotExercised("No entry of the history is `ok`, so its check tested nothing.")
+    guard model == nil || hasCheckedRead else {
+      throw NotExercised(
+        "The history has no read that is `ok`, so its check tested nothing. Does your function return an entry for reads?"
+      )
     }
   }
 
@@ -86,7 +88,9 @@ final class ProjectClients {
     let operations = zip(1..., zip(requests, entries)).compactMap { number, pair in
       pair.1.map { operation(number, pair.0, $0) }
     }
-    hasCheckedOperation = operations.contains { $0.output != nil && !$0.input.isEmpty }
+    hasCheckedRead = operations.filter { $0.output != nil }.flatMap(\.input).contains {
+      ![.write, .append, .delete].contains($0.kind)
+    }
     try trial.demand(model.check(operations, in: trial), citing: model.requirement)
   }
 
@@ -117,18 +121,28 @@ final class ProjectClients {
 
   /// Returns the request's target; nil if the workload sends nothing.
   private func send(from client: Int, to node: Int, isFinal: Bool) throws -> Int? {
-    let seed = Int(truncatingIfNeeded: Mixing.combine(trial.seed, UInt64(turns)))
-    let turn = ProjectTurn(
-      scenario: plan.name, client: client, number: turns, node: node, seed: seed, isFinal: isFinal)
-    let chosen: ProjectCall? = try trial.ask(.nextRequest, turn)
-    guard let call = chosen else { return nil }
-    guard trial.nodes.contains(call.node) else {
-      throw Undecided(
-        "The workload chose the node n\(call.node), but this run has only n1 to n\(trial.nodeCount).")
-    }
+    guard let call = try trial.nextRequest(turns, in: plan.name, from: client, to: node, isFinal: isFinal)
+    else { return nil }
     if let open = openRequest(of: client) { requests[open].abandonedMicroseconds = trial.nowMicroseconds }
     requests.append(Request(client: client, callMicroseconds: trial.nowMicroseconds))
     _ = trial.request(call.body, to: call.node, client: client, isStep: false)
     return call.node
+  }
+}
+
+extension Trial {
+  /// Gives the workload the turn with this number. `node` is the default target.
+  func nextRequest(_ number: Int, in scenario: String, from client: Int, to node: Int, isFinal: Bool) throws
+    -> ProjectCall?
+  {
+    let seed = Int(truncatingIfNeeded: Mixing.combine(seed, UInt64(number)))
+    let call: ProjectCall? = try ask(
+      .nextRequest,
+      ProjectTurn(
+        scenario: scenario, client: client, number: number, node: node, seed: seed, isFinal: isFinal))
+    if let target = call?.node, !nodes.contains(target) {
+      throw Undecided("The workload chose the node n\(target), but this run has only n1 to n\(nodeCount).")
+    }
+    return call
   }
 }

@@ -40,6 +40,16 @@ struct ProjectDefinition: Sendable {
     }
   }
 
+  /// Throws if the record says that an invariant has failed.
+  func checkInvariants(_ record: TraceRecord, among nodes: ClosedRange<Int>) throws {
+    guard case .output(let node, let body) = record else { return }
+    var violation = try violation(
+      WireCodec.decode(ProjectFailure.self, from: body), among: nodes,
+      fallback: "The invariant was false after a handler of n\(node).")
+    if !violation.nodes.contains(node - 1) { violation.nodes.append(node - 1) }
+    throw violation
+  }
+
   /// The violation that a check reported. `fallback` is what was seen if the check gave no message.
   func violation(_ failure: ProjectFailure, among nodes: ClosedRange<Int>, fallback: Text) throws -> Violation
   {

@@ -21,7 +21,8 @@ struct ProjectRun {
   }
 
   func perform() throws {
-    observeInvariants()
+    trial.observesOnlyNews = true
+    trial.observe = { [definition, nodes = trial.nodes] in try definition.checkInvariants($1, among: nodes) }
     try trial.start()
     let faults = ProjectFaults(trial, plan)
     try faults.run(work: clients.work)
@@ -42,18 +43,6 @@ struct ProjectRun {
     guard plan.clients > 0 || !trial.messagesSent.isEmpty && !definition.checks.isEmpty else {
       throw NotExercised(
         "A scenario without clients needs nodes that send messages, and an invariant or a goal.")
-    }
-  }
-
-  private func observeInvariants() {
-    trial.observesOnlyNews = true
-    trial.observe = { [definition, nodes = trial.nodes] _, record in
-      guard case .output(let node, let body) = record else { return }
-      var violation = try definition.violation(
-        WireCodec.decode(ProjectFailure.self, from: body), among: nodes,
-        fallback: "The invariant was false after a handler of n\(node).")
-      if !violation.nodes.contains(node - 1) { violation.nodes.append(node - 1) }
-      throw violation
     }
   }
 

@@ -11,14 +11,24 @@ extension Suite {
       let scenarios = definition.scenarios.map { plan in
         var scenario = Scenario(
           "\(name).\(plan.name)",
-          plan.faults.isEmpty ? "no faults" : Text(verbatim: plan.faults.joined(separator: ", ")),
+          plan.faults.isEmpty
+            ? "no faults"
+            : Text(
+              verbatim: plan.faults.joined(separator: ", ").replacing(/[A-Z]/) {
+                " " + $0.output.lowercased()
+              }),
           points: 0, seeds: plan.seeds, program: ProjectManifest.program, clusterSizes: plan.nodes
         ) { try ProjectRun($0, plan, of: definition).perform() }
         scenario.isSelfChecked = true
         return scenario
       }
       return project(
-        named: name, stages: [Stage(name, "(your own project)", needs: [], hours: 0, scenarios: scenarios)],
+        named: name,
+        stages: [
+          Stage(
+            name, "(your own project)", needs: [], hours: 0, scenarios: scenarios,
+            exploration: definition.exploration)
+        ],
         requirements: definition.requirements)
     }
     return suite

@@ -15,11 +15,11 @@ struct WaitingNodes {
     where !shown.contains(node) && (!picture.facts.isGiven(node) || states[node]?.isUp != true) {
       shown.append(node)
     }
+    let asked = picture.operations.filter(\.isConcerned).suffix(2).flatMap(told)
     // Findings are about the stuck node, and what repeats may be unrelated.
     let round =
-      picture.violation.findings?.count ?? 0 <= 1
+      picture.violation.findings?.count ?? 0 <= 1 && limit - asked.count >= 4
       ? RepeatedRound(picture)?.lines(columns: columns, atMost: 3) ?? [] : []
-    let asked = picture.operations.filter(\.isConcerned).suffix(2).flatMap(told)
     let room = max(1, limit - round.count - asked.count - 1)
     var lines = asked + [StoryLine("What each node is waiting for at the end:", .bold)]
     for node in shown.prefix(room >= shown.count ? shown.count : room - 1).sorted() {

@@ -30,7 +30,7 @@ public struct Scenario: Sendable {
   /// Runs one seed; throws what broke.
   public internal(set) var run: @Sendable (Trial) throws -> Void
   /// How its traces are shown: as its suite says, once it is part of one.
-  public fileprivate(set) var descriptions: any TraceDescriptions = PlainDescriptions()
+  public internal(set) var descriptions: any TraceDescriptions = PlainDescriptions()
   /// Whether the program checks itself, as a project's does. It then needs all nodes in one process, and earns no points.
   public var isSelfChecked: Bool = false
   /// What an instructor changed; nil in the course's own scenarios.
@@ -79,13 +79,15 @@ public struct Stage: Sendable {
   public fileprivate(set) var scenarios: [Scenario]
   /// What `lab chart` draws of the student's code in this stage, if it draws anything.
   public let chart: ChartPlan?
+  /// What `lab explore` searches in this stage, if anything.
+  public let exploration: Exploration?
 
   public var maxPoints: Int { scenarios.reduce(0) { $0 + $1.points } }
 
   public init(
     _ id: String, _ title: Text, needs: [String], hours: Int, minutes: Int = 0, isBonus: Bool = false,
     scenarios: [Scenario],
-    chart: ChartPlan? = nil
+    chart: ChartPlan? = nil, exploration: Exploration? = nil
   ) {
     self.id = id
     self.title = title
@@ -94,6 +96,7 @@ public struct Stage: Sendable {
     self.isBonus = isBonus
     self.scenarios = scenarios
     self.chart = chart
+    self.exploration = exploration
   }
 }
 

@@ -66,7 +66,7 @@ public final class Trial {
   /// How many of these came after the first fault, the fault itself among them.
   public private(set) var eventsSinceFault = 0
   /// What the clients asked for, by the number of the request, as long as the whole trace is kept.
-  public private(set) var requestBodies: [Int: [UInt8]] = [:]
+  public internal(set) var requestBodies: [Int: [UInt8]] = [:]
   /// What the clients of a key-value service did, in the order of their calls, as the scenario notes it.
   public var clientOperations: [Operation<KeyValueInput, KeyValueOutput>] = []
   /// Called for each operation that a client notes.
@@ -97,7 +97,7 @@ public final class Trial {
   private var isReacting = false
   /// Whether all has happened that was due by now: without a command, the world has nothing to tell of this instant.
   private var isAtRest = false
-  private let alterations: Alterations
+  let alterations: Alterations
   private var hasSeenFault = false
   private var isKeepingEverything = false
   private var hasSkippedFinalWork = false

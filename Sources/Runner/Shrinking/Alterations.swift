@@ -26,6 +26,8 @@ public struct Alterations: Hashable, Sendable, Codable {
   public var leftOutSubjects: Set<String>?
   /// Whether clients skip the random work of the final, fault-free phase.
   public var skipsFinalWork: Bool?
+  /// A counterexample of `lab explore`.
+  public var script: EventScript?
 
   public init() {}
 }

@@ -18,6 +18,13 @@ public struct ShrunkRecord: Sendable, Codable, Equatable {
     nodes = run.after.nodes
   }
 
+  /// Creates the record of a run that needs no shrinking.
+  public init(_ alterations: Alterations, message: String, nodes: Int) {
+    self.alterations = alterations
+    self.message = message
+    self.nodes = nodes
+  }
+
   public init(text: String) throws {
     self = try JSONDecoder().decode(Self.self, from: Data(text.utf8))
   }

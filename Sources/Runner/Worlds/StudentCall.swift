@@ -42,7 +42,11 @@ struct UncaughtException {
     var message: Text =
       reason.map { "lab stopped the node \(place): \($0)" }
       ?? "the node raised an exception \(place): \(summary)"
-    if !isInHandler { message = "your code raised an exception \(place): \(reason ?? summary)" }
+    if !isInHandler {
+      message =
+        reason.map { "lab stopped your code \(place): \($0)" }
+        ?? "your code raised an exception \(place): \(summary)"
+    }
     if !stack.isEmpty {
       message +=
         "\nTraceback (most recent call last):\n" + StudentCall.list(stack.reversed(), limit: Self.maxCalls)

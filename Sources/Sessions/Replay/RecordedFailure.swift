@@ -19,14 +19,17 @@ package struct RecordedFailure {
   let sourceDigest: String
   package var alterations: Alterations
   /// Whether it is the smaller run that is meant.
-  package var isShrunk: Bool { alterations != .none }
+  package var isShrunk: Bool { alterations != .none && alterations.script == nil }
 
   /// - Parameter isWhole: whether the run as it was found is meant, and not the smaller one.
   package init(_ record: FailureRecord, in week: Suite, isWhole: Bool) throws {
-    guard let found = week.stages.flatMap(\.scenarios).first(where: { $0.id == record.scenario }) else {
+    let scenarios = week.stages.flatMap(\.scenarios) + week.stages.compactMap(week.replayScenario)
+    guard let found = scenarios.first(where: { $0.id == record.scenario }) else {
       throw UsageError("\(record.scenario) is no longer part of \(record.week)")
     }
-    let shrunk = isWhole ? nil : try record.shrunk.map { try ShrunkRecord(text: $0) }
+    // A counterexample of `lab explore` has no longer run.
+    let hasWholeRun = week.stages.flatMap(\.scenarios).contains { $0.id == found.id }
+    let shrunk = isWhole && hasWholeRun ? nil : try record.shrunk.map { try ShrunkRecord(text: $0) }
     number = record.id ?? 0
     suite = week
     scenario = found
@@ -54,6 +57,10 @@ package struct RecordedFailure {
   /// - Parameter result: what the run came to now.
   package func verdict(_ result: SuiteRunner.SeedResult) -> Text {
     let name: Text = "failure \(number), \(scenario.id)" + (isShrunk ? ", shrunk" : "") + ": "
+    if result.outcome == .passed, alterations.script != nil {
+      return name + Screen.paint("passes now", .green)
+        + "\nChanged code may need other steps to fail, so run lab explore again."
+    }
     if result.outcome == .passed {
       return name + Screen.paint("passes now", .green) + (scenario.isScattered ? Self.aboutScattering : "")
     }

@@ -117,6 +117,9 @@ package struct Replay {
     guard let picture, result.outcome == .failed else {
       throw UsageError("--compare needs a run that violates a property")
     }
+    guard failure.alterations.script == nil else {
+      throw UsageError("--compare needs a failure of lab test. Try: lab replay \(failure.number) --step")
+    }
     let search = NearestPass(runner, failure.scenario, seed: failure.seed, failure.alterations)
     Screen.say()
     guard let nearest = search.find(result) else {
@@ -154,7 +157,8 @@ package struct Replay {
     // Nobody waits for long to be told of a command that he may not want.
     let search = NearestPass(
       runner, failure.scenario, seed: failure.seed, failure.alterations, maxTries: 10)
-    story.isComparable = result.outcome == .failed && search.exists(result)
+    story.isComparable =
+      result.outcome == .failed && failure.alterations.script == nil && search.exists(result)
     Screen.say()
     let columns = Screen.storyColumns()
     Screen.say(story.lines(columns: columns))

@@ -62,6 +62,15 @@ package final class RunRecorder {
     try store.record(shrunk: ShrunkRecord(run).text(), failure: failure)
   }
 
+  /// Keeps a counterexample of `lab explore`, and returns its number.
+  func record(counterexample result: ScenarioResult, _ alterations: Alterations) throws -> Int64? {
+    try recordFailure(result)
+    guard let failure = failures[result.scenario.id] else { return nil }
+    let record = ShrunkRecord(alterations, message: result.message?.english ?? "", nodes: result.nodeCount)
+    try store.record(shrunk: record.text(), failure: failure)
+    return failure
+  }
+
   package func report(of results: [StageResult]) -> RunReport {
     RunReport(
       week: suite.week, labVersion: CourseVersion.lab, run: run, seed: seed, isApart: isApart,

@@ -21,7 +21,7 @@ extension Stage {
       cafe("0A.echo", "the server echoes each text") { run in
         for text in ["hello", "world", "hello"] { try run.ask(.echo(text)) }
       }
-    ])
+    ], exploration: .echo)
 
   fileprivate static let retry: Stage = Stage(
     "0B", "Retry", needs: ["0A"], hours: 0, minutes: 10,
@@ -30,7 +30,7 @@ extension Stage {
         run.loseMessages()
         for text in ["hello", "world", "again"] { try run.ask(.echo(text)) }
       }
-    ])
+    ], exploration: .retry)
 
   fileprivate static let exactlyOnce: Stage = Stage(
     "0C", "Exactly once", needs: ["0B"], hours: 0, minutes: 25,
@@ -54,7 +54,7 @@ extension Stage {
           try run.ask(.order(run.trial.choices.element(of: ["tea", "cake"])), waiting: milliseconds)
         }
       },
-    ])
+    ], exploration: .exactlyOnce)
 
   private static func cafe(_ id: String, _ title: Text, body: @escaping @Sendable (CafeRun) throws -> Void)
     -> Scenario

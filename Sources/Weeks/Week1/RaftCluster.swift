@@ -80,19 +80,7 @@ final class RaftCluster {
       let before = claims[node]
       claims[node] = fields
       try claimChanged(node, before, fields)
-      guard let role = RaftState.Role(rawValue: Int(fields[0])) else {
-        throw Violation(
-          .validStatus,
-          seen: "n\(node) reports the invalid role \(fields[0]).",
-          nodes: [node - 1])
-      }
-      try safety.statusChanged(
-        node - 1,
-        to: RaftState(
-          role: role, term: Int(fields[1]), vote: max(0, Int(fields[2])) - 1,
-          leader: max(0, Int(fields[3])) - 1, commitIndex: Int(fields[4]), lastIndex: Int(fields[5]),
-          snapshotIndex: Int(fields[6]),
-          members: UInt64(bitPattern: fields[7])))
+      try safety.statusChanged(node - 1, to: RaftState(fields, of: node))
     case .output(let node, let body): pendingOutputs.append((node, try RaftOutput(wireBytes: body)))
     case .sent, .timerSet, .timerCancelled, .persisted, .replied, .paused, .resumed, .lost, .faultChanged,
       .continued, .weighed, .diskWeighed, .source:
@@ -117,11 +105,7 @@ final class RaftCluster {
           ledgers.append(ledger)
         }
         if let identity, !proposed.contains(identity) {
-          throw Violation(
-            .onlyProposedCommandsAreApplied,
-            seen:
-              "n\(node) applied \(Command(id: identity)) at index \(index), but no client proposed that command.",
-            subjects: [Subject(.entry, index)], nodes: [node - 1])
+          throw Violation(unproposed: identity, appliedAt: index, by: node)
         }
       case .restored(let index, let snapshot):
         try safety.restored(node - 1, index: index)

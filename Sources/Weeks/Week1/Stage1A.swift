@@ -6,7 +6,7 @@ extension Stage {
   /// 1A: leader election (Raft, 5.2).
   static let leaderElection = Stage(
     "1A", "Leader election", needs: [], hours: 5,
-    scenarios: [elect, reelect, majority, seven, tie, heard, idle])
+    scenarios: [elect, reelect, majority, seven, tie, heard, idle], exploration: .leaderElection)
 
   private static let elect = Scenario(
     "1A.elect", "a cluster elects one leader and keeps it", points: 3,

@@ -8,7 +8,7 @@ extension Stage {
     "1B", "Log replication", needs: ["1A"], hours: 9,
     scenarios: [
       agree, followers, leaders, minority, rejoin, concurrent, deaf, behind, budget, copies,
-    ])
+    ], exploration: .logReplication)
 
   private static let agree = Scenario(
     "1B.agree", "all nodes apply the proposed commands in the same order", points: 3, program: "raft",

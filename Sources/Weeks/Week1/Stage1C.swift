@@ -7,7 +7,8 @@ extension Stage {
   /// 1C: persistence (Raft, Figure 2 and 5.4.2).
   static let persistence = Stage(
     "1C", "Persistence", needs: ["1B"], hours: 4,
-    scenarios: [restart, between, votes, figure8, falling, answers, unreliable, churn])
+    scenarios: [restart, between, votes, figure8, falling, answers, unreliable, churn],
+    exploration: .persistence)
 
   private static let restart = Scenario(
     "1C.restart", "one node, a majority, then all nodes crash and restart", points: 3, program: "raft",

@@ -56,8 +56,7 @@ final class SagaClients {
   init(_ trial: Trial, isCalm: Bool) {
     self.trial = trial
     self.isCalm = isCalm
-    rules = SagaRules(
-      steps: SagaStep.allCases.map(\.description), pivot: SagaStep.shipping.rawValue, isCalm: isCalm)
+    rules = SagaRules(isCalm: isCalm)
     run = ServiceRun(
       trial, service: Self.service, client: 2, answerMilliseconds: SagaBounds.answerMilliseconds,
       answered: .serviceAnswersInTime)
@@ -69,16 +68,7 @@ final class SagaClients {
 
   private func observe(_ record: TraceRecord) throws {
     if case .replied(_, _, let request, true, let body) = record { return try hear(body, to: request) }
-    guard case .output(_, let body) = record, let effect = try? SagaEffect(wireBytes: body) else { return }
-    do {
-      try rules.note(
-        SagaRules.Effect(effect.kind), step: effect.action.step.rawValue, saga: effect.action.saga,
-        order: effect.action.order)
-    } catch {
-      var violation = error
-      violation.nodes = [Self.service - 1, effect.action.step.participant.number - 1]
-      throw violation
-    }
+    try rules.observe(record)
   }
 
   // MARK: Clients
@@ -203,8 +193,8 @@ final class SagaClients {
       (.outcome(let id), .noSuchOrder):
       if id == Self.unknown { fallthrough }
       for place in orders.indices where orders[place].id == id {
-        try judge(reply, told: orders[place])
-        try requireSame(reply, as: orders[place])
+        try run.demand(
+          rules.check(reply, about: id, isAccepted: orders[place].isAccepted, earlier: orders[place].outcome))
         orders[place].outcome = reply
       }
     default:
@@ -221,36 +211,6 @@ final class SagaClients {
   }
 
   // MARK: Judging
-
-  private func judge(_ reply: SagaReply, told order: Order) throws {
-    switch reply {
-    case .completed, .cancelled:
-      try run.demand(rules.checkTold(completed: reply == .completed, order: order.id))
-    case .noSuchOrder where order.isAccepted:
-      try run.demand(
-        .violated(
-          Violation(
-            .startedSagasAreDurable,
-            seen:
-              "n\(Self.service) acknowledged the start of \(order.id), but later replied that there is no such order.",
-            subjects: [Subject(.order, order.id)])))
-    default: return
-    }
-  }
-
-  /// An end that was told once is told for good.
-  private func requireSame(_ reply: SagaReply, as order: Order) throws {
-    guard order.hasEnded, reply != order.outcome, let outcome = order.outcome else { return }
-    try run.demand(
-      .violated(
-        Violation(
-          .sagaOutcomeIsFinal,
-          seen: """
-            n\(Self.service) reported \(order.id) as \(ServiceWords.words(outcome)), but later as \
-            \(ServiceWords.words(reply)).
-            """,
-          subjects: [Subject(.order, order.id)])))
-  }
 
   /// All have ended in time, each wholly or not at all.
   private func judgeTheEnd() throws {

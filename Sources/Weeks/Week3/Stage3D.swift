@@ -7,7 +7,7 @@ extension Stage {
   /// 3D: sagas (Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Richardson, "Microservices Patterns", 2018, chapter 4).
   static let saga = Stage(
     "3D", "Sagas", needs: [], hours: 7,
-    scenarios: [calm, refused, slow, between, late, lost, chaos])
+    scenarios: [calm, refused, slow, between, late, lost, chaos], exploration: .saga)
 
   private static let decisionBound: Text =
     "each order completed or cancelled within \(SagaBounds.decisionMilliseconds) ms"

@@ -27,6 +27,11 @@ struct RerunCommand: ParsableCommand {
     }
   }
 
+  /// The name that `lab submit` put into the file's name, if it is still there.
+  private var name: String {
+    submission.firstMatch(of: /([\w-]{1,40})-submission[^\/]*$/).map { String($0.output.1) } ?? "project"
+  }
+
   func run() throws {
     let seed = try Lab.parse(seed: seed) ?? .random(in: .min ... .max)
     let project = Suite.project(named: "project")
@@ -47,7 +52,8 @@ struct RerunCommand: ParsableCommand {
         program: program.path, baseSeed: seed,
         mode: .diagnosis(isSandboxed: bench.isSandboxed, limits: limits))
       return try Rerun.perform(
-        bench.suite.loaded(by: runner), with: runner, seeds: seeds,
+        Suite.project(named: name).written(in: sources.language).loaded(by: runner), with: runner,
+        seeds: seeds,
         on: TestScreen(on: json ? .error : .output))
     }
     if json { try Screen.write(try report.json(), to: .output) }

@@ -51,6 +51,8 @@ struct VerifyCommand: ParsableCommand {
       "With --pictures or --signatures: regenerate those that are missing or out of date. With --mutants or "
         + "--gaps: record which requirements the mutants break."))
   var write = false
+  @Flag(help: "Run the plans of lab explore on the solution or, with --mutants or --variants, on those.")
+  var explore: Bool = false
   @Flag(help: "Print each bound next to the worst value measured for the solution and the variants.")
   var margins = false
   @Flag(
@@ -102,6 +104,9 @@ struct VerifyCommand: ParsableCommand {
   var privateScenarios: String?
 
   func validate() throws {
+    if explore, soak || digests || otherChecks > (mutants ? 1 : 0) {
+      throw ValidationError("--explore can be combined only with --mutants and --variants")
+    }
     if soak, hasOtherCheck {
       throw ValidationError(
         "--soak can be combined only with --variants. Run the other check as a separate command")
@@ -150,6 +155,7 @@ struct VerifyCommand: ParsableCommand {
     (verifier.only, verifier.scenarioNames, verifier.shard) = (only, scenarioNames, shard)
     (verifier.design, verifier.mistakes) = (design, mistakes)
     if design != nil { _ = try verifier.designs(of: suite) }
+    if explore { return try verifier.verifyExploration(suite, base, onMutants: mutants) }
     if soak { return try verifier.verifySoak(suite, base) }
     if digests { return try verifier.printDigests(suite, base, program: program) }
     if mutants { try verifier.verifyMutants(suite, base) }

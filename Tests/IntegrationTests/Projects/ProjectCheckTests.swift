@@ -58,6 +58,10 @@ struct ProjectCheckTests {
     ("project.scenario('x', nodes=65)", 3, "from 1 to 64"),
     ("project.scenario('x', faults=['fire'])", 3, "'partition'"),
     ("project = Project(Server); project.scenario('x')", 3, "checks nothing"),
+    (
+      "from labkit.project.history import ok, write; project.check_linearizability(lambda *_: ok([write(1, 1)]))",
+      4, "no read"
+    ),
     ("project.invariant(totals_are_equal)", 3, "needs a name"),
     ("project.goal('x')(lambda _: None)", 1, "returned None"),
   ])

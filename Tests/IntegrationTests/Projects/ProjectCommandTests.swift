@@ -25,7 +25,7 @@ struct ProjectCommandTests {
     #expect(try project.lab("submit").status == 0)
     let rerun = try project.lab("rerun", "../demo-submission.tar.gz", "--seed", "1")
     #expect(
-      rerun.status == 1 && rerun.screen.contains("project.chaos failed: No backup is ahead"),
+      rerun.status == 1 && rerun.screen.contains("demo.chaos failed: No backup is ahead"),
       "\(rerun.screen)")
   }
 

@@ -17,6 +17,7 @@ from labkit._values import NODE_NAMES, NodeId, Token
 __tracebackhide__ = True
 
 _START, _MESSAGE, _TIMER, _REQUEST, _ENTRY, _DESCRIBE_NODE, _DESCRIBE_VALUE = range(1, 8)
+_FINGERPRINT = 17
 _unpack_header = Struct("5q").unpack_from
 _seek, _write, _tell = result.seek, result.write, result.tell
 
@@ -52,7 +53,7 @@ class Host(ABC):
             body = request[BODY_OFFSET : BODY_OFFSET + length]
             _seek(0)
             if operation > _REQUEST:
-                if operation > _DESCRIBE_VALUE:
+                if _DESCRIBE_VALUE < operation < _FINGERPRINT:
                     return _write(self.ask_project(operation, number, first, second, body))
                 return _write(self._read(operation, number, first, body))
             if operation == _START:
@@ -93,6 +94,11 @@ class Host(ABC):
         node = self.nodes[number][0]
         if operation == _DESCRIBE_NODE:
             return describe_node(node)
+        if operation == _FINGERPRINT:
+            # Its imports would delay every test run.
+            from labkit._host.fingerprint import fingerprint
+
+            return fingerprint(node)
         mark = node.entry(index)
         try:
             return pack_mark(1, mark.term, mark.digest & _wire.MASK) if mark else pack_mark(0, 0, 0)

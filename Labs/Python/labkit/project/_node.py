@@ -8,6 +8,7 @@ from labkit._codec import decode, encode
 from labkit._context import Context
 from labkit._contract import Contract
 from labkit._node import Node
+from labkit._values import Token
 
 ProjectContext: TypeAlias = Context[Any, NoReturn]
 """The context of a project's handlers."""
@@ -31,3 +32,11 @@ class ProjectNode(Node[Any, Any, Any, NoReturn]):
     _contract = Contract(
         decode, encode, _write_reply, _write_output, lambda _: _NO_CLAIMS, has_status=False
     )
+
+    def timer_fired(self, timer: str, context: ProjectContext) -> None:
+        """Handles a timer. A node that sets none can leave it out."""
+        raise _errors.MissingHandlerError("timer_fired", type(self))
+
+    def handle(self, request: Any, token: Token, context: ProjectContext) -> None:
+        """Handles a client's request. A node that gets none can leave it out."""
+        raise _errors.MissingHandlerError("handle", type(self))

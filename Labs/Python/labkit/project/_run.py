@@ -14,6 +14,7 @@ from labkit.project._views import Client, Cluster, Operation, node_number
 from labkit.project.history import Entry
 
 _BEGIN, _CHECK, _NEXT_REQUEST, _RECORD_REPLY, _HISTORY, _FROM_JSON, _TO_JSON = range(8, 15)
+_SAVE_MEMORY, _RESTORE_MEMORY = 15, 16
 
 
 def _kind(value: object) -> str:
@@ -54,13 +55,32 @@ class ProjectRun:
             return pack(_kind(reply))
         if operation == _HISTORY:
             return pack([Maybe(self._entry(each)) for each in self._cluster.operations])
+        if operation == _SAVE_MEMORY:
+            return pack(self._save_memory())
+        if operation == _RESTORE_MEMORY:
+            memories, replies = self._saved[first]
+            self._memories = deepcopy(memories)
+            for each, reply in zip(self._cluster.operations, replies, strict=True):
+                each.reply = reply
+            return b""
         return self._convert(operation, body)
+
+    def _save_memory(self) -> int:
+        from labkit._host.fingerprint import fingerprint
+
+        memory = (self._memories, [each.reply for each in self._cluster.operations])
+        number = self._saved_ids.setdefault(fingerprint(memory), len(self._saved))
+        if number == len(self._saved):
+            self._saved.append(deepcopy(memory))
+        return number
 
     def _begin(self, count: int) -> bytes:
         project = self._project
         self._cluster: Cluster[Any] = Cluster(list(NODE_NAMES[1 : count + 1]))
         self._memories = [deepcopy(check.memory) for check in project._checks]
         self._up_mask = None
+        self._saved: list[tuple[list[object], list[object]]] = []
+        self._saved_ids: dict[bytes, int] = {}
         checks = [(check.name, check.is_goal) for check in project._checks]
         return pack((checks, project._scenarios, project._history_models))
 

@@ -61,6 +61,10 @@ private struct Finding: Decodable {
 
   func text(in layout: SourceLayout, of suite: Suite) -> Text {
     let start = Text(verbatim: "\(layout.sourceFolder)\(path):\(line): ")
+    if ForbiddenKind(rawValue: kind) == .randomness, suite.kind == .project {
+      return start
+        + "a run with `\(subject)` cannot be repeated. Use `context.randint` in a node, and `client.randint` in the workload."
+    }
     if let forbidden = ForbiddenKind(rawValue: kind) {
       return start
         + "a node may not use `\(subject)`: \(forbidden.reason). Instead: \(Self.cure(for: forbidden))."

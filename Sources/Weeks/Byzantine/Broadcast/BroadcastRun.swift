@@ -7,20 +7,19 @@ import WeekSupport
 final class BroadcastRun {
   let nodes: FaultyNodes<BroadcastValue, BroadcastMessage>
   private var trial: Trial { nodes.trial }
-  /// What the correct origins were asked to broadcast, in order.
-  private var requested: [BroadcastValue] = []
-  private var delivered: [(node: Int, what: BroadcastValue)] = []
+  private var rules: BroadcastRules
   /// How many broadcasts each origin has started.
   private var counts: [NodeID: Int] = [:]
 
   init(_ trial: Trial, liars: Int) throws {
     nodes = try FaultyNodes(trial, faulty: trial.randomMembers(liars))
+    rules = BroadcastRules(faulty: nodes.faulty)
     trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in
-      guard case .output(let node, let body) = record, ByzantineDescriptions().isShown(output: body),
-        case .output(let what) = try Observation<BroadcastValue, BroadcastMessage>(wireBytes: body)
-      else { return }
-      try check(what, at: node)
+      try rules.observe(record)
+      if let origin = rules.delivered.last?.what.id.origin, nodes.faulty.contains(origin) {
+        self.trial.reachSituation()
+      }
     }
   }
 
@@ -34,7 +33,7 @@ final class BroadcastRun {
     trial.setAllLinks(LinkProfile())
     try trial.always {
       try trial.advance(milliseconds: 1_000 * ByzantineBounds.deliverySeconds)
-      for request in requested {
+      for request in rules.requested {
         guard let node = missing(request.id) else { continue }
         throw Violation(
           .validity,
@@ -42,7 +41,7 @@ final class BroadcastRun {
             "\(request.id.origin) is correct and broadcast \(request.id), but \(node) has not delivered it after \(ByzantineBounds.deliverySeconds) s.",
           subjects: [Subject(.request, request.id)], at: [node, request.id.origin])
       }
-      for (first, what) in delivered where requiresTotality {
+      for (first, what) in rules.delivered.map({ ($0.node, $0.what) }) where requiresTotality {
         guard let node = missing(what.id) else { continue }
         throw Violation(
           .totality,
@@ -59,38 +58,14 @@ final class BroadcastRun {
     counts[origin, default: 0] += 1
     let id = BroadcastID(origin: origin, number: trial.isExtended ? counts[origin, default: 0] : index + 1)
     let request = BroadcastValue(id, value: BroadcastLie.values[0])
-    if nodes.correct.contains(origin), nodes.ask(request, at: origin) != nil { requested.append(request) }
+    if nodes.correct.contains(origin), nodes.ask(request, at: origin) != nil {
+      rules.requested.append(request)
+    }
     if !lies.isEmpty { trial.choices.element(of: lies).tell(about: id, through: nodes) }
     try trial.advance(milliseconds: trial.choices.next(in: 1...60))
   }
 
   private func missing(_ id: BroadcastID) -> NodeID? {
-    nodes.correct.first { node in !delivered.contains { $0.node == node.number && $0.what.id == id } }
-  }
-
-  private func check(_ what: BroadcastValue, at node: Int) throws {
-    let earlier = delivered.filter { $0.what.id == what.id }
-    delivered.append((node, what))
-    if nodes.faulty.contains(what.id.origin) { trial.reachSituation() }
-    if earlier.contains(where: { $0.node == node }) {
-      throw Violation(
-        .broadcastIntegrity,
-        seen: "n\(node) delivered \(what.id) twice.",
-        subjects: [Subject(.request, what.id)], at: [NodeID(node)])
-    }
-    if !nodes.faulty.contains(what.id.origin), !requested.contains(what) {
-      throw Violation(
-        .broadcastIntegrity,
-        seen:
-          "n\(node) delivered \"\(what.value)\" for \(what.id), but the correct node \(what.id.origin) never broadcast that.",
-        subjects: what.subjects, at: [NodeID(node)])
-    }
-    if let other = earlier.first(where: { $0.what != what }) {
-      throw Violation(
-        .broadcastAgreement,
-        seen:
-          "For \(what.id), n\(other.node) delivered \"\(other.what.value)\" and n\(node) delivered \"\(what.value)\".",
-        subjects: what.subjects + [Subject(.value, other.what.value)], at: [NodeID(node), NodeID(other.node)])
-    }
+    nodes.correct.first { node in !rules.delivered.contains { $0.node == node.number && $0.what.id == id } }
   }
 }

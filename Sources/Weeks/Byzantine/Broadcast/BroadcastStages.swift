@@ -19,7 +19,7 @@ extension Stage {
         lies: [.equivocate, .withhold]),
       broadcast("BA.chaos", "f nodes use every lie on a slow network", points: 4, isSlow: true)
         .extended(clusterSizes: extendedSizes),
-    ])
+    ], exploration: .broadcast(isReliable: false))
 
   /// BB: Bracha's reliable broadcast.
   static let reliableBroadcast: Stage = Stage(
@@ -36,7 +36,7 @@ extension Stage {
       ).extended(oneIn: 8, clusterSizes: extendedSizes),
       broadcast("BB.chaos", "f nodes use every lie on a slow network", points: 6, isSlow: true)
         .extended(clusterSizes: extendedSizes),
-    ])
+    ], exploration: .broadcast(isReliable: true))
 
   private static func broadcast(
     _ id: String, _ title: Text, points: Int, seeds: Int = 100, sizes: [Int] = [4, 7], liars: Int? = nil,

@@ -1,7 +1,7 @@
 /// Every entry that any log held, by index and term.
-struct EntryTable: Sendable {
+struct EntryTable: Hashable, Sendable {
   /// An entry as it was first seen.
-  struct Record: Sendable {
+  struct Record: Hashable, Sendable {
     var term: Int
     var digest: UInt64
     /// The term of the entry before it, or that of `EntryMark.unseen`.
@@ -35,6 +35,12 @@ struct EntryTable: Sendable {
       case .spilled(let position): spilled[position] = newValue
       }
     }
+  }
+
+  /// Forgets which node held each entry first.
+  mutating func forgetHolders() {
+    for index in firsts.indices { firsts[index].node = min(0, firsts[index].node) }
+    for index in spilled.indices { spilled[index].node = 0 }
   }
 
   /// Where the entry of that index and term is recorded, or nil after recording it as new.

@@ -6,7 +6,7 @@ import Checkers
 /// entries do is learned from leaders, who show other members in the very step in which they append one.
 extension RaftSafety {
   /// An entry that changed the members.
-  struct MembershipEntry: Sendable {
+  struct MembershipEntry: Hashable, Sendable {
     let index: Int
     let term: Int
     let members: UInt64

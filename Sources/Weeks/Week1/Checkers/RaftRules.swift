@@ -162,14 +162,16 @@ extension RaftSafety {
       let offset = index - first
       if offset < marks.count, marks[offset] == mark { continue }
       if let known = members[node].committedLoss, known.entry.shownTerm <= committed.shownTerm { continue }
-      members[node].committedLoss = (index, committed)
+      members[node].committedLoss = CommittedLoss(index: index, entry: committed)
     }
   }
 
   /// A node in an older term may follow its leader and drop what a leader of a newer term, which it has not heard of,
   /// commits without it.
   private mutating func checkCommittedLoss(_ node: Int, _ state: RaftState) throws(Violation) {
-    guard let (index, entry) = members[node].committedLoss.take(), entry.shownTerm <= state.term else {
+    guard let (index, entry) = members[node].committedLoss.take().map({ ($0.index, $0.entry) }),
+      entry.shownTerm <= state.term
+    else {
       return
     }
     let violation = Violation(

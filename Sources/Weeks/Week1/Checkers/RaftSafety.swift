@@ -5,7 +5,7 @@ import Checkers
 /// Show each step of a node in this order: `logChanged` if its log changed, `statusChanged` if its status or its log
 /// changed, then its outputs with `restored` and `applied`. What a node shows right after it starts counts as a step.
 /// Nodes are counted from 0 here, and from n1 in evidence. After a violation the checker is of no further use.
-public struct RaftSafety: Sendable {
+public struct RaftSafety: Hashable, Sendable {
   /// The number of nodes.
   public let nodes: Int
 
@@ -69,7 +69,7 @@ public struct RaftSafety: Sendable {
       let voteTerm = members[node].latestVoteTerm
       if voteTerm >= 0, let vote = terms[voteTerm]?.votes[node] {
         terms[voteTerm]!.votes[node] = -1
-        terms[voteTerm]!.doubtfulVotes.append((node, vote))
+        terms[voteTerm]!.doubtfulVotes.append(DoubtfulVote(node: node, vote: vote))
       }
       members[node].promisedTerm = members[node].earlierPromisedTerm
       members[node].snapshotOnDisk = members[node].earlierSnapshotOnDisk
@@ -178,7 +178,7 @@ public struct RaftSafety: Sendable {
   // MARK: - Records
 
   /// What is known of a node.
-  struct Member: Sendable {
+  struct Member: Hashable, Sendable {
     /// The latest status, with the volatile part forgotten at a crash.
     var shown = RaftState()
     /// The highest term that the node acted in, which it may not forget in a crash.
@@ -199,7 +199,7 @@ public struct RaftSafety: Sendable {
     var lostIndex = 0
     var lostTerm = 0
     /// A committed entry that the log lost since the latest status.
-    var committedLoss: (index: Int, entry: CommittedEntry)?
+    var committedLoss: CommittedLoss?
     /// The last index that the state machine reached in this boot, or -1.
     var lastApplied = -1
     /// What the log's snapshot covered when the process started.
@@ -222,17 +222,27 @@ public struct RaftSafety: Sendable {
     }
   }
 
+  struct CommittedLoss: Hashable, Sendable {
+    let index: Int
+    let entry: CommittedEntry
+  }
+
+  struct DoubtfulVote: Hashable, Sendable {
+    let node: Int
+    let vote: Int
+  }
+
   /// What was shown of a term.
-  struct TermRecord: Sendable {
+  struct TermRecord: Hashable, Sendable {
     var leader = -1
     /// The vote of each node, or -1.
     var votes: ContiguousArray<Int>
     /// Votes that a crash may have kept from the disk.
-    var doubtfulVotes: [(node: Int, vote: Int)] = []
+    var doubtfulVotes: [DoubtfulVote] = []
   }
 
   /// A committed entry, and the term in which a node first showed that it is.
-  struct CommittedEntry: Sendable {
+  struct CommittedEntry: Hashable, Sendable {
     var mark: EntryMark
     var shownTerm: Int
     /// The leader that committed it by counting replicas although it is from an earlier term, if one did.
@@ -240,7 +250,7 @@ public struct RaftSafety: Sendable {
   }
 
   /// What state machines applied at an index.
-  struct AppliedEntry: Sendable {
+  struct AppliedEntry: Hashable, Sendable {
     var node: Int
     var term: Int
     var command: UInt64?

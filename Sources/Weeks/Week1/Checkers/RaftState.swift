@@ -1,5 +1,5 @@
 /// What a Raft node shows of itself.
-public struct RaftState: Equatable, Sendable {
+public struct RaftState: Hashable, Sendable {
   /// The part that a node plays (Raft, 5.1); a pre-candidate (Raft thesis, 9.6) counts as a follower.
   public enum Role: Int, Sendable {
     case follower, candidate, leader, preCandidate
@@ -35,7 +35,7 @@ public struct RaftState: Equatable, Sendable {
 }
 
 /// What identifies a log entry beside its index: its term, and a digest of its content.
-public struct EntryMark: Equatable, Sendable {
+public struct EntryMark: Hashable, Sendable {
   public var term: Int
   public var digest: UInt64
 

@@ -3,7 +3,7 @@ import Checkers
 /// Whether sagas go forward step by step, go back in reverse order, and end wholly done or wholly undone: judged by what
 /// happens at those who take part (Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Richardson, "Microservices Patterns", 2018,
 /// chapter 4).
-public struct SagaRules: Sendable {
+public struct SagaRules: Hashable, Sendable {
   /// What happens to a step.
   public enum Effect: Sendable {
     /// It is being done.
@@ -19,7 +19,7 @@ public struct SagaRules: Sendable {
     case cannotBeUndone
   }
 
-  private struct Saga: Sendable {
+  private struct Saga: Hashable, Sendable {
     let order: String
     /// The last effect on each step that there was one on.
     var steps: [Effect?]

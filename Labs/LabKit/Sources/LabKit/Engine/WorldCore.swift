@@ -54,11 +54,11 @@
   let boxes: [NodeBox]
   let messages: MessageSlots
   let names: NameTable
-  @exclusivity(unchecked) private(set) var processes: [Process]
-  @exclusivity(unchecked) private var links: [LinkProfile]
+  @exclusivity(unchecked) var processes: [Process]
+  @exclusivity(unchecked) var links: [LinkProfile]
   @exclusivity(unchecked) private var cuts: [Bool]
   @exclusivity(unchecked) private var linkCounts: [Int32]
-  @exclusivity(unchecked) private var queue = EventQueue()
+  @exclusivity(unchecked) var queue = EventQueue()
   /// The number of the timer event that was put in last, by which one that counts no more is told.
   @exclusivity(unchecked) private var lastGeneration: Int32 = 0
   private var requests: [(body: [UInt8], token: Token)?] = []
@@ -81,7 +81,7 @@
   @exclusivity(unchecked) private var weighsMessages = false
   @exclusivity(unchecked) private(set) var notesSources = false
   /// The messages that are treated as their links say, in order; nil for all of them.
-  @exclusivity(unchecked) private var extraordinary: [LinkMessage]?
+  @exclusivity(unchecked) var extraordinary: [LinkMessage]?
   /// What a branch lets happen out of turn, in order, and after which handler the first of it is due.
   @exclusivity(unchecked) private var turns: [(handler: Int, turn: Turn)] = []
   @exclusivity(unchecked) private var nextTurn = Int.max
@@ -92,8 +92,10 @@
   var willCall: ((Int, Int) -> Void)?
   /// Reports each handler of a replay.
   @exclusivity(unchecked) var inspector: Inspector?
-  /// Once it is set, no further event runs: a trap that follows would hide the cause.
-  @exclusivity(unchecked) private var hasBrokenInvariant: Bool = false
+  /// Whether queued events no longer run: in manual mode, and after a failed invariant, whose cause a later trap would hide.
+  @exclusivity(unchecked) var isHalted: Bool = false
+  /// In manual mode, the event that is next or running.
+  @exclusivity(unchecked) var scripted: ScriptedEvent?
   /// Runs a project's own checks.
   @exclusivity(unchecked) var monitor: ProjectMonitor?
   /// Handed the trace so far whenever it has grown long, so that a long advance needs no long memory.
@@ -266,7 +268,8 @@
     defer { hasReplied = false }
     if try tellNextHit() { return .watch }
     if stopsOnReply && hasReplied { return .reply }
-    while !hasBrokenInvariant {
+    if isHalted, let scripted { try runScripted(scripted) }
+    while !isHalted {
       if calls >= nextTurn { takeTurns() }
       guard let event = queue.popFirst(until: time) else { break }
       if event.time > now {
@@ -330,7 +333,7 @@
     trace.wire.byte(isCutShort ? 1 : 0)
   }
 
-  private func run(_ event: PendingEvent) throws {
+  func run(_ event: PendingEvent) throws {
     let index = Int(event.node) - 1
     switch event.kind {
     case .timer:
@@ -371,7 +374,7 @@
       trace.wire.integer(token.operation)
       processes[index].openRequests.insert(token.operation)
       callsBeforeSecond += Self.callsOfRequest
-      try call(index, .request(monitor == nil ? body : DescribedBody(wireBytes: body).bytes, token))
+      try call(index, .request(requestBody(in: body), token))
     }
   }
 
@@ -388,10 +391,13 @@
     hasOutput = false
     processes[index].events += 1
     willCall?(index + 1, calls)
-    let environment = HandlerEnvironment(
+    var environment = HandlerEnvironment(
       uptimeMicroseconds: processes[index].uptime(at: now),
       wallMicroseconds: 1_700_000_000_000_000 + now + processes[index].wallOffsetMicroseconds,
       randomSeed: key(4, index, processes[index].events), notesSources: notesSources)
+    if isHalted, let scripted {
+      environment = scripted.clock.environment(of: index + 1, notesSources: notesSources)
+    }
     let statusBefore = processes[index].status
     result.removeAll()
     inspector?.willCall()
@@ -426,7 +432,7 @@
     guard stopped.isEmpty, let failure = try monitor?.checkInvariants(in: self) else { return }
     trace.append(.output, node: index + 1)
     trace.wire.raw(failure)
-    hasBrokenInvariant = true
+    isHalted = true
   }
 
   /// Lets the next effects of a stopped handler take place.
@@ -462,6 +468,10 @@
 
   /// How many effects take place: all of them, unless a crash between two of them is armed and due.
   private func effectCount(_ index: Int) -> Int {
+    if isHalted, let count = scripted?.effectsBeforeCrash {
+      processes[index].armedHandler = -1
+      return min(max(0, count), result.effects.count)
+    }
     guard processes[index].armedHandler > 0,
       result.effects.contains(where: { if case .persist = $0 { true } else { false } })
     else { return result.effects.count }
@@ -601,7 +611,12 @@
 
   // MARK: Requests
 
-  private func store(_ body: [UInt8], _ token: Token) -> Int32 {
+  /// A project's requests come with their descriptions.
+  func requestBody(in sent: [UInt8]) throws -> [UInt8] {
+    monitor == nil ? sent : try DescribedBody(wireBytes: sent).bytes
+  }
+
+  func store(_ body: [UInt8], _ token: Token) -> Int32 {
     if let slot = freeRequests.popLast() {
       requests[Int(slot)] = (body, token)
       return slot

@@ -205,6 +205,7 @@ struct Server {
   private let note: HostNote?
   private let stopsBeforeHandler: Int
   var world: WorldCore?
+  var stepper: Stepper?
   var node: HostedNode?
   var nodeNumber = 0
   var calls = 0
@@ -245,9 +246,17 @@ struct Server {
       if let world, let monitor = world.monitor {
         return try monitor.answer(&reader, in: world, into: &writer)
       }
+      note?.beginActivity([ProjectActivity.setup.rawValue, 0])
+      defer { note?.endActivity() }
       // Before the first world, only the manifest can be asked for.
       return writer.coded(
         try program(ProjectManifest.program).makeProjectCode?().begin(nil) ?? ProjectManifest())
+    }
+    if tag == ExplorationQuery.frameTag, let world {
+      writer.byte(tag)
+      let stepper = self.stepper ?? Stepper(world)
+      self.stepper = stepper
+      return try stepper.answer(&reader, into: &writer)
     }
     switch HostRequest(rawValue: tag) {
     case .makeWorld:
@@ -279,7 +288,7 @@ struct Server {
       }
       self.world?.willCall = nil
       self.world?.flush = nil
-      self.world = world
+      (self.world, stepper) = (world, nil)
     case .run:
       guard let world else { throw WireError.malformed(what: "no world", offset: 0) }
       for _ in 0..<(try reader.count()) { try world.perform(try WorldCommand(from: &reader)) }

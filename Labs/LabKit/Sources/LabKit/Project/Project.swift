@@ -13,14 +13,14 @@ public final class Project<N: ProjectNode>: AnyProject {
   @usableFromInline var checks: [Check] = []
   @usableFromInline let program: NodeProgram
   /// A closure, so that it is specialised for the node's type.
-  @usableFromInline let copyNodes: (ProjectCluster<N>) -> Void
+  @usableFromInline let swapNodes: (ProjectCluster<N>) -> Void
   private(set) var makeRequest: (ProjectClient<N>) -> N.Request? = { _ in nil }
   private(set) var makeEntry: (N.Request, N.Reply?) -> ProjectHistoryEntry? = { _, _ in nil }
 
   /// Creates a project whose nodes are all of one type.
   @inlinable public init(_ type: N.Type) {
     program = NodeProgram("", type)
-    copyNodes = { $0.copyNodes() }
+    swapNodes = { $0.swapNodes() }
     super.init()
   }
 

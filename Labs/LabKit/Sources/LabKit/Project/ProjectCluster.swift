@@ -9,6 +9,7 @@ public final class ProjectCluster<N: ProjectNode> {
   /// The true time since the run began, which no node knows.
   public var now: Duration { .microseconds(world.now) }
 
+  /// Between checks, it holds placeholders.
   @exclusivity(unchecked) @usableFromInline var running: [N] = []
   @usableFromInline let hosts: [LocalNode<N>]
   /// A bit per node that is up; the lowest is n1's.
@@ -23,7 +24,8 @@ public final class ProjectCluster<N: ProjectNode> {
 
   /// A node; nil if it is down.
   @inlinable public subscript(id: NodeID) -> N? {
-    id.number >= 1 && upMask >> (id.number - 1) & 1 == 1 ? hosts[id.number - 1].node : nil
+    id.number >= 1 && upMask >> (id.number - 1) & 1 == 1
+      ? running[(upMask & (1 << (id.number - 1) - 1)).nonzeroBitCount] : nil
   }
 
   /// What a node has persisted, whether it is up or down.
@@ -52,10 +54,16 @@ public final class ProjectCluster<N: ProjectNode> {
     return false
   }
 
-  /// Makes `nodes` those of `upMask`.
-  @inlinable func copyNodes() {
-    running.removeFew()
-    for index in hosts.indices where upMask >> index & 1 == 1 { running.append(hosts[index].node) }
+  /// Moves the nodes of `upMask` into `nodes`, or back. Copying them would take longer than most handlers.
+  @inlinable func swapNodes() {
+    if running.count != upMask.nonzeroBitCount {
+      running = Array(repeating: hosts[0].node, count: upMask.nonzeroBitCount)
+    }
+    var position = 0
+    for index in hosts.indices where upMask >> index & 1 == 1 {
+      swap(&running[position], &hosts[index].node)
+      position += 1
+    }
   }
 }
 

@@ -11,6 +11,7 @@ final class ForeignRuntime {
     case message, timer, request
     case entry, describeNode, describeValue
     case beginProject, check, nextRequest, recordReply, history, fromJSON, toJSON
+    case saveMemory, restoreMemory, fingerprint
   }
 
   private static let headerWords: Int = 9

@@ -43,6 +43,10 @@ final class ForeignProjectCode: ProjectCode {
     return isDescribed ? ForeignData(kind: kind, bytes: reply).summary : ""
   }
 
+  func saveMemory() throws -> Int { try call(.saveMemory) }
+
+  func restoreMemory(_ id: Int) { _ = ForeignRuntime.current?.call(.restoreMemory, id) }
+
   func history() throws -> [ProjectHistoryEntry?] { try call(.history) }
 
   func request(fromJSON json: [UInt8]) throws -> DescribedBody { try call(.fromJSON, body: json) }

@@ -1,5 +1,11 @@
 /// Runs the closures of a `Project` in Swift.
 final class NativeProjectCode<N: ProjectNode>: ProjectCode {
+  private struct Memory: Hashable {
+    let checks: [AnyHashable?]
+    let replies: [N.Reply?]
+  }
+
+  private var saved: ValueInterner<Memory> = ValueInterner()
   private let project: Project<N>
   private let json: ProjectJSON
   /// Nil in a live cluster, which has no run.
@@ -20,12 +26,8 @@ final class NativeProjectCode<N: ProjectNode>: ProjectCode {
   func firstFailure(among checks: [Int], in world: WorldCore, willRun: (Int) -> Void) -> ProjectFailure? {
     guard let cluster else { return nil }
     cluster.upMask = world.upMask
-    project.copyNodes(cluster)
-    defer {
-      // While a copy exists, the next handler would have to copy the node's collections before changing them.
-      cluster.upMask = 0
-      project.copyNodes(cluster)
-    }
+    project.swapNodes(cluster)
+    defer { project.swapNodes(cluster) }
     for index in checks {
       willRun(index)
       // A violation counts even if the check forgot to return it.
@@ -53,6 +55,15 @@ final class NativeProjectCode<N: ProjectNode>: ProjectCode {
       cluster.operations[operation - 1].reply = reply
     }
     return isDescribed ? reply.words : ""
+  }
+
+  func saveMemory() -> Int {
+    saved.id(of: Memory(checks: memories, replies: cluster?.operations.map(\.reply) ?? []))
+  }
+
+  func restoreMemory(_ id: Int) {
+    memories = saved.values[id].checks
+    for (index, reply) in saved.values[id].replies.enumerated() { cluster?.operations[index].reply = reply }
   }
 
   func history() -> [ProjectHistoryEntry?] {

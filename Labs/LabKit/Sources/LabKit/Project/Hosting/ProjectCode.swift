@@ -9,6 +9,10 @@ protocol ProjectCode: AnyObject {
   func nextRequest(_ turn: ProjectTurn, isDescribed: Bool) throws -> ProjectCall?
   /// Records a reply, unless no client is waiting and `operation` is nil. Returns its text if `isDescribed`.
   func record(reply: [UInt8], to operation: Int?, isDescribed: Bool) throws -> String
+  /// Saves the invariants' memories and the replies. Equal ones get the same id, counted from 0.
+  func saveMemory() throws -> Int
+  /// Puts back what was saved.
+  func restoreMemory(_ id: Int)
   /// An entry per operation.
   func history() throws -> [ProjectHistoryEntry?]
   /// The encoded request or, if there are no bytes, a text that says what is wrong with the JSON.

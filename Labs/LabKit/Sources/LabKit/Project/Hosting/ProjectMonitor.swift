@@ -31,6 +31,17 @@ final class ProjectMonitor {
     return try WireCodec.encode(failure)
   }
 
+  /// Checks the invariants in a state of a search. Returns the id of their new memory, or nil if one does not hold.
+  func memory(after call: InvariantCall, in world: WorldCore) throws -> Int? {
+    // The first call saves the initial memory as 0.
+    if call.memory == 0 { _ = try code.saveMemory() }
+    code.restoreMemory(call.memory)
+    for (operation, reply) in call.replies {
+      _ = try code.record(reply: reply, to: operation, isDescribed: false)
+    }
+    return try firstFailure(among: invariants, in: world) == nil ? code.saveMemory() : nil
+  }
+
   private func firstFailure(among checks: [Int], in world: WorldCore) throws -> ProjectFailure? {
     defer { note?.endActivity() }
     return try code.firstFailure(among: checks, in: world) { note?.beginActivity(labels[$0]) }
@@ -48,7 +59,8 @@ final class ProjectMonitor {
     case .manifest: writer.coded(manifest)
     case .nextRequest:
       note?.beginActivity(Self.label(.workload))
-      writer.coded(try code.nextRequest(reader.coded(), isDescribed: world.notesSources))
+      writer.coded(
+        try code.nextRequest(ProjectTurn(wireBytes: reader.array()), isDescribed: world.notesSources))
     case .goals:
       let goals = manifest.checks.indices.filter { manifest.checks[$0].isGoal }
       writer.coded(try goals.compactMap { try firstFailure(among: [$0], in: world) })

@@ -65,7 +65,7 @@
 }
 
 /// A client's chance to send a request.
-@_spi(Checker) public struct ProjectTurn: Codable, Sendable {
+@_spi(Checker) public struct ProjectTurn: Codable, WireValue {
   let scenario: String
   let client: Int
   let number: Int
@@ -81,6 +81,21 @@
     self.node = node
     self.seed = seed
     self.isFinal = isFinal
+  }
+
+  /// Reads what `write(to:)` wrote.
+  public init(from reader: inout WireReader) throws(WireError) {
+    try self.init(
+      scenario: reader.text(), client: reader.integer(), number: reader.integer(), node: reader.integer(),
+      seed: reader.integer(),
+      isFinal: reader.byte() != 0)
+  }
+
+  /// Writes the bytes that `Codable` would, but faster.
+  public func write(to writer: inout WireWriter) {
+    writer.text(scenario)
+    for value in [client, number, node, seed] { writer.integer(value) }
+    writer.byte(isFinal ? 1 : 0)
   }
 }
 
@@ -138,5 +153,5 @@
 /// The code outside handlers that a program may be running when it traps or hangs.
 @_spi(Checker) public enum ProjectActivity: UInt8, Sendable {
   case invariant = 1
-  case goal, workload, history
+  case goal, workload, history, setup
 }

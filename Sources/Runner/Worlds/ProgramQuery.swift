@@ -2,7 +2,15 @@
 import Localization
 import Platform
 
-extension ProjectQuery {
+/// A question that a program answers with one frame.
+private protocol ProgramQuery: RawRepresentable<UInt8> {
+  static var frameTag: UInt8 { get }
+}
+
+extension ProjectQuery: ProgramQuery {}
+extension ExplorationQuery: ProgramQuery {}
+
+extension ProgramQuery {
   fileprivate func frame(with argument: some Encodable) throws -> [UInt8] {
     var writer = WireWriter()
     writer.bytes = [Self.frameTag, rawValue]
@@ -27,10 +35,23 @@ extension Trial {
   @_spi(Checker) public func ask<Answer: Decodable>(_ query: ProjectQuery, _ argument: some Encodable = 0)
     throws -> Answer
   {
+    try exchange(query, argument)
+  }
+
+  /// Sends a request of `lab explore`.
+  @_spi(Checker) public func ask<Answer: Decodable>(
+    explorer query: ExplorationQuery, _ argument: some Encodable
+  ) throws -> Answer {
+    try exchange(query, argument)
+  }
+
+  private func exchange<Query: ProgramQuery, Answer: Decodable>(_ query: Query, _ argument: some Encodable)
+    throws -> Answer
+  {
     guard let world = world as? TogetherWorld else {
       throw LabError(translatable: "a project's invariants need all nodes in one process")
     }
-    return try ProjectQuery.answer(in: world.exchange(query.frame(with: argument)))
+    return try Query.answer(in: world.exchange(query.frame(with: argument)))
   }
 }
 
@@ -52,6 +73,7 @@ extension HostedProcess {
     case .goal: "in the goal \"\(name)\""
     case .workload: "in the workload"
     case .history: "in the function that translates the history"
+    case .setup: "while it declared the project"
     case nil: nil
     }
   }
