@@ -5,7 +5,7 @@ import Runner
 /// Searches the phases of one plan with a running program.
 struct PlanSearch {
   private(set) var result: PlanResult
-  /// The way to a violation, and how the program ended if that was the violation.
+  /// The path to a violation, and how the program ended if that was the violation.
   private(set) var found: (script: EventScript, steps: Int, trouble: Text?)?
 
   private let explorer: StageExplorer
@@ -17,7 +17,7 @@ struct PlanSearch {
   }
 
   mutating func run(_ trial: Trial) throws {
-    let table = TransitionTable(trial)
+    let table = TransitionTable(trial, isSelfChecked: explorer.exploration.isSelfChecked)
     defer { result.handlerCalls = table.oracle.handlerCalls }
     do { try searchPhases(trial, table) } catch let stopped as SearchStopped {
       result.reason = stopped.reason
@@ -37,7 +37,7 @@ struct PlanSearch {
     }
     let phases = plan.approach + [plan.search]
     let spaces = phases.map {
-      ClusterSpace($0, table: table, monitors: monitors, isSelfChecked: exploration.isSelfChecked)
+      ClusterSpace($0, table: table, monitors: monitors)
     }
     var (state, transitions) = try spaces[0].boot(setup: plan.setup)
     var steps = 0
@@ -73,6 +73,8 @@ struct PlanSearch {
     case .limitReached:
       throw SearchStopped(
         reason: "It reached the limit on states. Raise that with --max-states, or lower the bounds.")
+    case .exhausted where search.count == 1:
+      (result.outcome, result.reason) = (.notExercised, "No step is possible within the bounds.")
     case .exhausted where hasReachedGoal: result.outcome = .complete
     case .exhausted:
       result.outcome = .notExercised

@@ -30,18 +30,16 @@ final class ClusterSpace: StateSpace {
   private let phase: SearchPhase
   private let table: TransitionTable
   private let monitors: MonitorTable
-  private let isSelfChecked: Bool
   /// A bit per node.
   private let active: UInt64
   private let crashable: UInt64
   /// By monitor.
   private var options: [Options?] = []
 
-  init(_ phase: SearchPhase, table: TransitionTable, monitors: MonitorTable, isSelfChecked: Bool) {
+  init(_ phase: SearchPhase, table: TransitionTable, monitors: MonitorTable) {
     self.phase = phase
     self.table = table
     self.monitors = monitors
-    self.isSelfChecked = isSelfChecked
     firstMessage = firstNode + table.nodeCount
     active = phase.activeNodes?.reduce(0) { $0 | 1 << ($1 - 1) } ?? .max
     crashable = phase.crashableNodes?.reduce(0) { $0 | 1 << ($1 - 1) } ?? .max
@@ -139,7 +137,7 @@ final class ClusterSpace: StateSpace {
     for index in firstMessage..<state.count where index == firstMessage || state[index] != state[index - 1] {
       let node = table.receivers[Int(state[index])]
       try offer(state[index], at: node, spending: nil, removing: index)
-      try offer(state[index], at: node, spending: duplicates)
+      if table.crossesNetwork[Int(state[index])] { try offer(state[index], at: node, spending: duplicates) }
     }
     for (input, bound) in options.requests {
       let node = table.receivers[Int(input)]
@@ -173,7 +171,7 @@ final class ClusterSpace: StateSpace {
         state[Self.monitor], after: transition.observation, mayLearn: mayLearn)
     else { throw Unknown() }
     state[Self.monitor] = monitor
-    guard isSelfChecked else { return }
+    guard table.isSelfChecked else { return }
     guard
       let memory = try monitors.memory(
         state[Self.memory], after: transition.observation, nodes: state[firstNode..<firstMessage],

@@ -25,15 +25,21 @@ extension NodeStep {
 
   /// The steps in which time passes at the node: up to the next firing that others can notice and, if the later ones only repeat
   /// its messages, up to the first that does something else. So a design that counts ticks needs no more steps than any other.
-  func timerSteps(crashes: Bool) throws -> [NodeStep] {
-    try state.dueTimers.flatMap { first in
-      try noticeableFirings(startingWith: first).flatMap {
+  ///
+  /// With `showsFields`, invariants read the node's fields, so the first firing that only changes those is a step too.
+  func timerSteps(crashes: Bool, showsFields: Bool) throws -> [NodeStep] {
+    let all = try state.dueTimers.flatMap { first in
+      try noticeableFirings(startingWith: first, showsFields: showsFields).flatMap {
         try $0.before.steps(handling: .timer(name: $0.timer), crashes: crashes)
       }
     }
+    // Once the program has ended, no other step can be checked.
+    return all.first(where: \.hasEndedProgram).map { [$0] } ?? all
   }
 
-  private func noticeableFirings(startingWith first: String) throws -> [(before: NodeStep, timer: String)] {
+  private func noticeableFirings(startingWith first: String, showsFields: Bool) throws -> [(
+    before: NodeStep, timer: String
+  )] {
     var firings: [(before: NodeStep, timer: String)] = []
     var silentChange: (before: NodeStep, timer: String)?
     var (step, next, repeated, retries): (NodeStep, String?, [Envelope]?, Int) = (self, first, nil, 0)
@@ -53,7 +59,7 @@ extension NodeStep {
       }
       (step.sent, next) = ([], step.state.dueTimers.first)
     }
-    return firings.isEmpty ? [silentChange].compactMap(\.self) : firings
+    return firings.isEmpty || showsFields ? [silentChange].compactMap(\.self) + firings : firings
   }
 }
 

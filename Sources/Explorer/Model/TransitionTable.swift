@@ -27,10 +27,14 @@ final class TransitionTable {
 
   let oracle: ProgramOracle
   let nodeCount: Int
+  /// Whether the program has invariants of its own.
+  let isSelfChecked: Bool
   private(set) var transitions: [Transition] = []
   private(set) var sentInputs: [Int32] = []
   /// By input, the node that gets it, counted from 0.
   private(set) var receivers: [Int] = [0, 0]
+  /// By input, whether it is a message to another node, which the network may duplicate.
+  private(set) var crossesNetwork: [Bool] = [false, false]
   private(set) var states: ValueInterner<NodeState> = ValueInterner()
   private(set) var observations: ValueInterner<[MonitorInput]> = ValueInterner()
   private var inputs: ValueInterner<Input> = ValueInterner()
@@ -38,7 +42,8 @@ final class TransitionTable {
   /// How to make each transition's step again. Keeping the steps would take more memory than all states.
   private var origins: [(state: Int32, input: Int32, crashes: Bool, position: Int)] = []
 
-  init(_ trial: Trial) {
+  init(_ trial: Trial, isSelfChecked: Bool) {
+    self.isSelfChecked = isSelfChecked
     (oracle, nodeCount) = (ProgramOracle(trial), trial.nodeCount)
     for input in [Input.timers, .restart] { _ = inputs.id(of: input) }
     _ = observations.id(of: [])
@@ -48,7 +53,11 @@ final class TransitionTable {
 
   func id(of input: Input, at node: Int) -> Int32 {
     let id = inputs.id(of: input)
-    if id == receivers.count { receivers.append(node - 1) }
+    if id == receivers.count {
+      let sender = if case .message(let envelope) = input { envelope.from } else { node }
+      receivers.append(node - 1)
+      crossesNetwork.append(sender != node)
+    }
     return Int32(id)
   }
 
@@ -83,7 +92,7 @@ final class TransitionTable {
   private func steps(from state: Int32, on input: Int32, crashes: Bool) throws -> [NodeStep] {
     var step = NodeStep(from: states.values[Int(state)], oracle: oracle, nodeCount: nodeCount)
     switch inputs.values[Int(input)] {
-    case .timers: return try step.timerSteps(crashes: crashes)
+    case .timers: return try step.timerSteps(crashes: crashes, showsFields: isSelfChecked)
     case .message(let envelope):
       return try step.steps(handling: .message(id: envelope.id, from: envelope.from), crashes: crashes)
     case .request(let request):

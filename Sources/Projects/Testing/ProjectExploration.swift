@@ -11,8 +11,15 @@ private struct RequestMonitor: SafetyMonitor {
   private let nodes: ClosedRange<Int>
   private(set) var unsent: [PlannedRequest] = []
   private(set) var hasReply: Bool = false
+  private var waitingClients: Set<Int> = []
 
-  /// Asks the workload for all requests at once, each from a client of its own.
+  /// The next request of each client that is not waiting for a reply.
+  var sendable: [PlannedRequest] {
+    var busy = waitingClients
+    return unsent.filter { busy.insert($0.token.client).inserted }
+  }
+
+  /// Asks the workload for all requests at once; the clients take turns.
   init(_ trial: Trial, requests: Int, of definition: ProjectDefinition) throws {
     self.definition = definition
     nodes = trial.nodes
@@ -22,28 +29,34 @@ private struct RequestMonitor: SafetyMonitor {
     // Requests come with their descriptions only while sources are recorded.
     trial.command(.noteSources(true))
     try trial.pass(milliseconds: 0)
-    let scenario = definition.scenarios.first { $0.clients > 0 }?.name ?? ""
+    guard let scenario = definition.scenarios.first(where: { $0.clients > 0 }) else { return }
     for number in stride(from: 1, through: requests * Self.turnsPerRequest, by: 1)
     where unsent.count < requests {
-      let next = unsent.count + 1
+      let client = unsent.count % scenario.clients + 1
       guard
         let call = try trial.nextRequest(
-          number, in: scenario, from: next, to: unsent.count % nodes.count + 1, isFinal: false)
+          number, in: scenario.name, from: client, to: unsent.count % nodes.count + 1, isFinal: false)
       else { continue }
-      unsent.append(PlannedRequest(call.body, to: call.node, client: next, operation: next))
+      unsent.append(PlannedRequest(call.body, to: call.node, client: client, operation: unsent.count + 1))
     }
   }
 
   static func == (first: Self, second: Self) -> Bool {
-    (first.unsent, first.hasReply) == (second.unsent, second.hasReply)
+    (first.unsent, first.waitingClients) == (second.unsent, second.waitingClients)
   }
 
   func hash(into hasher: inout Hasher) { hasher.combine(unsent) }
 
-  mutating func note(request body: [UInt8], token: Token) { unsent.removeAll { $0.token == token } }
+  mutating func note(request body: [UInt8], token: Token) {
+    unsent.removeAll { $0.token == token }
+    waitingClients.insert(token.client)
+  }
 
   mutating func observe(_ record: TraceRecord) throws {
-    if case .replied = record { hasReply = true }
+    if case .replied(_, let client, _, true, _) = record {
+      waitingClients.remove(client)
+      hasReply = true
+    }
     try definition.checkInvariants(record, among: nodes)
   }
 }
@@ -54,11 +67,12 @@ extension ProjectDefinition {
     func scenarios(with fault: AnyProject.Fault) -> [ProjectManifest.Scenario] {
       self.scenarios.filter { $0.faults.contains(fault.rawValue) }
     }
-    let (crashing, hasClients) = (scenarios(with: .crash), self.scenarios.contains { $0.clients > 0 })
+    let size = self.scenarios.flatMap(\.nodes).min() ?? 1
+    let crashing = scenarios(with: .crash).filter { $0.victims?.min() ?? 1 <= size }
+    let hasClients = self.scenarios.contains { $0.clients > 0 }
     let faults: [SearchBound: Int] = [
       .crashes: min(1, crashing.count), .duplicates: min(1, scenarios(with: .duplication).count),
     ]
-    let size = self.scenarios.flatMap(\.nodes).min() ?? 1
     func plan(_ name: String, _ title: Text, _ bounds: [SearchBound: Int]) -> SearchPlan {
       // A design may need a timer to reply, so only a plan with timeouts requires that.
       let needsReply = hasClients && bounds[.timeouts] != nil
@@ -67,7 +81,7 @@ extension ProjectDefinition {
         reaching: needsReply ? "a reply" : "a request",
         where: { (monitor: RequestMonitor) in
           needsReply ? monitor.hasReply : !monitor.unsent.isEmpty || !hasClients
-        }, requests: \.unsent)
+        }, requests: \.sendable)
       if !crashing.isEmpty, crashing.allSatisfy({ $0.victims != nil }) {
         search.crashableNodes = crashing.flatMap { $0.victims ?? [] }
       }

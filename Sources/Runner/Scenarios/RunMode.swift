@@ -44,6 +44,11 @@ public struct RunMode: Sendable {
     RunMode(isSandboxed: isSandboxed, limits: limits)
   }
 
+  /// `lab rerun`: like `diagnosis`, but a scenario's seeds share one budget of processor time.
+  public static func rerun(isSandboxed: Bool, limits: GradingLimits) -> RunMode {
+    RunMode(isSandboxed: isSandboxed, limits: limits, processorBudget: limits.scenarioProcessorTime)
+  }
+
   /// This mode for single seeds, where starting a process would take as long as the run.
   public var sequential: RunMode {
     var mode = self

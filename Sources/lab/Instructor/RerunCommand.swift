@@ -50,7 +50,7 @@ struct RerunCommand: ParsableCommand {
     let report = try bench.withProgram(of: sources.files) { program in
       let runner = SuiteRunner(
         program: program.path, baseSeed: seed,
-        mode: .diagnosis(isSandboxed: bench.isSandboxed, limits: limits))
+        mode: .rerun(isSandboxed: bench.isSandboxed, limits: limits))
       return try Rerun.perform(
         Suite.project(named: name).written(in: sources.language).loaded(by: runner), with: runner,
         seeds: seeds,

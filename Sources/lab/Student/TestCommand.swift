@@ -57,6 +57,9 @@ struct TestCommand: ParsableCommand {
     let named = try week ?? work(namedIn: course)
     let suite = try Lab.suite(in: course, named: named)
     if named == nil { try Lab.announceChoice(of: suite, in: course) }
+    if let own = ProjectFolder.containing(Lab.currentFolder)?.lastPathComponent, own != suite.week {
+      Screen.note("using \(suite.week)/, not \(own)/. A scenario of \(own)/ has the full name \(own).NAME")
+    }
     guard !apart || suite.kind != .project else {
       throw UsageError("--apart: " + "a project's invariants need all nodes in one process")
     }

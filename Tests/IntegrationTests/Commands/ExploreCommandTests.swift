@@ -95,6 +95,38 @@ struct ExploreCommandTests {
     #expect(try lastPlan(of: project.lab("explore", "--duplicates", "2", "--json"))["steps"] as? Int == 3)
   }
 
+  @Test(arguments: [
+    ("self.ticks += 1; self.bad = self.ticks == 1; self.bad or context.send(1, 'n2')", 1, "Never bad"),
+    ("self.ticks += 1; context.send(1 / (2 - self.ticks), 'n2')", 1, "ZeroDivisionError"),
+    ("self.ticks or context.send('once', context.id); self.ticks = 1", 0, "complete"),
+    ("pass", 4, "No step is possible"),
+  ])
+  func `Invariants see a silent timer, a later trap replays, and a message to oneself arrives once`(
+    timer: String, status: Int32, text: String
+  ) throws {
+    let project = try NewProject(isPython: true)
+    try project.write(
+      """
+      from labkit.project import Project, ProjectNode
+
+      class Ticker(ProjectNode):
+          def __init__(self, node_id, members): self.ticks, self.got, self.bad = 0, 0, False
+          def start(self, disk, context): context.set_timer("tick", 100)
+          def timer_fired(self, timer, context):
+              \(timer)
+              context.set_timer("tick", 100)
+          def receive(self, message, sender, context): self.got += message == "once"
+
+      def make_project():
+          project = Project(Ticker)
+          project.invariant("Never bad")(lambda c: not any(n.bad or n.got > 1 for n in c.nodes))
+          project.scenario("quiet", clients=0, faults=["duplication"])
+          return project
+      """, to: project.checks)
+    let result = try project.lab("explore")
+    #expect(result.status == status && result.screen.contains(text), "\(result.output)")
+  }
+
   @Test(arguments: [false, true])
   func `A project's invariant keeps its memory along each run, and not across runs`(isPython: Bool) throws {
     let project = try NewProject(isPython: isPython)

@@ -29,7 +29,7 @@ public struct ScriptedClock: Hashable, Codable, Sendable {
     self.operation = operation
   }
 
-  /// Ids that are made from the time or at random differ between nodes, boots and requests, and nowhere else, so that states merge.
+  /// Random numbers differ between nodes, boots and requests, as ids need, and nowhere else, so that states merge.
   func environment(of node: Int, notesSources: Bool) -> HandlerEnvironment {
     HandlerEnvironment(
       uptimeMicroseconds: uptime, wallMicroseconds: 1_700_000_000_000_000 + boot * 3_600_000_000 + uptime,
