@@ -74,6 +74,6 @@ package struct ProjectService: LiveService {
   }
 
   package func history(since startMicroseconds: Int) async -> HistorySummary {
-    await ledger.summary(since: startMicroseconds, holds: "A project's checks do not run in a live cluster")
+    await ledger.summary(since: startMicroseconds, holds: "Not checked in a live cluster")
   }
 }

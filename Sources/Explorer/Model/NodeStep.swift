@@ -103,7 +103,10 @@ struct NodeStep {
   private mutating func observeClaims(of value: Int) {
     let (old, new) = (state.value.flatMap { oracle.claims[$0] }, oracle.claims[value])
     guard old?.log != new?.log || old?.status != new?.status else { return }
-    observed += [old?.log == new?.log ? nil : new?.log, new?.status].compactMap {
+    var log = old?.log == new?.log ? nil : new?.log
+    // The engine does not report a first log that is empty, and the monitor must see what it will see in the replay.
+    if old == nil, state.boots == 1, case .log(_, _, []) = log { log = nil }
+    observed += [log, new?.status].compactMap {
       $0.map(MonitorInput.record)
     }
   }

@@ -36,7 +36,7 @@ extension Suite {
 
   private static func project(named name: String, stages: [Stage], requirements: [Requirement]) -> Suite {
     Suite(
-      week: name, folder: "project", title: Text(verbatim: name), product: "project-node", modules: ["App"],
+      week: name, folder: "project", title: "(your own project)", product: "project-node", modules: ["App"],
       stages: stages, requirements: requirements, descriptions: ProjectDescriptions(), kind: .project)
   }
 }
