@@ -3,13 +3,13 @@
 It avoids the checks of labbuild and labkit, so it works while all nodes share one process.
 """
 
-from labkit import Context, encode
+from labkit import Context, Disk, encode
 from labkit._host import nodes
 
 # labkit does not watch names of this form.
 _disks_ = {}
 _starting_ = {}
-make_context, make_disk = nodes.Host.make_context, nodes.Disk
+make_context = nodes.Host.make_context
 
 
 def persist(context, key, value):
@@ -23,4 +23,4 @@ def note_start(host, node_id, contract):
 
 Context.persist = persist
 nodes.Host.make_context = note_start
-nodes.Disk = lambda _: make_disk(_disks_.get(_starting_["node"]))
+nodes.read_disk = lambda _: Disk(_disks_.get(_starting_["node"]))
