@@ -15,7 +15,8 @@ public func makeProject() -> AnyProject {
   project.invariant("No backup is ahead of the primary") { cluster in
     guard let primary = cluster[1] else { return true }
     for node in cluster.nodes where node.total > primary.total {
-      return cluster.violation("\(node.id) has \(node.total), but the primary has \(primary.total).")
+      let message = "\(node.id) has \(node.total), but the primary has \(primary.total)."
+      return cluster.violation(message, nodes: [node.id, primary.id])
     }
     return true
   }

@@ -22,7 +22,8 @@ def make_project() -> Project[Server]:
         primary = cluster["n1"]
         for node in cluster.nodes:
             if primary and node.total > primary.total:
-                return cluster.violation(f"{node.id} has {node.total}, but n1 has {primary.total}.")
+                message = f"{node.id} has {node.total}, but n1 has {primary.total}."
+                return cluster.violation(message, [node.id, primary.id])
         return True
 
     # Checked after the faults have stopped.
