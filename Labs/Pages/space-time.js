@@ -911,7 +911,9 @@ function describe(event) {
       list.append(item);
     }
     parts.push(event.effects.length ? list : element("p", t("No effects.")));
-    parts.push(element("h3", t("State changes")));
+    // A project's nodes report no state.
+    const reportsState = events.some((other) => other.changes?.length || other.logChange);
+    if (reportsState) parts.push(element("h3", t("State changes")));
     if (event.changes.length || event.logChange) {
       const table = element("table");
       for (const change of event.changes) {
@@ -923,7 +925,7 @@ function describe(event) {
         table.append(element("tr", "", element("td", t("log")), cell));
       }
       parts.push(table);
-    } else parts.push(element("p", t("The state that the node reports did not change.")));
+    } else if (reportsState) parts.push(element("p", t("The state that the node reports did not change.")));
   }
   const links = element("p");
   const before = previousOnNode[event.id], sender = event.message == null ? null : messages[event.message].sentEvent;

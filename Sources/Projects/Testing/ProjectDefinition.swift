@@ -46,6 +46,8 @@ struct ProjectDefinition: Sendable {
     var violation = try violation(
       WireCodec.decode(ProjectFailure.self, from: body), among: nodes,
       fallback: "The invariant was false after a handler of n\(node).")
+    // Without names, any node's state may be a cause.
+    if violation.nodes.isEmpty { violation.nodes = ([node] + nodes.filter { $0 != node }).map { $0 - 1 } }
     if !violation.nodes.contains(node - 1) { violation.nodes.append(node - 1) }
     throw violation
   }
