@@ -5,71 +5,111 @@ typealias Operation = Checkers.Operation
 
 /// Makes operations of calls and ends that come in the order of time, each with its line as the time.
 /// Those that share a line get the following numbers.
-struct CallsAndEnds<Input: Sendable & Equatable, Output: Sendable> {
-  private typealias Problem = HistoryFileError.Problem
-
-  private struct Client {
-    var operation: Int
-    var line: Int
-    var isOpen = true
+struct CallsAndEnds<Input> {
+  /// An operation without its result.
+  struct Entry {
+    /// The time of its first event.
+    let id: Int
+    /// Negative while reading, if the file names no process.
+    var client: Int
+    let call: Int
+    var `return`: Int?
+    var input: Input
+    /// The kind of its last event.
+    var kind: JepsenEvent.Kind = .invoke
   }
 
   let file: String
+  /// Whether a completion needs an invocation with the same arguments, and a process must stop after an `:info`.
+  let isStrict: Bool
   /// An operation in words.
   let describe: (Input) -> Text
-  private var operations: [Operation<Input, Output>] = []
-  private var clients: [Int: Client] = [:]
+  var entries: [Entry] = []
+  /// Each client's last operation, with the line of its call.
+  private var latest: [Int: (index: Int, line: Int)] = [:]
+  /// The clients that stand in for missing processes.
+  private var unnamed: (open: [Int], idle: [Int], count: Int) = ([], [], 0)
   private var time = 0
 
-  init(file: String, describe: @escaping (Input) -> Text) {
+  init(file: String, isStrict: Bool, describe: @escaping (Input) -> Text) {
     self.file = file
+    self.isStrict = isStrict
     self.describe = describe
   }
 
-  mutating func call(_ input: Input, by client: Int, line: Int) throws(HistoryFileError) {
-    if let earlier = clients[client] {
-      let (now, then) = (describe(input), describe(operations[earlier.operation].input))
-      throw HistoryFileError(
-        file: file, line: line,
-        problem: earlier.isOpen
-          ? .callWhileOpen(client: client, operation: now, earlier: then, earlierLine: earlier.line)
-          : .callAfterUnknown(client: client, operation: now, earlier: then, earlierLine: earlier.line))
-    }
-    clients[client] = Client(operation: operations.count, line: line)
+  mutating func call(_ input: Input, by process: Int?, line: Int) throws(HistoryFileError) {
+    let client = process ?? unnamed.idle.popLast() ?? newClient()
     time = max(time + 1, line)
-    operations.append(Operation(id: operations.count, client: client, call: time, input: input))
+    try add(Entry(id: time, client: client, call: time, input: input), line: line)
+    if process == nil { unnamed.open.append(entries.count - 1) }
   }
 
-  /// Ends the client's operation; `words` says what the line says of it, and `fits` whether that was called.
+  /// Ends the process's operation and returns its index. `words` says what the line says of it, `fits` whether that was
+  /// called, and `input` stands in for a missing call.
   mutating func end(
-    by client: Int, line: Int, _ outcome: Outcome<Output>, freesClient: Bool = true,
-    words: @autoclosure () -> Text,
-    fits: (Input) -> Bool
-  ) throws(HistoryFileError) {
-    guard let open = clients[client], open.isOpen else {
-      throw HistoryFileError(
-        file: file, line: line, problem: .returnWithoutCall(client: client, operation: words()))
-    }
-    let input = operations[open.operation].input
-    guard fits(input) else {
-      throw HistoryFileError(
-        file: file, line: line,
-        problem: .endOfAnother(client: client, ended: words(), called: describe(input), callLine: open.line))
-    }
-    operations[open.operation].outcome = outcome
+    by process: Int?, line: Int, kind: JepsenEvent.Kind, words: @autoclosure () -> Text,
+    fits: (Input) -> Bool, input: () throws(HistoryFileError) -> Input
+  ) throws(HistoryFileError) -> Int {
     time = max(time + 1, line)
-    if freesClient {
-      operations[open.operation].return = time
-      clients[client] = nil
+    let previous = process.flatMap { latest[$0] }
+    let index: Int
+    if let process, let previous, entries[previous.index].kind == .invoke {
+      index = previous.index
+      guard !isStrict || fits(entries[index].input) else {
+        throw HistoryFileError(
+          file: file, line: line,
+          problem: .endOfAnother(
+            client: process, ended: words(), called: describe(entries[index].input), callLine: previous.line))
+      }
+    } else if process == nil, let position = unnamed.open.firstIndex(where: { fits(entries[$0].input) }) {
+      index = unnamed.open.remove(at: position)
+      if kind != .info { unnamed.idle.append(entries[index].client) }
+    } else if isStrict {
+      throw HistoryFileError(
+        file: file, line: line, problem: .returnWithoutCall(client: process ?? 0, operation: words()))
     } else {
-      clients[client]?.isOpen = false
+      // The earliest possible call, so that no violation rests on a guessed time.
+      let call = previous.map { entries[$0.index].return ?? entries[$0.index].id } ?? 0
+      index = entries.count
+      try add(Entry(id: time, client: process ?? newClient(), call: call, input: input()), line: line)
     }
+    entries[index].kind = kind
+    if kind != .info { entries[index].return = time }
+    return index
   }
 
-  func history() throws(HistoryFileError) -> History<Input, Output> {
-    do { return try History(operations) } catch {
-      throw HistoryFileError(file: file, line: nil, problem: .notAHistory(error))
+  /// Hands over the operations. Clients without a process get the first numbers that no process has.
+  mutating func finish() -> [Entry] {
+    let numbers = Array((0...).lazy.filter { [latest] in latest[$0] == nil }.prefix(unnamed.count))
+    for index in entries.indices where entries[index].client < .min + numbers.count {
+      entries[index].client = numbers[entries[index].client - .min]
     }
+    defer { entries = [] }
+    return entries
+  }
+
+  private mutating func newClient() -> Int {
+    defer { unnamed.count += 1 }
+    return .min + unnamed.count
+  }
+
+  private mutating func add(_ entry: Entry, line: Int) throws(HistoryFileError) {
+    if let earlier = latest.updateValue((entries.count, line), forKey: entry.client),
+      entries[earlier.index].return == nil
+    {
+      let isOpen = entries[earlier.index].kind == .invoke
+      if isOpen || isStrict {
+        let (now, then) = (describe(entry.input), describe(entries[earlier.index].input))
+        throw HistoryFileError(
+          file: file, line: line,
+          problem: isOpen
+            ? .callWhileOpen(client: entry.client, operation: now, earlier: then, earlierLine: earlier.line)
+            : .callAfterUnknown(
+              client: entry.client, operation: now, earlier: then, earlierLine: earlier.line))
+      }
+      entries[earlier.index].return = entry.call
+    }
+    entries.append(entry)
   }
 }
 

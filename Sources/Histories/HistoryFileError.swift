@@ -17,7 +17,11 @@ public struct HistoryFileError: Error, Sendable, Equatable {
     /// The operations are no history.
     case notAHistory(HistoryError)
     /// The transactions cannot be checked.
-    case invalidTransactions(TransactionHistoryError)
+    case invalidTransactions(Text)
+    /// No checker fits the operations, which have these functions. `name` is Jepsen's name for the workload.
+    case unknownWorkload(name: String?, functions: [String])
+    /// The file is neither UTF-8, nor UTF-16 with a byte order mark.
+    case invalidEncoding
     /// There is no operation in a file that is not empty.
     case noOperations(format: HistoryFormat)
     /// The file is of another model than was asked for.
@@ -34,6 +38,11 @@ public struct HistoryFileError: Error, Sendable, Equatable {
     self.file = file
     self.line = line
     self.problem = problem
+  }
+
+  init(file: String, line: Int, expected: Text, found value: EDN) {
+    self.init(
+      file: file, line: line, problem: .malformed(expected: expected, found: found(value.description)))
   }
 }
 
@@ -68,7 +77,14 @@ extension HistoryFileError.Problem: TextConvertible {
       to end
       """
     case .notAHistory(let error): error.text
-    case .invalidTransactions(let error): error.text
+    case .invalidTransactions(let reason): reason
+    case .unknownWorkload(let name, let functions):
+      """
+      lab has no checker for \(name.map { "the workload \($0)" } ?? "this workload"), with \
+      \(list(verbatim: functions.prefix(8).map { ":" + $0.prefix(40) })). The known workloads are \
+      \(list(verbatim: HistoryModel.jepsenWorkloads.map(\.rawValue))). See: lab read history-format
+      """
+    case .invalidEncoding: "the file is not UTF-8 text. Save it as UTF-8"
     case .noOperations(let format): "expected operations in the format \(format), found none"
     case .otherModel(let found, let expected): "expected a history of the model \(expected), found \(found)"
     }

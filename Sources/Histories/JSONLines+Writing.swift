@@ -24,9 +24,9 @@ extension RecordedHistory {
     case .set(let history): history.operations.map(JSONLines.Line.init)
     case .queue(let history): history.operations.map(JSONLines.Line.init)
     case .log(let history): history.operations.map(JSONLines.Line.init)
-    case .listAppend, .readWriteRegister:
+    case .listAppend, .readWriteRegister, .literalRegisters, .workload:
       throw EncodingError.invalidValue(
-        self, .init(codingPath: [], debugDescription: "The format has no transactions."))
+        self, .init(codingPath: [], debugDescription: "The format cannot hold this history."))
     }
   }
 }

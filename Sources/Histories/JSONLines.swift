@@ -47,7 +47,7 @@ enum JSONLines {
     guard header.history == 1 else {
       throw malformed("version 1 of the format", "\(header.history)", first.number, file)
     }
-    let names = HistoryModel.allCases.filter { !$0.hasTransactions }.map(\.rawValue).joined(separator: ", ")
+    let names = [HistoryModel.register, .keyValue, .set, .queue, .log].map(\.rawValue).joined(separator: ", ")
     let operations = lines.dropFirst()
     return switch HistoryModel(rawValue: header.model) {
     case .register:
@@ -60,7 +60,7 @@ enum JSONLines {
     case .queue:
       .queue(try history(operations, file, { (line) throws(LineError) in try line.queueOperation() }))
     case .log: .log(try history(operations, file, { (line) throws(LineError) in try line.logOperation() }))
-    case .listAppend, .readWriteRegister, nil:
+    case .listAppend, .readWriteRegister, .bank, .counter, .mutex, .setFull, nil:
       throw malformed("one of the models \(names)", header.model, first.number, file)
     }
   }

@@ -75,10 +75,11 @@ extension RecordedHistory {
         case .compareAndSet: nil
         }
       }
-    case .keyValue(let history, let absent), .registers(let history, let absent):
+    case .keyValue(let history, let absent), .registers(let history, let absent),
+      .literalRegisters(let history, let absent):
       var numbers: [String: Int] = [:]
       func number(_ value: String?) -> Int {
-        let text = value.map { "\"\($0)\"" } ?? "nothing"
+        let text = keyValueModel.describe(state: value).english
         if let known = numbers[text] { return known }
         numbers[text] = texts.count
         texts.append(text)
@@ -97,7 +98,7 @@ extension RecordedHistory {
         case .append, .delete, .compareAndSet: nil
         }
       }
-    case .set, .queue, .log, .listAppend, .readWriteRegister: throw Untold()
+    case .set, .queue, .log, .listAppend, .readWriteRegister, .workload: throw Untold()
     }
     do { return try TransactionHistory(transactions, valueNames: texts) } catch {
       // No other rule of transactions can be broken by what is a history of operations.

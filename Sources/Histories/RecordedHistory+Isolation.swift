@@ -9,14 +9,11 @@ extension IsolationLevel {
   /// The level's name on the command line.
   public var name: String {
     switch self {
-    case .readUncommitted: "read-uncommitted"
-    case .readCommitted: "read-committed"
-    case .readAtomic: "read-atomic"
     case .causal: "causal"
-    case .snapshotIsolation: "snapshot-isolation"
     case .serializable: "serializable"
     case .strongSessionSerializable: "strong-session-serializable"
     case .strictSerializable: "strict-serializable"
+    default: rawValue.replacing(" ", with: "-")
     }
   }
 }
@@ -45,6 +42,8 @@ extension RecordedHistory {
 
   /// The levels before a violated one that hold, the strongest first.
   public func levels(below violated: IsolationLevel) -> [IsolationLevel] {
-    IsolationLevel.allCases.prefix { $0 != violated }.reversed().filter { check(isolation: $0) == .holds }
+    let weaker =
+      IsolationLevel.allCases.prefix { $0 != violated.base ?? violated } + [violated.base].compactMap { $0 }
+    return weaker.reversed().filter { check(isolation: $0) == .holds }
   }
 }

@@ -9,6 +9,10 @@ public enum HistoryModel: String, Sendable, CaseIterable, CustomStringConvertibl
   case listAppend = "list-append"
   /// Transactions that write and read registers.
   case readWriteRegister = "rw-register"
+  /// Jepsen's workloads of these names.
+  case bank, counter, mutex
+  /// Jepsen's set that is read while it grows.
+  case setFull = "set-full"
 
   /// Whether its operations are transactions, which have an isolation level.
   public var hasTransactions: Bool { self == .listAppend || self == .readWriteRegister }
@@ -26,7 +30,7 @@ public enum HistoryFormat: String, Sendable, CaseIterable, CustomStringConvertib
   case etcd
   /// `edn`, of a key-value store.
   case keyValue = "kv"
-  /// The project's own (history-format.md).
+  /// The project's own JSON lines, or Jepsen's events as elle-cli reads them (history-format.md).
   case json
 
   public var description: String { rawValue }
@@ -42,13 +46,18 @@ public enum RecordedHistory: Sendable, Equatable {
   case log(LogHistory)
   /// Independent registers, each with a key.
   case registers(KeyValueHistory, initial: String?)
+  /// Registers whose values are of any type, as EDN literals.
+  case literalRegisters(KeyValueHistory, initial: String?)
+  /// One of Jepsen's workloads that has its own checker.
+  case workload(JepsenWorkload)
   case listAppend(TransactionHistory<ListStep>)
   case readWriteRegister(TransactionHistory<RegisterStep>)
 
   /// What the object does.
   public var model: HistoryModel {
     switch self {
-    case .register, .registers: .register
+    case .register, .registers, .literalRegisters: .register
+    case .workload(let workload): workload.model
     case .keyValue: .keyValue
     case .set: .set
     case .queue: .queue
@@ -62,7 +71,9 @@ public enum RecordedHistory: Sendable, Equatable {
   public var count: Int {
     switch self {
     case .register(let history): history.operations.count
-    case .keyValue(let history, _), .registers(let history, _): history.operations.count
+    case .keyValue(let history, _), .registers(let history, _), .literalRegisters(let history, _):
+      history.operations.count
+    case .workload(let workload): workload.history.operations.count
     case .set(let history): history.operations.count
     case .queue(let history): history.operations.count
     case .log(let history): history.operations.count
@@ -72,11 +83,13 @@ public enum RecordedHistory: Sendable, Equatable {
   }
 
   /// Judges whether the history is linearizable, taking at most about `budget` steps of the model.
+  /// A workload with its own checker gets that checker's defaults.
   public func check(budget: Int = Linearizability<RegisterModel>.standardBudget) -> Verdict {
     switch self {
     case .register(let history): Linearizability(RegisterModel()).check(history, budget: budget)
-    case .keyValue(let history, let absent), .registers(let history, let absent):
-      Linearizability(KeyValueModel(initial: absent)).check(history, budget: budget)
+    case .keyValue(let history, _), .registers(let history, _), .literalRegisters(let history, _):
+      Linearizability(keyValueModel).check(history, budget: budget)
+    case .workload(let workload): workload.check()
     case .set(let history): Linearizability(SetModel()).check(history, budget: budget)
     case .queue(let history): Linearizability(QueueModel()).check(history, budget: budget)
     case .log(let history): Linearizability(LogModel()).check(history, budget: budget)
@@ -84,9 +97,21 @@ public enum RecordedHistory: Sendable, Equatable {
     }
   }
 
+  /// The model of a history that is stored as keys and values.
+  var keyValueModel: KeyValueModel {
+    switch self {
+    case .keyValue(_, let initial), .registers(_, let initial): KeyValueModel(initial: initial)
+    case .literalRegisters(_, let initial): KeyValueModel(initial: initial, quotesValues: false)
+    default: KeyValueModel()
+    }
+  }
+
   /// The same history of registers that hold a value at first, or nil if it is of another model.
   public func starting(at value: Int) -> RecordedHistory? {
     if case .registers(let history, _) = self { return .registers(history, initial: String(value)) }
+    if case .literalRegisters(let history, _) = self {
+      return .literalRegisters(history, initial: String(value))
+    }
     guard case .register(let history) = self else { return nil }
     let time = min(0, history.operations.first?.call ?? 0) &- 1
     let write = Operation<RegisterInput, RegisterOutput>(

@@ -39,6 +39,11 @@ struct ListAppendOracleTests {
     try compare(.snapshotIsolation, count: 40_000, seed: 2, isComplete: allRead) { $0.isSnapshotIsolated() }
   }
 
+  @Test(arguments: [IsolationLevel.strongSessionSnapshotIsolation, .strongSnapshotIsolation])
+  func `agree on the strong variants of snapshot isolation`(level: IsolationLevel) throws {
+    try compare(level, count: 10_000, seed: 5, isComplete: allRead) { $0.isSnapshotIsolated(level) }
+  }
+
   @Test("agree on read atomic and causal consistency")
   func visibility() throws {
     try compare(.readAtomic, count: 40_000, seed: 3) { $0.isVisible(causally: false) }

@@ -58,7 +58,7 @@ struct SimulatedDatabaseTests {
   @Test("without isolation are seen to keep not even the lowest level, where reads show the order of writes")
   func direct() throws {
     #expect(try lists(.direct, .readUncommitted) > 30)
-    for level in IsolationLevel.allCases where level != .readUncommitted {
+    for level in IsolationLevel.allCases where level.base ?? level != .readUncommitted {
       #expect(try lists(.direct, level) > 30)
       #expect(try registers(.direct, level) > 30)
     }

@@ -123,7 +123,7 @@ struct TransactionOracle<Step: SimulatedStep> {
   }
 
   /// Whether there are snapshots, taken at any earlier time, such that no two transactions that wrote one key overlap.
-  func isSnapshotIsolated() -> Bool {
+  func isSnapshotIsolated(_ level: IsolationLevel = .snapshotIsolation) -> Bool {
     someOrder { order in
       // The number of transactions that the snapshot of each has seen.
       func choose(_ starts: [Int], _ states: [State]) -> Bool {
@@ -134,6 +134,12 @@ struct TransactionOracle<Step: SimulatedStep> {
           guard (start..<place).allSatisfy({ writtenKeys(order[$0]).isDisjoint(with: keys) }) else {
             return false
           }
+          let missesEarlier = order[start...].contains {
+            inSession($0, order[place])
+              || level == .strongSnapshotIsolation && $0.outcome == .committed
+                && $0.return ?? .max < order[place].call
+          }
+          if level != .snapshotIsolation, missesEarlier { return false }
           var snapshot = states[start]
           guard run(order[place], on: &snapshot) else { return false }
           var after = states[place]

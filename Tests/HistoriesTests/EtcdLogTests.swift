@@ -80,7 +80,6 @@ struct EtcdLogTests {
     "refuses a malformed line, and says what it expected and found",
     arguments: [
       ("0\t:invoke\t:write", "PROCESS, type, function and value"),
-      ("0\t:invoke\t:write\tx", "the number to write, found \"x\""),
       ("0\t:invoke\t:cas\t[1]", "[old new], found \"[1]\""),
       ("0\t:invoke\t:swap\t1", ":read, :write or :cas, found \":swap\""),
     ])

@@ -9,7 +9,7 @@ struct JepsenFormatTests {
   /// Process, type, function and value.
   private typealias Event = (process: Int, type: String, function: String, value: String)
 
-  private struct Generator: RandomNumberGenerator {
+  struct Generator: RandomNumberGenerator {
     var state: UInt64
 
     mutating func next() -> UInt64 {
@@ -39,9 +39,17 @@ struct JepsenFormatTests {
         + ($0.type == "info" ? "\tit said: \"no" : "")
     }
     let nemesis = "{:process :nemesis, :type :info, :f :start, :value [:isolated {\"n1\" #{\"n2\"}}]}"
+    let objects = events.map {
+      let value = $0.value.replacing(" ", with: ", ").replacing("nil", with: "null").replacing(/:(\w+)/) {
+        "\"\($0.1)\""
+      }
+      return
+        #"{"value": \#(value), "type":"\#($0.type)","f" : "\#($0.function)","process":\#($0.process),"x":[1e3,"\/"]}"#
+    }
     return [
       maps.joined(separator: "\n\(nemesis)\n"), "\u{FEFF}" + maps.joined(separator: "\r\n"),
-      "[\(maps.joined())]",
+      "[\(maps.joined())]", "[\(objects.joined(separator: ","))]",
+      objects.joined(separator: "\n{\"process\":\"nemesis\"}\n"),
       "; a comment [\n(" + maps.map { $0.replacing(", :", with: " ; why\n #_ 1 :") }.joined(separator: "\n ")
         + "\n)\n",
       maps.map { "#jepsen.history.Op" + $0 }.joined(separator: "\n"),
@@ -132,6 +140,26 @@ struct JepsenFormatTests {
       throw CancellationError()
     }
     #expect(shape(history) == shape(try History(operations)))
+  }
+
+  @Test(arguments: [1, 2, 7, 64])
+  func `The size of the chunks does not matter`(size: Int) throws {
+    let events: [Event] = ["1234567890123456789", "-12", "120", #""\ud83d\ude00한""#].flatMap {
+      [(10, "invoke", "write", $0), (10, "ok", "write", $0)]
+    }
+    for text in files(events) {
+      // The start of a file is read at once, to detect its format.
+      let whole =
+        text + String(repeating: " ", count: 66_000) + (text.utf8.contains(10) ? "\n" : "\r")
+        + text.replacing("\u{FEFF}", with: "")
+      var rest = Array(whole.utf8)[...]
+      let history = try RecordedHistory(named: "h") {
+        let chunk = rest.prefix(rest.startIndex == 0 ? 65_536 : size)
+        rest = rest.dropFirst(chunk.count)
+        return Array(chunk)
+      }
+      #expect(try history == read(whole) && history.count == 8)
+    }
   }
 
   @Test func `Keys are independent, and a register can start with a value`() throws {

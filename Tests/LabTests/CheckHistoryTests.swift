@@ -89,6 +89,22 @@ struct CheckHistoryTests {
     }
   }
 
+  @Test(arguments: [
+    ("bank.json", 1), ("bank.json --allow-negative-balances", 0),
+    ("bank.json --allow-negative-balances --total-amount 8", 1),
+    ("bank.json --consistency causal", 64), ("set.txt --model set-full", 0),
+    ("set.txt --model set-full --consistency linearizable", 1), ("set.txt --total-amount 8", 64), (".", 64),
+  ])
+  func `A workload takes its own options`(arguments: String, status: Int) throws {
+    let folder = try folder([
+      "bank.json": #"[{"type": "ok", "f": "read", "value": {"0": 10, "1": -1}}]"#,
+      "set.txt": "0 :ok :add 1\n0 :invoke :read nil\n0 :ok :read []\n0 :invoke :read nil\n0 :ok :read [1]",
+    ])
+    #expect(
+      try LabProcess(["check-history"] + arguments.components(separatedBy: " "), in: folder).wait().status
+        == status)
+  }
+
   @Test("says what is wrong with a file that holds no history, judges the others, and leaves with 64")
   func badFile() throws {
     let folder = try folder(["good.log": Self.write, "bad.log": Self.end + Self.write])

@@ -35,8 +35,13 @@ public typealias KeyValueHistory = History<KeyValueInput, KeyValueOutput>
 public struct KeyValueModel: SequentialModel {
   /// What each key holds at first: nothing, but in a store that answers with a value where nothing was put.
   public let initial: String?
+  /// Whether values are shown in quotation marks. Without them, a value is a literal of any type.
+  public let quotesValues: Bool
 
-  public init(initial: String? = nil) { self.initial = initial }
+  public init(initial: String? = nil, quotesValues: Bool = true) {
+    self.initial = initial
+    self.quotesValues = quotesValues
+  }
 
   public func key(of input: KeyValueInput) -> String? { input.key }
 
@@ -65,11 +70,11 @@ public struct KeyValueModel: SequentialModel {
   public func describe(_ input: KeyValueInput) -> Text {
     switch input {
     case .get(let key): callText("get", quoted(key))
-    case .put(let key, let value): callText("put", quoted(key), quoted(value))
+    case .put(let key, let value): callText("put", quoted(key), describe(state: value))
     case .append(let key, let suffix): callText("append", quoted(key), quoted(suffix))
     case .delete(let key): callText("delete", quoted(key))
     case .compareAndSet(let key, let expected, let new):
-      callText("compareAndSet", quoted(key), describe(state: expected), quoted(new))
+      callText("compareAndSet", quoted(key), describe(state: expected), describe(state: new))
     }
   }
 
@@ -84,5 +89,7 @@ public struct KeyValueModel: SequentialModel {
     return "\(describe(input)) → \(answer)"
   }
 
-  public func describe(state: String?) -> Text { quoted(state) }
+  public func describe(state: String?) -> Text {
+    if let state, !quotesValues { Text(verbatim: state) } else { quoted(state) }
+  }
 }

@@ -101,7 +101,9 @@ public struct Anomaly: Sendable, Equatable {
 
   /// The anomaly as evidence that the level `promised` does not hold.
   public func violation(of promised: IsolationLevel) -> Violation {
-    let name: Text = level == promised ? kind.text : "\(kind.text), which already \(level.text) forbids"
+    // A cycle with an edge of time is ranked as a serializable level, which is not weaker than a strong variant.
+    let isOwn = level == promised || promised.base != nil && level.order != .none
+    let name: Text = isOwn ? kind.text : "\(kind.text), which already \(level.text) forbids"
     return Violation(promised.requirement(source: kind.section), seen: "\(name). \(seen)", subjects: subjects)
   }
 }

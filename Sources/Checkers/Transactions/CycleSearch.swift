@@ -85,8 +85,14 @@ extension IsolationLevel {
     case .readAtomic: [.writeWrite, .writeRead, .inferred]
     case .causal: [.writeWrite, .writeRead, .inferred, .session, .causal]
     case .snapshotIsolation, .serializable: [.writeWrite, .writeRead, .inferred, .readWrite]
-    case .strongSessionSerializable: [.writeWrite, .writeRead, .inferred, .readWrite, .session]
-    case .strictSerializable: [.writeWrite, .writeRead, .inferred, .readWrite, .session, .realTime]
+    case .strongSessionReadUncommitted: [.writeWrite, .session]
+    case .strongReadUncommitted: [.writeWrite, .session, .realTime]
+    case .strongSessionReadCommitted: [.writeWrite, .writeRead, .session]
+    case .strongReadCommitted: [.writeWrite, .writeRead, .session, .realTime]
+    case .strongSessionSerializable, .strongSessionSnapshotIsolation:
+      [.writeWrite, .writeRead, .inferred, .readWrite, .session]
+    case .strictSerializable, .strongSnapshotIsolation:
+      [.writeWrite, .writeRead, .inferred, .readWrite, .session, .realTime]
     }
   }
 }

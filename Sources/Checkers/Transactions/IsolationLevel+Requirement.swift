@@ -13,6 +13,7 @@ extension IsolationLevel {
     case .serializable: "serializability"
     case .strongSessionSerializable: "strong session serializability"
     case .strictSerializable: "strict serializability"
+    default: Text(verbatim: rawValue)
     }
   }
 
@@ -32,6 +33,7 @@ extension IsolationLevel {
     case .serializable: "Serializability"
     case .strongSessionSerializable: "Strong session serializability"
     case .strictSerializable: "Strict serializability"
+    default: Text(verbatim: rawValue.prefix(1).uppercased() + rawValue.dropFirst())
     }
   }
 
@@ -49,6 +51,10 @@ extension IsolationLevel {
       "The committed transactions appear to run one at a time, in each client's own order."
     case .strictSerializable:
       "The committed transactions appear to run one at a time, each between its call and its return."
+    case .strongSessionReadUncommitted, .strongSessionReadCommitted, .strongSessionSnapshotIsolation:
+      "\(base?.sentence ?? "") Transactions take effect in each client's own order."
+    case .strongReadUncommitted, .strongReadCommitted, .strongSnapshotIsolation:
+      "\(base?.sentence ?? "") Transactions take effect in real-time order."
     }
   }
 }

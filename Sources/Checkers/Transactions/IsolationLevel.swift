@@ -21,6 +21,28 @@ public enum IsolationLevel: String, Sendable, CaseIterable {
   case strongSessionSerializable = "strong session serializability"
   /// Serializable, in an order that keeps the order of time between those that did not overlap.
   case strictSerializable = "strict serializability"
+  /// Read uncommitted, in each client's own order.
+  case strongSessionReadUncommitted = "strong session read uncommitted"
+  /// Read uncommitted, in real-time order.
+  case strongReadUncommitted = "strong read uncommitted"
+  /// Read committed, in each client's own order.
+  case strongSessionReadCommitted = "strong session read committed"
+  /// Read committed, in real-time order.
+  case strongReadCommitted = "strong read committed"
+  /// Snapshot isolation, where a snapshot has its client's earlier transactions (Daudjee and Salem, VLDB 2006).
+  case strongSessionSnapshotIsolation = "strong session snapshot isolation"
+  /// Snapshot isolation, where a snapshot has every transaction that had returned.
+  case strongSnapshotIsolation = "strong snapshot isolation"
+
+  /// For the strong variants of the levels below serializability, the level that they add an order to.
+  public var base: IsolationLevel? {
+    switch self {
+    case .strongSessionReadUncommitted, .strongReadUncommitted: .readUncommitted
+    case .strongSessionReadCommitted, .strongReadCommitted: .readCommitted
+    case .strongSessionSnapshotIsolation, .strongSnapshotIsolation: .snapshotIsolation
+    default: nil
+    }
+  }
 
   /// Which order beyond the data a level respects.
   enum Order { case none, session, realTime }
@@ -28,14 +50,18 @@ public enum IsolationLevel: String, Sendable, CaseIterable {
   var order: Order {
     switch self {
     case .readUncommitted, .readCommitted, .readAtomic, .snapshotIsolation, .serializable: .none
-    case .causal, .strongSessionSerializable: .session
-    case .strictSerializable: .realTime
+    case .causal, .strongSessionSerializable, .strongSessionReadUncommitted, .strongSessionReadCommitted,
+      .strongSessionSnapshotIsolation:
+      .session
+    case .strictSerializable, .strongReadUncommitted, .strongReadCommitted, .strongSnapshotIsolation:
+      .realTime
     }
   }
 
   /// Whether this anomaly cannot occur at this level.
   public func proscribes(_ kind: Anomaly.Kind) -> Bool {
-    switch kind {
+    if let base { return base.proscribes(kind) }
+    return switch kind {
     case .unwrittenRead, .duplicateElement, .dirtyWrite: true
     case .incompatibleOrder, .abortedRead, .intermediateRead, .circularInformationFlow:
       self != .readUncommitted
@@ -50,7 +76,7 @@ public enum IsolationLevel: String, Sendable, CaseIterable {
   private var isSerializable: Bool {
     switch self {
     case .serializable, .strongSessionSerializable, .strictSerializable: true
-    case .readUncommitted, .readCommitted, .readAtomic, .causal, .snapshotIsolation: false
+    default: false
     }
   }
 }

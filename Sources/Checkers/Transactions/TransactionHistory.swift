@@ -16,7 +16,10 @@ public enum TransactionHistoryError: Error, Sendable, Equatable {
 
 extension TransactionHistoryError: TextConvertible {
   /// What is wrong, in a sentence.
-  public var text: Text {
+  public var text: Text { text(naming: String.init) }
+
+  /// The same, where the values are codes that `name` translates.
+  public func text(naming name: (Int) -> String) -> Text {
     switch self {
     case .duplicateIdentifier(let transaction):
       "Two transactions are numbered \(transaction)."
@@ -28,8 +31,8 @@ extension TransactionHistoryError: TextConvertible {
       "Client \(client) called T\(transaction) while its T\(earlier) was open."
     case .valueWrittenTwice(let key, let value, let transaction, let earlier):
       transaction == earlier
-        ? "T\(transaction) wrote \(value) to \(key) twice; values must be unique per key."
-        : "T\(transaction) wrote \(value) to \(key), as T\(earlier) had; values must be unique per key."
+        ? "T\(transaction) wrote \(name(value)) to \(key) twice; values must be unique per key."
+        : "T\(transaction) wrote \(name(value)) to \(key), as T\(earlier) had; values must be unique per key."
     case .unansweredRead(let key, let transaction):
       "T\(transaction) committed, but its read of \(key) has no answer."
     }
@@ -147,7 +150,7 @@ public struct TransactionHistory<Step: TransactionStep>: Sendable {
   func name(_ place: Int) -> String { "T\(transactions[place].id)" }
 
   /// A value as it is shown.
-  func name(ofValue value: Int) -> String {
+  package func name(ofValue value: Int) -> String {
     valueNames.indices.contains(value) ? valueNames[value] : "\(value)"
   }
 }

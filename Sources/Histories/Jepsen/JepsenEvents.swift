@@ -5,7 +5,7 @@ struct JepsenEvent {
   enum Kind: String { case invoke, ok, fail, info }
 
   let line: Int
-  let process: Int
+  let process: Int?
   let kind: Kind
   let function: String
   let value: EDN
@@ -24,21 +24,23 @@ struct JepsenEvents {
   /// Pairs each invocation with its completion.
   ///
   /// - Parameters:
+  ///   - isStrict: Whether each completion needs an invocation that it repeats.
+  ///   - numbersByLine: Whether an operation's id is its line, instead of its position among the calls.
   ///   - describe: An operation in words, for errors.
-  ///   - input: What an event asks for. It also reads `:ok` events, which must repeat their invocation.
+  ///   - input: What an event asks for. It also reads completions.
   ///   - output: The result in an `:ok` event.
   func operations<Input: Equatable, Output>(
+    isStrict: Bool, numbersByLine: Bool = false,
     describe: @escaping (Input) -> Text, input: (JepsenEvent) throws(HistoryFileError) -> Input,
     output: (JepsenEvent) throws(HistoryFileError) -> Output
   ) throws(HistoryFileError) -> History<Input, Output> {
-    var calls = CallsAndEnds<Input, Output>(file: file, describe: describe)
-    var functions: [Int: String] = [:]
+    typealias Call = (function: String, input: Input, outcome: Outcome<Output>)
+    var calls = CallsAndEnds<Call>(file: file, isStrict: isStrict) { describe($0.input) }
     for event in events {
       let outcome: Outcome<Output>
       switch event.kind {
       case .invoke:
-        try calls.call(input(event), by: event.process, line: event.line)
-        functions[event.process] = event.function
+        try calls.call((event.function, input(event), .unknown), by: event.process, line: event.line)
         continue
       case .ok: outcome = .ok(try output(event))
       case .fail:
@@ -47,25 +49,37 @@ struct JepsenEvents {
       }
       let repeats = event.kind == .ok && (event.value != .nothing || event.key != nil)
       let repeated = repeats ? try input(event) : nil
-      try calls.end(
-        by: event.process, line: event.line, outcome, freesClient: event.kind != .info, words: event.words
-      ) {
-        functions[event.process] == event.function && $0 == repeated ?? $0
+      let index = try calls.end(by: event.process, line: event.line, kind: event.kind, words: event.words) {
+        $0.function == event.function && $0.input == repeated ?? $0.input
+      } input: { () throws(HistoryFileError) -> Call in
+        (event.function, try input(event), outcome)
       }
+      guard calls.entries[index].input.function == event.function else {
+        throw malformed(
+          "the completion of :\(calls.entries[index].input.function)", .keyword(event.function),
+          line: event.line)
+      }
+      calls.entries[index].input.outcome = outcome
     }
-    return try calls.history()
+    return try history(
+      of: calls.finish().enumerated().map { index, entry in
+        Operation(
+          id: numbersByLine ? entry.id : index, client: entry.client, call: entry.call, return: entry.return,
+          input: entry.input.input, outcome: entry.input.outcome)
+      })
   }
+
+  func history<Input, Output>(of operations: [Operation<Input, Output>]) throws(HistoryFileError) -> History<
+    Input, Output
+  > {
+    do { return try History(operations) } catch {
+      throw HistoryFileError(file: file, line: nil, problem: .notAHistory(error))
+    }
+  }
+
+  var hasInvocations: Bool { events.contains { $0.kind == .invoke } }
 
   func malformed(_ expected: Text, _ value: EDN, line: Int) -> HistoryFileError {
-    HistoryFileError(
-      file: file, line: line, problem: .malformed(expected: expected, found: found(value.description)))
-  }
-
-  /// Reads an operation's `:type`.
-  func kind(_ type: EDN, line: Int) throws(HistoryFileError) -> JepsenEvent.Kind {
-    guard case .keyword(let name) = type, let kind = JepsenEvent.Kind(rawValue: name) else {
-      throw malformed(":invoke, :ok, :fail or :info as :type", type, line: line)
-    }
-    return kind
+    HistoryFileError(file: file, line: line, expected: expected, found: value)
   }
 }

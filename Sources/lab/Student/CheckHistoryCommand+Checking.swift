@@ -5,19 +5,18 @@ import Reports
 
 extension CheckHistoryCommand {
   func read(_ file: String) throws -> RecordedHistory {
-    guard let data = FileManager.default.contents(atPath: file) else {
+    let history = try stream(file)
+    guard history.model == .bank || totalAmount == nil && !allowNegativeBalances else {
       throw UsageError(
-        "cannot read \(file): the file does not exist, or you do not have permission to read it")
+        "\(file) is not a bank history, so --total-amount and --allow-negative-balances do not apply")
     }
-    // PowerShell redirects output as UTF-16.
-    let isUTF16 = data.starts(with: [0xFF, 0xFE]) || data.starts(with: [0xFE, 0xFF])
-    guard let text = String(data: data, encoding: isUTF16 ? .utf16 : .utf8) else {
-      throw UsageError("cannot read \(file): it is not UTF-8 text")
+    if case .workload = history, let consistency,
+      consistency != .linearizable || ![.setFull, .mutex].contains(history.model)
+    {
+      throw UsageError(
+        "\(file) is checked as Jepsen's \(history.model) workload, so --consistency \(consistency.rawValue) does not apply"
+      )
     }
-    let isJSON = ["json", "jsonl"].contains(URL(fileURLWithPath: file).pathExtension.lowercased())
-    let isBlank = text.utf8.allSatisfy { $0 <= 0x20 }
-    let history = try RecordedHistory(
-      text, named: file, format: format ?? (isJSON && isBlank ? .json : nil), model: model)
     guard isolation == nil || history.model.hasTransactions else {
       throw UsageError("\(file) has no transactions, so --isolation does not apply. Use --consistency")
     }
@@ -28,13 +27,39 @@ extension CheckHistoryCommand {
     return started
   }
 
+  private func stream(_ file: String) throws -> RecordedHistory {
+    guard let handle = FileHandle(forReadingAtPath: file) else {
+      throw UsageError(
+        "cannot read \(file): the file does not exist, or you do not have permission to read it")
+    }
+    var hasFailed = false
+    let history = Result {
+      try RecordedHistory(named: file, format: format, model: model) {
+        do { return Array(try handle.read(upToCount: 65_536) ?? Data()) } catch {
+          hasFailed = true
+          return []
+        }
+      }
+    }
+    guard !hasFailed else {
+      throw UsageError("cannot read \(file): it is a folder, or the disk reported an error")
+    }
+    return try history.get()
+  }
+
   func verdict(on history: RecordedHistory) -> Verdict {
-    isolation.map(history.check(isolation:)) ?? history.check(consistency)
+    guard case .workload(let workload) = history else {
+      return isolation?.check(history) ?? history.check(consistency ?? .linearizable)
+    }
+    return workload.check(
+      bank: BankChecker(total: totalAmount, allowsNegativeBalances: allowNegativeBalances),
+      allowsStaleReads: consistency == nil)
   }
 
   /// The names of the weaker guarantees that an illegal history keeps.
   func weakerGuarantees(of history: RecordedHistory) -> [String] {
-    guard history.model.hasTransactions, let level = isolation ?? consistency.isolationLevel else {
+    let consistency = consistency ?? .linearizable
+    guard history.model.hasTransactions, let level = isolation?.weaker ?? consistency.isolationLevel else {
       return history.kept(after: consistency).map(\.rawValue)
     }
     return history.levels(below: level).map(\.name)

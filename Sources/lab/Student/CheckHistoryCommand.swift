@@ -22,22 +22,30 @@ struct CheckHistoryCommand: ParsableCommand {
       read-your-writes  Clients see what they wrote, or something newer.
       monotonic-reads   A client never reads an older value than it read before.
 
-      It reads Jepsen's history.edn, history.txt and jepsen.log, and lab's own JSON lines. The format and \
-      the model are detected from the content. See: lab read history-format
+      Jepsen's bank, set, set-full, counter and mutex workloads have the meaning of Jepsen's own checkers.
+
+      It reads Jepsen's history.edn, history.txt and jepsen.log, elle-cli's JSON, and lab's own JSON lines. The \
+      format and the model are detected from the content. See: lab read history-format
       """)
 
   @Argument(help: ArgumentHelp("The history files, one history per file.", valueName: "file")) var files:
     [String]
   @Option(help: "The kind of object that the clients used. By default, the one that the file shows.")
   var model: HistoryModel?
-  @Option(help: "The guarantee to check.") var consistency = Consistency.linearizable
+  @Option(help: "The guarantee to check. By default, linearizable.") var consistency: Consistency?
   @Option(
     help: ArgumentHelp(
-      "The isolation level to check transactions for. By default, strict-serializable.", valueName: "level"))
-  var isolation: IsolationLevel?
+      "The isolation level to check transactions for, also by Elle's other names. By default, strict-serializable.",
+      valueName: "level"))
+  var isolation: NamedIsolation?
   @Option(
     help: ArgumentHelp("The number that each register holds at first. By default, none.", valueName: "number")
   ) var initial: Int?
+  @Option(
+    help: ArgumentHelp(
+      "The sum of a bank's accounts. By default, the one that most reads show.", valueName: "number"))
+  var totalAmount: Int?
+  @Flag(help: "Let a bank's accounts be overdrawn.") var allowNegativeBalances = false
   @Option(help: ArgumentHelp("Draw an illegal history in this HTML file.", valueName: "file")) var html:
     String?
   @Option(help: "The file format. By default, the one that the file shows.")
@@ -95,17 +103,17 @@ struct CheckHistoryCommand: ParsableCommand {
   }
 }
 
-extension HistoryModel: ExpressibleByArgument {}
+extension HistoryModel: ExpressibleByArgument {
+  /// Also accepts elle-cli's name for a register.
+  public init?(argument: String) { self.init(rawValue: argument == "cas-register" ? "register" : argument) }
+}
 
 extension HistoryFormat: ExpressibleByArgument {}
 
 extension Consistency: ExpressibleByArgument {}
 
-extension IsolationLevel: ExpressibleByArgument {
-  public static var allValueStrings: [String] { allCases.map(\.name) }
+extension NamedIsolation: ExpressibleByArgument {
+  public static var allValueStrings: [String] { all.map(\.name) }
 
-  public init?(argument: String) {
-    guard let level = Self.allCases.first(where: { $0.name == argument }) else { return nil }
-    self = level
-  }
+  public init?(argument: String) { self.init(name: argument) }
 }
