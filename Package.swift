@@ -118,7 +118,7 @@ let package = Package(
     .target(
       name: "Cluster",
       dependencies: [
-        "Checkers", "CourseFiles", "Histories", "Platform", "Reports", "Runner",
+        "Checkers", "CourseFiles", "CZlib", "Histories", "Platform", "Reports", "Runner",
         "LabKit",
         .product(name: "HeapModule", package: "swift-collections"),
         .product(name: "NIOCore", package: "swift-nio"),

@@ -37,20 +37,16 @@ extension KafkaRequest {
     }
   }
 
-  mutating func findCoordinator() {
+  mutating func findCoordinator() throws {
+    try input.string()
+    let isForGroup = try version == 0 || input.integer(Int8.self) == 0
     if version >= 1 { output.throttleTime() }
-    output.error(nil)
-    if version >= 1 { output.string(nil) }
-    writeBroker()
-  }
-
-  mutating func listGroups() {
-    if version >= 1 { output.throttleTime() }
-    output.error(nil)
-    output.array(log.groups) { output, group in
-      output.string(group)
-      output.string("consumer")
+    // Clients report this error at once, whereas librdkafka retries after most others.
+    output.error(isForGroup ? nil : .transactionalIDAuthorizationFailed)
+    if version >= 1 {
+      output.string(isForGroup ? nil : "The course's log has no transactions: remove transactional.id.")
     }
+    writeBroker()
   }
 
   private mutating func writeBroker() {

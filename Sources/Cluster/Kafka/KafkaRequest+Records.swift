@@ -11,11 +11,21 @@ extension KafkaRequest {
   private static let maxWaitMilliseconds: Int = 10_000
   private static let pollInterval: Duration = .milliseconds(100)
 
+  /// As in Kafka, a producer without transactions always gets a new id with epoch 0, and raises the epoch by itself.
+  mutating func initProducerID() throws {
+    let isTransactional = try !input.string().isEmpty
+    output.throttleTime()
+    output.error(isTransactional ? .transactionalIDAuthorizationFailed : nil)
+    // A counter would repeat the ids of producers that outlive a restart of the cluster.
+    output.int64(isTransactional ? -1 : .random(in: 0 ..< .max))
+    output.int16(isTransactional ? -1 : 0)
+  }
+
   /// Returns whether the producer waits for the response.
   mutating func produce() async throws -> Bool {
     // Between the transaction's id and the timeout.
     let (_, acks, _) = (try input.string(), try input.integer(Int16.self), try input.bytes(4))
-    let topics = try input.topics { try $0.bytes(max(0, $0.integer(Int32.self))) } ?? []
+    let topics = try input.topics { try $0.bytes() } ?? []
     let results = await topics.results { topic, partition, bytes in await append(bytes, to: topic, partition)
     }
     output.topics(results) { [version] output, result in
@@ -28,21 +38,15 @@ extension KafkaRequest {
     return acks != 0
   }
 
-  /// The offset is that of the first record. It is -1 unless all records follow it in the partition that the client chose.
   private func append(_ bytes: ByteBuffer, to topic: String, _ partition: Int) async -> (
     error: KafkaError?, offset: Int
   ) {
     guard exists(topic, partition) else { return (.unknownTopicOrPartition, -1) }
-    let records: [KafkaRecord]
-    do { records = try RecordBatch.decode(bytes) } catch { return (error, -1) }
-    var bases: Set<Int> = []
-    for (index, record) in records.enumerated() {
-      guard let place = await log.append(record, to: topic, partition: partition) else {
-        return (.requestTimedOut, -1)
-      }
-      bases.insert(place.partition == partition ? place.offset - index : -1)
-    }
-    return (nil, bases.count == 1 ? bases.first ?? -1 : -1)
+    do {
+      return (
+        nil, try await broker.appender.append(RecordBatch.decode(bytes), to: topic, partition: partition)
+      )
+    } catch { return (error, -1) }
   }
 
   mutating func fetch() async throws {

@@ -1,29 +1,5 @@
 /// Requests that some clients send without asking whether they are supported.
 extension KafkaRequest {
-  mutating func refuseCommit() throws {
-    // The group, generation, member and retention time.
-    _ = (try input.string(), try input.bytes(4), try input.string(), try input.bytes(8))
-    let topics = try input.topics { (try $0.bytes(8), try $0.string()) } ?? []
-    if version >= 3 { output.throttleTime() }
-    output.topics(topics) { output, _ in output.error(.unsupportedVersion) }
-  }
-
-  mutating func refuseJoin() {
-    if version >= 2 { output.throttleTime() }
-    output.error(.unsupportedVersion)
-    // No generation, protocol, leader, member id or members.
-    output.int32(-1)
-    for _ in 1...3 { output.string("") }
-    output.int32(0)
-  }
-
-  mutating func refuseProducerID() {
-    output.throttleTime()
-    output.error(.unsupportedVersion)
-    output.int64(-1)
-    output.int16(-1)
-  }
-
   mutating func refuseCreation() throws {
     let names = try input.array { topic in
       let name = try topic.string()

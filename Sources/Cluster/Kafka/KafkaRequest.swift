@@ -10,6 +10,10 @@ enum KafkaAPI: Int, CaseIterable {
   case offsetFetch = 9
   case findCoordinator = 10
   case joinGroup = 11
+  case heartbeat = 12
+  case leaveGroup = 13
+  case syncGroup = 14
+  case describeGroups = 15
   case listGroups = 16
   case apiVersions = 18
   case createTopics = 19
@@ -25,15 +29,14 @@ enum KafkaAPI: Int, CaseIterable {
     case .metadata, .createTopics: 0...4
     case .offsetCommit: 2...4
     case .joinGroup, .deleteTopics: 0...3
-    case .findCoordinator, .listGroups, .apiVersions: 0...2
+    case .findCoordinator, .heartbeat, .leaveGroup, .syncGroup, .describeGroups, .listGroups, .apiVersions:
+      0...2
     case .initProducerID: 0...1
     }
   }
 
   /// Whether clients are told of it. The others are only ever refused, in a response that a client can read.
-  var isSupported: Bool {
-    ![.offsetCommit, .joinGroup, .createTopics, .deleteTopics, .initProducerID].contains(self)
-  }
+  var isSupported: Bool { self != .createTopics && self != .deleteTopics }
 }
 
 /// What a connection does after a request.
@@ -46,24 +49,27 @@ enum KafkaResponse: Sendable {
 
 /// One request while it is read and answered.
 struct KafkaRequest {
-  let log: any KafkaLog
+  let broker: KafkaBroker
   /// The address that clients are told to connect to.
   let port: Int
   let version: Int
+  /// The client's name for itself.
+  let client: String
   var input: KafkaReader
   var output: KafkaWriter = KafkaWriter()
 
+  var log: any KafkaLog { broker.log }
+
   /// Answers a request, given without its length.
-  static func answer(_ frame: ByteBuffer, from log: any KafkaLog, port: Int) async -> KafkaResponse {
+  static func answer(_ frame: ByteBuffer, from broker: KafkaBroker, port: Int) async -> KafkaResponse {
     do {
       var input = KafkaReader(frame)
       let (api, version, correlation) = (
         KafkaAPI(rawValue: try input.integer(Int16.self)), try input.integer(Int16.self),
         try input.integer(Int32.self)
       )
-      // The client's name.
-      try input.string()
-      var request = KafkaRequest(log: log, port: port, version: version, input: input)
+      let client = try input.string()
+      var request = KafkaRequest(broker: broker, port: port, version: version, client: client, input: input)
       request.output.int32(correlation)
       return try await request.answer(api)
     } catch { return .close(after: nil) }
@@ -81,14 +87,18 @@ struct KafkaRequest {
     case .listOffsets: try await listOffsets()
     case .offsetFetch: try await fetchCommittedOffsets()
     case .metadata: try describeTopics()
-    case .findCoordinator: findCoordinator()
+    case .findCoordinator: try findCoordinator()
     case .listGroups: listGroups()
     case .apiVersions: listVersions(error: nil)
-    case .offsetCommit: try refuseCommit()
-    case .joinGroup: refuseJoin()
+    case .offsetCommit: try commitOffsets()
+    case .joinGroup: try await joinGroup()
+    case .syncGroup: try await syncGroup()
+    case .heartbeat: try heartbeat()
+    case .leaveGroup: try leaveGroup()
+    case .describeGroups: try describeGroups()
     case .createTopics: try refuseCreation()
     case .deleteTopics: try refuseDeletion()
-    case .initProducerID: refuseProducerID()
+    case .initProducerID: try initProducerID()
     }
     return .send(output.buffer)
   }

@@ -7,8 +7,9 @@ package enum KafkaServer {
 
   /// Accepts connections until the listener is closed. With port 0, the system chooses one.
   package static func listen(port: Int, log: any KafkaLog) throws -> WebListener {
-    try WebListener(on: .port(host: host, port)) { channel in
-      try channel.pipeline.syncOperations.addHandler(KafkaConnection(log: log, on: channel.eventLoop))
+    let broker = KafkaBroker(log: log)
+    return try WebListener(on: .port(host: host, port)) { channel in
+      try channel.pipeline.syncOperations.addHandler(KafkaConnection(broker: broker, on: channel.eventLoop))
     }
   }
 }
@@ -23,20 +24,24 @@ private final class KafkaConnection: ChannelDuplexHandler {
   /// A request's header has at least its key, version, correlation id and the length of the client's name.
   private static let minRequestBytes: Int = 10
 
-  private let log: any KafkaLog
+  private let broker: KafkaBroker
   private let executor: EventLoopExecutor
   private var received: ByteBuffer = ByteBuffer()
   private var isAnswering: Bool = false
   private var isInputClosed: Bool = false
+  private var answering: Task<Void, Never>?
   private var deadline: Scheduled<Void>?
 
-  init(log: any KafkaLog, on loop: any EventLoop) {
-    self.log = log
+  init(broker: KafkaBroker, on loop: any EventLoop) {
+    self.broker = broker
     executor = EventLoopExecutor(loop)
   }
 
   func handlerAdded(context: ChannelHandlerContext) { close(context, after: WebServer.requestTimeout) }
-  func handlerRemoved(context: ChannelHandlerContext) { deadline?.cancel() }
+  func handlerRemoved(context: ChannelHandlerContext) {
+    deadline?.cancel()
+    answering?.cancel()
+  }
   func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }
 
   /// Nothing is read during a request, so a client that sends many cannot fill the memory.
@@ -69,8 +74,8 @@ private final class KafkaConnection: ChannelDuplexHandler {
     deadline?.cancel()
     let promise = context.eventLoop.makePromise(of: KafkaResponse.self)
     promise.futureResult.assumeIsolated().whenSuccess { [self] in send($0, context) }
-    Task(executorPreference: executor) { [log, port = context.localAddress?.port ?? 0] in
-      promise.succeed(await KafkaRequest.answer(frame, from: log, port: port))
+    answering = Task(executorPreference: executor) { [broker, port = context.localAddress?.port ?? 0] in
+      promise.succeed(await KafkaRequest.answer(frame, from: broker, port: port))
     }
   }
 

@@ -1,20 +1,5 @@
 import NIOCore
 
-/// The protocol's error codes that the listener uses.
-enum KafkaError: Int, Error {
-  case offsetOutOfRange = 1
-  case corruptMessage = 2
-  case unknownTopicOrPartition = 3
-  case notLeaderOrFollower = 6
-  case requestTimedOut = 7
-  case messageTooLarge = 10
-  case coordinatorLoadInProgress = 14
-  case unsupportedVersion = 35
-  case unsupportedForMessageFormat = 43
-  case unsupportedCompressionType = 76
-  case invalidRecord = 87
-}
-
 /// Bytes that are not a request. The connection is closed, because there is nothing to respond to.
 struct MalformedRequest: Error {}
 
@@ -36,11 +21,16 @@ struct KafkaReader {
 
   /// A zigzag-encoded integer of variable length.
   mutating func varint() throws -> Int {
+    let bits = try unsignedVarint()
+    return Int(bits >> 1) ^ -Int(bits & 1)
+  }
+
+  mutating func unsignedVarint() throws -> UInt64 {
     var bits: UInt64 = 0
     for shift in stride(from: 0, to: 64, by: 7) {
       let byte = UInt64(try integer(UInt8.self))
       bits |= (byte & 0x7F) << shift
-      if byte < 0x80 { return Int(bits >> 1) ^ -Int(bits & 1) }
+      if byte < 0x80 { return bits }
     }
     throw MalformedRequest()
   }
@@ -50,6 +40,12 @@ struct KafkaReader {
       throw MalformedRequest()
     }
     return slice
+  }
+
+  /// Bytes after their length, where null reads as none.
+  mutating func bytes() throws -> ByteBuffer {
+    let count = try integer(Int32.self)
+    return try bytes(count == -1 ? 0 : count)
   }
 
   /// A string, where null reads as the empty one.
@@ -136,6 +132,8 @@ struct KafkaWriter {
     int32(bytes.readableBytes)
     append(bytes)
   }
+
+  mutating func bytes(_ bytes: [UInt8]) { self.bytes(ByteBuffer(bytes: bytes)) }
 
   mutating func array<Element>(_ elements: some Collection<Element>, _ element: (inout Self, Element) -> Void)
   {

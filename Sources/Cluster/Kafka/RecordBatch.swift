@@ -1,7 +1,13 @@
 import NIOCore
 
-/// Kafka's message format 2, without compression, transactions, timestamps or headers.
-enum RecordBatch {
+/// Kafka's message format 2, without transactions, timestamps or headers.
+struct RecordBatch {
+  /// Nil unless the producer is idempotent.
+  let producer: ProducerStamp?
+  let records: [KafkaRecord]
+
+  /// Compression lets a batch be no larger than an uncompressed request may be.
+  private static let maxDecompressedBytes: Int = WebServer.maxRequestBytes
   /// The course's log keeps each partition as one value, so its records must be small.
   static let maxRecordBytes: Int = 16 << 10
   private static let magic: Int = 2
@@ -43,20 +49,18 @@ enum RecordBatch {
     return batch.buffer
   }
 
-  /// The records of all batches in a produce request.
-  static func decode(_ bytes: ByteBuffer) throws(KafkaError) -> [KafkaRecord] {
+  /// What a produce request has for one partition, which the protocol requires to be exactly one batch.
+  static func decode(_ bytes: ByteBuffer) throws(KafkaError) -> RecordBatch {
     var reader = KafkaReader(bytes)
-    var records: [KafkaRecord] = []
     do {
-      repeat {
-        try reader.bytes(8)
-        records += try decodeBatch(reader.bytes(reader.integer(Int32.self)))
-      } while !reader.isAtEnd
+      try reader.bytes(8)
+      let batch = try decodeBatch(reader.bytes())
+      guard reader.isAtEnd, !batch.records.isEmpty else { throw KafkaError.invalidRecord }
+      return batch
     } catch { throw error as? KafkaError ?? .corruptMessage }
-    return records
   }
 
-  private static func decodeBatch(_ bytes: ByteBuffer) throws -> [KafkaRecord] {
+  private static func decodeBatch(_ bytes: ByteBuffer) throws -> RecordBatch {
     var batch = KafkaReader(bytes)
     try batch.bytes(4)
     guard try batch.integer(Int8.self) == magic else { throw KafkaError.unsupportedForMessageFormat }
@@ -64,15 +68,28 @@ enum RecordBatch {
       throw KafkaError.corruptMessage
     }
     let attributes = try batch.integer(Int16.self)
-    guard attributes & compressionBits == 0 else { throw KafkaError.unsupportedCompressionType }
     guard attributes & transactionBits == 0 else { throw KafkaError.invalidRecord }
-    // The last offset, two timestamps, and the producer's id, epoch and sequence number.
-    try batch.bytes(4 + 8 + 8 + 8 + 2 + 4)
+    // The last offset and two timestamps.
+    try batch.bytes(4 + 8 + 8)
+    let producer = ProducerStamp(
+      id: try batch.integer(Int64.self), epoch: try batch.integer(Int16.self),
+      sequence: try batch.integer(Int32.self))
     let count = try batch.integer(Int32.self)
+    var body = KafkaReader(
+      try decompress(ByteBuffer(batch.remainingBytes), codec: attributes & compressionBits))
     var records: [KafkaRecord] = []
-    while !batch.isAtEnd { records.append(try decodeRecord(batch.bytes(batch.varint()))) }
+    while !body.isAtEnd { records.append(try decodeRecord(body.bytes(body.varint()))) }
     guard records.count == count else { throw KafkaError.corruptMessage }
-    return records
+    return RecordBatch(producer: producer.id < 0 ? nil : producer, records: records)
+  }
+
+  private static func decompress(_ bytes: ByteBuffer, codec: Int) throws -> ByteBuffer {
+    switch codec {
+    case 0: bytes
+    case 1: try Gzip.decompress(bytes, maxBytes: maxDecompressedBytes)
+    case 2: try Snappy.decompress(bytes, maxBytes: maxDecompressedBytes)
+    default: throw KafkaError.unsupportedCompressionType
+    }
   }
 
   private static func decodeRecord(_ bytes: ByteBuffer) throws -> KafkaRecord {

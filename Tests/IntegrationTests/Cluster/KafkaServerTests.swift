@@ -1,83 +1,26 @@
 import Cluster
-import Glibc
 import LabKit
-import NIOCore
 import Synchronization
 import Testing
 
 /// The listener on raw bytes. `LiveShopTests` has real clients.
 struct KafkaServerTests {
-  private final class MemoryLog: KafkaLog {
-    let (topics, partitionCount, groups) = (["t"], 1, [String]())
-    let stored = Mutex([KafkaRecord(key: nil, value: "first")])
+  let log = MemoryLog()
 
-    func offsets(of topic: String, partition: Int) -> Range<Int>? { stored.withLock { $0.indices } }
-    func records(of topic: String, partition: Int, from offset: Int) -> [KafkaRecord]? {
-      stored.withLock { Array($0[offset...]) }
-    }
-    func committedOffsets(of group: String, in topic: String) -> [Int: Int]? { [:] }
-
-    func append(_ record: KafkaRecord, to topic: String, partition: Int) -> (partition: Int, offset: Int)? {
-      stored.withLock {
-        $0.append(KafkaRecord(offset: $0.count, key: record.key, value: record.value))
-        return (0, $0.count - 1)
-      }
-    }
-  }
-
-  private final class Connection {
-    private let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
-
-    init(to listener: WebListener) throws {
-      var timeout = timeval(tv_sec: 25, tv_usec: 0)
-      setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &timeout, socklen_t(MemoryLayout<timeval>.size))
-      let address = try SocketAddress(ipAddress: "127.0.0.1", port: listener.port ?? 0)
-      let status = address.withSockAddr { connect(descriptor, $0, socklen_t($1)) }
-      try #require(status == 0)
-    }
-
-    deinit { close(descriptor) }
-
-    func write(_ bytes: [UInt8], isLast: Bool = false) {
-      _ = send(descriptor, bytes, bytes.count, Int32(MSG_NOSIGNAL))
-      if isLast { shutdown(descriptor, Int32(SHUT_WR)) }
-    }
-
-    /// The next response after its correlation id, or nil if the listener has closed the connection.
-    func response() throws -> [UInt8]? {
-      guard let length = try read(4) else { return nil }
-      return try read(length.reduce(0) { $0 << 8 | Int($1) }).map { Array($0.dropFirst(4)) }
-    }
-
-    private func read(_ count: Int) throws -> [UInt8]? {
-      var bytes = [UInt8](repeating: 0, count: count)
-      var (received, failure) = (-1, EINTR)
-      while received < 0, failure == EINTR {
-        (received, failure) = (recv(descriptor, &bytes, count, Int32(MSG_WAITALL)), errno)
-      }
-      try #require(
-        received >= 0 || failure == ECONNRESET, "the listener neither answered nor closed the connection")
-      return received == count ? bytes : nil
-    }
-  }
-
-  private let log = MemoryLog()
-
-  private func number(_ value: Int, _ size: Int) -> [UInt8] {
-    (0..<size).reversed().map { UInt8(truncatingIfNeeded: value >> (8 * $0)) }
-  }
-
-  private func request(_ key: Int, version: Int, _ body: [UInt8]...) -> [UInt8] {
-    let content =
-      [number(key, 2), number(version, 2), number(7, 4), number(-1, 2)].joined() + Array(body.joined())
-    return number(content.count, 4) + content
-  }
-
-  /// An array of topic "t" with partition 0.
-  private var partition: [UInt8] { [0, 0, 0, 1, 0, 1, 116, 0, 0, 0, 1, 0, 0, 0, 0] }
-  private var fetch: [UInt8] {
-    request(
-      1, version: 4, number(0, 8), number(0, 4), number(999, 4), [0], partition, number(0, 8), number(999, 4))
+  /// Requests about a group and about producer ids. The join is the first member's, so it waits for no other.
+  private func coordinatorRequests(group: String) -> [[UInt8]] {
+    let member = joined(text(group), number(-1, 4), text(""))
+    let namedBytes = joined(number(1, 4), text("range"), sized([1, 2, 3]))
+    return [
+      request(8, version: 3, member, number(-1, 8), partition, number(1, 8), text("note")),
+      request(10, version: 1, text(group), [0]),
+      request(
+        11, version: 2, text(group), number(1_000, 4), number(1_000, 4), text(""), text("consumer"),
+        namedBytes),
+      request(12, version: 1, member), request(13, version: 1, text(group), text("m")),
+      request(14, version: 1, member, namedBytes), request(15, version: 1, number(1, 4), text(group)),
+      request(22, version: 1, number(-1, 2), number(0, 4)),
+    ]
   }
 
   /// A request to produce the batch that a fetch returns.
@@ -95,9 +38,14 @@ struct KafkaServerTests {
       fetch, try produce(over: bystander), request(3, version: 1, number(-1, 4)),
       request(9, version: 1, number(0, 2), partition),
     ]
+    for frame in coordinatorRequests(group: "valid") {
+      bystander.write(frame)
+      try #require(try bystander.response()?.starts(with: number(0, 4)) == true)
+    }
     var random = RandomStream(seed: 45)
-    for round in 0..<600 {
-      let (connection, frame) = (try Connection(to: listener), random.element(of: valid))
+    for round in 0..<2_000 {
+      let frames = valid + coordinatorRequests(group: "\(round) \(round) \(round)")
+      let (connection, frame) = (try Connection(to: listener), random.element(of: frames))
       let noise = (0..<random.next(in: 10...80)).map { _ in UInt8(random.next(in: 0...255)) }
       switch round % 4 {
       case 0: connection.write(Array(frame.prefix(random.next(in: 1...frame.count - 1))), isLast: true)

@@ -4,7 +4,7 @@ import Glibc
 import TestSupport
 import Testing
 
-/// Week 3's live cluster, with curl and with two independent Kafka clients.
+/// Week 3's live cluster, with curl and with several Kafka clients.
 @Suite(
   "The live shop", .serialized,
   .enabled(
@@ -76,33 +76,50 @@ final class LiveShopTests {
     #expect(try get("transfers").ranges(of: "cents").count == 2)
     #expect(try get("payments") == #"{"Ana Lee":\#(cents),"bo":5}"# + "\n")
 
-    // kcat aborts at the end, when it cannot commit.
-    let next =
-      "kcat -b 127.0.0.1:\(port + 9) -C -t orders -p 0 -u -c 1 -o stored -X auto.offset.reset=earliest -X group.id="
-    #expect(
-      try LabProcess.waitUntil(seconds: 60) {
-        try shell("ulimit -c 0; timeout -s KILL 5 \(next)payments; true").isEmpty
-      })
+    func lag(of group: String) throws -> String {
+      try shell("\(kcat) -C -t orders -p 0 -e -o stored -X auto.offset.reset=earliest -X group.id=\(group)")
+    }
+    #expect(try LabProcess.waitUntil(seconds: 60) { try lag(of: "payments").isEmpty })
     #expect(try lab("cluster", "kill", "payments").status == 0)
+    #expect(try shell("\(kcat) -G audit -e -X auto.offset.reset=earliest orders").contains("{oops"))
     try shell("echo last | \(kcat) -P -t orders -p 0")
-    #expect(try shell("ulimit -c 0; timeout -s KILL 60 \(next)payments; true") == "last\n")
-    #expect(try shell("ulimit -c 0; timeout -s KILL 60 \(next)nobody; true").hasPrefix("{"))
+    #expect(try ["payments", "payments", "audit", "audit"].map(lag) == ["last\n", "last\n", "last\n", ""])
   }
 
-  @Test func `python3-kafka lists, produces, consumes and reads committed offsets`() throws {
-    let script = LabProcess.repository.appendingPathComponent("Tests/kafka_client.py").path
+  @Test func `Python's clients produce, subscribe, commit, resume and rebalance`() throws {
+    let (debian, current) = ("/usr/bin/python3", ".build/python-tools/bin/python")
+    // They run together, because each mostly waits for its next heartbeat.
+    let runs = [
+      (debian, "inspect"), (debian, "kafka-python"), (current, "kafka-python"), (current, "confluent-kafka"),
+    ]
+    let results = try runs.map { python, mode in
+      try LabProcess(
+        ["200", python, "Tests/kafka_client.py", "127.0.0.1:\(port + 9)", mode], in: LabProcess.repository,
+        executable: URL(fileURLWithPath: "/usr/bin/timeout"))
+    }.map { $0.wait() }
     #expect(
-      try shell("timeout 200 /usr/bin/python3 '\(script)' 127.0.0.1:\(port + 9)") == """
+      results[0].output == """
         topics ['orders', 'returns']
         produced [0, 1, 2]
         consumed [(1, None, 'two'), (2, None, '셋')]
         committed 3 {'returns': 3}
-        join UnsupportedVersionError
-        commit UnsupportedVersionError
+        join GroupAuthorizationFailedError
+        after a commit 3
+        described Stable ['me']
+        listed True
         create UnsupportedVersionError
-        gzip failed
 
-        """)
+        """, "\(results[0].errors)")
+    for (run, result) in zip(runs, results).dropFirst() {
+      #expect(
+        result.output == """
+          consumed one one one one
+          resumed two two two two
+          shared [0, 1, 2, 3]
+          took over three three four four four four
+
+          """, "\(run): \(result.errors)")
+    }
   }
 
   @Test func `The notes' chaos command names services, and writes a history`() throws {

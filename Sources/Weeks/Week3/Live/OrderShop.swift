@@ -12,7 +12,9 @@ public final class OrderShop: LiveService {
   public let companions = ["payments", "inventory"]
   /// The catalogue is the service that an order calls and waits for.
   public let substitutes = ["user": "catalogue"]
-  public let makeKafkaLog: (@Sendable (LiveCluster) -> any KafkaLog)? = { ShopLog($0) }
+  public let makeKafkaLog: (@Sendable (LiveCluster) -> any KafkaLog)? = { cluster in
+    ShopLog { await cluster.ask(OrderShop.log, $0) }
+  }
   public let ordinaryNodes = 1
   public let fieldNames = OrderStatus.fieldNames
 
