@@ -114,7 +114,7 @@ let package = Package(
     .target(
       name: "Grades",
       dependencies: ["Platform", "Records", "Reports", "Runner", .product(name: "Yams", package: "Yams")]),
-    .target(name: "Submissions", dependencies: ["CourseFiles", "CZlib", "Platform", "Runner"]),
+    .target(name: "Submissions", dependencies: ["CourseFiles", "CZlib", "Platform", "Records", "Runner"]),
     .target(
       name: "Cluster",
       dependencies: [
