@@ -60,7 +60,8 @@ class Raft(RaftNode[Message]):
 
         To enable a feature such as pre-vote only in 1F, set an option here.
         """
-        return cls(node_id, members)
+        # Begin stage 1F by returning `cls(node_id, members)`.
+        raise NotImplementedError
 
     @property
     def majority(self) -> int:

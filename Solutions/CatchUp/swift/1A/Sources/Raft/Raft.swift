@@ -34,7 +34,10 @@ public struct Raft: RaftNode {
   }
 
   /// Creates the node for stage 1F. To enable a feature such as pre-vote only in 1F, set an option here.
-  public static func elastic(id: NodeID, members: [NodeID]) -> Raft { Raft(id: id, members: members) }
+  public static func elastic(id: NodeID, members: [NodeID]) -> Raft {
+    // Begin stage 1F by returning `Raft(id: id, members: members)`.
+    notImplemented()
+  }
 
   /// More than half of all nodes, including this one.
   var majority: Int { (peers.count + 1) / 2 + 1 }
