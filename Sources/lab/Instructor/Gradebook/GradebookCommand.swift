@@ -22,6 +22,7 @@ struct GradebookCommand: ParsableCommand {
       lab gradebook --feedback FOLDER      a page for each student
       lab gradebook --jplag FOLDER --week week1    submissions for JPlag to compare
       lab gradebook --settings             an example course.yaml with comments
+      lab gradebook --settings --calendar 14 --start DATE    a complete course.yaml
 
       Points are computed from the recorded results and from course.yaml, next to the gradebook. Nothing \
       in the gradebook is ever overwritten, and every change is logged. A command that changes a grade prints the old and the new value.

@@ -55,13 +55,13 @@ struct GradebookShowCommand: ParsableCommand {
     help: ArgumentHelp(
       "The autograder's timeout on Gradescope, up to 40. By default, 10.", valueName: "minutes"))
   var autograderTimeout: Int?
-  @Flag(help: "Print an example course.yaml that explains every key.") var settings = false
+  @OptionGroup var template: SettingsOptions
 
   func run() throws {
     if let autograderTimeout, gradescopeAutograder == nil || !(1...40).contains(autograderTimeout) {
       throw UsageError("--autograder-timeout takes 1 to 40 minutes, and needs --gradescope-autograder")
     }
-    if settings { return Screen.say(verbatim: CourseSettings.example.trimmingCharacters(in: .newlines)) }
+    if let text = try template.text() { return Screen.say(verbatim: text.trimmingCharacters(in: .newlines)) }
     if language != nil || upload != nil, feedback == nil {
       throw UsageError("--language and --upload need --feedback")
     }
