@@ -141,24 +141,18 @@ package struct GradebookOutputs {
 
   // MARK: Pages
 
-  package func report(to file: String) throws {
-    let grades = try grades()
-    let statistics = try grades.columns.enumerated().map {
-      ScenarioStatistics(grades, column: $0, scores: try open.scores(of: $1))
-    }
-    try write(Data(ClassPage(grades, statistics: statistics).html().utf8), to: file)
-    Screen.say("see:    \(file), in a browser. It contains names and grades, so keep it private.")
-  }
-
   package func plagiarismFolder(_ path: String) throws {
     let item = try neededItem("--jplag")
     let suites = try open.suites(of: item).flatMap { $0.languages.map($0.written(in:)) }
-    let starter = try suites.reduce(into: [String: Data]()) {
-      $0.merge(try GradedPackage.starter(of: $1)) { $1 }
-    }
+    let (provided, grades) = (try ProvidedCode(of: suites, in: open.gradebook), try open.grades(of: item))
     let folder = PlagiarismFolder(folder: URL(fileURLWithPath: path))
     let (count, commands) = try folder.write(
-      open.grades(of: item), item: item, from: open.gradebook, starter: starter)
+      grades, item: item, from: open.gradebook, starter: provided.files)
+    for (student, stage) in try provided.undeclaredUses(in: grades, item: item, from: open.gradebook) {
+      Screen.warn(
+        "\(Screen.harmless(student)) is graded in \(stage) on code that has most lines of the catch-up code, but not its marker file."
+      )
+    }
     try done("\(count) submissions are in \(path). Compare them with:", "JPlag")
     for command in commands { Screen.say(verbatim: command) }
   }

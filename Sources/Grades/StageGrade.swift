@@ -9,7 +9,7 @@ public struct StageGrade: Sendable, Equatable {
   public let title: Text
   /// What the stage is worth in this course.
   public let worth: StageWorth
-  /// The submission that counts for this stage; nil if all came after its hard stop.
+  /// The submission that counts for this stage; nil if all came after its hard stop or have catch-up code for it.
   public let digest: String?
   /// The identity of the attempt that its points come from.
   public let attempt: String?

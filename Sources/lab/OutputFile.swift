@@ -20,5 +20,7 @@ struct OutputFile {
     url.resolvingSymlinksInPath() == URL(fileURLWithPath: path).resolvingSymlinksInPath()
   }
 
-  func write(_ text: String) throws { try Data(text.utf8).write(to: url, options: .atomic) }
+  func write(_ text: String) throws { try write(Data(text.utf8)) }
+
+  func write(_ data: Data) throws { try data.write(to: url, options: .atomic) }
 }

@@ -25,6 +25,7 @@ struct TranslationTests {
     "Sources/lab/Student/HintCommand.swift",
     "Sources/lab/Student/ReplayCommand.swift",
     "Sources/lab/Student/StartCommand.swift",
+    "Sources/lab/Student/StartCommand+CatchUp.swift",
     "Sources/lab/Student/StatusCommand.swift",
     "Sources/lab/Student/SubmitCommand.swift",
     "Sources/lab/Student/TestCommand.swift",

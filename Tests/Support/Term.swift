@@ -83,14 +83,17 @@ package struct Term {
   /// Writes an archive with code for some weeks.
   ///
   /// - Parameters:
-  ///   - code: "all", "broken", stage ids or "1C=14" for some points, and any other words to make it differ.
+  ///   - code: "all", "broken", stage ids or "1C=14" for some points, "1C!ID" to break a requirement, and any other words to make it differ.
   ///   - time: Its modification time.
+  ///   - files: More files, by their paths in each week.
   package func upload(
-    _ name: String, _ code: String = "all", weeks: [String] = ["week1"], at time: String? = nil
+    _ name: String, _ code: String = "all", weeks: [String] = ["week1"], at time: String? = nil,
+    files: [String: Data] = [:]
   ) throws {
     var tar = TarWriter()
     for suite in Suites.all where weeks.contains(suite.week) {
       tar.add("\(suite.week)/Sources/\(suite.modules[0])/Code.swift", Data("// \(code)".utf8))
+      for (path, content) in files { tar.add("\(suite.week)/\(path)", content) }
     }
     try write(gzipped(tar.finished()), to: name)
     guard let time else { return }
@@ -134,7 +137,9 @@ package struct Term {
     var terms = terms
     terms.key = try gradebook.seedKey(week: terms.suite.week, digest: digest)
     guard case .begun(let attempt) = try gradebook.begin(terms.attempt(at: digest)) else { return }
-    let code = String(decoding: try gradebook.files(of: digest).values.joined(), as: UTF8.self).split(
+    let files = try gradebook.files(of: digest)
+    let script = files.first { $0.key.hasSuffix("/Code.swift") }?.value ?? Data(files.values.joined())
+    let code = String(decoding: script, as: UTF8.self).split(
       separator: " ")
     guard !code.contains(broken[...]) else {
       return try gradebook.finish(
@@ -151,6 +156,14 @@ package struct Term {
           score.maxPoints = stage.scenarios.filter { !$0.isPrivate }.reduce(0) { $0 + $1.points }
         }
         score.points = isPassed ? score.maxPoints : scenario.isPrivate ? 0 : partial
+        if let id = code.first(where: { $0.hasPrefix(stage.id + "!") })?.dropFirst(3) {
+          score = ScenarioRecord(
+            stage: stage.id, scenario: scenario.id, title: score.title, outcome: "failed", points: 0,
+            maxPoints: score.maxPoints,
+            seedsRun: 1, seedsFailed: 1, failingSeed: 1, message: "saw \(code.last ?? "")",
+            requirementID: String(id),
+            virtualMilliseconds: 0, wallMilliseconds: 0)
+        }
         try gradebook.record(score, attempt: attempt)
       }
     }

@@ -84,7 +84,9 @@ extension PartGrade {
   /// - Parameter released: The released stages, by the identity of their attempt.
   func isVisible(at now: Date, released: [String: Set<String>]) -> Bool {
     grade.dueDate ?? .distantPast < now || part.stages.isEmpty
-      || (!grade.stages.isEmpty
-        && grade.stages.allSatisfy { released[$0.attempt ?? ""]?.contains($0.id) == true })
+      || (grade.stages.contains { $0.attempt != nil }
+        && grade.stages.allSatisfy {
+          $0.attempt == nil || released[$0.attempt ?? ""]?.contains($0.id) == true
+        })
   }
 }

@@ -15,7 +15,8 @@ public struct ClassPage {
     self.statistics = statistics
   }
 
-  public func html(now: Date = Date()) throws -> String {
+  /// - Parameter leading: Sections of HTML that come first.
+  public func html(after leading: [String] = [], now: Date = Date()) throws -> String {
     let graded = grades.columns.indices.filter { index in
       grades.rows.contains { $0.cells[index].submission != nil }
     }
@@ -24,7 +25,7 @@ public struct ClassPage {
       setting: [
         "\(grades.rows.count) students, \(TimeWords.text(now, in: grades.settings.timeZone)) "
           + grades.settings.timeZone.identifier
-      ], body: graded.map(section) + [table])
+      ], body: leading + graded.map(section) + [table])
   }
 
   // MARK: A week or an assignment

@@ -47,11 +47,12 @@ struct DeadlineGrader {
         add(outline, from: nil, digest: nil, to: &blank.grade)
       }
     }
-    return choose(among: readable(inTime, notes: &blank.grade.notes), former: former, blank)
+    let candidates = withOwnWork(readable(inTime, notes: &blank.grade.notes), notes: &blank.grade.notes)
+    return choose(among: candidates, former: former, blank)
   }
 
   /// The results that the stages count from, the newest first; nil unless every stage has one.
-  private func results(of submission: Submission) -> [ClassRecords.Result]? {
+  func results(of submission: Submission) -> [ClassRecords.Result]? {
     let all = records.results[ClassRecords.Work(week: submission.week, digest: submission.digest)] ?? []
     guard !deadline.part.stages.isEmpty else { return all.first.map { [$0] } }
     let indexes = deadline.part.stages.compactMap { stage in all.firstIndex { $0.has(stage: stage) } }
@@ -101,7 +102,7 @@ struct DeadlineGrader {
   }
 
   /// The earliest submission of these very files: handing in the same again makes nothing late.
-  private func first(like submission: Submission) -> Submission {
+  func first(like submission: Submission) -> Submission {
     submissions.lazy.filter { $0.digest == submission.digest }.min {
       deadline.time(of: $0) < deadline.time(of: $1)
     }
@@ -124,12 +125,25 @@ struct DeadlineGrader {
     piece.grade.state = .graded
     piece.grade.result = results.first
     piece.results = results
+    let provided = providedStages(of: submission)
     for (index, result) in results.enumerated() {
       for outline in result.stages
       where deadline.part.has(stage: outline.id)
         && !results[..<index].contains(where: { $0.has(stage: outline.id) })
       {
-        add(outline, from: result, digest: submission.digest, to: &piece.grade)
+        guard provided.contains(outline.id) else {
+          add(outline, from: result, digest: submission.digest, to: &piece.grade)
+          continue
+        }
+        let own = ownResult(in: outline.id, before: submission)
+        add(
+          own?.result.stages.first { $0.id == outline.id } ?? outline, from: own?.result, digest: own?.digest,
+          to: &piece.grade)
+        if let own, !piece.results.contains(own.result) { piece.results.append(own.result) }
+        piece.grade.notes.append(
+          own == nil
+            ? "\(outline.id) is catch-up code, which earns no points"
+            : "\(outline.id) is catch-up code, so its points are those of an earlier submission")
       }
     }
     let received = deadline.time(of: first)

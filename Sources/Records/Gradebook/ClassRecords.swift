@@ -54,6 +54,8 @@ public struct ClassRecords: Sendable {
   public var overrides: [Override] = []
   /// The files that wait for a decision.
   public var holds: [Hold] = []
+  /// The stages up to which a submission's code was provided, by its digest.
+  public var catchUpStages: [String: Set<String>] = [:]
 
   public init() {}
 }
@@ -72,6 +74,7 @@ extension Gradebook {
     try read { database in
       let sql = "SELECT * FROM correctedSubmission ORDER BY receivedMilliseconds, id"
       records.submissions = try Row.fetchAll(database, sql: sql).map(Submission.init)
+      records.catchUpStages = try CatchUpMarker.all(in: database)
       records.results = try results(
         "SELECT id FROM countingAttempt \(CountingAttempt.newestFirst)", [], in: database)
       if let rejudging {

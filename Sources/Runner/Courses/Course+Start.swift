@@ -11,13 +11,7 @@ extension Course {
     -> [Text]
   {
     let files = FileManager.default
-    if files.fileExists(atPath: directory.appendingPathComponent("Labs/LabKit/Package.swift").path) {
-      throw CourseError.ownSources(folder: directory.path)
-    }
-    let course: Course
-    do { course = try containing(directory) } catch CourseError.notACourse {
-      course = Course(folder: directory.standardizedFileURL)
-    }
+    let course = try destination(from: directory)
     let suite = try course.keepingLanguage(of: suite)
     let starter = try Starter(suite)
     let week = course.folder(of: suite)
@@ -49,6 +43,18 @@ extension Course {
     versions.starters[suite.week] = versions.starters[suite.week] ?? CourseVersion.starter
     try course.write(versions)
     return report
+  }
+
+  /// The course that contains a folder, or else a new one there, which is not created yet.
+  package static func destination(from directory: URL) throws -> Course {
+    if FileManager.default.fileExists(
+      atPath: directory.appendingPathComponent("Labs/LabKit/Package.swift").path)
+    {
+      throw CourseError.ownSources(folder: directory.path)
+    }
+    do { return try containing(directory) } catch CourseError.notACourse {
+      return Course(folder: directory.standardizedFileURL)
+    }
   }
 
   /// Makes the folder a course folder, unless it is one.

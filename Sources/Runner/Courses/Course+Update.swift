@@ -53,7 +53,7 @@ extension Course {
   }
 
   /// The first of `name`, `name.2`, `name.3`, … that is not there yet.
-  private func unusedFolder(_ name: String) -> URL {
+  package func unusedFolder(_ name: String) -> URL {
     var place = folder.appendingPathComponent(name)
     var number = 2
     while FileManager.default.fileExists(atPath: place.path) {

@@ -8,6 +8,8 @@ public struct SourceLayout: Sendable {
   public let testFolder: String
   /// ".swift"
   public let sourceSuffix: String
+  /// What starts a comment.
+  public var lineComment: String = "//"
   /// The file that editors and test runners read: "Package.swift".
   public let manifest: String
   /// The names of folders that its tools generate. They are never read, copied or submitted.

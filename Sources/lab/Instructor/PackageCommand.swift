@@ -17,8 +17,9 @@ struct PackageCommand: ParsableCommand {
       """)
 
   @Option(
-    help: ArgumentHelp("The archive: a .tar.gz or .tar.xz file.", valueName: "file"), completion: .file())
-  var output: String = "lab.tar.gz"
+    help: ArgumentHelp("The archive: a .tar.gz or .tar.xz file. By default, lab.tar.gz.", valueName: "file"),
+    completion: .file())
+  var output: String?
 
   @Option(
     help: ArgumentHelp(
@@ -27,8 +28,19 @@ struct PackageCommand: ParsableCommand {
   var settings: String?
   @Flag(help: "Write no archive, and print the settings that students would get.") var printSettings: Bool =
     false
+  @Option(
+    help: ArgumentHelp(
+      "Write catch-up code instead: a week's solution up to this stage. See: lab read teaching",
+      valueName: "stage"))
+  var solutionThrough: String?
+  @OptionGroup var programming: LanguageOption
 
   func run() throws {
+    if let solutionThrough { return try writeCatchUp(through: solutionThrough) }
+    if let language = programming.language {
+      throw UsageError("--\(language.id) needs --solution-through. The student archive has every language")
+    }
+    let output = output ?? "lab.tar.gz"
     let path = settings ?? SettingsFile.name
     var tree = Lab.installTree
     if settings != nil || printSettings || FileManager.default.fileExists(atPath: path) {

@@ -12,12 +12,21 @@ struct DemoCommand: ParsableCommand {
     commandName: "demo", abstract: "Show lab at work, in a temporary folder.",
     discussion: """
       With the student archive, it runs week 0: first with a bug, to show a failure, and then with the fix. \
-      An instructor's lab builds week 1's solution and runs its test suite.
+      An instructor's lab builds week 1's solution and runs its test suite. With --folder, it writes a course folder \
+      for a lecture instead. See: lab read teaching
       """)
 
   @OptionGroup var programming: LanguageOption
+  @Option(help: "Write a new course folder with a week's solution, and run nothing.") var folder: String?
+  @Option(help: "With --folder: the week. By default, week1.") var week: String?
+  @Option(help: "With --folder: add this bug to the solution.") var mutant: String?
+  @Option(help: "With --folder: the language of handouts and messages, en or ko.") var language: String?
 
   func run() throws {
+    if let folder { return try writeLecture(into: folder) }
+    guard week == nil, mutant == nil, language == nil else {
+      throw UsageError("--week, --mutant and --language need --folder")
+    }
     if (try? SolutionCourse.repository()) == nil,
       let introduction = Suites.all.first(where: { $0.kind == .introduction })
     {

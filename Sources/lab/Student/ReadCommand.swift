@@ -11,7 +11,7 @@ struct ReadCommand: ParsableCommand {
 
   @Argument(
     help:
-      "A stage (1A), another page of the week (api, cap) or a page of the manual (manual lists them). By default, the week's handout."
+      "A stage (1A), another page of the week (api, cap) or a page of the manual (manual lists them); notes for instructors. By default, the week's handout."
   )
   var stage: String?
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
@@ -31,6 +31,7 @@ struct ReadCommand: ParsableCommand {
       return try show(lines(of: Manual.pagesWithCode.contains(page) ? renderer.render(text) : text))
     }
     Language.select(language.rawValue)
+    if page == "notes" { return try showNotes(suite(with: nil, course), in: language) }
     let found = try suite(with: page, course)
     let usual = course.map { Lab.forReading(found, in: $0) } ?? found
     // The introduction to a programming language needs no flag.
@@ -47,6 +48,16 @@ struct ReadCommand: ParsableCommand {
     var lines = lines(of: text.replacing("(../../.lab/pictures/", with: "(./\(pictures)/"))
     if isWeek { lines += footer(of: suite).map(\.localized) }
     try show(lines)
+  }
+
+  /// Shows the instructor's notes. Their diagrams go into the cache, because an instructor may have no course folder.
+  private func showNotes(_ suite: Suite, in language: CourseLanguage) throws {
+    let file = try SolutionCourse.repository().appendingPathComponent(
+      "Solutions/Notes/" + language.fileName(Lab.suite(suite.week).week))
+    let pictures = InstallLayout.cache.appendingPathComponent("pictures/" + language.rawValue)
+    try MistakePicture.draw(suite, into: pictures)
+    let text = try String(contentsOf: file, encoding: .utf8)
+    try show(lines(of: text.replacing("(../../.lab/pictures/", with: "(\(pictures.path)/")))
   }
 
   /// The commands that show the week's other pages.

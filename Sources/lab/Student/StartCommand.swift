@@ -17,12 +17,19 @@ struct StartCommand: ParsableCommand {
   @Flag(help: "Write the course's updated files beside yours, and list them.") var update = false
   @Flag(help: "Also write .devcontainer/, a container with Swift and lab for macOS and Windows.")
   var devcontainer = false
+  @Option(
+    help: ArgumentHelp(
+      "Unpack your instructor's solution of the first stages beside your own work.", valueName: "file"),
+    completion: .file())
+  var catchUp: String?
   @OptionGroup var programming: LanguageOption
 
   func run() throws {
     let language = try Lab.language(language)
+    guard !update || catchUp == nil else { throw UsageError("use either --update or --catch-up") }
     if update { return try updateWeek() }
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
+    if let catchUp { return try unpackCatchUp(catchUp, language: language) }
     guard let week else {
       let weeks = Suites.all.map { "  \($0.week)  \($0.title)" }.joined(by: "\n")
       throw UsageError("which week? Type: lab start \(Suites.core[0].week)\n" + weeks)
@@ -43,13 +50,18 @@ struct StartCommand: ParsableCommand {
     if programming.language == nil, !earlier.contains(where: { $0.week == suite.week }) {
       for line in languageNotes(on: suite, after: earlier) { Screen.say(line) }
     }
+    try prepare(suite, in: course)
+    let readme = course.language.fileName("README")
+    Screen.say("\nRead \(suite.week)/\(readme) (or type: lab read), then type: lab test")
+  }
+
+  /// Sets up what a week needs apart from its own folder.
+  func prepare(_ suite: Suite, in course: Course) throws {
     try suite.language.prepare(course)
     try? StudentSettings(in: course, suites: Lab.suites).warnUnlessAccepted(suite)
     try ProgressStore(file: course.database).recordBegun(week: suite.week)
     try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures"))
     try writeDevContainer(in: course)
-    let readme = course.language.fileName("README")
-    Screen.say("\nRead \(suite.week)/\(readme) (or type: lab read), then type: lab test")
   }
 
   /// Names a new week's programming language if the student may have expected another one.

@@ -37,7 +37,7 @@ struct StudentArchiveTests {
     }
   }
 
-  /// Each run of three lines of code in a solution that its starter does not have.
+  /// Each run of three lines of code in a solution that its starter does not have, and of the instructor's notes.
   private func secretPassages() throws -> [String: String] {
     var secrets: [String: String] = [:]
     // An introduction's handout shows its whole solution.
@@ -52,6 +52,10 @@ struct StudentArchiveTests {
         }
       }
     }
+    let notes = LabProcess.repository.appendingPathComponent("Solutions/Notes")
+    for path in try Course.sourceFiles(in: notes) {
+      for passage in try passages(in: notes, path) { secrets[passage] = "Notes/\(path)" }
+    }
     return secrets
   }
 
@@ -62,12 +66,14 @@ struct StudentArchiveTests {
     return lines.indices.dropLast(2).map { lines[$0...$0 + 2].joined(separator: "\n") }
   }
 
-  @Test func `It has no solution code, as source, patch or compiled`() throws {
+  @Test func `It has no notes and no solution code, as source, patch or compiled`() throws {
     let lab = try InstalledLab.student()
     let secrets = try secretPassages()
     #expect(secrets.count > 1_000)
     let paths = try FileManager.default.subpathsOfDirectory(atPath: lab.path)
-    #expect(paths.filter { $0.contains(/Solutions|Designs|Mutants|Variants|instructor$|\.patch$/) } == [])
+    #expect(
+      paths.filter { $0.contains(/Solutions|Notes|CatchUp|Designs|Mutants|Variants|instructor$|\.patch$/) }
+        == [])
     for path in try Course.sourceFiles(in: lab) where !path.hasPrefix("lib/") && path != "bin/lab" {
       // A handout's first steps show a few lines of the solution on purpose.
       let found = Set(try passages(in: lab, path).filter { secrets[$0] != nil })

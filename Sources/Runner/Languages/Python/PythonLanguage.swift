@@ -6,7 +6,7 @@ import Platform
 struct PythonLanguage: ProgrammingLanguage {
   let name: String = "Python"
   let layout: SourceLayout = SourceLayout(
-    subfolder: "Python", sourceFolder: "src/", testFolder: "tests/", sourceSuffix: ".py",
+    subfolder: "Python", sourceFolder: "src/", testFolder: "tests/", sourceSuffix: ".py", lineComment: "#",
     manifest: "pyproject.toml", generatedFolders: ["__pycache__", "venv", "site-packages"],
     programSuffix: ".pyz",
     moduleName: { $0.lowercased() }, entryPointName: { _ in "programs.py" })

@@ -1,0 +1,76 @@
+import Foundation
+import Platform
+import Records
+import Runner
+
+/// A week's sources with the solution up to a stage, and the starter's gaps for the rest.
+package struct CatchUpCode {
+  /// In a stage's folder, the list of files that it takes from the reference solution.
+  private static let listName: String = "from-solution.txt"
+
+  /// The week, in the code's programming language.
+  package let suite: Suite
+  /// The id of the last stage that is solved.
+  package let lastStage: String
+  /// The sources by their paths in the week's folder, with the marker.
+  package private(set) var files: [String: Data]
+
+  /// The ids of the stages that are solved.
+  package var stages: [String] { suite.stages.map(\.id).prefix { $0 != lastStage } + [lastStage] }
+
+  /// The file that students receive. It has the layout of a submission.
+  package var archive: Data {
+    var writer = TarWriter()
+    for (path, content) in files.sorted(by: { $0.key < $1.key }) {
+      writer.add("\(suite.week)/\(path)", content)
+    }
+    return gzipped(writer.finished())
+  }
+
+  /// The ids of the stages that catch-up code can end with.
+  package static func availableStages(of suite: Suite, in repository: URL) -> [String] {
+    suite.stages.map(\.id).prefix {
+      FileManager.default.fileExists(atPath: folder(of: $0, suite, in: repository).path)
+    }
+  }
+
+  /// Copies the files of each stage, up to an available one, over the starter.
+  package init(_ suite: Suite, through lastStage: String, in repository: URL) throws {
+    self.suite = suite
+    self.lastStage = lastStage
+    files = try GradedPackage.starter(of: suite)
+    let layout = suite.language.layout
+    for folder in stages.map({ Self.folder(of: $0, suite, in: repository) }) {
+      for path in try Course.sourceFiles(in: folder) {
+        let content = try Data(contentsOf: folder.appendingPathComponent(path))
+        if layout.isStudentSource(path, of: suite) { files[path] = content }
+        guard path == Self.listName else { continue }
+        for listed in String(decoding: content, as: UTF8.self).split(separator: "\n").map(String.init) {
+          files[listed] = try Data(
+            contentsOf: suite.solutionFolder(in: repository).appendingPathComponent(listed))
+        }
+      }
+    }
+    let notice: Text =
+      "The course provided the code for \(stages.joined(separator: ", ")). Keep this file: it tells the grader so."
+    files[layout.moduleFolders(of: suite)[0] + CatchUpMarker.name(through: lastStage) + layout.sourceSuffix] =
+      Data("\(layout.lineComment) \(notice.english)\n".utf8)
+  }
+
+  /// Reads an archive or its unpacked folder, with a submission's limits. Nil if it has no marker.
+  package init?(reading path: String, among suites: [Suite]) throws(SubmissionRefusal) {
+    let submitted = try SubmissionReader().read(path)
+    let marked = Set(submitted.files.keys.compactMap(CatchUpMarker.stage))
+    guard let week = suites.first(where: { $0.stages.contains { marked.contains($0.id) } }),
+      let last = week.stages.last(where: { marked.contains($0.id) })
+    else { return nil }
+    let sources = try GradedSources(submitted, for: week)
+    suite = week.written(in: sources.language)
+    lastStage = last.id
+    files = sources.files
+  }
+
+  private static func folder(of stage: String, _ suite: Suite, in repository: URL) -> URL {
+    repository.appendingPathComponent("Solutions/CatchUp/\(suite.language.id)/\(stage)")
+  }
+}

@@ -1,0 +1,86 @@
+import Foundation
+import Grades
+import Intake
+import Platform
+import Records
+import Registrar
+import Reports
+import Runner
+import Submissions
+
+extension PackageCommand {
+  func writeCatchUp(through name: String) throws {
+    guard !printSettings else { throw UsageError("use either --print-settings or --solution-through") }
+    let (repository, stage) = (try SolutionCourse.repository(), name.uppercased())
+    guard let suite = try Lab.suite(withStage: stage).map(programming.applied),
+      CatchUpCode.availableStages(of: suite, in: repository).contains(stage)
+    else {
+      let available = Lab.suites.flatMap { CatchUpCode.availableStages(of: $0, in: repository) }
+      throw UsageError(
+        "there is no catch-up code through \(name). It exists for the stages that later ones need: \(available.joined(separator: ", "))"
+      )
+    }
+    let path = output ?? "catch-up-\(stage)-\(suite.language.id).tar.gz"
+    guard path.hasSuffix(".tar.gz") || path.hasSuffix(".tgz") else {
+      throw UsageError("--output: catch-up code is a .tar.gz file")
+    }
+    let (file, code) = (
+      try OutputFile(path, option: "--output"), try CatchUpCode(suite, through: stage, in: repository)
+    )
+    guard
+      !FileManager.default.fileExists(atPath: path)
+        || FileManager.default.contents(atPath: path) == code.archive
+    else {
+      throw UsageError("\(path) exists and has other content. Delete it, or name another file with --output")
+    }
+    for warning in try deadlineWarnings(for: code) { Screen.warn(warning) }
+    try file.write(code.archive)
+    Screen.say(
+      "Wrote \(path), with the solution of \(code.stages.joined(separator: ", ")) in \(suite.language.name).")
+    if programming.language == nil {
+      for other in suite.languages.dropFirst() {
+        Screen.say("For \(other.name), repeat this with --\(other.id).")
+      }
+    }
+    Screen.say(
+      "Students run: lab start --catch-up \(URL(fileURLWithPath: path).lastPathComponent.asShellWord)")
+  }
+
+  /// Says which of the solved stages students can still earn points for.
+  private func deadlineWarnings(for code: CatchUpCode, now: Date = Date()) throws -> [Text] {
+    let path = settings ?? SettingsFile.name
+    guard settings != nil || FileManager.default.fileExists(atPath: path) else {
+      return ["There is no \(path) here, so lab cannot tell whether the deadlines have passed."]
+    }
+    let weeks = Lab.suites.map(CourseWeek.init)
+    let settings = try SettingsFile(reading: path, weeks: weeks).settings
+    let gradebook = URL(fileURLWithPath: path).deletingLastPathComponent().appendingPathComponent(
+      "gradebook.sqlite"
+    ).path
+    let grades = ClassGrades(
+      try Gradebook(copying: gradebook).classRecords(), settings: settings, weeks: weeks)
+    func time(_ date: Date) -> String { TimeWords.text(date, in: settings.timeZone) }
+
+    return grades.schedule.assignments.flatMap { assignment -> [Text] in
+      let stages = assignment.stages.filter(code.stages.contains).joined(separator: ", ")
+      guard !stages.isEmpty else { return [] }
+      guard let due = assignment.rules.due else {
+        return ["\(stages): there is no deadline, so students can still submit."]
+      }
+      if due > now {
+        return ["\(stages): the deadline is \(time(due)). Do not hand out this file before then."]
+      }
+      var warnings: [Text] = []
+      if let stop = assignment.rules.hardStopSeconds.map({
+        TimeWords.adding($0, to: due, in: settings.timeZone)
+      }), stop > now {
+        warnings.append("\(stages): late work counts until \(time(stop)).")
+      }
+      for row in grades.rows {
+        guard let own = row.grade(in: assignment).dueDate, own > now else { continue }
+        warnings.append("\(stages): \(Screen.harmless(row.student.id)) has an extension until \(time(own)).")
+      }
+      return warnings
+    }
+  }
+}

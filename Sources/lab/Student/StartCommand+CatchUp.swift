@@ -1,0 +1,64 @@
+import Foundation
+import Grades
+import Platform
+import Reports
+import Runner
+import Sessions
+import Submissions
+
+extension StartCommand {
+  /// Unpacks catch-up code as the week's folder, or beside it if that exists.
+  func unpackCatchUp(_ file: String, language: CourseLanguage?) throws {
+    let code = try readCatchUp(file)
+    let (suite, stages) = (code.suite, code.stages.joined(separator: ", "))
+    guard try week.map(Lab.suite)?.week ?? suite.week == suite.week,
+      programming.language?.id ?? suite.language.id == suite.language.id
+    else {
+      throw UsageError(
+        "\(file) is for \(suite.week) in \(suite.language.name). Ask your instructor for the right file")
+    }
+    let course = try Course.destination(from: Lab.currentFolder)
+    let hasOwnWork = FileManager.default.fileExists(atPath: course.folder(of: suite).path)
+    let target =
+      hasOwnWork ? course.unusedFolder("\(suite.week)-catch-up-\(code.lastStage)") : course.folder(of: suite)
+    try course.create()
+    try course.write(suite, with: code.files, to: target)
+    if !hasOwnWork { _ = try Course.start(suite, in: course.folder, language: language) }
+    for line in try course.bringUpToDate() { Screen.say(line) }
+    try prepare(suite, in: course)
+
+    Screen.say(
+      "\(course.displayPath(target.lastPathComponent))/ has the solution of \(stages) in \(suite.language.name)."
+    )
+    Screen.say(
+      "This code earns no points, although lab test shows them. These stages count from what you submitted before."
+    )
+    if let schedule = try? StudentSettings(in: course, suites: Lab.suites).schedule {
+      for stage in code.stages {
+        guard let due = schedule.due(ofStage: stage, in: suite.week), due > Date() else { continue }
+        Screen.warn(
+          "\(stage) is not due until \(TimeWords.text(due, in: schedule.settings.timeZone)). Submit your own code for it first."
+        )
+      }
+    }
+    guard hasOwnWork else { return Screen.say("\nTo continue, type: lab test") }
+    Screen.say(
+      "\nYour \(suite.week)/ is unchanged, and it is what lab tests and submits. To continue with the new code, type:"
+    )
+    let backup = course.unusedFolder(suite.week + "-old").lastPathComponent
+    for words in [
+      ["cd", course.folder.path], ["mv", suite.week, backup], ["mv", target.lastPathComponent, suite.week],
+    ] {
+      Screen.say(verbatim: "  " + words.map(\.asShellWord).joined(separator: " "))
+    }
+  }
+
+  private func readCatchUp(_ file: String) throws(UsageError) -> CatchUpCode {
+    do {
+      if let code = try CatchUpCode(reading: file, among: Lab.suites) { return code }
+    } catch { throw UsageError("cannot unpack \(file): \(error)") }
+    throw UsageError(
+      "\(file) has no catch-up code. Your instructor writes that file with: lab package --solution-through STAGE"
+    )
+  }
+}

@@ -1,0 +1,55 @@
+import Foundation
+import Runner
+import Submissions
+import TestSupport
+import Testing
+import Weeks
+
+struct CatchUpTests {
+  private static let suites = Suites.all.flatMap { $0.languages.map($0.written) }
+
+  private static func stages(of suite: Runner.Suite) -> [String] {
+    CatchUpCode.availableStages(of: suite, in: LabProcess.repository)
+  }
+
+  @Test(arguments: suites.flatMap { suite in stages(of: suite).map { ($0, suite.language.id) } })
+  func `A package passes its stages, and the next one is not implemented`(last: String, language: String)
+    throws
+  {
+    let term = try Term()
+    let suite = try #require(Suites.all.first { $0.stages.contains { $0.id == last } })
+    let index = try #require(suite.stages.firstIndex { $0.id == last })
+    try term.lab(
+      "package --solution-through \(last) --output code.tgz" + (language == "swift" ? "" : " --\(language)"))
+    try term.lab("start --catch-up code.tgz")
+    try term.lab("test \(suite.stages[...index].map(\.id).joined(separator: " ")) --seed 1 --seeds 3")
+    let next = try term.lab(
+      "test \(suite.stages[index + 1].id) --seed 1 --seeds 3 --shrink-for 0s --json", status: 1)
+    let outcomes = Set(next.matches(of: /"outcome" ?: ?"(\w+)"/).map(\.1))
+    // Week 0 has no gaps after 0A, because it teaches reading failures. 2D and BD also change code that exists.
+    let expected: [String: Set<Substring>] = [
+      "0A": ["failed"], "0B": ["failed"], "2C": ["failed", "notImplemented"],
+      "BC": ["failed", "notImplemented"],
+    ]
+    #expect(outcomes.subtracting(["passed", "skipped"]) == expected[last] ?? ["notImplemented"])
+  }
+
+  @Test func `Unpacking replaces nothing, and the printed commands switch to the new code`() throws {
+    let term = try Term(settings: "time_zone: UTC\nweeks: {week0: {due: 2090-01-01}}")
+    try term.lab("package --solution-through 0A --python --output code.tgz")
+    try term.lab("start week0")
+    try term.write("mine", to: "week0/Sources/Cafe/Server.swift")
+    try term.write("mine too", to: "week0-catch-up-0A/README.md")
+    try term.upload("submission.tgz")
+    for wrong in ["course.yaml", "missing.tgz", "submission.tgz", "code.tgz week1"] {
+      try term.lab("start --catch-up " + wrong, status: 64)
+    }
+    let output = try term.lab("start --catch-up code.tgz")
+    #expect(output.contains("0A is not due until 2090-01-01"))
+    let commands = output.matches(of: /(?m)^  ((?:cd|mv) .*)$/).map(\.1).joined(separator: " && ")
+    #expect(try LabProcess.shell(commands, in: term.folder).status == 0)
+    #expect(try term.read("week0-old/Sources/Cafe/Server.swift") == "mine")
+    #expect(try term.read("week0-catch-up-0A/README.md") == "mine too")
+    try term.lab("test 0A --seed 1 --seeds 3")
+  }
+}
