@@ -12,7 +12,7 @@ struct CallsAndEnds<Input> {
     let id: Int
     /// Negative while reading, if the file names no process.
     var client: Int
-    let call: Int
+    var call: Int
     var `return`: Int?
     var input: Input
     /// The kind of its last event.
@@ -27,8 +27,8 @@ struct CallsAndEnds<Input> {
   var entries: [Entry] = []
   /// Each client's last operation, with the line of its call.
   private var latest: [Int: (index: Int, line: Int)] = [:]
-  /// The clients that stand in for missing processes.
-  private var unnamed: (open: [Int], idle: [Int], count: Int) = ([], [], 0)
+  /// Each operation without a process is a client of its own.
+  private var unnamed: (open: [Int], count: Int) = ([], 0)
   private var time = 0
 
   init(file: String, isStrict: Bool, describe: @escaping (Input) -> Text) {
@@ -38,7 +38,7 @@ struct CallsAndEnds<Input> {
   }
 
   mutating func call(_ input: Input, by process: Int?, line: Int) throws(HistoryFileError) {
-    let client = process ?? unnamed.idle.popLast() ?? newClient()
+    let client = process ?? newClient()
     time = max(time + 1, line)
     try add(Entry(id: time, client: client, call: time, input: input), line: line)
     if process == nil { unnamed.open.append(entries.count - 1) }
@@ -63,13 +63,14 @@ struct CallsAndEnds<Input> {
       }
     } else if process == nil, let position = unnamed.open.firstIndex(where: { fits(entries[$0].input) }) {
       index = unnamed.open.remove(at: position)
-      if kind != .info { unnamed.idle.append(entries[index].client) }
+      // It may instead complete a later call with the same arguments, which leaves the earlier one open.
+      for other in unnamed.open where fits(entries[other].input) { entries[other].call = entries[index].call }
     } else if isStrict {
       throw HistoryFileError(
         file: file, line: line, problem: .returnWithoutCall(client: process ?? 0, operation: words()))
     } else {
       // The earliest possible call, so that no violation rests on a guessed time.
-      let call = previous.map { entries[$0.index].return ?? entries[$0.index].id } ?? 0
+      let call = previous.map { (entries[$0.index].return ?? entries[$0.index].id) + 1 } ?? 0
       index = entries.count
       try add(Entry(id: time, client: process ?? newClient(), call: call, input: input()), line: line)
     }

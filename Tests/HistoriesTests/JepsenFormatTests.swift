@@ -210,6 +210,7 @@ struct JepsenFormatTests {
     ("0 :invoke :txn [[:append 1 \"a\"]]", "h:1: expected [:append key number]"),
     ("0 :invoke :txn [[:w 1 1] [:w 1 1]]", "h: T1 wrote 1 to 1 twice"),
     ("0 :invoke :write [1 2]\n1 :invoke :write 3", "h:2: expected [key value]"),
+    ("0 :invoke :txn [[:w 1 1]]\n0 :ok :txn [[:w 1 2]]", "h:2: expected the writes of its invocation"),
     ("a,b\n1,2\n", "h: expected operations"),
   ])
   func `A damaged file is refused with the reason`(text: String, reason: String) {

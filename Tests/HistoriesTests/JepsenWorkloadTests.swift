@@ -79,6 +79,24 @@ import Testing
     #expect(history.count == 2 && (history.check() == .holds) == holds)
   }
 
+  @Test(arguments: [
+    ("ok :f :add :value 1 :process 0, ok :f :read :value 0 :process 0", false),
+    ("ok :f :add :value [:k 5], ok :f :read :value [:k #{5}]", true),
+    (
+      "ok :f :add :value 1 :process 0, ok :f :read :value 0 :process 0, ok :f :read :value 1 :final? true",
+      true
+    ),
+    (
+      "invoke :f :read, ok :f :add :value 1, invoke :f :read, ok :f :read :value 1, ok :f :read :value 0",
+      true
+    ),
+    ("fail :f :read, ok :f :add :value 1, ok :f :read :value [1 9]", false),
+  ])
+  func `A workload's events may lack processes and invocations too`(events: String, holds: Bool) throws {
+    let text = events.split(separator: ", ").map { "{:type :\($0)}" }.joined()
+    #expect(try (RecordedHistory(text, named: "h").check() == .holds) == holds)
+  }
+
   private static let stale = "txn [[:append 1 1]]; txn [[:r 1 []]]"
   private static let future = "txn [[:r 1 [1]]]; txn [[:append 1 1]]"
   private static let reordered = "txn [[:append 1 1]]; txn [[:append 1 2]]; txn [[:r 1 [2 1]]]"

@@ -126,6 +126,13 @@ extension CallsAndEnds {
     } input: { () throws(HistoryFileError) -> [Step] in
       steps
     }
+    if event.kind == .ok, case let called = entries[index].input, !called.isEmpty,
+      !called.lazy.compactMap({ $0.written }).elementsEqual(steps.lazy.compactMap { $0.written })
+    {
+      throw HistoryFileError(
+        file: file, line: event.line, expected: "the writes of its invocation",
+        found: tokens.value(at: event.value))
+    }
     if event.kind == .ok || entries[index].input.isEmpty { entries[index].input = steps }
   }
 

@@ -17,7 +17,7 @@ extension JepsenEvents {
 
   /// Whether each value is `[key value]`, as `jepsen.independent` writes them. Even a read is then invoked with a pair.
   var hasIndependentKeys: Bool {
-    hasInvocations
+    events.contains { $0.kind == .invoke || $0.function != "read" && $0.value.pair != nil }
       && events.allSatisfy {
         $0.value.pair != nil || $0.kind != .invoke && ($0.kind != .ok || $0.function != "read")
       }
@@ -43,9 +43,9 @@ extension JepsenEvents {
     if events.first?.key != nil, functions.isSubset(of: ["get", "put", "append"]) { return .keyValue }
     if functions.isSubset(of: ["read", "write", "cas", "append"]) {
       if events.first?.value.steps.isEmpty == false { throw unknown("long-fork") }
-      // These two write single values and read lists, so they would be reported as broken registers.
+      // These two write numbers and read lists, so they would be reported as broken registers.
       if functions == ["read", "write"], !results.isEmpty, results.allSatisfy({ $0.elements != nil }),
-        values(of: "write", .invoke, .ok).allSatisfy({ $0.elements == nil })
+        values(of: "write", .invoke, .ok).allSatisfy({ $0.wholeNumber != nil })
       {
         throw unknown(values(of: "read", .invoke).isEmpty ? "comments" : "sequential")
       }
@@ -55,8 +55,14 @@ extension JepsenEvents {
     if functions.isSubset(of: ["add", "read"]) {
       let added = values(of: "add", .invoke)
       if results.first.map({ $0.elements == nil }) ?? (Set(added).count < added.count) { return .counter }
-      let fromFirstRead = events.drop { $0.function != "read" }
-      return fromFirstRead.contains { $0.function == "add" && $0.kind == .ok } ? .setFull : .set
+      guard let end = events.firstIndex(where: { $0.function == "read" && $0.kind == .ok }) else {
+        return .set
+      }
+      let start =
+        events[..<end].lastIndex {
+          $0.process == events[end].process && $0.function == "read" && $0.kind == .invoke
+        } ?? end
+      return events[start...].contains { $0.function == "add" && $0.kind == .ok } ? .setFull : .set
     }
     if let preferred, let own = preferred.functions,
       preferred == .keyValue || !functions.isDisjoint(with: own)

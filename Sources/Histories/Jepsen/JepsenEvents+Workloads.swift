@@ -6,7 +6,13 @@ extension JepsenEvents {
   /// Reads a bank, a set, a counter or a mutex. Other functions are ignored, as Jepsen's checkers ignore them.
   func workload(_ model: HistoryModel) throws(HistoryFileError) -> JepsenWorkload {
     let functions = model.functions ?? []
-    let own = JepsenEvents(file: file, events: events.filter { functions.contains($0.function) })
+    // Maelstrom's counters are eventually consistent.
+    let isEventual = model == .counter && events.contains(where: \.isFinal)
+    let own = JepsenEvents(
+      file: file,
+      events: events.filter {
+        functions.contains($0.function) && (!isEventual || $0.isFinal || $0.function != "read")
+      })
     let hasKeys = own.hasIndependentKeys
     func value(of event: JepsenEvent) -> JepsenWorkload.Value {
       .init(content: hasKeys ? event.value.pair?.second ?? event.value : event.value, line: event.line)

@@ -11,6 +11,8 @@ struct JepsenEvent {
   let value: EDN
   /// The `:key` of a key-value history in Porcupine's style.
   var key: EDN?
+  /// Whether Maelstrom marked it as a read after the system had time to converge.
+  var isFinal: Bool = false
 
   /// The event in an error message.
   var words: Text { key.map { "\(function) of key \($0)" } ?? ":\(function) \(value)" }

@@ -6,6 +6,7 @@ struct JepsenFields {
   var function: Int?
   var value: Int?
   var key: Int?
+  var final: Int?
 }
 
 extension JepsenFields {
@@ -76,6 +77,7 @@ extension JepsenFields {
       if tokens.isName("f", at: name) { function = index }
       if tokens.isName("value", at: name) { value = index }
       if tokens.isName("key", at: name) { key = index }
+      if tokens.isName("final?", at: name) { final = index }
       name = tokens.index(after: index)
     }
   }

@@ -45,7 +45,7 @@ struct JepsenHistoryBuilder {
         JepsenEvent(
           line: fields.line, process: process, kind: kind, function: function,
           value: tokens.value(at: fields.value),
-          key: fields.key.map(tokens.value)))
+          key: fields.key.map(tokens.value), isFinal: tokens.value(at: fields.final) == .atom("true")))
     }
   }
 
