@@ -68,6 +68,8 @@ public struct FailingRuns {
         return try release(shrunk.result, scenario, runner.baseSeed, shrunk.alterations)
       }
       let again = runner.replay(scenario, seed: runner.baseSeed, recorded: result.outcome)
+      // The failure was in a further seed, which ran because this one showed nothing.
+      if again.outcome == .notExercised { continue }
       return try release(again, scenario, runner.baseSeed)
     }
     let graded = SuiteRunner(
