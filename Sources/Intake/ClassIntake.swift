@@ -185,7 +185,8 @@ public struct ClassIntake {
     for owned in older.reversed() {
       try takeOlder(
         owned, than: newest,
-        isNeeded: rules.counts == .best || rules.hardStopSeconds != nil || hasSeveralDeadlines)
+        isNeeded: rules.counts == .best || rules.hardStopSeconds != nil || hasSeveralDeadlines
+          || !sources.providedStages.isEmpty)
     }
     try record(newest, sources, at: clock.time(of: newest.file, owners: newest.owners))
   }

@@ -1,5 +1,6 @@
 import Foundation
 import Platform
+import Records
 import Runner
 
 /// The part of a submission that is graded: every source file of the week's modules in one language, and nothing else.
@@ -12,6 +13,9 @@ public struct GradedSources: Sendable, Equatable {
   public let digest: String
   /// What the student says beside the code, if there is a `SUBMISSION.md`.
   public let form: SubmissionForm?
+
+  /// The stages that catch-up code solves here.
+  package var providedStages: [String] { Set(files.keys.flatMap(CatchUpMarker.stages)).sorted() }
 
   /// The language of `files`.
   public var language: any ProgrammingLanguage { ProgrammingLanguages.of(sources: files.keys) }

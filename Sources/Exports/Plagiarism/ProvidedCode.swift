@@ -17,14 +17,14 @@ struct ProvidedCode {
     for suite in suites {
       var previous = try GradedPackage.starter(of: suite)
       files.merge(previous) { $1 }
-      guard suite.stages.contains(where: { used.contains($0.id) }) else { continue }
-      let repository = try SolutionCourse.repository()
+      // An introduction's handout shows its solution.
+      guard suite.kind != .introduction, let repository = try? SolutionCourse.repository() else { continue }
       let stages = CatchUpCode.availableStages(of: suite, in: repository)
-      for (index, stage) in stages.enumerated() where !used.isDisjoint(with: stages[index...]) {
+      for stage in stages {
         let code = try CatchUpCode(suite, through: stage, in: repository).files.filter {
-          CatchUpMarker.stage(ofPath: $0.key) == nil
+          CatchUpMarker.stages(ofPath: $0.key).isEmpty
         }
-        for (path, content) in code where content != previous[path] {
+        for (path, content) in code where used.contains(stage) && content != previous[path] {
           files["catch-up-\(stage)/\(path)"] = content
         }
         additions.append((stage, Self.lines(in: code).subtracting(Self.lines(in: previous))))

@@ -37,7 +37,7 @@ struct ReteachingPages {
         """
         <section>
         <h2>What to reteach: \(PageText.markup(item.label))</h2>
-        <p>The requirements that most students broke (\(rows.count) of \(broken.count)).
+        <p>Requirements that students broke: \(broken.count). These are the most common.
         \(Self.link("Project them without names", to: [folder, item.name + ".html"])).
         \(hasDiagram ? "" : "For diagrams, write this report again after \(release).")</p>
         \(rows.joined(separator: "\n"))

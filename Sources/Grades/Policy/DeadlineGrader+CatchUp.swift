@@ -5,10 +5,7 @@ import Records
 extension DeadlineGrader {
   /// The stages of this deadline that catch-up code solves in a submission.
   func providedStages(of submission: Submission) -> [String] {
-    guard let marked = records.catchUpStages[submission.digest],
-      let last = week.stages.lastIndex(where: { marked.contains($0.id) })
-    else { return [] }
-    return week.stages[...last].map(\.id).filter(deadline.part.stages.contains)
+    records.catchUpStages[submission.digest].map { deadline.part.stages.filter($0.contains) } ?? []
   }
 
   /// Without the submissions that have only provided code for this deadline, unless there are no others.

@@ -1,18 +1,18 @@
 import GRDB
 
-/// The source file whose name says that a week's code was provided up to a stage: `Sources/Raft/catch_up_1B.swift`.
+/// The source file whose name lists the stages whose code was provided: `Sources/Raft/catch_up_1A_1B.swift`.
 ///
 /// It is among the graded sources, so it is part of their digest and survives every way of submitting them.
 package enum CatchUpMarker {
   private static let prefix: String = "catch_up_"
 
   /// The file's name without its extension.
-  package static func name(through stage: String) -> String { prefix + stage }
+  package static func name(for stages: [String]) -> String { prefix + stages.joined(separator: "_") }
 
-  /// The stage that a marker names; nil for any other file.
-  package static func stage(ofPath path: String) -> String? {
-    guard let name = path.split(separator: "/").last, name.hasPrefix(prefix) else { return nil }
-    return String(name.dropFirst(prefix.count).prefix { $0 != "." })
+  /// The stages that a marker names; none for any other file.
+  package static func stages(ofPath path: String) -> [String] {
+    guard let name = path.split(separator: "/").last, name.hasPrefix(prefix) else { return [] }
+    return name.dropFirst(prefix.count).prefix { $0 != "." }.split(separator: "_").map(String.init)
   }
 
   /// The stages that markers name, by the digest of the sources.
@@ -20,7 +20,7 @@ package enum CatchUpMarker {
     let rows = try Row.fetchAll(
       database, sql: "SELECT digest, path FROM sourceFile WHERE instr(path, ?)", arguments: [prefix])
     return rows.reduce(into: [:]) { stages, row in
-      if let stage = stage(ofPath: row[1]) { stages[row[0], default: []].insert(stage) }
+      stages[row[0], default: []].formUnion(Self.stages(ofPath: row[1]))
     }
   }
 }

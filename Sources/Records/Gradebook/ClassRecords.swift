@@ -54,7 +54,7 @@ public struct ClassRecords: Sendable {
   public var overrides: [Override] = []
   /// The files that wait for a decision.
   public var holds: [Hold] = []
-  /// The stages up to which a submission's code was provided, by its digest.
+  /// The stages for which a submission's code was provided, by its digest.
   public var catchUpStages: [String: Set<String>] = [:]
 
   public init() {}

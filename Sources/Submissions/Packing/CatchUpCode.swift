@@ -16,7 +16,7 @@ package struct CatchUpCode {
   package private(set) var files: [String: Data]
 
   /// The ids of the stages that are solved.
-  package var stages: [String] { suite.stages.map(\.id).prefix { $0 != lastStage } + [lastStage] }
+  package let stages: [String]
 
   /// The file that students receive. It has the layout of a submission.
   package var archive: Data {
@@ -29,15 +29,16 @@ package struct CatchUpCode {
 
   /// The ids of the stages that catch-up code can end with.
   package static func availableStages(of suite: Suite, in repository: URL) -> [String] {
-    suite.stages.map(\.id).prefix {
+    suite.stages.map(\.id).filter {
       FileManager.default.fileExists(atPath: folder(of: $0, suite, in: repository).path)
     }
   }
 
-  /// Copies the files of each stage, up to an available one, over the starter.
+  /// Copies the files of each available stage, up to the last, over the starter.
   package init(_ suite: Suite, through lastStage: String, in repository: URL) throws {
     self.suite = suite
     self.lastStage = lastStage
+    stages = Self.availableStages(of: suite, in: repository).prefix { $0 != lastStage } + [lastStage]
     files = try GradedPackage.starter(of: suite)
     let layout = suite.language.layout
     for folder in stages.map({ Self.folder(of: $0, suite, in: repository) }) {
@@ -53,20 +54,21 @@ package struct CatchUpCode {
     }
     let notice: Text =
       "The course provided the code for \(stages.joined(separator: ", ")). Keep this file: it tells the grader so."
-    files[layout.moduleFolders(of: suite)[0] + CatchUpMarker.name(through: lastStage) + layout.sourceSuffix] =
+    files[layout.moduleFolders(of: suite)[0] + CatchUpMarker.name(for: stages) + layout.sourceSuffix] =
       Data("\(layout.lineComment) \(notice.english)\n".utf8)
   }
 
   /// Reads an archive or its unpacked folder, with a submission's limits. Nil if it has no marker.
   package init?(reading path: String, among suites: [Suite]) throws(SubmissionRefusal) {
     let submitted = try SubmissionReader().read(path)
-    let marked = Set(submitted.files.keys.compactMap(CatchUpMarker.stage))
+    let marked = Set(submitted.files.keys.flatMap(CatchUpMarker.stages))
     guard let week = suites.first(where: { $0.stages.contains { marked.contains($0.id) } }),
       let last = week.stages.last(where: { marked.contains($0.id) })
     else { return nil }
     let sources = try GradedSources(submitted, for: week)
     suite = week.written(in: sources.language)
     lastStage = last.id
+    stages = week.stages.map(\.id).filter(marked.contains)
     files = sources.files
   }
 

@@ -70,15 +70,19 @@ extension PackageCommand {
       if due > now {
         return ["\(stages): the deadline is \(time(due)). Do not hand out this file before then."]
       }
-      var warnings: [Text] = []
-      if let stop = assignment.rules.hardStopSeconds.map({
-        TimeWords.adding($0, to: due, in: settings.timeZone)
-      }), stop > now {
-        warnings.append("\(stages): late work counts until \(time(stop)).")
+      guard
+        let stop = assignment.rules.hardStopSeconds.map({
+          TimeWords.adding($0, to: due, in: settings.timeZone)
+        })
+      else {
+        return ["\(stages): there is no hard_stop, so late work still counts."]
       }
+      var warnings: [Text] = stop > now ? ["\(stages): late work counts until \(time(stop))."] : []
       for row in grades.rows {
-        guard let own = row.grade(in: assignment).dueDate, own > now else { continue }
-        warnings.append("\(stages): \(Screen.harmless(row.student.id)) has an extension until \(time(own)).")
+        guard let own = row.grade(in: assignment).lastMoment, own > max(now, stop) else { continue }
+        warnings.append(
+          "\(stages): \(Screen.harmless(row.student.id)) has an extension, and can submit until \(time(own))."
+        )
       }
       return warnings
     }

@@ -20,7 +20,8 @@ extension StartCommand {
     let course = try Course.destination(from: Lab.currentFolder)
     let hasOwnWork = FileManager.default.fileExists(atPath: course.folder(of: suite).path)
     let target =
-      hasOwnWork ? course.unusedFolder("\(suite.week)-catch-up-\(code.lastStage)") : course.folder(of: suite)
+      hasOwnWork
+      ? course.unusedFolder(Course.catchUpPrefix(of: suite) + code.lastStage) : course.folder(of: suite)
     try course.create()
     try course.write(suite, with: code.files, to: target)
     if !hasOwnWork { _ = try Course.start(suite, in: course.folder, language: language) }
@@ -54,11 +55,26 @@ extension StartCommand {
   }
 
   private func readCatchUp(_ file: String) throws(UsageError) -> CatchUpCode {
-    do {
-      if let code = try CatchUpCode(reading: file, among: Lab.suites) { return code }
-    } catch { throw UsageError("cannot unpack \(file): \(error)") }
+    if let code = try? CatchUpCode(reading: file, among: Lab.suites) { return code }
+    guard FileManager.default.isReadableFile(atPath: file) else {
+      throw UsageError("cannot read \(file). Check its name and folder")
+    }
     throw UsageError(
-      "\(file) has no catch-up code. Your instructor writes that file with: lab package --solution-through STAGE"
+      "\(file) is damaged or has no catch-up code. Your instructor writes that file with: lab package --solution-through STAGE"
+    )
+  }
+}
+
+extension Course {
+  fileprivate static func catchUpPrefix(of suite: Suite) -> String { suite.week + "-catch-up-" }
+
+  /// Edits in catch-up code have no effect until its folder has the week's name.
+  func warnIfInCatchUpFolder(of suite: Suite, from current: URL) {
+    guard let name = current.pathComponents.dropFirst(folder.pathComponents.count).first,
+      name.hasPrefix(Self.catchUpPrefix(of: suite))
+    else { return }
+    Screen.warn(
+      "lab uses \(suite.week)/, not \(name)/. To use this code, move \(suite.week)/ away and give this folder its name."
     )
   }
 }

@@ -58,7 +58,13 @@ struct SubmitCommand: ParsableCommand {
     if !check { Screen.say("To see that it builds for the grader, too: lab submit \(name) --check") }
     for (suite, packed) in zip(suites, packed) where !isProject {
       settings.warnUnlessAccepted(suite.written(in: packed.sources.language))
+      let provided = packed.sources.providedStages.filter { item?.stages.contains($0) ?? true }
+      if !provided.isEmpty {
+        Screen.warn(
+          "This file earns no points for \(provided.joined(separator: ", ")), because that is catch-up code.")
+      }
     }
+    for suite in suites { course.warnIfInCatchUpFolder(of: suite, from: Lab.currentFolder) }
     if item == nil, let next = settings.nextAssignment(with: name), next.weeks.count > 1 {
       Screen.warn("\(next.name) has stages of other weeks too. To pack all of it: lab submit \(next.name)")
     }

@@ -22,7 +22,8 @@ struct CatchUpTests {
     try term.lab(
       "package --solution-through \(last) --output code.tgz" + (language == "swift" ? "" : " --\(language)"))
     try term.lab("start --catch-up code.tgz")
-    try term.lab("test \(suite.stages[...index].map(\.id).joined(separator: " ")) --seed 1 --seeds 3")
+    try term.lab(
+      "test \(Self.stages(of: suite).filter { $0 <= last }.joined(separator: " ")) --seed 1 --seeds 3")
     let next = try term.lab(
       "test \(suite.stages[index + 1].id) --seed 1 --seeds 3 --shrink-for 0s --json", status: 1)
     let outcomes = Set(next.matches(of: /"outcome" ?: ?"(\w+)"/).map(\.1))

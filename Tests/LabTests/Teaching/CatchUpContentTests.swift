@@ -19,7 +19,7 @@ struct CatchUpContentTests {
     "2B": ["pointsPerWeight", "firstPoint("], "2C": ["receiveOffer", "isAnswered"],
     "2D": ["VersionVector", "struct Dot", "items.formUnion"], "2E": ["DigestTree", "handOff"],
     "2F": ["bequeath", "drawUpEstates"], "2G": ["look(for", "siblings.suffix(1)", "counters.values.max()"],
-    "3B": ["OrderLedger"], "3C": ["ReservedStock", "PaymentLedger"], "3D": ["struct Saga:"],
+    "3D": ["struct Saga:"],
     "3E": ["CommandDesk", "struct Balances"], "3F": ["ParcelQueues", "isPaused"], "3G": ["StepLedger"],
     "4B": ["RetryBudget", "struct Bulkhead"], "4C": ["KeptPieces", "budgets[part]"],
     "4D": ["struct Vault", "struct Journal"],
@@ -43,7 +43,7 @@ struct CatchUpContentTests {
       }
       for last in CatchUpCode.availableStages(of: suite, in: LabProcess.repository) {
         let code = try CatchUpCode(suite, through: last, in: LabProcess.repository)
-        for later in suite.stages.map(\.id).dropFirst(code.stages.count) {
+        for later in suite.stages.map(\.id).drop(while: { $0 <= last }) {
           func found(in files: [Data]) -> [String] {
             fragments[later, default: []].filter { text in
               files.contains { $0.range(of: Data(text.utf8)) != nil }

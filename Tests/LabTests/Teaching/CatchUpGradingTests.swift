@@ -27,6 +27,15 @@ struct CatchUpGradingTests {
     #expect(try term.read("pages/bo-week1.md").contains("1B is catch-up code, which earns no points"))
   }
 
+  @Test func `An earlier upload in the same download still counts`() throws {
+    let term = try Term(settings: "time_zone: UTC\n")
+    let files = try CatchUpCode(Suites.week1, through: "1A", in: LabProcess.repository).files
+    try term.upload("in/HW_ana_attempt_2020-09-12-10-00-00_code.tar.gz", "1A=9")
+    try term.upload("in/HW_ana_attempt_2020-09-14-10-00-00_code.tar.gz", "1A", files: files)
+    try term.grade("in")
+    #expect(try term.points()["ana"] == "9")
+  }
+
   @Test func `JPlag gets the provided code as base code, and a deleted marker is reported`() throws {
     let term = try Term()
     try catchUp("ana", in: term)
@@ -39,12 +48,14 @@ struct CatchUpGradingTests {
 
   @Test func `Packaging warns while students can still earn the points`() throws {
     let term = try Term(
-      settings: Term.deadlines.replacing("2020-09-27", with: "2090-09-27").replacing(
-        "2020-10", with: "2090-10"))
+      settings: "hard_stop: 3 days\n"
+        + Term.deadlines.replacing("2020-09-27", with: "2090-09-27").replacing(
+          "2020-10", with: "2090-10"))
     #expect(try term.lab("package --solution-through 1b").hasPrefix("Wrote catch-up-1B-swift.tar.gz"))
     #expect(try term.lab("package --solution-through 1C").contains("1C: the deadline is 2090-09-27"))
     try term.lab("gradebook extend ana --assignment 1B 2090-01-01 --reason ill")
     #expect(try term.lab("package --solution-through 1B").contains("ana has an extension"))
+    #expect(try Term().lab("package --solution-through 1A").contains("late work still counts"))
     for wrong in [
       "1E", "9Z", "2B --python", "1A --output course.yaml", "1A --output catch-up-1B-swift.tar.gz",
     ] {

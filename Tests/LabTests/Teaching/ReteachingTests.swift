@@ -12,7 +12,7 @@ struct ReteachingTests {
     try term.submit("dee", at: "2020-09-11 10:00")
     try term.submit(
       "cy", "1A!\(rare.id) 1D!\(rare.id) 1E!\(rare.id) 1F!\(rare.id) thrice", at: "2020-09-12 10:00")
-    try term.submit("ana", "1D!\(common.id) Lee", at: "2020-09-12 11:00")
+    try term.submit("ana", "1D!\(common.id) LeeVote", at: "2020-09-12 11:00")
     try term.submit("bo", "1E!\(common.id) <script>", at: "2020-09-12 12:00")
     try term.lab("gradebook --report 'my class.html'")
 
