@@ -17,11 +17,11 @@ public enum CourseFiles {
   public static var own: URL? { ownPlaces.first(where: hasLabKit) }
 
   /// In a build folder, under the name that SwiftPM's or Swift Build's build gives them; or installed.
-  private static var ownPlaces: [URL] {
+  private static let ownPlaces: [URL] = {
     let beside = CurrentProcess.executable.deletingLastPathComponent()
     return ["resources", "bundle"].map { beside.appendingPathComponent("distributed-lab_CourseFiles.\($0)") }
       + [InstallLayout.current.courseFiles]
-  }
+  }()
 
   private static func hasLabKit(_ place: URL) -> Bool {
     FileManager.default.fileExists(atPath: place.appendingPathComponent("LabKit/Package.swift").path)

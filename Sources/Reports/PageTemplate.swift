@@ -30,7 +30,10 @@ public enum PageTemplate {
   private static func markup(for name: String) throws -> String {
     if name == "language" { return PageText.markup(Language.translator?.language ?? "en") }
     if name.hasPrefix("t:") { return PageText.markup(Text(template: String(name.dropFirst(2)))) }
-    return try text(of: name).trimmingCharacters(in: .newlines)
+    // Foundation's trimming converts the whole script to UTF-16 and back.
+    var content = try text(of: name).drop(while: \.isNewline)
+    while content.last?.isNewline == true { content.removeLast() }
+    return String(content)
   }
 
   /// The content of one file.

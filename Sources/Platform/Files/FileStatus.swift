@@ -11,6 +11,11 @@ package struct FileStatus {
   /// Whether it is a folder of the user that this process runs as.
   package let isOwnFolder: Bool
 
+  /// Whether it is a folder, and not a link to one.
+  package var isFolder: Bool { mode & S_IFMT == S_IFDIR }
+  /// Whether it is a regular file, and not a link to one.
+  package var isRegularFile: Bool { mode & S_IFMT == S_IFREG }
+
   package init(_ status: stat) {
     mode = status.st_mode
     size = Int(status.st_size)

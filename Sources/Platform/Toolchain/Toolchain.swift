@@ -20,9 +20,15 @@ package struct Toolchain: Sendable {
     let scratch = FileManager.default.temporaryDirectory.appendingPathComponent("lab-swiftc-\(UUID())")
     FileSystem.makePrivateFolder(scratch.path)
     defer { try? FileManager.default.removeItem(at: scratch) }
-    let answer = try Tool.output(of: [
-      "/usr/bin/env", "TMPDIR=" + scratch.path, command.path, "-print-target-info",
-    ])
+    // The driver only passes the question on to the frontend beside it, and takes longer to start.
+    let driver = command.resolvingSymlinksInPath()
+    let frontend = driver.deletingLastPathComponent().appendingPathComponent("swift-frontend").path
+    let asksFrontend =
+      driver.lastPathComponent == "swift-driver" && FileManager.default.isExecutableFile(atPath: frontend)
+    let answer = try Tool.output(
+      of: ["/usr/bin/env", "TMPDIR=" + scratch.path]
+        + (asksFrontend ? [frontend, "-frontend"] : [command.path])
+        + ["-print-target-info"])
     guard let info = try? JSONDecoder().decode(TargetInfo.self, from: Data(answer.drop { $0 != "{" }.utf8))
     else {
       throw LabError(
