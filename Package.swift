@@ -44,7 +44,7 @@ let package = Package(
       name: "lab",
       dependencies: [
         "Weeks", "Verification", "Sessions", "Grader", "Cluster", "Reports", "Runner", "Records", "Checkers",
-        "Histories", "Platform", "Distribution", "Projects",
+        "Histories", "Platform", "Distribution", "Projects", "Explorer",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ]),
     .target(
@@ -149,14 +149,15 @@ let package = Package(
     .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),
     .target(
       name: "TestSupport",
-      dependencies: ["Grader", "Registrar", "LabKit", "Platform", "Reports", "Runner", "Weeks"],
+      dependencies: ["Grader", "Registrar", "LabKit", "Platform", "Records", "Reports", "Runner", "Weeks"],
       path: "Tests/Support", swiftSettings: unoptimised),
     .target(name: "CheckerSupport", dependencies: ["Checkers"], path: "Tests/CheckerSupport"),
     .testTarget(
       name: "CheckersTests", dependencies: ["Checkers", "CheckerSupport", "TemporaryFolder"],
       swiftSettings: optimisedInDebug),
     .testTarget(
-      name: "WeeksTests", dependencies: ["Checkers", "CheckerSupport", "Weeks"], swiftSettings: unoptimised),
+      name: "WeeksTests", dependencies: ["Checkers", "CheckerSupport", "LabKit", "Runner", "Weeks"],
+      swiftSettings: unoptimised),
     .testTarget(
       name: "GradingTests",
       dependencies: [
@@ -174,7 +175,8 @@ let package = Package(
       name: "HistoriesTests", dependencies: ["Checkers", "Histories", "TestSupport"],
       swiftSettings: unoptimised),
     .testTarget(
-      name: "RecordsTests", dependencies: ["Records", .product(name: "GRDB", package: "GRDB.swift")],
+      name: "RecordsTests",
+      dependencies: ["Records", "TestSupport", .product(name: "GRDB", package: "GRDB.swift")],
       swiftSettings: unoptimised),
     .testTarget(
       name: "ArchitectureTests", dependencies: ["Localization", "TestSupport", "Weeks"],

@@ -9,6 +9,10 @@ struct GatewayPromise {
   static let lengthMilliseconds = 65_000
   private static let users = 40
   private static let healthy = InstanceMood(lagPermille: 20, lagMilliseconds: 250)
+  /// No band may ask for more than the contract: a request may time out after 1,000 ms and only then open a breaker, and the
+  /// next page takes its time too.
+  private static let recoveryMilliseconds: Int =
+    1_000 + GatewayBounds.restMilliseconds + GatewayBounds.limitMilliseconds
 
   /// What a gateway is judged by. The limits stand between designs: one that asks one after the other and hopes, one that asks
   /// another instance where one fails, one that lacks one of the patterns, and one that has them all.
@@ -40,8 +44,8 @@ struct GatewayPromise {
     bands: [
       Pool.Band(points: 2, [6_500, 8_000, nil, nil, nil, nil, nil]),
       Pool.Band(points: 2, [8_300, 9_200, 130, nil, nil, 150, nil]),
-      Pool.Band(points: 3, [9_000, 9_300, 130, 330, nil, 120, 3_000]),
-      Pool.Band(points: 3, [9_900, 9_600, 60, 265, 350, 110, 2_500]),
+      Pool.Band(points: 3, [9_000, 9_300, 130, 330, nil, 120, recoveryMilliseconds]),
+      Pool.Band(points: 3, [9_900, 9_600, 60, 265, 350, 110, recoveryMilliseconds]),
     ])
 
   private static func milliseconds(_ tally: Tally, permille: Int) -> Int? {
