@@ -28,7 +28,7 @@ struct GradebookCommandTests {
         sandbox: "bubblewrap", labVersion: "0", labKitVersion: "1",
         stages: [StageOutline(id: "1A", title: "Leader election", maxPoints: 5, isBonus: false)],
         reason: "first")
-      guard case .begun(let open) = try gradebook.begin(new) else { continue }
+      let open = try gradebook.begin(new).required()
       try gradebook.record(
         ScenarioRecord(
           stage: "1A", scenario: "1A.elect", title: "a leader", outcome: points > 0 ? "passed" : "failed",

@@ -2,6 +2,7 @@ import Foundation
 import GRDB
 import Platform
 import Records
+import TestSupport
 import Testing
 
 @Suite("Gradebook")
@@ -69,7 +70,7 @@ struct GradebookTests {
     let gradebook = try Gradebook(file: Samples.file())
     let first = try gradebook.seedKey(week: "week1")
     #expect(try !gradebook.isUsed(first))
-    guard case .begun(let open) = try gradebook.begin(Samples.attempt("d1", key: first.id)) else { return }
+    let open = try gradebook.begin(Samples.attempt("d1", key: first.id)).required()
     try gradebook.finish(open, AttemptEnd(outcome: "passed"))
     #expect(try gradebook.isUsed(first))
     let second = try gradebook.renewSeedKey(week: "week1", reason: "a test")
@@ -187,7 +188,7 @@ struct GradebookTests {
   func gradedUnderOldConditions() throws {
     let gradebook = try Gradebook(file: Samples.file())
     try gradebook.grade("d1", [5, 5])
-    guard case .begun(let quick) = try gradebook.begin(Samples.attempt("d1", seeds: 1)) else { return }
+    let quick = try gradebook.begin(Samples.attempt("d1", seeds: 1)).required()
     try gradebook.finish(quick, AttemptEnd(outcome: "passed"))
     #expect(try gradebook.grade("d1", [5, 5]) != nil)
     #expect(try gradebook.grade("d1", [5, 5]) == nil)
@@ -201,7 +202,7 @@ struct GradebookTests {
     let broken = try gradebook.grade("d1", [5], outcome: "labError")
     #expect(try gradebook.result(like: new)?.identity == broken)
     let wanted = try #require(try gradebook.grade("d1", [5, 0]))
-    guard case .begun(let other) = try gradebook.begin(Samples.attempt("d1", seeds: 1)) else { return }
+    let other = try gradebook.begin(Samples.attempt("d1", seeds: 1)).required()
     try gradebook.finish(other, AttemptEnd(outcome: "passed"))
     let rejudging = try gradebook.rejudge(week: "week1", reason: "a scenario was wrong")
     let anew = try gradebook.grade("d1", [1], rejudging: rejudging.id)
@@ -224,7 +225,7 @@ struct GradebookTests {
       try gradebook.record(Samples.score("1A.\(round)", 5), attempt: open)
     }
     #expect(try gradebook.classRecords().results.isEmpty)
-    guard case .begun(let last) = try gradebook.begin(Samples.attempt("d1")) else { return }
+    let last = try gradebook.begin(Samples.attempt("d1")).required()
     guard case .running = try gradebook.begin(Samples.attempt("d1")) else {
       Issue.record("two at once")
       return
@@ -292,7 +293,7 @@ struct GradebookTests {
     try shard.adopt(key)
     let new = Samples.submission("ana", "d1")
     _ = try shard.receive(new)
-    guard case .begun(let open) = try shard.begin(Samples.attempt("d1", key: key.id)) else { return }
+    let open = try shard.begin(Samples.attempt("d1", key: key.id)).required()
     #expect(try shard.attemptFile(open.identity) == nil)
     try shard.record(Samples.score("1A.0", 4), attempt: open)
     try shard.finish(open, AttemptEnd(outcome: "failed", message: "m", remarks: ["r"]))
@@ -321,7 +322,7 @@ struct GradebookTests {
       _ = try shard.receive(Samples.submission("ana", digest, receivedMilliseconds: time))
     }
     for digest in ["d1", "d2"] {
-      guard case .begun(let open) = try shard.begin(Samples.attempt(digest, key: key.id)) else { return }
+      let open = try shard.begin(Samples.attempt(digest, key: key.id)).required()
       try shard.finish(open, AttemptEnd(outcome: "passed"))
       try home.merge(try #require(try shard.attemptFile(open.identity)))
     }

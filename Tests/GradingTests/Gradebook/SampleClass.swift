@@ -2,6 +2,8 @@ import Checkers
 import Foundation
 import Grades
 import Records
+import TestSupport
+import Testing
 
 /// A small class with awkward names, graded in one week of two.
 enum SampleClass {
@@ -54,7 +56,7 @@ enum SampleClass {
         StageOutline(id: "1A", title: "Election", maxPoints: 10, isBonus: false),
         StageOutline(id: "1B", title: "Log <b>", maxPoints: 10, isBonus: false),
       ], reason: "test")
-    guard case .begun(let open) = try gradebook.begin(new) else { return }
+    let open = try gradebook.begin(new).required()
     for (index, points) in points.enumerated() {
       try gradebook.record(
         ScenarioRecord(

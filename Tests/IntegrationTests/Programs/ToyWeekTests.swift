@@ -7,6 +7,7 @@ import Records
 import Reports
 import Runner
 import Sessions
+import TestSupport
 import Testing
 import Weeks
 
@@ -124,9 +125,7 @@ struct ToyWeekTests {
     let bench = GradingBench(suite, in: folder.appendingPathComponent("bench"))
     try bench.prepare()
     for submission in intake.received {
-      guard case .begun(let attempt) = try gradebook.begin(terms.attempt(at: submission.digest)) else {
-        continue
-      }
+      let attempt = try gradebook.begin(terms.attempt(at: submission.digest)).required()
       try SubmissionGrader(bench: bench, terms: terms).grade(attempt, at: submission.digest, in: gradebook)
     }
     let grades = ClassGrades(

@@ -28,7 +28,7 @@ struct OwnCourseTests {
     let intake = try ClassIntake.run(
       [folder.appendingPathComponent(place).path], terms: terms, options: options, into: open.gradebook)
     let digest = try #require(intake.received.first).digest
-    guard case .begun(let attempt) = try open.gradebook.begin(terms.attempt(at: digest)) else { return }
+    let attempt = try open.gradebook.begin(terms.attempt(at: digest)).required()
     for stage in Suites.week1.stages {
       for scenario in stage.scenarios {
         let result = ScenarioResult(
