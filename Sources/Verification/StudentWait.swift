@@ -7,7 +7,9 @@ import Sessions
 /// Measures how long a student with a finished week waits for `lab test`.
 package enum StudentWait {
   /// Prints the wall time of the first stage and of the whole week after an edit, and of the whole week without one.
-  package static func run(of suite: Suite) throws {
+  ///
+  /// - Parameter seeds: The number of seeds per scenario, if not its own.
+  package static func run(of suite: Suite, seeds: Int?) throws {
     let course = try SolutionCourse.make(suite)
     // A student has built before.
     _ = try WeekBuild(suite, in: course).build()
@@ -21,7 +23,7 @@ package enum StudentWait {
     for (name, names, isEdited, meaning) in measurements {
       if isEdited { try edit(suite, in: course) }
       var test = TestRun(course: course, suite: suite)
-      (test.names, test.runsAll, test.baseSeed) = (names, true, 1)
+      (test.names, test.runsAll, test.baseSeed, test.seeds) = (names, true, 1, seeds)
       let report = try test.perform(on: TestScreen(isSilent: true))
       guard report.outcome == .passed else {
         throw LabError("the solution did not pass: \(report.outcome.words.english)")

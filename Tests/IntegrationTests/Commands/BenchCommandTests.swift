@@ -1,21 +1,30 @@
 import Foundation
 import TestSupport
 import Testing
-import Verification
-import Weeks
 
 @Suite("lab bench")
 struct BenchCommandTests {
-  @Test func `It prints a rate for each mode of the engine`() throws {
-    let said = try LabProcess.run(
-      "bench", "--engine-only", "--runs", "5", "--apart-runs", "1", in: LabProcess.repository)
-    #expect(said.status == 0, "\(said.errors)")
-    #expect(
-      said.output.matches(of: /(?m)^(engine|lab test|apart|echo) +[1-9]\d*\s/).count == 4, "\(said.output)")
+  private let engine = ["engine", "lab test", "apart", "echo"]
+
+  /// The names of the rows with a positive figure.
+  private func rows(_ options: String...) throws -> [String] {
+    let result = try LabProcess(
+      ["bench", "--runs", "5", "--apart-runs", "1"] + options, in: LabProcess.repository
+    ).wait()
+    #expect(result.status == 0, "\(result.errors)")
+    return result.output.matches(of: /(?m)^([a-z ]+?) +([\d.]+)\s/).filter { Double($0.2) ?? 0 > 0 }
+      .map { String($0.1) }
   }
 
-  /// With week 0, because week 1 takes minutes. `Tests/run` ends with the whole command.
-  @Test func `It can run lab test in the solution's course folder`() {
-    #expect(throws: Never.self) { try StudentWait.run(of: Week.week0.suite) }
+  @Test func `It prints a rate for each mode of the engine`() throws {
+    #expect(try rows("--engine-only") == engine)
+  }
+
+  @Test func `The whole command also measures lab explore, projects and a student's wait`() throws {
+    #expect(
+      try rows("--seeds", "1", "--max-states", "20000") == [
+        "explore", "engine", "lab test", "project", "lab new", "apart", "echo", "verdict", "stage", "week",
+        "unchanged",
+      ])
   }
 }
