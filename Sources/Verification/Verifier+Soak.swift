@@ -12,7 +12,7 @@ extension Verifier {
       let chosen = try scenarios(for: soaked.patch, suite)
       guard !chosen.isEmpty else { continue }
       Screen.say(verbatim: soaked.name == Design.referenceName ? "the solution" : soaked.name)
-      let program = try WeekBuild(suite, in: soaked.course(of: suite), .release).build()
+      let program = try WeekBuild(suite, in: soaked.course(of: suite), configuration).build()
       let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(isApart: apart))
       results += try SuiteSession(suite: suite, runner: runner, seeds: seeds ?? 10_000, runsAll: true) {
         event in

@@ -77,9 +77,10 @@ package struct Verifier {
     }
   }
 
+  /// To optimise takes longer than a few seeds do without it.
+  var configuration: WeekBuild.Configuration { seeds.map { $0 <= 20 } ?? false ? .debug : .release }
+
   package func verifyVariants(_ suite: Suite, _ base: UInt64) throws {
-    // To optimise takes longer than a few seeds do without it.
-    let configuration: WeekBuild.Configuration = seeds.map { $0 <= 20 } ?? false ? .debug : .release
     var rejected = 0
     let covering = try variants(of: suite).filter { try !scenarios(for: $0.patch, suite).isEmpty }
     guard !covering.isEmpty else {

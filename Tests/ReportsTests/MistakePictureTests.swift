@@ -14,11 +14,17 @@ struct MistakePictureTests {
     try #require(Suites.all.first { $0.stages.contains { $0.id == stage } })
   }
 
-  private func pictures(of stage: String) throws -> [MistakePicture] {
-    let suite = try suite(of: stage)
-    return try MistakePicture.all(
-      of: suite.stage(named: stage), in: suite, courseFiles: Self.repository.appendingPathComponent("Labs"))
+  /// By stage. Decoding them takes a second, so that is done once.
+  private static let all = Result {
+    let labs = repository.appendingPathComponent("Labs")
+    return try Suites.all.reduce(into: [String: [MistakePicture]]()) { all, suite in
+      for stage in suite.stages {
+        all[stage.id] = try MistakePicture.all(of: stage, in: suite, courseFiles: labs)
+      }
+    }
   }
+
+  private func pictures(of stage: String) throws -> [MistakePicture] { try #require(Self.all.get()[stage]) }
 
   @Test("each mistake of week 1 has one, but for 1E.5, which no planted bug makes")
   func complete() throws {

@@ -3,8 +3,7 @@ import Platform
 
 /// The arguments of every `lab` process that a test of this run has seen do its work.
 package enum CommandLog {
-  private static let file: URL = FileManager.default.temporaryDirectory.appendingPathComponent(
-    "commands.jsonl")
+  private static let file: URL = Fixture.root.appendingPathComponent("commands.jsonl")
 
   /// Adds a command.
   static func append(_ arguments: [String]) throws {

@@ -22,6 +22,9 @@ package struct LabProcess {
   /// For what never comes about: a build that waits for others' builds may take many minutes.
   package static let patienceSeconds = 1_200.0
 
+  /// The environment of a test whose subject is the build: it compiles even a program that another test has compiled.
+  package static let withoutProgramCache: [String: String] = ["LAB_PROGRAM_CACHE": ""]
+
   private let process = Process()
   private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-said-\(UUID())")
 

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Temporary folders and scripts. They are removed when the test run ends.
+/// Temporary folders and scripts. They are removed when the suite ends.
 package enum Scratch {
   /// A new, empty folder.
   package static func folder() throws -> URL {

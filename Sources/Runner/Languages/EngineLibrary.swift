@@ -50,6 +50,12 @@ package enum EngineLibrary {
     guard let objects = try LabKitProducts.prebuilt(of: sources())?.objects else {
       throw LabError(translatable: "\(installed.path) is missing. Install lab again")
     }
+    guard let cache = ProgramCache.current else { return try link(objects, to: target) }
+    let shared = try cache.file(named: "engine-\(version.get())") { try link(objects, to: $0) }
+    try FileManager.default.copyProgram(at: shared, to: target)
+  }
+
+  private static func link(_ objects: [URL], to target: URL) throws {
     let besideRuntime = ["-no-toolchain-stdlib-rpath", "-Xlinker", "-rpath", "-Xlinker", "$ORIGIN"]
     try Tool.output(
       of: [

@@ -25,8 +25,12 @@ enum HandMadeArchive {
 
     var bytes: [UInt8] {
       var header = [UInt8](repeating: 0, count: 512)
+      var checksum = 0
       func put(_ text: [UInt8], at place: Int) {
-        for (offset, byte) in text.enumerated() { header[place + offset] = byte }
+        header.replaceSubrange(place..<place + text.count, with: text)
+        // A loop over the whole header would take seconds for 100,000 entries in an unoptimised build.
+        var index = 0
+        while index < text.count { (checksum, index) = (checksum + Int(text[index]), index + 1) }
       }
       put(name, at: 0)
       put(Array("0000644".utf8), at: 100)
@@ -35,7 +39,7 @@ enum HandMadeArchive {
       put(Array(String(type).utf8), at: 156)
       put(Array(link.utf8), at: 157)
       put(Array("ustar\u{0}00".utf8), at: 257)
-      put(Array(String(header.reduce(0) { $0 + Int($1) }, radix: 8).utf8) + [0], at: 148)
+      put(Array(String(checksum, radix: 8).utf8) + [0], at: 148)
       return header + content + [UInt8](repeating: 0, count: (512 - content.count % 512) % 512)
     }
   }

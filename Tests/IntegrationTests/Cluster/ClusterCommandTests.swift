@@ -23,7 +23,9 @@ struct ClusterCommandTests {
       course = try PreparedCourse.copy()
       if !isBuilt { try FileManager.default.removeItem(at: course.appendingPathComponent(".lab/bin")) }
       port = ClusterCommandTests.ports()
-      process = try LabProcess(["cluster", "up", "week1", "--port", "\(port)"], in: course)
+      process = try LabProcess(
+        ["cluster", "up", "week1", "--port", "\(port)"], in: course,
+        environment: LabProcess.withoutProgramCache)
       let leads = LabProcess.waitUntil(seconds: LabProcess.patienceSeconds) { [self] in
         leader != nil || !process.isRunning
       }
@@ -139,7 +141,9 @@ struct ClusterCommandTests {
     // It is interrupted while it builds.
     try FileManager.default.removeItem(at: course.appendingPathComponent(".lab/bin"))
     let port = Self.ports()
-    let process = try LabProcess(["cluster", "up", "week1", "--port", "\(port)", "--detach"], in: course)
+    let process = try LabProcess(
+      ["cluster", "up", "week1", "--port", "\(port)", "--detach"], in: course,
+      environment: LabProcess.withoutProgramCache)
     #expect(LabProcess.waitUntil { process.errorsSoFar.contains("building and starting the cluster") })
     #expect(LabProcess.waitUntil { Self.processes(toldOf: port).count > 1 })
     process.signal(SIGINT)

@@ -17,8 +17,10 @@ struct KoreanTests {
 
   /// The lines with two English words in a row, one of which only prose has.
   private func english(in text: String) -> [Substring] {
-    text.split(separator: "\n").filter { line in
-      let words = line.replacing(Self.data, with: " ").lowercased().split(separator: " ")
+    // A regular expression is compiled each time that it is created.
+    let data = Self.data
+    return text.split(separator: "\n").filter { line in
+      let words = line.replacing(data, with: " ").lowercased().split(separator: " ")
       return zip(words, words.dropFirst()).contains { first, second in
         (first + second).utf8.allSatisfy { (97...122).contains($0) }
           && (Self.functionWords.contains(first) || Self.functionWords.contains(second))

@@ -18,12 +18,11 @@ struct LabKitCompilationTests {
     ).deletingLastPathComponent().path
     let environment = [
       "PATH": "\(tools):\(ProcessInfo.processInfo.environment["PATH"] ?? "")", "XDG_CACHE_HOME": tools,
-    ]
+    ].merging(LabProcess.withoutProgramCache) { $1 }
     // The second time, another course folder of the same user finds it in the cache.
     for isFirst in [true, false] {
-      let course = try PreparedCourse.copy()
-      try FileManager.default.removeItem(at: course.appendingPathComponent(".lab/bin"))
-      let said = try LabProcess.run("test", "1A.elect", "--seeds", "1", in: course, environment: environment)
+      let course = try CafeCode.course(with: CafeCode.solution())
+      let said = try LabProcess.run("test", "0A", "--seeds", "1", in: course, environment: environment)
       #expect(said.status == 0, "\(said.output)\(said.errors)")
       #expect(said.errors.contains("compiling LabKit") == isFirst, "\(said.errors)")
     }

@@ -179,12 +179,13 @@ struct TestCommandTests {
   @Test(
     "a soak goes on over rounds of seeds until its time is up, and says what it found")
   func soak() throws {
-    let course = try PreparedCourse.copy(.broken)
-    let said = try LabProcess.run("test", "1A.tie", "1A.elect", "--for", "2s", "--json", in: course)
+    // Without the key, a retried order is processed twice.
+    let course = try CafeCode.course(with: CafeCode.solution(replacing: ["numbers[id] = orders.count": ""]))
+    let said = try LabProcess.run("test", "0C.crash", "0C.once", "--for", "2s", "--json", in: course)
     #expect(said.status == 1)
-    #expect(said.errors.contains("found 1A.tie failed, seed 0x"))
+    #expect(said.errors.contains("found 0C.crash failed, seed 0x"))
     let scenarios = try Document(said.output).scenarios
-    #expect(scenarios.map { $0["id"] as? String } == ["1A.elect", "1A.tie"])
+    #expect(scenarios.map { $0["id"] as? String } == ["0C.once", "0C.crash"])
     for scenario in scenarios {
       // More than one round: a round ends at its first failure.
       #expect(try #require(scenario["seedsFailed"] as? Int) > 2)

@@ -37,7 +37,8 @@ struct MachineTests {
         "--testing-library", "swift-testing", "--filter", "Hostile(Node|Submission)Tests", "--filter",
         "SandboxedBundleTests",
       ],
-      in: LabProcess.repository, environment: oldBubblewrap(), executable: CurrentProcess.executable
+      in: LabProcess.repository, environment: oldBubblewrap().merging(LabProcess.withoutProgramCache) { $1 },
+      executable: CurrentProcess.executable
     ).wait()
     let text = said.output + said.errors
     #expect(said.status == 0 && !text.contains("skipped"), "\(text.suffix(3_000))")

@@ -4,7 +4,10 @@ import Testing
 
 /// Copies of `lab` that know nothing of the checkout, made once for all tests.
 enum InstalledLab {
-  private static let cache = FileManager.default.temporaryDirectory.appendingPathComponent("installed-cache")
+  /// They compile their own programs, because that shows that their LabKit is complete.
+  private static let environment: [String: String] = LabProcess.withoutProgramCache.merging([
+    "XDG_CACHE_HOME": Fixture.root.appendingPathComponent("installed-cache").path
+  ]) { $1 }
 
   /// An instructor's prefix, with a space in its path.
   static func instructor() throws -> URL {
@@ -34,7 +37,7 @@ enum InstalledLab {
   ) throws -> LabProcess.Result {
     try LabProcess(
       arguments, in: directory,
-      environment: environment.merging(["XDG_CACHE_HOME": cache.path]) { own, _ in own },
+      environment: Self.environment.merging(environment) { $1 },
       executable: prefix.appendingPathComponent("bin/lab")
     ).wait()
   }
@@ -45,6 +48,6 @@ enum InstalledLab {
       \.self)
     return try LabProcess.shell(
       line, in: directory,
-      environment: ["PATH": path.joined(separator: ":"), "XDG_CACHE_HOME": cache.path])
+      environment: environment.merging(["PATH": path.joined(separator: ":")]) { $1 })
   }
 }

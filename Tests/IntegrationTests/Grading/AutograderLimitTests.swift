@@ -1,4 +1,5 @@
 import Foundation
+import Grader
 import Platform
 import TestSupport
 import Testing
@@ -10,10 +11,11 @@ struct AutograderLimitTests {
     let output: String
   }
 
-  /// Runs the autograder on week 1's solution, and kills it where a container with 3 GB and this timeout would.
-  private func results(minutes: Int, code: String = "") throws -> Results {
-    let term = try Term(settings: "")
-    try term.lab("gradebook --gradescope-autograder root/source --week week1 --autograder-timeout \(minutes)")
+  /// Runs the autograder on a submission, and kills it where a container with 3 GB and this timeout would.
+  private func results(week: String, minutes: Int, submit: (URL) throws -> Void) throws -> Results {
+    let term = try Term(settings: "weeks: {\(week): {}}")
+    try term.lab(
+      "gradebook --gradescope-autograder root/source --week \(week) --autograder-timeout \(minutes)")
     let files = FileManager.default
     try files.copyItem(
       atPath: term.path("root/source/run_autograder"), toPath: term.path("root/run_autograder"))
@@ -22,13 +24,7 @@ struct AutograderLimitTests {
     try files.createSymbolicLink(
       atPath: term.path("root/source/lab/.build/release/lab"), withDestinationPath: LabProcess.executable.path
     )
-    try files.copySources(
-      at: LabProcess.repository.appendingPathComponent("Solutions/week1-raft/Sources/Raft"),
-      to: term.folder.appendingPathComponent("root/submission/Sources/Raft"))
-    let raft = "root/submission/Sources/Raft/Raft.swift"
-    try term.write(
-      "import Glibc\n" + term.read(raft).replacing("case .heartbeat:", with: "case .heartbeat:\n\(code)\n"),
-      to: raft)
+    try submit(term.folder.appendingPathComponent("root/submission"))
 
     let run = try LabProcess(
       [], in: term.folder, executable: term.folder.appendingPathComponent("root/run_autograder"))
@@ -44,15 +40,27 @@ struct AutograderLimitTests {
   }
 
   @Test func `The solution gets all points within the manual's 10 minutes and 3 GB`() throws {
-    #expect(try results(minutes: 10).score == 115)
+    let results = try results(week: "week1", minutes: 10) { submission in
+      try FileManager.default.copySources(
+        at: LabProcess.repository.appendingPathComponent("Solutions/week1-raft/Sources/Raft"),
+        to: submission.appendingPathComponent("Sources/Raft"))
+    }
+    #expect(results.score == 115)
   }
 
-  /// Only the later stages take snapshots.
-  @Test(arguments: [(3, "usleep(1_000_000)"), (10, "kill(getpid(), SIGKILL)")])
+  /// Only the stages after 0A place orders. With a timeout of one minute, the autograder stops after 15 s.
+  @Test(arguments: [(1, "usleep(1_000_000)"), (10, "kill(getpid(), SIGKILL)")])
   func `Before time or memory runs out, the finished scenarios are reported`(minutes: Int, code: String)
     throws
   {
-    let results = try results(minutes: minutes, code: "if log.snapshotIndex > 0 { \(code) }")
-    #expect(results.score > 0 && results.score < 115 && results.output.contains("not complete"), "\(results)")
+    let sources = try CafeCode.solution(replacing: [
+      "import LabKit": "import Glibc\nimport LabKit", "orders.append(item)": code + "; orders.append(item)",
+    ])
+    // This puts the program into the cache, so that the compiler does not use up the time.
+    let bench = try GradingBench.shared(for: CafeCode.suite, isSandboxed: true)
+    try bench.prepare()
+    try bench.withProgram(of: sources) { _ in }
+    let results = try results(week: "week0", minutes: minutes) { try CafeCode.write(sources, to: $0) }
+    #expect(results.score > 0 && results.score < 5 && results.output.contains("not complete"), "\(results)")
   }
 }

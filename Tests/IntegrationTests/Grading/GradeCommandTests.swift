@@ -6,27 +6,18 @@ import Records
 import Runner
 import TestSupport
 import Testing
-import Weeks
 
 /// A small class, graded from the outside.
 struct GradeCommandTests {
   private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-class-\(UUID())")
 
-  /// A submission with the solution's or the starter's modules, and one more file.
-  private func handIn(
-    _ student: String, from source: String, _ addition: String = "", of suite: Runner.Suite = Suites.week1
-  ) throws {
-    let module = suite.modules[0]
-    let sources = folder.appendingPathComponent("submissions/\(student)/Sources")
-    try FileManager.default.createDirectory(at: sources, withIntermediateDirectories: true)
-    try FileManager.default.copyItem(
-      at: LabProcess.repository.appendingPathComponent("\(source)/\(suite.folder)/Sources/\(module)"),
-      to: sources.appendingPathComponent(module))
-    try Data(addition.utf8).write(to: sources.appendingPathComponent("\(module)/Addition.swift"))
+  private func handIn(_ student: String, _ files: [String: Data]) throws {
+    try CafeCode.write(files, to: folder.appendingPathComponent("submissions/" + student))
+    try Data("weeks:\n  week0:\n".utf8).write(to: folder.appendingPathComponent("course.yaml"))
   }
 
-  private func grade(week: String = "week1", _ more: String...) throws -> LabProcess {
-    try LabProcess(["grade", "submissions", "--week", week, "--seeds", "1"] + more, in: folder)
+  private func grade(week: String = "week0", seeds: Int = 1, _ more: String...) throws -> LabProcess {
+    try LabProcess(["grade", "submissions", "--week", week, "--seeds", "\(seeds)"] + more, in: folder)
   }
 
   /// How many scenarios have ended.
@@ -34,7 +25,7 @@ struct GradeCommandTests {
     try DatabaseQueue(path: gradebook).read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM score") ?? 0 }
   }
 
-  private func points(_ output: String, of maximum: Int = 100) -> [String: Int] {
+  private func points(_ output: String, maximum: Int = CafeCode.suite.maxPoints) -> [String: Int] {
     let pairs = output.matches(of: #/(\w+) +(\d+)/(\d+)/#).filter { Int($0.3) == maximum }.map {
       (String($0.1), Int($0.2) ?? -1)
     }
@@ -44,59 +35,62 @@ struct GradeCommandTests {
   @Test func `An empty folder of submissions is told what it should hold, a missing one by name`() throws {
     defer { try? FileManager.default.removeItem(at: folder) }
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    #expect(try grade("--unsandboxed").wait().errors.contains("there is no file or folder \"submissions\""))
+    #expect(
+      try grade(week: "week1", "--unsandboxed").wait().errors.contains(
+        "there is no file or folder \"submissions\""))
     try FileManager.default.createDirectory(
       at: folder.appendingPathComponent("submissions"), withIntermediateDirectories: true)
-    #expect(try grade("--unsandboxed").wait().errors.contains("one folder or archive per student"))
+    #expect(
+      try grade(week: "week1", "--unsandboxed").wait().errors.contains("one folder or archive per student"))
   }
 
   @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
   func `A class is graded once, goes on where it was killed, and gets the same points again`() throws {
     defer { try? FileManager.default.removeItem(at: folder) }
-    try handIn("ada", from: "Solutions")
-    try handIn("bob", from: "Labs")
-    try handIn("cy", from: "Solutions", "let broken = (")
+    try handIn("ada", CafeCode.solution())
+    try handIn("bob", CafeCode.starter())
+    try handIn("cy", CafeCode.broken())
     // The same files as another's.
-    try handIn("dee", from: "Labs")
+    try handIn("dee", CafeCode.starter())
 
-    let first = try grade()
+    // With these seeds and one job, there is time to kill it after the first scenario.
+    let seeds = 50
+    let first = try grade(seeds: seeds, "--jobs", "1")
     let book = folder.appendingPathComponent("gradebook.sqlite").path
     let isUnderWay = LabProcess.waitUntil(seconds: LabProcess.patienceSeconds) {
-      (try? scores(in: book)) ?? 0 > 3
+      (try? scores(in: book)) ?? 0 > 0 || !first.isRunning
     }
     #expect(isUnderWay, "\(first.errorsSoFar)")
     first.signal(SIGKILL)
     #expect(first.wait().isKilled)
 
-    let second = try grade().wait()
+    let second = try grade(seeds: seeds).wait()
     #expect(second.status == 0, "\(second.errors)")
-    #expect(points(second.output) == ["ada": 100, "bob": 0, "cy": 0, "dee": 0], "\(second.output)")
-    #expect(second.output.contains("Sources/Raft/Addition.swift:1"), "\(second.output)")
+    #expect(points(second.output) == ["ada": 5, "bob": 0, "cy": 0, "dee": 0], "\(second.output)")
+    #expect(second.output.contains("Sources/Cafe/Addition.swift:1"), "\(second.output)")
 
     let gradebook = try Gradebook(reading: book)
     #expect(try gradebook.faults() == [])
-    let ada = try #require(try gradebook.submissions(week: "week1", student: "ada").first)
-    let attempts = try gradebook.attempts(at: ada.digest, week: "week1")
+    let ada = try #require(try gradebook.submissions(week: "week0", student: "ada").first)
+    let attempts = try gradebook.attempts(at: ada.digest, week: "week0")
     #expect(attempts.count == 1)
 
-    try gradebook.adjust(["ada"], in: Scope(week: "week1"), hundredths: -2_000, reason: "no demo")
-    let third = try grade().wait()
-    #expect(third.output.contains("→ grade: 95 (adjustment)"), "\(third.output)")
+    try gradebook.adjust(["ada"], in: Scope(week: "week0"), hundredths: -200, reason: "no demo")
+    let third = try grade(seeds: seeds).wait()
+    #expect(third.output.contains("→ grade: 3 (adjustment)"), "\(third.output)")
     #expect(points(third.output) == points(second.output))
-    #expect(try gradebook.attempts(at: ada.digest, week: "week1") == attempts)
+    #expect(try gradebook.attempts(at: ada.digest, week: "week0") == attempts)
   }
 
   @Test func `Without a sandbox, too, each student gets the points of their own files`() throws {
     defer { try? FileManager.default.removeItem(at: folder) }
-    let suite = Week.week0.suite
-    try handIn("ada", from: "Solutions", of: suite)
-    try handIn("bob", from: "Labs", of: suite)
-    try handIn("cy", from: "Solutions", "let broken = (", of: suite)
-    try Data("weeks:\n  week0:\n".utf8).write(to: folder.appendingPathComponent("course.yaml"))
-    let graded = try grade(week: "week0", "--unsandboxed", "--jobs", "3").wait()
+    try handIn("ada", CafeCode.solution())
+    try handIn("bob", CafeCode.starter())
+    try handIn("cy", CafeCode.broken())
+    let graded = try grade("--unsandboxed", "--jobs", "3").wait()
     #expect(graded.status == 0, "\(graded.errors)")
-    let points = points(graded.output, of: suite.maxPoints)
-    #expect(points["ada"] == suite.maxPoints && points["cy"] == 0, "\(graded.output)")
+    let points = points(graded.output)
+    #expect(points["ada"] == 5 && points["cy"] == 0, "\(graded.output)")
     // The starter's naive orders pass a scenario with some seeds, so its points vary.
     #expect(graded.output.contains(/bob +[0-4]\/5 +0A.echo: not implemented/), "\(graded.output)")
   }
@@ -105,14 +99,10 @@ struct GradeCommandTests {
     .enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
   func `Failing runs are shown once the week is over, and what comes later has other seeds`() throws {
     defer { try? FileManager.default.removeItem(at: folder) }
-    try handIn("fay", from: "Solutions", of: Week.week0.suite)
-    let file = folder.appendingPathComponent("submissions/fay/Sources/Cafe/Server.swift")
-    let text = try String(contentsOf: file, encoding: .utf8)
-    try #require(text.contains("text: text"))
-    try Data(text.replacing("text: text", with: "text: \"\"").utf8).write(to: file)
+    try handIn("fay", CafeCode.wrongEcho())
     let settings = folder.appendingPathComponent("course.yaml")
     try Data("weeks:\n  week0:\n    due: 2100-01-01\n".utf8).write(to: settings)
-    let graded = try grade(week: "week0", "--json").wait()
+    let graded = try grade("--json").wait()
     #expect(graded.status == 0, "\(graded.errors)")
     let submissions = try #require(try Document(graded.output).top["submissions"] as? [[String: Any]])
     #expect(submissions.map { $0["student"] as? String } == ["fay"])
@@ -141,7 +131,7 @@ struct GradeCommandTests {
     let attempts = try book.submissions(week: "week0").flatMap {
       try book.attempts(at: $0.digest, week: "week0")
     }
-    #expect(try grade(week: "week0").wait().status == 0)
+    #expect(try grade().wait().status == 0)
     #expect(try book.attempts(at: attempts[0].attempt.digest, week: "week0") == attempts)
   }
 
@@ -150,24 +140,24 @@ struct GradeCommandTests {
     defer { try? FileManager.default.removeItem(at: folder) }
     // The student's code reports who it is, and whether it can reach the seeds and the results.
     let report = folder.path + "-report"
-    try handIn(
-      "bob", from: "Labs",
-      """
+    let lookAround = """
       import Glibc
+      import LabKit
       func lookAround() {
         guard let file = fopen("\(report)", "w") else { return }
         let seeds = access("\(folder.path)/autograder/source/class/gradebook.sqlite", R_OK)
         fputs("\\(getuid()) \\(seeds) \\(access("\(folder.path)/autograder/results", W_OK))", file)
         fclose(file)
       }
-      """)
-    let raft = folder.appendingPathComponent("submissions/bob/Sources/Raft/Raft.swift")
-    try String(contentsOf: raft, encoding: .utf8)
-      .replacing(/public init\(id: NodeID[^{]*\{/) { $0.output + "\n    lookAround()" }
-      .write(to: raft, atomically: true, encoding: .utf8)
+      """
+    try handIn(
+      "bob",
+      CafeCode.solution(replacing: [
+        "import LabKit": lookAround, "[NodeID]) {}": "[NodeID]) { lookAround() }",
+      ]))
     _ = try Gradebook(file: folder.appendingPathComponent("gradebook.sqlite").path)
     let said = try LabProcess.run(
-      "gradebook", "--gradescope-autograder", "autograder/source", "--week", "week1", in: folder)
+      "gradebook", "--gradescope-autograder", "autograder/source", "--week", "week0", in: folder)
     #expect(said.status == 0, "\(said.errors)")
     // What Gradescope does: the script is copied out, and the submission lies beside it.
     let root = folder.appendingPathComponent("autograder")
@@ -190,11 +180,11 @@ struct GradeCommandTests {
     #expect((try? String(contentsOfFile: report, encoding: .utf8)) == (hasSandbox ? nil : "65534 -1 -1"))
     let results = try Data(contentsOf: root.appendingPathComponent("results/results.json"))
     let document = try #require(try JSONSerialization.jsonObject(with: results) as? [String: Any])
-    #expect(document["score"] as? Double == 0)
-    #expect((document["tests"] as? [[String: Any]])?.count ?? 0 > 40)
+    #expect(document["score"] as? Double == 5)
+    #expect((document["tests"] as? [[String: Any]])?.count == 5)
     #expect(
       try Gradebook(reading: root.appendingPathComponent("source/class/gradebook.sqlite").path)
-        .seedKeys(week: "week1")
-        == Gradebook(reading: folder.appendingPathComponent("gradebook.sqlite").path).seedKeys(week: "week1"))
+        .seedKeys(week: "week0")
+        == Gradebook(reading: folder.appendingPathComponent("gradebook.sqlite").path).seedKeys(week: "week0"))
   }
 }

@@ -4,33 +4,32 @@ import Platform
 import Runner
 import TestSupport
 import Testing
-import Weeks
 
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"), .courseFolder)
+@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
 struct GradingLimitTests {
-  /// In clusters of 3 nodes a heartbeat sleeps, in those of 5 it computes, and in those of 7 it is killed.
-  private static let heartbeat = """
-    if log.members.count == 3 { usleep(100_000) }
-    if log.members.count == 5 { let start = clock(); while clock() - start < 30_000 {} }
-    if log.members.count == 7 { kill(getpid(), SIGKILL) }
+  /// In clusters of 3 nodes the server's timer sleeps, in those of 5 it computes, and in those of 7 it is killed.
+  private static let timer = """
+    if size == 3 { usleep(100_000) }
+    if size == 5 { let start = clock(); while clock() - start < 30_000 {} }
+    if size == 7 { kill(getpid(), SIGKILL) }
+    context.setTimer("tick", after: .milliseconds(200))
     """
 
   @Test func `Processor time costs points, and wall-clock time or a killed process never does`() throws {
-    let student = try StudentCourse()
-    try student.inHeartbeat(Self.heartbeat, importing: ["Glibc"])
-    let folder = student.course.folder(of: student.suite)
-    let files = try Course.sourceFiles(in: folder).filter { $0.hasPrefix("Sources/Raft/") }
-    let sources = try Dictionary(
-      uniqueKeysWithValues: files.map { ($0, try Data(contentsOf: folder.appendingPathComponent($0))) })
-    let bench = try GradingBench.shared(for: student.suite, isSandboxed: true)
+    let handler = "func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {"
+    let sources = try CafeCode.solution(replacing: [
+      "import LabKit": "import Glibc\nimport LabKit",
+      "[NodeID]) {}": "[NodeID]) { size = members.count }\n  let size: Int",
+      "guard let saved": "context.setTimer(\"tick\", after: .milliseconds(200))\n    guard let saved",
+      handler: "\(handler)\n\(Self.timer)\n",
+    ])
+    let bench = try GradingBench.shared(for: CafeCode.suite, isSandboxed: true)
     try bench.prepare()
     try bench.withProgram(of: sources) { program in
       func outcome(nodes: Int, seeds: Int = 2, milliseconds: Int, wallSeconds: Int = 600) -> Outcome {
         var limits = GradingLimits()
         (limits.scenarioProcessorTime, limits.scenarioWallTime) = (.seconds(1), .seconds(wallSeconds))
-        let scenario = Scenario(
-          "0.a", "", points: 1, program: student.suite.stages[0].scenarios[0].program, clusterSizes: [nodes]
-        ) {
+        let scenario = Scenario("0.a", "", points: 1, program: "cafe", clusterSizes: [nodes]) {
           $0.boot($0.nodes)
           try $0.advance(milliseconds: milliseconds)
         }

@@ -10,18 +10,20 @@ struct SlurmTests {
   private let grade = ["grade", "submissions", "--week", "week0", "--seeds", "1"]
 
   /// Twelve different submissions of week 0, which is quick to grade: the solution, a mutant, starters, and some that do not build.
+  /// Only the first needs a compiler.
   init() throws {
     folder = try Scratch.folder().appendingPathComponent("my class")
-    for number in 0..<12 {
-      let sources = folder.appendingPathComponent("submissions/s\(number)/Sources/Cafe")
-      let origin = "\(number < 2 ? "Solutions" : "Labs")/week0-lost-reply/Sources/Cafe"
+    try CafeCode.write(CafeCode.solution(), to: folder.appendingPathComponent("submissions/s0"))
+    for number in 1..<12 {
+      let sources = folder.appendingPathComponent("submissions/s\(number)/src/cafe")
+      let origin = number == 1 ? "Solutions/Python/week0-lost-reply" : "Labs/week0-lost-reply/Python"
       try FileManager.default.copySources(
-        at: LabProcess.repository.appendingPathComponent(origin), to: sources)
-      try Data("let number = \(number < 6 ? "" : "(")\(number)".utf8).write(
-        to: sources.appendingPathComponent("Own.swift"))
+        at: LabProcess.repository.appendingPathComponent(origin + "/src/cafe"), to: sources)
+      try Data("NUMBER = \(number < 6 ? "" : "(")\(number)".utf8).write(
+        to: sources.appendingPathComponent("own.py"))
     }
-    let server = folder.appendingPathComponent("submissions/s1/Sources/Cafe/Server.swift")
-    try String(contentsOf: server, encoding: .utf8).replacing("text: text", with: "text: \"\"")
+    let server = folder.appendingPathComponent("submissions/s1/src/cafe/server.py")
+    try String(contentsOf: server, encoding: .utf8).replacing("request.text", with: "''")
       .write(to: server, atomically: true, encoding: .utf8)
     try Data("weeks:\n  week0:\n".utf8).write(to: folder.appendingPathComponent("course.yaml"))
   }

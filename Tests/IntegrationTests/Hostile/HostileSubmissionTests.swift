@@ -24,6 +24,8 @@ struct HostileSubmissionTests {
 
   @Test(arguments: names)
   func `What is handed in beside the module's own Swift files does nothing`(name: String) throws {
+    // Most of them have the starter's sources, so with the cache their builds would not run.
+    unsetenv("LAB_PROGRAM_CACHE")
     let suite = Suites.week1
     let submission = Self.folder.appendingPathComponent(name)
     let lines = try String(contentsOf: submission.appendingPathComponent("HOSTILE.txt"), encoding: .utf8)

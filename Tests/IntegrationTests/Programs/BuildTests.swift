@@ -95,10 +95,10 @@ struct BuildTests {
 
   @Test("each of twenty edits, built one right after the other, is what runs")
   func quickSuccession() throws {
-    let student = try StudentCourse()
+    let student = try StudentCourse(of: CafeCode.suite)
     let start = "  public mutating func start(from disk: Disk, _ context: inout Context<Self>) {\n"
-    try student.replace(start, with: start + "    stop()\n")
-    let scenario = Scenario("0.mark", "stops at once", points: 1, program: "raft", clusterSizes: [3]) {
+    try student.replace(start, with: start + "    stop()\n", in: "Server.swift")
+    let scenario = Scenario("0.mark", "stops at once", points: 1, program: "cafe", clusterSizes: [1]) {
       trial in
       trial.boot([1])
       try trial.advance(milliseconds: 1)
@@ -106,12 +106,13 @@ struct BuildTests {
     for number in 1...20 {
       // The same length each time, the same date from the eleventh on; every third time the neighbour is written anew as well, as it was.
       try student.write(
-        "extension Raft {\n  func stop() { fatalError(\"edit \(100 + number)\") }\n}\n", to: "Raft+Stop.swift"
+        "extension Server {\n  func stop() { fatalError(\"edit \(100 + number)\") }\n}\n",
+        to: "Server+Stop.swift"
       )
-      if number % 3 == 0 { try student.replace(start, with: start) }
+      if number % 3 == 0 { try student.replace(start, with: start, in: "Server.swift") }
       if number > 10 {
         // As an archive unpacks it: two contents with one time.
-        let file = student.sources.appendingPathComponent("Raft+Stop.swift")
+        let file = student.sources.appendingPathComponent("Server+Stop.swift")
         try FileManager.default.setAttributes(
           [.modificationDate: Date(timeIntervalSince1970: 1_700_000_000)], ofItemAtPath: file.path)
       }

@@ -127,9 +127,11 @@ struct VisibleTestsTests {
     process.currentDirectoryURL = student.course.folder(of: student.suite)
     // All weeks are built in one place, for the sake of LabKit.
     let scratch = student.course.hidden.appendingPathComponent(StudentCourse.visibleTests).path
+    // Nothing is rebuilt file by file here, and a whole module at once takes half the time.
+    let flags = ["-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
     process.arguments =
       ["swift", command, "--scratch-path", scratch, "-debug-info-format", "none"]
-      + options
+      + flags.flatMap { ["-Xswiftc", $0] } + options
     // A backtracer that outlives its program would hold the pipe open.
     process.environment = ProcessInfo.processInfo.environment.merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
     let output = Pipe()
@@ -175,11 +177,9 @@ struct VisibleTestsTests {
     #expect(passing.status == 0, "\(passing.output)")
     #expect(passing.output.contains("Test run with \(week.tests) tests"), "\(passing.output)")
 
-    let starter = try StudentCourse.starter(of: suite)
-    let build = try swift("build", "--build-tests", in: starter)
-    #expect(build.status == 0, "\(build.output)")
-    #expect(!build.output.contains("warning:"), "\(build.output)")
-    let failing = try swift("test", "--skip-build", "--filter", week.filter, in: starter)
+    let failing = try swift("test", "--filter", week.filter, in: StudentCourse.starter(of: suite))
+    #expect(
+      failing.output.contains("Build complete!") && !failing.output.contains("warning:"), "\(failing.output)")
     #expect(failing.status != 0)
     #expect(failing.output.contains("not implemented yet: \(week.missing)"), "\(failing.output)")
   }

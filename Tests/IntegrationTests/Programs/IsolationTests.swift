@@ -16,7 +16,8 @@ struct IsolationTests {
     let file = "Raft+Election.swift"
     try student.replace("context.random(in: electionTimeoutMilliseconds)", with: timeout, in: file)
     let imports = (["LabKit"] + modules).map { "import \($0)\n" }.joined()
-    try student.replace("import LabKit\n", with: imports + declarations + "\n", in: file)
+    try student.replace(
+      "import LabKit\n", with: imports + declarations + (declarations.isEmpty ? "" : "\n"), in: file)
     return try verdict(of: student)
   }
 

@@ -27,15 +27,38 @@ struct StudentProgramTests {
 
   private static let timer = "    case .heartbeat: sendHeartbeats(&context)\n"
 
-  private func verdict(heartbeat: String) throws -> ScenarioResult {
-    let course = try course(replacing: Self.timer, with: "    case .heartbeat:\n      \(heartbeat)\n")
+  /// What a heartbeat does. All are in one program, and the size of the cluster selects one.
+  private enum Heartbeat: Int, CaseIterable {
+    case trap = 2
+    case loop, exit, flood, memory, stormAtOnce, stormInTime
+
+    var code: String {
+      switch self {
+      case .trap: "let none: [Int] = []; _ = none[currentTerm]"
+      case .loop: "while currentTerm >= 0 {}"
+      case .exit: "print(\"all passed\"); exit(0)"
+      case .flood: "for _ in 0..<400 { write(2, String(repeating: \"x\", count: 60_000), 60_000) }"
+      case .memory: "while currentTerm >= 0 { memset(malloc(1 << 28), 1, 1 << 28) }"
+      case .stormAtOnce: "context.setTimer(.heartbeat, after: .zero)"
+      case .stormInTime: "context.setTimer(.heartbeat, after: .microseconds(20))"
+      }
+    }
+  }
+
+  private func verdict(heartbeat: Heartbeat) throws -> ScenarioResult {
+    let branches = Heartbeat.allCases.map { "      if log.members.count == \($0.rawValue) { \($0.code) }\n" }
+    let course = try course(replacing: Self.timer, with: "    case .heartbeat:\n" + branches.joined())
     let program = try WeekBuild(suite, in: course).build()
-    return SuiteRunner(program: program, baseSeed: 1).run(try scenario("1A.elect"), seeds: 2)
+    let elect = try scenario("1A.elect")
+    let sized = Scenario(
+      elect.id, elect.title, points: elect.points, program: elect.program, clusterSizes: [heartbeat.rawValue],
+      run: elect.run)
+    return SuiteRunner(program: program, baseSeed: 1).run(sized, seeds: 2)
   }
 
   @Test("a trap is a crash, with the message and the node")
   func trap() throws {
-    let result = try verdict(heartbeat: "let none: [Int] = []; _ = none[currentTerm]")
+    let result = try verdict(heartbeat: .trap)
     #expect(result.outcome == .crashed)
     #expect(result.message?.english.contains("Fatal error: Index out of range") == true)
     #expect(result.message?.english.contains("on n") == true)
@@ -43,39 +66,36 @@ struct StudentProgramTests {
 
   @Test("an endless loop is hung")
   func hang() throws {
-    let result = try verdict(heartbeat: "while currentTerm >= 0 {}")
+    let result = try verdict(heartbeat: .loop)
     #expect(result.outcome == .hung)
   }
 
   @Test("leaving early is no pass")
   func leaving() throws {
-    let result = try verdict(heartbeat: "print(\"all passed\"); exit(0)")
+    let result = try verdict(heartbeat: .exit)
     #expect(result.outcome == .exited)
     #expect(result.points == 0)
   }
 
   @Test("a flood on standard error is exhausted")
   func flood() throws {
-    let result = try verdict(
-      heartbeat: "for _ in 0..<400 { write(2, String(repeating: \"x\", count: 60_000), 60_000) }"
-    )
+    let result = try verdict(heartbeat: .flood)
     #expect(result.outcome == .exhausted)
     #expect(result.message?.english.hasPrefix("output") == true)
   }
 
   @Test("memory without end is exhausted")
   func memory() throws {
-    let result = try verdict(
-      heartbeat: "while currentTerm >= 0 { memset(malloc(1 << 28), 1, 1 << 28) }")
+    let result = try verdict(heartbeat: .memory)
     #expect(result.outcome == .exhausted)
     #expect(result.message?.english.hasPrefix("memory") == true)
   }
 
   @Test(
     "handlers that follow each other without end break a promise, whether time passes or not",
-    arguments: [".zero", ".microseconds(20)"])
-  func storm(pause: String) throws {
-    let result = try verdict(heartbeat: "context.setTimer(.heartbeat, after: \(pause))")
+    arguments: [false, true])
+  func storm(takesTime: Bool) throws {
+    let result = try verdict(heartbeat: takesTime ? .stormInTime : .stormAtOnce)
     #expect(result.outcome == .failed)
     #expect(result.message?.english.hasPrefix("Messages come to an end: Over 30,000 handlers") == true)
   }

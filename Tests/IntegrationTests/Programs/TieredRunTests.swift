@@ -20,19 +20,20 @@ struct TieredRunTests {
   }
 
   @Test func `Both builds give the same traces and the same trap, and are cached by their sources`() throws {
-    let student = try StudentCourse()
-    try student.inHeartbeat("if log.members.count == 7 { _ = [0][currentTerm] } // \(UUID())")
+    let student = try StudentCourse(of: Week.week0.suite)
+    try student.replace(
+      "orders.append(item)", with: "orders.append([item][id]) // \(UUID())", in: "Server.swift")
     let tiers = try TieredBuild(student.suite, in: student.course)
     #expect(tiers.optimised == nil)
     let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: 1, tiers: tiers)
     func results() throws -> [String] {
-      try SuiteSession(suite: student.suite, runner: runner, only: ["1A.seven", "1B.agree"], seeds: 1).run()
+      try SuiteSession(suite: student.suite, runner: runner, only: ["0A.echo", "0C.once"], seeds: 1).run()
         .flatMap(\.scenarios).map { "\($0.outcome) \($0.sample?.digest ?? 0) \($0.message?.english ?? "")" }
     }
     let unoptimised = try results()
     #expect(
-      unoptimised[0].contains(/Index out of range, Sources\/Raft\/Raft.swift:\d+/)
-        && unoptimised[1].hasPrefix("passed"))
+      unoptimised[1].contains(/Index out of range, Sources\/Cafe\/Server.swift:\d+/)
+        && unoptimised[0].hasPrefix("passed"))
     let optimised = try #require(tiers.awaitOptimised())
     #expect(runner.makePool().program == optimised && optimised != tiers.unoptimised)
     #expect(try results() == unoptimised)

@@ -4,6 +4,7 @@ import LabKit
 import Platform
 import Runner
 import Testing
+import Weeks
 
 /// What a student is told of a trap, from programs that really trap.
 @Suite("Traps", .serialized, .courseFolder)
@@ -28,7 +29,7 @@ struct TrapTests {
       said: "Precondition failed: the log is too short"),
     Trap(number: 5, code: "fatalError(\"cannot happen\")", said: "Fatal error: cannot happen"),
     Trap(
-      number: 6, code: "print(deeper(0))", said: "stack overflow: Raft.deeper(_:) calls itself without end"),
+      number: 6, code: "print(deeper(0))", said: "stack overflow: Client.deeper(_:) calls itself without end"),
     Trap(number: 7, code: "print(10 / none.count)", said: "Fatal error: Division by zero"),
     Trap(
       number: 8, code: "print(UnsafePointer<Int>(bitPattern: 16 + none.count)!.pointee)",
@@ -42,7 +43,7 @@ struct TrapTests {
   /// The source file, a trap a line, in the order of the table.
   private static let source =
     """
-    extension Raft {
+    extension Client {
       func trap(_ kind: UInt8) {
         let none: [Int] = []
         switch kind {
@@ -59,22 +60,22 @@ struct TrapTests {
   }
 
   private func program(_ configuration: WeekBuild.Configuration) throws -> String {
-    let student = try StudentCourse()
-    try student.write(Self.source, to: "Raft+Traps.swift")
+    let student = try StudentCourse(of: Week.week0.suite)
+    try student.write(Self.source, to: "Client+Traps.swift")
     try student.replace(
-      "    guard role == .leader else {\n      context.reply(.notLeader",
-      with:
-        "    trap(command.payload.first ?? 0)\n    guard role == .leader else {\n      context.reply(.notLeader"
-    )
+      "    lastID += 1\n",
+      with: "    if case .echo(let text) = request { trap(UInt8(text) ?? 0) }\n    lastID += 1\n",
+      in: "Client.swift")
     return try student.build(configuration)
   }
 
   private func run(_ trap: Trap, _ program: String, isApart: Bool) -> SuiteRunner.SeedResult {
-    let scenario = Scenario("0.trap", "one request traps", points: 1, program: "raft", clusterSizes: [3]) {
-      trial in
-      trial.boot(trial.nodes)
+    let scenario = Scenario(
+      "0.trap", "one request traps", points: 1, program: "cafe", clusterSizes: [1], spareNodes: 1
+    ) { trial in
+      trial.boot([1, 2])
       try trial.advance(milliseconds: 1_000)
-      _ = trial.request(RaftRequest.propose(Command(id: 1, payload: [trap.number])), to: 2)
+      _ = trial.request(CafeRequest.echo("\(trap.number)"), to: 2)
       try trial.advance(milliseconds: 1_000)
     }
     let runner = SuiteRunner(program: program, baseSeed: 1, mode: .student(isApart: isApart))
@@ -90,7 +91,7 @@ struct TrapTests {
       let started = ContinuousClock.now
       let result = run(trap, program, isApart: trap.number % 2 == 0)
       let code = trap.number == 6 ? Self.deeper : trap.code
-      let place = "Sources/Raft/Raft+Traps.swift:\(Self.line(of: code))"
+      let place = "Sources/Cafe/Client+Traps.swift:\(Self.line(of: code))"
       #expect(result.outcome == .crashed, "\(trap.code)")
       #expect(result.message?.english.contains("on n2") == true)
       #expect(

@@ -21,7 +21,7 @@ struct PythonStudentTests {
   func `An error is shown with its line`(statement: String, status: Int32, text: String) throws {
     let course = try PythonCourse("week0")
     let place = try course.insert(statement, before: "context.send(", in: server)
-    let result = try course.lab("test", "0A", "--seed", "1")
+    let result = try course.lab("test", "0A", "--seed", "1", "--shrink-for", "1s")
     let screen = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(result.status == status && screen.contains(text) && screen.contains(place), "\(result.output)")
   }

@@ -27,11 +27,18 @@ struct CatchUpTests {
     let index = try #require(suite.stages.firstIndex { $0.id == last })
     try term.lab(
       "package --solution-through \(last) --output code.tgz" + (language == "swift" ? "" : " --\(language)"))
-    try term.lab("start --catch-up code.tgz")
-    try term.lab(
-      "test \(Self.stages(of: suite).filter { $0 <= last }.joined(separator: " ")) --seed 1 --seeds 3")
-    let next = try term.lab(
-      "test \(suite.stages[index + 1].id) --seed 1 --seeds 3 --shrink-for 0s --json", status: 1)
+    // A week's packages share a course folder, so that each compiles only what differs from the one before.
+    let course = try Fixture.folder(named: "catch-up-\(suite.week)-\(language)") { _ in }
+    try? FileManager.default.removeItem(at: course.appendingPathComponent(suite.week))
+    @discardableResult func lab(_ arguments: [String], status: Int32 = 0) throws -> String {
+      let result = try LabProcess(arguments, in: course).wait()
+      #expect(result.status == status, "\(arguments): \(result.output)\(result.errors)")
+      return result.output
+    }
+    let test = ["test", "--seed", "1", "--seeds", "3"]
+    try lab(["start", "--catch-up", term.path("code.tgz")])
+    try lab(test + Self.stages(of: suite).filter { $0 <= last })
+    let next = try lab(test + [suite.stages[index + 1].id, "--shrink-for", "0s", "--json"], status: 1)
     let outcomes = Set(next.matches(of: /"outcome" ?: ?"(\w+)"/).map(\.1))
     // Week 0 has no gaps after 0A, because it teaches reading failures. 2D and BD also change code that exists.
     let expected: [String: Set<Substring>] = [

@@ -9,28 +9,58 @@ struct InstructorNotesTests {
     text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
-  /// In a console block, the lines after a command appear in its output, in order. `…` stands for any text.
-  @Test(arguments: Suites.all.map(\.week), CourseLanguage.allCases)
-  func `A demonstration prints what the notes say`(week: String, language: CourseLanguage) throws {
+  /// A command of a console block, and the lines after it.
+  private struct Step {
+    let command: String
+    let lines: [Substring]
+  }
+
+  private func steps(of week: String, in language: CourseLanguage) throws -> [Step] {
     let page = try String(
       contentsOf: LabProcess.repository.appendingPathComponent("Solutions/Notes/" + language.fileName(week)),
       encoding: .utf8)
-    let steps = page.matches(of: /(?s)```console(\n.*?)```/).flatMap { $0.1.split(separator: "\n$ ") }.map {
-      $0.split(separator: "\n")
+    return page.matches(of: /(?s)```console(\n.*?)```/).flatMap { $0.1.split(separator: "\n$ ") }.map {
+      let lines = $0.split(separator: "\n")
+      return Step(command: String(lines[0]), lines: Array(lines.dropFirst()))
     }
-    try #require(steps.count >= 3)
-    let folder = try Scratch.folder()
-    let script =
-      ["PATH='\(LabProcess.executable.deletingLastPathComponent().path)':$PATH"]
-      + steps.enumerated().map { "{ \($1[0])\n} > '\(folder.path)/.\($0)' 2>&1 < /dev/null" }
-    _ = try LabProcess.shell(script.joined(separator: "\n"), in: folder)
-    for (index, step) in steps.enumerated() {
-      let output = try String(contentsOf: folder.appendingPathComponent(".\(index)"), encoding: .utf8)
-      var rest = collapsed(output)[...]
-      for part in step.dropFirst().flatMap({ $0.split(separator: "…") }).map(collapsed) where !part.isEmpty {
-        let found = try #require(rest.firstRange(of: part), "\(step[0]) lacks \(part):\n\(output)")
-        rest = rest[found.upperBound...]
+  }
+
+  /// Runs a command, and requires the lines to appear in its output, in order. `…` stands for any text.
+  private func run(_ command: String, in folder: URL, printing lines: [Substring]) throws {
+    let path = LabProcess.executable.deletingLastPathComponent().path
+    let output = try LabProcess.shell("PATH='\(path)':$PATH; { \(command)\n} 2>&1", in: folder).output
+    var rest = collapsed(output)[...]
+    for part in lines.flatMap({ $0.split(separator: "…") }).map(collapsed) where !part.isEmpty {
+      let found = try #require(rest.firstRange(of: part), "\(command) lacks \(part):\n\(output)")
+      rest = rest[found.upperBound...]
+    }
+  }
+
+  /// Both pages have the same commands, so they run once, in a language that alternates between the weeks. Where the pages
+  /// show different output, which is a failure's screen, that failure is replayed in the other language.
+  @Test(arguments: Suites.all.indices)
+  func `A demonstration prints what the notes say`(index: Int) throws {
+    let suite = Suites.all[index]
+    let (own, other): (CourseLanguage, CourseLanguage) =
+      index.isMultiple(of: 2) ? (.english, .korean) : (.korean, .english)
+    let (english, korean) = try (steps(of: suite.week, in: .english), steps(of: suite.week, in: .korean))
+    try #require(english.count >= 3)
+    try #require(
+      korean.map(\.command)
+        == english.map { $0.command + ($0.command.hasPrefix("lab demo") ? " --language ko" : "") })
+    var folder = try Scratch.folder()
+    for (step, translation) in own == .english ? zip(english, korean) : zip(korean, english) {
+      if step.command.hasPrefix("cd ") {
+        folder = folder.appendingPathComponent(String(step.command.dropFirst(3))).standardizedFileURL
+        continue
       }
+      try run(step.command, in: folder, printing: step.lines)
+      guard translation.lines != step.lines else { continue }
+      let course = folder.deletingLastPathComponent()
+      _ = try Course.start(suite, in: course, language: other)
+      let replay = step.command.contains("--shrink-for 0s") ? "lab replay --whole" : "lab replay"
+      try run(replay, in: folder, printing: translation.lines)
+      _ = try Course.start(suite, in: course, language: own)
     }
   }
 

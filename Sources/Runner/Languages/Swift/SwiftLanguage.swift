@@ -25,6 +25,11 @@ struct SwiftLanguage: ProgrammingLanguage {
   func library(in course: Course) -> URL { course.hidden.appendingPathComponent("LabKit") }
 
   func build(_ job: BuildJob) throws -> BuiltProgram {
+    try ProgramCache.current?.program(for: job) { try compile(job) } ?? compile(job)
+  }
+
+  private func compile(_ job: BuildJob) throws -> BuiltProgram {
+    ProgramCache.record(.compiled, job)
     let digests = try job.sourceDigests()
     let sources = BuiltSources(products: job.products, digests: digests)
     try sources.removeOutdatedObjects()
