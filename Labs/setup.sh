@@ -41,18 +41,23 @@ require_swift() {
 Students need only Swift 6.0, with the archive that lab package makes."
 }
 
-# Installs what the Swift toolchain and the build need, if it is missing.
+# Prints the packages that the Swift toolchain and the build need, and that are missing.
+missing_build_packages() {
+  has git || echo git ca-certificates
+  has g++ && has ld && has_header stdio.h || echo g++
+  has_header sqlite3.h || echo libsqlite3-dev
+  has_header zlib.h || echo zlib1g-dev
+  has_library libxml2.so || echo libxml2-dev
+  has_library libcurl.so || echo libcurl4-openssl-dev
+  has_library libncurses.so || echo libncurses6
+  has_library libedit.so || echo libedit2
+  [ -d /usr/share/zoneinfo/Asia ] || echo tzdata
+}
+
+# Installs them.
 prepare_build() {
-  local missing=()
-  has git || missing+=(git ca-certificates)
-  has g++ && has ld && has_header stdio.h || missing+=(g++)
-  has_header sqlite3.h || missing+=(libsqlite3-dev)
-  has_header zlib.h || missing+=(zlib1g-dev)
-  has_library libxml2.so || missing+=(libxml2-dev)
-  has_library libcurl.so || missing+=(libcurl4-openssl-dev)
-  has_library libncurses.so || missing+=(libncurses6)
-  has_library libedit.so || missing+=(libedit2)
-  [ -d /usr/share/zoneinfo/Asia ] || missing+=(tzdata)
+  local missing
+  read -ra missing <<<"$(missing_build_packages | xargs)"
   if ! install_packages "${missing[@]}"; then
     # These checks know Debian's paths. Elsewhere, the build shows whether something is really missing.
     ! has apt-get || exit 1

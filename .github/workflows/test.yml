@@ -39,7 +39,7 @@ jobs:
           path: lab
           persist-credentials: false
 
-      # Without these files, the tests that need them fail.
+      # Without these files, the tests that need them are skipped.
       - name: Check out the outside test files
         if: vars.LAB_SHARED_REPOSITORY != ''
         uses: actions/checkout@v4
@@ -69,6 +69,14 @@ jobs:
         with:
           name: digests-${{ matrix.processor }}
           path: digests-*.txt
+
+      # Ubuntu 24.04 restricts the namespaces that the sandbox needs. A privileged container can change the runner's setting.
+      # Without a sandbox its tests would be skipped, so this step also tries one.
+      - name: Allow unprivileged user namespaces
+        run: |
+          setting=/proc/sys/kernel/apparmor_restrict_unprivileged_userns
+          [ ! -e $setting ] || echo 0 >$setting
+          setpriv --reuid 65534 --regid 65534 --clear-groups bwrap --unshare-all --unshare-user --ro-bind / / true
 
       - name: Run the tests
         working-directory: lab

@@ -1,10 +1,12 @@
-# Turns the lines of Swift Testing's event streams into the slowest tests, the skipped and failed ones, and the totals.
+# Turns the lines of Swift Testing's event streams, and run-suites' line per suite, into the summary of a run.
 
 def section($title; lines): [lines] | select(length > 0) | $title, "  " + .[], "";
 def name: .testID | sub("/[^/]*\\.swift:[0-9:]+$"; "");
 def event($kind): map(select(.kind == $kind))[0];
+def column($width): "\(" " * $width)\(.)"[-$width:];
 
 [inputs | fromjson?] as $records
+| [$records[] | select(.kind == "suite")] as $suites
 | (INDEX($records[] | select(.kind == "test" and .payload.kind == "function") | .payload; .id)) as $functions
 | [$records[] | select(.kind == "event") | .payload | select($functions[.testID // ""])]
 | group_by(.testID)
@@ -18,9 +20,16 @@ def event($kind): map(select(.kind == $kind))[0];
     else
       {state: "passed", seconds: (event("testEnded").instant.absolute - event("testStarted").instant.absolute)}
     end)
+# Each part of the course's checks counts as one test.
+| . + [$suites[] | select(.name | startswith("Course.")) | {name, state: (if .status == 0 then "passed" else "failed" end)}]
 | def with($state): map(select(.state == $state));
   section("Slowest tests:";
-    with("passed") | sort_by(-.seconds)[:10][] | "\("    \(.seconds | round)"[-4:]) s  \(.name)"),
+    with("passed") | map(select(.seconds)) | sort_by(-.seconds)[:10][] | "\(.seconds | round | column(4)) s  \(.name)"),
+  section("Slowest suites:";
+    "  time  processor  compiled",
+    ($suites | sort_by(-.seconds)[:10][]
+      | "\(.seconds | column(4)) s \(.processorSeconds | column(8)) s \(.compiled | column(9))  \(.name)")),
   section("Skipped tests:"; with("skipped")[] | "\(.name): \(.reason)"),
   section("Failed tests:"; with("failed")[].name),
+  "Student programs: \($suites | map(.compiled) | add) compiled, \($suites | map(.reused) | add) reused",
   "\(with("passed") | length) passed, \(with("failed") | length) failed, \(with("skipped") | length) skipped"

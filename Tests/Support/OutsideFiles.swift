@@ -1,7 +1,8 @@
 import Foundation
 import Testing
 
-/// Test data that other people wrote, and that is therefore not in the repository.
+/// Test data that is kept outside the repository: histories from other projects, and solutions that models wrote from the
+/// handouts.
 package struct OutsideFiles: Sendable {
   /// The files are missing.
   package struct Missing: Error, CustomStringConvertible {
@@ -11,21 +12,23 @@ package struct OutsideFiles: Sendable {
 
   /// The path of the file or folder that is needed.
   private let url: URL
-  private let isCI: Bool
+  /// Whether `LAB_SHARED` names their folder.
+  private let isPromised: Bool
 
   /// The files at a path in the folder that `LAB_SHARED` names, or else in `shared` beside the repository.
   package init(_ path: String, environment: [String: String] = ProcessInfo.processInfo.environment) {
     let beside = LabProcess.repository.deletingLastPathComponent().appendingPathComponent("shared")
-    url = (environment["LAB_SHARED"].map { URL(fileURLWithPath: $0) } ?? beside).appendingPathComponent(path)
-    isCI = !["", "0", "false"].contains(environment["CI"] ?? "")
+    let named = environment["LAB_SHARED"].flatMap { $0.isEmpty ? nil : URL(fileURLWithPath: $0) }
+    url = (named ?? beside).appendingPathComponent(path)
+    isPromised = named != nil
   }
 
   private var exists: Bool { FileManager.default.fileExists(atPath: url.path) }
 
   fileprivate var advice: String { "needs the outside files in \(url.path); LAB_SHARED names their folder" }
 
-  /// Whether tests that need them are skipped. In CI they run, and fail.
-  package var skipsTests: Bool { !exists && !isCI }
+  /// Whether tests that need them are skipped. Where the files are promised, they run and fail.
+  package var skipsTests: Bool { !exists && !isPromised }
 
   /// Where they are.
   ///
@@ -37,7 +40,7 @@ package struct OutsideFiles: Sendable {
 }
 
 extension Trait where Self == ConditionTrait {
-  /// Skips the test, with the reason, if its outside files are missing and this is not CI.
+  /// Skips the test, with the reason, if its outside files are missing and were not promised.
   package static func needs(_ files: OutsideFiles) -> ConditionTrait {
     .disabled(if: files.skipsTests, "\(files.advice)")
   }
