@@ -132,7 +132,11 @@ let package = Package(
         "LabKit",
       ]),
     .target(
-      name: "Records", dependencies: ["CZlib", "Platform", .product(name: "GRDB", package: "GRDB.swift")]),
+      name: "Records",
+      dependencies: [
+        "CZlib", "Platform", .product(name: "GRDB", package: "GRDB.swift"),
+        .product(name: "Yams", package: "Yams"),
+      ]),
     // What students receive travels as a resource beside the executable.
     .target(
       name: "CourseFiles", dependencies: ["Platform"],

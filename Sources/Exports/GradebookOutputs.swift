@@ -36,7 +36,9 @@ package struct GradebookOutputs {
 
   // MARK: Exports
 
-  package func export(_ word: String, to file: String?, student: String?, worksheet: String?) throws {
+  package func export(
+    _ word: String, to file: String?, student: String?, worksheet: String?, scales: Bool = false
+  ) throws {
     guard let format = Format(rawValue: word.lowercased()) else {
       let near = NearestName.of(word, among: Format.allCases.map(\.rawValue))
       throw UsageError(
@@ -62,7 +64,7 @@ package struct GradebookOutputs {
     case .moodle:
       if let worksheet {
         exported = try MoodleWorksheet(Roster.contents(ofFile: worksheet), name: worksheet).filled(
-          with: grades, item: neededItem("--worksheet"))
+          with: grades, item: neededItem("--worksheet"), scales: scales)
       } else {
         exported = forPlatform(grades).moodle()
       }
@@ -74,6 +76,7 @@ package struct GradebookOutputs {
     }
     try write(Data(exported.text.utf8), to: file)
     for warning in exported.warnings { Screen.warn(Text(verbatim: warning)) }
+    if worksheet != nil { Screen.note(Text(verbatim: MoodleWorksheet.uploadAdvice)) }
     try done("\(grades.rows.count) students are in \(file).", format.rawValue)
   }
 
@@ -183,7 +186,7 @@ package struct GradebookOutputs {
   /// The class, with the columns that were selected.
   package func grades() throws -> ClassGrades {
     let grades = try item.map { try open.grades(of: $0) } ?? open.grades()
-    guard grouping == .assignment else { return grades }
+    guard grouping == .assignment else { return item == nil ? grades.showing(grades.schedule.weeks) : grades }
     return grades.showing(item.map(grades.schedule.assignments(in:)) ?? grades.schedule.assignmentsWithPoints)
   }
 
@@ -199,7 +202,7 @@ package struct GradebookOutputs {
   func neededItem(_ option: String) throws -> GradeItem {
     guard let item else {
       throw UsageError(
-        "\(option) applies to a single week or assignment: add --week \(open.exampleWeek), or --assignment NAME"
+        "\(option) applies to a single week or assignment: add --assignment NAME or --week WEEK, such as \(open.example.option)"
       )
     }
     return item

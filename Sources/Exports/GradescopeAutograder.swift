@@ -111,6 +111,8 @@ public struct GradescopeAutograder {
     cp source/class/* "$work"
     mkdir -p "$work/submissions" results
     cp -R submission "$work/submissions/student"
+    # Gradescope knows the student and the assignment, whatever the archive says.
+    "$lab" gradebook assign "$work/submissions/student" student \(item.scope.option) --gradebook "$work/gradebook.sqlite"
     # Gradescope gives 0 points after its timeout, so grading stops early enough to report what is finished.
     minutes=\(minutes)
     stop=$((minutes * 60 - 45))

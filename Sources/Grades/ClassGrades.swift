@@ -29,9 +29,9 @@ public struct ClassGrades: Sendable {
   public let schedule: Schedule
   /// The moment that decided which assignments are closed.
   public let now: Date
-  /// What the rows have grades for: the weeks, unless others were selected.
+  /// What the rows have grades for: what the total is made of, unless others were selected.
   public private(set) var columns: [GradeItem]
-  /// How the weeks add up; nil if there is only one selected column.
+  /// How the grades add up; nil if there is only one selected column.
   public private(set) var total: CourseTotal?
   public private(set) var rows: [Row]
   /// The files that wait for a decision.
@@ -44,11 +44,12 @@ public struct ClassGrades: Sendable {
   /// - Parameter now: Decides which assignments are closed.
   public init(_ records: ClassRecords, settings: CourseSettings, weeks: [CourseWeek], now: Date = Date()) {
     let schedule = Schedule(settings, weeks: weeks)
-    let total = CourseTotal(schedule.course, settings: settings)
+    let total = CourseTotal(schedule)
+    let items = schedule.totalItems
     self.schedule = schedule
     self.now = now
     self.total = total
-    columns = schedule.weeks
+    columns = items
     holds = records.holds
     var own: [String: StudentGrader.OwnRecords] = [:]
     for record in records.submissions { own[record.student, default: .init()].submissions.append(record) }
@@ -62,10 +63,8 @@ public struct ClassGrades: Sendable {
     rows = records.students.map { student in
       var row = Row(
         student: student, pieces: grader.grades(from: own[student.id] ?? .init()), cells: [], hundredths: 0)
-      row.cells = schedule.weeks.map(row.grade)
-      row.hundredths = total.hundredths(
-        of: Dictionary(row.cells.map { ($0.name, $0.hundredths ?? 0) }) { $1 },
-        excused: Set(row.cells.filter { $0.state == .excused }.map(\.name)))
+      row.cells = items.map(row.grade)
+      row.hundredths = total.hundredths(of: row)
       return row
     }
   }

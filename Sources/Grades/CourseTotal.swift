@@ -1,7 +1,7 @@
 import Platform
 import Records
 
-/// A week's weight, as the settings give it.
+/// The weight of a week or an assignment, as the settings give it.
 public struct Weight: Sendable, Equatable {
   /// The number, in hundredths.
   public let hundredths: Int
@@ -9,66 +9,99 @@ public struct Weight: Sendable, Equatable {
   public let isPercentage: Bool
 }
 
-/// How the weeks add up to the total: as a plain sum or, if any week has a weight, as a weighted percentage.
+/// How weeks or assignments add up to the total: as a plain sum or, if any has a weight, as a weighted percentage.
 public struct CourseTotal: Sendable {
-  /// Each week's percentage of the total; nil if the total is a plain sum.
-  public let percentages: [String: Double]?
-  private let weeks: [CourseWeek]
+  /// Whether it is a weighted percentage.
+  public let isWeighted: Bool
+  /// The weeks or assignments that the weights are given for.
+  let weightedItems: [GradeItem]
+  private let items: [GradeItem]
+  /// What one point of each part adds to the total.
+  private var rates: [Scope: Double] = [:]
 
-  /// Creates the total of a course's weeks.
-  public init(_ weeks: [CourseWeek], settings: CourseSettings) {
-    self.weeks = weeks
-    // A week without required points has no maximum to compare with.
-    let graded = weeks.filter { $0.maxPoints > 0 }.map {
-      (week: $0.week, weight: settings.rules(of: $0.week).weight)
+  /// Creates the total of a course.
+  public init(_ schedule: Schedule) {
+    items = schedule.totalItems
+    let hasWeekWeights = schedule.weeks.contains { $0.kind == .week && $0.rules.weight != nil }
+    // Work without required points has no maximum to compare with.
+    weightedItems = (hasWeekWeights ? schedule.weeks : items).filter { $0.maxPoints > 0 }
+    let percentages = Self.percentages(of: weightedItems.map(\.rules.weight))
+    isWeighted = percentages != nil
+    for (item, percentage) in zip(weightedItems, percentages ?? []) {
+      for part in item.parts { rates[part.scope] = percentage / Double(item.maxPoints) }
     }
-    let given = graded.compactMap(\.weight)
+    // A bonus that is an assignment of its own is worth as much as its week's other points.
+    for week in schedule.weeks where week.maxPoints > 0 {
+      let rate = share(of: week.parts) / Double(week.maxPoints)
+      for part in week.parts where rates[part.scope] == nil { rates[part.scope] = rate }
+    }
+  }
+
+  private static func percentages(of weights: [Weight?]) -> [Double]? {
+    let given = weights.compactMap { $0 }
     let sum = given.reduce(0) { $0 + $1.hundredths }
-    let missing = Double(graded.count - given.count)
+    let missing = Double(weights.count - given.count)
     let isComplete = sum == 10_000 || (sum == 100 && given.contains { $0.hundredths % 100 != 0 })
     let standard: Double =
       isComplete
       ? 0 : given.contains(where: \.isPercentage) ? Double(max(0, 10_000 - sum)) / max(1, missing) : 100
     let all = Double(sum) + missing * standard
-    percentages =
-      given.isEmpty || all == 0
-      ? nil
-      : Dictionary(
-        uniqueKeysWithValues: graded.map {
-          ($0.week, 100 * ($0.weight.map { Double($0.hundredths) } ?? standard) / all)
-        })
+    guard !given.isEmpty, all > 0 else { return nil }
+    return weights.map { 100 * ($0.map { Double($0.hundredths) } ?? standard) / all }
   }
 
   /// The total for full points without a bonus.
-  public var maxPoints: Int { percentages == nil ? weeks.reduce(0) { $0 + $1.maxPoints } : 100 }
+  public var maxPoints: Int { isWeighted ? 100 : items.reduce(0) { $0 + $1.maxPoints } }
 
-  /// The total in hundredths, from each week's hundredths.
+  private func rate(of part: GradeItem.Part) -> Double { isWeighted ? rates[part.scope] ?? 0 : 1 }
+
+  private func share(of parts: [GradeItem.Part]) -> Double {
+    parts.reduce(0) { $0 + rate(of: $1) * Double($1.maxPoints) }
+  }
+
+  /// A student's total in hundredths. Excused work does not count, and the rest is scaled up to the full total.
+  func hundredths(of row: ClassGrades.Row) -> Int {
+    var (sum, counted): (Double, Double) = (0, 0)
+    for (item, grade) in zip(items, row.cells) where grade.state != .excused {
+      counted += share(of: item.parts)
+      guard let hundredths = grade.hundredths, let first = item.parts.first else { continue }
+      if item.parts.allSatisfy({ rate(of: $0) == rate(of: first) }) {
+        sum += Double(hundredths) * rate(of: first)
+      } else {
+        // The item has stages of weeks with different weights.
+        let pieces = row.pieces(of: item).filter { $0.grade.state != .excused }
+        let earned = pieces.reduce(0) { $0 + Double($1.points) * rate(of: $1.part) }
+        sum += Self.scaled(earned, from: share(of: pieces.map(\.part)), to: share(of: item.parts))
+      }
+    }
+    return Self.rounded(Self.scaled(sum, from: counted, to: share(of: items.flatMap(\.parts))))
+  }
+
+  /// The total in hundredths, from each part's hundredths.
+  public func hundredths(of points: (GradeItem.Part) -> Int) -> Int {
+    Self.rounded(items.flatMap(\.parts).reduce(0) { $0 + Double(points($1)) * rate(of: $1) })
+  }
+
+  private static func scaled(_ value: Double, from counted: Double, to all: Double) -> Double {
+    counted > 0 ? value * all / counted : value
+  }
+
+  /// An exact half must round up, even if a division leaves it a little below.
+  private static func rounded(_ value: Double) -> Int { Int((value + 1e-6).rounded()) }
+
+  /// The percentage of a week or an assignment in hundredths, for display; nil if the total is a plain sum.
+  public func percentageHundredths(of item: GradeItem) -> Int? {
+    isWeighted ? Self.rounded(100 * share(of: item.parts)) : nil
+  }
+
+  /// Some weeks or assignments with their percentages, on one line; nil if the total is a plain sum.
   ///
-  /// - Parameter excused: The weeks that do not count. The others are scaled up to the full total.
-  public func hundredths(of points: [String: Int], excused: Set<String> = []) -> Int {
-    var (sum, counted, all): (Double, Double, Double) = (0, 0, 0)
-    for week in weeks {
-      let share = percentages.map { $0[week.week] ?? 0 } ?? Double(week.maxPoints)
-      all += share
-      guard !excused.contains(week.week) else { continue }
-      counted += share
-      sum +=
-        Double(points[week.week] ?? 0) * (percentages == nil ? 1 : share / Double(max(1, week.maxPoints)))
+  /// By default, they are those that the total is made of.
+  public func shares(of shown: [GradeItem]? = nil) -> String? {
+    guard isWeighted else { return nil }
+    return (shown ?? items).map {
+      "\($0.name) \(Decimals.text(hundredths: percentageHundredths(of: $0) ?? 0)) %"
     }
-    // An exact half must round up, even if the division leaves it a little below.
-    return Int((sum * (counted > 0 ? all / counted : 1) + 1e-6).rounded())
-  }
-
-  /// A week's percentage in hundredths, for display; nil if the total is a plain sum.
-  public func percentageHundredths(of week: String) -> Int? {
-    percentages.map { Int((100 * ($0[week] ?? 0)).rounded()) }
-  }
-
-  /// Each week with its percentage, on one line; nil if the total is a plain sum.
-  public var shares: String? {
-    percentages.map { _ in
-      weeks.map { "\($0.week) \(Decimals.text(hundredths: percentageHundredths(of: $0.week) ?? 0)) %" }
-        .joined(separator: ", ")
-    }
+    .joined(separator: ", ")
   }
 }

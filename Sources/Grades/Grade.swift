@@ -25,6 +25,8 @@ public struct Grade: Sendable, Equatable {
     case unmatchedFile
     /// The submission may be late, and its time is not known.
     case time
+    /// The code failed to build or run, and a newer compiler or interpreter might succeed.
+    case toolchain
   }
 
   /// A part of the points, and why.

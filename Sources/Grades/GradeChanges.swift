@@ -23,47 +23,64 @@ public struct GradeChanges: Sendable {
 
   /// The students with changed grades, in the order of the class.
   public private(set) var students: [(row: ClassGrades.Row, entries: [Entry])] = []
+  /// The other students whose total changed, because it has a first grade in some more work.
+  public private(set) var newTotals: [(student: String, total: Entry, firstGrades: [Entry])] = []
   /// What must be recorded for the next comparison, by student and name. It includes first grades.
   public private(set) var updates: [String: [String: ReportedGrade]] = [:]
 
-  /// Compares grades that have the weeks as their columns with those that were reported.
+  /// Compares a class's grades with those that were reported.
   ///
   /// - Parameters:
   ///   - unlisted: The same class's grades in weeks that are not part of the course.
-  ///   - formerNames: The weeks and marked assignments that the settings may have dropped since.
+  ///   - formerNames: The weeks and assignments that the settings may have dropped since.
   public init(
     _ grades: ClassGrades, unlisted: [ClassGrades], since reported: [String: [String: ReportedGrade]],
     formerNames: [String] = []
   ) {
-    let assignments = grades.schedule.assignments.filter { item in
-      !grades.columns.contains { $0.name == item.name }
-    }
-    let items = assignments + grades.columns + unlisted.flatMap(\.columns)
+    let schedule = grades.schedule
+    let listed =
+      schedule.assignments.filter { item in !schedule.weeks.contains { $0.name == item.name } }
+      + schedule.weeks
+    let items = listed + unlisted.flatMap(\.columns)
     let dropped = formerNames.filter { name in !items.contains { $0.name == name } }
+    // Where assignments make the total, weeks are only recorded, in case the settings go back to them.
+    let hidden =
+      schedule.isByAssignment
+      ? Set(schedule.weeks.map(\.name)).subtracting(schedule.assignments.map(\.name)) : []
     for (index, row) in grades.rows.enumerated() {
       let old = reported[row.student.id] ?? [:]
-      var entries: [Entry] = []
+      var (changed, first): ([Entry], [Entry]) = ([], [])
       var own: [String: ReportedGrade] = [:]
-      func compare(_ name: String, _ item: GradeItem?, _ value: String, isKnown: Bool) {
+      func compare(_ name: String, _ item: GradeItem?, _ value: String, isKnown: Bool) -> Entry? {
         guard let lastKnown = isKnown ? value : old[name]?.lastKnown, old[name]?.value != value else {
-          return
+          return nil
         }
         own[name] = ReportedGrade(value: value, lastKnown: lastKnown)
-        if let before = old[name] { entries.append(Entry(name: name, item: item, old: before, new: value)) }
+        let before = old[name] ?? ReportedGrade(value: Self.unknown, lastKnown: Self.unknown)
+        return Entry(name: name, item: item, old: before, new: value)
       }
-      let cells = assignments.map(row.grade) + row.cells + unlisted.flatMap { $0.rows[index].cells }
-      for (item, grade) in zip(items, cells) {
-        compare(
-          item.name, item, grade.shortWords, isKnown: grade.hundredths != nil || grade.state == .excused)
+      var isNewlyExcused = false
+      for (item, grade) in zip(items, listed.map(row.grade) + unlisted.flatMap { $0.rows[index].cells }) {
+        let isKnown = grade.hundredths != nil || grade.state == .excused
+        guard let entry = compare(item.name, item, grade.shortWords, isKnown: isKnown),
+          !hidden.contains(item.name)
+        else { continue }
+        if old[item.name] == nil { first.append(entry) } else { changed.append(entry) }
+        if old[item.name] == nil, grade.state == .excused { isNewlyExcused = true }
       }
-      for name in dropped { compare(name, nil, Self.unknown, isKnown: false) }
-      // A total that only gains a first grade, or waits for one, has not been corrected.
-      let isCorrected =
-        !entries.isEmpty || (own.isEmpty && row.total != nil && old[Self.total]?.value != Self.unknown)
-      compare(
-        Self.total, nil, row.total.map(Decimals.text(hundredths:)) ?? Self.unknown, isKnown: row.total != nil)
-      if isCorrected, !entries.isEmpty { students.append((row, entries)) }
+      changed += dropped.compactMap { compare($0, nil, Self.unknown, isKnown: false) }
+      let value = row.total.map(Decimals.text(hundredths:))
+      let total = compare(Self.total, nil, value ?? Self.unknown, isKnown: value != nil)
       if !own.isEmpty { updates[row.student.id] = own }
+      if !changed.isEmpty {
+        students.append((row, changed + [total].compactMap { old[Self.total] == nil ? nil : $0 }))
+      } else if let total, let value, let before = old[Self.total], before.lastKnown != value {
+        if first.isEmpty || isNewlyExcused {
+          students.append((row, first + [total]))
+        } else {
+          newTotals.append((row.student.id, total, first))
+        }
+      }
     }
   }
 }

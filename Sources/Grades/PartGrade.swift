@@ -22,8 +22,15 @@ public struct PartGrade: Sendable, Equatable {
   public var mayRise: Bool = false
   /// Whether the instructor set the grade or excused the student, so that nothing else changes it.
   public var isFixed: Bool = false
+  /// The submissions that may count, and whose failure may be due to the grader's toolchain.
+  public var versionDoubts: [VersionDoubt] = []
 
   var points: Int { grade.sum { _ in true } }
+
+  /// Whether its stages earned all that they can, before lateness.
+  var hasFullPoints: Bool {
+    grade.sum { $0 == .stage || $0 == .bonus } >= 100 * (part.maxPoints + part.maxBonusPoints)
+  }
 
   /// Its stages in a sentence: "1D, 1E".
   public var stageNames: String { part.stages.isEmpty ? part.week : part.stages.joined(separator: ", ") }

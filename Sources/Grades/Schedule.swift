@@ -48,6 +48,12 @@ public struct Schedule: Sendable {
     assignments.filter { $0.maxPoints + $0.maxBonusPoints > 0 }
   }
 
+  /// Whether the settings group stages into assignments. If not, the course is defined by its weeks.
+  public var isByAssignment: Bool { settings.assignments.contains { $0.points == nil } }
+
+  /// What the total is made of.
+  public var totalItems: [GradeItem] { isByAssignment ? assignmentsWithPoints : weeks }
+
   /// The assignments that have stages of a week or an assignment, in order.
   public func assignments(in item: GradeItem) -> [GradeItem] {
     assignments.filter { $0.overlaps(item.scope) }

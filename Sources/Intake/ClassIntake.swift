@@ -15,6 +15,8 @@ public struct ClassIntake {
     let student: Student
     let owners: [Student]
     let basis: Ownership.Basis
+    /// Why it is not for this assignment, if it says so.
+    let conflict: String?
   }
 
   private let gradebook: Gradebook
@@ -30,6 +32,10 @@ public struct ClassIntake {
   private let matcher: OwnerMatcher
   /// For each of `files`.
   private let submitters: [Ownership]
+  /// What each of `files` says about itself; nil if it cannot be read.
+  private let contents: [(digest: String, label: SubmissionLabel, team: String?)?]
+  private let authors: DeclaredAuthors
+  private let classTeams: IntakeTeams
   private let clock: SubmissionClock
   private var recorder: SubmissionRecorder
   private var teams: RecordedTeams
@@ -55,7 +61,6 @@ public struct ClassIntake {
     rules = options.rules(of: week)
     scope = options.scope(in: week)
     labels = options.labels(for: week)
-    teams = try RecordedTeams(gradebook, scope: scope, isUpdating: options.updatesTeams)
     opener = SubmissionOpener(
       for: terms.suite, course: options.course, accepting: options.settings.languages(of: terms.suite),
       isSandboxed: terms.isSandboxed)
@@ -64,24 +69,35 @@ public struct ClassIntake {
     let tables = Set(inputs.filter { !$0.digest.isEmpty }.map(\.path))
     let enrolled = try gradebook.students()
     let removedStudents = try gradebook.removedStudents()
+    classTeams = try IntakeTeams(
+      gradebook, roster: enrolled + removedStudents, in: options.assignments(in: terms.suite),
+      usesRoster: options.updatesTeams)
+    teams = try RecordedTeams(gradebook, scope: scope, lastNaming: classTeams.lastNaming)
     files = try FoundFile.all(in: paths, labels: labels).filter { !tables.contains($0.path.absolutePath) }
-      .withPlatforms(StudentDirectory(enrolled + removedStudents))
+      .withPlatforms(StudentDirectory(classTeams.students))
     removed = Set(removedStudents.map(\.id))
-    let isOpen = !inputs.contains { $0.kind == InputFile.roster } && enrolled.allSatisfy(\.name.isEmpty)
+    let isOpen = try gradebook.hasNoRoster()
     let unlisted =
       isOpen ? Set(files.map(\.name.studentID)).subtracting(enrolled.map(\.id)).map { Student(id: $0) } : []
     let table = options.times?.matched(with: StudentDirectory(enrolled + removedStudents + unlisted))
     report.remarks = table?.remarks ?? []
-    students = enrolled.map { student in
+    func withParticipant(_ student: Student) -> Student {
       var student = student
       if let participant = table?.participants[student.id] { student.otherIDs[.moodle] = participant }
       return student
     }
+    students = enrolled.map(withParticipant)
     matcher = OwnerMatcher(
-      directory: StudentDirectory(students + removedStudents), isOpenEnrollment: isOpen,
+      directory: StudentDirectory(classTeams.students.map(withParticipant)), isOpenEnrollment: isOpen,
       allowsTeams: rules.allowsTeams,
-      assignments: try gradebook.assignments(week: week), participantNames: table?.participantNames ?? [:])
-    submitters = matcher.submitters(of: files)
+      assignments: try gradebook.assignments(in: scope), participantNames: table?.participantNames ?? [:])
+    contents = files.map { [opener, matcher] file in
+      (file.canHoldCode
+        ? try? opener.sources(at: file.path, folder: matcher.assignment(of: file)?.folder) : nil)
+        .map { ($0.digest, $0.label, $0.form?.answers[.team]) }
+    }
+    authors = DeclaredAuthors(matcher: matcher, files: files, authors: contents.map { $0?.label.author })
+    submitters = authors.completing(matcher.submitters(of: files))
     clock = SubmissionClock(
       for: zip(files, submitters).filter(\.0.canHoldCode).map { ($0, $1.students.only) }, options: options,
       tableTimes: table?.times ?? [:], due: rules.due)
@@ -93,12 +109,19 @@ public struct ClassIntake {
 
   private mutating func takeAll() throws {
     var owned: [OwnedFile] = []
-    for (file, ownership) in zip(files, try owners()) {
+    let declared = DeclaredAssignment(options)
+    for (index, ownership) in authors.checking(try owners()).enumerated() {
+      let file = files[index]
       switch ownership {
       case .known(let owners, let basis) where file.canHoldCode || !matcher.isOpenEnrollment:
         let present = owners.filter { !removed.contains($0.id) }
         if present.isEmpty { skip(file, "its student was removed from the class") }
-        owned += present.map { OwnedFile(file: file, student: $0, owners: present, basis: basis) }
+        let isDecided = matcher.assignment(of: file)?.isForOtherWork == false
+        let conflict =
+          isDecided || !file.canHoldCode ? nil : declared.conflict(of: file, label: contents[index]?.label)
+        owned += present.map {
+          OwnedFile(file: file, student: $0, owners: present, basis: basis, conflict: conflict)
+        }
       case .uncertain(let reason, let candidates) where file.canHoldCode:
         takeUnowned(file, reason, candidates)
       case .ignored(let reason): skip(file, reason, isRemarkable: false)
@@ -106,7 +129,7 @@ public struct ClassIntake {
       }
     }
     for (_, own) in Dictionary(grouping: owned, by: \.student.id).sorted(by: { $0.key < $1.key }) {
-      try take(own)
+      try take(withoutOtherAssignments(own))
     }
     try recordRefusals()
     try finish(owned)
@@ -118,13 +141,9 @@ public struct ClassIntake {
     var declared = DeclaredTeams(
       directory: matcher.directory,
       recorded: try gradebook.submissions(week: week).filter { $0.scope.overlaps(scope) })
-    let contents = files.map { file in
-      (file.canHoldCode ? try? open(file).get() : nil).map {
-        (digest: $0.digest, team: $0.form?.answers[.team])
-      }
-    }
-    defer { report.remarks += declared.remarks + teams.remarks }
-    let current = declared.owners(owners, of: files, answers: contents.map { $0?.team })
+    defer { report.remarks += declared.remarks + teams.remarks + classTeams.remarks(about: owners) }
+    let current = declared.owners(owners, of: files, answers: contents.map { $0?.team }).map(
+      classTeams.checked)
     return files.indices.map {
       teams.owners(of: files[$0], digest: contents[$0]?.digest, today: current[$0], matcher.directory)
     }
@@ -132,8 +151,24 @@ public struct ClassIntake {
 
   // MARK: One student's files
 
+  /// Holds the files for other assignments, or skips them if the student has one for this assignment too.
+  private mutating func withoutOtherAssignments(_ own: [OwnedFile]) -> [OwnedFile] {
+    let rest = own.filter { $0.conflict == nil }
+    let hasFitting = rest.contains(where: \.file.canHoldCode)
+    for owned in own {
+      guard let conflict = owned.conflict else { continue }
+      if hasFitting {
+        skip(owned.file, conflict, of: owned)
+      } else {
+        hold(owned, kind: .assignment, conflict)
+      }
+    }
+    return hasFitting || rest.count == own.count ? rest : []
+  }
+
   /// Takes the newest file that has the week's code.
   private mutating func take(_ own: [OwnedFile]) throws {
+    guard !own.isEmpty else { return }
     var rest = own.filter(\.file.canHoldCode).sorted { isNewer($0.file, than: $1.file) == true }[...]
     let attachments = own.filter { !$0.file.canHoldCode }
     guard !rest.isEmpty else {
@@ -199,6 +234,12 @@ public struct ClassIntake {
       time.source == .canvasOnTime
       ? clock.ownTime(of: newest.file).source == .canvasLate : time.date < newestTime.date
     guard isNeeded, !time.source.isUncertain, isBefore, case .success(let sources) = open(older.file) else {
+      // Canvas takes a teammate's feedback only as a reply to their own upload.
+      if older.owners.count > 1, older.file.name.platform?.kind == .canvas,
+        case .success(let sources) = open(older.file)
+      {
+        try teams.record(older.owners, of: older.file, digest: sources.digest, basis: older.basis)
+      }
       let owner = (newest.owners.count > 1 ? "the team of " : "") + older.student.id
       return skip(older.file, "\(owner) submitted \(newest.file.source) later", of: older)
     }
@@ -231,7 +272,7 @@ public struct ClassIntake {
     {
       return difference > 0
     }
-    let (copy, otherCopy) = (file.copyNumber(labels: labels), other.copyNumber(labels: labels))
+    let (copy, otherCopy) = (file.ownName.copyNumber, other.ownName.copyNumber)
     if copy != otherCopy { return copy > otherCopy }
     if isChosen != isOtherChosen { return isChosen }
     return abs(difference) >= 2 && !time.source.isUncertain && !otherTime.source.isUncertain
@@ -328,16 +369,23 @@ public struct ClassIntake {
     let paths = Set(files.map(\.path.absolutePath))
     let keys = Set(files.map(\.key) + files.map(\.contentKey) + files.compactMap(\.folderName))
     let fingerprints = Set(keys.compactMap(FoundFile.fingerprint(inKey:)))
+    let taken = Set(owned.filter { $0.conflict == nil }.map(\.file.key))
     try gradebook.replaceHolds(with: holds) { hold in
+      // A file that was held in the wrong assignment has now been graded in its own.
+      if hold.kind == .assignment, options.assignment != nil, taken.contains(hold.file) { return true }
       guard hold.scope.overlaps(scope) else { return false }
       let isRenamed = FoundFile.fingerprint(inKey: hold.file).map(fingerprints.contains) ?? false
       let isReplaced =
-        hold.kind == .content && hold.students.allSatisfy(recorder.studentsWithNewWork.contains)
+        [.content, .assignment].contains(hold.kind)
+        && hold.students.allSatisfy(recorder.studentsWithNewWork.contains)
       return paths.contains(hold.path) || keys.contains(hold.file) || isRenamed || isReplaced
     }
     let submitted = Set(owned.map(\.file.path.absolutePath) + holds.map(\.path))
     try gradebook.remember(submitted.map { InputFile(path: $0, kind: InputFile.submission) })
-    try gradebook.enrol(withCanvasIDs(from: owned))
+    try gradebook.enrol(
+      matcher.students(
+        students,
+        withCanvasIDsFrom: owned.filter { $0.owners.count == 1 }.map { ($0.file, $0.student, $0.basis) }))
     report.remarks += recorder.remarks
     let pending = Set(holds.flatMap(\.students))
     let missing = students.filter { !recorder.hasSubmission(from: $0.id) && !pending.contains($0.id) }
@@ -347,24 +395,5 @@ public struct ClassIntake {
           + "\(missing.map(\.label).abbreviated(to: 20))")
     }
     report.rows.sort { ($0.path, $0.students.first ?? "") < ($1.path, $1.students.first ?? "") }
-  }
-
-  /// The students with the Canvas ids that their files revealed, which Canvas's import needs to tell namesakes apart.
-  private func withCanvasIDs(from owned: [OwnedFile]) -> [Student] {
-    var users: [String: String] = [:]
-    for owned in owned where owned.owners.count == 1 {
-      guard case .canvas(let name, let user, _, _, _) = owned.file.name.platform else { continue }
-      let student = owned.student
-      let isNamed = (matcher.directory.students(named: name) + matcher.directory.students(namedLike: name))
-        .contains(student)
-      if isNamed, owned.basis == .hand || student.otherIDs[.canvas] == nil { users[student.id] = user }
-    }
-    let taken = Set(users.values)
-    return students.map { student in
-      var student = student
-      student.otherIDs[.canvas] =
-        users[student.id] ?? student.otherIDs[.canvas].flatMap { taken.contains($0) ? nil : $0 }
-      return student
-    }
   }
 }

@@ -13,6 +13,12 @@ struct FoundFile {
   var isNamedByPlatform: Bool = false
   /// The folder that `name` came from, if it is not the file's own name.
   let folderName: String?
+  /// Its own name, also if its folder's says whose it is.
+  let ownName: SubmissionName
+  /// Whether it has the name that `lab submit` gives to every student's archive.
+  let hasGenericName: Bool
+  /// Whether it is in a folder below the one that the instructor named.
+  let isInSubfolder: Bool
   /// Whether it is a folder or an archive, and not a report, a screenshot or Moodle's online text.
   let canHoldCode: Bool
   /// What Gradescope's metadata says about it.
@@ -77,10 +83,10 @@ struct FoundFile {
     let isFolder = Self.isFolder(path)
     self.path = path
     self.gradescope = gradescope
-    folderName =
-      folder
-      ?? (SubmissionName.isGeneric(ownName, labels: labels)
-        ? url.deletingLastPathComponent().lastPathComponent : nil)
+    self.ownName = SubmissionName(ownName, labels: labels)
+    hasGenericName = SubmissionName.isGeneric(ownName, labels: labels)
+    isInSubfolder = folder != nil
+    folderName = folder ?? (hasGenericName ? url.deletingLastPathComponent().lastPathComponent : nil)
     let isAttachment = !isFolder && !isNamedDirectly && !SubmissionName.isArchive(ownName)
     name = SubmissionName(
       folderName ?? (isAttachment ? url.deletingPathExtension().lastPathComponent : ownName), labels: labels)
@@ -101,12 +107,6 @@ struct FoundFile {
     keyInFolder =
       url.deletingLastPathComponent().lastPathComponent.precomposedStringWithCanonicalMapping + "/"
       + contentKey
-  }
-
-  /// The number that a browser gave to a repeated download of the file.
-  func copyNumber(labels: [String]) -> Int {
-    folderName == nil
-      ? name.copyNumber : SubmissionName((path as NSString).lastPathComponent, labels: labels).copyNumber
   }
 
   /// The part of a key that depends on the file's content and not on its name; nil for a folder.

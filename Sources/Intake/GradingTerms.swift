@@ -61,6 +61,15 @@ public struct GradingTerms: Sendable {
     return try book.result(like: terms.attempt(at: digest))
   }
 
+  /// Whether some files failed with an older compiler or interpreter than this machine has now.
+  public func failedWithOlderTools(_ digest: String, in book: Gradebook) throws -> Bool {
+    guard let failure = try result(at: digest, in: book)?.end.toolchainFailure,
+      let before = LanguageVersion(in: failure.version),
+      let now = try? ProgrammingLanguages.named(failure.language)?.tools().release
+    else { return false }
+    return now > before
+  }
+
   /// Whether an attempt was made with `searchesAllSeeds`.
   public static func searchedAllSeeds(_ conditions: GradingConditions) -> Bool {
     conditions.suiteVersion.hasSuffix(searchMark)

@@ -15,3 +15,10 @@ extension InputFile {
     InputFile(path: path.absolutePath, kind: kind, digest: SHA256.hexadecimal(content))
   }
 }
+
+extension Gradebook {
+  /// Whether the class is known only from the names of its files.
+  package func hasNoRoster() throws -> Bool {
+    try !inputs().contains { $0.kind == InputFile.roster } && students().allSatisfy(\.name.isEmpty)
+  }
+}

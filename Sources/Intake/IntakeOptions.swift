@@ -19,10 +19,22 @@ public struct IntakeOptions: Sendable {
   public var assignment: GradeItem?
   /// Whether files that were taken in before go to today's teams.
   public var updatesTeams: Bool = false
+  /// Whether the command's times replace earlier ones of the same code, even if they are later.
+  public var correctsTimes: Bool = false
+
+  var schedule: Schedule { Schedule(settings, weeks: course.map(CourseWeek.init)) }
+
+  /// The assignments that the files of a week count for.
+  func assignments(in suite: Suite) -> [GradeItem] {
+    if let assignment { return [assignment] }
+    let listed = schedule.assignments.filter { $0.weeks.contains(suite.week) }
+    return listed.isEmpty
+      ? Schedule(settings, unlisted: suite.week, among: [CourseWeek(suite)]).assignments : listed
+  }
 
   /// The names that a file for a week may have at its end.
   func labels(for week: String) -> [String] {
-    let assignments = Schedule(settings, weeks: course.map(CourseWeek.init)).assignments
+    let assignments = schedule.assignments
     return Set(
       [week] + (assignment?.weeks ?? []) + assignments.filter { $0.weeks.contains(week) }.map(\.name)
     ).sorted()

@@ -57,6 +57,21 @@ public struct ReceivedTime: Sendable, Equatable {
   }
 }
 
+extension ReceivedTime {
+  /// Whether this time would make recorded code later. A table or `--received` may be about a later upload of the same code.
+  ///
+  /// - Parameter dues: The due dates that the submission counts for, in order.
+  func postpones(_ recorded: Submission, dues: [Date]) -> Bool {
+    // A late file from Canvas has no time to lose, and a platform's time is that of this very upload.
+    guard recorded.timeSource != .canvasLate, isExact, !source.isRecordedPerUpload else { return false }
+    let time = Date(milliseconds: recorded.receivedMilliseconds)
+    let counted = recorded.timeSource == .canvasOnTime ? dues.last { $0 <= time } ?? time : time
+    // Before the first due date, no time is better than another.
+    return milliseconds / 1_000 > counted.milliseconds / 1_000
+      && (date > dues.first ?? .distantPast || ReceivedTime(of: recorded).isExact)
+  }
+}
+
 extension TimeSource {
   /// A source replaces those with less authority.
   fileprivate var authority: Int {

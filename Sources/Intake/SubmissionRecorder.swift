@@ -16,7 +16,16 @@ struct SubmissionRecorder {
   /// The students with a readable submission that the gradebook did not have.
   private(set) var studentsWithNewWork: Set<String> = []
   /// The times that were corrected, and those that were not although the instructor gave another.
-  private(set) var remarks: [String] = []
+  var remarks: [String] {
+    guard !keptTimes.isEmpty else { return corrections }
+    return corrections + [
+      "these students sent the same code before, and keep its earlier time: \(keptTimes.abbreviated(to: 20)). "
+        + "If that time was wrong, repeat the command with --correct-times"
+    ]
+  }
+  private var corrections: [String] = []
+  private var keptTimes: [String] = []
+  private let dues: [Date]
 
   private var week: String { terms.suite.week }
   private var settings: CourseSettings { options.settings }
@@ -27,6 +36,7 @@ struct SubmissionRecorder {
     self.options = options
     let scope = options.scope(in: terms.suite.week)
     self.scope = scope
+    dues = options.assignments(in: terms.suite).compactMap(\.rules.due)
     // A submission for the whole week is one for each of its assignments, but not the other way round.
     let own = try gradebook.submissions(week: scope.week).filter {
       scope.stages == nil ? $0.scope.stages == nil : $0.scope.overlaps(scope)
@@ -40,14 +50,16 @@ struct SubmissionRecorder {
     _ sources: GradedSources, from file: FoundFile, of student: String, at time: ReceivedTime
   ) throws -> Submission {
     let count = recorded[student]?.count
-    let submission = try record(
+    var new =
       NewSubmission(
         student: student, week: week, digest: sources.digest, files: sources.files,
         receivedMilliseconds: time.milliseconds,
         dropped: Self.lines(for: sources.dropped.filter { !isInOtherPart($0) }, in: sources.language),
         source: file.source,
-        timeSource: time.source, assignment: scope.assignment, stages: scope.stages), from: file,
-      at: time)
+        timeSource: time.source, assignment: scope.assignment, stages: scope.stages)
+    new.sourceVersions = sources.label.toolchain.flatMap(LanguageVersion.init(in:)).map { [$0.description] }
+    try gradebook.recordVersions(of: new)
+    let submission = try record(new, from: file, at: time)
     if recorded[student]?.count != count { studentsWithNewWork.insert(student) }
     return submission
   }
@@ -90,15 +102,18 @@ struct SubmissionRecorder {
     let (before, after) = (
       ReceivedTime(of: submission).description(in: settings.timeZone), time.description(in: settings.timeZone)
     )
-    if time.corrects(submission, isSameFile: isSameFile, due: options.rules(of: week).due) {
+    let corrects = time.corrects(submission, isSameFile: isSameFile, due: options.rules(of: week).due)
+    if corrects, !options.correctsTimes, time.postpones(submission, dues: dues) {
+      keptTimes.append(new.student)
+    } else if corrects {
       submission = try gradebook.correctTime(
         of: submission, toMilliseconds: time.milliseconds, source: time.source,
         words: "\(submission.source): received \(after); before: \(before)", reason: "lab grade")
-      remarks.append("\(new.student): the time is corrected to \(after); before: \(before)")
+      corrections.append("\(new.student): the time is corrected to \(after); before: \(before)")
     } else if [.received, .table].contains(time.source),
       abs(time.milliseconds - submission.receivedMilliseconds) >= 1_000
     {
-      remarks.append(
+      corrections.append(
         "\(new.student): the time stays \(before). To change it: lab gradebook time \(new.student.asShellWord) \(scope.name) TIME --reason \"…\""
       )
     }

@@ -2,6 +2,7 @@ import Foundation
 import Grades
 import Platform
 import Records
+import Runner
 
 /// Everything that is held, each with the reason and the commands that resolve it.
 public struct HeldSummary {
@@ -15,6 +16,7 @@ public struct HeldSummary {
   public init(_ grades: ClassGrades, option: String) {
     self.option = option
     let names = Dictionary(grades.rows.map { ($0.student.id, $0.student.label) }) { $1 }
+    var listed: Set<Hold> = []
     for (index, item) in grades.columns.enumerated() {
       func rows(with doubt: Grade.Doubt) -> [ClassGrades.Row] {
         grades.rows.filter { $0.cells[index].doubts.contains(doubt) }
@@ -25,12 +27,26 @@ public struct HeldSummary {
           if !files.contains(where: next.isFromSameFile) { files.append(next) }
         }
       }
-      guard holds.count + untimed.count > 0 else { continue }
+      let failed = rows(with: .toolchain).flatMap { row in
+        row.pieces(of: item).flatMap(\.versionDoubts).reduce(into: [VersionDoubt]()) { doubts, next in
+          if !doubts.contains(next) { doubts.append(next) }
+        }
+      }
+      let count = holds.count + untimed.count + failed.count
+      guard count > 0 else { continue }
       let held = grades.rows.count { $0.cells[index].state == .held }
       lines.append(
-        "Held in \(item.name): \((holds.count + untimed.count).counted("file")). "
+        "Held in \(item.name): \(count.counted("file")). "
           + "Exports leave \(held.counted("grade")) empty until you decide.")
-      for hold in holds { add(hold, names: names) }
+      for hold in holds {
+        // A file for a whole week is held in each of its assignments.
+        if listed.insert(hold).inserted {
+          add(hold, names: names)
+        } else {
+          lines.append("  \(hold.path.pathFromCurrentFolder): see above")
+        }
+      }
+      for doubt in failed { add(doubt, in: item, names: names) }
       let unmatched = rows(with: .unmatchedFile).map(\.student.id)
       if !unmatched.isEmpty {
         lines += [
@@ -63,6 +79,12 @@ public struct HeldSummary {
           + assign(owners.count == 1 || hold.kind == .order ? owners.joined(separator: " ") : "STUDENT"),
         "    ignore:  " + assign("none"),
       ]
+    case .assignment:
+      lines += [
+        "    From \(students). Grade it with its own assignment, or:",
+        "    count it here:  " + assign(owners.joined(separator: " ")),
+        "    ignore it here: " + assign("none"),
+      ]
     case .content:
       lines.append("    From \(students). Grade a corrected file, or:")
       if hold.hasSeveralCopies {
@@ -75,6 +97,23 @@ public struct HeldSummary {
       lines.append(
         "    Repeat your lab grade command, or:  lab grade \(path.asShellWord) \(hold.scope.option)\(option)")
     }
+  }
+
+  private mutating func add(_ doubt: VersionDoubt, in item: GradeItem, names: [String: String]) {
+    let (submission, needed) = (doubt.submission, "\(doubt.languageName) \(doubt.neededVersion)")
+    let cause =
+      switch doubt.cause {
+      case .code(let evidence): evidence
+      case .archive: "The student has \(needed)"
+      case .settings: "\(CourseSettings.fileName) promises \(needed)"
+      }
+    lines += [
+      "", "  \(names[submission.student] ?? submission.student): \(submission.source)",
+      "    It fails with this grader's \(doubt.languageName) \(doubt.version), and may work with a newer one. \(cause).",
+      "    Install \(needed), and repeat your lab grade command on this machine "
+        + "\(ProgrammingLanguages.named(doubt.language)?.toolsSelection ?? "with it"). Or:",
+      "    keep the result:  lab gradebook accept \(submission.student.asShellWord) \(item.name)\(option) --reason \"…\"",
+    ]
   }
 
   private mutating func add(_ submissions: [Submission], _ reason: String, names: [String: String]) {

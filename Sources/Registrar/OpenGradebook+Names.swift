@@ -52,8 +52,26 @@ extension OpenGradebook {
   }
 
   /// The students that a word means: one student, `all`, `section:NAME` or `team:NAME`.
-  package func students(_ word: String) throws -> [Student] {
-    let all = try gradebook.students()
+  ///
+  /// - Parameter item: The week or assignment whose teams are meant; nil for the roster's.
+  package func students(_ word: String, in item: GradeItem? = nil) throws -> [Student] {
+    let (roster, teams) = (try gradebook.students(), try ClassTeams(gradebook))
+    guard let item, word.lowercased().hasPrefix("team:") else {
+      return try students(word, among: roster, of: "The roster")
+    }
+    let assignments = schedule(with: item.scope.week).assignments(in: item)
+    let found = try assignments.map {
+      try students(word, among: teams.studentsInTeams(roster, in: $0) ?? roster, of: $0.name)
+    }
+    guard Set(found.map { $0.map(\.id) }).count <= 1 else {
+      throw UsageError(
+        "\(word) has different members in \(assignments.map(\.name).joined(separator: ", ")). Name one of them in place of \(item.name)"
+      )
+    }
+    return try found.first ?? students(word)
+  }
+
+  private func students(_ word: String, among all: [Student], of source: String) throws -> [Student] {
     if let exact = all.first(where: { $0.id == word }) { return [exact] }
     if word.lowercased() == "all" { return all }
     guard let match = word.wholeMatch(of: /(section|team):\s*(.+)/.ignoresCase()) else {
@@ -61,12 +79,7 @@ extension OpenGradebook {
     }
     let kind = match.1.lowercased()
     func groups(of student: Student) -> [String] {
-      // Canvas and Moodle put all of a student's sections into one cell.
-      kind == "team"
-        ? [TeamName.mayMeanNone(student.team) ? "" : student.team]
-        : [student.section]
-          + student.section.replacing(", and ", with: ", ").replacing(" and ", with: ", ").components(
-            separatedBy: ", ")
+      kind == "team" ? [TeamName.mayMeanNone(student.team) ? "" : student.team] : student.sections
     }
     let found = all.filter { groups(of: $0).contains { $0.lowercased() == match.2.lowercased() } }
     guard found.isEmpty else { return found }
@@ -74,7 +87,7 @@ extension OpenGradebook {
     throw UsageError(
       "there is no \(kind) \"\(match.2)\". "
         + (known.isEmpty
-          ? "The roster has no \(kind) column" : "The roster has: \(known.abbreviated(to: 20))"))
+          ? "\(source) has no \(kind)s" : "\(source) has: \(known.abbreviated(to: 20))"))
   }
 
   /// The moment that the instructor typed, in the course's time zone.
@@ -84,5 +97,14 @@ extension OpenGradebook {
     do { return try TypedDate.parse(text, in: settings.settings.timeZone) } catch {
       throw UsageError("\(option)\"\(text)\" \(error)")
     }
+  }
+}
+
+extension Student {
+  /// Canvas and Moodle put all of a student's sections into one cell.
+  var sections: [String] {
+    ([section]
+      + section.replacing(", and ", with: ", ").replacing(" and ", with: ", ").components(separatedBy: ", "))
+      .filter { !$0.isEmpty }
   }
 }

@@ -22,7 +22,9 @@ package struct OpenGradebook {
     settings = try SettingsFile(beside: gradebook, weeks: suites.map(CourseWeek.init))
     schedule = Schedule(settings.settings, weeks: suites.map(CourseWeek.init))
     guard warns else { return }
-    for warning in settings.settings.warnings { Screen.warn(Text(verbatim: warning)) }
+    for warning in try settings.settings.warnings + warningsAboutRecords() {
+      Screen.warn(Text(verbatim: warning))
+    }
     try reportChanges(on: .error)
   }
 
@@ -56,19 +58,22 @@ package struct OpenGradebook {
     return options
   }
 
-  /// The week that the commands in messages name as an example.
-  package var exampleWeek: String { schedule.course.first { !$0.isOptional }?.week ?? "WEEK" }
+  /// The week or assignment that the commands in messages name as an example.
+  package var example: Scope {
+    let assignment = schedule.assignmentsWithPoints.first { schedule.isByAssignment && $0.kind != .marked }
+    return assignment?.scope ?? Scope(week: schedule.course.first { !$0.isOptional }?.week ?? "WEEK")
+  }
 
-  package func grades(assuming rejudging: Rejudging? = nil) throws -> ClassGrades {
+  package func grades(assuming rejudgings: [Rejudging] = []) throws -> ClassGrades {
     ClassGrades(
-      try gradebook.classRecords(assuming: rejudging), settings: settings.settings, weeks: schedule.course)
+      try gradebook.classRecords(assuming: rejudgings), settings: settings.settings, weeks: schedule.course)
   }
 
   /// The grades of one week or assignment alone, even if it is not part of the course.
-  package func grades(of item: GradeItem, assuming rejudging: Rejudging? = nil) throws -> ClassGrades {
+  package func grades(of item: GradeItem, assuming rejudgings: [Rejudging] = []) throws -> ClassGrades {
     let schedule = schedule(with: item.scope.week)
     return ClassGrades(
-      try gradebook.classRecords(assuming: rejudging), settings: schedule.settings, weeks: schedule.course
+      try gradebook.classRecords(assuming: rejudgings), settings: schedule.settings, weeks: schedule.course
     )
     .only(item)
   }

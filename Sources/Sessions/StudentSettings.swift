@@ -63,19 +63,19 @@ package struct StudentSettings {
   /// The total that the student's test results would give, the due dates, and the late policy.
   package func lines(for report: StatusReport, now: Date = Date()) -> [String] {
     guard exists else { return [] }
-    let total = CourseTotal(weeks, settings: settings)
-    let points = report.weeks.map { week in
-      (
-        week.suite.week,
-        week.hundredths + (settings.rules(of: week.suite.week).addsBonus ? week.bonusHundredths : 0)
-      )
-    }
-    let sum = Decimals.text(hundredths: total.hundredths(of: Dictionary(points) { $1 }))
+    let total = CourseTotal(schedule)
+    let points = Dictionary(
+      report.weeks.flatMap { week in
+        week.stages.filter { !$0.worth.isBonus || settings.rules(of: week.suite.week).addsBonus }
+          .map { ($0.stage.id, $0.hundredths) }
+      }
+    ) { $1 }
+    let sum = Decimals.text(hundredths: total.hundredths { $0.stages.reduce(0) { $0 + (points[$1] ?? 0) } })
     var lines: [Text] = [
       Screen.paint(Text(verbatim: Screen.harmless(settings.course)), .bold),
       "  Your tests give \(sum) of \(total.maxPoints) points in the course. Grading uses other seeds, and may add scenarios.",
     ]
-    if let shares = total.shares { lines.append("  Weights: \(shares)") }
+    if let shares = total.shares() { lines.append("  Weights: \(shares)") }
     if weeks.contains(where: { !$0.isMarked && !settings.rules(of: $0.week).addsBonus }) {
       let names = weeks.filter { !$0.isMarked && !settings.rules(of: $0.week).addsBonus }.map(\.week).joined(
         separator: ", ")
@@ -150,6 +150,9 @@ package struct StudentSettings {
       }
       if settings.freeDays > 0 {
         lines.append("Late days that cost nothing, for the whole course: \(settings.freeDays).")
+        if let limit = rules.maxFreeDays, limit < settings.freeDays {
+          lines.append("Of these, one assignment can use at most \(limit).")
+        }
       }
     } else if rules.hardStopSeconds != 0 {
       lines.append("It costs no points.")

@@ -13,6 +13,8 @@ public struct GradedSources: Sendable, Equatable {
   public let digest: String
   /// What the student says beside the code, if there is a `SUBMISSION.md`.
   public let form: SubmissionForm?
+  /// What its manifest and form say about where it comes from.
+  public let label: SubmissionLabel
 
   /// The stages that catch-up code solves here.
   package var providedStages: [String] { Set(files.keys.flatMap(CatchUpMarker.stages)).sorted() }
@@ -60,6 +62,7 @@ public struct GradedSources: Sendable, Equatable {
     self.dropped = dropped.sorted { $0.path < $1.path }
     digest = Self.digest(of: files)
     form = submitted.files[root + SubmissionForm.fileName].map(SubmissionForm.init)
+    label = SubmissionLabel(manifest: submitted.files[root + SubmissionLabel.fileName], form: form)
   }
 
   /// What `sha256sum FILES | sha256sum` prints for the files in the order of their names' bytes.

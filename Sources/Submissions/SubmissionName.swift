@@ -29,6 +29,22 @@ package struct SubmissionName: Equatable {
     return labels.contains { stem == $0.lowercased() + "-submission" }
   }
 
+  /// Which of these weeks or assignments `lab submit` packed it for, if it still has that part of its name.
+  package func packedFor(among names: [String]) -> String? {
+    guard let start = stem.lowercased().wholeMatch(of: /(.*)-submission(?:-[0-9]{1,3})?/)?.1 else {
+      return nil
+    }
+    return names.filter { name in
+      start.hasSuffix(name.lowercased()) && start.dropLast(name.count).last.map("-_. ".contains) ?? true
+    }
+    .max { $0.count < $1.count }
+  }
+
+  /// Whether Canvas wrote it for an assignment whose students are hidden: "anon_Ab3dE_90001_file".
+  package var isAnonymous: Bool {
+    stem.prefixMatch(of: /(?:LATE_)?anon_(?:LATE_)?[A-Za-z0-9]{5}_[0-9]+_/) != nil
+  }
+
   /// Whom it belongs to if there is no roster.
   package var studentID: String {
     switch platform {

@@ -31,6 +31,11 @@ extension CourseSettings {
 
     free_days: 0                    # penalty-free late days per student for the whole course;
                                     # they are used automatically, in the order of the due dates
+    # max_free_days: 2              # how many of them one assignment may use; by default all
+
+    # grader_versions:              # what you grade with, as lab doctor shows it; lab test and
+    #   python: 3.11                # lab submit warn students about code that needs a newer one
+    #   swift: 6.2
 
     weeks:
       week1:
@@ -60,6 +65,7 @@ extension CourseSettings {
     #     stages: [1B, 2A]          # from any weeks
     #     due: 2026-09-21 23:59
     #     title: Homework 1 (4712)  # its name in exports
+    #     weight: 30%               # its share of the total, if the weeks have no weights
     #   report:
     #     points: 20                # import the marks with lab gradebook import
 

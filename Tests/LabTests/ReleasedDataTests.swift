@@ -3,7 +3,7 @@ import Records
 import TestSupport
 import Testing
 
-/// The data that releases 330e7f4 and 800d5aa wrote.
+/// The data that releases 330e7f4, 800d5aa and 1873d537 wrote.
 struct ReleasedDataTests {
   private func firstWeek(in file: URL) throws -> [NSDictionary] {
     let students = try #require(
@@ -54,6 +54,42 @@ struct ReleasedDataTests {
     #expect(try gradebook.faults() == [])
     #expect(try gradebook.submittedFiles(week: "week1").contains { $0.students == ["20260005", "20260006"] })
     #expect(try gradebook.releasedStages().values.map(\.count) == [6])
+  }
+
+  @Test func `The gradebook with assignments keeps their points, and prints the total that it corrects`()
+    throws
+  {
+    let folder = try ReleasedData.instructorFolder(of: "1873d537")
+    func text(_ name: String) throws -> String {
+      try String(contentsOf: folder.appendingPathComponent(name), encoding: .utf8)
+    }
+    func lab(_ line: String) throws -> String {
+      let said = try LabProcess(line.split(separator: " ").map(String.init), in: folder).wait()
+      #expect(said.status == 0, "\(said.errors)")
+      return said.errors + said.output
+    }
+    // 60 points without the 20 of hw2 are 60 × 145 / 125.
+    let said = try lab("gradebook --export csv now.csv")
+    #expect(said.ranges(of: "→").count == 1 && said.contains(/20260110 +total 71.43 → 69.6\s/), "\(said)")
+    #expect(try text("now.csv") == text("expected.csv").replacing("71.43", with: "69.60"))
+    #expect(try !lab("gradebook --export json now.json").contains("→"))
+    let points = try ["expected.json", "now.json"].map { name in
+      try #require(Document(text(name)).top["students"] as? [[String: Any]]).flatMap { student in
+        ["weeks", "assignments"].flatMap { student[$0] as? [[String: Any]] ?? [] }.map {
+          "\($0["state"] ?? "") \($0["points"] ?? "")"
+        }
+      }
+    }
+    #expect(points[0] == points[1] && points[0].count == 100)
+    #expect(try Gradebook(reading: folder.appendingPathComponent("gradebook.sqlite").path).faults() == [])
+
+    // Its teams, marks and excuses work like those that are recorded today.
+    #expect(try lab("gradebook roster --assignment hw1").contains(/Eve Tarn.*team red/))
+    #expect(try lab("gradebook roster --assignment hw2").contains(/Eve Tarn.*team green/))
+    #expect(try lab("gradebook import marks.csv --assignment report").contains("0 of them new"))
+    try text("course.yaml").replacing("points: 20\n", with: "points: 10\n")
+      .write(to: folder.appendingPathComponent("course.yaml"), atomically: true, encoding: .utf8)
+    #expect(try lab("gradebook").contains(/20260101 +report 18 → 9,/))
   }
 
   @Test func `Its feedback has the properties' current names, also in Korean`() throws {

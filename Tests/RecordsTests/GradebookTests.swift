@@ -40,6 +40,12 @@ struct GradebookTests {
     try gradebook.record(
       SubmittedFile(scope: Scope(week: "week1"), source: "a", digest: "d1", students: ["ana"]))
     try gradebook.recordReport(of: ["ana": ["week1": ReportedGrade(value: "5", lastKnown: "5")]], logging: [])
+    try gradebook.setTeams(["ana": "red"], in: Scope(week: "week1"), reason: "")
+    try gradebook.remember(teamCells: ["ana": "red"], inRosterAt: "/a")
+    try gradebook.renameAssignment("report", to: "essay", reason: "")
+    var packed = Samples.submission("ana", "d1")
+    packed.sourceVersions = ["6.2"]
+    try gradebook.recordVersions(of: packed)
     try gradebook.changeID(of: Student(id: "ana"), to: Student(id: "anna"), reason: "typo")
 
     let queue = try DatabaseQueue(path: file)
@@ -48,7 +54,7 @@ struct GradebookTests {
         database,
         sql: "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('grdb_migrations')")
     }
-    #expect(tables.count == 29)
+    #expect(tables.count == 33)
     for table in tables {
       try queue.write { database in
         let count = try Int.fetchOne(database, sql: "SELECT COUNT(*) FROM \"\(table)\"") ?? 0
@@ -259,7 +265,7 @@ struct GradebookTests {
     let gradebook = try Gradebook(file: Samples.file())
     let works = ["d1", "d2"].map { ClassRecords.Work(week: "week1", digest: $0) }
     func points(_ assumed: Rejudging? = nil) throws -> [Int?] {
-      let results = try gradebook.classRecords(assuming: assumed).results
+      let results = try gradebook.classRecords(assuming: [assumed].compactMap { $0 }).results
       return works.map { results[$0]?.first?.pointsByStage["1A"] }
     }
     for digest in ["d1", "d2"] { try gradebook.grade(digest, [1]) }

@@ -11,7 +11,7 @@ import Weeks
 
 /// An instructor's folder through a term. Its `grade` is `lab grade` without a compiler: a file's code names the stages that pass.
 package struct Term {
-  /// Code that does not build.
+  /// Code that does not build, with a grader that has Swift 6.0.
   package static let broken: String = "broken"
   /// Week 1 with four deadlines at 10 % per day. All of it is worth 115 with the bonus, and 1A is worth 15.
   package static let deadlines: String = """
@@ -72,10 +72,16 @@ package struct Term {
   }
 
   /// Returns the remarks and the report.
-  @discardableResult package func enrol(_ roster: String) throws -> String {
+  ///
+  /// - Parameter assignment: The one that the teams are for.
+  @discardableResult package func enrol(
+    _ roster: String, as name: String = "class.csv", for assignment: String? = nil
+  ) throws -> String {
     var remarks: [String] = []
-    let report = try change {
-      remarks = try Roster(Data(roster.utf8), name: "class.csv").enrol(in: $0.gradebook)
+    let report = try change { open in
+      remarks = try open.enrol(
+        RosterFile(name, content: Data(roster.utf8)),
+        teams: assignment.map { .named([try open.assignment($0)]) } ?? .changedRows)
     }
     return (remarks + [report]).joined(separator: "\n")
   }
@@ -104,7 +110,7 @@ package struct Term {
   /// Grades a folder for a week or an assignment, and returns the remarks and the report.
   @discardableResult package func grade(
     _ place: String, for name: String = "week1", received: String? = nil, times: String? = nil,
-    updatesTeams: Bool = false
+    updatesTeams: Bool = false, correctsTimes: Bool = false
   ) throws -> String {
     var remarks: [String] = []
     let report = try change { open in
@@ -112,7 +118,7 @@ package struct Term {
       var options = open.intakeOptions(for: item)
       options.received = try received.map { try open.date($0) }
       options.times = try times.map { try SubmissionTimes(Data($0.utf8), name: "times.csv", timeZone: .gmt) }
-      options.updatesTeams = updatesTeams
+      (options.updatesTeams, options.correctsTimes) = (updatesTeams, correctsTimes)
       let host = GradingHost(checkPrivateScenarios: { _ in }, install: { _ in }, resumableExitCode: 75)
       for terms in try GradingRun(item, in: open, options: GradingOptions(), host: host).terms() {
         let intake = try ClassIntake.run([path(place)], terms: terms, options: options, into: open.gradebook)
@@ -142,8 +148,9 @@ package struct Term {
     let code = String(decoding: script, as: UTF8.self).split(
       separator: " ")
     guard !code.contains(broken[...]) else {
-      return try gradebook.finish(
-        attempt, AttemptEnd(outcome: "didNotBuild", message: "Code.swift:1: error: expected '}'"))
+      var end = AttemptEnd(outcome: "didNotBuild", message: "Code.swift:1: error: expected '}'")
+      end.toolchainFailure = ToolchainFailure(language: "swift", version: "6.0", didNotStart: true)
+      return try gradebook.finish(attempt, end)
     }
     for stage in terms.stages {
       let passes = code.contains("all") || code.contains(stage.id[...])
@@ -176,6 +183,14 @@ package struct Term {
     let item = try #require((grades.schedule.weeks + grades.schedule.assignments).first { $0.name == name })
     return Dictionary(
       uniqueKeysWithValues: grades.rows.map { ($0.student.id, $0.grade(in: item).shortWords) })
+  }
+
+  /// Each student's total, as the screen shows it.
+  package func totals() throws -> [String: String] {
+    Dictionary(
+      uniqueKeysWithValues: try open().grades().rows.map {
+        ($0.student.id, $0.total.map(Decimals.text(hundredths:)) ?? "–")
+      })
   }
 
   /// Runs a `lab` command line in the folder, expects an exit status, and returns all that it printed.

@@ -1,7 +1,7 @@
 """Usage: python -m labbuild SOURCE_FOLDER OUTPUT FILE...
 
-Each FILE is a path in SOURCE_FOLDER. It prints errors and typos as JSON. Without errors, it
-writes OUTPUT, a zip archive that this interpreter can run.
+Each FILE is a path in SOURCE_FOLDER. It prints errors, typos and uses of newer Python as JSON.
+Without errors, it writes OUTPUT, a zip archive that this interpreter can run.
 """
 
 import ast
@@ -10,14 +10,15 @@ import marshal
 import sys
 import warnings
 import zipfile
-from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from importlib.machinery import SourceFileLoader
 from importlib.util import MAGIC_NUMBER
 from pathlib import Path, PurePath
 from types import CodeType
 
 from labbuild.checks import Finding, findings, imports
+from labbuild.source import read
 from labbuild.typos import typos
+from labbuild.versions import needs_of_files
 
 _ENTRY_POINT = "programs.py"
 # Imported once before the grader forks, instead of at every start of a node. The list is fixed,
@@ -26,12 +27,6 @@ _PRELOADED = {
     *("labkit.cafe", "labkit.raft", "labkit.keyvalue", "__future__", "bisect", "copy", "hashlib"),
     *("heapq", "json", "logging", "math", "pickle", "pprint", "statistics", "string", "zlib"),
 }
-
-
-def _read(file: Path) -> bytes | str:
-    """Python handles a UTF-8 byte order mark itself, but not the UTF-16 that Notepad can write."""
-    data = file.read_bytes()
-    return data.decode("utf-16") if data.startswith((BOM_UTF16_LE, BOM_UTF16_BE)) else data
 
 
 def _program_names(tree: ast.Module) -> list[str]:
@@ -83,7 +78,7 @@ def main(source_folder: str, output: str, *paths: str) -> None:
     errors: list[dict[str, object]] = []
     for path in paths:
         try:
-            tree = trees[path] = ast.parse(_read(root / path))
+            tree = trees[path] = ast.parse(read(root / path))
             codes[path] = compile(tree, root / path, "exec")
             found = findings(tree, packages)
             if path == _ENTRY_POINT and not _program_names(tree):
@@ -95,7 +90,12 @@ def main(source_folder: str, output: str, *paths: str) -> None:
         errors += [{"path": path, **finding._asdict()} for finding in found]
     if not errors:
         _write(output, codes | _labkit() | {"__main__.py": _main_module(root, trees)})
-    print(json.dumps({"errors": errors[:20], "typos": [typo._asdict() for typo in typos(trees)]}))
+    report = {
+        "errors": errors[:20],
+        "typos": [typo._asdict() for typo in typos(trees)],
+        "needs": needs_of_files(root, paths),
+    }
+    print(json.dumps(report))
 
 
 if __name__ == "__main__":

@@ -62,7 +62,7 @@ def findings(tree: ast.Module, packages: Collection[str]) -> list[Finding]:
             found.append(Finding(line, _KINDS[top], top))
         elif top not in sys.stdlib_module_names and top not in (*packages, "labkit"):
             found.append(Finding(line, "import", top))
-    found += _in_scope(tree, frozenset(), _bound_names(tree), in_function=False)
+    found += _in_scope(tree, frozenset(), bound_names(tree), in_function=False)
     return sorted(set(found))
 
 
@@ -76,7 +76,8 @@ def _own_nodes(scope: ast.AST) -> Iterator[ast.AST]:
             pending += ast.iter_child_nodes(node)
 
 
-def _bound_names(scope: ast.AST) -> frozenset[str]:
+def bound_names(scope: ast.AST) -> frozenset[str]:
+    """The names that a scope assigns, defines or imports."""
     names = set()
     for node in _own_nodes(scope):
         match node:
@@ -106,7 +107,7 @@ def _in_scope(
             case ast.AsyncFunctionDef():
                 yield Finding(node.lineno, "concurrency", "async def")
             case ast.FunctionDef() | ast.Lambda():
-                yield from _in_scope(node, local | _bound_names(node), defined, in_function=True)
+                yield from _in_scope(node, local | bound_names(node), defined, in_function=True)
             case ast.Global(names) if in_function:
                 for name in local.intersection(names):
                     yield Finding(node.lineno, "sharedState", f"global {name}")

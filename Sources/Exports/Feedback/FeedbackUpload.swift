@@ -24,13 +24,15 @@ package struct FeedbackUpload {
   /// Marks a zip as one that a newer one may replace.
   private static let comment: String = "feedback from lab gradebook"
 
-  private let pages: FeedbackPages
+  let pages: FeedbackPages
   /// The files that were submitted for the item, the oldest first.
-  private let files: [SubmittedFile]
+  let files: [SubmittedFile]
   private var zip: ZipWriter = ZipWriter()
   /// How many students have a page in it.
-  private(set) var count: Int = 0
+  var count: Int = 0
   private(set) var warnings: [String] = []
+  /// The team members whose own page the platform cannot deliver to them alone.
+  var undelivered: [ClassGrades.Row] = []
 
   init(_ pages: FeedbackPages, from gradebook: Gradebook) throws {
     self.pages = pages
@@ -89,89 +91,18 @@ package struct FeedbackUpload {
     return participants
   }
 
-  // MARK: Canvas
+  // MARK: Both platforms
 
-  /// Canvas takes the first two numbers in a name for a user and an attachment of that user's current submission. It shows the
-  /// file under that attachment's name (`infer_comment_context_from_filename`), so the file must have the attachment's format.
-  mutating func addForCanvas() throws {
-    let canvasIDs = Dictionary(
-      pages.grades.rows.map { ($0.student.id, $0.student.otherIDs[.canvas] ?? $0.student.id) }
-    ) { $1 }
-    var newest: [String: (attachment: Int, user: String, file: SubmittedFile)] = [:]
-    for file in files {
-      // A group's name may end in a number, which looks like a user id.
-      let name = Self.name(of: file)
-      let reading = name.readings.first { reading in
-        file.students.contains { canvasIDs[$0] == reading.account }
-      }
-      guard case .canvas(_, let user, let attachment, _, _) = reading ?? name.platform else { continue }
-      for id in file.students where attachment >= newest[id]?.attachment ?? 0 {
-        newest[id] = (attachment, user, file)
-      }
-    }
-    var (missing, different): ([String], [String]) = ([], [])
-    let groups = Dictionary(grouping: pages.grades.rows) { newest[$0.student.id]?.attachment ?? -1 }
-    for (_, rows) in groups.sorted(by: { $0.key < $1.key }) {
-      let own = try rows.compactMap { try pages.page(for: $0, named: "run") }
-      guard let page = own.first else { continue }
-      guard let (attachment, user, file) = newest[rows[0].student.id],
-        rows.contains(where: {
-          [$0.student.otherIDs[.canvas], $0.student.id].contains(user)
-            || $0.student.id == Self.name(of: file).studentID
-        })
-      else {
-        missing += own.map(\.feedback.student.id)
-        continue
-      }
-      // The whole group sees a comment, so it must not have one member's extension or adjustment.
-      guard own.count == rows.count,
-        own.allSatisfy({
-          $0.feedback.grade.parts == page.feedback.grade.parts && $0.feedback.remarks == page.feedback.remarks
-        })
-      else {
-        different += own.map(\.feedback.student.id)
-        continue
-      }
-      var feedback = page.feedback
-      if rows.count > 1 { feedback.student = Student(id: rows.map(\.student.id).joined(separator: ", ")) }
-      let (ending, content) = try packed(
-        FeedbackPages.Page(feedback: feedback, diagrams: page.diagrams), like: file.source)
-      try add("feedback_\(user)_\(attachment)_pages\(ending)", content)
-      count += rows.count
-    }
-    leaveOut(missing, because: "Canvas attaches feedback only to a file that the student uploaded there")
-    leaveOut(
-      different,
-      because: "the members of their team have different grades, and Canvas shows one comment to all")
-  }
-
-  private func packed(_ page: FeedbackPages.Page, like source: String) throws -> (
-    ending: String, content: Data
-  ) {
-    let files = try contents(of: page)
-    let name = source.lowercased()
-    guard name.hasSuffix("gz") || name.hasSuffix(".tar") else {
-      var inner = ZipWriter()
-      for (file, content) in files { try inner.add(file, content) }
-      return (".zip", inner.finished())
-    }
-    var tar = TarWriter()
-    for (file, content) in files { tar.add("feedback-\(pages.item.name)/\(file)", content) }
-    return name.hasSuffix(".tar") ? (".tar", Data(tar.finished())) : (".tar.gz", gzipped(tar.finished()))
-  }
-
-  // MARK: Both
-
-  private static func name(of file: SubmittedFile) -> SubmissionName {
+  static func name(of file: SubmittedFile) -> SubmissionName {
     SubmissionName(String(file.source.prefix { $0 != "/" }), labels: [])
   }
 
-  private func contents(of page: FeedbackPages.Page) throws -> [(String, Data)] {
+  func contents(of page: FeedbackPages.Page) throws -> [(String, Data)] {
     [("feedback.html", Data(try page.feedback.page().utf8))]
       + page.diagrams.sorted { $0.key < $1.key }.map { ($0, $1) }
   }
 
-  private mutating func add(_ name: String, _ content: Data) throws {
+  mutating func add(_ name: String, _ content: Data) throws {
     do { try zip.add(name, content) } catch {
       throw UsageError(
         "the zip would have more than 65,535 files or 2 GB. Turn the diagrams off in \(SettingsFile.name): `pictures: no`"
@@ -179,7 +110,7 @@ package struct FeedbackUpload {
     }
   }
 
-  private mutating func leaveOut(_ students: [String], because reason: String) {
+  mutating func leaveOut(_ students: [String], because reason: String) {
     if !students.isEmpty { warnings.append("Left out: \(students.abbreviated(to: 20)), because \(reason).") }
   }
 }

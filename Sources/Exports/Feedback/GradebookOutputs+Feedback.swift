@@ -62,11 +62,32 @@ extension GradebookOutputs {
     }
     warn(aboutWithheld: pages.grades.rows.contains(where: pages.withholds) ? [item.name] : [])
     for warning in upload.warnings { Screen.warn(Text(verbatim: warning)) }
+    try translating(to: language) { try write(undelivered: upload.undelivered, of: pages, beside: file) }
     guard upload.count > 0 else { throw UsageError("there is no page to upload, so \(file) was not written") }
     try write(upload.archive, to: file)
     try done(
       "The feedback of \(upload.count.counted("student")) is in \(file). \(platform.instruction)",
       "feedback for \(platform)")
+  }
+
+  /// Writes the pages that the instructor must send to team members by hand.
+  private func write(undelivered rows: [ClassGrades.Row], of pages: FeedbackPages, beside zip: String) throws
+  {
+    let folder = (zip.lowercased().hasSuffix(".zip") ? String(zip.dropLast(4)) : zip) + "-by-hand"
+    func name(_ id: String) -> String { "\(id.asFileName)-\(pages.item.name)" }
+    for id in try knownIDs() { try removeStale("\(folder)/\(name(id)).html") }
+    guard !rows.isEmpty else { return }
+    try makeFolder(folder)
+    for row in rows {
+      guard let page = try pages.page(for: row, named: name(row.student.id)) else { continue }
+      for (file, content) in page.diagrams { try write(content, to: "\(folder)/\(file)") }
+      try write(Data(try page.feedback.page().utf8), to: "\(folder)/\(name(row.student.id)).html")
+    }
+    Screen.warn(
+      Text(
+        verbatim:
+          "Send these their own pages from \(folder): \(rows.map(\.student.id).abbreviated(to: 20)). They have no upload of "
+          + "their own in Canvas, and a comment on their team's would show their grade to a teammate."))
   }
 
   private func translating(to language: CourseLanguage, _ body: () throws -> Void) throws {

@@ -66,6 +66,8 @@ public struct StudentFeedback: Sendable, Equatable {
   /// Why a submission as a whole came to nothing. It is about the student's own files.
   public var problems: [Problem]
   public var timeZone: TimeZone
+  /// Whether the student handed in something after the hard stop.
+  private let hasExcludedWork: Bool
   /// By stage; none where the settings keep the scenarios of hidden runs to themselves.
   public var scenarios: [String: [Scenario]] = [:]
 
@@ -84,6 +86,7 @@ public struct StudentFeedback: Sendable, Equatable {
     let all = row.pieces(of: item)
     let pieces = shown ?? all
     grade = Grade(name: item.name, combining: pieces)
+    hasExcludedWork = pieces.contains { !$0.excluded.isEmpty }
     let explanation = GradeExplanation(pieces, timeZone: timeZone)
     (explanations, problems) = (explanation.lines, explanation.problems)
     let later = all.filter { !pieces.contains($0) }.map(\.stageNames)
@@ -129,6 +132,13 @@ public struct StudentFeedback: Sendable, Equatable {
     return "\(title): \(violated.map(\.sentence).joined(by: " "))"
   }
 
+  /// Leaves only what the code earned, which is the same for a whole team.
+  mutating func removePersonalParts() {
+    grade.parts.removeAll { $0.kind != .stage && $0.kind != .bonus }
+    (grade.notes, grade.dueDate) = ([], nil)
+    explanations = ["these are the team's points for its code, before each member's lateness and adjustments"]
+  }
+
   /// The week or assignment, as the page's title has it.
   var title: Text { item.title.isEmpty ? Text(verbatim: item.name) : "\(item.name) \(item.title)" }
 
@@ -146,6 +156,8 @@ public struct StudentFeedback: Sendable, Equatable {
     case .held: "not final: your instructor is checking the submission"
     case .excused: "excused from this work"
     case .labError: "an error in the grader, not in your code: it will be graded again"
+    case .notSubmitted where hasExcludedWork:
+      "handed in after the hard stop, \(Decimals.text(hundredths: grade.hundredths ?? 0)) points"
     case .notSubmitted:
       grade.hundredths.map { "nothing handed in, \(Decimals.text(hundredths: $0)) points" }
         ?? "nothing handed in yet"

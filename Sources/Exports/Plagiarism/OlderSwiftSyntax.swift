@@ -1,5 +1,5 @@
 import Foundation
-import Submissions
+import Runner
 
 /// Rewrites syntax that is newer than Swift 5.4, JPlag's grammar. After a syntax error JPlag ignores the rest of a file.
 ///

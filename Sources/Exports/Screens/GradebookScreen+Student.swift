@@ -22,7 +22,7 @@ extension GradebookScreen {
     for (item, grade, submissions) in shown { try show(grade, in: item, of: row, submissions) }
     if shown.isEmpty { Screen.say("\nNothing is submitted, and nothing is graded for the class yet.") }
     Screen.say()
-    let (id, example) = (student.id.asShellWord, shown.last?.0.name ?? open.exampleWeek)
+    let (id, example) = (student.id.asShellWord, shown.last?.0.name ?? open.example.name)
     Screen.say("Change points:    lab gradebook adjust \(id) \(example) -3\(option) --reason \"…\"")
     Screen.say("Give more time:   lab gradebook extend \(id) \(example) \"2 days\"\(option) --reason \"…\"")
   }

@@ -28,32 +28,9 @@ package struct GradebookScreen {
   package func showClass() throws {
     guard !grades.rows.isEmpty else {
       return Screen.say(
-        "This gradebook has no students yet. Run: lab grade submissions/ --week "
-          + "\(open.exampleWeek)\(option)"
-      )
+        "This gradebook has no students yet. Run: lab grade submissions/ \(open.example.option)\(option)")
     }
-    let widths = grades.columns.map { max(9, $0.name.count + 1) } + [9]
-    let names = max(16, min(columns, 110) - 9 - widths.reduce(0, +))
-    func line(_ name: String, _ cells: [String]) -> String {
-      Screen.pad(verbatim: Screen.harmlessLine(name, columns: names), names + 1)
-        + zip(cells, widths).map(Self.right).joined()
-    }
-    Screen.say(
-      verbatim: Screen.paint(
-        verbatim: line(grades.settings.course, grades.columns.map(\.name) + ["total"]), .bold))
-    Screen.say(
-      verbatim: Screen.paint(
-        verbatim: line("of", grades.columns.map { "\($0.maxPoints)" } + ["\(grades.maxPoints)"]), .grey))
-    if grades.shares != nil {
-      let shares = grades.columns.map { Decimals.text(hundredths: grades.percentageHundredths(of: $0)) + "%" }
-      Screen.say(verbatim: Screen.paint(verbatim: line("weight", shares), .grey))
-    }
-    for row in grades.rows {
-      let name = row.student.name.isEmpty ? row.student.id : "\(row.student.id) \(row.student.name)"
-      Screen.say(
-        verbatim: line(name, row.cells.map(\.shortWords) + [row.total.map(Decimals.text(hundredths:)) ?? "–"])
-      )
-    }
+    ClassTable(grades).show(columns: columns, wraps: Screen.isTerminal(.output))
     Screen.say()
     for index in grades.columns.indices { saySummary(index) }
     try sayNext()
@@ -75,6 +52,13 @@ package struct GradebookScreen {
       let held = states.count { $0 == .held }
       if held > 0 || grades.holds.contains(where: { item.overlaps($0.scope) }) {
         lines.append("\(item.name): \(held.counted("grade")) held. See why: lab gradebook held\(option)")
+      }
+      let parts = grades.rows.first?.pieces(of: item) ?? []
+      let missing = parts.filter { !$0.grade.isClassGraded }
+      if !missing.isEmpty, missing.count < parts.count {
+        lines.append(
+          "\(item.name): \(missing.map(\.stageNames).joined(separator: ", ")) was never graded. Run: lab grade submissions/ "
+            + "\(item.scope.option)\(option)")
       }
       if waiting + errors > 0 {
         let words = [
@@ -98,7 +82,7 @@ package struct GradebookScreen {
         )
       }
       lines.append(
-        "Next: lab gradebook\(option) STUDENT explains a student's grade, --week \(open.exampleWeek) "
+        "Next: lab gradebook\(option) STUDENT explains a student's grade, \(open.example.option) "
           + "lists failed scenarios, and --help shows all commands.")
     }
     Screen.say()

@@ -28,6 +28,7 @@ private struct ClassDocument: Encodable {
     var title: String
     var maxPoints: Int
     @Explicit var due: String?
+    var percentOfTotal: Double?
     var stages: [String]
   }
 
@@ -88,7 +89,9 @@ private struct ClassDocument: Encodable {
       return Week(
         week: week.week, title: week.title.english, maxPoints: week.maxPoints,
         due: rules.due.map(Self.moment),
-        percentOfTotal: grades.total?.percentageHundredths(of: week.week).map(Self.points),
+        percentOfTotal: weekItems.first { $0.name == week.week }.flatMap {
+          grades.total?.percentageHundredths(of: $0)
+        }.map(Self.points),
         stages: week.stages.map {
           Stage(
             id: $0.id, maxPoints: rules.worth(of: $0).points, isBonus: rules.worth(of: $0).isBonus,
@@ -98,7 +101,8 @@ private struct ClassDocument: Encodable {
     assignments = assignmentItems.map {
       Assignment(
         assignment: $0.name, title: $0.exportTitle, maxPoints: $0.maxPoints,
-        due: $0.rules.due.map(Self.moment), stages: $0.stages)
+        due: $0.rules.due.map(Self.moment),
+        percentOfTotal: grades.total?.percentageHundredths(of: $0).map(Self.points), stages: $0.stages)
     }
     students = grades.rows.map { row in
       Student(

@@ -63,20 +63,7 @@ extension ClassGrades {
   }
 
   /// Each column with its percentage of the total, on one line; nil if the total is a plain sum.
-  var shares: String? {
-    guard total?.percentages != nil else { return nil }
-    return columns.map { "\($0.name) \(Decimals.text(hundredths: percentageHundredths(of: $0))) %" }.joined(
-      separator: ", ")
-  }
-
-  /// An assignment has the share of each week that its stages have of that week's points.
-  func percentageHundredths(of item: GradeItem) -> Int {
-    let share: Double = item.parts.reduce(0) { sum, part in
-      let maxPoints = schedule.course.first { $0.week == part.week }?.maxPoints ?? 0
-      return sum + (total?.percentages?[part.week] ?? 0) * Double(part.maxPoints) / Double(max(1, maxPoints))
-    }
-    return Int((100 * share).rounded())
-  }
+  var shares: String? { total?.shares(of: columns) }
 
   private var weightsWarning: [String] {
     shares.map { ["This format has no total. Set the weights where you import it: \($0)"] } ?? []
@@ -91,9 +78,12 @@ extension ClassGrades {
         [row.student.universityID, row.student.name, row.student.email].map { .words($0) }
           + row.cells.map { $0.hundredths.map { .points($0) } ?? .empty })
     }
+    let erasure =
+      "Moodle removes an existing grade where a cell is empty. Delete those rows before you import the file, or use --worksheet, which keeps them."
+    let hasEmptyCell = rows.contains { $0.cells.contains { $0.hundredths == nil } }
     return ExportedFile(
       text: table.text,
-      warnings: unknownWarnings() + excusedWarning + weightsWarning
+      warnings: unknownWarnings() + excusedWarning + (hasEmptyCell ? [erasure] : []) + weightsWarning
         + aboveMostWarning(
           "Moodle does not accept grades above the item's maximum, and may reject the whole import."))
   }

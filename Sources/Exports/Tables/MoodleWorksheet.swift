@@ -2,6 +2,7 @@ import Foundation
 import Grades
 import Intake
 import Records
+import Reports
 
 /// The table for grading offline that Moodle lets one download from an assignment, to be filled in and uploaded again.
 public struct MoodleWorksheet {
@@ -18,6 +19,11 @@ public struct MoodleWorksheet {
     ["Identifier", "식별자"], ["Grade", "성적", "점수"],
     ["Last modified (grade)", "최종 수정 (성적)", "마지막 수정됨(성적)", "마지막 수정(성적)"],
   ]
+
+  /// Without that option, a second upload from the same worksheet does not arrive.
+  static let uploadAdvice: String =
+    "Moodle skips a row whose grade has changed since this worksheet was downloaded, also by an earlier upload. For a regrade, download "
+    + "it again, or tick \"Allow updating records that have been modified more recently in Moodle than in the spreadsheet\"."
 
   /// - Parameters:
   ///   - file: What Moodle's "Download grading worksheet" gives, in English or Korean.
@@ -50,7 +56,20 @@ public struct MoodleWorksheet {
   /// Fills in the grades of a week or an assignment, and changes no other cell.
   ///
   /// Students are found by ID number, e-mail, login or participant number, or else by a name that is unique.
-  public func filled(with grades: ClassGrades, item: GradeItem) -> ExportedFile {
+  /// Throws if the worksheet has another maximum, unless the grades are scaled to it.
+  public func filled(with grades: ClassGrades, item: GradeItem, scales: Bool = false) throws -> ExportedFile {
+    let own = 100 * item.maxPoints
+    let target =
+      maximum.flatMap { $0 <= 0 || own == 0 || (!scales && $0 == own + 100 * item.maxBonusPoints) ? nil : $0 }
+      ?? own
+    guard target == own || scales else {
+      throw UsageError(
+        "the worksheet's maximum grade is \(Decimals.text(hundredths: target)), but \(item.name) has \(item.maxPoints) points. "
+          + "Check that it is this assignment's worksheet. To scale the grades to it, add --scale")
+    }
+    func scaled(_ hundredths: Int) -> Int {
+      target == own ? hundredths : Int((Double(hundredths) * Double(target) / Double(own) + 1e-6).rounded())
+    }
     let grades = grades.only(item)
     let byID = Dictionary(grades.rows.map { ($0.student.id, $0.cells.first) }) { $1 }
     let described = rows.map { students[$0.line] ?? Student(id: "") }
@@ -64,7 +83,7 @@ public struct MoodleWorksheet {
         + Array(repeating: .empty, count: max(0, columns.count - row.cells.count))
       if let student = found[index] {
         // Moodle passes over an empty grade, and leaves what stands there.
-        cells[gradeColumn] = byID[student.id]??.hundredths.map { .points($0) } ?? .empty
+        cells[gradeColumn] = byID[student.id]??.hundredths.map { .points(scaled($0)) } ?? .empty
       } else {
         strangers.append(described[index].email.isEmpty ? described[index].name : described[index].email)
       }
@@ -73,11 +92,6 @@ public struct MoodleWorksheet {
     var warnings =
       grades.unknownWarnings() + grades.excusedWarning
       + grades.aboveMostWarning("Moodle skips grades above the assignment's maximum.")
-    if let maximum, maximum != 100 * item.maxPoints, maximum != 100 * (item.maxPoints + item.maxBonusPoints) {
-      warnings.append(
-        "The worksheet's maximum grade is \(Decimals.text(hundredths: maximum)), but \(item.name) has \(item.maxPoints) points, "
-          + "and they are not scaled. Check that it is this assignment's worksheet.")
-    }
     if !strangers.isEmpty {
       warnings.append(
         "Rows that match no student, or several, are left as they were: \(strangers.abbreviated(to: 20))")

@@ -49,21 +49,37 @@ public struct SubmissionGrader {
       return try bench.withProgram(of: sources) { program in
         let built = SuspendingClock.now - started
         let (outcomes, remarks, errors) = try run(program.path, after: earlier, record: record)
-        return (
-          end(
-            Outcome.combined(outcomes), nil, program.forbiddenUses.map(\.description) + remarks, built: built),
-          errors
-        )
+        var ending = end(
+          Outcome.combined(outcomes), nil, program.forbiddenUses.map(\.description) + remarks, built: built)
+        // An import that fails crashes every scenario, and a missing library function those that call it.
+        if outcomes.contains(.crashed) {
+          ending.toolchainFailure = toolchainFailure(
+            program.versionNeeds, didNotStart: outcomes.allSatisfy { $0 == .crashed })
+        }
+        return (ending, errors)
       }
     } catch let failure as BuildFailure {
       let message: Text =
         failure.errors.isEmpty
         ? "the compiler printed no message"
         : failure.errors.prefix(20).joined(by: "\n")
-      return (
-        end(.didNotBuild, message, built: SuspendingClock.now - started), []
-      )
+      var ending = end(.didNotBuild, message, built: SuspendingClock.now - started)
+      ending.toolchainFailure = failure.versionNeeds.flatMap { toolchainFailure($0, didNotStart: true) }
+      return (ending, [])
     }
+  }
+
+  /// Nil if the code started, and uses nothing that is known to be newer than this machine's tools.
+  private func toolchainFailure(_ needs: [VersionNeed], didNotStart: Bool) -> ToolchainFailure? {
+    guard let version = try? suite.language.tools().release else { return nil }
+    let need = needs.filter { $0.version > version }.max { $0.version < $1.version }
+    guard didNotStart || need != nil else { return nil }
+    var failure = ToolchainFailure(
+      language: suite.language.id, version: version.description, didNotStart: didNotStart)
+    (failure.neededVersion, failure.evidence) = (
+      need?.version.description, need?.text(in: suite.language).english
+    )
+    return failure
   }
 
   /// Runs what an interrupted attempt has left to do.

@@ -22,7 +22,7 @@ enum Slurm {
     /// Whether it waits for a person.
     var isHeld: Bool {
       ["REQUEUE_HOLD", "SPECIAL_EXIT", "RESV_DEL_HOLD", "STOPPED"].contains(state)
-        || reason.hasPrefix("JobHeld")
+        || reason.hasPrefix("JobHeld") || reason.hasPrefix("JobHold")
     }
     /// Why it waits, if that is more than a busy cluster.
     var obstacle: String? {

@@ -12,6 +12,7 @@ package struct GradingOptions {
   package var times: String?
   package var trustsFileTimes: Bool = false
   package var updatesTeams: Bool = false
+  package var correctsTimes: Bool = false
   package var jobs: Int?
   package var seeds: Int?
   /// The reason for a regrade.

@@ -48,6 +48,7 @@ extension GradingRun {
     var intake = open.intakeOptions(for: item)
     intake.trustsFileTimes = options.trustsFileTimes
     intake.updatesTeams = options.updatesTeams
+    intake.correctsTimes = options.correctsTimes
     intake.received = try options.received.map { try open.date($0, option: "--received: ") }
     let rosters = try options.rosters.map(RosterFile.init)
     if let path = options.times ?? rosters.last(where: \.roster.hasTimes)?.path {
@@ -55,7 +56,17 @@ extension GradingRun {
       intake.times = try SubmissionTimes(content, name: path, timeZone: settings.timeZone)
       try open.gradebook.remember([InputFile.input(at: path, content: content, kind: InputFile.times)])
     }
-    for roster in rosters { try roster.enrol(in: open.gradebook) }
+    for roster in rosters {
+      for line in try open.enrol(roster, teams: options.updatesTeams ? .allRows : .grading(item)) {
+        Screen.note(Text(verbatim: Screen.harmless(line)))
+      }
+    }
+    for other in open.schedule.assignments(in: item) where item.kind == .week && other.weeks.count > 1 {
+      let rest = other.stages.filter { !item.stages.contains($0) }.joined(separator: ", ")
+      Screen.warn(
+        "\(other.name) also has \(rest), which \(item.scope.option) does not grade. To grade all of it, use \(other.scope.option)"
+      )
+    }
     var told: Set<String> = []
     return try terms.map { terms in
       let report = try ClassIntake.run(options.paths, terms: terms, options: intake, into: open.gradebook)

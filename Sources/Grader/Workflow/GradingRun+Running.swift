@@ -14,11 +14,11 @@ extension GradingRun {
     let progress = ProgressLine()
     defer { progress.erase() }
     let submissions = Dictionary(grouping: intake.received, by: \.digest)
-    let rejudging = try open.gradebook.openRejudgings().first { $0.id == terms.rejudging }
+    let rejudgings = try open.gradebook.openRejudgings().filter { $0.id == terms.rejudging }
     var troubles = 0
     func report(_ endings: [SlurmGrader.Ending]) throws {
       progress.erase()
-      let rows = options.printsJSON ? [] : try open.grades(of: item, assuming: rejudging).rows
+      let rows = options.printsJSON ? [] : try open.grades(of: item, assuming: rejudgings).rows
       let grades = Dictionary(
         rows.map { row in
           (

@@ -1,3 +1,4 @@
+import Intake
 import Platform
 import Records
 import Reports
@@ -20,6 +21,14 @@ extension GradingRun {
     }
     var names = jobs.map(\.name)
     for language in ProgrammingLanguages.distinct(Array(languages.values)) {
+      if let promised = open.settings.settings.graderVersions[language.id],
+        let own = try? language.tools().release, own < promised
+      {
+        Screen.warn(
+          "\(SettingsFile.name) promises students \(language.name) \(promised.description), but this machine grades with \(own.description). "
+            + "Code that does not build or start is held. Install it, and run lab grade \(language.toolsSelection)."
+        )
+      }
       progress.begin("building the course's shared files (only once)")
       do {
         try GradingBench.shared(for: suite.written(in: language), isSandboxed: options.isSandboxed).prepare()

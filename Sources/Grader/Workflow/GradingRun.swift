@@ -75,12 +75,13 @@ package struct GradingRun {
     // What could not be graded for an error in lab is in it, too.
     if options.printsJSON { try printDocument(of: batches) }
     try warnOfUndeclaredCatchUp()
+    // Before what is held, so that a long report does not push that off the screen.
+    try open.reportChanges(on: options.printsJSON ? .error : .output)
     try sayHeld()
     if let failure { throw failure }
     try requireSubmissions(in: batches)
     guard !options.printsJSON, count > 0 else { return nil }
-    let commands = options.rejudge == nil ? [""] : suites.map { " rejudging --week \($0.week)" }
-    return commands.map { "lab gradebook\($0)\(open.option)" }.joined(separator: ", and: ")
+    return "lab gradebook" + (options.rejudge == nil ? "" : " rejudging \(item.scope.option)") + open.option
   }
 
   private func warnOfUndeclaredCatchUp() throws {

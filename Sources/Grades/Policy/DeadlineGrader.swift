@@ -5,7 +5,7 @@ import Records
 /// Chooses the submission that counts for the stages of one deadline, and computes their points and late penalty.
 struct DeadlineGrader {
   let records: ClassRecords
-  let timeZone: TimeZone
+  let settings: CourseSettings
   let week: CourseWeek
   /// What the week's stages are worth.
   let weekRules: WeekRules
@@ -14,8 +14,11 @@ struct DeadlineGrader {
   let freeDays: Int
   /// The student's submissions for these stages.
   let submissions: [Submission]
+  /// The digests whose results the instructor accepted, whatever a newer toolchain would give.
+  let accepted: Set<String>
 
   private var rules: WeekRules { deadline.rules }
+  private var timeZone: TimeZone { settings.timeZone }
 
   /// The grade for this deadline's stages alone.
   ///
@@ -85,6 +88,9 @@ struct DeadlineGrader {
       best.weakerLater = latest.grade.submission
     }
     best.mayRise = best.grade.state == .graded && all[start...].contains(where: \.grade.isPending)
+    if !best.hasFullPoints || best.grade.parts.contains(where: { $0.kind == .late }) {
+      best.versionDoubts = all[start...].flatMap(\.versionDoubts)
+    }
     let highest = all.filter { $0.grade.doubts.isEmpty }.max { $0.points < $1.points }
     if let highest, best.grade.state == .graded, highest.points > best.points {
       best.better = highest.grade.submission
@@ -153,6 +159,14 @@ struct DeadlineGrader {
             ? "\(outline.id) is catch-up code, which earns no points"
             : "\(outline.id) is catch-up code, so its points are those of an earlier submission")
       }
+    }
+    if !piece.hasFullPoints,
+      let doubt = results.compactMap(\.toolchainFailure).compactMap({
+        VersionDoubt($0, of: submission, records, settings)
+      }).first
+    {
+      piece.grade.notes.append(doubt.note)
+      if !accepted.contains(submission.digest) { piece.versionDoubts = [doubt] }
     }
     let received = deadline.time(of: first)
     if let due = deadline.due, received > due, !deadline.isUncertain(first) {

@@ -11,7 +11,7 @@ struct ManualChanges {
   func apply(to pieces: inout [PartGrade]) {
     for index in pieces.indices where !overrides.isEmpty {
       let own = overrides.filter { $0.scope.applies(to: pieces[index].part) }
-      if let mark = own.last(where: \.kind.isMark) { apply(mark, at: index, to: &pieces) }
+      if let mark = own.last(where: \.kind.decidesMark) { apply(mark, at: index, to: &pieces) }
       if let decision = own.last(where: \.kind.decidesGrade) { apply(decision, at: index, to: &pieces) }
     }
     // For each part with a deduction, the others that the deduction is about too.
@@ -43,15 +43,25 @@ struct ManualChanges {
   private func apply(_ override: Override, at index: Int, to pieces: inout [PartGrade]) {
     var piece = pieces[index]
     let cause = override.reason.isEmpty ? override.who : "\(override.reason) (\(override.who))"
+    // Points that were given out of another maximum keep their proportion.
+    func scaled(_ hundredths: Int) -> Int {
+      guard let before = override.maxPoints, before != piece.part.maxPoints else { return hundredths }
+      piece.grade.notes.append(
+        "\(Decimals.text(hundredths: hundredths)) of \(before) points, scaled to the maximum of \(piece.part.maxPoints)"
+      )
+      return (2 * hundredths * piece.part.maxPoints + before) / (2 * before)
+    }
     switch override.kind {
-    case .mark(let hundredths):
+    case .mark(let given):
+      let hundredths = scaled(given)
       piece.grade.state = .graded
       piece.grade.parts = [
         Grade.Part(
           kind: .mark, words: override.reason.isEmpty ? "marked by \(override.who)" : Text(verbatim: cause),
           hundredths: hundredths, maxHundredths: 100 * piece.part.maxPoints)
       ]
-    case .set(let hundredths):
+    case .set(let given):
+      let hundredths = scaled(given)
       let share = share(of: hundredths, at: index, among: pieces, in: override.scope)
       piece.grade.parts.append(
         Grade.Part(
@@ -61,9 +71,14 @@ struct ManualChanges {
       (piece.grade.state, piece.grade.doubts, piece.grade.untimed, piece.isFixed) = (.graded, [], [], true)
     case .excused:
       (piece.grade.state, piece.grade.doubts, piece.grade.parts, piece.isFixed) = (.excused, [], [], true)
-      piece.grade.notes = ["excused from this work: \(cause)"]
-    case .cleared, .choice: break
+      piece.grade.notes = [
+        override.reason.isEmpty
+          ? "excused from this work in the table of marks (\(override.who))"
+          : "excused from this work: \(cause)"
+      ]
+    case .cleared, .unmarked, .accepted, .choice: break
     }
+    if piece.isFixed { piece.versionDoubts = [] }
     pieces[index] = piece
   }
 
@@ -91,11 +106,4 @@ struct ManualChanges {
     pieces[index].grade.parts.append(
       Grade.Part(kind: .floor, words: "never below 0", hundredths: -pieces[index].points))
   }
-}
-
-extension Override.Kind {
-  /// Whether it sets the grade, excuses the student, or undoes either.
-  package var decidesGrade: Bool { !isMark && !isChoice }
-  package var isMark: Bool { if case .mark = self { true } else { false } }
-  package var isChoice: Bool { if case .choice = self { true } else { false } }
 }

@@ -96,9 +96,9 @@ struct StudentGrader {
     deadline.consider(submissions)
     if let extended { deadline.move(to: extended.date) }
     var piece = DeadlineGrader(
-      records: records, timeZone: timeZone, week: part.week, weekRules: part.weekRules,
-      deadline: deadline, freeDays: freeDays,
-      submissions: submissions
+      records: records, settings: schedule.settings, week: part.week, weekRules: part.weekRules,
+      deadline: deadline, freeDays: min(freeDays, deadline.rules.maxFreeDays ?? .max),
+      submissions: submissions, accepted: overrides.acceptedDigests
     )
     .grade(of: assignment.name, choice: overrides.last(where: \.kind.isChoice), former: former)
     if let (date, cause) = extended {
@@ -118,6 +118,7 @@ struct StudentGrader {
     } else if part.hasUnmatchedFile, !own.submissions.contains(where: { $0.scope.applies(to: piece.part) }) {
       piece.grade.doubts.insert(.unmatchedFile)
     }
+    if !piece.versionDoubts.isEmpty { piece.grade.doubts.insert(.toolchain) }
     if !piece.grade.doubts.isEmpty { piece.grade.state = .held }
     return piece
   }

@@ -25,10 +25,10 @@ extension CourseSettings {
         try reader.read(entry, into: &assignment.rules, timeZone: timeZone)
         if entry.key == .title { warnings += reader.commentWarning(entry) }
         guard entry.key == .weight else { continue }
-        guard list == nil else {
+        if list != nil, let week = weeks.filter({ $0.value.weight != nil }).keys.min() {
           throw reader.error(
             entry.line,
-            "an assignment with stages has no weight of its own. Set the weights of its weeks, or the points of its stages"
+            "\(name) has a weight, and so has \(week). Give weights either to assignments or to weeks, not to both"
           )
         }
         try checkKind(of: assignment.rules.weight, at: entry, reader)
@@ -108,5 +108,6 @@ extension WeekRules {
       week.graceSeconds, week.percentADay, week.maxPenaltyPercent
     )
     (hardStopSeconds, counts, allowsTeams) = (week.hardStopSeconds, week.counts, week.allowsTeams)
+    maxFreeDays = week.maxFreeDays
   }
 }

@@ -32,6 +32,34 @@ extension CourseSettings {
 }
 
 extension SettingsReader {
+  /// The release of each programming language that is listed, by its id.
+  func graderVersions(_ entry: Entry) throws(SettingsError) -> [String: LanguageVersion] {
+    let example = "\(entry.key): {python: 3.11, swift: 6.2}"
+    guard entry.value.mapping != nil else {
+      throw error(entry.line, "write the versions like this: \(example)")
+    }
+    var versions: [String: LanguageVersion] = [:]
+    for (name, line, node) in try pairs(of: entry.value, line: entry.line) {
+      guard let language = ProgrammingLanguages.named(name) else {
+        throw error(
+          line,
+          "lab has no programming language \"\(name)\""
+            + suggestion(name, among: ProgrammingLanguages.all.map(\.id)))
+      }
+      let text = node.scalar?.string ?? ""
+      guard text.wholeMatch(of: /[0-9](\.[0-9]{1,2}){1,2}/) != nil, let version = LanguageVersion(in: text),
+        version >= language.minVersion
+      else {
+        throw error(
+          line,
+          "\"\(text)\" is not a version of \(language.name) from \(language.minVersion) on. Write it like this: \(example)"
+        )
+      }
+      versions[language.id] = version
+    }
+    return versions
+  }
+
   /// The ids in a list of programming languages.
   func programmingLanguages(_ entry: Entry) throws(SettingsError) -> [String] {
     let known = ProgrammingLanguages.all.map(\.id)

@@ -6,18 +6,18 @@ extension CourseSettings {
     case course, time_zone, free_days, weeks
     case title, due, grace, percent_a_day, hard_stop, counts, bonus, seeds, feedback, pictures, teams
     case weight, stages, points, required
-    case assignments, max_penalty, programming_languages
+    case assignments, max_penalty, programming_languages, max_free_days, grader_versions
 
     static let ofWeekAlone: [Key] = [.title, .due, .weight, .stages]
     static let ofStage: [Key] = [.points, .due, .required]
     static let ofWeek: [Key] =
       ofWeekAlone + [
         .grace, .percent_a_day, .max_penalty, .hard_stop, .counts, .bonus, .seeds, .feedback, .pictures,
-        .teams, .programming_languages,
+        .teams, .programming_languages, .max_free_days,
       ]
     static let ofAssignment: [Key] = [
       .stages, .points, .title, .due, .weight, .grace, .percent_a_day, .max_penalty, .hard_stop, .counts,
-      .teams,
+      .teams, .max_free_days,
     ]
     static let ofCourse = allCases.filter { !(ofWeekAlone + ofStage).contains($0) }
   }
@@ -45,6 +45,7 @@ extension CourseSettings {
         course = try reader.text(entry)
         warnings += reader.commentWarning(entry)
       case .free_days: freeDays = try reader.number(entry, in: 0...365)
+      case .grader_versions: graderVersions = try reader.graderVersions(entry)
       case .time_zone, .weeks, .assignments: break
       default: try reader.read(entry, into: &rules, timeZone: timeZone)
       }
@@ -97,13 +98,25 @@ extension CourseSettings {
       stages: Dictionary(uniqueKeysWithValues: course.map { ($0.week, $0.stages.map(\.id)) }))
     let weeks = graded(course)
     try requireLanguage(inEachOf: weeks, SettingsReader(file: file, source: text))
-    guard weeks.contains(where: { rules(of: $0.week).weight != nil }) else { return }
-    guard let shares = CourseTotal(weeks, settings: self).shares else {
+    guard allRules.contains(where: { $0.weight != nil }) else { return }
+    let schedule = Schedule(self, weeks: course)
+    let total = CourseTotal(schedule)
+    let unit = total.weightedItems.contains { $0.kind == .assignment } ? "assignment" : "week"
+    if let bonus = schedule.assignments.first(where: { item in
+      item.maxPoints == 0 && item.rules.weight != nil && assignments.contains { $0.name == item.name }
+    }) {
       throw SettingsError(
-        file: file, line: nil, words: "at least one week with required points needs a weight above 0")
+        file: file, line: nil,
+        words:
+          "\(bonus.name) has only bonus stages, so it cannot have a weight. Remove that, or make a stage required"
+      )
     }
-    if weeks.contains(where: { rules(of: $0.week).weight == nil }) {
-      warnings.append("\(file) has no weight for some weeks. The shares of the total are: \(shares)")
+    guard let shares = total.shares(of: total.weightedItems) else {
+      throw SettingsError(
+        file: file, line: nil, words: "at least one \(unit) with required points needs a weight above 0")
+    }
+    if total.weightedItems.contains(where: { $0.rules.weight == nil }) {
+      warnings.append("\(file) has no weight for some \(unit)s. The shares of the total are: \(shares)")
     }
   }
 

@@ -10,6 +10,9 @@ extension CourseSettings {
     ]
     // An earlier lab refuses this key, so its default is left out.
     lines += rules.policyLines.filter { $0 != "max_penalty: 100%" }
+    if !graderVersions.isEmpty {
+      lines += ["grader_versions:"] + graderVersions.map { "  \($0): \"\($1)\"" }.sorted()
+    }
     if !weeks.isEmpty { lines.append("weeks:") }
     for (week, own) in weeks.sorted(by: { $0.key < $1.key }) {
       var body = own.policyLines.filter { !rules.policyLines.contains($0) }
@@ -77,7 +80,7 @@ extension WeekRules {
       "hard_stop: \(hardStopSeconds.map(duration) ?? "never")", "counts: \(counts.rawValue)",
       "max_penalty: \(Decimals.text(hundredths: Int((maxPenaltyPercent * 100).rounded())))%",
       "teams: \(allowsTeams.yesOrNo)",
-    ]
+    ] + (maxFreeDays.map { ["max_free_days: \($0)"] } ?? [])
   }
 
   fileprivate func stageLines(withDueDates: Bool) -> [String] {

@@ -1,4 +1,5 @@
 import Foundation
+import Runner
 
 /// What an instructor decides about a course. Read from `course.yaml`.
 public struct CourseSettings: Sendable, Equatable {
@@ -15,6 +16,8 @@ public struct CourseSettings: Sendable, Equatable {
   public var weeks: [String: WeekRules] = [:]
   /// The assignments that the file names. Stages that are in none of them have one per week and deadline.
   public var assignments: [AssignmentRules] = []
+  /// The releases that submissions are graded with, by the id of the programming language.
+  public var graderVersions: [String: LanguageVersion] = [:]
   /// What the file says that may not be what its author meant, each with its line.
   public var warnings: [String] = []
 
@@ -37,6 +40,8 @@ public struct WeekRules: Sendable, Equatable {
   public var percentADay = 0.0
   /// The largest share of the earned points that lateness can cost, in percent.
   public var maxPenaltyPercent: Double = 100
+  /// How many of a student's free days one assignment may use; nil for all.
+  public var maxFreeDays: Int?
   /// How long after the due date a submission still counts; none if it always does.
   public var hardStopSeconds: Int?
   /// Which of several submissions counts.
@@ -52,7 +57,7 @@ public struct WeekRules: Sendable, Equatable {
   public var allowsTeams = false
   /// The ids of the programming languages that are accepted; nil for all.
   public var programmingLanguages: [String]?
-  /// The week's share of the total, relative to the other weeks.
+  /// Its share of the total, relative to the other weeks or assignments.
   public var weight: Weight?
   /// What differs from the suite, by stage id.
   public var stages: [String: StageRules] = [:]

@@ -98,9 +98,18 @@ package struct SettingsReader {
     var entries: [Entry] = []
     for (name, line, value) in try pairs(of: node, line: line) {
       guard let key = known.first(where: { $0.rawValue == name }) else {
-        if known == CourseSettings.Key.ofAssignment, CourseSettings.Key(rawValue: name) != nil {
+        if name == CourseSettings.Key.free_days.rawValue {
           throw error(
-            line, "\"\(name)\" cannot differ between assignments. Set it for the course, a week or a stage")
+            line,
+            "\"\(name)\" is the number for the whole course, so it belongs at the top level. To limit how many of them "
+              + "an assignment may use, write: max_free_days: \(value.scalar?.string.prefix(20) ?? "1")")
+        }
+        if known == CourseSettings.Key.ofAssignment, let key = CourseSettings.Key(rawValue: name),
+          key != .required
+        {
+          let place =
+            CourseSettings.Key.ofWeek.contains(key) ? "at the top level, or under a week" : "at the top level"
+          throw error(line, "\"\(name)\" cannot differ between assignments. Set it \(place)")
         }
         if ["points", "required"].contains(name) {
           throw error(line, "\"\(name)\" belongs in a stage, under a week's \"stages:\"")
@@ -135,8 +144,10 @@ package struct SettingsReader {
     case .feedback: rules.feedback = try choice(entry)
     case .pictures: rules.showsPictures = try yesOrNo(entry)
     case .programming_languages: rules.programmingLanguages = try programmingLanguages(entry)
+    case .max_free_days: rules.maxFreeDays = try number(entry, in: 0...365)
     case .weight: rules.weight = try weight(entry)
-    case .course, .time_zone, .free_days, .weeks, .stages, .points, .required, .assignments: break
+    case .course, .time_zone, .free_days, .weeks, .stages, .points, .required, .assignments, .grader_versions:
+      break
     }
   }
 
@@ -150,7 +161,7 @@ package struct SettingsReader {
   func number(_ entry: Entry, in range: ClosedRange<Int>) throws(SettingsError) -> Int {
     let text = try text(entry)
     let days =
-      entry.key == .free_days
+      [.free_days, .max_free_days].contains(entry.key)
       ? TypedDuration.seconds(text).flatMap { $0 % 86_400 == 0 ? $0 / 86_400 : nil } : nil
     guard let number = Int(text) ?? days, range.contains(number) else {
       throw error(

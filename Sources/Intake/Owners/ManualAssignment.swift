@@ -21,22 +21,52 @@ public struct ManualAssignment {
 
   /// Assigns a file in each week of an assignment. A file that was deleted may be held in only some of them.
   ///
-  /// - Returns: How many files were assigned.
+  /// - Returns: How many held or graded files were assigned.
   public static func assign(
-    _ path: String, _ assignment: FileAssignment, in suites: [Suite], options: IntakeOptions, reason: String,
-    _ gradebook: Gradebook
-  ) throws -> Int {
-    let weeks = suites.map { ManualAssignment(gradebook, suite: $0, options: options) }
+    _ path: String, _ assignment: FileAssignment, in weeks: [ManualAssignment], reason: String
+  )
+    throws -> Int
+  {
     let holding = try weeks.filter { try !$0.holds(at: path, assignment).isEmpty }
     let chosen = FileManager.default.fileExists(atPath: path) || holding.isEmpty ? weeks : holding
     return try chosen.map { try $0.assign(path, assignment, reason: reason) }.max() ?? 0
+  }
+
+  /// Whether any file at or below a path is held.
+  public func hasHolds(below path: String) throws -> Bool {
+    try !holds(at: path, FileAssignment(students: [])).isEmpty
+  }
+
+  /// The paths of the files in a folder that count for a student.
+  public func gradedFiles(in folder: String) throws -> [String] {
+    let counting = Set(try gradebook.submissions(week: scope.week).map(\.id))
+    return try files(below: folder).filter {
+      try recordedSubmissions(of: $0).contains(where: counting.contains)
+    }
+    .map(\.path)
+  }
+
+  /// Takes back the decisions to ignore the file at a path, or the files in a folder.
+  ///
+  /// - Returns: How many files were ignored.
+  public func stopIgnoring(_ path: String, reason: String) throws -> Int {
+    let decisions = try gradebook.assignments(in: scope)
+    let keys = Set(try ([file(at: path)] + files(below: path)).map(\.key)).filter {
+      decisions[$0]?.students == []
+    }
+    for key in keys.sorted() { try gradebook.stopIgnoring(key, in: scope, reason: reason) }
+    return keys.count
+  }
+
+  private func files(below folder: String) throws -> [FoundFile] {
+    try FoundFile.all(in: [folder], labels: labels).filter { $0.path != folder }
   }
 
   /// Assigns the file at `path`. If the file was recorded for other students, it is withdrawn from them.
   ///
   /// A held file can be ignored after it has been deleted, and ignoring a folder ignores all held files in it.
   ///
-  /// - Returns: How many files were assigned.
+  /// - Returns: How many held or graded files were assigned.
   public func assign(_ path: String, _ assignment: FileAssignment, reason: String) throws -> Int {
     let absolute = path.absolutePath
     let held = try holds(at: path, assignment)
@@ -53,10 +83,10 @@ public struct ManualAssignment {
       return held.count
     }
     let file = try file(at: path)
+    let submissions = try recordedSubmissions(of: file)
     try gradebook.assign(
-      assignment, toFile: file.key, at: absolute, submissions: recordedSubmissions(of: file),
-      in: scope, reason: reason)
-    return 1
+      assignment, toFile: file.key, at: absolute, submissions: submissions, in: scope, reason: reason)
+    return held.isEmpty && submissions.isEmpty ? 0 : 1
   }
 
   private func holds(at path: String, _ assignment: FileAssignment) throws -> [Hold] {
@@ -74,7 +104,7 @@ public struct ManualAssignment {
     if [.moodle, .brightspace].contains(inFolder.name.platform?.kind) { return inFolder }
     let isInOwnFolder =
       try gradebook.holds().contains { $0.file == inFolder.key }
-      || gradebook.assignments(week: scope.week)[inFolder.key] != nil
+      || gradebook.assignments(in: scope)[inFolder.key] != nil
       || !gradebook.submissions(from: inFolder.source, in: scope).isEmpty
     return isInOwnFolder ? inFolder : FoundFile(path, labels: labels)
   }

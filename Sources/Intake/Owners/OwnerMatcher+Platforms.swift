@@ -25,10 +25,30 @@ extension OwnerMatcher {
       // Canvas names a group's file after the group, with the id of one member.
       return .uncertain(
         reason:
-          "it may be the file of a group \"\(name)\" with \(student.label), and the roster has no team column",
+          "it may be the file of a group \"\(name)\" with \(student.label), who has no team in this assignment. "
+          + "Add the teams with: lab gradebook roster TABLE --assignment NAME",
         candidates: [])
     }
     return .known([student], basis)
+  }
+
+  /// The students with the Canvas ids that their files revealed, which Canvas's import needs to tell namesakes apart.
+  func students(_ students: [Student], withCanvasIDsFrom files: [(FoundFile, Student, Ownership.Basis)])
+    -> [Student]
+  {
+    var users: [String: String] = [:]
+    for (file, student, basis) in files {
+      guard case .canvas(let name, let user, _, _, _) = file.name.platform else { continue }
+      let isNamed = (directory.students(named: name) + directory.students(namedLike: name)).contains(student)
+      if isNamed, basis == .hand || student.otherIDs[.canvas] == nil { users[student.id] = user }
+    }
+    let taken = Set(users.values)
+    return students.map { student in
+      var student = student
+      student.otherIDs[.canvas] =
+        users[student.id] ?? student.otherIDs[.canvas].flatMap { taken.contains($0) ? nil : $0 }
+      return student
+    }
   }
 
   /// The number alone proves nothing: in a group's folder it is the group's id, and the roster's may be from another assignment.
@@ -55,6 +75,24 @@ extension OwnerMatcher {
       if let owner = owner(withUsername: ending) { return owner }
       let team = directory.team(ending)
       if !team.isEmpty { return owner(named: [], team: team, like: []) }
+    }
+    return nil
+  }
+
+  /// A username is a part of its own, or the first word of one: "alee Anna Lee".
+  func brightspaceOwner(names: [String]) -> Ownership? {
+    if let owner = names.lazy.compactMap(owner(withUsername:)).first { return owner }
+    for name in names where directory.students(named: name).isEmpty && directory.team(name).isEmpty {
+      let words = name.split(separator: " ").map(String.init)
+      guard words.count > 1, let owner = owner(withUsername: words[0]), let student = owner.students.only
+      else { continue }
+      let named = directory.students(named: words.dropFirst().joined(separator: " "))
+      // In "Anna Smith", the first word is a given name, even if it is the login of Anna Lee.
+      if named.contains(student) || (named.isEmpty && words.count > 2)
+        || (named.isEmpty && words[0].contains(where: \.isNumber))
+      {
+        return owner
+      }
     }
     return nil
   }

@@ -57,6 +57,13 @@ struct OwnerMatcher {
       return .known(assignment.students.map { directory.students(.id, $0).first ?? Student(id: $0) }, .hand)
     }
     if let submitters = file.gradescope?.students, !submitters.isEmpty { return owners(among: submitters) }
+    guard !file.name.isAnonymous else {
+      return .uncertain(
+        reason:
+          "Canvas hid its student, because the assignment is graded anonymously. Turn that off, or post the grades, "
+          + "and download the submissions again",
+        candidates: [])
+    }
     guard !isOpenEnrollment else { return .known([Student(id: file.name.studentID)], .fileName) }
     for id in file.name.ids {
       if let student = (directory.students(.id, id) + directory.students(.email, id)).uniqued().only {
@@ -77,7 +84,7 @@ struct OwnerMatcher {
       if let student = directory.students(.id, file.name.studentID).only { return .known([student], .id) }
       return moodleOwner(name: name, participant: participant)
     case .blackboard(let text, _): return blackboardOwner(titleAndUser: text)
-    case .brightspace(_, let names, _): return names.lazy.compactMap(owner(withUsername:)).first
+    case .brightspace(_, let names, _): return brightspaceOwner(names: names)
     case nil: break
     }
     for id in file.name.ids {
@@ -157,10 +164,14 @@ struct OwnerMatcher {
         reason: "no student has the username in its name. Add a roster with a column \"Username\"",
         candidates: [])
     case .brightspace(_, let names, _):
+      let named = names.flatMap(directory.students(named:))
+      // The roster may not have the username that stands before a name.
+      let afterUsername = names.map { $0.split(separator: " ").dropFirst() }.filter { $0.count > 1 }
+        .flatMap { directory.students(named: $0.joined(separator: " ")) }
       return owner(
-        named: names.flatMap(directory.students(named:)).uniqued(),
+        named: named.uniqued(),
         team: names.lazy.map(directory.team).first { !$0.isEmpty } ?? [],
-        like: names.flatMap(directory.students(namedLike:)))
+        like: names.flatMap(directory.students(namedLike:)) + afterUsername)
     case nil:
       let mentions = NameMentions(in: file.name.stem, directory)
       let named = (mentions.byLogin.isEmpty ? mentions.byName : mentions.byLogin).uniqued()

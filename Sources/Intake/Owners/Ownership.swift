@@ -14,6 +14,7 @@ enum Ownership {
     case team
     case formerTeam = "its team when it was graded"
     case name
+    case author = "the author in the archive"
     /// There is no roster.
     case fileName = "file name"
   }

@@ -1,24 +1,26 @@
 import Platform
 import Records
 
-/// Keeps each file with the team that it had when it was first taken in, whatever later rosters say.
+/// Keeps each file with the team that it had when it was first taken in, until the instructor names other teams for its assignment.
 struct RecordedTeams {
   private let gradebook: Gradebook
   private let scope: Scope
-  /// Whether the instructor asked for today's teams.
-  private let isUpdating: Bool
-  /// The ids of each file's owners, by its name and digest.
-  private var teams: [[String]: [String]]
-  /// The files whose team is not today's.
+  /// The last change that named teams for the assignment.
+  private let lastNaming: Int64?
+  /// The record of each file, by its name and digest.
+  private var files: [[String]: SubmittedFile]
+  /// The files whose team is not the assignment's.
   private var kept: [String] = []
 
-  init(_ gradebook: Gradebook, scope: Scope, isUpdating: Bool) throws {
+  init(_ gradebook: Gradebook, scope: Scope, lastNaming: Int64?) throws {
     self.gradebook = gradebook
     self.scope = scope
-    self.isUpdating = isUpdating
-    let files = try gradebook.submittedFiles(week: scope.week).filter { $0.scope.overlaps(scope) }
-    teams = Dictionary(files.map { ([$0.source, $0.digest], $0.students) }) { $1 }
+    self.lastNaming = lastNaming
+    let all = try gradebook.submittedFiles(week: scope.week).filter { $0.scope.overlaps(scope) }
+    files = Dictionary(all.map { ([$0.source, $0.digest], $0) }) { $1 }
   }
+
+  private func isOutdated(_ file: SubmittedFile) -> Bool { file.lastChange < lastNaming ?? .min }
 
   var remarks: [String] {
     guard !kept.isEmpty else { return [] }
@@ -28,12 +30,12 @@ struct RecordedTeams {
     ]
   }
 
-  /// The owners of a file, given those that today's roster would give it.
+  /// The owners of a file, given those that the assignment's teams would give it.
   mutating func owners(of file: FoundFile, digest: String?, today: Ownership, _ directory: StudentDirectory)
     -> Ownership
   {
-    guard !isUpdating, let digest, let team = teams[[file.source, digest]],
-      Set(team) != Set(today.students.map(\.id))
+    guard let digest, let recorded = files[[file.source, digest]], case let team = recorded.students,
+      Set(team) != Set(today.students.map(\.id)), !isOutdated(recorded) || today.students.isEmpty
     else { return today }
     switch today {
     case .ignored, .known(_, .hand): return today
@@ -47,14 +49,16 @@ struct RecordedTeams {
   mutating func record(_ owners: [Student], of file: FoundFile, digest: String, basis: Ownership.Basis) throws
   {
     let record = SubmittedFile(scope: scope, source: file.source, digest: digest, students: owners.map(\.id))
-    let former = teams[[file.source, digest]]
-    guard former == nil || (former != record.students && (isUpdating || basis == .hand)) else { return }
-    let withdrawn = try Set(former ?? []).subtracting(record.students).sorted().flatMap { student in
+    let former = files[[file.source, digest]]
+    guard former.map({ $0.students != record.students && (isOutdated($0) || basis == .hand) }) ?? true else {
+      return
+    }
+    let withdrawn = try Set(former?.students ?? []).subtracting(record.students).sorted().flatMap { student in
       try gradebook.submissions(week: scope.week, student: student).filter {
         $0.digest == digest && $0.source == file.source && $0.scope.overlaps(scope)
       }
     }
     try gradebook.record(record, withdrawing: withdrawn)
-    teams[[file.source, digest]] = record.students
+    files[[file.source, digest]] = record
   }
 }

@@ -13,7 +13,7 @@ public struct Roster: Sendable, Equatable {
   public private(set) var hasTimes = false
   private var name = "the roster"
   /// Whether it has a team column, so that an empty cell there means "no team".
-  private var hasTeams: Bool = false
+  package private(set) var hasTeams: Bool = false
 
   /// Why a roster cannot be used. Says where, and what to do.
   public struct Trouble: Error, Sendable, Equatable, CustomStringConvertible {
@@ -94,16 +94,21 @@ public struct Roster: Sendable, Equatable {
 
   /// Adds the students to a gradebook. Nobody leaves the class, and an empty cell erases nothing but a team.
   ///
-  /// - Parameter option: What commands need to find the gradebook, after a space.
+  /// - Parameters:
+  ///   - option: What commands need to find the gradebook, after a space.
+  ///   - skippingTeams: The ids of the rows whose team cell is not applied.
   /// - Returns: What the instructor should know, a line each.
-  public func enrol(in gradebook: Gradebook, option: String = "") throws -> [String] {
+  public func enrol(in gradebook: Gradebook, option: String = "", skippingTeams: Set<String> = []) throws
+    -> [String]
+  {
     let removed = try gradebook.removedStudents()
     let known = StudentDirectory(try gradebook.students() + removed)
     let removedIDs = Set(removed.map(\.id))
     var merged: [Student] = []
     var (new, renamed, stillRemoved): ([Student], [String], [String]) = ([], [], [])
-    var moved: [String] = []
-    for student in students {
+    for var student in students {
+      let appliesTeam = hasTeams && !skippingTeams.contains(student.id)
+      if !appliesTeam { student.team = "" }
       guard let before = known.student(sameAs: student) else {
         new.append(student)
         continue
@@ -122,10 +127,7 @@ public struct Roster: Sendable, Equatable {
         renamed.append("\(before.label) → \(student.name)")
       }
       var updated = before.updated(from: student)
-      if hasTeams { updated.team = student.team }
-      if !before.team.isEmpty, updated.team != before.team {
-        moved.append("\(before.id) \(before.team) → \(updated.team.isEmpty ? "no team" : updated.team)")
-      }
+      if appliesTeam { updated.team = student.team }
       merged.append(updated)
     }
     try requireNoCorrectedIDs(among: new, besides: merged, known, option: option)
@@ -138,15 +140,19 @@ public struct Roster: Sendable, Equatable {
       )
     }
     if !renamed.isEmpty { lines.append("\(name): names that changed: \(renamed.abbreviated())") }
-    if !moved.isEmpty {
-      lines.append("\(name): teams that changed, for later submissions: \(moved.abbreviated(to: 20))")
-    }
     if !stillRemoved.isEmpty {
       lines.append(
         "\(name): removed earlier, and still not in the class: \(stillRemoved.abbreviated()). To "
           + "restore a student: lab gradebook remove STUDENT --undo --reason \"…\"")
     }
     return lines
+  }
+
+  /// The team in each row, by the id that its student has in the class.
+  package func teams(among known: [Student]) -> [String: String] {
+    let directory = StudentDirectory(known)
+    return Dictionary(students.compactMap { row in directory.student(sameAs: row).map { ($0.id, row.team) } })
+    { $1 }
   }
 
   /// Throws if a new id has the e-mail address of a student whom this roster does not list otherwise.

@@ -70,7 +70,7 @@ package struct StudentDirectory {
   package func students(numbered id: String) -> [Student] { students(.number, Self.withoutZeros(id)) }
 
   /// The members of the team of this name.
-  func team(_ name: String) -> [Student] { students(.team, Self.words(of: name).joined()) }
+  package func team(_ name: String) -> [Student] { students(.team, Self.words(of: name).joined()) }
 
   /// The one student that a row of another roster describes.
   func student(sameAs other: Student) -> Student? {

@@ -20,6 +20,10 @@ package struct StudentTable {
   /// The headers of columns that mean nothing to `lab`.
   var ignoredHeaders: [String] { ignoredColumns.map { Self.trimmed(header.cells[$0]) } }
   private var ignoredColumns: [Int] = []
+  /// The cells under `ignoredHeaders` in Canvas's row "Points Possible"; none without that row.
+  private(set) var pointsPossible: [String] = []
+  /// Whether it is an export of Canvas's gradebook.
+  var isFromCanvas: Bool { columns[.canvasID] != nil }
   /// The header of the column of submission times, if there is one.
   private(set) var timeHeader: String?
   let epoch: WorkbookEpoch
@@ -67,6 +71,9 @@ package struct StudentTable {
     var skipped: [String] = []
     for row in table.rows[(headerIndex + 1)...] {
       if isNotStudent(row) {
+        if row.cells.contains(where: { TableColumn.normalized($0) == "pointspossible" }) {
+          pointsPossible = ignoredColumns.map { cell(at: $0, in: row) }
+        }
         skipped.append("\(row.line) (\(row.cells.map(Self.trimmed).first { !$0.isEmpty }?.prefix(30) ?? ""))")
       } else {
         entries.append(try entry(row))

@@ -109,10 +109,12 @@ public struct AttemptEnd: Sendable, Equatable, Codable {
   public var remarks: [String]
   public var buildMilliseconds: Int
   public var wallMilliseconds: Int
+  /// Set if the outcome may depend on the version of the compiler or interpreter.
+  public var toolchainFailure: ToolchainFailure?
 
   private enum CodingKeys: String, CodingKey {
     case englishMessage = "message"
-    case outcome, messageTemplate, remarks, buildMilliseconds, wallMilliseconds
+    case outcome, messageTemplate, remarks, buildMilliseconds, wallMilliseconds, toolchainFailure
   }
 
   public init(

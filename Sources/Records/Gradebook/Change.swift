@@ -7,6 +7,7 @@ public struct Change: Sendable, Equatable {
     case settings, documented
     case removed, assigned, held, resolved, corrected
     case overridden, accommodated, renamed, withdrawn
+    case teamed = "team"
     /// The effect of other changes on a grade.
     case grade
   }

@@ -26,6 +26,8 @@ public struct ClassRecords: Sendable {
     public var isSandboxed: Bool
     /// The ids of the stages that the attempt was limited to.
     public var onlyStages: [String]?
+    /// Set if the outcome may depend on the version of the compiler or interpreter.
+    public var toolchainFailure: ToolchainFailure?
 
     package init(
       identity: String, outcome: String, message: Text?, stages: [StageOutline],
@@ -56,6 +58,8 @@ public struct ClassRecords: Sendable {
   public var holds: [Hold] = []
   /// The stages for which a submission's code was provided, by its digest.
   public var catchUpStages: [String: Set<String>] = [:]
+  /// The versions of the compiler or interpreter that students packed some files with, by their digest.
+  public var sourceVersions: [String: [String]] = [:]
 
   public init() {}
 }
@@ -63,8 +67,8 @@ public struct ClassRecords: Sendable {
 extension Gradebook {
   /// Reads what the points of the class are computed from.
   ///
-  /// - Parameter rejudging: one that is to be taken for applied, to see what would come of it.
-  public func classRecords(assuming rejudging: Rejudging? = nil) throws -> ClassRecords {
+  /// - Parameter rejudgings: Those to treat as applied, to see what they would change.
+  public func classRecords(assuming rejudgings: [Rejudging] = []) throws -> ClassRecords {
     var records = ClassRecords()
     records.students = try students()
     records.extensions = try extensions()
@@ -75,9 +79,12 @@ extension Gradebook {
       let sql = "SELECT * FROM correctedSubmission ORDER BY receivedMilliseconds, id"
       records.submissions = try Row.fetchAll(database, sql: sql).map(Submission.init)
       records.catchUpStages = try CatchUpMarker.all(in: database)
+      for row in try Row.fetchAll(database, sql: "SELECT digest, version FROM sourceVersion") {
+        records.sourceVersions[row[0], default: []].append(row[1])
+      }
       records.results = try results(
         "SELECT id FROM countingAttempt \(CountingAttempt.newestFirst)", [], in: database)
-      if let rejudging {
+      for rejudging in rejudgings {
         let newer = try results(
           """
           SELECT MAX(attempt.id) FROM attempt JOIN attemptEnd ON attemptEnd.attempt = attempt.id
@@ -113,18 +120,20 @@ extension Gradebook {
     let rows = try Row.fetchAll(
       database,
       sql: """
-        SELECT id, identity, week, digest, outcome, message, messageTemplate, stages, remarks, isSandboxed, onlyStages
+        SELECT id, identity, week, digest, outcome, message, messageTemplate, stages, remarks, isSandboxed, onlyStages,
+          toolchainFailure
         FROM attempt JOIN attemptEnd ON attempt = id WHERE id IN (\(attempts))
         """, arguments: arguments)
     var results: [ClassRecords.Work: [ClassRecords.Result]] = [:]
     let byID = Dictionary(rows.map { ($0["id"] as Int64, $0) }) { $1 }
     for row in try Int64.fetchAll(database, sql: attempts, arguments: arguments).compactMap({ byID[$0] }) {
-      let result = ClassRecords.Result(
+      var result = ClassRecords.Result(
         identity: row["identity"], outcome: row["outcome"], message: row.storedMessage,
         stages: outlines[row["stages"]] ?? [],
         pointsByStage: points[row["id"]] ?? [:],
         remarks: row["remarks"] == "[]" ? [] : try decoded([String].self, row["remarks"]),
         isSandboxed: row["isSandboxed"], onlyStages: Scope.stages(in: row["onlyStages"]))
+      result.toolchainFailure = row.toolchainFailure
       results[ClassRecords.Work(week: row["week"], digest: row["digest"]), default: []].append(result)
     }
     return results

@@ -205,13 +205,13 @@ extension Gradebook {
     try database.execute(
       sql: """
         INSERT INTO attemptEnd (attempt, outcome, message, messageTemplate, remarks, buildMilliseconds,
-          wallMilliseconds, finishedMilliseconds)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+          wallMilliseconds, finishedMilliseconds, toolchainFailure)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
         """,
       arguments: [
         attempt, end.outcome, end.englishMessage, end.messageTemplate,
         String(decoding: try JSONEncoder.sorted.encode(end.remarks), as: UTF8.self), end.buildMilliseconds,
-        end.wallMilliseconds, finishedMilliseconds,
+        end.wallMilliseconds, finishedMilliseconds, try end.toolchainFailure.map { try Self.json($0) },
       ])
     let graded = try self.attempt(attempt, in: database)
     try log(
@@ -240,10 +240,11 @@ extension Gradebook {
       labVersion: row["labVersion"], labKitVersion: row["labKitVersion"],
       stages: try decoded([StageOutline].self, row["stagesText"]), settings: row["settingsText"],
       reason: row["reason"], rejudging: row["rejudging"])
-    let end = AttemptEnd(
+    var end = AttemptEnd(
       outcome: row["outcome"], message: row.storedMessage,
       remarks: try decoded([String].self, row["remarks"]),
       buildMilliseconds: row["buildMilliseconds"], wallMilliseconds: row["wallMilliseconds"])
+    end.toolchainFailure = row.toolchainFailure
     return FinishedAttempt(
       identity: row["identity"], attempt: attempt, who: row["who"],
       startedMilliseconds: row["startedMilliseconds"], finishedMilliseconds: row["finishedMilliseconds"],

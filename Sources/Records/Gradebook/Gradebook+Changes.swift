@@ -96,7 +96,7 @@ extension Gradebook {
   /// The extensions and their revocations, the oldest first.
   public func extensions() throws -> [Extension] {
     try read { database in
-      let ids = try IDHistory(in: database)
+      let (ids, names) = (try IDHistory(in: database), try IDHistory.ofAssignments(in: database))
       return try Row.fetchAll(
         database,
         sql: """
@@ -106,7 +106,7 @@ extension Gradebook {
           """
       ).map {
         Extension(
-          student: ids.student(of: $0), scope: Scope($0), dueMilliseconds: $0["dueMilliseconds"],
+          student: ids.student(of: $0), scope: names.scope(of: $0), dueMilliseconds: $0["dueMilliseconds"],
           seconds: $0["seconds"], reason: $0["reason"], who: $0["who"])
       }
     }
@@ -115,7 +115,7 @@ extension Gradebook {
   /// All adjustments, the oldest first.
   public func adjustments() throws -> [Adjustment] {
     try read { database in
-      let ids = try IDHistory(in: database)
+      let (ids, names) = (try IDHistory(in: database), try IDHistory.ofAssignments(in: database))
       return try Row.fetchAll(
         database,
         sql: """
@@ -124,7 +124,8 @@ extension Gradebook {
           """
       ).map {
         Adjustment(
-          student: ids.student(of: $0), scope: Scope($0), hundredths: $0["hundredths"], reason: $0["reason"],
+          student: ids.student(of: $0), scope: names.scope(of: $0), hundredths: $0["hundredths"],
+          reason: $0["reason"],
           who: $0["who"], milliseconds: $0["milliseconds"])
       }
     }

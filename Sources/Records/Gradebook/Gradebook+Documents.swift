@@ -30,6 +30,11 @@ extension Gradebook {
         """)
   }
 
+  /// Every settings file that was ever used.
+  public func allSettings() throws -> [String] {
+    try read { try String.fetchAll($0, sql: "SELECT text FROM document WHERE kind = 'settings'") }
+  }
+
   /// Records that other settings are in use.
   public func useSettings(_ text: String) throws {
     try write { database in

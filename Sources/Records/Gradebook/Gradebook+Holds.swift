@@ -42,80 +42,29 @@ extension Gradebook {
     }
   }
 
-  /// Names the owners of a file. Their grades stay held until the next intake reads it.
+  /// Holds a student's accepted files again.
   ///
-  /// - Parameter submissions: The ids of the recorded submissions that came from this file. They are withdrawn from
-  ///   students who are not its owners.
-  public func assign(
-    _ assignment: FileAssignment, toFile file: String, at path: String, submissions: [Int64], in scope: Scope,
-    reason: String
-  ) throws {
+  /// - Returns: How many holds there were.
+  public func restoreAcceptedHolds(student: String, in scope: Scope) throws -> Int {
     try write { database in
-      let owners = assignment.students.isEmpty ? "nobody" : assignment.students.joined(separator: ", ")
-      let change = try log(
-        .assigned, student: assignment.students.first, in: scope,
-        "\(file) belongs to \(owners)" + (assignment.folder.map { "; \($0) in it is graded" } ?? ""),
-        reason: reason, in: database)
-      try database.execute(
-        sql: "INSERT INTO fileAssignment (change, week, file, students, folder) VALUES (?, ?, ?, ?, ?)",
-        arguments: [change, scope.week, file, Self.json(assignment.students), assignment.folder])
-      for id in submissions {
-        let student = try String.fetchOne(
-          database, sql: "SELECT student FROM submission WHERE id = ?", arguments: [id])
-        try database.execute(
-          sql: "INSERT INTO withdrawal (change, submission, isWithdrawn) VALUES (?, ?, ?)",
-          arguments: [change, id, !assignment.students.contains(student ?? "")])
-      }
-      for (id, hold) in try holds(.open, in: database)
-      where hold.scope.overlaps(scope) && (hold.file == file || hold.path == path) {
-        try end(id, hold, isAccepted: false, reason: reason, in: database)
-      }
-      guard !assignment.students.isEmpty else { return }
-      try insert(
-        Hold(
-          scope: scope, file: file, path: path, kind: .assigned,
-          reason: "it was assigned by hand and is not graded yet",
-          students: assignment.students), in: database)
+      let own = Set(try holds(.accepted, in: database).map(\.hold))
+        .subtracting(try holds(.open, in: database).map(\.hold))
+        .filter { $0.scope.overlaps(scope) && $0.students.contains(student) }
+      for hold in own { try insert(hold, in: database) }
+      return own.count
     }
   }
 
-  /// The ids and digests of the submissions that came from a file of this name, withdrawn ones included.
-  public func submissions(from source: String, in scope: Scope) throws -> [(id: Int64, digest: String)] {
-    try read { database in
-      try Row.fetchAll(
-        database, sql: "SELECT * FROM submission WHERE week = ? AND source = ?",
-        arguments: [scope.week, source]
-      ).filter { Scope($0).overlaps(scope) }.map { ($0["id"], $0["digest"]) }
-    }
-  }
-
-  /// The decisions that apply in a week, by file.
-  public func assignments(week: String) throws -> [String: FileAssignment] {
-    try read { database in
-      let ids = try IDHistory(in: database)
-      let rows = try Row.fetchAll(
-        database, sql: "SELECT * FROM fileAssignment WHERE week = ? ORDER BY id", arguments: [week])
-      return Dictionary(
-        try rows.map { row in
-          (
-            row["file"],
-            FileAssignment(students: try students(of: row, ids), folder: row["folder"])
-          )
-        }
-      ) { $1 }
-    }
-  }
-
-  private func students(of row: Row, _ ids: IDHistory) throws -> [String] {
+  func students(of row: Row, _ ids: IDHistory) throws -> [String] {
     try decoded([String].self, row["students"]).map { ids.current($0, asOf: row["change"]) }
   }
 
-  private enum HoldState: String {
+  enum HoldState: String {
     case open = "id NOT IN (SELECT hold FROM holdEnd)"
     case accepted = "id IN (SELECT hold FROM holdEnd WHERE isAccepted)"
   }
 
-  private func holds(_ state: HoldState, in database: Database) throws -> [(id: Int64, hold: Hold)] {
+  func holds(_ state: HoldState, in database: Database) throws -> [(id: Int64, hold: Hold)] {
     let ids = try IDHistory(in: database)
     return try Row.fetchAll(database, sql: "SELECT * FROM hold WHERE \(state.rawValue) ORDER BY id").map {
       row in
@@ -129,7 +78,7 @@ extension Gradebook {
     }
   }
 
-  private func insert(_ hold: Hold, in database: Database) throws {
+  func insert(_ hold: Hold, in database: Database) throws {
     let change = try log(
       .held, student: hold.students.first, in: hold.scope, "\(hold.file): \(hold.reason)", in: database)
     try database.execute(
@@ -143,8 +92,7 @@ extension Gradebook {
       ] + hold.scope.columns)
   }
 
-  private func end(_ id: Int64, _ hold: Hold, isAccepted: Bool, reason: String, in database: Database) throws
-  {
+  func end(_ id: Int64, _ hold: Hold, isAccepted: Bool, reason: String, in database: Database) throws {
     let change = try log(
       .resolved, student: hold.students.first, in: hold.scope,
       "\(hold.file) is \(isAccepted ? "accepted as it is" : "no longer held")", reason: reason, in: database)

@@ -4,10 +4,22 @@ import GRDB
 struct IDHistory {
   private let changes: [(change: Int64, old: String, new: String)]
 
-  init(in database: Database) throws {
-    changes = try Row.fetchAll(database, sql: "SELECT change, old, new FROM idChange ORDER BY change").map {
+  init(in database: Database, table: String = "idChange") throws {
+    changes = try Row.fetchAll(database, sql: "SELECT change, old, new FROM \(table) ORDER BY change").map {
       ($0[0], $0[1], $0[2])
     }
+  }
+
+  /// The changes of the names of marked assignments, which work in the same way.
+  static func ofAssignments(in database: Database) throws -> IDHistory {
+    try IDHistory(in: database, table: "nameChange")
+  }
+
+  /// The scope of a row, with today's name if it is a marked assignment's.
+  func scope(of row: Row) -> Scope {
+    let scope = Scope(row)
+    let name = current(scope.week, asOf: row["change"])
+    return name == scope.week ? scope : Scope(week: name, assignment: name)
   }
 
   /// Today's id of the student who had `id` at the time of a change.
@@ -44,6 +56,17 @@ extension Gradebook {
           INSERT INTO withdrawal (change, submission, isWithdrawn)
           SELECT :change, id, 1 FROM correctedSubmission WHERE student = :old;
           """, arguments: ["change": change, "old": old.id, "new": new.id])
+    }
+  }
+
+  /// Gives all records of a marked assignment to another name.
+  public func renameAssignment(_ old: String, to new: String, reason: String) throws {
+    try write { database in
+      let change = try log(
+        .renamed, student: nil, in: Scope(week: new, assignment: new), "the name was \(old)", reason: reason,
+        in: database)
+      try database.execute(
+        sql: "INSERT INTO nameChange (change, old, new) VALUES (?, ?, ?)", arguments: [change, old, new])
     }
   }
 

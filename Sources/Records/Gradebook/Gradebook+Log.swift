@@ -16,11 +16,15 @@ extension Gradebook {
   static func changes(where condition: String, _ arguments: StatementArguments, in database: Database) throws
     -> [Change]
   {
-    let ids = try IDHistory(in: database)
+    let (ids, names) = (try IDHistory(in: database), try IDHistory.ofAssignments(in: database))
     return try Row.fetchAll(database, sql: "SELECT * FROM change WHERE " + condition, arguments: arguments)
       .map { row in
         var change = Change(row)
         change.student = change.student.map { ids.current($0, asOf: change.id) }
+        if let name = change.assignment, name == change.week {
+          change.assignment = names.current(name, asOf: change.id)
+          change.week = change.assignment
+        }
         return change
       }
   }

@@ -17,14 +17,20 @@ extension Gradebook {
     }
     guard let (attempt, submissions) = found else { return nil }
     let files = try files(of: attempt.attempt.digest)
+    let versions = try read {
+      try String.fetchAll(
+        $0, sql: "SELECT version FROM sourceVersion WHERE digest = ?", arguments: [attempt.attempt.digest])
+    }
     return AttemptFile(
       attempt: attempt,
       submissions: submissions.map {
-        NewSubmission(
+        var new = NewSubmission(
           student: $0.student, week: $0.week, digest: $0.digest, files: files,
           receivedMilliseconds: $0.receivedMilliseconds, dropped: $0.dropped, source: $0.source,
           timeSource: $0.timeSource == .unrecorded ? nil : $0.timeSource, assignment: $0.scope.assignment,
           stages: $0.scope.stages)
+        new.sourceVersions = versions.isEmpty ? nil : versions
+        return new
       })
   }
 
@@ -54,6 +60,7 @@ extension Gradebook {
       var seen: Set<[String]> = []
       for var submission in file.submissions {
         submission.student = try Self.localID(for: submission.student, in: database)
+        try Self.recordVersions(of: submission, in: database)
         let cameBefore = !seen.insert([submission.student] + (submission.stages ?? [])).inserted
         if try Self.holds(submission, in: database) { continue }
         if try !cameBefore && mergeTime(of: submission, in: database) { continue }

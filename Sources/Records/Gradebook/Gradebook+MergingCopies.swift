@@ -101,7 +101,7 @@ extension Gradebook {
           COALESCE(adjustment.stages, extension.stages) AS stages FROM change
         LEFT JOIN adjustment ON adjustment.change = change.id LEFT JOIN extension ON extension.change = change.id
         WHERE action IN ('adjusted', 'extended', 'assigned', 'removed', 'applied', 'dropped', 'overridden', 'accommodated',
-            'renamed')
+            'renamed', 'team')
           OR change.id IN (SELECT change FROM timeCorrection WHERE timeSource = 'instructor')
           OR change.id IN (SELECT change FROM holdEnd WHERE isAccepted)
         ORDER BY change.id

@@ -12,6 +12,10 @@ public struct Override: Sendable, Equatable {
     case cleared
     /// The points for work that a person marks.
     case mark(hundredths: Int)
+    /// Takes back a mark.
+    case unmarked
+    /// Files whose result stands although a newer toolchain might run them; nil takes that back for all files.
+    case accepted(digest: String?)
     /// The submission that counts; nil leaves that to the settings again.
     case choice(digest: String?)
   }
@@ -26,6 +30,10 @@ public struct Override: Sendable, Equatable {
   public var reason: String
   /// Who decided it.
   public var who: String
+  /// What the points are out of, in an assignment that a person marks.
+  public var maxPoints: Int?
+  /// Whether it is a row of a table of marks.
+  public var isImported: Bool = false
 
   /// Creates an override that is not recorded yet.
   public init(student: String, scope: Scope, kind: Kind, reason: String, who: String = "") {
@@ -49,10 +57,13 @@ extension Gradebook {
           reason: override.reason, in: database)
         try database.execute(
           sql: """
-            INSERT INTO override (change, student, kind, hundredths, digest, week, assignment, stages)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+            INSERT INTO override (change, student, kind, hundredths, digest, maxPoints, isImported, week, assignment, stages)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
-          arguments: [change, override.student, stored.name, stored.hundredths, stored.digest]
+          arguments: [
+            change, override.student, stored.name, stored.hundredths, stored.digest, override.maxPoints,
+            override.isImported,
+          ]
             + override.scope.columns)
       }
     }
@@ -61,16 +72,19 @@ extension Gradebook {
   /// All overrides, the oldest first.
   public func overrides() throws -> [Override] {
     try read { database in
-      let ids = try IDHistory(in: database)
+      let (ids, names) = (try IDHistory(in: database), try IDHistory.ofAssignments(in: database))
       return try Row.fetchAll(
         database,
         sql:
           "SELECT override.*, reason, who FROM override JOIN change ON change.id = change ORDER BY override.id"
       ).map { row in
         guard let kind = Override.Kind(row) else { throw GradebookError.damaged(file: file) }
-        return Override(
-          student: ids.student(of: row), scope: Scope(row), kind: kind, reason: row["reason"], who: row["who"]
+        var override = Override(
+          student: ids.student(of: row), scope: names.scope(of: row), kind: kind, reason: row["reason"],
+          who: row["who"]
         )
+        (override.maxPoints, override.isImported) = (row["maxPoints"], row["isImported"])
+        return override
       }
     }
   }
@@ -83,6 +97,8 @@ extension Override.Kind {
     case ("mark", let hundredths?): self = .mark(hundredths: hundredths)
     case ("excused", _): self = .excused
     case ("cleared", _): self = .cleared
+    case ("unmarked", _): self = .unmarked
+    case ("accepted", _): self = .accepted(digest: row["digest"])
     case ("choice", _): self = .choice(digest: row["digest"])
     default: return nil
     }
@@ -94,6 +110,8 @@ extension Override.Kind {
     case .mark(let hundredths): ("mark", hundredths, nil)
     case .excused: ("excused", nil, nil)
     case .cleared: ("cleared", nil, nil)
+    case .unmarked: ("unmarked", nil, nil)
+    case .accepted(let digest): ("accepted", nil, digest)
     case .choice(let digest): ("choice", nil, digest)
     }
   }
@@ -104,6 +122,9 @@ extension Override.Kind {
     case .mark(let hundredths): "marked with \(Decimals.text(hundredths: hundredths))"
     case .excused: "excused"
     case .cleared: "no longer set or excused"
+    case .unmarked: "the mark is taken back"
+    case .accepted(let digest?): "the result of the digest \(digest.prefix(12)) is accepted as it is"
+    case .accepted(nil): "no result is accepted as it is"
     case .choice(let digest?): "the submission with the digest \(digest.prefix(12)) counts"
     case .choice(nil): "the settings choose the submission again"
     }

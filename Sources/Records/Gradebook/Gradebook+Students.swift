@@ -69,6 +69,21 @@ extension Gradebook {
   /// The students who were removed by a command, by identifier.
   public func removedStudents() throws -> [Student] { try read(entries).filter(\.isRemoved).map(\.student) }
 
+  /// The ids of the students with a submission, a mark or another change of points from before a time.
+  public func students(withWorkBefore milliseconds: Int) throws -> Set<String> {
+    try read { database in
+      let ids = try IDHistory(in: database)
+      let rows = try Row.fetchAll(
+        database,
+        sql: """
+          SELECT student, MAX(id) AS change FROM change WHERE action IN ('overridden', 'adjusted') AND milliseconds < :time
+          GROUP BY student
+          UNION SELECT student, :now FROM correctedSubmission WHERE receivedMilliseconds < :time
+          """, arguments: ["time": milliseconds, "now": Int64.max])
+      return Set(rows.map(ids.student))
+    }
+  }
+
   private func entries(in database: Database) throws -> [StudentEntry] {
     try Row.fetchAll(database, sql: "SELECT * FROM student ORDER BY id").map { row in
       let student = Student(

@@ -19,6 +19,20 @@ extension Gradebook {
     return try receive(later, in: database)
   }
 
+  /// Records the versions that a submission was packed with, also if its files are known.
+  public func recordVersions(of new: NewSubmission) throws {
+    guard new.sourceVersions != nil else { return }
+    try write(isDurable: false) { try Self.recordVersions(of: new, in: $0) }
+  }
+
+  static func recordVersions(of new: NewSubmission, in database: Database) throws {
+    for version in new.sourceVersions ?? [] {
+      try database.execute(
+        sql: "INSERT OR IGNORE INTO sourceVersion (digest, version) VALUES (?, ?)",
+        arguments: [new.digest, version])
+    }
+  }
+
   /// Whether the student handed in these very files at this very time.
   static func holds(_ new: NewSubmission, in database: Database) throws -> Bool {
     let sql = """

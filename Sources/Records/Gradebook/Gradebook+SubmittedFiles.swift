@@ -10,6 +10,8 @@ public struct SubmittedFile: Sendable, Equatable {
   public var digest: String
   /// The ids of its owners, sorted.
   public var students: [String]
+  /// The newest change in the log when its owners were recorded.
+  public internal(set) var lastChange: Int64 = .max
 
   /// Creates a file that is not recorded yet.
   public init(scope: Scope, source: String, digest: String, students: [String]) {
@@ -32,11 +34,13 @@ extension Gradebook {
             (SELECT MAX(id) FROM submittedFile WHERE week = ? GROUP BY stages, source, digest) ORDER BY id
           """, arguments: [week]
       ).map { row in
-        SubmittedFile(
+        var file = SubmittedFile(
           scope: Scope(row), source: row["source"], digest: row["digest"],
           students: try decoded([String].self, row["students"]).map {
             ids.current($0, asOf: row["lastChange"])
           })
+        file.lastChange = row["lastChange"]
+        return file
       }
     }
   }

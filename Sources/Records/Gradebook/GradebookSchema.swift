@@ -46,6 +46,7 @@ enum GradebookSchema {
           ALTER TABLE hold ADD COLUMN hasSeveralCopies INTEGER;
           """)
     }
+    migrator.registerMigration("gradebook 7", migrate: addTeams)
     return migrator
   }
 

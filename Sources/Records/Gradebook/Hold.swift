@@ -8,6 +8,8 @@ public struct Hold: Sendable, Hashable {
     case order
     /// What is in it, or which part of it is the work.
     case content
+    /// Which assignment it is for: it says that it is for another one.
+    case assignment
     /// Nothing any more: it was assigned by hand, and `lab grade` has not read it since.
     case assigned
   }
@@ -54,6 +56,8 @@ public struct FileAssignment: Sendable, Equatable {
   public var students: [String]
   /// The folder or archive inside it that is graded, if it has several copies of the week.
   public var folder: String?
+  /// Whether it was made for another assignment of the week, so that it says only whose the file is.
+  public internal(set) var isForOtherWork: Bool = false
 
   /// Creates a decision that is not recorded yet.
   public init(students: [String], folder: String? = nil) {

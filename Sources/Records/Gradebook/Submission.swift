@@ -19,6 +19,8 @@ public struct NewSubmission: Sendable, Equatable, Codable {
   public var assignment: String?
   /// That assignment's stages in this week.
   public var stages: [String]?
+  /// The versions of the compiler or interpreter that the files were packed with, if any is known.
+  public var sourceVersions: [String]?
 
   /// What it was submitted for.
   public var scope: Scope { Scope(week: week, assignment: assignment, stages: stages) }

@@ -9,10 +9,16 @@ import Runner
 struct ChangeReport {
   /// A line per student. Those who lost points are last, where the instructor sees them.
   private(set) var lines: [String] = []
+  /// A line per student whose total only gained a first grade.
+  let newTotals: [String]
   private(set) var log: [(student: String, scope: Scope, words: String, cause: String)] = []
 
   /// - Parameter option: What commands need to find the gradebook.
   init(_ changes: GradeChanges, cause: (String, [GradeChanges.Entry]) -> String, now: Date, option: String) {
+    newTotals = changes.newTotals.map { student, total, first in
+      "  \(Screen.pad(verbatim: student, 16)) total \(total.old.lastKnown) → \(total.new), with "
+        + first.map { "\($0.new) in \($0.name)" }.joined(separator: ", ")
+    }
     let drops = changes.students.filter { $0.entries.contains(where: \.isDrop) }
     for (row, entries) in changes.students.filter({ !$0.entries.contains(where: \.isDrop) }) + drops {
       let id = row.student.id

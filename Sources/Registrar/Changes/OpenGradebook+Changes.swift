@@ -18,7 +18,7 @@ extension OpenGradebook {
     try report.get()
   }
 
-  func reportChanges(on stream: Screen.Stream) throws {
+  package func reportChanges(on stream: Screen.Stream) throws {
     try reportChanges { Screen.say(verbatim: Screen.harmless($0).replacing("\n", with: " "), on: stream) }
   }
 
@@ -41,11 +41,13 @@ extension OpenGradebook {
       formerNames: former?.columns.map(\.name) ?? [])
     let edit = SettingsChange(from: former, to: current, overrides: records.overrides)
     let report = ChangeReport(changes, cause: edit.cause, now: now, option: option)
-    if !changes.students.isEmpty || (text != nil && former?.settings != current.settings) {
+    if !changes.students.isEmpty || !changes.newTotals.isEmpty
+      || (text != nil && former?.settings != current.settings)
+    {
       show(
-        "\(SettingsFile.name) has changed, and with it the grades of \(changes.students.count.counted("student"))."
+        "\(SettingsFile.name) has changed, and with it the grades of \((changes.students.count + changes.newTotals.count).counted("student"))."
       )
-      for line in edit.lines + report.lines + [""] { show(line) }
+      for line in edit.lines + report.newTotals + report.lines + [""] { show(line) }
     }
     try ifWritable {
       try gradebook.useSettings(settings.text)
@@ -59,6 +61,9 @@ extension OpenGradebook {
     let changes = GradeChanges(grades, unlisted: unlistedWeeks(beside: grades, records), since: last.grades)
     let report = ChangeReport(
       changes, cause: ChangeCauses(last.changes ?? []).cause, now: grades.now, option: option)
+    if !report.newTotals.isEmpty {
+      for line in ["", "Totals with new grades:"] + report.newTotals { show(line) }
+    }
     if !changes.students.isEmpty {
       for line in ["", "Grades changed for \(changes.students.count.counted("student")):"] + report.lines {
         show(line)
@@ -75,7 +80,7 @@ extension OpenGradebook {
       records.submissions.map(\.week) + records.adjustments.map(\.scope.week)
         + records.overrides.map(\.scope.week)
     )
-    .subtracting(grades.columns.map(\.name))
+    .subtracting(grades.schedule.weeks.map(\.name))
     return suites.filter { used.contains($0.week) }.map { suite in
       let schedule = Schedule(grades.settings, unlisted: suite.week, among: [CourseWeek(suite)])
       return ClassGrades(records, settings: schedule.settings, weeks: schedule.course, now: grades.now)

@@ -15,19 +15,16 @@ struct SettingsChange {
     decisions = Dictionary(grouping: overrides.filter(\.kind.decidesGrade), by: \.student)
   }
 
-  /// The maximums that changed, and the marks that exceed theirs now.
+  /// The maximums that changed.
   var lines: [String] {
-    current.columns.enumerated().flatMap { index, week -> [String] in
-      let before = former?.columns.first { $0.name == week.name }?.maxPoints ?? 0
-      guard before != week.maxPoints else { return [] }
-      let above = current.rows.filter {
-        week.kind == .marked && $0.cells[index].hundredths ?? 0 > 100 * week.maxPoints
-      }
-      .map(\.student.id)
-      return ["  \(week.name) has \(week.maxPoints) points; before: \(before)"]
-        + (above.isEmpty
-          ? []
-          : ["  Marks are not scaled. Above the maximum of \(week.name) now: \(above.abbreviated(to: 20))"])
+    let earlier = former.map { $0.schedule.weeks + $0.schedule.assignments } ?? []
+    return current.columns.compactMap { item in
+      let before = earlier.first { $0.name == item.name }?.maxPoints ?? 0
+      guard before != item.maxPoints else { return nil }
+      let hasMarks = item.kind == .marked && current.rows.contains { $0.grade(in: item).state == .graded }
+      return "  \(item.name) has \(item.maxPoints) points; before: \(before)"
+        + (hasMarks
+          ? ". Its marks are scaled. If they were out of \(item.maxPoints) all along, import them again" : "")
     }
   }
 

@@ -46,6 +46,7 @@ extension Decision {
     let schedule = schedule
     let before = Dictionary(grouping: try gradebook.extensions(), by: \.student)
     let words = due.map { "due \(TimeWords.text($0, in: timeZone))" } ?? "due with the class"
+    var changed: Set<String> = []
     for scope in scopes {
       let new = students.map(\.id).filter { id in
         assignments.filter { $0.overlaps(scope) }.contains { assignment in
@@ -57,6 +58,7 @@ extension Decision {
           }
         }
       }
+      changed.formUnion(new)
       try gradebook.extend(
         new, in: scope, dueMilliseconds: due?.milliseconds, seconds: seconds, words: words, reason: reason)
     }
@@ -75,7 +77,9 @@ extension Decision {
     let kept =
       "These have an accommodation or keep their own, longer extension: \(longer.sorted().abbreviated(to: 20))"
     let advice = due == nil ? "" : ". To shorten an extension, take it back first with \"none\"."
-    return try lines + (longer.isEmpty ? [] : [kept + advice]) + (due == nil ? [] : teamAdvice()) + status()
+    let none = unchanged(due == nil && changed.isEmpty ? students.map(\.id) : [], "they have no extension")
+    return try none + lines + (longer.isEmpty ? [] : [kept + advice]) + (due == nil ? [] : teamAdvice())
+      + status()
   }
 
   /// An extension is personal, so one file can get different grades.
@@ -83,10 +87,11 @@ extension Decision {
     guard students.count == 1, schedule.assignments(in: item).contains(where: \.rules.allowsTeams) else {
       return []
     }
-    let student = students[0]
+    let last = schedule.assignments(in: item).last ?? item
+    let all = try ClassTeams(gradebook).students(gradebook.students(), in: last)
+    guard let student = all.first(where: { $0.id == students[0].id }) else { return [] }
     let files = try item.weeks.flatMap(gradebook.submittedFiles).filter { item.overlaps($0.scope) }
-    let team =
-      TeamName.mayMeanNone(student.team) ? [] : try open.students("team:" + student.team).map(\.id).sorted()
+    let team = StudentDirectory(all).team(student.team).map(\.id).sorted()
     let members = files.last { $0.students.contains(student.id) }?.students ?? team
     let others = members.filter { $0 != student.id }
     guard !others.isEmpty else { return [] }

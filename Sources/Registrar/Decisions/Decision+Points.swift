@@ -48,7 +48,12 @@ extension Decision {
 
   /// Undoes `set`, or else `excuse`. A decision of the other kind stays.
   package func undo(isExcuse: Bool) throws -> [String] {
-    try record(skipping: isExcuse ? "they are not excused" : "the grade is not set") { student, current in
+    let hint =
+      item.kind == .marked
+      ? ". To take back an imported mark: lab gradebook unmark \(students.count == 1 ? subject.asShellWord : "STUDENT") \(item.name)\(open.option) --reason \"…\""
+      : ""
+    return try record(skipping: isExcuse ? "they are not excused" : "the grade is not set" + hint) {
+      student, current in
       let parts = zip(item.parts, current).filter { _, decision in
         if case .set = decision?.kind { !isExcuse } else { isExcuse && decision?.kind == .excused }
       }
@@ -57,9 +62,24 @@ extension Decision {
     }
   }
 
+  /// Takes back what was imported from a table of marks.
+  package func unmark() throws -> [String] {
+    try open.requireMarked(item)
+    let all = Dictionary(
+      grouping: try gradebook.overrides().filter { item.overlaps($0.scope) }, by: \.student)
+    let new = students.flatMap { student -> [Override] in
+      let own = all[student.id] ?? []
+      let kinds: [Override.Kind] =
+        (own.lastImported == nil ? [] : [.unmarked]) + (own.isExcusedByTable ? [.cleared] : [])
+      return kinds.map { Override(student: student.id, scope: item.scope, kind: $0, reason: reason) }
+    }
+    return try record(new, skipping: "they have no mark")
+  }
+
   private func decideGrade(_ kind: Override.Kind) throws -> [String] {
     try record(skipping: "this is decided already") { student, current in
-      let new = Override(student: student, scope: item.scope, kind: kind, reason: reason)
+      var new = Override(student: student, scope: item.scope, kind: kind, reason: reason)
+      if case .set = kind, item.kind == .marked { new.maxPoints = item.maxPoints }
       return current.allSatisfy { $0?.says(theSameAs: new) == true } ? [] : [new]
     }
   }
@@ -73,6 +93,10 @@ extension Decision {
       decide(
         student.id, item.parts.map { part in overrides[student.id]?.last { $0.scope.applies(to: part) } })
     }
+    return try record(new, skipping: words)
+  }
+
+  private func record(_ new: [Override], skipping words: String) throws -> [String] {
     try gradebook.record(new)
     let recorded = Set(new.map(\.student))
     return try unchanged(students.map(\.id).filter { !recorded.contains($0) }, words)
@@ -83,6 +107,6 @@ extension Decision {
 
 extension Override {
   func says(theSameAs other: Override) -> Bool {
-    scope == other.scope && kind == other.kind && reason == other.reason
+    scope == other.scope && kind == other.kind && reason == other.reason && maxPoints == other.maxPoints
   }
 }

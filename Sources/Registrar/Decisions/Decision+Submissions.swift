@@ -30,13 +30,15 @@ extension Decision {
       }
     }
     let earlier = try gradebook.overrides().filter { $0.student == student.id && $0.kind.isChoice }
-    try gradebook.record(
-      new.filter { new in
-        item.parts.filter(new.scope.applies).contains { part in
-          earlier.last { $0.scope.applies(to: part) }?.kind ?? .choice(digest: nil) != new.kind
-        }
-      })
-    return try status()
+    new = new.filter { new in
+      item.parts.filter(new.scope.applies).contains { part in
+        earlier.last { $0.scope.applies(to: part) }?.kind ?? .choice(digest: nil) != new.kind
+      }
+    }
+    try gradebook.record(new)
+    return try unchanged(
+      new.isEmpty ? [student.id] : [], word == nil ? "no submission was chosen" : "it is chosen already")
+      + status()
   }
 
   /// Sets the time of a submission: the one that is named, or else the one that is held, or else the newest.
@@ -64,14 +66,36 @@ extension Decision {
     return try [words] + status()
   }
 
-  /// Accepts that the student's held files cannot be read.
+  /// Accepts that the student's held files cannot be read, or fail with the grader's toolchain.
   package func acceptHolds() throws -> [String] {
-    let count = try item.submissionScopes.reduce(0) {
+    var count = try item.submissionScopes.reduce(0) {
       $0 + (try gradebook.acceptHolds(student: student.id, in: $1, reason: reason))
     }
+    let failed = Set(
+      try rows().flatMap { $0.pieces(of: item) }.flatMap(\.versionDoubts).map(\.submission.digest))
+    try gradebook.record(
+      failed.sorted().map {
+        Override(student: student.id, scope: item.scope, kind: .accepted(digest: $0), reason: reason)
+      })
+    count += failed.count
     let none =
       "No file of \(student.id) is held because of its content. List the held files with: lab gradebook held\(open.option)"
     return try (count == 0 ? [none] : []) + status()
+  }
+
+  /// Holds the files again that were accepted.
+  package func restoreHolds() throws -> [String] {
+    let count = try item.submissionScopes.reduce(0) {
+      $0 + (try gradebook.restoreAcceptedHolds(student: student.id, in: $1))
+    }
+    let accepted = try gradebook.overrides().filter { $0.student == student.id && item.overlaps($0.scope) }
+      .acceptedDigests
+    if !accepted.isEmpty {
+      try gradebook.record([
+        Override(student: student.id, scope: item.scope, kind: .accepted(digest: nil), reason: reason)
+      ])
+    }
+    return try unchanged(count + accepted.count == 0 ? [student.id] : [], "no file is accepted") + status()
   }
 
   /// A file with several weeks is recorded as a submission per week.

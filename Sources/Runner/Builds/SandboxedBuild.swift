@@ -95,6 +95,8 @@ public struct BuiltProgram: Sendable {
   public let forbiddenUses: [ForbiddenUse]
   /// Likely mistakes that the build found.
   var warnings: [Text] = []
+  /// The uses of newer features that build, but fail at run time on an older interpreter.
+  public internal(set) var versionNeeds: [VersionNeed] = []
 
   public init(path: String, forbiddenUses: [ForbiddenUse]) {
     self.path = path

@@ -8,6 +8,8 @@ public struct BuildFailure: Error, Sendable, TextConvertible {
   public let errors: [Text]
   /// What the compiler printed; nil if there was nothing to compile.
   let logFile: String?
+  /// The newer features that the code is known to use; nil if the failure cannot depend on the language's version.
+  public internal(set) var versionNeeds: [VersionNeed]?
 
   /// Where there is more to read.
   public var whereToLook: Text? { logFile.map { "The whole log is in \($0)" } }

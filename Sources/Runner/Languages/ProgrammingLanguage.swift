@@ -17,6 +17,10 @@ public protocol ProgrammingLanguage: Sendable {
   var isInterpreted: Bool { get }
   /// What messages call the handler of timers, and a collection whose order differs between processes.
   var terms: (timerHandler: String, unorderedCollection: Text) { get }
+  /// The oldest release that `lab` works with.
+  var minVersion: LanguageVersion { get }
+  /// How the user makes `lab` use another installation, as the end of a sentence.
+  var toolsSelection: String { get }
 
   /// The compiler or interpreter on this machine. Throws if there is none.
   func tools() throws -> LanguageTools
@@ -28,6 +32,10 @@ public protocol ProgrammingLanguage: Sendable {
   ///
   /// - Throws: A `BuildFailure` if the code does not build.
   func build(_ job: BuildJob) throws -> BuiltProgram
+  /// The uses of features that are newer than `minVersion`, as far as `lab` knows them. It runs no code, and needs no build.
+  ///
+  /// - Parameter paths: The user's own source files, by their paths in a week's `folder`.
+  func versionNeeds(ofFiles paths: [String], in folder: URL) throws -> [VersionNeed]
 
   /// How to start a built program.
   func launch(_ program: String, isSandboxed: Bool, usesRandomHashing: Bool) throws -> ProgramLaunch
@@ -71,6 +79,8 @@ public struct LanguageTools: Sendable {
   /// The folder that it is installed in.
   public let root: URL
 
+  /// Its release of the language.
+  public var release: LanguageVersion? { LanguageVersion(in: version) }
   /// Differs between any two installations.
   public var identity: String { "\(version) \(root.path)" }
 }

@@ -26,7 +26,9 @@ enum Advice {
       Next: lab replay --step shows a run in which the situation never arose; lab hint \(stage) gives a \
       hint.
       """
-    case .notExercised, .undecided:
+    case .undecided:
+      "Next: lab test \(failure.scenario.id), with new seeds. The checker could not decide this run, so it is neither a pass nor a failure."
+    case .notExercised:
       """
       Next: lab test, because another scenario may show why the situation never arose; lab hint \
       \(stage) gives a hint.

@@ -20,6 +20,8 @@ package struct TestRun {
   package var soakDuration: Duration?
   /// How much work to spend on shrinking a failure.
   package var shrinkEffort: Shrinker.Effort = .standard
+  /// Checks the code against the grader's release of its language, if the course states that.
+  package var versionCheck: VersionCheck?
 
   /// What the student's optimised code may use per scenario.
   private static let processorBudget = Duration.seconds(60)
@@ -63,7 +65,7 @@ package struct TestRun {
       if let place = failure.whereToLook { screen.say("\n\(place)") }
       return report
     }
-    let warnings = WeekBuild.warnings(of: program)
+    let warnings = WeekBuild.warnings(of: program) + (versionCheck?.warnings() ?? [])
     for warning in warnings { screen.warn(warning) }
 
     // A process per node takes about twelve times as long.

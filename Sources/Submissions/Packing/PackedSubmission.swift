@@ -1,5 +1,6 @@
 import Foundation
 import Platform
+import Records
 import Runner
 
 /// What a student hands in: the sources that are graded, what the student says of them, and a list of both.
@@ -32,20 +33,29 @@ public struct PackedSubmission: Sendable {
     /// That of the graded sources.
     let digest: String
     let files: [File]
+    // The keys of `SubmissionLabel`.
+    let assignment: String?
+    let stages: [String]?
+    let author: String?
+    let toolchain: String?
   }
 
-  /// - Parameter submitted: The week's folder, read by the grader's own rules.
-  public init(_ submitted: SubmittedFiles, of suite: Suite) throws {
+  /// - Parameters:
+  ///   - submitted: The week's folder, read by the grader's own rules.
+  ///   - assignment: What it is packed for, if that is not the whole week.
+  public init(_ submitted: SubmittedFiles, of suite: Suite, for assignment: Scope? = nil) throws {
     sources = try GradedSources(submitted, for: suite)
     let files = sources.files.sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
     let manifest = Manifest(
       week: suite.week, digest: sources.digest,
       files: files.map {
         Manifest.File(path: $0.key, bytes: $0.value.count, sha256: SHA256.hexadecimal($0.value))
-      })
+      }, assignment: assignment?.assignment, stages: assignment?.stages, author: sources.label.author,
+      toolchain: try? sources.language.tools().version)
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    entries.append(("\(suite.week)/manifest.json", try encoder.encode(manifest) + Data("\n".utf8)))
+    entries.append(
+      ("\(suite.week)/\(SubmissionLabel.fileName)", try encoder.encode(manifest) + Data("\n".utf8)))
     if let form = submitted.files[SubmissionForm.fileName] {
       entries.append(("\(suite.week)/\(SubmissionForm.fileName)", form))
     }

@@ -6,6 +6,8 @@ public struct SubmissionForm: Sendable, Equatable {
   public static let fileName = "SUBMISSION.md"
 
   public enum Question: String, Sendable, CaseIterable {
+    /// Never required.
+    case author
     case collaborators, tools, hours, difficulties
     /// Asked only in a course with teams, and never required.
     case team
@@ -13,6 +15,8 @@ public struct SubmissionForm: Sendable, Equatable {
     /// Its heading.
     public func title(_ language: CourseLanguage) -> String {
       switch (self, language) {
+      case (.author, .english): "Student id"
+      case (.author, .korean): "학번"
       case (.collaborators, .english): "Collaborators"
       case (.tools, .english): "Tools used"
       case (.hours, .english): "Hours"
@@ -32,6 +36,8 @@ public struct SubmissionForm: Sendable, Equatable {
       case (.hours, .english) where isAnswered:
         "This is an estimate from your test runs. Correct it if it is wrong."
       case (.hours, .korean) where isAnswered: "lab이 실행 기록으로 어림한 시간입니다. 실제와 다르면 고칩니다."
+      case (.author, .english): "Your id in this class. With it, your file is yours whatever it is called."
+      case (.author, .korean): "이 수업에서 쓰는 학번을 적습니다. 파일 이름이 바뀌어도 누구의 제출물인지 알 수 있습니다."
       case (.collaborators, .english): "Whom did you discuss your solution with? \"Nobody\" is an answer."
       case (.tools, .english):
         "AI assistants, sites, books, other people's code: what for? \"None\" is an answer."
@@ -57,7 +63,7 @@ public struct SubmissionForm: Sendable, Equatable {
 
   /// The required questions without an answer.
   public var open: [Question] {
-    Question.allCases.filter { $0 != .team && $0 != .difficulties && answers[$0] == nil }
+    Question.allCases.filter { ![.author, .team, .difficulties].contains($0) && answers[$0] == nil }
   }
 
   /// The number in the answer on hours, if it has one.

@@ -496,7 +496,8 @@ final class BankClients {
     do { history = try TransactionHistory(transactions) } catch {
       throw LabError("the clients' transaction history is invalid: \(error)")
     }
-    guard case .violated(let found) = ListAppendIsolation(level).check(history) else { return }
+    let verdict = ListAppendIsolation(level).check(history)
+    guard case .violated(let found) = verdict else { return try trial.demand(verdict) }
     // The checker numbers transactions; pictures show whose request it was.
     let names = Dictionary(uniqueKeysWithValues: wishes.enumerated().map { ("T\($0)", $1.name) })
     let own: Requirement = level == .serializable ? .bankSerializability : .bankSnapshotIsolation

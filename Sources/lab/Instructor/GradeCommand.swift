@@ -15,9 +15,9 @@ struct GradeCommand: ParsableCommand {
     commandName: "grade",
     abstract: "Grade submissions: one folder, archive or git bundle per student.",
     discussion: """
-      lab grade submissions/ --week week1 --roster class.csv --dry-run
-      lab grade submissions/ --week week1 --roster class.csv
-      lab grade submissions/ --assignment hw3
+      lab grade submissions/ --assignment hw1 --roster class.csv --dry-run
+      lab grade submissions/ --assignment hw1 --roster class.csv
+      lab grade submissions/ --week week1
       lab grade submissions/ --week week1 --rejudge "1C.votes was too strict"
       lab grade submissions/ --week week1 --shard 3/16 --results results/
       lab grade submissions/ --week week1 --on slurm --partition short
@@ -56,8 +56,10 @@ struct GradeCommand: ParsableCommand {
   var times: String?
   @Flag(help: "Use file modification times as submission times, even if they look like download times.")
   var fileTimes = false
-  @Flag(help: "Give files that were graded before to today's teams. By default, a file keeps its team.")
+  @Flag(help: "Replace the assignment's teams with the roster's, also for files that were graded before.")
   var updateTeams: Bool = false
+  @Flag(help: "Let --times or --received make code later that is recorded with an earlier time.")
+  var correctTimes: Bool = false
   @Flag(help: "Show each file's student and time. Nothing is built or recorded.") var dryRun = false
   @Option(help: "The number of submissions to grade in parallel. By default, one per core.") var jobs: Int?
   @Option(help: "Run only this many seeds per scenario. By default, as many as lab test runs.")
@@ -174,7 +176,9 @@ struct GradeCommand: ParsableCommand {
   private func options() throws -> GradingOptions {
     var options = GradingOptions()
     (options.paths, options.rosters, options.received, options.times) = (paths, roster, received, times)
-    (options.trustsFileTimes, options.updatesTeams) = (fileTimes, updateTeams)
+    (options.trustsFileTimes, options.updatesTeams, options.correctsTimes) = (
+      fileTimes, updateTeams, correctTimes
+    )
     (options.jobs, options.seeds, options.rejudge, options.results) = (jobs, seeds, rejudge, results)
     if let shard { options.isInShard = shard.holds }
     (options.printsJSON, options.recordsPartialResults) = (json, partial)

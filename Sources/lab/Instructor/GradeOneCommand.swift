@@ -39,7 +39,8 @@ struct GradeOneCommand: ParsableCommand {
     let grader = SubmissionGrader(bench: bench, terms: terms)
     let attempt = try terms.attempt(at: digest)
     while true {
-      switch try open.gradebook.begin(attempt) {
+      let isRegrade = try terms.failedWithOlderTools(digest, in: open.gradebook)
+      switch try open.gradebook.begin(attempt, isRegrade: isRegrade) {
       case .begun(let begun): return try grader.grade(begun, at: digest, in: open.gradebook)
       case .finishedBefore: return
       // Another command is at the same files. Its points hold, or what it leaves undone is taken over.

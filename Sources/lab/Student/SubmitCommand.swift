@@ -17,7 +17,8 @@ struct SubmitCommand: ParsableCommand {
       with whom and with what you worked. Nothing is sent anywhere: you hand the file in yourself.
 
       With the name of an assignment, as lab status shows it, the file has that name and contains every week that the \
-      assignment has stages of.
+      assignment has stages of. The file records that assignment, your student id if SUBMISSION.md has it, and the \
+      version of your compiler or interpreter.
       """)
 
   @Argument(help: "The week, assignment or project. By default, the one whose folder you are in.") var week:
@@ -38,7 +39,7 @@ struct SubmitCommand: ParsableCommand {
     let form = FormCheck(
       course: course, work: name, asksForTeam: (item?.rules ?? settings.settings.rules(of: name)).allowsTeams)
     // Every week is tried, so that the student sees all that is missing at once.
-    let results = suites.map { suite in Result { try pack(suite, in: course, form) } }
+    let results = suites.map { suite in Result { try pack(suite, for: item, in: course, form) } }
     let problems = results.compactMap {
       if case .failure(let error as UsageError) = $0 { error.text } else { nil }
     }
@@ -48,16 +49,20 @@ struct SubmitCommand: ParsableCommand {
     do { try PackedSubmission.archive(of: packed).write(to: archive, options: .atomic) } catch {
       throw CourseError.notWritable(path: archive.path, reason: Text(verbatim: error.localizedDescription))
     }
+    func versions(of suite: Suite) -> VersionCheck {
+      VersionCheck(suite, in: course, graderVersions: settings.settings.graderVersions)
+    }
     for (suite, packed) in zip(suites, packed) {
       if suites.count > 1 { Screen.say("\n" + Screen.paint(Text(verbatim: suite.week + "/"), .bold)) }
       for line in try Self.lines(packed, suite, in: course.folder(of: suite)) { Screen.say(line) }
-      if check { try checkArchive(archive, packed.sources.digest, suite, course) }
+      if check { try checkArchive(archive, packed.sources.digest, suite, course, versions(of: suite)) }
     }
     if let item { Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))") }
     Screen.say("\nHand in this file: \(archive.path)")
     if !check { Screen.say("To see that it builds for the grader, too: lab submit \(name) --check") }
     for (suite, packed) in zip(suites, packed) where !isProject {
       settings.warnUnlessAccepted(suite.written(in: packed.sources.language))
+      for warning in versions(of: suite).warnings() { Screen.warn(warning) }
       let provided = packed.sources.providedStages.filter { item?.stages.contains($0) ?? true }
       if !provided.isEmpty {
         Screen.warn(
@@ -96,13 +101,15 @@ struct SubmitCommand: ParsableCommand {
     return item
   }
 
-  private func pack(_ suite: Suite, in course: Course, _ form: FormCheck) throws -> PackedSubmission {
+  private func pack(_ suite: Suite, for item: GradeItem?, in course: Course, _ form: FormCheck) throws
+    -> PackedSubmission
+  {
     do {
       var reader = SubmissionReader()
       reader.readsCodeAlone = true
       let submitted = try reader.read(course.folder(of: suite).path)
       try form.require(in: submitted, of: suite)
-      return try PackedSubmission(submitted, of: suite)
+      return try PackedSubmission(submitted, of: suite, for: item?.scope)
     } catch let refusal as SubmissionRefusal {
       throw UsageError(refusal.text(about: "\(suite.week)/") + "\nNothing was packed.")
     }
@@ -124,7 +131,10 @@ struct SubmitCommand: ParsableCommand {
     var lines = [Screen.paint("Goes in", .bold)]
     let files = packed.sources.files.sorted { $0.key < $1.key }
     lines += files.map { "  \($0.key)  \(Screen.paint("\($0.value.count) bytes", .grey))" }
-    lines.append("  \(SubmissionForm.fileName)")
+    let author: Text? = packed.sources.label.author.map {
+      "  \(SubmissionForm.fileName), from the student \(Screen.harmless($0))"
+    }
+    lines.append(author ?? "  \(SubmissionForm.fileName)")
     // What the course handed out is nothing that anybody expects to be graded, and neither are texts and pictures.
     let handedOut = try suite.written(in: packed.sources.language).codeFolder(in: suite.starterFolder())
     let code = packed.sources.dropped.filter { file in
@@ -144,7 +154,9 @@ struct SubmitCommand: ParsableCommand {
     return lines
   }
 
-  private func checkArchive(_ archive: URL, _ digest: String, _ suite: Suite, _ course: Course) throws {
+  private func checkArchive(
+    _ archive: URL, _ digest: String, _ suite: Suite, _ course: Course, _ versions: VersionCheck
+  ) throws {
     let sources: GradedSources
     do { sources = try GradedSources(SubmissionReader().read(archive.path), for: suite) } catch {
       throw LabError(translatable: "\(archive.path) \(error)")
@@ -157,6 +169,11 @@ struct SubmitCommand: ParsableCommand {
     let graded = try GradedPackage.write(
       sources.files, for: suite, to: course.hidden.appendingPathComponent("check"))
     _ = try WeekBuild(suite, in: graded).build()
-    Screen.say("\n\(Screen.paint("✔", .green)) It reads back as it was packed, and builds for the grader.")
+    let result: Text =
+      versions.newerRelease.map {
+        "It reads back as it was packed, and builds with your \($0). The grader may have an older version."
+      }
+      ?? "It reads back as it was packed, and builds for the grader."
+    Screen.say("\n" + Screen.paint("✔", .green) + " " + result)
   }
 }

@@ -85,6 +85,13 @@ struct TestCommand: ParsableCommand {
     run.showsPrints = prints
     run.soakDuration = soak?.duration
     run.shrinkEffort = Shrinker.Effort(nominal: shrinkFor.duration)
+    // A mistake in the settings must not keep a student from testing.
+    if suite.kind != .project, let settings = try? StudentSettings(in: course, suites: Lab.suites).settings,
+      case let check = VersionCheck(suite, in: course, graderVersions: settings.graderVersions),
+      check.isStated
+    {
+      run.versionCheck = check
+    }
     if watch { return try Watch(run: run, screen: screen).loop() }
     let report = try run.perform(on: screen)
     if json { try Screen.write(try report.json(), to: .output) }

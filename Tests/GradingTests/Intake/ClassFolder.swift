@@ -60,8 +60,11 @@ final class ClassFolder {
       .assign(path(name), FileAssignment(students: students, folder: folder), reason: "test")
   }
 
-  func grade(received: String? = nil, times: String? = nil, table: Data? = nil) throws {
+  func grade(received: String? = nil, times: String? = nil, table: Data? = nil, correctsTimes: Bool = false)
+    throws
+  {
     var options = IntakeOptions(settings: settings, course: Suites.all)
+    options.correctsTimes = correctsTimes
     options.received = try received.map(date)
     options.times = try (table ?? times.map { Data($0.utf8) }).map {
       try SubmissionTimes($0, name: "times.csv", timeZone: settings.timeZone)

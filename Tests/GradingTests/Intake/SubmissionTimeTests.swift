@@ -27,7 +27,7 @@ struct SubmissionTimeTests {
     for (time, points) in [
       ("2020-12-21 10:00", "90"), ("2020-12-23 10:00", "70"), ("2020-12-22 10:00", "80"),
     ] {
-      try course.grade(received: time)
+      try course.grade(received: time, correctsTimes: points == "70")
       #expect(try course.points() == ["s1": points, "s2": "100"])
     }
     try course.grade()

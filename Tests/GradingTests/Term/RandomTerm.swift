@@ -15,18 +15,31 @@ struct RandomTerm {
     let run: () throws -> String
   }
 
-  private(set) var model: TermModel
+  var model: TermModel
   private(set) var ids = ["s-ana", "s-bo", "s-cy", "s-dee", "s-eve"]
   let term: Term
-  private var random: RandomStream
-  private var teams = ["", "", "", "", ""]
-  private var serial = 0
-  private var gradings: [Command] = []
+  var random: RandomStream
+  private(set) var serial = 0
+  /// The rosters that were added without an assignment, and the tables of marks.
+  var rosters: [Command] = []
+  var markTables: [[Int: TermModel.Value]] = []
   private let isNamed: Bool
+  /// Whether the assignments have weights.
+  private let isWeighted: Bool
+
+  /// The assignments in the model's order.
+  var names: [String] { model.assignments.map(\.name) + ["report"] }
+
+  var total: TermModel.Total {
+    .init(
+      groups: isNamed ? [[0], [1], [2], [3]] : [[0, 2], [1], [3]], weights: isWeighted ? [3, 1, 2, 4] : nil,
+      untouched: [Suites.week3.maxPoints, Suites.week4.maxPoints])
+  }
 
   init(seed: UInt64) throws {
     random = RandomStream(seed: seed)
-    isNamed = seed.isMultiple(of: 2)
+    isNamed = !seed.isMultiple(of: 3)
+    isWeighted = seed % 3 == 2
     model = TermModel(
       assignments: isNamed
         ? [
@@ -45,15 +58,21 @@ struct RandomTerm {
 
   private static func date(_ day: Int) -> String { "2020-03-\(day)" }
 
-  private mutating func pick<Element>(_ elements: [Element]) -> Element { random.element(of: elements) }
+  mutating func pick<Element>(_ elements: [Element]) -> Element { random.element(of: elements) }
 
   mutating func next() throws -> Command {
     serial += 1
     let (student, index) = (random.next(in: 0...4), random.next(in: 0...2))
-    switch random.next(in: 0...19) {
+    switch random.next(in: 0...29) {
     case 0...6: return try upload(by: student, for: index)
-    case 7: return try gradings.isEmpty ? next() : pick(gradings)
-    case 8, 9: return newRoster()
+    case 7, 20, 21:
+      return try model.uploads.isEmpty ? next() : gradingAgain(pick(Array(model.uploads.indices)))
+    case 8, 9, 22: return newRoster(for: pick([nil, nil, index, TermModel.report]))
+    case 23: return try rosters.isEmpty ? next() : pick(rosters)
+    case 24...26: return try markTable()
+    case 27:
+      model.unmark(student)
+      return decision("unmark", [student], TermModel.report) { try $0.unmark() }
     case 10, 11: return newSettings()
     case 12...14: return moreTime(for: pick([0, 0, 1]) == 1 ? Array(0...4) : [student], in: index)
     case 15: return accommodation(for: student)
@@ -61,11 +80,13 @@ struct RandomTerm {
       let (points, reason) = (pick([-3_000, -250, 500]), "reason \(serial)")
       model.adjustments[[student, index], default: []].append(points)
       return decision("adjust \(points)", [student], index, reason: reason) { try $0.adjust(by: points) }
-    case 17:
+    case 17, 28, 29:
+      let index = pick([index, index, TermModel.report])
       let value = pick([nil, TermModel.Value.excused, .points(0), .points(777)])
       let undoesExcuse = pick([false, true])
       if value != nil || (model.fixed[[student, index]] == .excused) == undoesExcuse {
         model.fixed[[student, index]] = value
+        if index == TermModel.report { model.marks.excusedByTable.remove(student) }
       }
       return decision("fix \(String(describing: value))", [student], index) {
         if case .points(let points) = value {
@@ -91,7 +112,7 @@ struct RandomTerm {
     _ description: String, _ students: [Int], _ index: Int, reason: String = "x",
     _ body: @escaping (Decision) throws -> [String]
   ) -> Command {
-    let (ids, name) = (students.map { self.ids[$0] }, model.assignments[index].name)
+    let (ids, name) = (students.map { self.ids[$0] }, names[index])
     return Command(description: "\(description) \(ids) \(name)") { [term] in
       try term.change {
         _ = try body(Decision(about: ids.map($0.student), in: $0.assignment(name), reason: reason, $0))
@@ -105,28 +126,41 @@ struct RandomTerm {
     let weeks = isForWeek ? [pick(assignment.stages.keys.sorted())] : assignment.stages.keys.sorted()
     let day = assignment.due + random.next(in: -3...5)
     let passing = ["1A", "1B", "1C", "2A"].filter { _ in random.chance(partsPerMillion: 700_000) }
-    let hasTeam = ["red", "blue"].contains(teams[student])
-    let owners = hasTeam ? teams.indices.filter { teams[$0] == teams[student] } : [student]
-    model.uploads.append(
-      .init(
-        serial: serial, day: day, owners: Set(owners), assignment: isForWeek ? nil : index, weeks: weeks,
-        passing: Set(passing)))
-    let (folder, name, time) = (
-      "in\(serial)", isForWeek ? weeks[0] : assignment.name, "\(Self.date(day)) 12:\(serial + 9)"
-    )
-    try term.upload(
-      "\(folder)/\(ids[student]).tar.gz", "\(serial) " + passing.joined(separator: " "), weeks: weeks)
-    let command = Command(description: "grade \(owners) \(name) \(time) \(passing)") { [term] in
-      try term.grade(folder, for: name, received: time)
+    var upload = TermModel.Upload(
+      serial: serial, day: day, sender: student, owners: [], assignment: isForWeek ? nil : index,
+      weeks: weeks, passing: Set(passing))
+    guard let team = model.teams.team(of: student, in: model.assignments(of: upload)) else {
+      return try next()
     }
-    gradings.append(command)
-    return command
+    upload.owners = team
+    model.uploads.append(upload)
+    model.teams.settled.formUnion(model.assignments(of: upload))
+    try term.upload(
+      "in\(serial)/\(ids[student]).tar.gz", "\(serial) " + passing.joined(separator: " "), weeks: weeks)
+    return grading(upload, on: day)
   }
 
-  private mutating func newRoster() -> Command {
-    teams = teams.map { _ in pick(["red", "red", "blue", "", "N/A", "N/A"]) }
-    let text = "id,team\n" + zip(ids, teams).map { "\($0),\($1)\n" }.joined()
-    return Command(description: "roster \(teams)") { [term] in try term.enrol(text) }
+  /// Grades a folder again. If it has the team's last upload, the platform may now give it a later time.
+  private mutating func gradingAgain(_ number: Int) -> Command {
+    let upload = model.uploads[number]
+    let team = model.teams.team(of: upload.sender, in: model.assignments(of: upload)) ?? upload.owners
+    model.uploads[number].owners = team
+    let isLast = model.uploads.allSatisfy {
+      $0.owners.isDisjoint(with: team) || ($0.day, $0.serial) <= (upload.day, upload.serial)
+    }
+    return grading(
+      model.uploads[number], on: upload.day + (isLast && team == upload.owners ? pick([0, 4]) : 0))
+  }
+
+  private func grading(_ upload: TermModel.Upload, on day: Int) -> Command {
+    let name = upload.assignment.map { names[$0] } ?? upload.weeks[0]
+    let time = "\(Self.date(day)) \(12 + upload.serial / 60):\(upload.serial % 60 / 10)\(upload.serial % 10)"
+    return Command(
+      description:
+        "grade in\(upload.serial) \(upload.owners.sorted()) \(name) \(time) \(upload.passing.sorted())"
+    ) { [term] in
+      try term.grade("in\(upload.serial)", for: name, received: time)
+    }
   }
 
   private mutating func newSettings() -> Command {
@@ -147,13 +181,14 @@ struct RandomTerm {
         lines.append("      \(stage): {points: \(owner?.stages[suite.week]?[stage] ?? 0)\(due)}")
       }
     }
-    if isNamed {
-      lines +=
-        ["assignments:"]
-        + model.assignments.map {
-          "  \($0.name): {stages: \($0.stages.values.flatMap(\.keys)), due: \(Self.date($0.due))}"
-        }
+    func weight(_ index: Int) -> String { total.weights.map { ", weight: \($0[index])" } ?? "" }
+    lines.append("assignments:")
+    for (index, own) in model.assignments.enumerated() where isNamed {
+      lines.append(
+        "  \(own.name): {stages: \(own.stages.values.flatMap(\.keys)), due: \(Self.date(own.due))\(weight(index))}"
+      )
     }
+    lines.append("  report: {points: \(TermModel.reportPoints)\(weight(TermModel.report))}")
     return Command(description: "settings \(lines[2...6]) \(model.assignments.map(\.due))") { [term] in
       try term.write(lines.joined(separator: "\n"), to: "course.yaml")
       return try term.change { _ in }
@@ -202,7 +237,7 @@ struct RandomTerm {
       $0.owners.contains(student) && $0.weeks == weeks
     }
     guard let upload = own.first else { return try next() }
-    model.chosen[[student, index]] = upload
+    model.chosen[[student, index]] = upload.serial
     let gradebook = try term.open().gradebook
     let number = try gradebook.submissions(week: weeks[0], student: ids[student]).first {
       try gradebook.files(of: $0.digest).values.contains { $0.starts(with: "// \(upload.serial) ".utf8) }

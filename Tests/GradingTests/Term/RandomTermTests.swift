@@ -15,20 +15,16 @@ struct RandomTermTests {
     }
   }
 
-  /// By student, then by assignment.
+  /// By student, then by assignment, with the total last.
   private func grades(in play: RandomTerm) throws -> [[String]] {
     let open = try play.term.open()
     let grades = try open.grades()
     #expect(grades.rows.count == play.ids.count)
     return try play.ids.map { id in
       let row = try #require(grades.row(of: id))
-      let own = try play.model.assignments.map { try row.grade(in: open.assignment($0.name)) }
-      if !own.contains(where: { $0.state == .excused }) {
-        #expect(
-          own.compactMap(\.hundredths).reduce(0, +) == row.hundredths,
-          "the weeks and the assignments add up differently")
-      }
-      return own.map(\.shortWords)
+      return try play.names.map { try row.grade(in: open.assignment($0)).shortWords } + [
+        text(row.total.map { .points($0) } ?? .unknown)
+      ]
     }
   }
 
@@ -37,22 +33,24 @@ struct RandomTermTests {
     var play = try RandomTerm(seed: seed)
     var history: [String] = []
     var before = try grades(in: play)
-    for _ in 1...45 {
+    for _ in 1...60 {
       let command = try play.next()
       history.append(command.description)
       let comment = Comment(rawValue: "seed \(seed):\n" + history.joined(separator: "\n"))
       let printed = try command.run().split(separator: "\n")
       let after = try grades(in: play)
-      try #require(after == play.ids.indices.map { play.model.grades(of: $0).map(text) }, comment)
+      let expected = play.ids.indices.map {
+        (play.model.grades(of: $0) + [play.model.total(of: $0, play.total)]).map(text)
+      }
+      try #require(after == expected, comment)
       for (student, id) in play.ids.enumerated() {
-        for (index, assignment) in play.model.assignments.enumerated() {
+        for (index, name) in (play.names + ["total"]).enumerated() {
           let (old, new) = (before[student][index], after[student][index])
           guard old != "–" else { continue }
           let line = printed.first {
-            $0.dropFirst(2).hasPrefix(id + " ") && $0.contains(" \(assignment.name) ") && $0.contains(" — ")
+            $0.dropFirst(2).hasPrefix(id + " ") && $0.contains(" \(name) \(old) → ")
           }
-          try #require(
-            (line?.contains("\(assignment.name) \(old) → \(new)") ?? false) == (old != new), comment)
+          try #require((line?.contains("\(name) \(old) → \(new)") ?? false) == (old != new), comment)
           if command.isExtension { try #require(Double(new) ?? 0 >= Double(old) ?? 0, comment) }
         }
       }

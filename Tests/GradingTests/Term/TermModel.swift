@@ -10,7 +10,8 @@ struct TermModel {
   struct Upload {
     let serial: Int
     let day: Int
-    let owners: Set<Int>
+    let sender: Int
+    var owners: Set<Int>
     /// Nil if it is for a whole week.
     let assignment: Int?
     let weeks: [String]
@@ -43,7 +44,10 @@ struct TermModel {
   /// By student and assignment.
   var adjustments: [[Int]: [Int]] = [:]
   var fixed: [[Int]: Value] = [:]
-  var chosen: [[Int]: Upload] = [:]
+  /// The serial of the upload that was chosen.
+  var chosen: [[Int]: Int] = [:]
+  var teams = Teams()
+  var marks = Marks()
 
   private struct Outcome {
     var points = 0
@@ -51,8 +55,8 @@ struct TermModel {
     var serial: Int?
   }
 
-  /// A student's grade in each assignment, in hundredths.
-  func grades(of student: Int) -> [Value] {
+  /// By assignment, then by week.
+  private func outcomes(of student: Int) -> [[String: Outcome]] {
     let own = moreTime.filter { $0.student == student }
     var outcomes: [[String: Outcome]] = assignments.map { _ in [:] }
     func spent(_ index: Int) -> Int { outcomes[index].values.map(\.freeDays).max() ?? 0 }
@@ -71,6 +75,18 @@ struct TermModel {
         }
       }
     }
+    return outcomes
+  }
+
+  /// Whether a student has points of their own in an assignment, and not only a 0 for a missing submission.
+  func hasWork(_ student: Int, in index: Int) -> Bool {
+    fixed[[student, index]] != nil || adjustments[[student, index]] != nil
+      || outcomes(of: student)[index].values.contains { $0.serial != nil }
+  }
+
+  /// A student's grade in each assignment and then in the report, in hundredths.
+  func grades(of student: Int) -> [Value] {
+    let outcomes = outcomes(of: student)
     return assignments.indices.map { index in
       if let value = fixed[[student, index]] { return value }
       let manual = adjustments[[student, index]] ?? []
@@ -79,7 +95,7 @@ struct TermModel {
         return .unknown
       }
       return .points(max(0, outcomes[index].values.map(\.points).reduce(0, +) + manual.reduce(0, +)))
-    }
+    } + [fixed[[student, Self.report]] ?? marks.points[student].map(Value.points) ?? .unknown]
   }
 
   func submissions(for index: Int, in week: String) -> [Upload] {
@@ -103,7 +119,11 @@ struct TermModel {
         points: earned - earned * min(cap, (late - used) * percent) / 100, freeDays: used,
         serial: upload.serial)
     }
-    if let choice = chosen[[student, index]] { return score(choice) }
+    if let choice = uploads.first(where: {
+      $0.serial == chosen[[student, index]] && $0.owners.contains(student)
+    }) {
+      return score(choice)
+    }
     let valid = submissions(for: index, in: week).filter {
       $0.owners.contains(student) && $0.day <= due + (hardStop ?? 999)
     }

@@ -71,7 +71,7 @@ struct SlurmSiteTests {
     let queue = try term.read("queue")
     for (state, reason) in [
       ("REQUEUE_HOLD", "None"), ("SPECIAL_EXIT", "None"), ("RESV_DEL_HOLD", "ReservationDeleted"),
-      ("PENDING", "JobHeldAdmin"),
+      ("PENDING", "JobHeldAdmin"), ("PENDING", "JobHoldMaxRequeue"),
     ] {
       try Data(queue.replacing("PENDING|Priority", with: "\(state)|\(reason)").utf8)
         .write(to: URL(fileURLWithPath: term.path("queue")), options: .atomic)

@@ -9,7 +9,7 @@ import Weeks
 /// A course whose settings name its assignments.
 struct AssignmentTests {
   /// Week 1 has 40 points, week 2 has 20, and the report 40.
-  private static let settings = """
+  static let settings = """
     time_zone: UTC
     percent_a_day: 10
     weeks:
@@ -99,8 +99,8 @@ struct AssignmentTests {
     try term.submit("bo", at: "2020-09-01", for: "hw2")
     try term.lab("gradebook excuse ana hw2 --reason hospital")
     try term.lab("gradebook excuse ana report --reason hospital")
-    // Week 1 is 10 of 10, so 40; with week 2, that is 40 of 60.
-    #expect(try term.points()["ana"] == "40" && total(of: "ana", in: term) == 6_667)
+    // Only hw1 counts, with 10 of 30.
+    #expect(try total(of: "ana", in: term) == 3_333)
     try term.lab("gradebook --export canvas canvas.csv")
     #expect(try term.read("canvas.csv").contains("10.00,EX,EX"))
     #expect(try term.lab("gradebook --export moodle moodle.csv").contains("ana in hw2"))
@@ -140,11 +140,11 @@ struct AssignmentTests {
     ("a: {stages: [1A]}\n  b: {stages: [week1]}", "1A is in a already"), ("week2: {stages: [1A]}", "in use"),
     ("week1-1B: {stages: [1A]}", "in use"), ("a/b: {points: 1}", "cannot name"),
     ("a: {points: 1}\n  A: {points: 1}", "in use"),
-    ("a: {stages: [1A], weight: 2}", "no weight of its own"), ("a: {stages: [1C]}", "due date of its own"),
+    ("a: {stages: [1A], weight: 2}", "not to both"), ("a: {stages: [1C]}", "due date of its own"),
   ])
   func `A mistake in the settings is refused with its line`(text: String, reason: String) {
     let settings =
-      "weeks:\n  week1: {stages: {1C: {due: 2020-01-01}}}\nassignments:\n  "
+      "weeks:\n  week1: {weight: 1, stages: {1C: {due: 2020-01-01}}}\nassignments:\n  "
       + text.replacing("week1]", with: "1a]")
     let error = #expect(throws: SettingsError.self) {
       try CourseSettings(settings, file: "f", course: Suites.all.map(CourseWeek.init))

@@ -33,6 +33,34 @@ struct FeedbackUploadTests {
     #expect(try pages().mapValues { $0.contains("Bo Kim") } == ["71": false, "72": true])
   }
 
+  /// The uploads are those of two members, of one member, of a group, and of a group whose members are graded individually.
+  @Test(arguments: [
+    (["leeana_5101_901", "kimbo_5102_902"], ["5101": "15 of", "5102": "12 of"], [String]()),
+    (["leeana_5101_901"], ["5101": "15 of"], ["bo"]),
+    (["red_5102_901"], ["5102": "the team"], ["ana", "bo"]),
+    (["leeana_5101_901", "kimbo_5102_901"], ["510": "the team"], ["ana", "bo"]),
+  ])
+  func `Team members with different grades each get a page, which no teammate sees`(
+    uploads: [String], expected: [String: String], byHand: [String]
+  ) throws {
+    let term = try Term(
+      settings: "teams: yes\n" + Term.deadlines,
+      roster: "id,name,canvas_user_id,team\nana,Ana Lee,5101,red\nbo,Bo Kim,5102,red\n")
+    for name in uploads { try term.upload("in/\(name)_w.tar.gz") }
+    try term.grade("in", for: "week1-1A")
+    try term.lab("gradebook adjust bo 1A -3 --reason secret")
+    try term.lab("gradebook --feedback c.zip --upload canvas --assignment 1A")
+    let files = try entries(of: "c.zip", in: term)
+    #expect(files.count == expected.count)
+    for (user, words) in expected {
+      let inner = try #require(files.first { $0.key.hasPrefix("feedback_" + user) }).value
+      let page = String(
+        decoding: try #require(SubmissionReader().read(archive: inner).files.values.first), as: UTF8.self)
+      #expect(page.contains(words) && page.contains("secret") == (words == "12 of"))
+    }
+    #expect(((try? term.files(in: "c-by-hand")) ?? []) == byHand.map { "\($0)-week1-1A.html" })
+  }
+
   @Test func `Canvas's zip names the newest attachment, and has an archive of its format`() throws {
     let term = try Term(roster: "id,name,canvas_user_id\n1,Ana Lee,5101\n2,Bo Kim,5102\n3,Cy Park,5103\n")
     // The same code twice is one submission, but two attachments.

@@ -72,7 +72,7 @@ struct TermMistakeTests {
       try term.lab("gradebook set ana week0 2 --reason copied").contains("week0 5 → 2 — grade set to 2"))
   }
 
-  @Test func `Edited settings name the excuse that covers more, and the marks above the maximum`() throws {
+  @Test func `Edited settings name the excuse that covers more, and scale the marks`() throws {
     let term = try Term(settings: Term.deadlines + "assignments: {report: {points: 40}}")
     try term.submit("ana", "1B", at: "2020-09-01")
     try term.lab("gradebook excuse ana week1-1A --reason ill")
@@ -81,7 +81,7 @@ struct TermMistakeTests {
     try term.write("assignments: {report: {points: 20}}", to: "course.yaml")
     let said = try term.change { _ in }
     #expect(said.contains("the excuse for week1-1A now covers more stages of week1"), "\(said)")
-    #expect(said.contains("Above the maximum of report now: ana\n"), "\(said)")
+    #expect(said.contains("Its marks are scaled") && said.contains("report 30 → 15"), "\(said)")
   }
 
   @Test func `A row with one student's id and another's name is refused`() throws {
@@ -89,16 +89,6 @@ struct TermMistakeTests {
     try term.write("id,name,points\nbo,Bobby,20\nana,Cy Park,30\n", to: "marks.csv")
     #expect(
       try term.lab("gradebook import marks.csv --assignment report", status: 64).contains(/csv:3.*Cy Park/))
-  }
-
-  @Test(arguments: [("100.00", true), ("\"15,00\"", false)])
-  func `A worksheet with another maximum gets a warning`(maximum: String, warns: Bool) throws {
-    let term = try Term()
-    try term.write(
-      "Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 1,Ana Lee,,\(maximum),-\n",
-      to: "ws.csv")
-    let said = try term.lab("gradebook --export moodle out.csv --worksheet ws.csv --assignment week1-1A")
-    #expect(said.contains("maximum grade is") == warns, "\(said)")
   }
 
   @Test func `A path may have one character`() throws {

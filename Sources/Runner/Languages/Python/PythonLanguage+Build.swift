@@ -27,10 +27,17 @@ extension PythonLanguage {
     else {
       throw LabError(translatable: "Python could not check the sources: \(String(result.output.suffix(600)))")
     }
+    let needs = report.needs.map { $0.need(below: layout.sourceFolder) }
     guard report.errors.isEmpty else {
-      throw BuildFailure(errors: report.errors.map { $0.text(in: layout, of: suite) }, logFile: nil)
+      var failure = BuildFailure(errors: report.errors.map { $0.text(in: layout, of: suite) }, logFile: nil)
+      // The other errors are the course's own rules, which hold in every version.
+      if !needs.isEmpty || report.errors.contains(where: { $0.kind == "syntax" }) {
+        failure.versionNeeds = needs
+      }
+      throw failure
     }
     var built = BuiltProgram(path: job.course.folder.appendingPathComponent(program).path, forbiddenUses: [])
+    built.versionNeeds = needs
     built.warnings = report.typos.map {
       "\(layout.sourceFolder + $0.path):\($0.line): the attribute `\($0.name)` is assigned but never read. Did you mean `\($0.similar)`?"
     }
@@ -49,6 +56,7 @@ private struct Report: Decodable {
 
   let errors: [Finding]
   let typos: [Typo]
+  let needs: [PythonNeed]
 }
 
 /// An error that `labbuild` found.

@@ -15,6 +15,8 @@ struct PythonLanguage: ProgrammingLanguage {
   let hasOptimisedBuild: Bool = false
   let isInterpreted: Bool = true
   let terms: (timerHandler: String, unorderedCollection: Text) = ("timer_fired", "a set")
+  let minVersion: LanguageVersion = LanguageVersion(3, 10)
+  let toolsSelection: String = "with LAB_PYTHON set to its path"
 
   /// The folder with the packages `labkit` and `labbuild`.
   static func sources() throws -> URL { try CourseFiles.folder().appendingPathComponent("Python") }

@@ -13,6 +13,8 @@ struct SwiftLanguage: ProgrammingLanguage {
   let hasOptimisedBuild: Bool = true
   let isInterpreted: Bool = false
   let terms: (timerHandler: String, unorderedCollection: Text) = ("timerFired", "a set or dictionary")
+  let minVersion: LanguageVersion = LanguageVersion(6, 0)
+  let toolsSelection: String = "with its swiftc first on the PATH"
 
   func tools() throws -> LanguageTools {
     let toolchain = try Toolchain.current()
@@ -46,7 +48,11 @@ struct SwiftLanguage: ProgrammingLanguage {
         [(job.isConfined ? toolchain.compiler : toolchain.usersCompiler).path] + command)
       guard !result.succeeded else { continue }
       let log = BuildLog(text: result.output, folder: URL(fileURLWithPath: "\(job.place)/\(job.suite.week)"))
-      throw BuildFailure(errors: log.errors, logFile: job.logFile)
+      var failure = BuildFailure(errors: log.errors, logFile: job.logFile)
+      failure.versionNeeds = try versionNeeds(
+        ofFiles: digests.keys.sorted().filter { layout.isStudentSource($0, of: job.suite) },
+        in: job.course.folder(of: job.suite))
+      throw failure
     }
     // After an edit during the build, it is not known which version was compiled.
     if try job.sourceDigests() == digests { try sources.noteBuilt() }

@@ -52,8 +52,7 @@ struct GradebookSetCommand: ParsableCommand {
 struct GradebookExcuseCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "excuse", abstract: "Excuse a student from a week or an assignment.",
-    discussion:
-      "The student's other work is scaled up to the full points, first within the week and then in the total."
+    discussion: "The student's other work is scaled up to the full total."
   )
 
   @OptionGroup var arguments: DecisionArguments
@@ -63,29 +62,6 @@ struct GradebookExcuseCommand: ParsableCommand {
     try arguments.decide([]) { decision, text in
       guard text.isEmpty else { throw UsageError("give either a week or --assignment") }
       return try undo ? decision.undo(isExcuse: true) : decision.excuse()
-    }
-  }
-}
-
-struct GradebookImportCommand: ParsableCommand {
-  static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "import", abstract: "Import marks for a report or a code review from a table.",
-    discussion: """
-      The assignment needs "points:" in course.yaml. The table has a column that identifies students or teams, \
-      one with the marks, and optionally one named "comment". An empty cell changes nothing, and EX excuses \
-      the student. If any row cannot be used, nothing is imported.
-      """)
-
-  @OptionGroup var options: GradebookOptions
-  @Argument(help: "A CSV or xlsx table.") var table: String
-  @Option(help: ArgumentHelp("The assignment that was marked.", valueName: "name")) var assignment: String
-  @Option(help: ArgumentHelp("The header of the marks, if lab cannot tell.", valueName: "header")) var column:
-    String?
-  @Flag(help: "Accept marks above the assignment's points.") var force: Bool = false
-
-  func run() throws {
-    try options.change {
-      try $0.importMarks(from: table, for: $0.assignment(assignment), column: column, isForced: force)
     }
   }
 }

@@ -12,8 +12,8 @@ struct GradebookCommand: ParsableCommand {
     discussion: """
       lab gradebook                        the whole class
       lab gradebook assignments            what is due when
-      lab gradebook --week week1           a week's failed scenarios, with counts
-      lab gradebook --assignment hw3       the same for an assignment
+      lab gradebook --assignment hw3       an assignment's failed scenarios, with counts
+      lab gradebook --week week1           the same for a week
       lab gradebook 1C.votes               who failed a scenario, and why
       lab gradebook STUDENT                a student's attempts and points, explained
       lab gradebook --export canvas FILE   grades for Canvas; or moodle, gradescope,
@@ -30,7 +30,8 @@ struct GradebookCommand: ParsableCommand {
     subcommands: [
       GradebookShowCommand.self, GradebookAssignmentsCommand.self, GradebookAdjustCommand.self,
       GradebookSetCommand.self,
-      GradebookExcuseCommand.self, GradebookImportCommand.self, GradebookExtendCommand.self,
+      GradebookExcuseCommand.self, GradebookImportCommand.self, GradebookUnmarkCommand.self,
+      GradebookExtendCommand.self,
       GradebookAccommodateCommand.self,
       GradebookChooseCommand.self,
       GradebookHeldCommand.self, GradebookAssignCommand.self, GradebookTimeCommand.self,

@@ -27,12 +27,13 @@ struct GradebookAssignCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "assign", abstract: "Assign a submitted file to its student or team.",
     discussion: """
-      lab gradebook assign submissions/final.zip 20260001 --week week1
-      lab gradebook assign submissions/team7.zip 20260001 20260002 --week week1
+      lab gradebook assign submissions/final.zip 20260001 --assignment hw1
+      lab gradebook assign submissions/team7.zip 20260001 20260002 --assignment hw1
       lab gradebook assign submissions/stranger.zip none --week week1
 
       The gradebook remembers the owner, even if you download the file again. If the file was graded \
-      for another student, it no longer counts for that student.
+      for another student, it no longer counts for that student. With a folder of submissions, "none" \
+      ignores the held files in it.
       """)
 
   @OptionGroup var options: GradebookOptions
@@ -45,22 +46,23 @@ struct GradebookAssignCommand: ParsableCommand {
     help: ArgumentHelp(
       "The folder or archive to grade, if the submission contains several copies.", valueName: "copy"))
   var folder: String?
+  @Flag(help: "With a folder and \"none\": ignore its graded files too.") var graded: Bool = false
+  @Flag(help: "With \"none\": stop ignoring it.") var undo: Bool = false
   @Option(help: "The reason, which is kept in the log.") var reason = ""
 
   func run() throws {
+    let isIgnored = students == ["none"]
+    guard isIgnored || !(graded || undo) else {
+      throw UsageError("--graded and --undo need \"none\". To correct an owner, assign the file again")
+    }
     try options.change { open in
-      let item = try open.neededItem(week: week, assignment: assignment)
-      let owners = students == ["none"] ? [] : try students.map(open.student)
-      let decision = FileAssignment(
-        students: owners.map(\.id), folder: folder?.trimmingCharacters(in: CharacterSet(charactersIn: "/")))
-      let count = try ManualAssignment.assign(
-        file, decision, in: open.suites(of: item), options: open.intakeOptions(for: item), reason: reason,
-        open.gradebook)
-      guard !owners.isEmpty else { return ["\(count.counted("file")) will be ignored in \(item.name)."] }
-      return [
-        "\(file) belongs to \(owners.map(\.label).joined(separator: ", ")).",
-        "Next: repeat your lab grade command.",
-      ]
+      let decision = try FileDecision(
+        about: file, in: open.neededItem(week: week, assignment: assignment), reason: reason, open)
+      guard !isIgnored else {
+        return try undo ? decision.stopIgnoring() : decision.ignore(includesGraded: graded)
+      }
+      return try decision.assign(
+        to: students, folder: folder?.trimmingCharacters(in: CharacterSet(charactersIn: "/")))
     }
   }
 }
@@ -68,12 +70,18 @@ struct GradebookAssignCommand: ParsableCommand {
 struct GradebookAcceptCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "accept",
-    abstract: "Accept that a student's held file cannot be read, and give no points for it.",
-    discussion: "If the student has an earlier readable submission, it counts instead.")
+    abstract: "Accept that a student's held file cannot be read or run.",
+    discussion: """
+      A file that cannot be read gives no points, and an earlier readable submission counts instead. Code that \
+      may need a newer compiler or interpreter keeps the result that it has with yours.
+      """)
 
   @OptionGroup var arguments: DecisionArguments
+  @Flag(help: "Hold the file again.") var undo: Bool = false
 
   func run() throws {
-    try arguments.decide([], takesGroups: false) { decision, _ in try decision.acceptHolds() }
+    try arguments.decide([], takesGroups: false) { decision, _ in
+      try undo ? decision.restoreHolds() : decision.acceptHolds()
+    }
   }
 }

@@ -40,7 +40,8 @@ struct ItemOptions: ParsableArguments {
 /// The arguments that the commands for a decision begin with.
 struct DecisionArguments: ParsableArguments {
   @OptionGroup var options: GradebookOptions
-  @Argument(help: "A student. For adjust, set, excuse and extend, also: all, section:NAME or team:NAME.")
+  @Argument(
+    help: "A student. For adjust, set, excuse, unmark and extend, also: all, section:NAME or team:NAME.")
   var student: String
   @Argument(help: "The week, such as week1, or an assignment.") var week: String?
   @Option(help: ArgumentHelp("The assignment, in place of <week>.", valueName: "name")) var assignment:
@@ -58,11 +59,11 @@ struct DecisionArguments: ParsableArguments {
     throws
   {
     try options.change { open in
-      let students = takesGroups ? try open.students(student) : [try open.student(student)]
       guard let name = assignment ?? week else {
         throw UsageError("name the week or the assignment after the student")
       }
       let item = assignment == nil ? try open.item(named: name) : try open.assignment(name)
+      let students = takesGroups ? try open.students(student, in: item) : [try open.student(student)]
       let words = (assignment == nil ? [] : [week].compactMap { $0 }) + rest
       let decision = Decision(about: students, in: item, reason: try GradebookReason.needed(reason), open)
       return try body(decision, words.joined(separator: " "))

@@ -9,7 +9,7 @@ struct GradebookRejudgingCommand: ParsableCommand {
     discussion: "Points do not change until you apply the regrade. A dropped regrade stays on record.")
 
   @OptionGroup var options: GradebookOptions
-  @Option(help: "The week, if several weeks have a pending regrade.") var week: String?
+  @OptionGroup var selection: ItemOptions
   @Flag(help: "Apply the new points to all students at once.") var apply = false
   @Flag(help: "Discard the regrade and keep the current points.") var drop = false
   @Option(help: "The reason for applying or dropping the regrade.") var reason: String?
@@ -21,34 +21,39 @@ struct GradebookRejudgingCommand: ParsableCommand {
       return try show(pending(in: open), open)
     }
     try options.change { open in
-      let (rejudging, reason) = (try pending(in: open), try GradebookReason.needed(reason))
-      if apply {
-        try open.gradebook.apply(rejudging, reason: reason)
-      } else {
-        try open.gradebook.drop(rejudging, reason: reason)
+      let (rejudgings, reason) = (try pending(in: open), try GradebookReason.needed(reason))
+      for rejudging in rejudgings {
+        if apply {
+          try open.gradebook.apply(rejudging, reason: reason)
+        } else {
+          try open.gradebook.drop(rejudging, reason: reason)
+        }
       }
       return [apply ? "The new points have been applied." : "The regrade was dropped. No points changed."]
     }
   }
 
-  private func pending(in open: OpenGradebook) throws -> Rejudging {
-    let week = try week.map { try Lab.suite($0).week }
-    let found = try open.gradebook.openRejudgings().filter { week == nil || $0.week == week }
-    guard let rejudging = found.first else {
-      throw UsageError("there is no pending regrade\(week.map { " in \($0)" } ?? "")")
+  /// A regrade has a record for each of its weeks.
+  private func pending(in open: OpenGradebook) throws -> [Rejudging] {
+    let item = try selection.item(in: open)
+    let found = try open.gradebook.openRejudgings().filter { item?.weeks.contains($0.week) ?? true }
+    guard !found.isEmpty else {
+      throw UsageError("there is no pending regrade\(item.map { " in \($0.name)" } ?? "")")
     }
-    guard found.count == 1 else {
+    guard found.count == 1 || item != nil else {
       throw UsageError(
-        "several weeks have a pending regrade: add --week "
-          + "\(found.map(\.week).joined(separator: " or "))")
+        "several weeks have a pending regrade: add --week \(found.map(\.week).joined(separator: " or "))"
+          + (open.schedule.isByAssignment ? ", or --assignment NAME" : ""))
     }
-    return rejudging
+    return found
   }
 
-  private func show(_ rejudging: Rejudging, _ open: OpenGradebook) throws {
-    Screen.say("\(rejudging.week), regraded by \(rejudging.who): \(rejudging.reason)")
+  private func show(_ rejudgings: [Rejudging], _ open: OpenGradebook) throws {
+    for rejudging in rejudgings {
+      Screen.say("\(rejudging.week), regraded by \(rejudging.who): \(rejudging.reason)")
+    }
     let before = try open.grades()
-    let after = try open.grades(assuming: rejudging)
+    let after = try open.grades(assuming: rejudgings)
     var changed = 0
     for (old, new) in zip(before.rows, after.rows) {
       for (oldWeek, newWeek) in zip(old.cells, new.cells) where oldWeek.hundredths != newWeek.hundredths {
@@ -61,8 +66,9 @@ struct GradebookRejudgingCommand: ParsableCommand {
       }
     }
     Screen.say(changed == 0 ? "No grade would change." : "\(changed) grades would change.")
+    let scope = try selection.item(in: open)?.scope ?? Scope(week: rejudgings[0].week)
     Screen.say(
-      "Next: lab gradebook rejudging --week \(rejudging.week)\(open.option) --apply --reason \"…\", "
+      "Next: lab gradebook rejudging \(scope.option)\(open.option) --apply --reason \"…\", "
         + "or --drop --reason \"…\"")
   }
 }

@@ -8,23 +8,43 @@ import Reports
 struct GradebookRosterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "roster", abstract: "Add rosters to the class, and list its students with all their ids.",
-    discussion:
-      "Rosters are cumulative: a student who is missing from a later roster stays in the class "
-      + "until you run lab gradebook remove.")
+    discussion: """
+      Rosters are cumulative: a student who is missing from a later roster stays in the class until you run \
+      lab gradebook remove. New teams apply to the assignments that have no submission or mark yet, or to \
+      those that you name.
+      """)
 
   @OptionGroup var options: GradebookOptions
   @Argument(help: "CSV or xlsx tables, such as the exports of Canvas, Moodle or GitHub Classroom.")
   var tables: [String] = []
+  @Option(
+    help: ArgumentHelp(
+      "The assignment that the teams are for. May be repeated. Without a table, its teams are listed.",
+      valueName: "name"))
+  var assignment: [String] = []
+  @Flag(help: "Apply the teams of a roster that was added before, even if they have been replaced since.")
+  var updateTeams: Bool = false
 
   func run() throws {
     let rosters = try tables.map(RosterFile.init)
-    func list(_ gradebook: Gradebook) throws {
-      Screen.say(table: try gradebook.students().map { [$0.id, $0.details] })
+    func list(_ students: [Student]) { Screen.say(table: students.map { [$0.id, $0.details] }) }
+    func list(_ open: OpenGradebook) throws {
+      let (students, teams) = (try open.gradebook.students(), try ClassTeams(open.gradebook))
+      list(try assignment.last.map { teams.students(students, in: try open.assignment($0)) } ?? students)
     }
-    guard !rosters.isEmpty else { return try list(Gradebook(reading: options.file)) }
+    guard !rosters.isEmpty else {
+      guard assignment.count < 2, !updateTeams else { throw UsageError("name the table with the teams") }
+      return try assignment.isEmpty ? list(Gradebook(reading: options.file).students()) : list(options.read())
+    }
     try options.change(creates: true) { open in
-      for roster in rosters { try roster.enrol(in: open.gradebook) }
-      try list(open.gradebook)
+      var lines: [String] = []
+      let use: OpenGradebook.TeamUse =
+        assignment.isEmpty
+        ? (updateTeams ? .allRows : .changedRows) : .named(try assignment.map(open.assignment))
+      // After the list, which may be long.
+      defer { for line in lines { Screen.note(Text(verbatim: Screen.harmless(line))) } }
+      for roster in rosters { lines += try open.enrol(roster, teams: use) }
+      try list(open)
       return []
     }
   }
@@ -53,18 +73,29 @@ struct GradebookRemoveCommand: ParsableCommand {
 
 struct GradebookRenameCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "rename", abstract: "Change a student's id.",
+    commandName: "rename", abstract: "Change a student's id, or follow a marked assignment's new name.",
     discussion: """
       The student keeps all records, and files with the old id still match. If the class has the same student \
       under the new id already, the two become one.
+
+      After you rename an assignment with imported marks in course.yaml, this moves its marks: \
+      lab gradebook rename --assignment report essay --reason "…"
       """)
 
   @OptionGroup var options: GradebookOptions
-  @Argument(help: "The student.") var student: String
-  @Argument(help: "The new id.") var id: String
+  @Argument(help: "The student, or the assignment's old name.") var student: String
+  @Argument(help: "The new id or name.") var id: String
+  @Flag(help: "Rename an assignment, not a student.") var assignment: Bool = false
   @Option(help: "The reason, which is kept in the log.") var reason: String?
 
   func run() throws {
-    try options.change { [try $0.changeID(of: student, to: id, reason: GradebookReason.needed(reason))] }
+    try options.change { open in
+      let reason = try GradebookReason.needed(reason)
+      return [
+        try assignment
+          ? open.renameMarked(student, to: id, reason: reason)
+          : open.changeID(of: student, to: id, reason: reason)
+      ]
+    }
   }
 }

@@ -35,6 +35,8 @@ struct GradebookShowCommand: ParsableCommand {
   @Option(
     help: "With --export moodle or --upload moodle: the assignment's downloaded grading worksheet.")
   var worksheet: String?
+  @Flag(help: "With --export moodle --worksheet: scale the grades to the worksheet's maximum.") var scale:
+    Bool = false
   @Option(help: ArgumentHelp("Write a class report as an HTML page.", valueName: "file")) var report: String?
   @Option(help: ArgumentHelp("Write a page for each student, as HTML and Markdown.", valueName: "folder"))
   var feedback: String?
@@ -65,6 +67,9 @@ struct GradebookShowCommand: ParsableCommand {
     if language != nil || upload != nil, feedback == nil {
       throw UsageError("--language and --upload need --feedback")
     }
+    if scale, export == nil || worksheet == nil {
+      throw UsageError("--scale needs --export moodle and --worksheet")
+    }
     if upload == nil, feedback?.lowercased().hasSuffix(".zip") == true {
       throw UsageError("--feedback names a folder. For a zip, add --upload canvas or --upload moodle")
     }
@@ -74,7 +79,9 @@ struct GradebookShowCommand: ParsableCommand {
     let item = try selection.item(in: open)
     let outputs = try GradebookOutputs(open: open, item: item, grouping: by)
     let language = try Lab.language(language) ?? .english
-    if let export { return try outputs.export(export, to: name, student: student, worksheet: worksheet) }
+    if let export {
+      return try outputs.export(export, to: name, student: student, worksheet: worksheet, scales: scale)
+    }
     if let feedback, let upload {
       return try outputs.feedback(toUpload: feedback, on: upload, worksheet: worksheet, in: language)
     }
@@ -100,7 +107,6 @@ struct GradebookShowCommand: ParsableCommand {
     }
     guard let name else {
       if let item, by == nil { return try screen(open.grades(of: item)).showFailures() }
-      // A terminal has no room for a column per assignment, unless the instructor asks for them.
       return try screen(by == nil ? open.grades() : outputs.grades()).showClass()
     }
     if let suite = Lab.suite(withStage: name), name.contains(".") {
