@@ -125,6 +125,11 @@ public struct History<Input: Sendable, Output: Sendable>: Sendable {
     }
     self.operations = order.map { operations[$0] }
   }
+
+  /// The operations of another history that satisfy a predicate.
+  init(_ history: History, where isIncluded: (Operation<Input, Output>) -> Bool) {
+    operations = history.operations.filter(isIncluded)
+  }
 }
 
 extension History: Equatable where Input: Equatable, Output: Equatable {}

@@ -66,6 +66,8 @@ public struct NamedIsolation: Sendable {
   public func check(_ history: RecordedHistory) -> Verdict {
     let verdict = history.check(isolation: weaker)
     guard verdict == .holds, weaker != stronger else { return verdict }
+    let strongerVerdict: Verdict = history.check(isolation: stronger)
+    guard case .violated = strongerVerdict else { return strongerVerdict }
     let anomalies: [Anomaly] =
       switch history {
       case .listAppend(let lists): ListAppendIsolation(stronger).anomalies(in: lists)
@@ -73,12 +75,10 @@ public struct NamedIsolation: Sendable {
       default: []
       }
     guard let anomaly = anomalies.first(where: { forbidden.contains($0.kind) }) else {
-      return anomalies.isEmpty
-        ? .holds
-        : .undecided(
-          reason:
-            "It satisfies \(weaker.name) but not \(stronger.name). \(name) lies between them, and has no exact checker."
-        )
+      return .undecided(
+        reason:
+          "It satisfies \(weaker.name) but not \(stronger.name). \(name) lies between them, and has no exact checker. Check one of those two levels instead."
+      )
     }
     let violation = anomaly.violation(of: anomaly.level)
     return .violated(

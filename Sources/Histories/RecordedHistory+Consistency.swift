@@ -36,7 +36,8 @@ extension RecordedHistory {
   public func check(_ promise: Consistency) -> Verdict {
     if model.hasTransactions {
       return promise.isolationLevel.map(check(isolation:))
-        ?? .undecided(reason: "\(promise.rawValue) is not defined for transactions.")
+        ?? .undecided(
+          reason: "\(promise.rawValue) is not defined for transactions. Choose a level with --isolation.")
     }
     // The strongest promise has all others in it, also where they could not be told by themselves.
     return promise != .linearizable && check() == .holds ? .holds : judge(promise)
@@ -44,11 +45,11 @@ extension RecordedHistory {
 
   /// The promises after `broken` that the store kept, as far as that can be told quickly.
   public func kept(after broken: Consistency) -> [Consistency] {
-    Consistency.allCases.drop { $0 != broken }.dropFirst().filter { judge($0, budget: 10_000) == .holds }
+    Consistency.allCases.drop { $0 != broken }.dropFirst().filter { judge($0, budget: 1_000_000) == .holds }
   }
 
   /// Judges a promise by itself, with a budget for the one that needs a search.
-  private func judge(_ promise: Consistency, budget: Int = 1_000_000) -> Verdict {
+  private func judge(_ promise: Consistency, budget: Int? = nil) -> Verdict {
     do throws(Untold) {
       return switch promise {
       case .linearizable: check()

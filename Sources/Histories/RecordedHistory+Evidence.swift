@@ -29,7 +29,7 @@ extension RecordedHistory {
       shown(history, keyValueModel.describe)
     case .workload(let workload): shown(workload.history, JepsenWorkload.describe)
     case .set, .queue, .log: []
-    case .listAppend(let history): shown(history, \.words)
+    case .listAppend(let history): shown(history) { $0.words(naming: history.name) }
     case .readWriteRegister(let history): shown(history) { $0.words(naming: history.name) }
     }
   }
@@ -46,10 +46,11 @@ extension TransactionOutcome {
 }
 
 extension ListStep {
-  fileprivate var words: String {
+  fileprivate func words(naming name: (Int) -> String) -> String {
     switch self {
-    case .append(let key, let value): "append(\(key), \(value))"
-    case .read(let key, let list): "read(\(key)) → " + (list.map { "\($0)" } ?? "?")
+    case .append(let key, let value): "append(\(key), \(name(value)))"
+    case .read(let key, let list):
+      "read(\(key)) → " + (list.map { "[" + $0.map(name).joined(separator: ", ") + "]" } ?? "?")
     }
   }
 }

@@ -24,8 +24,8 @@ extension Consistency {
     switch self {
     case .linearizable: .strictSerializable
     case .sequential: .strongSessionSerializable
-    case .causal: .causal
-    case .convergent, .readYourWrites, .monotonicReads: nil
+    case .convergent, .causal: .causal
+    case .readYourWrites, .monotonicReads: nil
     }
   }
 }
@@ -40,10 +40,10 @@ extension RecordedHistory {
     }
   }
 
-  /// The levels before a violated one that hold, the strongest first.
+  /// The weaker levels that hold where one is violated, the strongest first.
   public func levels(below violated: IsolationLevel) -> [IsolationLevel] {
     let weaker =
       IsolationLevel.allCases.prefix { $0 != violated.base ?? violated } + [violated.base].compactMap { $0 }
-    return weaker.reversed().filter { check(isolation: $0) == .holds }
+    return weaker.reversed().filter { violated.implies($0) && check(isolation: $0) == .holds }
   }
 }

@@ -137,7 +137,7 @@ struct SessionGuaranteeTests {
   @Test("are undecided where there are too many clients for so many operations")
   func tooMany() throws {
     let verdict = try check([.monotonicReads], (0..<20_000).map { read($0, $0, "x", nil) })
-    #expect(verdict == .undecided(reason: "the history has too many transactions for so many clients"))
+    #expect(verdict.isLegal == nil && "\(verdict)".contains("too many transactions for so many clients"))
   }
 }
 
@@ -193,7 +193,7 @@ struct SequentialConsistencyTests {
     #expect(try check(first + [write(2, 2, "y", 2), read(4, 2, "x", 1)]) == .holds)
   }
 
-  @Test("says how far an order can come where only a search tells that there is none")
+  @Test("is violated where only a search tells that there is no order")
   func searched() throws {
     // Two clients see the writes of three others in orders that form no cycle of what is known at once.
     let writes = [write(1, 1, "x", 1), write(2, 2, "x", 2), write(3, 1, "y", 3), write(4, 2, "y", 4)]
@@ -205,19 +205,9 @@ struct SequentialConsistencyTests {
 
   @Test("is undecided when the budget is spent")
   func budget() throws {
-    let operations = (0..<8).flatMap { (client: Int) in
-      (0..<8).map { (step: Int) in
-        let id: Int = 10 * client + step
-        return write(id, client, "x", id, at: 100 * step)
-      }
-    }
-    // No order has the reads of the last client, but there are many to try.
-    let reads = [
-      read(1_000, 9, "x", 7), read(1_001, 10, "x", 17), read(1_002, 9, "x", 17), read(1_003, 10, "x", 7),
-    ]
-    #expect(
-      try check(operations + reads, budget: 3)
-        == .undecided(reason: "no order was found within 3 configurations"))
+    let operations = [write(1, 1, "x", 1), write(2, 2, "x", 2), read(3, 3, "x", 2), read(4, 3, "x", 1)]
+    #expect(try check(operations) == .holds)
+    #expect(try check(operations, budget: 0).isLegal == nil)
   }
 
   @Test("is found in a long history of a store that takes one operation at a time")

@@ -140,9 +140,8 @@ struct ListAppendTests {
       for level in weaker { #expect(try kinds(together(other, steps), level) == []) }
     }
     try expect(
-      .internalInconsistency, together([.read("x", [1]), .append("x", 1)], [.read("x", [1])]),
-      from: .readAtomic,
-      below: weaker)
+      .futureRead, together([.read("x", [1]), .append("x", 1)], [.read("x", [1])]),
+      from: .readCommitted, below: [.readUncommitted])
     let right: [[ListStep]] = [
       [.append("x", 1), .read("x", [1])],
       [.append("x", 1), .read("x", [9, 1])],

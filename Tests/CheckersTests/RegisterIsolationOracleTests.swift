@@ -4,10 +4,9 @@ import Testing
 
 @Suite("Register isolation and all orders of small histories")
 struct RegisterIsolationOracleTests {
-  /// Compares checker and oracle on many histories; where the checker may miss anomalies, only what it finds.
+  /// Compares checker and oracle on many histories.
   private func compare(
     _ level: IsolationLevel, count: Int, seed: UInt64, readFirst: Bool = false,
-    isComplete: ([Transaction<RegisterStep>]) -> Bool = { _ in true },
     oracle: (TransactionOracle<RegisterStep>) -> Bool
   ) throws {
     var generator = Generator(seed: seed)
@@ -18,8 +17,7 @@ struct RegisterIsolationOracleTests {
       let expected = oracle(TransactionOracle(history: history))
       let found = RegisterIsolation(level).anomalies(in: history)
       if found.isEmpty { held += 1 } else { broken += 1 }
-      let agree = expected ? found.isEmpty : !found.isEmpty || !isComplete(transactions)
-      if !agree {
+      if expected != found.isEmpty {
         Issue.record("\(level.rawValue): expected \(expected), found \(found) in \(history.transactions)")
         return
       }
@@ -28,22 +26,22 @@ struct RegisterIsolationOracleTests {
   }
 
   @Test(
-    "agree on serializability where all read before they write; elsewhere what is found is never wrong",
+    "agree on serializability, with and without blind writes",
     arguments: [IsolationLevel.serializable, .strongSessionSerializable, .strictSerializable])
   func serializable(_ level: IsolationLevel) throws {
-    try compare(level, count: 40_000, seed: 1, readFirst: true, isComplete: allEnded) {
+    try compare(level, count: 40_000, seed: 1, readFirst: true) {
       $0.isSerializable(level)
     }
-    try compare(level, count: 40_000, seed: 2, isComplete: { _ in false }) { $0.isSerializable(level) }
+    try compare(level, count: 40_000, seed: 2) { $0.isSerializable(level) }
   }
 
   @Test(
-    "agree on snapshot isolation where all read before they write; elsewhere what is found is never wrong")
+    "agree on snapshot isolation, with and without blind writes")
   func snapshots() throws {
-    try compare(.snapshotIsolation, count: 40_000, seed: 3, readFirst: true, isComplete: allEnded) {
+    try compare(.snapshotIsolation, count: 40_000, seed: 3, readFirst: true) {
       $0.isSnapshotIsolated()
     }
-    try compare(.snapshotIsolation, count: 40_000, seed: 4, isComplete: { _ in false }) {
+    try compare(.snapshotIsolation, count: 40_000, seed: 4) {
       $0.isSnapshotIsolated()
     }
   }
@@ -52,10 +50,5 @@ struct RegisterIsolationOracleTests {
   func visibility() throws {
     try compare(.readAtomic, count: 40_000, seed: 5) { $0.isVisible(causally: false) }
     try compare(.causal, count: 40_000, seed: 6) { $0.isVisible(causally: true) }
-  }
-
-  /// Whether it is known of all transactions what they read before they wrote.
-  private func allEnded(_ transactions: [Transaction<RegisterStep>]) -> Bool {
-    transactions.allSatisfy { $0.outcome != .unknown }
   }
 }

@@ -75,13 +75,15 @@ struct RegisterIsolationTests {
       [.write("x", 1), .read("x", 9)],
       [.read("x", nil), .read("x", 9)],
       [.write("x", 1), .write("x", 2), .read("x", 1)],
-      [.read("x", 1), .write("x", 1)],
     ]
     for steps in wrong {
       try expect(
         .internalInconsistency, together(other, steps), from: .readAtomic,
         below: [.readUncommitted, .readCommitted])
     }
+    try expect(
+      .futureRead, together(other, [.read("x", 1), .write("x", 1)]), from: .readCommitted,
+      below: [.readUncommitted])
     let right: [[RegisterStep]] = [
       [.write("x", 1), .read("x", 1)],
       [.read("x", 9), .read("x", 9), .write("x", 1), .read("x", 1)],

@@ -101,6 +101,15 @@ struct TransactionOracle<Step: SimulatedStep> {
     all.firstIndex { $0.id == transaction.id } ?? 0
   }
 
+  /// Whether the history satisfies read atomic or a stronger level.
+  func satisfies(_ level: IsolationLevel) -> Bool {
+    switch level.base ?? level {
+    case .readAtomic, .causal: isVisible(causally: level == .causal)
+    case .snapshotIsolation: isSnapshotIsolated(level)
+    default: isSerializable(level)
+    }
+  }
+
   func isSerializable(_ level: IsolationLevel) -> Bool {
     someOrder { order in
       var state: State = [:]
@@ -201,6 +210,33 @@ struct TransactionOracle<Step: SimulatedStep> {
         }
       }
       return true
+    }
+  }
+}
+
+extension TransactionOracle<RegisterStep> {
+  /// Whether the history satisfies read uncommitted, read committed or one of their strong variants.
+  func allowsReads(at level: IsolationLevel) -> Bool {
+    func isPossible(_ index: Int, of reader: Transaction<Step>, after earlier: ArraySlice<Transaction<Step>>)
+      -> Bool
+    {
+      guard reader.outcome == .committed, case .read(let key, let value?) = reader.steps[index] else {
+        return true
+      }
+      let write: Step = .write(key, value)
+      if level.base ?? level == .readUncommitted { return all.contains { $0.steps.contains(write) } }
+      return reader.steps[..<index].contains(write)
+        || earlier.contains { $0.steps.last { $0.key == key && $0.written != nil } == write }
+    }
+    let keepsRealTime: Bool = [.strongReadUncommitted, .strongReadCommitted].contains(level)
+    return someOrder { order in
+      order.enumerated().allSatisfy { position, transaction in
+        transaction.steps.indices.allSatisfy { isPossible($0, of: transaction, after: order[..<position]) }
+          && !order[position...].contains {
+            level.base != nil && inSession($0, transaction)
+              || keepsRealTime && $0.outcome == .committed && $0.return ?? .max < transaction.call
+          }
+      }
     }
   }
 }

@@ -207,7 +207,7 @@ struct JepsenFormatTests {
     ("{:process 0\n:value [1)}", "h:2: expected ] to close what line 2 opens"),
     ("{:value \"a\n\n", "h:3: expected \" to close the string in line 1"),
     ("{:process}", "h:1: expected a value for each key"),
-    ("0 :invoke :txn [[:append 1 \"a\"]]", "h:1: expected [:append key number]"),
+    ("0 :invoke :txn [[:append 1 nil]]", "h:1: expected [:append key value]"),
     ("0 :invoke :txn [[:w 1 1] [:w 1 1]]", "h: T1 wrote 1 to 1 twice"),
     ("0 :invoke :write [1 2]\n1 :invoke :write 3", "h:2: expected [key value]"),
     ("0 :invoke :txn [[:w 1 1]]\n0 :ok :txn [[:w 1 2]]", "h:2: expected the writes of its invocation"),

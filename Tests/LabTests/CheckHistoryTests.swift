@@ -105,6 +105,35 @@ struct CheckHistoryTests {
         == status)
   }
 
+  @Test(arguments: [
+    ("stale.txt", 1, "T5 read 7 = 3, which T1 wrote, but T3 must have overwritten it"),
+    ("stale.txt --isolation serializable", 0, ""),
+    ("stale.txt --consistency convergent", 1, "causality violation"),
+    ("future.txt --isolation read-committed", 1, "future read"),
+    ("counter.txt", 1, "add --final-reads"), ("counter.txt --final-reads", 0, ""),
+    ("bank.txt", 1, "name all accounts with --accounts"), ("bank.txt --accounts a,b", 0, ""),
+    ("bank.txt --accounts b", 1, "not one of the bank's accounts"),
+    ("bank.txt --accounts 0-7", 64, "with commas between them"),
+    ("bank.txt --final-reads", 64, "--final-reads does not apply"),
+    ("counter.txt --accounts a", 64, "--accounts does not apply"),
+  ])
+  func `A verdict or an error says what is wrong, and which option helps`(
+    arguments: String, status: Int, message: String
+  ) throws {
+    func operations(_ operations: String...) -> String {
+      operations.map { "4 :invoke \($0)\n4 :ok \($0)\n" }.joined()
+    }
+    let folder = try folder([
+      "stale.txt": operations(":txn [[:w 7 3]]", ":txn [[:w 7 4]]", ":txn [[:r 7 3]]"),
+      "future.txt": operations(":txn [[:r 7 [:a]] [:append 7 :a]]"),
+      "counter.txt": operations(":add 5", ":add 1", ":read 1", ":read 6"),
+      "bank.txt": operations(":read {:a 6}", ":read {:a 6 :b 0}"),
+    ])
+    let result = try LabProcess(["check-history"] + arguments.components(separatedBy: " "), in: folder).wait()
+    #expect(result.status == status)
+    #expect(message.isEmpty ? result.errors.isEmpty : result.errors.contains(message), "\(result.errors)")
+  }
+
   @Test("says what is wrong with a file that holds no history, judges the others, and leaves with 64")
   func badFile() throws {
     let folder = try folder(["good.log": Self.write, "bad.log": Self.end + Self.write])

@@ -32,8 +32,9 @@ public struct CausalConsistency: Sendable {
 
   /// Whether the store kept its promise. A history of single operations is one of transactions of one step each.
   public func check(_ history: TransactionHistory<RegisterStep>) -> Verdict {
-    if history.isTooWideForClocks { return .undecided(reason: CausalPast.tooWide) }
-    guard let anomaly = anomaly(in: history) else { return .holds }
+    guard let anomaly = anomaly(in: history) else {
+      return history.isTooWideForClocks ? .undecided(reason: CausalPast.tooWide) : .holds
+    }
     return .violated(anomaly.violation(citing: requirement))
   }
 

@@ -14,6 +14,10 @@ public struct Anomaly: Sendable, Equatable {
     case abortedRead = "G1a (aborted read)"
     /// A read of a version that its writer itself replaced (G1b).
     case intermediateRead = "G1b (intermediate read)"
+    /// A read of what the same transaction writes only later.
+    case futureRead = "future read"
+    /// A list that has a transaction's append without that transaction's previous append before it.
+    case reorderedAppends = "reordered appends"
     /// A cycle of write and read dependencies (G1c).
     case circularInformationFlow = "G1c (circular information flow)"
     /// A transaction does not see what it itself wrote, or reads a key twice with different answers.
@@ -30,6 +34,8 @@ public struct Anomaly: Sendable, Equatable {
     case nonadjacentAntiDependencies = "G-nonadjacent (long fork)"
     /// A cycle with anti-dependencies (G2-item; with two transactions, a write skew).
     case antiDependencyCycle = "G2-item (write skew)"
+    /// Every order of the writes gives a cycle that the level forbids.
+    case cyclicVersions = "no valid version order"
   }
 
   /// That one transaction comes before another, and why.
@@ -126,15 +132,20 @@ extension Anomaly.Kind {
     case .singleAntiDependency: "G-single (read skew)"
     case .nonadjacentAntiDependencies: "G-nonadjacent (long fork)"
     case .antiDependencyCycle: "G2-item (write skew)"
+    case .futureRead: "future read"
+    case .reorderedAppends: "reordered appends"
+    case .cyclicVersions: "no valid version order"
     }
   }
 
   /// Where the phenomenon is defined.
   var section: Text {
     switch self {
-    case .unwrittenRead, .duplicateElement, .incompatibleOrder, .internalInconsistency:
+    case .unwrittenRead, .duplicateElement, .incompatibleOrder, .internalInconsistency, .futureRead,
+      .reorderedAppends:
       "Kingsbury and Alvaro 2020, section 4"
-    case .dirtyWrite, .abortedRead, .intermediateRead, .circularInformationFlow, .antiDependencyCycle:
+    case .dirtyWrite, .abortedRead, .intermediateRead, .circularInformationFlow, .antiDependencyCycle,
+      .cyclicVersions:
       "Adya, Liskov and O'Neil 2000, section 5"
     case .fracturedRead: "Bailis and others 2014, section 3"
     case .causalityViolation: "Biswas and Enea 2019, section 2"
@@ -148,10 +159,12 @@ extension Anomaly.Kind {
   var level: IsolationLevel {
     switch self {
     case .unwrittenRead, .duplicateElement, .dirtyWrite: .readUncommitted
-    case .incompatibleOrder, .abortedRead, .intermediateRead, .circularInformationFlow: .readCommitted
+    case .incompatibleOrder, .abortedRead, .intermediateRead, .circularInformationFlow, .futureRead,
+      .reorderedAppends:
+      .readCommitted
     case .internalInconsistency, .fracturedRead: .readAtomic
     case .causalityViolation: .causal
-    case .lostUpdate, .singleAntiDependency, .nonadjacentAntiDependencies: .snapshotIsolation
+    case .lostUpdate, .singleAntiDependency, .nonadjacentAntiDependencies, .cyclicVersions: .snapshotIsolation
     case .antiDependencyCycle: .serializable
     }
   }

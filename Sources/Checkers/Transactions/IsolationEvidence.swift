@@ -13,26 +13,38 @@ struct IsolationEvidence<Step: TransactionStep> {
       if cycle.contains(where: { $0.kind == .session }) { level = .strongSessionSerializable }
       if cycle.contains(where: { $0.kind == .realTime }) { level = .strictSerializable }
     }
-    let reasons = cycle.map { dependency -> Text in
+    return Anomaly(
+      kind: found.kind, level: level, transactions: cycle.map(\.from), cycle: cycle,
+      evidence: words(for: cycle))
+  }
+
+  /// A chain of dependencies as one sentence.
+  func words(for chain: [Anomaly.Dependency]) -> Text {
+    let reasons = chain.map { dependency -> Text in
       let (earlier, later) = ("T\(dependency.from)", "T\(dependency.to)")
       let kind: Text = dependency.kind == .realTime ? "real time" : Text(verbatim: dependency.kind.rawValue)
       return "\(earlier) comes before \(later) (\(kind)): \(dependency.reason)"
     }
-    return Anomaly(
-      kind: found.kind, level: level, transactions: cycle.map(\.from), cycle: cycle,
-      evidence: reasons.joined(by: "; ") + ".")
+    return reasons.joined(by: "; ") + "."
   }
 
   /// The cycle from transaction to transaction, beginning with the one that was called first.
   private func dependencies(_ cycle: [Int]) -> [Anomaly.Dependency] {
     let starts = cycle.indices.filter { Int(edges.from[cycle[$0]]) < edges.transactions }
     guard let first = starts.min(by: { edges.from[cycle[$0]] < edges.from[cycle[$1]] }) else { return [] }
-    let turned = cycle[first...] + cycle[..<first]
+    return dependencies(along: Array(cycle[first...] + cycle[..<first]), joiningSessions: false)
+  }
+
+  /// A path from one transaction to another. With `joiningSessions`, consecutive session edges become one dependency.
+  func dependencies(along path: [Int], joiningSessions: Bool) -> [Anomaly.Dependency] {
     var result: [Anomaly.Dependency] = []
     var leading: Int?
-    for edge in turned {
+    for (index, edge) in path.enumerated() {
       let start = leading ?? edge
-      guard Int(edges.to[edge]) < edges.transactions else {
+      let continuesSession: Bool =
+        joiningSessions && index + 1 < path.count && edges.kind[edge] == .session
+        && edges.kind[path[index + 1]] == .session
+      guard Int(edges.to[edge]) < edges.transactions, !continuesSession else {
         leading = start
         continue
       }

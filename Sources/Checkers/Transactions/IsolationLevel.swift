@@ -63,11 +63,12 @@ public enum IsolationLevel: String, Sendable, CaseIterable {
     if let base { return base.proscribes(kind) }
     return switch kind {
     case .unwrittenRead, .duplicateElement, .dirtyWrite: true
-    case .incompatibleOrder, .abortedRead, .intermediateRead, .circularInformationFlow:
+    case .incompatibleOrder, .abortedRead, .intermediateRead, .circularInformationFlow, .futureRead,
+      .reorderedAppends:
       self != .readUncommitted
     case .internalInconsistency, .fracturedRead: self != .readUncommitted && self != .readCommitted
     case .causalityViolation: self == .causal
-    case .lostUpdate, .singleAntiDependency, .nonadjacentAntiDependencies:
+    case .lostUpdate, .singleAntiDependency, .nonadjacentAntiDependencies, .cyclicVersions:
       isSerializable || self == .snapshotIsolation
     case .antiDependencyCycle: isSerializable
     }

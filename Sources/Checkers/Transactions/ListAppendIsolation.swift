@@ -4,8 +4,8 @@
 /// follow the dependencies between transactions, and from cycles among them the anomalies (Kingsbury and Alvaro,
 /// "Elle: inferring isolation anomalies from experimental observations", VLDB 2020). Time and memory grow linearly.
 ///
-/// What is reported is an anomaly indeed. And every history is found that no database of the level could leave, except
-/// for snapshot isolation, where an anomaly may escape that rests on the order of appends that nobody read.
+/// That decides every level except snapshot isolation, where `WriteOrderSearch` must also find an order of the appends
+/// that no transaction read. The verdict is undecided if it runs out of budget.
 public struct ListAppendIsolation: Sendable {
   /// The level that the database promises.
   public var level: IsolationLevel
@@ -13,24 +13,38 @@ public struct ListAppendIsolation: Sendable {
   public init(_ level: IsolationLevel) { self.level = level }
 
   /// Whether the database kept its promise; if not, by the gravest anomaly found.
-  public func check(_ history: TransactionHistory<ListStep>) -> Verdict {
-    if level == .causal, history.isTooWideForClocks { return .undecided(reason: CausalPast.tooWide) }
-    guard let gravest = anomalies(in: history).first else { return .holds }
-    return .violated(gravest.violation(of: level))
+  ///
+  /// - Parameter budget: The maximum number of steps of a search for the order of writes. The default grows with the
+  ///   history.
+  public func check(_ history: TransactionHistory<ListStep>, budget: Int? = nil) -> Verdict {
+    finding(in: history, budget: budget).verdict { $0.violation(of: level) }
   }
 
   /// What the level proscribes and yet happened, the gravest first, each kind once: the first case found.
   ///
-  /// Of the kinds that are cycles only the gravest is among them.
+  /// Of the kinds that are cycles only the gravest is among them. The list is also empty if the verdict is undecided.
   public func anomalies(in history: TransactionHistory<ListStep>) -> [Anomaly] {
+    finding(in: history, budget: nil).anomalies
+  }
+
+  func finding(in history: TransactionHistory<ListStep>, budget: Int?) -> IsolationFinding {
+    IsolationFinding(at: level) { Self.examine(history, at: $0, budget: budget) }
+  }
+
+  private static func examine(
+    _ history: TransactionHistory<ListStep>, at level: IsolationLevel, budget: Int?
+  ) -> IsolationFinding {
     var orders = ListOrders(history)
     let edges = orders.dependencies(for: level)
+    let evidence = IsolationEvidence(history: history, edges: edges) { orders.reason($0, $1, $2, $3) }
     var found = orders.anomalies.filter { level.proscribes($0.kind) }
-    if let cycle = CycleSearch.gravest(in: edges, at: level) {
-      let evidence = IsolationEvidence(history: history, edges: edges) { orders.reason($0, $1, $2, $3) }
-      found.append(evidence.anomaly(cycle))
-    }
-    return found.sorted { $0.rank < $1.rank }
+    if let cycle = CycleSearch.gravest(in: edges, at: level) { found.append(evidence.anomaly(cycle)) }
+    guard found.isEmpty else { return .violated(found.sorted { $0.rank < $1.rank }) }
+    if level == .causal, history.isTooWideForClocks { return .undecided(reason: CausalPast.tooWide) }
+    // In a serial order, the unread appends of different transactions cannot overlap.
+    guard level.implies(.snapshotIsolation), !level.implies(.serializable) else { return .holds }
+    var search = WriteOrderSearch(evidence, at: level, reads: [], isInstalled: orders.isInstalled)
+    return search.run(budget: budget, describeRead: orders.shown)
   }
 }
 

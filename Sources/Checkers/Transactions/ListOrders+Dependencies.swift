@@ -107,10 +107,9 @@ extension ListOrders {
     reads.reserveCapacity(position.count / 2)
     let orders = longest.map { Array(version($0)) }
     let firstAborted = abortedPositions()
-    // The longest version of each key that the transaction at hand read, and the step that read it.
+    // The longest version of each key that the transaction at hand read.
     var stamps = Array(repeating: -1, count: longest.count)
     var length = Array(repeating: Int32(0), count: longest.count)
-    var reader = Array(repeating: Int32(-1), count: longest.count)
     for place in transactions.indices where transactions[place].outcome == .committed {
       let steps = history.firstStep[place]..<history.firstStep[place + 1]
       for number in steps where external[Int(number)] >= 0 {
@@ -127,7 +126,7 @@ extension ListOrders {
           inspect(number)
           continue
         }
-        if stamps[key] != place || length[key] < seen { (length[key], reader[key]) = (seen, number) }
+        if stamps[key] != place || length[key] < seen { length[key] = seen }
         stamps[key] = place
         reads.append(externalRead(place, key, seen, number))
         if firstAborted[key] < seen {
@@ -137,7 +136,10 @@ extension ListOrders {
       for append in steps where position[Int(append)] >= 0 {
         let key = Int(history.stepKey[Int(append)])
         if stamps[key] == place, position[Int(append)] < length[key] {
-          reportFuture(place, reader[key], append)
+          for read in steps
+          where history.stepKey[Int(read)] == key && position[Int(append)] < external[Int(read)] {
+            reportOwn(append, misplacedIn: read)
+          }
         }
       }
     }
@@ -147,7 +149,7 @@ extension ListOrders {
   /// Looks for what is wrong with a list that fits no order.
   private mutating func inspect(_ read: Int32) {
     var seen: Set<Int> = []
-    for value in version(read) {
+    for value in elements(read) {
       if !seen.insert(value).inserted { reportDuplicate(read, value) }
       guard let append = history.writes[history.stepKey[Int(read)], value] else {
         reportUnwritten(read, value)

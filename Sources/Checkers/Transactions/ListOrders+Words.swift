@@ -1,9 +1,9 @@
 extension ListOrders {
-  func value(_ step: Int32) -> Int { history.step(Int(step)).written ?? 0 }
+  func value(_ step: Int32) -> String { history.name(ofValue: history.step(Int(step)).written ?? 0) }
 
   func shown(_ list: ArraySlice<Int>) -> String {
     // The end of a list tells it from others.
-    let ending = list.suffix(6).map(String.init).joined(separator: " ")
+    let ending = list.suffix(6).map(history.name(ofValue:)).joined(separator: " ")
     return list.count > 6 ? "[… \(ending)]" : "[\(ending)]"
   }
 
@@ -20,10 +20,23 @@ extension ListOrders {
   /// The name of the transaction that a step belongs to.
   func reader(_ step: Int32) -> String { history.name(owner(step)) }
 
-  /// Notes that a transaction read what it appended only later.
-  mutating func reportFuture(_ place: Int, _ read: Int32, _ append: Int32) {
-    report(.internalInconsistency, [place], at: read) {
-      "\($0.reader(read)) read \($0.shown(read)), which has its own \($0.value(append)) where it cannot be"
+  /// Notes that a read has an append of its own transaction among those of others.
+  mutating func reportOwn(_ append: Int32, misplacedIn read: Int32) {
+    let element: Int = history.step(Int(append)).written ?? 0
+    if elements(read).count(where: { $0 == element }) > 1 { reportDuplicate(read, element) }
+    report(append > read ? .futureRead : .internalInconsistency, [owner(read)], at: read) {
+      append > read
+        ? "\($0.reader(read)) read \($0.shown(read)), but appended \($0.value(append)) only after that read"
+        : "\($0.reader(read)) read \($0.shown(read)), which has its own \($0.value(append)) where it cannot be"
+    }
+  }
+
+  mutating func reportReordered(_ read: Int32, _ append: Int32) {
+    report(.reorderedAppends, [owner(read), owner(append)], at: read) {
+      """
+      \($0.reader(read)) read \($0.shown(read)), but \($0.reader(append)) appended \
+      \($0.value($0.previousOwn[Int(append)])) before \($0.value(append))
+      """
     }
   }
 
@@ -49,13 +62,13 @@ extension ListOrders {
 
   mutating func reportUnwritten(_ read: Int32, _ value: Int) {
     report(.unwrittenRead, [owner(read)], at: read) {
-      "\($0.reader(read)) read \($0.shown(read)), but no transaction appended \(value)"
+      "\($0.reader(read)) read \($0.shown(read)), but no transaction appended \($0.history.name(ofValue: value))"
     }
   }
 
   mutating func reportDuplicate(_ read: Int32, _ value: Int) {
     report(.duplicateElement, [owner(read)], at: read) {
-      "\($0.reader(read)) read \($0.shown(read)), which has \(value) twice"
+      "\($0.reader(read)) read \($0.shown(read)), which has \($0.history.name(ofValue: value)) twice"
     }
   }
 
@@ -104,7 +117,7 @@ extension ListOrders {
     let appended = steps.filter { history.stepKey[Int($0)] == key }.compactMap {
       history.step(Int($0)).written
     }
-    return list(verbatim: appended.map(String.init))
+    return list(verbatim: appended.map(history.name(ofValue:)))
   }
 
   private func inferredReason(_ kind: EdgeKind, _ earlier: String, _ later: String, step: Int) -> Text {

@@ -38,6 +38,13 @@ struct ListOrders {
     findOrders()
   }
 
+  /// For each step, whether it is the last append to its key by a transaction that took effect.
+  var isInstalled: [Bool] {
+    isReplaced.indices.map {
+      !isReplaced[$0] && tookEffect[owner(Int32($0))] && history.step($0).written != nil
+    }
+  }
+
   func owner(_ step: Int32) -> Int { Int(history.stepOwner[Int(step)]) }
 
   func elements(_ step: Int32) -> [Int] {
@@ -132,6 +139,9 @@ struct ListOrders {
           reportDuplicate(longest[key], value)
           extending.append(-1)
           continue
+        }
+        if previousOwn[step] >= 0, position[Int(previousOwn[step])] < 0 {
+          reportReordered(longest[key], Int32(step))
         }
         position[step] = Int32(place)
         extending.append(Int32(step))

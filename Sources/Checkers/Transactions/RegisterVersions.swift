@@ -23,6 +23,9 @@ struct RegisterVersions {
     findReads()
   }
 
+  /// For each step, whether it is the last write to its key by a transaction that took effect.
+  var isInstalled: [Bool] { final.indices.map { final[$0] == Int32($0) && tookEffect[owner(Int32($0))] } }
+
   private func owner(_ step: Int32) -> Int { Int(history.stepOwner[Int(step)]) }
 
   private mutating func findFinal() {
@@ -58,7 +61,11 @@ struct RegisterVersions {
         }
         guard let read = read(number, place, key, value) else { continue }
         if Int(read.writer) == place {
-          if read.version != ownWrite[key] { reportInternal(number, ownWrite[key]) }
+          if read.version > number {
+            reportFuture(number)
+          } else if read.version != ownWrite[key] {
+            reportInternal(number, ownWrite[key])
+          }
           continue
         }
         if ownWrite[key] >= 0 {
@@ -129,21 +136,6 @@ extension RegisterVersions {
   /// A read that no store could answer so, whatever the order of the writes.
   var impossibleRead: Anomaly? {
     anomalies.first { $0.kind != .intermediateRead }
-  }
-
-  /// The keys that a transaction wrote, and the versions that it left.
-  func finalWrites(of place: Int) -> [(key: Int, version: Int32)] {
-    (history.firstStep[place]..<history.firstStep[place + 1]).filter { final[Int($0)] == $0 }
-      .map { (Int(history.stepKey[Int($0)]), $0) }
-  }
-
-  /// For each key the transactions that wrote it.
-  func writersOfKeys() -> [[Int32]] {
-    var writers = Array(repeating: [Int32](), count: history.keys.count)
-    for step in final.indices where final[step] == Int32(step) && tookEffect[owner(Int32(step))] {
-      writers[Int(history.stepKey[step])].append(Int32(owner(Int32(step))))
-    }
-    return writers
   }
 }
 
@@ -249,11 +241,15 @@ extension RegisterVersions {
     }
   }
 
+  private mutating func reportFuture(_ read: Int32) {
+    report(.futureRead, [owner(read)], at: read) {
+      "\($0.reader(read)) read \($0.shown(read)), which it itself wrote only later"
+    }
+  }
+
   private mutating func reportInternal(_ read: Int32, _ ownWrite: Int32) {
     report(.internalInconsistency, [owner(read)], at: read) {
-      ownWrite < 0
-        ? "\($0.reader(read)) read \($0.shown(read)), which it itself wrote only later"
-        : "\($0.reader(read)) read \($0.shown(read)), although it itself had written \($0.shown(ownWrite))"
+      "\($0.reader(read)) read \($0.shown(read)), although it itself had written \($0.shown(ownWrite))"
     }
   }
 

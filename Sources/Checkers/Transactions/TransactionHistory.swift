@@ -56,11 +56,12 @@ public struct TransactionHistory<Step: TransactionStep>: Sendable {
   let stepOwner: [Int32]
   /// The steps that wrote, by key and value.
   let writes: WriteTable
-  /// What evidence calls the values 0, 1, 2 and so on; a value without a name is shown as the number that it is.
+  /// What evidence calls the values from `firstNamed` on; a value without a name is shown as the number that it is.
   private let valueNames: [String]
+  private let firstNamed: Int
 
   private init(
-    numbering given: [Transaction<Step>], valueNames: [String] = []
+    numbering given: [Transaction<Step>], valueNames: [String], firstNamed: Int
   ) throws(TransactionHistoryError) {
     let transactions = try Self.ordered(given)
     var numbers: [String: Int32] = [:]
@@ -103,6 +104,7 @@ public struct TransactionHistory<Step: TransactionStep>: Sendable {
     self.stepOwner = stepOwner
     self.writes = writes
     self.valueNames = valueNames
+    self.firstNamed = firstNamed
   }
 
   /// The transactions in the order of their calls, if their times and clients make sense.
@@ -151,7 +153,7 @@ public struct TransactionHistory<Step: TransactionStep>: Sendable {
 
   /// A value as it is shown.
   package func name(ofValue value: Int) -> String {
-    valueNames.indices.contains(value) ? valueNames[value] : "\(value)"
+    (firstNamed..<firstNamed + valueNames.count).contains(value) ? valueNames[value - firstNamed] : "\(value)"
   }
 }
 
@@ -159,8 +161,13 @@ public struct TransactionHistory<Step: TransactionStep>: Sendable {
 
 extension TransactionHistory where Step == ListStep {
   /// A history of `transactions`, which may come in any order.
-  public init(_ transactions: [Transaction<ListStep>]) throws(TransactionHistoryError) {
-    try self.init(numbering: transactions)
+  ///
+  /// - Parameter elementNames: what evidence calls the elements `Int.min`, `Int.min + 1` and so on, which stand for
+  ///   those that are not integers.
+  public init(_ transactions: [Transaction<ListStep>], elementNames: [String] = [])
+    throws(TransactionHistoryError)
+  {
+    try self.init(numbering: transactions, valueNames: elementNames, firstNamed: .min)
   }
 }
 
@@ -171,6 +178,6 @@ extension TransactionHistory where Step == RegisterStep {
   public init(
     _ transactions: [Transaction<RegisterStep>], valueNames: [String] = []
   ) throws(TransactionHistoryError) {
-    try self.init(numbering: transactions, valueNames: valueNames)
+    try self.init(numbering: transactions, valueNames: valueNames, firstNamed: 0)
   }
 }

@@ -91,7 +91,10 @@ extension TransactionHistory {
 /// For each transaction how much of each client's own order came before it.
 struct CausalPast {
   /// Why a history is left undecided whose clocks would take too much memory.
-  static let tooWide: Text = "the history has too many transactions for so many clients"
+  static let tooWide: Text = """
+    The history has too many transactions for so many clients, so a violation cannot be ruled out. Check a \
+    shorter history, or one with fewer clients and fewer unknown outcomes.
+    """
 
   private var clients: Int
   /// The number of each transaction's client, and the transaction's place in that client's order.

@@ -27,10 +27,13 @@ public struct CounterChecker: Sendable {
     "counter", stage: nil, title: "Counter bounds", source: "Jepsen's \("counter") checker",
     sentence: "A read includes every acknowledged addition, and only additions that were attempted.")
 
-  /// Creates a checker.
-  public init() {}
+  private let readsAreFinal: Bool
 
-  /// Reports the first read that is out of bounds.
+  /// Creates a checker. If `readsAreFinal`, it follows Maelstrom: a value within the bounds must also be a sum of
+  /// whole additions.
+  public init(readsAreFinal: Bool = false) { self.readsAreFinal = readsAreFinal }
+
+  /// Reports the first wrong read.
   public func check(_ history: History<Input, Int>) -> Verdict {
     let additions = history.operations.compactMap {
       operation -> (operation: Operation<Input, Int>, amount: Int)? in
@@ -62,6 +65,49 @@ public struct CounterChecker: Sendable {
       }
       return .violated(Violation(Self.requirement, seen: seen))
     }
-    return .holds
+    return readsAreFinal ? checkSums(history.operations.filter { $0.input == .read }, of: additions) : .holds
+  }
+
+  private func checkSums(
+    _ reads: [Operation<Input, Int>], of additions: [(operation: Operation<Input, Int>, amount: Int)]
+  ) -> Verdict {
+    guard reads.contains(where: { $0.output != nil }) else {
+      return .undecided(reason: "No final read succeeded. Read the counter again after the last addition.")
+    }
+    var verdict: Verdict = .holds
+    // Most final reads have the same uncertain additions.
+    var cached: (amounts: [Int], sums: SubsetSums?) = ([], SubsetSums(of: []))
+    for read in reads {
+      guard let value = read.output else { continue }
+      var acknowledged: Int128 = 0
+      var uncertain: [Int] = []
+      for (operation, amount) in additions where operation.call <= read.deadline {
+        if operation.deadline < read.call { acknowledged += Int128(amount) } else { uncertain.append(amount) }
+      }
+      if uncertain != cached.amounts { cached = (uncertain, SubsetSums(of: uncertain)) }
+      guard let sums = cached.sums else {
+        verdict = .undecided(
+          reason:
+            "The uncertain additions have too many possible sums to check \(read.label). Add smaller amounts."
+        )
+        continue
+      }
+      guard !sums.contains(Int128(value) - acknowledged) else { continue }
+      let seen: Text = """
+        \(read.label) read \(value), but the acknowledged additions sum to \(acknowledged), and no combination \
+        of the uncertain ones makes up the difference.
+        """
+      return .violated(Violation(Self.requirement, seen: seen))
+    }
+    return verdict
+  }
+}
+
+extension History<CounterChecker.Input, Int> {
+  /// The additions, and each client's last operation if that is a read and no addition starts after it.
+  public var keepingOnlyFinalReads: Self {
+    let lastAddition: Int = operations.last { $0.input != .read }?.call ?? .min
+    let lastOfClient: [Int: Int] = Dictionary(operations.map { ($0.client, $0.id) }) { _, last in last }
+    return History(self) { $0.input != .read || $0.call >= lastAddition && lastOfClient[$0.client] == $0.id }
   }
 }

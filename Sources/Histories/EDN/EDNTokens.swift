@@ -44,12 +44,12 @@ struct EDNTokens {
 
   func integer(at index: Int) -> Int? { list[index].kind == .integer ? list[index].payload : nil }
 
-  /// The elements of a vector of integers.
-  func integers(at index: Int) -> [Int]? {
+  /// The elements of a vector of integers, if none is below `minimum`.
+  func integers(at index: Int, minimum: Int) -> [Int]? {
     guard list[index].kind == .vector else { return nil }
     let range = (index + 1)..<list[index].payload
     let numbers = [Int](unsafeUninitializedCapacity: range.count) { buffer, count in
-      for element in range where list[element].kind == .integer {
+      for element in range where list[element].kind == .integer && list[element].payload >= minimum {
         buffer.initializeElement(at: count, to: list[element].payload)
         count += 1
       }

@@ -17,8 +17,7 @@ struct ElleTransactions {
   private var waiting: [(event: Event, tokens: EDNTokens)] = []
   private var lists: CallsAndEnds<[ListStep]>
   private var registers: CallsAndEnds<[RegisterStep]>
-  /// A number for each value of a register, by its literal.
-  private var codes: [String: Int] = [:]
+  private var codes: ValueCodes = ValueCodes()
 
   init(file: String) {
     self.file = file
@@ -34,23 +33,23 @@ struct ElleTransactions {
         try start(write.function == "append" ? .listAppend : .readWriteRegister)
       }
     case .listAppend:
-      try lists.add(event, in: tokens, expecting: "[:append key number] or [:r key list]") {
+      try lists.add(event, in: tokens, expecting: "[:append key value] or [:r key list]") {
         function, key, value in
-        if tokens.isName("append", at: function) { return tokens.integer(at: value).map { .append(key, $0) } }
+        if tokens.isName("append", at: function) {
+          return value.map { .append(key, codes.element(at: $0, in: tokens)) }
+        }
         guard tokens.isName("r", at: function) else { return nil }
         guard event.kind == .ok else { return .read(key, nil) }
-        return tokens.list[value].kind == .nothing
-          ? .read(key, []) : tokens.integers(at: value).map { .read(key, $0) }
+        guard let value else { return .read(key, []) }
+        return codes.elements(at: value, in: tokens).map { .read(key, $0) }
       }
     default:
       try registers.add(event, in: tokens, expecting: "[:w key value] or [:r key value]") {
         function, key, value in
-        let (isRead, isNil) = (tokens.isName("r", at: function), tokens.list[value].kind == .nothing)
-        if isRead, isNil || event.kind != .ok { return .read(key, nil) }
-        guard isRead || tokens.isName("w", at: function), !isNil else { return nil }
-        let literal = tokens.value(at: value).literal
-        let code = codes[literal] ?? codes.count
-        if code == codes.count { codes[literal] = code }
+        let isRead = tokens.isName("r", at: function)
+        if isRead, value == nil || event.kind != .ok { return .read(key, nil) }
+        guard isRead || tokens.isName("w", at: function), let value else { return nil }
+        let code = codes.code(for: tokens.value(at: value))
         return isRead ? .read(key, code) : .write(key, code)
       }
     }
@@ -63,13 +62,13 @@ struct ElleTransactions {
       }
       try start(preferred == .listAppend || preferred == nil && readsLists ? .listAppend : .readWriteRegister)
     }
-    let names = codes.sorted { $0.value < $1.value }.map(\.key)
+    let names = codes.literals
     do {
       return model == .listAppend
-        ? .listAppend(try TransactionHistory(lists.transactions()))
+        ? .listAppend(try TransactionHistory(lists.transactions(), elementNames: names))
         : .readWriteRegister(try TransactionHistory(registers.transactions(), valueNames: names))
     } catch {
-      let reason = model == .listAppend ? error.text : error.text { names[$0] }
+      let reason = error.text { model == .listAppend ? codes.literal(ofElement: $0) : names[$0] }
       throw HistoryFileError(file: file, line: nil, problem: .invalidTransactions(reason))
     }
   }
@@ -85,26 +84,28 @@ extension EDN {
   /// The elements that are steps of a transaction.
   var steps: [(function: String, value: EDN)] {
     (elements ?? []).compactMap { step in
-      guard let parts = step.elements, parts.count == 3, let name = parts[0].name,
-        ["r", "w", "append"].contains(name)
+      guard let parts = step.elements, let name = parts.first?.name,
+        parts.count == 3 && ["r", "w", "append"].contains(name) || parts.count == 2 && name == "r"
       else { return nil }
-      return (name, parts[2])
+      return (name, parts.count == 3 ? parts[2] : .nothing)
     }
   }
 }
 
 extension CallsAndEnds {
-  /// Adds an event. `step` gets the token indices of a step's function and value.
+  /// Adds an event. `step` gets the token indices of a step's function and value; the latter is nil for `nil`, and
+  /// for a step such as `[:r key]`.
   fileprivate mutating func add<Step: TransactionStep>(
     _ event: ElleTransactions.Event, in tokens: EDNTokens, expecting expected: @autoclosure () -> Text,
-    step: (_ function: Int, _ key: String, _ value: Int) -> Step?
+    step: (_ function: Int, _ key: String, _ value: Int?) -> Step?
   ) throws(HistoryFileError) where Input == [Step] {
     var steps: [Step] = []
     if let value = event.value, tokens.list[value].kind == .vector {
       steps = try tokens.mapElements(of: value) { (index) throws(HistoryFileError) -> Step in
-        guard tokens.list[index].kind == .vector, tokens.list[index].count == 3,
-          case let key = tokens.index(after: index + 1),
-          let step = step(index + 1, tokens.value(at: key).keyName, tokens.index(after: key))
+        guard tokens.list[index].kind == .vector, (2...3).contains(tokens.list[index].count),
+          case let key = tokens.index(after: index + 1), case let last = tokens.index(after: key),
+          case let hasValue = tokens.list[index].count == 3 && tokens.list[last].kind != .nothing,
+          let step = step(index + 1, tokens.value(at: key).keyName, hasValue ? last : nil)
         else {
           throw HistoryFileError(
             file: file, line: event.line, expected: expected(), found: tokens.value(at: index))

@@ -34,7 +34,7 @@ extension JepsenEvents {
       (group) throws(HistoryFileError) -> JepsenWorkload.Object in
       .init(key: group.first?.input.key, history: try typed(group, as: model))
     }
-    return JepsenWorkload(model: model, history: history, objects: objects)
+    return JepsenWorkload(model: model, history: history, objects: objects, marksFinalReads: isEventual)
   }
 
   private func typed(_ operations: [Entry], as model: HistoryModel) throws(HistoryFileError)

@@ -33,9 +33,14 @@ public struct JepsenWorkload: Sendable, Equatable {
   /// The operations as the file has them.
   let history: History<Request, Value>
   let objects: [Object]
+  /// Whether the file marks a counter's final reads. Its other reads are then left out.
+  let marksFinalReads: Bool
 
-  /// Checks each key. `allowsStaleReads` applies to `set-full`.
-  public func check(bank: BankChecker = BankChecker(), allowsStaleReads: Bool = true) -> Verdict {
+  /// Checks each key. `allowsStaleReads` applies to `set-full`, and `onlyFinalReads` to a counter whose file does not mark
+  /// its final reads.
+  public func check(
+    bank: BankChecker = BankChecker(), allowsStaleReads: Bool = true, onlyFinalReads: Bool = false
+  ) -> Verdict {
     let set: SetChecker = model == .set ? .finalRead : .allReads(allowsStaleReads: allowsStaleReads)
     var result = Verdict.holds
     for object in objects {
@@ -43,7 +48,9 @@ public struct JepsenWorkload: Sendable, Equatable {
         switch object.history {
         case .bank(let history): bank.check(history)
         case .set(let history): set.check(history)
-        case .counter(let history): CounterChecker().check(history)
+        case .counter(let history) where onlyFinalReads && !marksFinalReads:
+          CounterChecker(readsAreFinal: true).check(history.keepingOnlyFinalReads)
+        case .counter(let history): CounterChecker(readsAreFinal: marksFinalReads).check(history)
         case .mutex(let history): MutexChecker().check(history)
         }
       let prefix: Text = object.key.map { "Key \($0): " } ?? ""

@@ -10,6 +10,12 @@ extension CheckHistoryCommand {
       throw UsageError(
         "\(file) is not a bank history, so --total-amount and --allow-negative-balances do not apply")
     }
+    guard history.model == .bank || accounts == nil else {
+      throw UsageError("\(file) is not a bank history, so --accounts does not apply")
+    }
+    guard history.model == .counter || !finalReads else {
+      throw UsageError("\(file) is not a counter history, so --final-reads does not apply")
+    }
     if case .workload = history, let consistency,
       consistency != .linearizable || ![.setFull, .mutex].contains(history.model)
     {
@@ -52,8 +58,20 @@ extension CheckHistoryCommand {
       return isolation?.check(history) ?? history.check(consistency ?? .linearizable)
     }
     return workload.check(
-      bank: BankChecker(total: totalAmount, allowsNegativeBalances: allowNegativeBalances),
-      allowsStaleReads: consistency == nil)
+      bank: BankChecker(
+        total: totalAmount, accounts: accounts?.names, allowsNegativeBalances: allowNegativeBalances),
+      allowsStaleReads: consistency == nil, onlyFinalReads: finalReads)
+  }
+
+  /// Explains an illegal counter history that Maelstrom would accept.
+  func suggestFinalReads(for history: RecordedHistory, from file: String) {
+    guard history.model == .counter, case .workload(let workload) = history,
+      workload.check(onlyFinalReads: true) == .holds
+    else { return }
+    Screen.note(
+      Screen.harmless(
+        "\(file): the final reads are correct. Maelstrom checks only those, but this file does not mark them. For the same check, add --final-reads."
+      ))
   }
 
   /// The names of the weaker guarantees that an illegal history keeps.

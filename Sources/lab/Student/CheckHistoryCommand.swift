@@ -22,6 +22,9 @@ struct CheckHistoryCommand: ParsableCommand {
       read-your-writes  Clients see what they wrote, or something newer.
       monotonic-reads   A client never reads an older value than it read before.
 
+      Each of the first three implies all below it. causal does not imply the last two, because they require one \
+      order of writes for all clients.
+
       Jepsen's bank, set, set-full, counter and mutex workloads have the meaning of Jepsen's own checkers.
 
       It reads Jepsen's history.edn, history.txt and jepsen.log, elle-cli's JSON, and lab's own JSON lines. The \
@@ -45,7 +48,20 @@ struct CheckHistoryCommand: ParsableCommand {
     help: ArgumentHelp(
       "The sum of a bank's accounts. By default, the one that most reads show.", valueName: "number"))
   var totalAmount: Int?
+  @Option(
+    help: ArgumentHelp(
+      "A bank's accounts, such as 0,1,2. By default, those of the first read and the transfers.",
+      valueName: "names"),
+    transform: { text in
+      guard let accounts = AccountList(text) else {
+        throw ValidationError("Name each account once, with commas between them, such as 0,1,2.")
+      }
+      return accounts
+    })
+  var accounts: AccountList?
   @Flag(help: "Let a bank's accounts be overdrawn.") var allowNegativeBalances = false
+  @Flag(help: "Check only a counter's final reads, as Maelstrom does, in a file that does not mark them.")
+  var finalReads: Bool = false
   @Option(help: ArgumentHelp("Draw an illegal history in this HTML file.", valueName: "file")) var html:
     String?
   @Option(help: "The file format. By default, the one that the file shows.")
@@ -78,6 +94,7 @@ struct CheckHistoryCommand: ParsableCommand {
       try Screen.write(line + "\n", to: .output)
       try draw(verdict, on: history, from: file)
       guard case .violated = verdict else { continue }
+      suggestFinalReads(for: history, from: file)
       let kept = weakerGuarantees(of: history)
       if !kept.isEmpty {
         Screen.note(Screen.harmless("\(file): weaker guarantees that hold: \(list(verbatim: kept))"))
