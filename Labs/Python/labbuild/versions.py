@@ -27,7 +27,8 @@ _NAMES = {
         typing.TypeVarTuple typing.Unpack typing.assert_never typing.assert_type typing.reveal_type
         typing.dataclass_transform enum.StrEnum enum.ReprEnum enum.EnumType enum.member
         enum.nonmember enum.verify math.cbrt math.exp2 operator.call re.NOFLAG tomllib""",
-    12: "typing.override typing.TypeAliasType itertools.batched math.sumprod collections.abc.Buffer",
+    12: """typing.override typing.TypeAliasType itertools.batched math.sumprod
+        collections.abc.Buffer""",
     13: "typing.ReadOnly typing.TypeIs typing.NoDefault copy.replace math.fma warnings.deprecated",
     14: """functools.Placeholder heapq.heapify_max heapq.heappop_max heapq.heappush_max
         heapq.heappushpop_max heapq.heapreplace_max operator.is_none operator.is_not_none

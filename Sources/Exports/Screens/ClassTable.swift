@@ -6,6 +6,8 @@ import Reports
 /// The table of `lab gradebook`: a row per student, and a column per week or assignment.
 struct ClassTable {
   private static let minNameWidth: Int = 16
+  /// Longer names are cut before the columns get narrower.
+  private static let maxNameWidth: Int = 26
 
   /// The first cell of each row.
   private let names: [String]
@@ -28,10 +30,11 @@ struct ClassTable {
 
   /// - Parameter wraps: Whether the columns that do not fit continue in another table below.
   func show(columns: Int, wraps: Bool) {
+    let longest = min(Self.maxNameWidth, names.map(\.displayColumns).max() ?? 0)
     let room = columns - Self.minNameWidth - 1
     let needed = cells.map { ($0.map(\.displayColumns).max() ?? 0) + 2 }
     let wide = needed.map { max(9, $0 - 1) }
-    let widths = wide.reduce(0, +) <= room ? wide : needed
+    let widths = wide.reduce(0, +) + longest < columns ? wide : needed
     var blocks: [[Int]] = [[]]
     for index in cells.indices {
       let used = blocks[blocks.count - 1].reduce(0) { $0 + widths[$1] }
@@ -39,7 +42,8 @@ struct ClassTable {
       blocks[blocks.count - 1].append(index)
     }
     let widest = blocks.map { $0.reduce(0) { $0 + widths[$1] } }.max() ?? 0
-    let nameWidth = max(Self.minNameWidth, min(columns, 110) - 9 - widest)
+    let nameWidth = max(
+      Self.minNameWidth, min(columns, 110) - 9 - widest, wraps ? min(longest, columns - 1 - widest) : longest)
     for (number, block) in blocks.enumerated() {
       if number > 0 { Screen.say() }
       for (row, name) in names.enumerated() {

@@ -39,8 +39,10 @@ public struct VersionDoubt: Sendable, Equatable {
       }
       suggestions.append((settings.graderVersions[failure.language], .settings))
     }
+    // A syntax error hides what else the code needs, so the newest suggestion is the one to try.
     guard let version = LanguageVersion(in: failure.version),
-      let newer = suggestions.first(where: { $0.version ?? version > version }), let needed = newer.version
+      let needed = suggestions.compactMap(\.version).max(), needed > version,
+      let newer = suggestions.first(where: { $0.version == needed })
     else { return nil }
     (self.submission, language, self.version) = (submission, failure.language, version)
     (neededVersion, cause) = (needed, newer.cause)

@@ -40,8 +40,8 @@ public struct ManualAssignment {
   /// The paths of the files in a folder that count for a student.
   public func gradedFiles(in folder: String) throws -> [String] {
     let counting = Set(try gradebook.submissions(week: scope.week).map(\.id))
-    return try files(below: folder).filter {
-      try recordedSubmissions(of: $0).contains(where: counting.contains)
+    return try files(below: folder).filter { file in
+      try recordedSubmissions(of: file, comparesContent: true).contains(where: counting.contains)
     }
     .map(\.path)
   }
@@ -60,6 +60,7 @@ public struct ManualAssignment {
 
   private func files(below folder: String) throws -> [FoundFile] {
     try FoundFile.all(in: [folder], labels: labels).filter { $0.path != folder }
+      .map { try $0.folderName == nil ? file(at: $0.path) : $0 }
   }
 
   /// Assigns the file at `path`. If the file was recorded for other students, it is withdrawn from them.
@@ -83,7 +84,13 @@ public struct ManualAssignment {
       return held.count
     }
     let file = try file(at: path)
-    let submissions = try recordedSubmissions(of: file)
+    if held.isEmpty, assignment.students.isEmpty,
+      try gradebook.assignments(in: scope)[file.key]?.students == []
+    {
+      return 0
+    }
+    // A file that is held for another assignment was not recorded, but the student's right one may have the same name.
+    let submissions = held.contains { $0.kind == .assignment } ? [] : try recordedSubmissions(of: file)
     try gradebook.assign(
       assignment, toFile: file.key, at: absolute, submissions: submissions, in: scope, reason: reason)
     return held.isEmpty && submissions.isEmpty ? 0 : 1
@@ -109,12 +116,12 @@ public struct ManualAssignment {
     return isInOwnFolder ? inFolder : FoundFile(path, labels: labels)
   }
 
-  private func recordedSubmissions(of file: FoundFile) throws -> [Int64] {
+  private func recordedSubmissions(of file: FoundFile, comparesContent: Bool = false) throws -> [Int64] {
     // A file that was graded by its own path is recorded without its folder.
     let sources = Set([file.source, (file.path as NSString).lastPathComponent])
     let found = try sources.flatMap { try gradebook.submissions(from: $0, in: scope) }
     // The name is enough unless it was used for different files. Bundles are read in the sandbox.
-    guard Set(found.map(\.digest)).count > 1,
+    guard Set(found.map(\.digest)).count > (comparesContent ? 0 : 1),
       let sources = try? SubmissionOpener(for: suite, isSandboxed: true).sources(at: file.path)
     else { return found.map(\.id) }
     return found.filter { $0.digest == sources.digest }.map(\.id)

@@ -52,7 +52,7 @@ package struct FileDecision {
     }
     guard count > 0 else {
       return [
-        "Nothing from \(path) is held or graded in \(item.name). If lab grade finds it as a submission, it will be ignored."
+        "Nothing from \(path) is held or graded in \(item.name). If lab grade finds it as a submission, it is ignored."
       ]
     }
     return ["\(count.counted("file")) will be ignored in \(item.name)."]

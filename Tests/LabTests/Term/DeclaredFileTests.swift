@@ -48,6 +48,17 @@ struct DeclaredFileTests {
     }
   }
 
+  @Test func `Ignoring the wrong download leaves the right one with the same names alone`() throws {
+    let term = try term()
+    try term.submit("ana", at: "2020-09-01", for: "hw2")
+    try term.upload("wrong/ana.tar.gz", "1A", files: manifest(#""stages": ["1A"]"#))
+    try term.grade("wrong", for: "hw2", received: "2020-09-02")
+    for path in ["wrong/ana.tar.gz", "wrong/ana.tar.gz", "wrong --graded"] {
+      try term.lab("gradebook assign \(path) none --assignment hw2")
+      #expect(try term.points(in: "hw2")["ana"] == "30")
+    }
+  }
+
   @Test func `Of a student's archives for two assignments, the right one is graded`() throws {
     let term = try term()
     try term.upload("in/ana/hw2-submission.tar.gz", at: "2020-09-01 10:00")

@@ -5,7 +5,7 @@ import pytest
 from labbuild.versions import needs
 
 
-# Each case has the same answer on an interpreter that is older than its feature, and on a newer one.
+# Each case has the same answer on an interpreter that lacks its feature, and on one that has it.
 @pytest.mark.parametrize(
     ("source", "minor"),
     [
@@ -35,7 +35,7 @@ def test_newer_feature(source, minor):
 @pytest.mark.parametrize(
     "source",
     [
-        "x = f\"{order['item']:>{width}}\\n{{\\\"}}\"",
+        'x = f"{order[\'item\']:>{width}}\\n{{\\"}}"',
         'x = f"""{order["item"]}"""',
         "from __future__ import annotations\nclass Log:\n    def copy(self) -> Log: ...",
         "class Log:\n    def copy(self) -> 'Log':\n        other: Log = self",
