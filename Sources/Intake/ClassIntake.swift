@@ -252,31 +252,8 @@ public struct ClassIntake {
     return options.assignment?.weeks.contains(other) ?? false
   }
 
-  /// Whether one file was handed in after another; nil if nothing says.
   private func isNewer(_ file: FoundFile, than other: FoundFile) -> Bool? {
-    let (isChosen, isOtherChosen) = (
-      matcher.assignment(of: file) != nil, matcher.assignment(of: other) != nil
-    )
-    if case .canvas(_, _, let number, _, _) = file.name.platform,
-      case .canvas(_, _, let otherNumber, _, _) = other.name.platform, number != otherNumber
-    {
-      return number > otherNumber
-    }
-    if let time = clock.uploadTime(of: file), let otherTime = clock.uploadTime(of: other), time != otherTime {
-      return time.date > otherTime.date
-    }
-    let (time, otherTime) = (clock.ownTime(of: file), clock.ownTime(of: other))
-    let difference = time.date.timeIntervalSince(otherTime.date)
-    if abs(difference) >= 60
-      || (difference != 0 && [time, otherTime].allSatisfy { $0.source.isRecordedPerUpload })
-    {
-      return difference > 0
-    }
-    let (copy, otherCopy) = (file.ownName.copyNumber, other.ownName.copyNumber)
-    if copy != otherCopy { return copy > otherCopy }
-    if isChosen != isOtherChosen { return isChosen }
-    return abs(difference) >= 2 && !time.source.isUncertain && !otherTime.source.isUncertain
-      ? difference > 0 : nil
+    clock.isNewer(file, than: other) { matcher.assignment(of: $0) != nil }
   }
 
   private func open(_ file: FoundFile) -> Opened {

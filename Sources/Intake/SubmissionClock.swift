@@ -62,6 +62,30 @@ struct SubmissionClock {
     options.times.flatMap { table in uploadTimes[file.path].map { ReceivedTime($0, table.source) } }
   }
 
+  /// Whether one file was handed in after another; nil if nothing says.
+  func isNewer(_ file: FoundFile, than other: FoundFile, isChosen: (FoundFile) -> Bool) -> Bool? {
+    if case .canvas(_, _, let number, _, _) = file.name.platform,
+      case .canvas(_, _, let otherNumber, _, _) = other.name.platform, number != otherNumber
+    {
+      return number > otherNumber
+    }
+    if let time = uploadTime(of: file), let otherTime = uploadTime(of: other), time != otherTime {
+      return time.date > otherTime.date
+    }
+    let (time, otherTime) = (ownTime(of: file), ownTime(of: other))
+    let difference = time.date.timeIntervalSince(otherTime.date)
+    if abs(difference) >= 60
+      || (difference != 0 && [time, otherTime].allSatisfy { $0.source.isRecordedPerUpload })
+    {
+      return difference > 0
+    }
+    let (copy, otherCopy) = (file.ownName.copyNumber, other.ownName.copyNumber)
+    if copy != otherCopy { return copy > otherCopy }
+    if isChosen(file) != isChosen(other) { return isChosen(file) }
+    return abs(difference) >= 2 && !time.source.isUncertain && !otherTime.source.isUncertain
+      ? difference > 0 : nil
+  }
+
   /// The time according to the file and its platform alone.
   func ownTime(of file: FoundFile) -> ReceivedTime {
     if let created = file.gradescope?.created { return ReceivedTime(created, .gradescope) }

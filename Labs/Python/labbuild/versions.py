@@ -26,7 +26,8 @@ _NAMES = {
     11: """typing.Self typing.Never typing.LiteralString typing.Required typing.NotRequired
         typing.TypeVarTuple typing.Unpack typing.assert_never typing.assert_type typing.reveal_type
         typing.dataclass_transform enum.StrEnum enum.ReprEnum enum.EnumType enum.member
-        enum.nonmember enum.verify math.cbrt math.exp2 operator.call re.NOFLAG tomllib""",
+        enum.nonmember enum.verify math.cbrt math.exp2 operator.call re.NOFLAG tomllib
+        builtins.ExceptionGroup builtins.BaseExceptionGroup""",
     12: """typing.override typing.TypeAliasType itertools.batched math.sumprod
         collections.abc.Buffer""",
     13: "typing.ReadOnly typing.TypeIs typing.NoDefault copy.replace math.fma warnings.deprecated",
@@ -66,7 +67,13 @@ def needs(source: str) -> list[Need]:
         Need(node.lineno, 14, "annotation", ast.unparse(node)[:60])
         for node in lazy_annotations(tree)
     ]
-    return sorted({*_syntax(source, lines), *_f_strings(source), *_names(tree), *annotations})
+    aliases = {
+        node.asname: node.name
+        for node in ast.walk(tree)
+        if isinstance(node, ast.alias) and node.asname
+    }
+    names = _names(tree, aliases)
+    return sorted({*_syntax(source, lines), *_f_strings(source), *names, *annotations})
 
 
 def _code(line: int, minor: int, lines: list[str]) -> Need:
@@ -118,7 +125,7 @@ def _f_strings(source: str) -> Iterator[Need]:
             quotes.append(token.string.lstrip("fFrR"))
 
 
-def _names(scope: ast.AST) -> Iterator[Need]:
+def _names(scope: ast.AST, renamed: dict[str, str]) -> Iterator[Need]:
     for node in ast.iter_child_nodes(scope):
         names = []
         match node:
@@ -132,10 +139,12 @@ def _names(scope: ast.AST) -> Iterator[Need]:
             case ast.ImportFrom(str(module), aliases, 0):
                 names = [module.partition(".")[0], *(f"{module}.{each.name}" for each in aliases)]
             case ast.Attribute(ast.Name(owner), name):
-                names = [f"{owner}.{name}"]
+                names = [f"{renamed.get(owner, owner)}.{name}"]
+            case ast.Name(name):
+                names = [f"builtins.{name}"]
         for each in _RELEASES.keys() & names:
             yield Need(getattr(node, "lineno", 1), _RELEASES[each], "code", each)
-        yield from _names(node)
+        yield from _names(node, renamed)
 
 
 def needs_of_files(folder: Path, paths: Iterable[str]) -> list[dict[str, object]]:

@@ -24,7 +24,9 @@ struct ClassTable {
     cells =
       grades.columns.enumerated().map { index, item in
         let share = grades.total?.percentageHundredths(of: item).map { [Decimals.text(hundredths: $0) + "%"] }
-        return [item.name, "\(item.maxPoints)"] + (share ?? []) + grades.rows.map(\.cells[index].shortWords)
+        let points =
+          item.maxPoints == 0 && item.maxBonusPoints > 0 ? "+\(item.maxBonusPoints)" : "\(item.maxPoints)"
+        return [item.name, points] + (share ?? []) + grades.rows.map(\.cells[index].shortWords)
       } + [["total", "\(grades.maxPoints)"] + (isWeighted ? [""] : []) + totals]
   }
 

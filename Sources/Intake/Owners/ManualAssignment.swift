@@ -89,8 +89,13 @@ public struct ManualAssignment {
     {
       return 0
     }
-    // A file that is held for another assignment was not recorded, but the student's right one may have the same name.
-    let submissions = held.contains { $0.kind == .assignment } ? [] : try recordedSubmissions(of: file)
+    // The student's right file may have the same name as one for another assignment, and even the same code.
+    let isForOtherWork = held.contains { $0.kind == .assignment }
+    let name = (absolute as NSString).lastPathComponent
+    let hasNamesake =
+      try isForOtherWork
+      && gradebook.inputs().contains { $0.path != absolute && $0.path.hasSuffix("/" + name) }
+    let submissions = hasNamesake ? [] : try recordedSubmissions(of: file, comparesContent: isForOtherWork)
     try gradebook.assign(
       assignment, toFile: file.key, at: absolute, submissions: submissions, in: scope, reason: reason)
     return held.isEmpty && submissions.isEmpty ? 0 : 1

@@ -29,12 +29,13 @@ package struct FileDecision {
       isOpen && Roster.isUsable(id: word)
         ? (try? open.student(word)) ?? Student(id: word) : try open.student(word)
     }
-    _ = try ManualAssignment.assign(
+    let count = try ManualAssignment.assign(
       path, FileAssignment(students: owners.map(\.id), folder: folder), in: weeks, reason: reason)
-    return [
-      "\(path) belongs to \(owners.map(\.label).joined(separator: ", ")).",
-      "Next: repeat your lab grade command.",
-    ]
+    let unmatched =
+      "Nothing with that path is held or graded in \(item.name). This applies once lab grade finds it as one submission."
+    return ["\(path) belongs to \(owners.map(\.label).joined(separator: ", "))."]
+      + (count == 0 ? [unmatched] : [])
+      + ["Next: repeat your lab grade command."]
   }
 
   /// Ignores the file, or the held files in a folder.

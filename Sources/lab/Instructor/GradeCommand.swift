@@ -116,6 +116,9 @@ struct GradeCommand: ParsableCommand {
       throw ValidationError(
         "--dry-run needs submissions, and cannot be combined with --release, --merge or --json")
     }
+    if correctTimes && times == nil && received == nil && roster.isEmpty {
+      throw ValidationError("--correct-times needs --times or --received")
+    }
     if early != nil && !release { throw ValidationError("--early needs --release") }
     if release && !(paths.isEmpty && merge == nil && rejudge == nil) {
       throw ValidationError(

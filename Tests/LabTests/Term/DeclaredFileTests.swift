@@ -81,6 +81,7 @@ struct DeclaredFileTests {
     try term.lab(command + " --undo")
     #expect(try term.points(in: "hw2") == graded && term.lab(command + " --undo").contains("nothing changed"))
     try term.write("", to: "other/notes.txt")
+    #expect(try term.lab("gradebook assign wrong ana --assignment hw1").contains("Nothing with that path"))
     #expect(
       try term.lab("gradebook assign other none --assignment hw2").contains(
         "Nothing from other is held or graded"))

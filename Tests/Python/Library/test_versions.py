@@ -25,6 +25,7 @@ from labbuild.versions import needs
         ("if TYPE_CHECKING:\n    from a import B\ndef f(b: B): ...", 14),
         ("from typing import Self", 11),
         ("import itertools\ndef f(a): return itertools.batched(a, 2)", 12),
+        ("import typing as t\n@t.override\ndef f(): ...", 12),
         ("from copy import replace", 13),
     ],
 )
