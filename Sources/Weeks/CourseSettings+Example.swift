@@ -33,7 +33,7 @@ extension CourseSettings {
                                     # they are used automatically, in the order of the due dates
     # max_free_days: 2              # how many of them one assignment may use; by default all
 
-    # grader_versions:              # what you grade with, as lab doctor shows it; lab test and
+    # grader_versions:              # the releases on the machine that grades; lab test and
     #   python: 3.11                # lab submit warn students about code that needs a newer one
     #   swift: 6.2
 

@@ -34,7 +34,9 @@ struct StudentGrader {
     self.records = records
     self.schedule = schedule
     self.now = now
-    let read = Set(records.submissions.map(\.scope) + records.holds.map(\.scope))
+    // Another assignment's files do not show that this one's were downloaded.
+    let read = Set(
+      records.submissions.map(\.scope) + records.holds.filter { $0.kind != .assignment }.map(\.scope))
     let unmatched = Set(records.holds.filter(\.mayBeAnyones).map(\.scope))
     parts = schedule.assignments.map { assignment in
       assignment.parts.compactMap { part in

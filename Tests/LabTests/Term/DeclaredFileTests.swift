@@ -40,6 +40,7 @@ struct DeclaredFileTests {
       #expect(
         try held.contains("packed for hw1, not for hw2") && term.points(in: "hw2")["ana"] == "held", "\(held)"
       )
+      #expect(try term.points(in: "hw2")["bo"] == "–")
       if isRight { try term.lab(String(try #require(held.firstMatch(of: /count it here: +lab (.*)/)).1)) }
       try term.grade("in", for: isRight ? "hw2" : "hw1", received: "2020-09-01")
       #expect(
