@@ -106,6 +106,8 @@ def _syntax(source: str, lines: list[str]) -> Iterable[Need]:
 
 def _f_strings(source: str) -> Iterator[Need]:
     """The grammar's older versions do not cover f-strings, so this looks at their tokens."""
+    if sys.version_info < (3, 12):
+        return
     quotes: list[str] = []
     for token in tokenize.generate_tokens(io.StringIO(source).readline):
         kind = tokenize.tok_name[token.type]

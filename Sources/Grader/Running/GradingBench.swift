@@ -157,7 +157,10 @@ public struct GradingBench: Sendable {
       let course = try GradedPackage.write(
         sources, for: suite, to: folder.appendingPathComponent("without-sandbox"))
       let program = try WeekBuild(suite, in: course, configuration).build()
-      return BuiltProgram(path: program, forbiddenUses: WeekBuild.forbiddenUses(of: program))
+      var built = BuiltProgram(path: program, forbiddenUses: WeekBuild.forbiddenUses(of: program))
+      built.versionNeeds = try suite.language.versionNeeds(
+        ofFiles: sources.keys.sorted(), in: course.folder(of: suite))
+      return built
     }
   }
 

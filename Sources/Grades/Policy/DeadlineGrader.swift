@@ -98,13 +98,15 @@ struct DeadlineGrader {
     return best
   }
 
-  /// The best submission from this index on counts. Work for a later deadline must not make an earlier one late.
+  /// The best submission from this index on counts. Work for a later deadline must not make an earlier one late, and code that
+  /// is sent again replaces other code only if it gives more points.
   private func firstCandidate(among submissions: [Submission]) -> Int {
     guard rules.counts == .latest else { return 0 }
-    guard deadline.isCheckpoint else { return submissions.count - 1 }
-    return submissions.lastIndex {
-      $0.scope.stages != nil
-        || deadline.time(of: first(like: $0)) <= deadline.lastFreeMoment ?? .distantFuture
+    return submissions.indices.last { index in
+      let submission = submissions[index]
+      guard !submissions[..<index].contains(where: { $0.digest == submission.digest }) else { return false }
+      return !deadline.isCheckpoint || submission.scope.stages != nil
+        || deadline.time(of: first(like: submission)) <= deadline.lastFreeMoment ?? .distantFuture
     } ?? 0
   }
 

@@ -96,7 +96,7 @@ public struct BuiltProgram: Sendable {
   /// Likely mistakes that the build found.
   var warnings: [Text] = []
   /// The uses of newer features that build, but fail at run time on an older interpreter.
-  public internal(set) var versionNeeds: [VersionNeed] = []
+  public var versionNeeds: [VersionNeed] = []
 
   public init(path: String, forbiddenUses: [ForbiddenUse]) {
     self.path = path

@@ -22,6 +22,8 @@ struct SubmitCheckTests {
     let week = folder.appendingPathComponent("week1")
     try SampleFiles.submissionForm.write(
       to: week.appendingPathComponent("SUBMISSION.md"), atomically: true, encoding: .utf8)
+    try "grader_versions: {swift: 6.99}".write(
+      to: folder.appendingPathComponent("course.yaml"), atomically: true, encoding: .utf8)
     let said = try LabProcess.run("submit", "--check", in: folder)
     #expect(said.status == 0, "\(said.errors)")
     #expect(said.output.contains("builds for the grader"))

@@ -45,16 +45,18 @@ struct GuideTests {
   func `The instructor guide's main path works with an installed lab`() throws {
     let (lab, folder) = (try InstalledLab.instructor(), try Scratch.folder())
     let setUp = """
-      mkdir submissions && cp -r '\(lab.path)/share/lab/week1-raft' submissions/20271001
-      echo '// Begun.' >> submissions/20271001/Sources/Raft/Raft.swift
+      mkdir -p submissions/20271001 && cd submissions/20271001
+      cp -r '\(lab.path)/share/lab/week1-raft' week1 && cp -r '\(lab.path)/share/lab/week2-store' week2 && cd ../..
+      echo '// Begun.' >> submissions/20271001/week1/Sources/Raft/Raft.swift
       find submissions -exec touch -d 2026-10-01 {} +
       printf 'id,name\\n20271001,Student One\\n' > class.csv
       """
     try #require(try InstalledLab.shell(setUp, in: folder).status == 0)
     let lines = try mainPath(of: "instructor-guide.md")
     // Packing takes long, and this is the command that made the other tests' archive.
-    #expect(lines.first == "lab package --output \(try InstalledLab.archive().lastPathComponent)")
-    for line in lines.dropFirst() {
+    let packing = "lab package --output \(try InstalledLab.archive().lastPathComponent)"
+    #expect(lines.contains(packing))
+    for line in lines where line != packing {
       let result = try InstalledLab.shell(line, with: lab, in: folder)
       #expect(result.status == 0, "\(line): \(result.output)\(result.errors)")
     }

@@ -28,7 +28,8 @@ struct PythonVersionTests {
     #expect(try !run("submit", grader: "3.11").contains("needs Python"))
   }
 
-  @Test func `The grader holds what a newer Python might run, and nothing else`() throws {
+  @Test(arguments: ["", "--unsandboxed"])
+  func `The grader holds what a newer Python might run, and nothing else`(flag: String) throws {
     let own = try #require(ProgrammingLanguages.named("python")?.tools().release)
     let cases: [(id: String, code: String, needs: String?)] = [
       ("quotes", #"print(f"{dict(a=1)["a"]}")"#, "3.12"),
@@ -47,7 +48,7 @@ struct PythonVersionTests {
       try term.write(term.read(file).replacing("class Server(", with: code + "\nclass Server("), to: file)
     }
     try term.write(#"{"toolchain": "Python 3.99.0"}"#, to: "in/packed/manifest.json")
-    let said = try term.lab("grade in --week week0")
+    let said = try term.lab("grade in --week week0 " + flag)
     let points = try term.points(in: "week0")
     for (id, _, needs) in cases {
       let isHeld = needs.flatMap(LanguageVersion.init(in:)).map { $0 > own }

@@ -129,6 +129,15 @@ struct DeclaredFileTests {
     #expect(try grade("2020-09-21 12:00", corrects: true).contains("hw2 30 → 27"))
   }
 
+  @Test func `Earlier code that is sent again replaces later code only if it gives more`() throws {
+    let term = try term()
+    let steps = [("1B=4", "6"), ("all", "30"), ("1B=12", "18"), ("1B=4", "18"), ("all", "30")]
+    for (day, step) in zip(1..., steps) {
+      try term.submit("ana", step.0, at: "2020-09-0\(day)", for: "hw2")
+      #expect(try term.points(in: "hw2")["ana"] == step.1, "day \(day)")
+    }
+  }
+
   @Test func `Brightspace's first word is a username, unless it is a given name`() throws {
     let term = try Term(roster: "id,name,username\n1,Ana Lee,alee\n2,Bo Kim,bo\n3,Cy Park,cp7\n")
     for (number, name) in ["alee Ana Lee", "Bo Smith", "cp7 Cyrus Park"].enumerated() {
