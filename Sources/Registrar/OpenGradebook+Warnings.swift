@@ -38,7 +38,8 @@ extension OpenGradebook {
   private func lostMarkWarnings() throws -> [String] {
     let listed = schedule.assignments.filter { $0.kind == .marked }.map(\.name)
     guard !listed.isEmpty else { return [] }
-    let marked = Set(try gradebook.overrides().filter(\.kind.isMark).map(\.scope.week))
+    let overrides = Dictionary(grouping: try gradebook.overrides()) { [$0.scope.week, $0.student] }
+    let marked = Set(overrides.values.compactMap(\.lastImported?.scope.week))
     let unmarked = listed.filter { !marked.contains($0) }
     guard !unmarked.isEmpty else { return [] }
     return marked.subtracting(listed).sorted().map { old in

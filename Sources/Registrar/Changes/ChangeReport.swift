@@ -16,7 +16,7 @@ struct ChangeReport {
   /// - Parameter option: What commands need to find the gradebook.
   init(_ changes: GradeChanges, cause: (String, [GradeChanges.Entry]) -> String, now: Date, option: String) {
     newTotals = changes.newTotals.map { student, total, first in
-      "  \(Screen.pad(verbatim: student, 16)) total \(total.old.lastKnown) → \(total.new), with "
+      "  \(Screen.pad(verbatim: student, 16)) total \(Self.values(of: total)), with "
         + first.map { "\($0.new) in \($0.name)" }.joined(separator: ", ")
     }
     let drops = changes.students.filter { $0.entries.contains(where: \.isDrop) }

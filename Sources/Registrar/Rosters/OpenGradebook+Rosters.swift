@@ -50,6 +50,12 @@ extension OpenGradebook {
         try former.name(
           roster.teams(among: after), for: assignment, reason: "from \(file.path)", in: gradebook)
       }
+      // A mistyped id would leave a student out of their team.
+      let added = Set(after.map(\.id)).subtracting(before.map(\.id)).sorted()
+      if !added.isEmpty, !before.isEmpty {
+        lines.append(
+          "\(file.path): not in the class before, so check these ids: \(added.abbreviated(to: 20))")
+      }
       lines += report.lines(forNamed: assignments, now: try ClassTeams(gradebook))
     } else if roster.hasTeams {
       try gradebook.remember(teamCells: changed, inRosterAt: file.path.absolutePath)

@@ -79,6 +79,14 @@ struct MarkTests {
     }
   }
 
+  @Test func `A mark that was taken back is not reported as lost, or as the last total`() throws {
+    try importing("id,points\nana,18\n")
+    try term.lab("gradebook unmark ana report --reason slip")
+    try term.write(AssignmentTests.settings.replacing("report", with: "essay"), to: "course.yaml")
+    #expect(try !term.lab("gradebook").contains("There are marks"))
+    #expect(try term.submit("ana", at: "2020-09-01", for: "hw2").contains("total – (18 before that) → 30"))
+  }
+
   @Test func `Marks keep their proportion when the maximum changes, until they are imported again`() throws {
     try importing("id,points\nana,18\n")
     try term.lab("gradebook set bo report 40 --reason appeal")

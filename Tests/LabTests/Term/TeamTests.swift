@@ -45,6 +45,7 @@ struct TeamTests {
       #expect(try term.points(in: "hw1").filter { $1 == "30" }.keys.sorted() == ["ana", partner])
       #expect(try members(of: "red", in: "hw2", term) == ["ana", "bo"])
     }
+    #expect(try term.enrol("id,team\nanna,red\n", for: "hw2").contains("check these ids: anna"))
     try term.write("id,name\nana,Ana Lee\n", to: "names.csv")
     #expect(try term.lab("gradebook roster names.csv --assignment hw1", status: 64).contains("no column"))
     #expect(try term.lab("gradebook roster fix.csv --assignment hw9", status: 64).contains("no assignment"))
