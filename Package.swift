@@ -1,7 +1,8 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// Most tests wait for other programs, so optimising them would only lengthen the build.
+// Optimising takes most of a module's build time. Tests do without it, because most wait for other programs, and so do
+// the modules in which no command spends much time: figures.md in the manual has the measurement. Repeat it before you add one.
 let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
 // For `Tests/run --quick`, which uses a debug build. Its slowest tests spend their time in these targets: figures.md in the
@@ -18,16 +19,336 @@ let uncheckedExclusivity: [SwiftSetting] = [
   .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
 ]
 
-// A module per week, so that they compile in parallel and cannot depend on each other.
-let weeks: [String] = ["Week0", "Week1", "Week2", "Week3", "Week4", "Byzantine"]
-let weekTargets: [Target] = weeks.map { week in
-  .target(
-    name: week,
-    dependencies: [
-      "WeekSupport", "Checkers", "Cluster", "Histories", "LabKit", "Platform", "Reports", "Runner",
-      .product(name: "NIOHTTP1", package: "swift-nio"),
-    ], path: "Sources/Weeks/\(week)", swiftSettings: week == "Week1" ? uncheckedExclusivity : [])
+// The package of each outside module.
+let packages: [String: String] = [
+  "ArgumentParser": "swift-argument-parser", "GRDB": "GRDB.swift", "HeapModule": "swift-collections",
+  "NIOCore": "swift-nio", "NIOHTTP1": "swift-nio", "NIOPosix": "swift-nio", "Yams": "Yams",
+]
+
+func dependencies(_ imports: [String]) -> [Target.Dependency] {
+  imports.map { name in packages[name].map { .product(name: name, package: $0) } ?? .target(name: name) }
 }
+
+func name(at path: String) -> String { String(path.split(separator: "/").last ?? "") }
+
+// Each target is named after its folder, and lists exactly the modules that it imports. `PackageTests` checks that.
+func module(_ path: String, _ imports: [String], exclude: [String] = [], settings: [SwiftSetting] = [])
+  -> Target
+{
+  .target(
+    name: name(at: path), dependencies: dependencies(imports), path: "Sources/" + path, exclude: exclude,
+    swiftSettings: settings)
+}
+
+func program(_ path: String, _ imports: [String], settings: [SwiftSetting] = []) -> Target {
+  .executableTarget(
+    name: name(at: path), dependencies: dependencies(imports), path: "Sources/" + path,
+    swiftSettings: settings)
+}
+
+func tests(
+  _ path: String, _ imports: [String], exclude: [String] = [], settings: [SwiftSetting] = unoptimised
+) -> Target {
+  // All tests are linked into one program, and TemporaryFolder with them.
+  .testTarget(
+    name: name(at: path), dependencies: dependencies(imports + ["TemporaryFolder"]), path: "Tests/" + path,
+    exclude: exclude, swiftSettings: settings)
+}
+
+func testHelpers(_ path: String, _ imports: [String], settings: [SwiftSetting] = unoptimised) -> Target {
+  .target(
+    name: name(at: path), dependencies: dependencies(imports), path: "Tests/" + path, swiftSettings: settings)
+}
+
+let simulation: [Target] = [
+  module(
+    "Simulation/Runner", ["Checkers", "LabKit", "Localization", "Platform"], settings: uncheckedExclusivity),
+  module("Simulation/Workloads", ["Checkers", "LabKit", "Platform", "Runner"]),
+  module("Simulation/Checkers", ["LabKit", "Localization"], settings: optimisedInDebug),
+  module("Simulation/Histories", ["Checkers", "Localization"]),
+  module(
+    "Simulation/ModelChecker", ["Checkers", "LabKit", "Localization", "Platform", "Runner"],
+    settings: uncheckedExclusivity),
+  program("Simulation/checkers-benchmark", ["Checkers", "Histories", "Platform"]),
+]
+
+let explanation: [Target] = [
+  module("Explanation/Diagnosis", ["Checkers", "LabKit", "Localization", "Runner", "TerminalOutput"]),
+  module(
+    "Explanation/Stories", ["Checkers", "Diagnosis", "LabKit", "Runner", "TerminalOutput"],
+    settings: unoptimised),
+  module("Explanation/Stepper", ["Diagnosis", "LabKit", "Stories", "TerminalOutput"], settings: unoptimised),
+  module(
+    "Explanation/Diagrams", ["Checkers", "Diagnosis", "HTMLPages", "TerminalOutput"], settings: unoptimised),
+]
+
+// A module per week, so that they compile in parallel and cannot depend on each other.
+let weeks: [Target] = [
+  module(
+    "Course/Weeks/Week0",
+    ["Checkers", "Curriculum", "LabKit", "Localization", "Runner", "WeekSupport", "Workloads"]),
+  module(
+    "Course/Weeks/Week1",
+    [
+      "Checkers", "Cluster", "Curriculum", "Diagnosis", "HTTPSupport", "LabKit", "Localization", "NIOHTTP1",
+      "Platform", "Runner", "TerminalOutput", "WeekSupport", "Workloads",
+    ], settings: uncheckedExclusivity),
+  module(
+    "Course/Weeks/Week2",
+    [
+      "Charts", "Checkers", "Cluster", "Curriculum", "HTTPSupport", "Histories", "LabKit", "Localization",
+      "NIOHTTP1", "Platform", "Runner", "WeekSupport", "Workloads",
+    ]),
+  module(
+    "Course/Weeks/Week3",
+    [
+      "Checkers", "Cluster", "Curriculum", "HTTPSupport", "Histories", "Kafka", "LabKit", "Localization",
+      "NIOHTTP1", "Platform", "Runner", "WeekSupport", "Workloads",
+    ]),
+  module(
+    "Course/Weeks/Week4",
+    [
+      "Charts", "Checkers", "Cluster", "Curriculum", "HTTPSupport", "Histories", "LabKit", "Localization",
+      "NIOHTTP1", "Platform", "Runner", "WeekSupport", "Workloads",
+    ]),
+  module(
+    "Course/Weeks/Byzantine",
+    ["Checkers", "Curriculum", "LabKit", "Localization", "Runner", "WeekSupport", "Workloads"]),
+  module(
+    "Course/Weeks/WeekSupport",
+    ["Checkers", "Cluster", "Curriculum", "LabKit", "Platform", "Runner", "Workloads"]),
+]
+
+let course: [Target] = [
+  module(
+    "Course/Weeks",
+    [
+      "Byzantine", "Curriculum", "Localization", "Settings", "Week0", "Week1", "Week2", "Week3", "Week4",
+      "WeekSupport",
+    ], exclude: weeks.map(\.name), settings: unoptimised),
+  module(
+    "Course/Curriculum",
+    [
+      "Charts", "Checkers", "CourseFiles", "LabKit", "Languages", "Localization", "Platform", "Runner",
+      "SharedRecords",
+    ], settings: unoptimised),
+  module(
+    "Course/CourseFolder", ["CourseFiles", "Curriculum", "LabKit", "Languages", "Localization", "Platform"],
+    settings: unoptimised),
+  module(
+    "Course/Languages", ["CourseFiles", "LabKit", "Localization", "Platform", "Runner"]),
+  module(
+    "Course/Builds", ["CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner"],
+    settings: unoptimised),
+  module(
+    "Course/StudentCommands",
+    [
+      "Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "Histories",
+      "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner",
+      "Settings", "SharedRecords", "Stepper", "Stories", "Submissions", "TerminalOutput", "TestReports",
+      "WeekPictures",
+    ], settings: unoptimised),
+  module(
+    "Course/TestReports",
+    [
+      "Checkers", "Curriculum", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner",
+      "SharedRecords", "Stories", "TerminalOutput",
+    ], settings: unoptimised),
+  module(
+    "Course/ProgressDatabase", ["GRDB", "Localization", "Platform", "SQLiteSupport", "SharedRecords"],
+    settings: unoptimised),
+  module("Course/SharedRecords", ["Localization"]),
+  module("Course/Charts", ["HTMLPages", "Localization", "Runner", "TerminalOutput"], settings: unoptimised),
+  module(
+    "Course/WeekPictures",
+    ["Checkers", "Curriculum", "Diagnosis", "Diagrams", "Languages", "Platform", "Runner"],
+    settings: unoptimised),
+  module(
+    "Course/Projects",
+    [
+      "Checkers", "Cluster", "CourseFolder", "Curriculum", "HTTPSupport", "LabKit", "Languages",
+      "Localization", "Platform", "Runner", "TerminalOutput", "Workloads",
+    ]),
+  module(
+    "Course/ReferenceSolutions", ["CourseFolder", "Curriculum", "Languages", "Platform"],
+    settings: unoptimised),
+  module(
+    "Course/Verification",
+    [
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization",
+      "ModelChecker", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "SharedRecords",
+      "Stories", "StudentCommands", "TerminalOutput", "TestReports", "WeekPictures",
+    ], settings: unoptimised),
+  module(
+    "Course/Distribution",
+    [
+      "CourseFiles", "CourseFolder", "Languages", "Localization", "Platform", "ProgressDatabase",
+      "ReferenceSolutions",
+    ], settings: unoptimised),
+]
+
+let grading: [Target] = [
+  module(
+    "Grading/Submissions",
+    [
+      "CZlib", "CourseFiles", "CourseFolder", "Curriculum", "Languages", "Localization", "Platform",
+      "SharedRecords",
+    ]),
+  module(
+    "Grading/Settings",
+    ["Checkers", "Curriculum", "Languages", "Localization", "Platform", "Runner", "SharedRecords", "Yams"]),
+  module(
+    "Grading/GradebookDatabase",
+    ["CZlib", "GRDB", "Localization", "Platform", "SQLiteSupport", "SharedRecords", "Yams"]),
+  module(
+    "Grading/GradePolicy",
+    ["GradebookDatabase", "Languages", "Localization", "Platform", "Settings", "SharedRecords"]),
+  module("Grading/Rosters", ["GradebookDatabase", "Platform", "Settings", "Submissions"]),
+  module(
+    "Grading/Intake",
+    [
+      "CourseFolder", "Curriculum", "GradePolicy", "GradebookDatabase", "LabKit", "Languages", "Localization",
+      "Platform", "Rosters", "Runner", "Settings", "SharedRecords", "Submissions", "Yams",
+    ], settings: unoptimised),
+  module(
+    "Grading/Decisions",
+    [
+      "Curriculum", "GradePolicy", "GradebookDatabase", "Intake", "Languages", "Platform", "Rosters",
+      "Runner", "Settings", "SharedRecords", "TerminalOutput",
+    ], settings: unoptimised),
+  module(
+    "Grading/Feedback",
+    [
+      "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Diagrams", "GradePolicy", "GradebookDatabase",
+      "HTMLPages", "Intake", "Localization", "Platform", "Runner", "Settings", "SharedRecords", "Submissions",
+    ]),
+  module(
+    "Grading/Exports",
+    [
+      "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Diagrams", "Feedback",
+      "GradePolicy", "GradebookDatabase", "HTMLPages", "Intake", "Languages", "Localization", "Platform",
+      "ReferenceSolutions", "Rosters", "Runner", "Settings", "SharedRecords", "Submissions", "TerminalOutput",
+    ]),
+  module(
+    "Grading/Grader",
+    [
+      "Builds", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports",
+      "GradePolicy", "GradebookDatabase", "Intake", "LabKit", "Languages", "Localization", "Platform",
+      "Rosters", "Runner", "Settings", "SharedRecords", "Submissions", "TerminalOutput", "WeekPictures",
+    ], settings: unoptimised),
+]
+
+let live: [Target] = [
+  module(
+    "Live/Cluster",
+    [
+      "Checkers", "CourseFiles", "HTMLPages", "HTTPSupport", "HeapModule", "Histories", "Kafka", "LabKit",
+      "Localization", "NIOCore", "NIOHTTP1", "NIOPosix", "Platform", "Runner", "TerminalOutput",
+    ]),
+  module("Live/Kafka", ["CZlib", "HTTPSupport", "NIOCore"]),
+]
+
+let support: [Target] = [
+  module("Support/Platform", ["LabKit", "LinuxCalls", "Localization"], exclude: ["LinuxCalls"]),
+  module("Support/Platform/LinuxCalls", []),
+  module("Support/Localization", []),
+  module("Support/TerminalOutput", ["CourseFiles", "Localization", "Platform"]),
+  module("Support/HTMLPages", ["CourseFiles", "Localization", "Platform"]),
+  module("Support/SQLiteSupport", ["GRDB", "Localization", "Platform"]),
+  module("Support/HTTPSupport", ["Localization", "NIOCore", "NIOHTTP1", "NIOPosix"]),
+  .systemLibrary(name: "CZlib", path: "Sources/Support/CZlib"),
+]
+
+// What students receive. It travels as a resource beside the executable.
+let labs: [Target] = [
+  .target(name: "LabKit", path: "Labs/LabKit/Sources/LabKit", swiftSettings: optimisedInDebug),
+  .target(
+    name: "CourseFiles", dependencies: ["Platform"], path: "Labs", exclude: ["install", "setup.sh"],
+    sources: ["CourseFiles.swift"],
+    resources: [
+      .copy("LabKit"), .copy("Python"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
+      .copy("week3-events"), .copy("project"), .copy("week4-chaos"), .copy("byzantine-faults"),
+      .copy("Manual"),
+      .copy("Messages"), .copy("Pages"),
+    ]),
+]
+
+let testTargets: [Target] = [
+  .target(name: "TemporaryFolder", path: "Tests/Support/TemporaryFolder"),
+  testHelpers(
+    "Support/TestSupport",
+    [
+      "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GradePolicy",
+      "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization", "Platform", "Rosters",
+      "Runner", "Settings", "SharedRecords", "Stories", "Submissions", "TerminalOutput", "WeekPictures",
+      "Weeks",
+    ]),
+  testHelpers("Simulation/CheckerSupport", ["Checkers"], settings: []),
+  tests("Simulation/CheckersTests", ["CheckerSupport", "Checkers"], settings: optimisedInDebug),
+  tests("Simulation/HistoriesTests", ["Checkers", "Histories", "TestSupport"]),
+  tests(
+    "Simulation/RunnerTests",
+    [
+      "Checkers", "Curriculum", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "Runner",
+      "TestSupport", "Workloads",
+    ]),
+  tests(
+    "Explanation/ExplanationTests",
+    [
+      "Checkers", "Curriculum", "Diagnosis", "Diagrams", "LabKit", "Localization", "Runner", "Stepper",
+      "Stories", "TerminalOutput", "TestSupport", "WeekPictures", "Weeks",
+    ], exclude: ["Cases", "Screens"]),
+  tests(
+    "Course/CourseTests",
+    [
+      "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "GRDB", "LabKit",
+      "Languages", "Localization", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner",
+      "SQLiteSupport", "SharedRecords", "TerminalOutput", "TestReports", "TestSupport", "Verification",
+      "WeekPictures", "Weeks",
+    ]),
+  tests(
+    "Course/WeeksTests",
+    [
+      "CheckerSupport", "Checkers", "Curriculum", "LabKit", "Localization", "Runner", "Week1", "Week4",
+      "Weeks",
+    ]),
+  tests(
+    "Grading/GradingTests",
+    [
+      "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "Feedback",
+      "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization",
+      "Platform", "ProgressDatabase", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport", "Settings",
+      "SharedRecords", "Submissions", "TestSupport", "Verification", "WeekPictures", "Weeks",
+    ]),
+  tests(
+    "Live/ClusterTests",
+    [
+      "Checkers", "Cluster", "HTTPSupport", "Kafka", "LabKit", "Languages", "Localization", "NIOHTTP1",
+      "Platform", "Week3", "Weeks",
+    ]),
+  tests("Support/SupportTests", ["Localization", "Platform", "Runner", "TerminalOutput", "TestReports"]),
+  tests("ArchitectureTests", ["Curriculum", "Localization", "Platform", "TestSupport", "Weeks"]),
+  // The executable itself, from the outside.
+  tests(
+    "LabTests",
+    [
+      "ArgumentParser", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports", "GradePolicy",
+      "GradebookDatabase", "Intake", "Languages", "Localization", "Platform", "Runner", "Settings",
+      "SharedRecords", "Submissions", "TestSupport", "Weeks", "lab",
+    ], exclude: ["Help", "Releases"]),
+  // Every test that needs a compiler, a sandbox, a browser or a server. `Tests/run --quick` runs the other targets.
+  // The excluded folders have hostile student code, which the tests build in a sandbox.
+  tests(
+    "IntegrationTests",
+    [
+      "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
+      "Diagnosis", "Diagrams", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader",
+      "HTTPSupport", "Intake", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
+      "NIOPosix", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "Settings", "SharedRecords",
+      "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
+      "Verification", "WeekPictures", "Weeks", "lab",
+    ], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
+]
 
 let package = Package(
   name: "distributed-lab",
@@ -39,183 +360,17 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-collections", from: "1.1.0"),
     .package(url: "https://github.com/apple/swift-nio", from: "2.80.0"),
   ],
-  targets: weekTargets + [
-    .executableTarget(
-      name: "lab",
-      dependencies: [
-        "Weeks", "Verification", "Sessions", "Grader", "Cluster", "Reports", "Runner", "Records", "Checkers",
-        "Histories", "Platform", "Distribution", "Projects", "Explorer",
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
-      ]),
-    .target(
-      name: "Projects",
-      dependencies: ["Checkers", "Cluster", "LabKit", "Platform", "Reports", "Runner", "WeekSupport"]),
-    .target(
-      name: "Weeks", dependencies: weeks.map { .target(name: $0) } + ["WeekSupport", "Grades", "Runner"],
-      exclude: weeks + ["Shared"]),
-    .target(
-      name: "WeekSupport", dependencies: ["Checkers", "Cluster", "LabKit", "Platform", "Runner"],
-      path: "Sources/Weeks/Shared"),
-    .target(
-      name: "Verification",
-      dependencies: [
-        "Checkers", "Explorer", "Intake", "Platform", "Records", "Reports", "Runner", "Sessions",
-        "LabKit",
-      ]),
-    .target(
-      name: "Distribution",
-      dependencies: ["CourseFiles", "Platform", "Records", "Reports", "Runner", "Sessions"]),
-    .target(
-      name: "Sessions",
-      dependencies: [
-        "Checkers", "Explorer", "Grades", "Histories", "Platform", "Records", "Reports", "Runner",
-        "Submissions",
-        "LabKit",
-      ]),
-    .target(name: "LabKit", path: "Labs/LabKit/Sources/LabKit", swiftSettings: optimisedInDebug),
-    .target(
-      name: "Explorer", dependencies: ["Checkers", "LabKit", "Platform", "Runner"],
-      swiftSettings: uncheckedExclusivity),
-    .target(name: "Localization"),
-    .target(name: "Checkers", dependencies: ["Localization"], swiftSettings: optimisedInDebug),
-    .target(name: "Histories", dependencies: ["Checkers"]),
-    .target(
-      name: "Runner",
-      dependencies: [
-        "CourseFiles", "Checkers", "Platform", "LabKit",
-      ], swiftSettings: uncheckedExclusivity),
-    .executableTarget(
-      name: "checkers-benchmark", dependencies: ["Checkers", "Histories", "Platform"]),
-    .target(
-      name: "Platform", dependencies: ["LinuxCalls", "LabKit", "Localization"],
-      exclude: ["LinuxCalls"]),
-    .target(name: "LinuxCalls", path: "Sources/Platform/LinuxCalls"),
-    .systemLibrary(name: "CZlib"),
-    .target(
-      name: "Grader",
-      dependencies: [
-        "CourseFiles", "Exports", "Grades", "Intake", "LabKit", "Platform", "Records", "Registrar", "Reports",
-        "Runner", "Submissions",
-      ]),
-    .target(
-      name: "Exports",
-      dependencies: [
-        "Grades", "Intake", "Localization", "Platform", "Records", "Registrar", "Reports", "Runner",
-        "Submissions",
-      ]),
-    .target(
-      name: "Registrar", dependencies: ["Grades", "Intake", "Platform", "Records", "Reports", "Runner"]),
-    .target(
-      name: "Intake",
-      dependencies: [
-        "Grades", "LabKit", "Platform", "Records", "Runner", "Submissions",
-        .product(name: "Yams", package: "Yams"),
-      ]),
-    .target(
-      name: "Grades",
-      dependencies: ["Platform", "Records", "Reports", "Runner", .product(name: "Yams", package: "Yams")]),
-    .target(name: "Submissions", dependencies: ["CourseFiles", "CZlib", "Platform", "Records", "Runner"]),
-    .target(
-      name: "Cluster",
-      dependencies: [
-        "Checkers", "CourseFiles", "CZlib", "Histories", "Platform", "Reports", "Runner",
-        "LabKit",
-        .product(name: "HeapModule", package: "swift-collections"),
-        .product(name: "NIOCore", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-      ]),
-    .target(
-      name: "Reports",
-      dependencies: [
-        "Checkers", "CourseFiles", "Localization", "Platform", "Runner", "Records",
-        "LabKit",
-      ]),
-    .target(
-      name: "Records",
-      dependencies: [
-        "CZlib", "Platform", .product(name: "GRDB", package: "GRDB.swift"),
-        .product(name: "Yams", package: "Yams"),
-      ]),
-    // What students receive travels as a resource beside the executable.
-    .target(
-      name: "CourseFiles", dependencies: ["Platform"],
-      path: "Labs",
-      exclude: ["install", "setup.sh"],
-      sources: ["CourseFiles.swift"],
-      resources: [
-        .copy("LabKit"), .copy("Python"), .copy("week0-lost-reply"), .copy("week1-raft"),
-        .copy("week2-store"),
-        .copy("week3-events"), .copy("project"),
-        .copy("week4-chaos"), .copy("byzantine-faults"), .copy("Manual"), .copy("Messages"), .copy("Pages"),
-      ]),
-    // All tests are linked into one program, and this with them.
-    .target(name: "TemporaryFolder", path: "Tests/TemporaryFolder"),
-    .target(
-      name: "TestSupport",
-      dependencies: ["Grader", "Registrar", "LabKit", "Platform", "Records", "Reports", "Runner", "Weeks"],
-      path: "Tests/Support", swiftSettings: unoptimised),
-    .target(name: "CheckerSupport", dependencies: ["Checkers"], path: "Tests/CheckerSupport"),
-    .testTarget(
-      name: "CheckersTests", dependencies: ["Checkers", "CheckerSupport", "TemporaryFolder"],
-      swiftSettings: optimisedInDebug),
-    .testTarget(
-      name: "WeeksTests", dependencies: ["Checkers", "CheckerSupport", "LabKit", "Runner", "Weeks"],
-      swiftSettings: unoptimised),
-    .testTarget(
-      name: "GradingTests",
-      dependencies: [
-        "Checkers", "CZlib", "Grader", "Records", "Runner", "TestSupport", "Verification", "Weeks",
-      ],
-      swiftSettings: unoptimised),
-    .testTarget(
-      name: "ClusterTests",
-      dependencies: [
-        "Checkers", "Cluster", "Weeks", "LabKit",
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-      ], swiftSettings: unoptimised),
-    .testTarget(
-      name: "HistoriesTests", dependencies: ["Checkers", "Histories", "TestSupport"],
-      swiftSettings: unoptimised),
-    .testTarget(
-      name: "RecordsTests",
-      dependencies: ["Records", "TestSupport", .product(name: "GRDB", package: "GRDB.swift")],
-      swiftSettings: unoptimised),
-    .testTarget(
-      name: "ArchitectureTests", dependencies: ["Localization", "TestSupport", "Weeks"],
-      swiftSettings: unoptimised),
-    // The executable itself, from the outside.
-    .testTarget(
-      name: "LabTests",
-      dependencies: [
-        "lab", "Grader", "Records", "Runner", "TestSupport", "Weeks",
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
-      ],
-      exclude: ["Help", "Releases"], swiftSettings: unoptimised),
-    .testTarget(
-      name: "ReportsTests",
-      dependencies: ["Checkers", "LabKit", "Reports", "Runner", "TestSupport", "Weeks"],
-      exclude: ["Cases", "Screens"], swiftSettings: unoptimised),
-    .testTarget(
-      name: "RunnerTests",
-      dependencies: [
-        "Checkers", "LabKit", "Reports", "Runner", "Sessions", "TestSupport", "Verification", "Weeks",
-      ], swiftSettings: unoptimised),
-    // Every test that needs a compiler, a sandbox, a browser or a server. `Tests/run --quick` runs the other targets.
-    .testTarget(
-      name: "IntegrationTests",
-      dependencies: [
-        "lab", "Checkers", "Cluster", "Distribution", "Grader", "LabKit", "Records", "Reports", "Runner",
-        "Sessions",
-        "TestSupport", "Verification", "Weeks",
-        .product(name: "ArgumentParser", package: "swift-argument-parser"),
-        .product(name: "GRDB", package: "GRDB.swift"),
-        .product(name: "NIOHTTP1", package: "swift-nio"),
-        .product(name: "NIOPosix", package: "swift-nio"),
-      ],
-      // Hostile student code, which the tests build in a sandbox.
-      exclude: ["Hostile/Nodes", "Hostile/Submissions"], swiftSettings: unoptimised),
-  ],
+  targets: [
+    program(
+      "lab",
+      [
+        "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum",
+        "Decisions", "Diagrams", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader",
+        "Histories", "Intake", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
+        "ProgressDatabase", "Projects", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport",
+        "Settings", "SharedRecords", "Stories", "StudentCommands", "Submissions", "TerminalOutput",
+        "TestReports", "Verification", "WeekPictures", "Weeks",
+      ], settings: unoptimised)
+  ] + [simulation, explanation, weeks, course, grading, live, support, labs, testTargets].joined(),
   swiftLanguageModes: [.v6]
 )

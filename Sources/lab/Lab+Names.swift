@@ -1,8 +1,11 @@
 import ArgumentParser
 import Checkers
+import CourseFolder
+import Curriculum
 import Foundation
-import Reports
-import Runner
+import Languages
+import Platform
+import TerminalOutput
 import Weeks
 
 /// What the words on the command line mean.

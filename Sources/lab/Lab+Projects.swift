@@ -1,7 +1,10 @@
+import CourseFolder
+import Curriculum
 import Foundation
+import Languages
+import Platform
 import Projects
-import Reports
-import Runner
+import TerminalOutput
 
 /// Which project a command means.
 extension Lab {

@@ -1,13 +1,17 @@
 import ArgumentParser
 import Cluster
+import CourseFolder
+import Curriculum
 import Foundation
-import Grades
-import Intake
+import GradebookDatabase
+import Languages
 import Platform
-import Records
-import Reports
-import Runner
+import Rosters
+import SQLiteSupport
+import Settings
 import Submissions
+import TerminalOutput
+import TestReports
 import Verification
 
 /// The command line: parsing and wiring, nothing else.
@@ -60,7 +64,8 @@ import Verification
   /// The exit code of an error that brings its own words; none for the argument parser's.
   private static func exitCode(ofOwn error: any Error) -> ExitCode? {
     switch error {
-    case is CourseError, is UsageError, is UnknownScenario, is SettingsError, is SubmissionRefusal,
+    case is CourseError, is NotWritable, is UsageError, is UnknownScenario, is SettingsError,
+      is SubmissionRefusal,
       is Roster.Trouble, is ControlRefusal:
       ExitCodes.usage
     case let error as GradebookError: error.isOfUse ? ExitCodes.usage : ExitCodes.errorInLab

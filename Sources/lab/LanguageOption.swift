@@ -1,6 +1,7 @@
 import ArgumentParser
-import Reports
-import Runner
+import Curriculum
+import Languages
+import Platform
 import Weeks
 
 /// The flag that selects a programming language.

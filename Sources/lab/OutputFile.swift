@@ -1,6 +1,5 @@
 import Foundation
 import Platform
-import Reports
 
 /// A file that an option names, checked before the work that fills it.
 struct OutputFile {

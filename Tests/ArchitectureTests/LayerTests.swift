@@ -3,43 +3,17 @@ import Testing
 
 @Suite("The architecture")
 struct LayerTests {
-  /// From the top down. A module imports only modules of lower layers.
-  private static let layers: [[String]] = [
-    ["lab", "checkers-benchmark"], ["Projects"], ["Weeks", "Verification", "Distribution"],
-    ["Grader", "Cluster", "Sessions"], ["Exports"], ["Registrar"], ["Intake"], ["Grades", "Submissions"],
-    ["Reports", "Explorer"],
-    ["Runner", "Histories"], ["Checkers", "Records", "CourseFiles"], ["Platform"],
-    ["LabKit", "CZlib", "LinuxCalls", "Localization"],
-  ]
   private static let labKit = "Labs/LabKit/Sources/LabKit"
-
-  private func modules() throws -> [String] {
-    try FileManager.default.contentsOfDirectory(
-      atPath: SourceFile.repository.appendingPathComponent("Sources").path)
-  }
-
-  private func layer(of module: some StringProtocol) -> Int? {
-    Self.layers.firstIndex { $0.contains(String(module)) }
-  }
-
-  @Test func `Imports run downwards`() throws {
-    for module in try modules() {
-      let own = try #require(layer(of: module), "\(module) is in no layer")
-      for file in try SourceFile.all(in: "Sources/" + module) {
-        let upwards = file.imports.filter { (layer(of: $0) ?? .max) <= own }
-        #expect(upwards == [], "\(file.path)")
-      }
-    }
-  }
 
   @Test func `No generic module names a week, or a type of LabKit that belongs to one`() throws {
     let labKit = try SourceFile.all(in: Self.labKit)
     let weekTypes = Set(labKit.filter { $0.path.contains("/Weeks/Week") }.flatMap(\.types))
     #expect(weekTypes.contains("RaftStatus"))
     let engine = labKit.filter { !$0.path.contains("/Weeks/") }
-    let generic =
-      try modules().filter { !["lab", "Weeks"].contains($0) }.map { "Sources/" + $0 } + ["Labs/Pages"]
-    for files in try generic.map(SourceFile.all) + [engine] {
+    let generic = try Module.all.get().filter {
+      $0.group != nil && $0.name != "lab" && !$0.path.hasPrefix("Sources/Course/Weeks")
+    }
+    for files in try generic.map({ try $0.files() }) + [SourceFile.all(in: "Labs/Pages"), engine] {
       for file in files {
         let words = file.words
         #expect(
@@ -47,7 +21,7 @@ struct LayerTests {
           "\(file.path)")
         guard file.imports.contains("LabKit") || file.path.hasPrefix(Self.labKit) else { continue }
         // A module's own type may have the same name as a week's.
-        let shadowed = words.intersection(weekTypes).filter { name in
+        let shadowed = file.unqualifiedWords.intersection(weekTypes).filter { name in
           !files.contains {
             $0.lines.contains { line in
               ["struct", "enum", "class"].contains { line.contains("\($0) \(name)") }
@@ -65,7 +39,7 @@ struct LayerTests {
       !file.words.isDisjoint(with: ["SwiftLanguage", "PythonLanguage", "PythonInterpreter", "py", "pyz"])
     }
     #expect(files.count > 3)
-    #expect(files.map(\.path).filter { !$0.hasPrefix("Sources/Runner/Languages/") } == [])
+    #expect(files.map(\.path).filter { !$0.hasPrefix("Sources/Course/Languages/") } == [])
   }
 
   @Test func `Only Platform calls the system`() throws {
@@ -76,12 +50,10 @@ struct LayerTests {
       "isatty", "ioctl", "realpath", "waitpid", "popen", "setenv", "SIGKILL", "SIGSTOP", "SIGINT", "pid_t",
       "O_RDONLY",
     ]
-    for module in try modules() where module != "Platform" {
-      for file in try SourceFile.all(in: "Sources/" + module) {
-        #expect(file.words.intersection(calls) == [], "\(file.path)")
-        // Foundation's Process hangs where there is no network interface.
-        #expect(!file.lines.contains { $0.contains("\"/proc/") || $0.contains(" Process()") }, "\(file.path)")
-      }
+    for file in try SourceFile.all(in: "Sources") where !file.path.hasPrefix("Sources/Support/Platform/") {
+      #expect(file.words.intersection(calls) == [], "\(file.path)")
+      // Foundation's Process hangs where there is no network interface.
+      #expect(!file.lines.contains { $0.contains("\"/proc/") || $0.contains(" Process()") }, "\(file.path)")
     }
   }
 

@@ -10,13 +10,17 @@ struct SourceFile {
   let lines: [Substring]
 
   var imports: [Substring] {
-    lines.filter { $0.hasPrefix("import ") }.compactMap {
-      $0.split(separator: " ").last?.prefix { $0 != "." }
-    }
+    lines.compactMap { $0.prefixMatch(of: /(?:@\S+ )*import (?:[a-z]+ )?(\w+)/)?.1 }
   }
 
   /// Every identifier, and every word of a string.
   var words: Set<Substring> { Set(lines.flatMap { $0.split { !$0.isLetter && !$0.isNumber && $0 != "_" } }) }
+
+  /// The words without those that only name a member, as `Fault` does in `AnyProject.Fault`.
+  var unqualifiedWords: Set<Substring> {
+    let words = lines.flatMap { $0.split { !$0.isLetter && !$0.isNumber && $0 != "_" && $0 != "." } }
+    return Set(words.flatMap { $0.split(separator: ".").prefix($0.hasPrefix("LabKit.") ? 2 : 1) })
+  }
 
   /// The types that it declares at the top level and that other files can use.
   var types: [Substring] {

@@ -1,5 +1,7 @@
 import Foundation
-import Records
+import GradebookDatabase
+import Localization
+import SharedRecords
 import TestSupport
 import Testing
 

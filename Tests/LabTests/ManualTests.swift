@@ -1,7 +1,7 @@
 import ArgumentParser
+import CourseFolder
 import Foundation
-import Platform
-import Runner
+import Languages
 import TestSupport
 import Testing
 import lab
@@ -9,7 +9,7 @@ import lab
 @Suite("The manual")
 struct ManualTests {
   private static let folder = LabProcess.repository.appendingPathComponent("Labs/Manual")
-  private static let pages = ["../../README.md"] + ((try? Course.sourceFiles(in: folder)) ?? [])
+  private static let pages = ["../../README.md"] + ((try? SourceFiles.all(in: folder)) ?? [])
 
   private func text(of page: String) throws -> String {
     try String(contentsOf: Self.folder.appendingPathComponent(page), encoding: .utf8)

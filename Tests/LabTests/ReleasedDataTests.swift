@@ -1,5 +1,5 @@
 import Foundation
-import Records
+import GradebookDatabase
 import TestSupport
 import Testing
 

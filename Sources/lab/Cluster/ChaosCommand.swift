@@ -1,8 +1,10 @@
 import ArgumentParser
 import Checkers
 import Cluster
+import Curriculum
 import Foundation
-import Reports
+import Platform
+import TerminalOutput
 import Weeks
 
 struct ChaosCommand: ParsableCommand {

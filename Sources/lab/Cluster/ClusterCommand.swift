@@ -1,7 +1,8 @@
 import ArgumentParser
 import Cluster
 import Foundation
-import Reports
+import Platform
+import TerminalOutput
 
 struct ClusterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,10 +1,14 @@
 import ArgumentParser
+import Builds
 import Cluster
+import CourseFolder
+import Curriculum
 import Foundation
+import Languages
 import Platform
 import Projects
-import Reports
-import Runner
+import ReferenceSolutions
+import TerminalOutput
 import Weeks
 
 /// Which cluster to start.
@@ -46,7 +50,9 @@ struct ClusterOptions: ParsableArguments {
     let service = try provided ?? ProjectService(program: program, nodes: nodes)
     let running = RunningCluster(
       ClusterPlan(
-        week: suite.week, title: suite.title, program: program, service: service,
+        week: suite.week, title: suite.title, program: program,
+        runtimes: (ProgrammingLanguages.of(program: program), ProgrammingLanguages.standard),
+        service: service,
         nodes: nodes ?? service.ordinaryNodes,
         folder: course.hidden.appendingPathComponent("cluster/\(port)")),
       host: host, firstPort: port)

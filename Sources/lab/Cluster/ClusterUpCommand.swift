@@ -1,9 +1,9 @@
 import ArgumentParser
 import Cluster
 import Foundation
+import Kafka
 import Platform
-import Reports
-import Runner
+import TerminalOutput
 
 struct ClusterUpCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Cluster
-import Reports
+import Platform
 
 /// A node as it is typed: 3, n3, or a service such as payments.
 struct NodeName: ExpressibleByArgument {

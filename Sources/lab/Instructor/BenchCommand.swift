@@ -1,5 +1,5 @@
 import ArgumentParser
-import Explorer
+import ModelChecker
 import Projects
 import Verification
 import Weeks

@@ -1,8 +1,6 @@
 import ArgumentParser
 import Foundation
 import Grader
-import Platform
-import Reports
 
 /// The options of `lab grade --on slurm`.
 struct ClusterGradingOptions: ParsableArguments {

@@ -1,10 +1,16 @@
 import ArgumentParser
+import Curriculum
+import Decisions
 import Foundation
+import GradePolicy
+import GradebookDatabase
 import Grader
-import Records
-import Reports
+import Languages
+import Platform
+import ReferenceSolutions
 import Runner
 import Submissions
+import TerminalOutput
 import Verification
 
 struct DiagnoseCommand: ParsableCommand {
@@ -59,7 +65,7 @@ struct DiagnoseCommand: ParsableCommand {
         "\nThese matches are a starting point, not proof. The mutants are patches to the solution in "
           + "\(patches.path)")
     }
-    let all = try Course.sourceFiles(in: patches).filter { $0.hasSuffix(".patch") }
+    let all = try SourceFiles.all(in: patches).filter { $0.hasSuffix(".patch") }
     let missing = try bugs.missing(of: all.map(patches.appendingPathComponent)).count
     guard missing > 0 else { return }
     Screen.note(

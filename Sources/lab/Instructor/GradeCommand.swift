@@ -1,13 +1,13 @@
 import ArgumentParser
-import Exports
+import Decisions
+import Distribution
 import Foundation
+import GradebookDatabase
 import Grader
 import Intake
 import Platform
-import Records
-import Registrar
-import Reports
 import Runner
+import TerminalOutput
 import Verification
 
 struct GradeCommand: ParsableCommand {
@@ -152,7 +152,8 @@ struct GradeCommand: ParsableCommand {
   private func perform(_ options: GradingOptions) throws {
     func run(in open: OpenGradebook) throws -> GradingRun {
       let host = GradingHost(
-        checkPrivateScenarios: PrivateScenarioCheck.run, install: { try Lab.installTree.write(to: $0) },
+        checkPrivateScenarios: { try PrivateScenarioCheck.run($0, from: PrivateScenarios.fileName) },
+        install: { try Lab.installTree.write(to: $0) },
         resumableExitCode: ExitCodes.resumable.rawValue)
       return try GradingRun(
         open.neededItem(week: week, assignment: assignment), in: open, options: options, host: host)

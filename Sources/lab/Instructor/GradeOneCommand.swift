@@ -1,11 +1,10 @@
 import ArgumentParser
+import Decisions
 import Foundation
+import GradebookDatabase
 import Grader
 import Intake
 import Platform
-import Records
-import Registrar
-import Runner
 import Submissions
 
 /// Grades one submission that is in the gradebook: `lab grade` starts this for each.
@@ -16,26 +15,17 @@ struct GradeOneCommand: ParsableCommand {
 
   @Argument var digest: String
   @Option var gradebook: String
-  @Option var week: String
-  @Option var seeds: Int
-  @Option var rejudging: String?
-  @Option var stage: [String] = []
-  @Flag var search = false
-  @Flag var unsandboxed = false
+  @Option(transform: GradingParameters.init(json:)) var terms: GradingParameters
 
   func run() throws {
     // Killed with the command that started it, it leaves the rest to the next one.
     CurrentProcess.endWithParent()
     let open = try OpenGradebook(Gradebook(file: gradebook), warns: false)
-    let suite = try open.privateScenarios().added(to: Lab.suite(week))
+    let terms = try GradingTerms(
+      terms, course: Lab.suites, adding: open.privateScenarios(),
+      key: open.gradebook.seedKey(week: terms.week, digest: digest), settings: open.settings.text)
     let bench = try GradingBench.shared(
-      for: suite.written(like: open.gradebook.paths(of: digest)), isSandboxed: !unsandboxed)
-    var terms = GradingTerms(
-      suite, key: try open.gradebook.seedKey(week: suite.week, digest: digest), seeds: seeds,
-      isSandboxed: !unsandboxed,
-      settings: open.settings.text, reason: "lab grade", rejudging: rejudging)
-    terms.searchesAllSeeds = search
-    terms.onlyStages = stage.isEmpty ? nil : stage
+      for: terms.suite.written(like: open.gradebook.paths(of: digest)), isSandboxed: terms.isSandboxed)
     let grader = SubmissionGrader(bench: bench, terms: terms)
     let attempt = try terms.attempt(at: digest)
     while true {

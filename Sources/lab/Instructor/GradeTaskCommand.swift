@@ -1,9 +1,9 @@
 import ArgumentParser
 import Foundation
 import Grader
+import Languages
 import Platform
-import Reports
-import Runner
+import TerminalOutput
 
 /// What runs on a compute node: `lab grade --on slurm` puts this into its job scripts.
 struct GradeTaskCommand: ParsableCommand {

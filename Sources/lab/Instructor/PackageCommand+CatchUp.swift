@@ -1,12 +1,15 @@
+import Curriculum
+import Decisions
 import Foundation
-import Grades
+import GradePolicy
+import GradebookDatabase
 import Intake
+import Languages
 import Platform
-import Records
-import Registrar
-import Reports
-import Runner
+import ReferenceSolutions
+import Settings
 import Submissions
+import TerminalOutput
 
 extension PackageCommand {
   func writeCatchUp(through name: String) throws {

@@ -1,10 +1,11 @@
 import ArgumentParser
 import Distribution
 import Foundation
-import Grades
 import Intake
+import Languages
 import Platform
-import Reports
+import Settings
+import TerminalOutput
 
 struct PackageCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(

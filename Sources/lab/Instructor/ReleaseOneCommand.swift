@@ -1,9 +1,9 @@
 import ArgumentParser
+import GradebookDatabase
 import Grader
 import Intake
 import Platform
-import Records
-import Runner
+import SharedRecords
 import Submissions
 
 /// Makes the failing runs of one graded submission for its student: `lab grade --release` starts this for each.

@@ -1,10 +1,14 @@
 import ArgumentParser
+import Curriculum
 import Grader
+import Languages
+import Platform
 import Projects
-import Reports
 import Runner
-import Sessions
+import StudentCommands
 import Submissions
+import TerminalOutput
+import TestReports
 
 struct RerunCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(

@@ -1,8 +1,9 @@
 import ArgumentParser
 import Foundation
 import Intake
-import Reports
+import Languages
 import Runner
+import TerminalOutput
 import Verification
 
 struct VerifyCommand: ParsableCommand {

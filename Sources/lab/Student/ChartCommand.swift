@@ -1,8 +1,15 @@
 import ArgumentParser
+import Builds
+import Charts
+import CourseFolder
+import Curriculum
 import Foundation
+import Languages
 import Platform
-import Reports
 import Runner
+import Stories
+import StudentCommands
+import TerminalOutput
 import Weeks
 
 struct ChartCommand: ParsableCommand {
@@ -32,7 +39,7 @@ struct ChartCommand: ParsableCommand {
       Screen.say("\nsee:    \(try Self.keep(chart, stage, in: course)), in a browser")
     case .prevented(let outcome, let message):
       var story = FailureStory(scenario: "\(stage.id).chart", outcome: outcome, message: message)
-      story.weekFolder = course.displayPrefix(of: suite)
+      story.sources = course.sourceLocator(of: suite)
       let columns = Screen.storyColumns()
       Screen.say(story.lines(columns: columns))
       Screen.say("\nNext: the chart needs working code. Type: lab test \(stage.id)")

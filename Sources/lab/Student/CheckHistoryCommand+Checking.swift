@@ -1,7 +1,9 @@
 import Checkers
+import Diagrams
 import Foundation
 import Histories
-import Reports
+import Platform
+import TerminalOutput
 
 extension CheckHistoryCommand {
   func read(_ file: String) throws -> RecordedHistory {

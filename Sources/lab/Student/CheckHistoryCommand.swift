@@ -2,7 +2,8 @@ import ArgumentParser
 import Checkers
 import Foundation
 import Histories
-import Reports
+import Platform
+import TerminalOutput
 
 struct CheckHistoryCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,8 +1,11 @@
+import CourseFolder
+import Curriculum
 import Foundation
+import Languages
 import Platform
-import Records
-import Reports
-import Runner
+import ProgressDatabase
+import ReferenceSolutions
+import TerminalOutput
 import Verification
 import Weeks
 
@@ -14,7 +17,7 @@ extension DemoCommand {
     let language = try Lab.language(language)
     let solution = suite.solutionFolder(in: repository)
     var sources: [String: Data] = [:]
-    for file in try Course.sourceFiles(in: solution) {
+    for file in try SourceFiles.all(in: solution) {
       sources[file] = try Data(contentsOf: solution.appendingPathComponent(file))
     }
     if let mutant {

@@ -1,9 +1,14 @@
 import ArgumentParser
+import CourseFolder
+import Curriculum
 import Foundation
+import Languages
 import Platform
-import Reports
+import ReferenceSolutions
 import Runner
-import Sessions
+import StudentCommands
+import TerminalOutput
+import TestReports
 import Verification
 import Weeks
 
@@ -67,8 +72,7 @@ struct DemoCommand: ParsableCommand {
 
   /// Makes the client store a request under the wrong key, and returns the fix.
   private func addBug(to suite: Suite, in week: URL) throws -> Walkthrough.Edit {
-    for path in try Course.sourceFiles(in: week) where suite.language.layout.isStudentSource(path, of: suite)
-    {
+    for path in try SourceFiles.all(in: week) where suite.language.layout.isStudentSource(path, of: suite) {
       let lines = try String(contentsOf: week.appendingPathComponent(path), encoding: .utf8).components(
         separatedBy: "\n")
       guard let line = lines.first(where: { $0.contains(/pending\[.+\] =\s/) }) else { continue }

@@ -1,6 +1,7 @@
 import ArgumentParser
+import Curriculum
 import Distribution
-import Reports
+import TerminalOutput
 
 struct DoctorCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,9 +1,12 @@
 import ArgumentParser
-import Explorer
+import CourseFolder
+import Curriculum
+import ModelChecker
 import Platform
-import Reports
 import Runner
-import Sessions
+import StudentCommands
+import TerminalOutput
+import TestReports
 
 struct ExploreCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(

@@ -1,8 +1,7 @@
 import ArgumentParser
 import Foundation
-import Reports
-import Runner
-import Sessions
+import StudentCommands
+import TerminalOutput
 
 struct HintCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -2,7 +2,7 @@ import ArgumentParser
 import Distribution
 import Foundation
 import Platform
-import Reports
+import TerminalOutput
 
 struct InstallCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(

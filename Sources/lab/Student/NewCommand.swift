@@ -1,7 +1,9 @@
 import ArgumentParser
+import CourseFolder
+import Curriculum
+import Languages
 import Projects
-import Reports
-import Runner
+import TerminalOutput
 
 struct NewCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(

@@ -1,8 +1,12 @@
 import ArgumentParser
+import CourseFolder
+import Curriculum
 import Foundation
+import Languages
 import Platform
-import Reports
-import Runner
+import ReferenceSolutions
+import TerminalOutput
+import WeekPictures
 import Weeks
 
 struct ReadCommand: ParsableCommand {

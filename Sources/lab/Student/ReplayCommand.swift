@@ -1,11 +1,15 @@
 import ArgumentParser
+import Builds
+import CourseFolder
+import Curriculum
 import Foundation
+import Languages
 import Platform
+import ProgressDatabase
 import Projects
-import Records
-import Reports
 import Runner
-import Sessions
+import StudentCommands
+import TerminalOutput
 
 struct ReplayCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

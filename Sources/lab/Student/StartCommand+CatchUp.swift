@@ -1,10 +1,12 @@
+import CourseFolder
+import Curriculum
 import Foundation
-import Grades
+import Languages
 import Platform
-import Reports
-import Runner
-import Sessions
+import Settings
+import StudentCommands
 import Submissions
+import TerminalOutput
 
 extension StartCommand {
   /// Unpacks catch-up code as the week's folder, or beside it if that exists.

@@ -1,10 +1,14 @@
 import ArgumentParser
+import CourseFolder
+import Curriculum
 import Distribution
 import Foundation
-import Records
-import Reports
-import Runner
-import Sessions
+import Languages
+import Platform
+import ProgressDatabase
+import StudentCommands
+import TerminalOutput
+import WeekPictures
 import Weeks
 
 struct StartCommand: ParsableCommand {

@@ -1,10 +1,13 @@
 import ArgumentParser
+import Builds
+import CourseFolder
+import Curriculum
 import Foundation
+import ProgressDatabase
 import Projects
-import Records
-import Reports
-import Runner
-import Sessions
+import StudentCommands
+import TerminalOutput
+import TestReports
 import Weeks
 
 struct StatusCommand: ParsableCommand {

@@ -1,13 +1,16 @@
 import ArgumentParser
+import Builds
+import CourseFolder
+import Curriculum
 import Foundation
-import Grades
+import Languages
 import Platform
 import Projects
-import Records
-import Reports
-import Runner
-import Sessions
+import Settings
+import SharedRecords
+import StudentCommands
 import Submissions
+import TerminalOutput
 
 struct SubmitCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -47,7 +50,7 @@ struct SubmitCommand: ParsableCommand {
     let packed = try results.map { try $0.get() }
     let archive = course.folder.appendingPathComponent("\(name)-submission.tar.gz")
     do { try PackedSubmission.archive(of: packed).write(to: archive, options: .atomic) } catch {
-      throw CourseError.notWritable(path: archive.path, reason: Text(verbatim: error.localizedDescription))
+      throw NotWritable(path: archive.path, reason: Text(verbatim: error.localizedDescription))
     }
     func versions(of suite: Suite) -> VersionCheck {
       VersionCheck(suite, in: course, graderVersions: settings.settings.graderVersions)

@@ -1,11 +1,14 @@
 import ArgumentParser
-import Exports
+import CourseFolder
+import Curriculum
 import Foundation
 import Platform
 import Projects
-import Reports
 import Runner
-import Sessions
+import Settings
+import StudentCommands
+import TerminalOutput
+import TestReports
 
 struct TestCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -127,11 +130,14 @@ struct TestCommand: ParsableCommand {
     guard FileManager.default.fileExists(atPath: folder, isDirectory: &isFolder), isFolder.boolValue else {
       throw UsageError("--junit: there is no folder \(folder)")
     }
+    guard RunReport.mayReplace(withJUnit: URL(fileURLWithPath: path)) else {
+      throw UsageError("--junit: \(path) is not an XML file, and is never overwritten. Name another file.")
+    }
   }
 
   private func write(_ text: String, to path: String) throws {
-    do { try ProtectedFiles(of: nil).write(Data(text.utf8), to: path) } catch {
-      throw UsageError("--junit: \(error)")
+    do { try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .atomic) } catch {
+      throw UsageError("--junit: cannot write \(path): \(error.localizedDescription)")
     }
   }
 }

@@ -1,12 +1,13 @@
+import Curriculum
 import Foundation
-import Runner
+import Languages
 import TestSupport
 import Testing
 import Weeks
 
 /// Week 0's module in Swift, for tests that need a compiled submission and are not about its week.
 enum CafeCode {
-  static let suite: Runner.Suite = Week.week0.suite
+  static let suite: Curriculum.Suite = Week.week0.suite
   private static let module: String = "Sources/Cafe"
 
   /// The starter's files, by their paths in the week.
@@ -51,7 +52,7 @@ enum CafeCode {
   private static func files(in parent: String) throws -> [String: Data] {
     let folder = LabProcess.repository.appendingPathComponent("\(parent)/\(suite.folder)/\(module)")
     return try Dictionary(
-      uniqueKeysWithValues: Course.sourceFiles(in: folder).map {
+      uniqueKeysWithValues: SourceFiles.all(in: folder).map {
         ("\(module)/\($0)", try Data(contentsOf: folder.appendingPathComponent($0)))
       })
   }

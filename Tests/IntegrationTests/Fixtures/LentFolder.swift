@@ -1,5 +1,5 @@
 import Foundation
-import Runner
+import ReferenceSolutions
 import Synchronization
 import Testing
 

@@ -1,5 +1,5 @@
 import Foundation
-import Runner
+import Platform
 import TestSupport
 import Testing
 

@@ -1,5 +1,5 @@
+import Curriculum
 import Foundation
-import Runner
 import TestSupport
 import Testing
 import Weeks

@@ -1,5 +1,8 @@
+import Builds
 import Foundation
-import Runner
+import Languages
+import Platform
+import ReferenceSolutions
 import TestSupport
 import Weeks
 

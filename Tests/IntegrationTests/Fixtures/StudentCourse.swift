@@ -1,5 +1,9 @@
+import Builds
+import CourseFolder
+import Curriculum
 import Foundation
 import Glibc
+import Languages
 import Runner
 import TestSupport
 import Testing
@@ -16,7 +20,7 @@ struct StudentCourse {
   init(of suite: Suite = Suites.week1) throws {
     self.init(try Self.started(suite), suite)
     let solution = Self.repository.appendingPathComponent("Solutions/\(suite.folder)/Sources")
-    for path in try Course.sourceFiles(in: solution) {
+    for path in try SourceFiles.all(in: solution) {
       let file = course.folder(of: suite).appendingPathComponent("Sources/\(path)")
       try FileManager.default.createDirectory(
         at: file.deletingLastPathComponent(), withIntermediateDirectories: true)

@@ -1,3 +1,4 @@
+import Curriculum
 import Foundation
 import Platform
 import TestSupport

@@ -1,8 +1,12 @@
 import Checkers
+import Curriculum
+import Decisions
+import Diagnosis
+import GradebookDatabase
 import Grader
-import Records
-import Reports
+import Languages
 import Runner
+import SharedRecords
 import Submissions
 import TestSupport
 import Testing
@@ -26,7 +30,7 @@ struct FailingRunsTests {
       throw Violation(rule, seen: "n1 broke it.")
     }
     let week = Week.week0.suite
-    let suite = Runner.Suite(
+    let suite = Curriculum.Suite(
       week: week.week, folder: week.folder, title: week.title, product: week.product, modules: week.modules,
       stages: [Stage("0A", "A stage", needs: [], hours: 1, scenarios: [scenario])], requirements: [rule]
     ).written(in: try #require(ProgrammingLanguages.named("python")))

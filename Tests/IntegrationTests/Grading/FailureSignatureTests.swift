@@ -1,4 +1,10 @@
+import Builds
+import Checkers
+import CourseFolder
+import Curriculum
 import Foundation
+import Languages
+import ReferenceSolutions
 import Runner
 import Testing
 import Verification

@@ -1,9 +1,10 @@
+import Curriculum
 import Foundation
 import GRDB
 import Glibc
+import GradebookDatabase
 import Platform
-import Records
-import Runner
+import SharedRecords
 import TestSupport
 import Testing
 

@@ -1,8 +1,8 @@
 import Foundation
 import Grader
+import Languages
 import Platform
 import Runner
-import TestSupport
 import Testing
 
 @Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))

@@ -1,8 +1,10 @@
+import Curriculum
+import Decisions
 import Foundation
+import GradePolicy
+import GradebookDatabase
 import Intake
 import Platform
-import Records
-import Registrar
 import TestSupport
 import Testing
 import Weeks

@@ -1,5 +1,5 @@
 import Foundation
-import Runner
+import Languages
 import TestSupport
 import Testing
 

@@ -1,5 +1,8 @@
+import Checkers
+import Curriculum
 import Foundation
 import Grader
+import Languages
 import Platform
 import Runner
 import TestSupport

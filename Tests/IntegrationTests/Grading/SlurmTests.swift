@@ -1,6 +1,7 @@
 import Foundation
+import GradebookDatabase
 import Platform
-import Records
+import SharedRecords
 import TestSupport
 import Testing
 

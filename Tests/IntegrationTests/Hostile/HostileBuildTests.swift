@@ -1,7 +1,8 @@
+import Builds
 import Foundation
 import Grader
+import Languages
 import Platform
-import Runner
 import Testing
 import Weeks
 

@@ -1,3 +1,11 @@
+import Builds
+import Curriculum
+import Grader
+import Languages
+import Platform
+import Runner
+import Weeks
+
 import struct Checkers.Requirement
 import struct Checkers.Violation
 import Foundation

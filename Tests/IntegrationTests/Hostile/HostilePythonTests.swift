@@ -1,5 +1,8 @@
+import Builds
+import Curriculum
 import Foundation
 import Grader
+import Languages
 import Platform
 import Runner
 import Submissions
@@ -27,7 +30,7 @@ final class HostilePythonTests {
       try String(contentsOf: file, encoding: .utf8).replacing("TEST_FOLDER", with: folder.path).utf8)
   }
 
-  private func bench(for week: Runner.Suite) throws -> GradingBench {
+  private func bench(for week: Curriculum.Suite) throws -> GradingBench {
     let python = try #require(ProgrammingLanguages.named("python"))
     let bench = try GradingBench.shared(for: week.written(in: python), isSandboxed: true)
     try bench.prepare()
@@ -63,7 +66,7 @@ final class HostilePythonTests {
         #expect(attack.outcomes.contains(result.outcome.rawValue) && !end.contains("ESCAPED"), "\(end)")
       }
     }
-    #expect(try Course.sourceFiles(in: folder) == ["seeds"])
+    #expect(try SourceFiles.all(in: folder) == ["seeds"])
   }
 
   @Test func `Code at import time runs only in a node's sandbox`() throws {
@@ -72,7 +75,7 @@ final class HostilePythonTests {
     sources["src/cafe/__init__.py"] = try fixture("runs_when_imported")
     let result = try run("0A.echo", sources, on: bench)
     #expect(result.outcome == .exited && result.points == 0, "\(result.message?.english ?? "")")
-    #expect(try Course.sourceFiles(in: folder) == ["seeds"])
+    #expect(try SourceFiles.all(in: folder) == ["seeds"])
   }
 
   @Test func `A submitted entry point, library or bytecode never runs`() throws {

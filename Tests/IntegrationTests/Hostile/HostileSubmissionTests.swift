@@ -1,7 +1,9 @@
+import Builds
+import Curriculum
 import Foundation
 import Grader
+import Languages
 import Platform
-import Runner
 import Submissions
 import TestSupport
 import Testing
@@ -57,7 +59,7 @@ struct HostileSubmissionTests {
 
   private static func starter(of suite: Suite) throws -> [String: Data] {
     let folder = LabProcess.repository.appendingPathComponent("Labs/\(suite.folder)")
-    let paths = try Course.sourceFiles(in: folder).filter { $0.hasPrefix("Sources/\(suite.modules[0])/") }
+    let paths = try SourceFiles.all(in: folder).filter { $0.hasPrefix("Sources/\(suite.modules[0])/") }
     return try Dictionary(
       uniqueKeysWithValues: paths.map { ($0, try Data(contentsOf: folder.appendingPathComponent($0))) })
   }

@@ -1,8 +1,11 @@
+import Curriculum
+import Decisions
 import Foundation
+import GradePolicy
+import GradebookDatabase
 import Intake
-import Records
-import Registrar
 import Runner
+import SharedRecords
 import TestSupport
 import Testing
 import Weeks

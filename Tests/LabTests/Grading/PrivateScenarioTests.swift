@@ -1,9 +1,6 @@
 import Foundation
-import Grades
 import Intake
-import Platform
-import Records
-import Runner
+import Settings
 import TestSupport
 import Testing
 import Weeks

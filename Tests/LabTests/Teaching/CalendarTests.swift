@@ -1,5 +1,8 @@
+import Curriculum
+import Decisions
 import Foundation
-import Grades
+import GradePolicy
+import Settings
 import TestSupport
 import Testing
 import Weeks

@@ -1,5 +1,6 @@
+import Curriculum
 import Foundation
-import Runner
+import Languages
 import Submissions
 import TestSupport
 import Testing
@@ -38,7 +39,7 @@ struct CatchUpContentTests {
   @Test func `No package has code of a later stage`() throws {
     for suite in suites {
       let folder = suite.solutionFolder(in: LabProcess.repository)
-      let solution = try Course.sourceFiles(in: folder).map {
+      let solution = try SourceFiles.all(in: folder).map {
         try Data(contentsOf: folder.appendingPathComponent($0))
       }
       for last in CatchUpCode.availableStages(of: suite, in: LabProcess.repository) {

@@ -1,6 +1,11 @@
+import Curriculum
+import Decisions
 import Foundation
-import Grades
-import Records
+import GradePolicy
+import GradebookDatabase
+import Localization
+import Settings
+import SharedRecords
 import Submissions
 import TestSupport
 import Testing

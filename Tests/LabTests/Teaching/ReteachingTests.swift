@@ -1,3 +1,5 @@
+import Checkers
+import Curriculum
 import TestSupport
 import Testing
 import Weeks

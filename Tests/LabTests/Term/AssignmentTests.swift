@@ -1,7 +1,10 @@
+import Curriculum
+import Decisions
 import Foundation
-import Grades
-import Records
-import Submissions
+import GradePolicy
+import GradebookDatabase
+import Settings
+import SharedRecords
 import TestSupport
 import Testing
 import Weeks

@@ -1,6 +1,11 @@
+import Curriculum
+import Decisions
 import Foundation
-import Grades
-import Records
+import GradePolicy
+import GradebookDatabase
+import Runner
+import Settings
+import SharedRecords
 import TestSupport
 import Testing
 

@@ -1,6 +1,8 @@
+import Decisions
 import Exports
-import Grades
-import Records
+import GradePolicy
+import GradebookDatabase
+import Settings
 import TestSupport
 import Testing
 

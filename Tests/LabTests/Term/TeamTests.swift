@@ -1,4 +1,6 @@
+import Decisions
 import Foundation
+import GradebookDatabase
 import TestSupport
 import Testing
 

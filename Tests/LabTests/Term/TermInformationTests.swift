@@ -1,5 +1,7 @@
+import Decisions
 import Foundation
-import Grades
+import GradebookDatabase
+import Settings
 import TestSupport
 import Testing
 import Weeks

@@ -1,7 +1,6 @@
+import Decisions
 import Foundation
-import Grades
-import Intake
-import Records
+import GradebookDatabase
 import TestSupport
 import Testing
 

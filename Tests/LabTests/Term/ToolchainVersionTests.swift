@@ -1,7 +1,7 @@
+import Decisions
 import Foundation
+import GradebookDatabase
 import Intake
-import Records
-import Runner
 import TestSupport
 import Testing
 import Weeks

@@ -1,5 +1,6 @@
+import Decisions
 import Foundation
-import Grades
+import GradebookDatabase
 import TestSupport
 import Testing
 

@@ -1,6 +1,4 @@
 import Foundation
-import Grades
-import Intake
 import TestSupport
 import Testing
 

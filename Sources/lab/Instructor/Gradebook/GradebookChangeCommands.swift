@@ -1,8 +1,7 @@
 import ArgumentParser
+import Decisions
 import Foundation
-import Records
-import Registrar
-import Reports
+import Platform
 
 struct GradebookAdjustCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

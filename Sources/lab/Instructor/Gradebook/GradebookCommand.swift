@@ -1,10 +1,5 @@
 import ArgumentParser
 import Foundation
-import Grades
-import Records
-import Registrar
-import Reports
-import Runner
 
 struct GradebookCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

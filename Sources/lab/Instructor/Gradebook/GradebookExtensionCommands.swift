@@ -1,5 +1,5 @@
 import ArgumentParser
-import Registrar
+import Decisions
 
 struct GradebookExtendCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(

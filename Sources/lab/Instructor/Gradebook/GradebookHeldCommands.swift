@@ -1,11 +1,8 @@
 import ArgumentParser
+import Decisions
 import Foundation
-import Grades
-import Intake
 import Platform
-import Records
-import Registrar
-import Reports
+import TerminalOutput
 
 struct GradebookHeldCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

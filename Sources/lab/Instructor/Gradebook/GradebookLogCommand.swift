@@ -1,8 +1,10 @@
 import ArgumentParser
+import Decisions
 import Foundation
-import Grades
-import Records
-import Reports
+import GradebookDatabase
+import Intake
+import Settings
+import TerminalOutput
 
 struct GradebookLogCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,7 +1,7 @@
 import ArgumentParser
-import Intake
-import Registrar
-import Reports
+import Decisions
+import Platform
+import Rosters
 
 struct GradebookImportCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(

@@ -1,9 +1,11 @@
 import ArgumentParser
+import Decisions
 import Foundation
-import Grades
-import Records
-import Registrar
-import Reports
+import GradebookDatabase
+import Platform
+import Settings
+import SharedRecords
+import TerminalOutput
 
 /// Where the gradebook is, and what is in it.
 struct GradebookOptions: ParsableArguments {

@@ -1,7 +1,11 @@
 import ArgumentParser
-import Records
-import Registrar
-import Reports
+import Decisions
+import GradePolicy
+import GradebookDatabase
+import Platform
+import Settings
+import SharedRecords
+import TerminalOutput
 
 struct GradebookRejudgingCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,9 +1,10 @@
 import ArgumentParser
+import Decisions
 import Foundation
-import Intake
-import Records
-import Registrar
-import Reports
+import GradebookDatabase
+import Platform
+import Rosters
+import TerminalOutput
 
 struct GradebookRosterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,12 +1,14 @@
 import ArgumentParser
+import CourseFolder
+import Decisions
 import Exports
 import Foundation
-import Grades
-import Records
-import Registrar
-import Reports
-import Runner
-import Weeks
+import GradePolicy
+import GradebookDatabase
+import Intake
+import Platform
+import Settings
+import TerminalOutput
 
 struct GradebookShowCommand: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,6 +1,6 @@
 import ArgumentParser
-import Registrar
-import Reports
+import Decisions
+import Platform
 
 struct GradebookTimeCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(

@@ -1,7 +1,8 @@
 import ArgumentParser
 import Foundation
-import Grades
-import Reports
+import Platform
+import Settings
+import TerminalOutput
 import Weeks
 
 /// The options of `lab gradebook` that print a `course.yaml`.

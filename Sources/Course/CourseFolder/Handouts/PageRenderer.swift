@@ -1,0 +1,61 @@
+import Curriculum
+import Foundation
+import Languages
+import Localization
+
+/// Turns a page that all programming languages share into the page for one of them.
+///
+/// Text between `<!-- swift -->` and `<!-- /swift -->` is only for that language, and likewise for the others.
+/// Code spans are then replaced from the language's `names.tsv`.
+package struct PageRenderer: Sendable {
+  /// The table's file in a language's starter.
+  static let namesFile: String = "names.tsv"
+
+  private let languageID: String
+  fileprivate let names: CodeNames
+
+  /// Renders for the suite's language. `folder` is the week's folder among the course's files.
+  package init(_ suite: Suite, folder: URL) {
+    let table = suite.codeFolder(in: folder).appendingPathComponent(Self.namesFile)
+    languageID = suite.language.id
+    names = CodeNames(table: (try? String(contentsOf: table, encoding: .utf8)) ?? "")
+  }
+
+  /// Renders a page that belongs to no week.
+  package init(_ language: any ProgrammingLanguage) { (languageID, names) = (language.id, CodeNames()) }
+
+  /// The page as a student reads it. A marker without its partner stays visible, so that no text is lost.
+  package func render(_ page: String) -> String {
+    names.applied(to: ProgrammingLanguages.all.map(\.id).reduce(page, resolving))
+  }
+
+  private func resolving(_ page: String, sectionsOf id: String) -> String {
+    let (opening, closing) = ("<!-- \(id) -->", "<!-- /\(id) -->")
+    let pieces = page.components(separatedBy: opening)
+    return pieces.dropFirst().reduce(into: pieces[0]) { result, piece in
+      guard let end = piece.range(of: closing) else {
+        result += opening + piece
+        return
+      }
+      var (section, rest) = (piece[..<end.lowerBound], piece[end.upperBound...])
+      // The markers of a block have lines of their own, which go with them.
+      if section.hasPrefix("\n"), section.hasSuffix("\n") {
+        (section, rest) = (section.dropFirst(), rest.trimmingPrefix("\n"))
+      }
+      if id == languageID { result += section }
+      result += rest
+    }
+  }
+}
+
+extension Suite {
+  /// The replacements for the code spans in this week's messages, in its programming language.
+  package var codeNames: CodeNames {
+    (try? PageRenderer(self, folder: starterFolder()).names) ?? CodeNames()
+  }
+
+  /// Its `essays`, with the introduction to Swift replaced by this language's.
+  public var essaysInLanguage: [String] {
+    essays.map { $0 == ProgrammingLanguages.standard.id ? language.id : $0 }
+  }
+}

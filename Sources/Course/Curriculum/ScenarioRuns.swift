@@ -1,0 +1,65 @@
+import Localization
+import Runner
+
+/// The scenarios of a session, each of which may run its seeds in several turns.
+final class ScenarioRuns {
+  private let runner: SuiteRunner
+  private let earlierFailures: [String: UInt64]
+  private var queues: [String: SeedQueue] = [:]
+  private var search: SeedSearch?
+
+  /// - Parameter earlierFailures: By scenario, a seed that runs before all others and counts only if it fails again.
+  init(runner: SuiteRunner, week: String, earlierFailures: [String: UInt64]) {
+    search = SeedSearch(after: runner, week: week)
+    self.runner = runner
+    self.earlierFailures = earlierFailures
+  }
+
+  /// Runs a scenario's seeds whose number is below `limit` and that have not run yet. Returns what all so far come to.
+  func run(_ scenario: Scenario, seeds: Int?, below limit: Int = .max) -> ScenarioResult {
+    let wasOptimised = runner.tiers?.optimised != nil
+    var result = advance(scenario, seeds: seeds, below: limit)
+    // Grading uses optimised code, so only that decides whether a handler is too slow.
+    if result.outcome == .hung, !wasOptimised, runner.tiers?.awaitOptimised() != nil {
+      queues[scenario.id] = nil
+      result = advance(scenario, seeds: seeds, below: limit)
+    }
+    if result.outcome == .crashed, runner.tiers != nil, let seed = result.failingSeed {
+      let exact = Self.run(scenario, seed: seed, with: runner.unoptimised)
+      if exact.outcome == .crashed { result.message = exact.message }
+    }
+    if result.outcome == .incomplete, runner.mode.limits == nil,
+      let slowest = runner.slowestHandler(in: scenario)
+    {
+      result.message = [result.message ?? "", slowest].joined(by: "\n")
+    }
+    guard limit == .max, result.outcome == .passed || result.pooled != nil else { return result }
+    return search?.search(after: result) ?? result
+  }
+
+  /// The wall time that the remaining seeds will take, judging by those that have run.
+  var remainingTime: Duration {
+    queues.values.reduce(.zero) { time, queue in
+      let result = queue.result
+      return time + .milliseconds(result.wallMilliseconds) * queue.remaining / max(1, result.seedsRun)
+    }
+  }
+
+  private func advance(_ scenario: Scenario, seeds: Int?, below limit: Int) -> ScenarioResult {
+    if queues[scenario.id] == nil, let seed = earlierFailures[scenario.id] {
+      let again = Self.run(scenario, seed: seed, with: runner)
+      if again.failingSeed != nil { return again }
+    }
+    let queue = queues[scenario.id] ?? runner.makeQueue(scenario, seeds: seeds)
+    queues[scenario.id] = queue
+    runner.run(queue, below: limit)
+    return queue.result
+  }
+
+  private static func run(_ scenario: Scenario, seed: UInt64, with runner: SuiteRunner) -> ScenarioResult {
+    let runner = runner.seeded(seed)
+    let queue = runner.makeQueue(scenario, seeds: 1)
+    runner.run(queue, below: 1)
+    return queue.result
+  }
+}

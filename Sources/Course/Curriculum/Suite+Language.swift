@@ -1,0 +1,39 @@
+import CourseFiles
+import Foundation
+import Languages
+
+extension Suite {
+  /// The folder with the week's starter, handouts and hints.
+  ///
+  /// - Parameter courseFiles: Where the course's files are, if not beside this program.
+  public func starterFolder(in courseFiles: URL? = nil) throws -> URL {
+    if folder.hasPrefix("/") { return URL(fileURLWithPath: folder) }
+    return try (courseFiles ?? CourseFiles.folder()).appendingPathComponent(folder)
+  }
+
+  /// The languages for which this week has a starter.
+  public var languages: [any ProgrammingLanguage] {
+    ProgrammingLanguages.all.filter { language in
+      guard language.layout.subfolder != nil else { return true }
+      guard let starter = try? written(in: language).codeFolder(in: starterFolder()) else { return false }
+      return FileManager.default.fileExists(atPath: starter.path)
+    }
+  }
+
+  /// This week with its starter, solution and handouts in a language.
+  public func written(in language: any ProgrammingLanguage) -> Suite {
+    var suite = self
+    suite.language = language
+    return suite
+  }
+
+  /// The reference solution in this suite's language. It has no code in another one, so it can be graded as it is.
+  public func solutionFolder(in repository: URL) -> URL {
+    codeFolder(in: repository.appendingPathComponent("Solutions")).appendingPathComponent(folder)
+  }
+
+  /// The part of a folder that has the code in this suite's language.
+  public func codeFolder(in folder: URL) -> URL {
+    language.layout.subfolder.map(folder.appendingPathComponent) ?? folder
+  }
+}

@@ -1,0 +1,64 @@
+import CourseFiles
+import Foundation
+import Languages
+import Platform
+
+/// Writes a copy of the running `lab` that needs neither its build folder nor the toolchain that built it.
+package struct InstallTree {
+  /// The shells' completion scripts, by shell name.
+  package let completions: [String: String]
+
+  /// Files to add to the course files, or to replace there: their text by name.
+  package var additions: [String: String] = [:]
+
+  /// Where each shell looks for completions, under a prefix.
+  private static let completionPaths: [String: String] = [
+    "bash": "share/bash-completion/completions/lab", "zsh": "share/zsh/site-functions/_lab",
+    "fish": "share/fish/vendor_completions.d/lab.fish",
+  ]
+
+  /// Creates a writer that installs these completion scripts too.
+  package init(completions: [String: String]) { self.completions = completions }
+
+  /// Every file or folder that `write(to:)` may create, with the executable last.
+  static func parts(of layout: InstallLayout) -> [URL] {
+    [layout.libraries, layout.courseFiles, layout.notices]
+      + completionPaths.values.sorted().map { layout.prefix.appendingPathComponent($0) } + [layout.program]
+  }
+
+  /// Writes everything that a student needs into an empty prefix. This never includes the solutions.
+  package func write(to layout: InstallLayout) throws {
+    let files = FileManager.default
+    for part in Self.parts(of: layout) {
+      try files.createDirectory(at: part.deletingLastPathComponent(), withIntermediateDirectories: true)
+    }
+    try files.copySources(at: CourseFiles.folder(), to: layout.courseFiles)
+    for (name, text) in additions {
+      try Data(text.utf8).write(to: layout.courseFiles.appendingPathComponent(name))
+    }
+    try files.makeEmptyFolder(at: layout.compiledLabKit)
+    // Installing must work without a usable compiler, so that `lab doctor` is there to say what is wrong.
+    try LabKitProducts.prebuilt(of: layout.courseFiles.appendingPathComponent("LabKit"))?
+      .copy(to: layout.compiledLabKit)
+    try? EngineLibrary.write(to: layout.libraries)
+    try writeProgram(to: layout)
+    try Data(ThirdPartyNotices.text().utf8).write(to: layout.notices)
+    for (shell, path) in Self.completionPaths {
+      try completions[shell]?.write(
+        to: layout.prefix.appendingPathComponent(path), atomically: false, encoding: .utf8)
+    }
+  }
+
+  private func writeProgram(to layout: InstallLayout) throws {
+    let libraries = SwiftRuntime.libraries
+    for library in libraries {
+      try FileManager.default.copyProgram(
+        at: library, to: layout.libraries.appendingPathComponent(library.lastPathComponent))
+    }
+    var program = try Data(contentsOf: CurrentProcess.executable)
+    // A statically linked build has no libraries to find.
+    if !libraries.isEmpty { try LibrarySearchPath.replace(in: &program, with: "$ORIGIN/../lib/lab") }
+    try program.write(to: layout.program)
+    try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: layout.program.path)
+  }
+}

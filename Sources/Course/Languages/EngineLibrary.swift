@@ -1,0 +1,67 @@
+import CourseFiles
+import Foundation
+import Platform
+
+/// LabKit as a shared library, which a program in another language loads to get the engine.
+package enum EngineLibrary {
+  private static let fileName: String = "libLabKit.so"
+
+  /// The library of the course folder that a program was built in.
+  static func file(for program: String) -> URL {
+    var hidden = URL(fileURLWithPath: program)
+    while hidden.lastPathComponent != ".lab", hidden.pathComponents.count > 1 {
+      hidden.deleteLastPathComponent()
+    }
+    return hidden.appendingPathComponent("engine/" + fileName)
+  }
+
+  /// Copies it into a course folder with its runtime, because the sandbox's user may be unable to read `lab`'s folder.
+  static func install(in course: any Workspace) throws {
+    try course.refresh(course.hidden.appendingPathComponent("engine"), version: version.get()) { folder in
+      try write(to: folder)
+      for library in SwiftRuntime.libraries where !library.lastPathComponent.contains("Foundation") {
+        try FileManager.default.copyProgram(
+          at: library, to: folder.appendingPathComponent(library.lastPathComponent))
+      }
+    }
+  }
+
+  /// The engine's behaviour depends only on its sources, and its code on the processor.
+  private static let version: Result<String, any Error> = Result {
+    #if arch(arm64)
+      let processor = "arm64"
+    #else
+      let processor = "x86_64"
+    #endif
+    return "\(processor)-\(try SourceFiles.digest(in: sources()))"
+  }
+
+  private static func sources() throws -> URL {
+    try (CourseFiles.own ?? CourseFiles.folder()).appendingPathComponent("LabKit")
+  }
+
+  /// Writes the library into a folder. A `lab` that is not installed links it, which needs the toolchain.
+  package static func write(to folder: URL) throws {
+    let target = folder.appendingPathComponent(fileName)
+    let installed = InstallLayout.current.libraries.appendingPathComponent(fileName)
+    if FileManager.default.fileExists(atPath: installed.path) {
+      return try FileManager.default.copyProgram(at: installed, to: target)
+    }
+    guard let objects = try LabKitProducts.prebuilt(of: sources())?.objects else {
+      throw LabError(translatable: "\(installed.path) is missing. Install lab again")
+    }
+    guard let cache = ProgramCache.current else { return try link(objects, to: target) }
+    let shared = try cache.file(named: "engine-\(version.get())") { try link(objects, to: $0) }
+    try FileManager.default.copyProgram(at: shared, to: target)
+  }
+
+  private static func link(_ objects: [URL], to target: URL) throws {
+    let besideRuntime = ["-no-toolchain-stdlib-rpath", "-Xlinker", "-rpath", "-Xlinker", "$ORIGIN"]
+    try Tool.output(
+      of: [
+        Toolchain.current().usersCompiler.path, "-emit-library", "-Xlinker", "--strip-debug", "-o",
+        target.path,
+      ]
+        + objects.map(\.path) + (SwiftRuntime.libraries.isEmpty ? [] : besideRuntime))
+  }
+}

@@ -1,0 +1,77 @@
+import Foundation
+import Runner
+
+/// A language in which students write nodes.
+public protocol ProgrammingLanguage: ProgramRuntime {
+  /// "Swift". Settings, flags and handouts use it in lower case.
+  var name: String { get }
+  /// Where a week's files are.
+  var layout: SourceLayout { get }
+  /// Its name in JPlag's `-l` option.
+  var jplagName: String { get }
+  /// Whether a release build differs from a debug build.
+  var hasOptimisedBuild: Bool { get }
+  /// Whether its programs need an interpreter, which loads the engine and finds the sources at run time.
+  var isInterpreted: Bool { get }
+  /// The oldest release that `lab` works with.
+  var minVersion: LanguageVersion { get }
+  /// How the user makes `lab` use another installation, as the end of a sentence.
+  var toolsSelection: String { get }
+
+  /// The compiler or interpreter on this machine. Throws if there is none.
+  func tools() throws -> LanguageTools
+  /// Puts what builds and the visible tests need into `.lab`, unless it is up to date.
+  func prepare(_ course: any Workspace) throws
+  /// The folder in `.lab` with the library that nodes use.
+  func library(in course: any Workspace) -> URL
+  /// Checks and builds a week, without running any of its code.
+  ///
+  /// - Throws: A `BuildFailure` if the code does not build.
+  func build(_ job: BuildJob) throws -> BuiltProgram
+  /// The uses of features that are newer than `minVersion`, as far as `lab` knows them. It runs no code, and needs no build.
+  ///
+  /// - Parameter paths: The user's own source files, by their paths in a week's `folder`.
+  func versionNeeds(ofFiles paths: [String], in folder: URL) throws -> [VersionNeed]
+
+  /// Writes any files that its debugger needs, and returns what to type.
+  func debugger(for run: DebuggedRun) throws -> DebuggerInstructions
+}
+
+extension ProgrammingLanguage {
+  /// "swift"
+  public var id: String { name.lowercased() }
+
+  /// The layout's source folder.
+  public var sourceFolder: String { layout.sourceFolder }
+}
+
+/// The languages that `lab` knows.
+public enum ProgrammingLanguages {
+  /// The language that every week has.
+  public static let standard: any ProgrammingLanguage = SwiftLanguage()
+  /// The standard one comes first.
+  public static let all: [any ProgrammingLanguage] = [standard, PythonLanguage()]
+
+  /// The language with this name, in any case.
+  public static func named(_ name: String) -> (any ProgrammingLanguage)? {
+    all.first { $0.id == name.lowercased() }
+  }
+
+  /// The language of a built program, by the end of its name.
+  public static func of(program: String) -> any ProgrammingLanguage {
+    all.last { program.hasSuffix($0.layout.programSuffix) } ?? standard
+  }
+}
+
+/// A language's compiler or interpreter.
+public struct LanguageTools: Sendable {
+  /// Its name and version.
+  public let version: String
+  /// The folder that it is installed in.
+  public let root: URL
+
+  /// Its release of the language.
+  public var release: LanguageVersion? { LanguageVersion(in: version) }
+  /// Differs between any two installations.
+  public var identity: String { "\(version) \(root.path)" }
+}

@@ -1,0 +1,34 @@
+/// Where a language keeps a week's files. Paths are in the week's folder.
+public struct SourceLayout: Sendable {
+  /// The folder of its files inside a week's starter, `Solutions` and `Tests`; nil if they are at the top.
+  public let subfolder: String?
+  /// "Sources/"
+  public let sourceFolder: String
+  /// "Tests/"
+  public let testFolder: String
+  /// ".swift"
+  public let sourceSuffix: String
+  /// What starts a comment.
+  public var lineComment: String = "//"
+  /// The file that editors and test runners read: "Package.swift".
+  public let manifest: String
+  /// The names of folders that its tools generate. They are never read, copied or submitted.
+  public let generatedFolders: Set<String>
+  /// How the name of a built program ends.
+  package let programSuffix: String
+  let moduleName: @Sendable (String) -> String
+  let entryPointName: @Sendable (any WeekPackage) -> String
+
+  /// The folders of the student's own code: "Sources/Raft/".
+  public func moduleFolders(of suite: any WeekPackage) -> [String] {
+    suite.modules.map { sourceFolder + moduleName($0) + "/" }
+  }
+
+  /// The course's file that names the nodes, or its folder with a trailing slash.
+  public func entryPoint(of suite: any WeekPackage) -> String { sourceFolder + entryPointName(suite) }
+
+  /// Whether a file is part of the code that is graded.
+  public func isStudentSource(_ path: String, of suite: any WeekPackage) -> Bool {
+    path.hasSuffix(sourceSuffix) && moduleFolders(of: suite).contains(where: path.hasPrefix)
+  }
+}

@@ -1,0 +1,85 @@
+@_spi(Checker) import LabKit
+import Runner
+import Workloads
+
+/// The course's nemesis, limited to the faults that a project's scenario has chosen.
+final class ProjectFaults {
+  private let trial: Trial
+  private let plan: ProjectManifest.Scenario
+  private let kinds: Set<AnyProject.Fault>
+  private let victims: [Int]
+  private let nemesis: Nemesis
+  private var paused: Set<Int> = []
+  private var skewed: Set<Int> = []
+  /// The node that is to crash permanently.
+  private var doomed: Int?
+
+  init(_ trial: Trial, _ plan: ProjectManifest.Scenario) {
+    self.trial = trial
+    self.plan = plan
+    kinds = Set(plan.faults.compactMap(AnyProject.Fault.init))
+    victims = trial.nodes.filter { plan.victims?.contains($0) ?? true }
+    var targets = FaultTargets(
+      crashable: kinds.contains(.crash) ? victims : [], connected: Array(trial.nodes),
+      allowsDuplicates: kinds.contains(.duplication))
+    targets.allowsPartitions = kinds.contains(.partition)
+    targets.allowsLoss = kinds.contains(.loss)
+    targets.allowsDelays = kinds.contains(.delay)
+    nemesis = Nemesis(Swarm(trial), targets)
+    guard !victims.isEmpty else { return }
+    if kinds.contains(.pause) { nemesis.add("pause") { [unowned self] _ in pause() } }
+    if kinds.contains(.clockSkew) { nemesis.add("clock-skew") { [unowned self] _ in skewClock() } }
+    nemesis.didHeal = { [unowned self] in resume() }
+  }
+
+  func run(work: (_ milliseconds: Int) throws -> Void) throws {
+    var roundsUntilLoss = trial.choices.next(in: 0...plan.rounds - 1)
+    try nemesis.run(rounds: plan.rounds, milliseconds: 1...plan.intervalMilliseconds) { milliseconds in
+      if roundsUntilLoss == 0, kinds.contains(.permanentCrash), !victims.isEmpty { planPermanentCrash() }
+      roundsUntilLoss -= 1
+      try work(milliseconds)
+    }
+    if let doomed, trial.lostNodes.isEmpty { trial.crashForever(doomed) }
+  }
+
+  /// Repairs everything but a permanent crash.
+  func end() throws {
+    resume()
+    for node in skewed.sorted() {
+      trial.command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: 0))
+    }
+    try trial.endFaults { try trial.endCrashes(planned: []) }
+  }
+
+  /// A crash in a handler that sends is likelier to interrupt a protocol than one at a random time.
+  private func planPermanentCrash() {
+    let victim = trial.choices.element(of: victims)
+    doomed = victim
+    let watch = Watch(.sent, on: victim, occurrence: trial.choices.next(in: 1...6))
+    nemesis.followUps.keep(
+      trial.watch(watch) { [unowned trial] hit, _ in
+        trial.applyFirst(trial.choices.next(in: 0...hit.effects.count))
+        trial.crashForever(victim)
+      })
+  }
+
+  private func pause() {
+    let node = trial.choices.element(of: victims)
+    guard trial.takes(.fault), trial.isUp[node], paused.insert(node).inserted else { return }
+    trial.commandAlways(.pause(node: node))
+  }
+
+  private func resume() {
+    for node in paused.sorted() { trial.command(.resume(node: node)) }
+    paused = []
+  }
+
+  private func skewClock() {
+    let node = trial.choices.element(of: victims)
+    skewed.insert(node)
+    trial.command(
+      .setClock(
+        node: node, driftPartsPerMillion: trial.choices.next(in: -100...100) * 1_000,
+        wallOffsetMicroseconds: trial.choices.next(in: -5_000...5_000) * 1_000))
+  }
+}

@@ -1,0 +1,98 @@
+import CourseFolder
+import Curriculum
+import Foundation
+import Languages
+import Platform
+
+/// A course folder made from the reference solution, for the course's own checks.
+public enum SolutionCourse {
+  /// The course's repository: a checkout above the current folder or the executable, or else the installed copy.
+  public static func repository() throws -> URL {
+    if let checkout { return checkout }
+    let installed = InstallLayout.current.instructorFiles
+    guard isRepository(installed) else {
+      throw LabError(
+        translatable: """
+          this command needs the reference solutions, which only an instructor's lab has. To check a \
+          student's installation, run: lab doctor
+          """)
+    }
+    return installed
+  }
+
+  private static var checkout: URL? {
+    let starts = [
+      URL(fileURLWithPath: FileManager.default.currentDirectoryPath),
+      CurrentProcess.executable,
+    ]
+    for start in starts {
+      var candidate = start
+      while candidate.path != "/" {
+        if isRepository(candidate) { return candidate }
+        candidate.deleteLastPathComponent()
+      }
+    }
+    return nil
+  }
+
+  private static func isRepository(_ folder: URL) -> Bool {
+    // An instructor may have another folder named Solutions.
+    ["Solutions", "Labs/LabKit"].allSatisfy {
+      FileManager.default.fileExists(atPath: folder.appendingPathComponent($0).path)
+    }
+  }
+
+  /// The course folder of one of this process's workers.
+  ///
+  /// It is this process's own until it ends: another `lab` in the same checkout gets another one. All weeks share it, so
+  /// that LabKit is built once a worker.
+  public static func folder(worker: Int = 0) throws -> URL {
+    let parent = try checkout?.appendingPathComponent(".build/courses") ?? privateCache()
+    return try FolderSlots.folder(named: "worker-\(worker + 1)", in: parent)
+  }
+
+  /// Where an installed `lab` builds solutions. Other users of the machine may be students.
+  private static func privateCache() throws -> URL {
+    try FileManager.default.createDirectory(at: InstallLayout.cache, withIntermediateDirectories: true)
+    let folder = InstallLayout.cache.appendingPathComponent("solutions")
+    FileSystem.makePrivateFolder(folder.path)
+    return folder
+  }
+
+  /// A worker's folder with the starter, the solution's sources in their place, and a patch if one is given.
+  ///
+  /// - Parameter design: The folder of another solution, whose `Sources` replace all of the starter's.
+  public static func make(_ suite: Suite, design: URL? = nil, patch: URL? = nil, worker: Int = 0) throws
+    -> Course
+  {
+    let repository = try repository()
+    let files = FileManager.default
+    let folder = try folder(worker: worker)
+    try files.createDirectory(at: folder.appendingPathComponent(".lab"), withIntermediateDirectories: true)
+    let course = Course(folder: folder)
+    try course.writeNewVersions()
+    _ = try course.bringUpToDate()
+    let solution = design ?? suite.solutionFolder(in: repository)
+    let sources = suite.language.layout.sourceFolder
+    let week = course.folder(of: suite)
+    var contents: [String: Data] = [:]
+    for file in try Starter(suite).files { contents[file.name] = file.contents }
+    if design != nil { contents = contents.filter { !$0.key.hasPrefix(sources) } }
+    for path in try SourceFiles.all(in: solution) where path.hasPrefix(sources) {
+      contents[path] = try Data(contentsOf: solution.appendingPathComponent(path))
+    }
+    if let patch { try UnifiedPatch(file: patch).apply(to: &contents) }
+    for path in (try? SourceFiles.all(in: week)) ?? []
+    where contents[path] == nil && !path.hasPrefix(".build") {
+      try files.removeItem(at: week.appendingPathComponent(path))
+    }
+    for (path, data) in contents {
+      let file = week.appendingPathComponent(path)
+      // Files that are the same already keep their times, and the build its work.
+      if let present = try? Data(contentsOf: file), present == data { continue }
+      try files.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+      try data.write(to: file, options: .atomic)
+    }
+    return course
+  }
+}

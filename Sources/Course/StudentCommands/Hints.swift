@@ -1,0 +1,57 @@
+import CourseFolder
+import Curriculum
+import ProgressDatabase
+import TerminalOutput
+import TestReports
+
+/// Gives out a stage's hints one at a time.
+package enum Hints {
+  /// The next hint, remembered as seen.
+  package static func lines(_ name: String?, _ suite: Suite, _ course: Course, again: Bool = false) throws
+    -> [Text]
+  {
+    guard suite.kind != .project else { return ["A project has no hints. See: lab read projects"] }
+    let store = try ProgressStore(file: course.database)
+    let stage: Stage
+    if let name {
+      // The name that a failure shows is its scenario's.
+      stage = try suite.stage(named: String(name.prefix { $0 != "." }))
+    } else if let next = try StatusReport(store, suites: [suite]).weeks.first?.next {
+      stage = next
+    } else {
+      return [
+        "Every stage of \(suite.week) is done. A stage's hints: lab hint \(suite.stages[0].id) --again"
+      ]
+    }
+    let hints = try Handout(suite, course.language).hints(stage)
+    guard !hints.isEmpty else {
+      return ["There are no hints on \(stage.id). Its part of the handout: lab read \(stage.id)"]
+    }
+    let seen = min(hints.count, try store.hintsShown(week: suite.week, stage: stage.id))
+    if again {
+      guard seen > 0 else {
+        return ["You have not seen a hint on \(stage.id). The first one: lab hint \(stage.id)"]
+      }
+      return (0..<seen).flatMap { text(hints, $0, stage) + [""] }.dropLast()
+    }
+    guard seen < hints.count else {
+      return [
+        "You have seen all \(hints.count) hints on \(stage.id). Once more: lab hint \(stage.id) --again",
+        "Next, try lab replay, or a breakpoint in a test of your own.",
+      ]
+    }
+    try store.recordHints(seen + 1, week: suite.week, stage: stage.id)
+    let left = hints.count - seen - 1
+    return text(hints, seen, stage)
+      + ["", left == 0 ? "That was the last hint on \(stage.id)." : "\(left) more: lab hint \(stage.id)"]
+  }
+
+  private static func text(_ hints: [Hint], _ index: Int, _ stage: Stage) -> [Text] {
+    let hint = hints[index]
+    let head: Text = "Hint \(index + 1) of \(hints.count) on \(stage.id): \(hint.title)"
+    return [Screen.paint(head, .bold), ""]
+      + Markdown.lines(
+        hint.text, columns: min(100, Screen.columns() ?? 100), hasColour: Screen.hasColour(on: .output)
+      ).map { Text(verbatim: $0) }
+  }
+}

@@ -1,0 +1,173 @@
+import Builds
+import CourseFolder
+import Diagnosis
+import Languages
+import Platform
+import ProgressDatabase
+import Runner
+import Stepper
+import Stories
+import TerminalOutput
+import WeekPictures
+
+/// One `lab replay`: runs a recorded failure again, and shows it in the way that was asked for.
+package struct Replay {
+  private let step: Bool
+  private let debug: Bool
+  private let at: Int?
+  private let events: Int?
+  private let compare: Bool
+
+  /// The parameters are `lab replay`'s options of the same names.
+  package init(
+    step: Bool = false, debug: Bool = false, at: Int? = nil, events: Int? = nil, compare: Bool = false
+  ) {
+    self.step = step
+    self.debug = debug
+    self.at = at
+    self.events = events
+    self.compare = compare
+  }
+
+  /// Builds the student's current code, and returns how the run ends with it.
+  package func run(_ failure: RecordedFailure, in course: Course) throws -> SuiteRunner.SeedResult {
+    // Only optimised code decides whether a handler is too slow.
+    let isTimed = failure.outcome == .hung && !debug
+    let program = try WeekBuild(failure.suite, in: course, isTimed ? .release : .debug).build()
+    let runner = SuiteRunner(program: program, baseSeed: failure.seed)
+    var failure = failure
+    var replayed = runner.replay(
+      failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: failure.alterations)
+    // The other views refer to the events of the last screen, so they keep its run.
+    if !step, !debug, !compare, failure.isShrinkingUnfinished, failure.isRepeated(by: replayed),
+      let smaller = try shrinkFurther(failure, in: course)
+    {
+      (failure.alterations, replayed) = (smaller.alterations, smaller.result)
+    }
+    let result = runner.inspected(
+      replayed, of: failure.scenario, seed: failure.seed, alterations: failure.alterations)
+    Screen.say(failure.verdict(result))
+    let pictures = FailurePictures(course: course)
+    let picture = try FailurePictures.picture(
+      of: result, failure.scenario, in: failure.suite, seed: failure.seed, failure.alterations)
+    let page =
+      try result.outcome == .passed
+      ? nil : picture.map { try pictures.keep($0, result, failure.alterations, failure: failure.number) }
+    try list(result, of: failure)
+    if step {
+      try walk(failure, runner, result, picture)
+    } else if compare {
+      try contrast(failure, runner, result, picture)
+    } else if debug {
+      guard let picture else { throw UsageError("--debug: the run is too long to find a handler in") }
+      let debugger = ReplayDebug(
+        course: course, suite: failure.suite, scenario: failure.scenario, program: program,
+        failure: failure.number)
+      for line in try debugger.prepare(result, picture, event: at) { Screen.say(line) }
+    } else {
+      let prints = picture.map(PrintListing.foldedLines) ?? []
+      Screen.say(prints.isEmpty ? [] : [StoryLine()] + prints)
+      guard result.outcome != .passed else { return result }
+      let history = try pictures.keepHistory(of: result, failure.scenario, failure: failure.number)
+      tell(
+        failure, runner, result, picture, page, history, sources: course.sourceLocator(of: failure.suite))
+    }
+    return result
+  }
+
+  private func shrinkFurther(_ failure: RecordedFailure, in course: Course) throws
+    -> ShrunkRun?
+  {
+    // After an edit, the student is waiting for the verdict on this very run.
+    guard try WeekBuild(failure.suite, in: course).sourceDigest() == failure.sourceDigest else { return nil }
+    let tiers = try TieredBuild(failure.suite, in: course)
+    defer { tiers.cancel() }
+    let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: failure.seed, tiers: tiers)
+    let progress = ProgressLine()
+    progress.begin("shrinking the failing run of \(failure.scenario.id)")
+    let run = Shrinker(runner, failure.scenario, seed: failure.seed, effort: .standard).shrink(
+      from: failure.alterations)
+    progress.erase()
+    Interrupt.stopHereIfPending()
+    guard let run else { return nil }
+    try ProgressStore(file: course.database).record(shrunk: ShrunkRecord(run).text(), failure: failure.number)
+    if run.after.events < run.before.events {
+      Screen.note("shrunk further, from \(run.before.events) to \(run.after.events) events")
+    }
+    return run
+  }
+
+  /// The last events as they were recorded, if they are asked for.
+  private func list(_ result: SuiteRunner.SeedResult, of failure: RecordedFailure) throws {
+    guard let events else { return }
+    let lines = try TraceText.lines(result.trace, of: failure.scenario)
+    Screen.say()
+    for line in lines.suffix(events) { Screen.say(verbatim: Screen.harmless(line)) }
+  }
+
+  private func walk(
+    _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
+    _ picture: RunPicture?
+  ) throws {
+    guard let picture else { throw UsageError("--step: the run is too long to step through") }
+    guard let walk = RunWalk(picture) else {
+      throw UsageError("nothing happened in this run, so there is nothing to step through")
+    }
+    var steps = ReplayWalk(failure: failure, runner: runner, trace: result.trace, walk: walk)
+    steps.loop()
+  }
+
+  private func contrast(
+    _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
+    _ picture: RunPicture?
+  ) throws {
+    guard let picture, result.outcome == .failed else {
+      throw UsageError("--compare needs a run that violates a property")
+    }
+    guard failure.alterations.script == nil else {
+      throw UsageError("--compare needs a failure of lab test. Try: lab replay \(failure.number) --step")
+    }
+    let search = NearestPass(runner, failure.scenario, seed: failure.seed, failure.alterations)
+    Screen.say()
+    guard let nearest = search.find(result) else {
+      return Screen.say(
+        !search.hasFaults(result)
+          ? "There is nothing to compare with: this run has no faults, so the mistake is on the normal path. Try: lab replay \(failure.number) --step"
+          : "There is no passing run to compare with: removing a single fault did not make this run pass.")
+    }
+    let inspected = runner.inspected(
+      nearest.result, of: failure.scenario, seed: failure.seed, alterations: nearest.alterations)
+    let passing = try RunPicture(
+      trace: inspected.trace,
+      about: RunFacts(
+        suite: failure.suite, scenario: failure.scenario, seed: failure.seed,
+        alterations: nearest.alterations, result: inspected), inspection: inspected.inspection)
+    let columns = Screen.storyColumns()
+    Screen.say(
+      RunComparison(failing: picture, passing: passing, message: nearest.message).lines(columns: columns))
+  }
+
+  private func tell(
+    _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
+    _ picture: RunPicture?, _ page: String?, _ history: String?, sources: SourceLocator
+  ) {
+    var story = FailureStory(
+      scenario: failure.scenario.id, outcome: result.outcome, message: result.message ?? "")
+    story.picture = picture
+    story.parting = result.parting
+    story.size = RunSize(result, failure.alterations, nodes: failure.nodeCount)
+    story.failure = failure.number
+    story.historyFile = history
+    story.pictureFile = page
+    story.isReplayed = true
+    story.sources = sources
+    // Nobody waits for long to be told of a command that he may not want.
+    let search = NearestPass(
+      runner, failure.scenario, seed: failure.seed, failure.alterations, maxTries: 10)
+    story.isComparable =
+      result.outcome == .failed && failure.alterations.script == nil && search.exists(result)
+    Screen.say()
+    let columns = Screen.storyColumns()
+    Screen.say(story.lines(columns: columns))
+  }
+}

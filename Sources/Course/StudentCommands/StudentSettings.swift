@@ -1,0 +1,171 @@
+import CourseFiles
+import CourseFolder
+import Curriculum
+import Foundation
+import Languages
+import Localization
+import Platform
+import Settings
+import SharedRecords
+import TerminalOutput
+import TestReports
+
+/// The instructor's settings as a student sees them: the points, what is due when, and what lateness costs.
+package struct StudentSettings {
+  /// The settings; the defaults if the student has none.
+  package let settings: CourseSettings
+  package let schedule: Schedule
+  private let exists: Bool
+
+  /// Reads `course.yaml` in the course folder, or else the one that came with the student archive.
+  package init(in course: Course, suites: [Suite]) throws {
+    let all = suites.map(CourseWeek.init)
+    let path = try [course.folder, CourseFiles.folder()].map {
+      $0.appendingPathComponent(CourseSettings.fileName).path
+    }
+    .first(where: FileManager.default.fileExists)
+    exists = path != nil
+    settings = try path.map { try Self.settings(at: $0, weeks: all) } ?? CourseSettings()
+    schedule = Schedule(settings, weeks: all)
+  }
+
+  /// The settings of a course without `course.yaml`.
+  package init(defaultsFor suites: [Suite]) {
+    exists = false
+    settings = CourseSettings()
+    schedule = Schedule(settings, weeks: suites.map(CourseWeek.init))
+  }
+
+  private var weeks: [CourseWeek] { schedule.course }
+
+  private static func settings(at path: String, weeks: [CourseWeek]) throws -> CourseSettings {
+    do {
+      let text = try DecodedText(InputData.contents(ofFile: path)).text
+      return try CourseSettings(text, file: CourseSettings.fileName, course: weeks)
+    } catch let problem as FileProblem {
+      throw SettingsError(file: path, line: problem.line, words: problem.reason)
+    }
+  }
+
+  /// Warns if the course does not accept a week in the suite's language. It is not an error, because the instructor can make an exception.
+  package func warnUnlessAccepted(_ suite: Suite) {
+    let accepted = settings.languages(of: suite).map(\.name)
+    guard !accepted.contains(suite.language.name) else { return }
+    Screen.warn(
+      "your course accepts \(suite.week) only in \(accepted.joined(separator: ", ")). Work in \(suite.language.name) is not graded unless your instructor makes an exception."
+    )
+  }
+
+  /// What each stage is worth, by its id.
+  package var worth: [String: StageWorth] {
+    Dictionary(
+      weeks.flatMap { week in week.stages.map { ($0.id, settings.rules(of: week.week).worth(of: $0)) } }
+    ) { $1 }
+  }
+
+  /// The total that the student's test results would give, the due dates, and the late policy.
+  package func lines(for report: StatusReport, now: Date = Date()) -> [String] {
+    guard exists else { return [] }
+    let total = CourseTotal(schedule)
+    let points = Dictionary(
+      report.weeks.flatMap { week in
+        week.stages.filter { !$0.worth.isBonus || settings.rules(of: week.suite.week).addsBonus }
+          .map { ($0.stage.id, $0.hundredths) }
+      }
+    ) { $1 }
+    let sum = Decimals.text(hundredths: total.hundredths { $0.stages.reduce(0) { $0 + (points[$1] ?? 0) } })
+    var lines: [Text] = [
+      Screen.paint(Text(verbatim: Screen.harmless(settings.course)), .bold),
+      "  Your tests give \(sum) of \(total.maxPoints) points in the course. Grading uses other seeds, and may add scenarios.",
+    ]
+    if let shares = total.shares() { lines.append("  Weights: \(shares)") }
+    if weeks.contains(where: { !$0.isMarked && !settings.rules(of: $0.week).addsBonus }) {
+      let names = weeks.filter { !$0.isMarked && !settings.rules(of: $0.week).addsBonus }.map(\.week).joined(
+        separator: ", ")
+      lines.append("  Bonus points do not count in \(names).")
+    }
+    return (lines + dueLines(for: report, now: now) + lateLines).map(\.localized)
+  }
+
+  /// The first assignment with stages that is not due yet, among those that have a week.
+  package func nextAssignment(with week: String? = nil, now: Date = Date()) -> GradeItem? {
+    schedule.assignmentsWithPoints.first {
+      $0.kind != .marked && $0.rules.due ?? .distantPast > now && week.map($0.weeks.contains) ?? true
+    }
+  }
+
+  private func dueLines(for report: StatusReport, now: Date) -> [Text] {
+    let points = Dictionary(
+      report.weeks.flatMap(\.stages).filter { !$0.worth.isBonus }.map { ($0.stage.id, $0.hundredths) }
+    ) { $1 }
+    let rows = schedule.assignmentsWithPoints.filter { $0.rules.due != nil || $0.scope.assignment != nil }.map
+    { item in
+      let earned =
+        item.kind == .marked
+        ? "–" : Decimals.text(hundredths: item.stages.reduce(0) { $0 + (points[$1] ?? 0) })
+      let work = [item.name] + (item.scope.stages ?? [])
+      return (due: item.rules.due, work: work.joined(separator: " "), points: "\(earned)/\(item.maxPoints)")
+    }
+    guard let width = rows.map(\.work.count).max() else { return [] }
+    let lines = rows.map { row -> Text in
+      let distance = row.due.map { due -> Text in
+        let time = TimeWords.duration(seconds: Int(abs(due.timeIntervalSince(now))))
+        return due < now ? "\(time) ago" : "\(time) from now"
+      }
+      let date = row.due.map { TimeWords.text($0, in: settings.timeZone) } ?? "–"
+      return
+        "  \(Screen.pad(verbatim: date, 16))  \(Screen.pad(verbatim: row.work, width))  \(Screen.pad(verbatim: row.points, 9))  \(distance ?? "")"
+    }
+    let next: [Text] =
+      nextAssignment(now: now).map { ["  Pack the next assignment with: lab submit \($0.name)"] } ?? []
+    return ["", "Assignments (\(settings.timeZone.identifier))"] + lines + next
+  }
+
+  /// The work with the same policy shares its lines.
+  private var lateLines: [Text] {
+    var groups: [(policy: [Text], names: [String])] = []
+    for item in schedule.assignmentsWithPoints where item.rules.due != nil && item.kind != .marked {
+      let policy = policy(item.rules)
+      let name = settings.assignments.isEmpty ? item.scope.week : item.name
+      guard let index = groups.firstIndex(where: { $0.policy == policy }) else {
+        groups.append((policy, [name]))
+        continue
+      }
+      if !groups[index].names.contains(name) { groups[index].names.append(name) }
+    }
+    return groups.flatMap {
+      ["", "Late work in \($0.names.joined(separator: ", "))"] + $0.policy.map { "  " + $0 }
+    }
+  }
+
+  private func policy(_ rules: WeekRules) -> [Text] {
+    var lines: [Text] = []
+    if rules.percentADay > 0 {
+      let percent = Decimals.text(hundredths: Int((rules.percentADay * 100).rounded()))
+      lines.append("Each started day costs \(percent) % of the points that you earn.")
+      if rules.maxPenaltyPercent < 100 {
+        lines.append(
+          "Lateness costs at most \(Decimals.text(hundredths: Int((rules.maxPenaltyPercent * 100).rounded()))) % in all."
+        )
+      }
+      if rules.graceSeconds > 0 {
+        lines.append("There is a grace period of \(TimeWords.duration(seconds: rules.graceSeconds)).")
+      }
+      if settings.freeDays > 0 {
+        lines.append("Late days that cost nothing, for the whole course: \(settings.freeDays).")
+        if let limit = rules.maxFreeDays, limit < settings.freeDays {
+          lines.append("Of these, one assignment can use at most \(limit).")
+        }
+      }
+    } else if rules.hardStopSeconds != 0 {
+      lines.append("It costs no points.")
+    }
+    if let stop = rules.hardStopSeconds {
+      lines.append(
+        stop == 0
+          ? "Late work does not count."
+          : "Work that is more than \(TimeWords.duration(seconds: stop)) late does not count.")
+    }
+    return lines
+  }
+}

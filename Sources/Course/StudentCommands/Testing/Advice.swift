@@ -1,0 +1,71 @@
+import Curriculum
+import Localization
+import Runner
+import Stories
+import TestReports
+
+/// What to do next.
+enum Advice {
+  /// `next` is the first stage that is not done.
+  static func next(after report: RunReport, next: Stage?, explained: FailureStory? = nil) -> Text {
+    guard let main = report.mainFailure(explained: explained) else { return afterPass(report, next: next) }
+    let failure = main.result
+    let failing = report.stages.map(\.result.stage).first {
+      $0.scenarios.contains { $0.id == failure.scenario.id }
+    }
+    // Without a number, `lab replay` takes the first failure.
+    let number = main.failure == report.failures.first?.failure ? nil : main.failure
+    let stage = failing?.id ?? failure.scenario.id
+    return switch failure.outcome {
+    case .notImplemented: "Next: write it, then type: lab test"
+    case .incomplete:
+      "Next: make that handler faster. lab test \(failure.scenario.id) --seeds \(failure.scenario.seeds) runs without the limit."
+    case .labError: "This is an error in lab, not in your code. Type: lab doctor"
+    case .notExercised where failure.scenario.pool != nil && failure.seedsRun > 0:
+      "Next: lab test \(failure.scenario.id), with all its seeds."
+    case .notExercised where failure.idleSeed != nil:
+      """
+      Next: lab replay --step shows a run in which the situation never arose; lab hint \(stage) gives a \
+      hint.
+      """
+    case .undecided:
+      "Next: lab test \(failure.scenario.id), with new seeds. The checker could not decide this run, so it is neither a pass nor a failure."
+    case .notExercised:
+      """
+      Next: lab test, because another scenario may show why the situation never arose; lab hint \
+      \(stage) gives a hint.
+      """
+    case .failed where failure.failingSeed == nil:
+      failing?.chart == nil
+        ? "Next: lab hint \(stage) gives a hint."
+        : "Next: lab chart \(stage) draws one of the runs; lab hint \(stage) gives a hint."
+    default:
+      number.map { "Next: lab replay \($0) shows the failing run; lab hint \(stage) gives a hint." }
+        ?? "Next: lab replay shows the failing run; lab hint \(stage) gives a hint."
+    }
+  }
+
+  /// A project has no stages and no hints.
+  static func next(afterProject report: RunReport, explained: FailureStory?) -> Text {
+    guard let main = report.mainFailure(explained: explained) else {
+      return "Next: lab test --for 10m searches for rare bugs."
+    }
+    if [.notImplemented, .incomplete, .labError].contains(main.result.outcome) {
+      return next(after: report, next: nil, explained: explained)
+    }
+    guard let number = main.failure, main.result.outcome != .notExercised else {
+      return "Next: lab read projects explains workloads and scenarios."
+    }
+    return "Next: lab replay \(number) shows the failing run."
+  }
+
+  private static func afterPass(_ report: RunReport, next: Stage?) -> Text {
+    guard let next else { return "Next: every stage is done. lab test --for 10m searches for rare bugs." }
+    let short = report.stages.map(\.result).filter { stage in
+      stage.scenarios.contains { $0.outcome == .passed && $0.seedsRun < $0.scenario.ordinarySeeds }
+    }.map(\.stage.id)
+    guard !short.isEmpty else { return next.invitation }
+    let advice = Stage.shortRunAdvice(for: short)
+    return short.contains(next.id) ? advice : advice + "\n" + next.invitation
+  }
+}

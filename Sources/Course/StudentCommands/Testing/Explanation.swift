@@ -1,0 +1,50 @@
+import Curriculum
+import Diagnosis
+import Platform
+import Runner
+import Stories
+
+/// A failing seed, shrunk and inspected: all that the failure screen is made from.
+package struct Explanation {
+  /// The smaller run, if one was found.
+  package let shrunk: ShrunkRun?
+  /// The run that is shown, with its trace.
+  package var run: SuiteRunner.SeedResult
+  private let result: ScenarioResult
+  private let seed: UInt64
+
+  /// How the run that is shown differs from the seed's own.
+  package var alterations: Alterations { shrunk?.alterations ?? .none }
+
+  /// Nil if the result has no single run to show, or if that run ends differently the second time.
+  package init?(_ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort) {
+    guard let seed = result.seedToShow,
+      [.failed, .notExercised].contains(result.outcome) || result.outcome.isEndOfProgram
+    else { return nil }
+    let scenario = result.scenario
+    let isShrunk = result.outcome == .failed && scenario.isShrunk
+    shrunk = Shrinker(runner, scenario, seed: seed, effort: isShrunk ? effort : .none).shrink()
+    Interrupt.stopHereIfPending()
+    // Unoptimised code has exact lines, but it is too slow to time a handler or to repeat a very long run.
+    let runner = result.outcome == .hung || !scenario.isShrunk ? runner : runner.unoptimised
+    let found = shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: result.outcome)
+    guard found.outcome == result.outcome else { return nil }
+    run = runner.inspected(found, of: scenario, seed: seed, alterations: shrunk?.alterations ?? .none)
+    self.result = result
+    self.seed = seed
+  }
+
+  /// The run's picture; nil if it is too long to draw.
+  package func picture(in suite: Suite) throws -> RunPicture? {
+    try FailurePictures.picture(of: run, result.scenario, in: suite, seed: seed, alterations)
+  }
+
+  /// The failure screen, without the files and the failure's number.
+  package func story(with picture: RunPicture?) -> FailureStory {
+    var story = FailureStory(result)
+    story.message = run.message ?? story.message
+    story.picture = picture
+    story.sizes = shrunk.map { ($0.before, $0.after) }
+    return story
+  }
+}

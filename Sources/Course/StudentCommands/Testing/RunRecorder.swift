@@ -1,0 +1,105 @@
+import Checkers
+import CourseFolder
+import Curriculum
+import Foundation
+import ProgressDatabase
+import Runner
+import SharedRecords
+import TestReports
+
+/// Writes a run into the records while it goes on.
+package final class RunRecorder {
+  private let store: ProgressStore
+  /// A project's gets its stages after the run has begun.
+  var suite: Suite
+  private let seed: UInt64
+  private let isApart: Bool
+  private let sourceDigest: String
+  private let run: Int64
+  private let started = ContinuousClock.now
+  /// The numbers of the failures recorded, by scenario.
+  private var failures: [String: Int64] = [:]
+  private var recorded: Set<String> = []
+
+  package init(
+    course: Course, suite: Suite, names: [String], seed: UInt64, isApart: Bool, sourceDigest: String
+  ) throws {
+    store = try ProgressStore(file: course.database)
+    self.suite = suite
+    self.seed = seed
+    self.isApart = isApart
+    self.sourceDigest = sourceDigest
+    run = try store.beginRun(
+      NewRun(
+        week: suite.week, arguments: names.joined(separator: " "), seed: seed,
+        mode: isApart ? "apart" : "together", sourceDigest: sourceDigest, labVersion: CourseVersion.lab))
+  }
+
+  /// Records how a scenario ended, and its failure for `lab replay`.
+  package func record(_ result: ScenarioResult, in stage: Stage) throws {
+    // A failure that was found early is recorded then, in case the run is interrupted.
+    guard recorded.insert(result.scenario.id).inserted else { return }
+    try store.record(ScenarioRecord(result, in: stage), run: run)
+    if failures[result.scenario.id] == nil { try recordFailure(result) }
+  }
+
+  /// Keeps a failure at once, before its scenario has ended.
+  func recordFailure(_ result: ScenarioResult) throws {
+    guard let seed = result.seedToShow else { return }
+    let number = try store.recordFailure(
+      FailureRecord(
+        id: nil, run: run, week: suite.week, scenario: result.scenario.id, seed: seed,
+        nodeCount: result.nodeCount,
+        outcome: result.outcome.rawValue, message: result.message ?? "",
+        requirementID: result.requirement?.id,
+        sourceDigest: sourceDigest,
+        createdMilliseconds: Int(Date().timeIntervalSince1970 * 1_000)))
+    failures[result.scenario.id] = failures[result.scenario.id] ?? number
+  }
+
+  /// The number under which a scenario's failure can be replayed.
+  func failure(of scenario: String) -> Int64? { failures[scenario] }
+
+  /// Keeps the smaller run of a scenario's failure.
+  package func record(_ run: ShrunkRun, of scenario: String) throws {
+    guard let failure = failures[scenario] else { return }
+    try store.record(shrunk: ShrunkRecord(run).text(), failure: failure)
+  }
+
+  /// Keeps a counterexample of `lab explore`, and returns its number.
+  func record(counterexample result: ScenarioResult, _ alterations: Alterations) throws -> Int64? {
+    try recordFailure(result)
+    guard let failure = failures[result.scenario.id] else { return nil }
+    let record = ShrunkRecord(alterations, message: result.message?.english ?? "", nodes: result.nodeCount)
+    try store.record(shrunk: record.text(), failure: failure)
+    return failure
+  }
+
+  package func report(of results: [StageResult]) -> RunReport {
+    RunReport(
+      week: suite.week, labVersion: CourseVersion.lab, run: run, seed: seed, isApart: isApart,
+      results: results, failures: failures)
+  }
+
+  /// Records how the run ended.
+  package func finish(_ report: inout RunReport) throws {
+    report.wallMilliseconds = Int((ContinuousClock.now - started) / .milliseconds(1))
+    // A run has one pair of points in the records: those of a bonus where nothing else was asked for.
+    let isBonusAlone = report.maxPoints == 0
+    try store.finishRun(
+      run, outcome: report.outcome.rawValue, points: isBonusAlone ? report.bonusPoints : report.points,
+      maxPoints: isBonusAlone ? report.maxBonusPoints : report.maxPoints,
+      wallMilliseconds: report.wallMilliseconds)
+  }
+
+  /// By scenario, the seed whose failure still stands.
+  func earlierFailures() throws -> [String: UInt64] {
+    let histories = try store.scenarioHistories(week: suite.week)
+    return suite.stages.flatMap(\.scenarios).reduce(into: [:]) { seeds, scenario in
+      seeds[scenario.id] = ScenarioStatus(scenario, histories: histories)?.failingSeed
+    }
+  }
+
+  /// The first stage that is not done, this run counted in.
+  func nextStage() throws -> Stage? { try StatusReport(store, suites: [suite]).weeks.first?.next }
+}

@@ -1,0 +1,146 @@
+import Builds
+import CourseFolder
+import Curriculum
+import Foundation
+import Languages
+import Platform
+import Runner
+import Stories
+import TerminalOutput
+import TestReports
+
+/// One `lab test`: builds, runs, records each scenario as it ends, shows it.
+package struct TestRun {
+  package let course: Course
+  package private(set) var suite: Suite
+  package var names: [String] = []
+  /// Drawn if there is none.
+  package var baseSeed: UInt64?
+  package var seeds: Int?
+  package var runsAll = false
+  package var isApart = false
+  /// Whether to list what each scenario's first seed prints.
+  package var showsPrints = false
+  /// How long to go on drawing seeds; once over the seeds if there is none.
+  package var soakDuration: Duration?
+  /// How much work to spend on shrinking a failure.
+  package var shrinkEffort: Shrinker.Effort = .standard
+  /// Checks the code against the grader's release of its language, if the course states that.
+  package var versionCheck: VersionCheck?
+
+  /// What the student's optimised code may use per scenario.
+  private static let processorBudget = Duration.seconds(60)
+
+  package init(course: Course, suite: Suite) {
+    self.course = course
+    self.suite = course.asStarted(suite)
+  }
+
+  package func perform(on screen: TestScreen) throws -> RunReport {
+    var screen = screen
+    screen.sources = course.sourceLocator(of: suite)
+    for line in try course.bringUpToDate() { Screen.note(line) }
+    let seed = baseSeed ?? UInt64.random(in: .min ... .max)
+    let recorder = try RunRecorder(
+      course: course, suite: suite, names: names, seed: seed, isApart: isApart,
+      sourceDigest: try WeekBuild(suite, in: course).sourceDigest())
+    // First of all, so that nothing can lose it.
+    Screen.note("seed \(Screen.seed(seed))")
+
+    var tiers: TieredBuild?
+    defer { tiers?.cancel() }
+    let program: String
+    var loaded = self
+    do {
+      screen.progress.begin("building \(suite.week)")
+      defer { screen.progress.erase() }
+      let waiting = { Screen.note("waiting for another build in this course folder") }
+      if soakDuration == nil { tiers = try TieredBuild(suite, in: course, waiting: waiting) }
+      program = try tiers?.unoptimised ?? WeekBuild(suite, in: course, .release).build(waiting: waiting)
+      loaded.suite = try suite.loaded(by: SuiteRunner(program: program, baseSeed: seed))
+      recorder.suite = loaded.suite
+    } catch let failure as BuildFailure {
+      Interrupt.stopHereIfPending()
+      var report = recorder.report(of: [])
+      report.outcome = .didNotBuild
+      let errors: [Text] = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
+      report.buildErrors = errors.map(\.english)
+      try recorder.finish(&report)
+      screen.show(buildErrors: errors.map(\.localized))
+      if let place = failure.whereToLook { screen.say("\n\(place)") }
+      return report
+    }
+    let warnings = WeekBuild.warnings(of: program) + (versionCheck?.warnings() ?? [])
+    for warning in warnings { screen.warn(warning) }
+
+    // A process per node takes about twelve times as long.
+    let factor = (isApart ? 12 : 1) * suite.language.processorTimeFactor
+    let budget = seeds == nil && soakDuration == nil ? Self.processorBudget * factor : nil
+    let runner = SuiteRunner(
+      program: program, baseSeed: seed, mode: .student(isApart: isApart, budget: budget), tiers: tiers
+    ) {
+      [screen] in screen.progress.advance(to: $0)
+    }
+    let explainer = FailureExplainer(of: loaded, recorder: recorder, screen: screen)
+    var report = recorder.report(of: try loaded.results(with: runner, recorder, explainer, screen))
+    report.warnings = (warnings + report.stages.flatMap(\.scenarios).compactMap(\.result.namedRemark)).map(
+      \.english)
+    report.shrunk = report.failures.first.flatMap { explainer.shrunk[$0.result.scenario.id] }
+    try recorder.finish(&report)
+    if !showsPrints { screen.pointOutPrints(of: report) }
+    screen.finish(
+      report, explained: explainer.story,
+      next: suite.kind == .project
+        ? Advice.next(afterProject: report, explained: explainer.story)
+        : Advice.next(after: report, next: try recorder.nextStage(), explained: explainer.story))
+    return report
+  }
+
+  /// Lists what the first seed of a scenario prints.
+  private func listPrints(of scenario: Scenario, _ runner: SuiteRunner, _ screen: TestScreen) throws {
+    let (seed, runner) = (runner.baseSeed, runner.unoptimised)
+    let run = runner.inspected(
+      runner.replay(scenario, seed: seed, recorded: .passed), of: scenario, seed: seed)
+    let picture = try FailurePictures.picture(of: run, scenario, in: suite, seed: seed, .none)
+    screen.show(picture.map(PrintListing.lines) ?? [])
+  }
+
+  private func results(
+    with runner: SuiteRunner, _ recorder: RunRecorder, _ explainer: FailureExplainer, _ screen: TestScreen
+  ) throws -> [StageResult] {
+    guard let soakDuration else {
+      var session = SuiteSession(suite: suite, runner: runner, only: names, seeds: seeds, runsAll: runsAll) {
+        event in
+        Interrupt.stopHereIfPending()
+        if case .failureFound(let stage, let result) = event {
+          try recorder.record(result, in: stage)
+          // The first scenario's line comes next anyway, and reads better above its failure.
+          let isNext = try suite.selection(names).first?.scenarios.first?.id == result.scenario.id
+          if !isNext { try explainer.consider(result, in: stage.id, with: runner) }
+        }
+        guard case .scenarioEnded(let stage, let result) = event else { return screen.show(event) }
+        try recorder.record(result, in: stage)
+        screen.show(event)
+        if showsPrints { try listPrints(of: result.scenario, runner, screen) }
+        try explainer.scenarioEnded(result, in: stage, with: runner)
+      }
+      session.checksIsolation = true
+      session.previews = true
+      // A seed that is named gives the same run whatever happened before.
+      if baseSeed == nil { session.earlierFailures = try recorder.earlierFailures() }
+      let results = try session.run()
+      try explainer.finish(with: runner)
+      return results
+    }
+    return try Soak(suite.selection(names), runner: runner, duration: soakDuration) { event in
+      Interrupt.stopHereIfPending()
+      switch event {
+      case .scenarioBegan: break
+      case .found(_, let result): try recorder.recordFailure(result)
+      case .scenarioEnded(let stage, let result):
+        if result.outcome != .skipped { try recorder.record(result, in: stage) }
+      }
+      screen.show(event)
+    }.run()
+  }
+}

@@ -1,0 +1,72 @@
+import Builds
+import Curriculum
+import Foundation
+import Platform
+import Runner
+import TerminalOutput
+import TestReports
+
+/// `lab test --watch`: a run, and another whenever a source file has changed or a key asks for one.
+package struct Watch {
+  package let run: TestRun
+  package let screen: TestScreen
+
+  package init(run: TestRun, screen: TestScreen) {
+    self.run = run
+    self.screen = screen
+  }
+
+  private enum Wish { case again, everything, failing, hint, leave }
+
+  /// Goes on until the student leaves.
+  package func loop() throws {
+    Interrupt.beforeEnding { Keys.restore() }
+    var current = run
+    while true {
+      if Screen.moves && Screen.isTerminal(.output) { Screen.say(verbatim: "\u{1B}[H\u{1B}[2J") }
+      let digest = try sources()
+      let report = try current.perform(on: screen)
+      waiting: while true {
+        switch try wait(since: digest, report) {
+        case .again: break waiting
+        case .everything:
+          current.names = []
+          break waiting
+        case .failing:
+          current.names = report.failures.map(\.result.scenario.id)
+          break waiting
+        case .hint:
+          let stage = report.stages.first { $0.result.outcome != .passed }?.result.stage.id
+          for line in try Hints.lines(stage, run.suite, run.course) { screen.say(line) }
+        case .leave: return
+        }
+      }
+    }
+  }
+
+  private func wait(since digest: String, _ report: RunReport) throws -> Wish {
+    let keys = Keys()
+    let points = report.outcome == .didNotBuild ? "did not build" : report.pointsInWords
+    let choices: Text = keys == nil ? "" : " · r again · a all · f failing · h hint · q quit"
+    let line: Text = "\(points) · watching \(run.suite.week)/\(choices)"
+    if Screen.moves { screen.progress.begin(line) } else { Screen.note(line) }
+    defer { screen.progress.erase() }
+    while true {
+      switch keys?.next(withinMilliseconds: 300) {
+      case "r", "\n", "\r": return .again
+      case "a": return .everything
+      case "f": if !report.failures.isEmpty { return .failing }
+      case "h": return .hint
+      case "q": return .leave
+      default: if keys == nil { Thread.sleep(forTimeInterval: 0.3) }
+      }
+      // A file that an editor has just moved away is no change yet.
+      guard let now = try? sources(), now != digest else { continue }
+      // An editor may still be writing.
+      Thread.sleep(forTimeInterval: 0.1)
+      if (try? sources()) == now { return .again }
+    }
+  }
+
+  private func sources() throws -> String { try WeekBuild(run.suite, in: run.course).sourceDigest() }
+}

@@ -1,0 +1,7 @@
+import Curriculum
+import Localization
+import ProgressDatabase
+
+extension FailureRecord: CitingRecord {
+  package var recordedMessage: Text? { message }
+}

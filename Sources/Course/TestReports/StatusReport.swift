@@ -1,0 +1,219 @@
+import Curriculum
+import Platform
+import ProgressDatabase
+import Runner
+import SharedRecords
+import TerminalOutput
+
+/// Where a student stands.
+public struct StatusReport: Sendable {
+  public struct Week: Sendable {
+    public let suite: Suite
+    public let stages: [StageStatus]
+    /// The points of the required stages in this course, in hundredths.
+    public var hundredths: Int { stages.filter { !$0.worth.isBonus }.reduce(0) { $0 + $1.hundredths } }
+    /// The points of the bonus stages, in hundredths.
+    public var bonusHundredths: Int { stages.filter(\.worth.isBonus).reduce(0) { $0 + $1.hundredths } }
+
+    fileprivate func maxPoints(isBonus: Bool) -> Int {
+      stages.filter { $0.worth.isBonus == isBonus }.reduce(0) { $0 + $1.worth.points }
+    }
+
+    /// The first stage that is not done: of the required stages and those that they build on, or else of the bonus.
+    public var next: Stage? { nextStatus?.stage }
+
+    fileprivate var nextStatus: StageStatus? {
+      let open = stages.filter { $0.points < $0.stage.maxPoints && !$0.isProvided }
+      return open.first { isNeeded($0) } ?? open.first { $0.worth.points > 0 }
+    }
+
+    fileprivate func isNeeded(_ status: StageStatus) -> Bool {
+      (status.worth.points > 0 && !status.worth.isBonus)
+        || stages.contains { $0.stage.needs.contains(status.stage.id) && isNeeded($0) }
+    }
+  }
+
+  public struct StageStatus: Sendable {
+    public let stage: Stage
+    /// The sum of its scenarios' latest verdicts.
+    public let points: Int
+    /// What the stage is worth in this course.
+    public let worth: StageWorth
+    /// What its verdicts are worth in this course, in hundredths.
+    public var hundredths: Int { worth.hundredths(for: points, of: stage.maxPoints) }
+    public let attempts: Int
+    /// What its scenarios' verdicts come to; nil if none has one.
+    public let latest: Outcome?
+    /// Whether a verdict is about other sources than the current ones.
+    public let isOutdated: Bool
+    public let spentMilliseconds: Int
+    /// Whether catch-up code solves it.
+    public let isProvided: Bool
+  }
+
+  public let weeks: [Week]
+  public let recent: [RunSummary]
+  /// The level that is reached over all weeks, in words; nil until a week is started that the second level needs.
+  public let level: Text?
+
+  /// Reads the records of some weeks.
+  ///
+  /// - Parameters:
+  ///   - levels: what is made of all these weeks together, if it is to be told.
+  ///   - worth: what stages are worth, by id, where that is not as in the suite.
+  ///   - sourceDigests: those of the current sources, by week.
+  ///   - provided: the ids of the stages that catch-up code solves.
+  public init(
+    _ store: ProgressStore, suites: [Suite], recentRuns: Int = 5, levels: [MaturityLevel] = [],
+    sourceDigests: [String: String] = [:], worth: [String: StageWorth] = [:], provided: [String] = []
+  ) throws {
+    weeks = try suites.map { suite in
+      let progress = try store.progress(week: suite.week)
+      let histories = Dictionary(grouping: try store.scenarioHistories(week: suite.week), by: \.scenario)
+      let spent = try store.workingMilliseconds(
+        week: suite.week, stages: suite.stages.map { ($0.id, $0.maxPoints) })
+      return Week(
+        suite: suite,
+        stages: suite.stages.map { stage in
+          let seen = progress.stages.first { $0.stage == stage.id }
+          let verdicts = stage.scenarios.compactMap { ScenarioStatus($0, histories: histories[$0.id] ?? []) }
+          return StageStatus(
+            stage: stage, points: verdicts.reduce(0) { $0 + $1.points },
+            worth: worth[stage.id] ?? StageWorth(points: stage.maxPoints, isBonus: stage.isBonus),
+            attempts: seen?.attempts ?? 0,
+            latest: verdicts.isEmpty ? nil : Outcome.combined(verdicts.map(\.outcome)),
+            isOutdated: verdicts.contains { $0.sourceDigest != sourceDigests[suite.week] ?? $0.sourceDigest },
+            spentMilliseconds: spent[stage.id] ?? 0, isProvided: provided.contains(stage.id))
+        })
+    }
+    recent = try store.recentRuns(limit: recentRuns)
+    let stages = weeks.flatMap(\.stages)
+    let needed = Set(levels.first { !$0.stages.isEmpty }?.stages.map(\.id) ?? [])
+    level = MaturityLevel.reached(stages.contains { needed.contains($0.stage.id) } ? levels : []) { stage in
+      stages.first { $0.stage.id == stage.id }?.points ?? 0
+    }.map { level, next, missing -> Text in
+      var text: Text = "Level \(level.number) of \(levels.count), \(level.title)."
+      if let next {
+        text +=
+          " Level \(next.number), \(next.title), requires: \(missing.map(\.id).joined(separator: ", "))."
+      }
+      return text + " What the levels mean: lab read maturity"
+    }
+  }
+}
+
+extension StatusReport {
+  /// The report as a person reads it.
+  ///
+  /// - Parameter course: lines about the whole course, which follow the weeks.
+  public func lines(course: [String] = []) -> [String] {
+    var lines: [Text] = []
+    for week in weeks {
+      let minutes = week.stages.filter(week.isNeeded).reduce(0) { $0 + $1.stage.minutes }
+      let spent = week.stages.reduce(0) { $0 + $1.spentMilliseconds }
+      let title = Screen.paint("\(week.suite.week) \(week.suite.title)", .bold)
+      let points = Screen.points(
+        hundredths: week.hundredths, of: week.maxPoints(isBonus: false),
+        bonusHundredths: week.bonusHundredths, of: week.maxPoints(isBonus: true))
+      lines.append([title, points, Self.progress(Self.duration(spent), ofMinutes: minutes)].joined(by: ", "))
+      let width = week.stages.map(\.stage.title.localized.displayColumns).max() ?? 0
+      let pointsWidth = max(6, week.stages.map(Self.points(of:)).map(\.localized.displayColumns).max() ?? 0)
+      lines += week.stages.map { Self.line($0, titleColumns: width, pointsColumns: pointsWidth) }
+    }
+    if weeks.contains(where: { $0.stages.contains(where: \.isOutdated) }) {
+      lines.append(
+        Screen.paint("  * Your code or lab has changed since then. lab test runs it again.", .grey))
+    }
+    if weeks.contains(where: { $0.stages.contains(where: \.isProvided) }) {
+      lines.append(
+        Screen.paint(
+          "  Stages with catch-up code are graded on what you submitted before, not on these tests.", .grey))
+    }
+    if let short = weeks.flatMap(\.stages).first(where: {
+      $0.latest == nil && $0.attempts > 0 && !$0.isProvided
+    }) {
+      lines.append("  " + Screen.paint(Stage.shortRunAdvice(for: [short.stage.id]), .grey))
+    }
+    if weeks.contains(where: { $0.stages.contains { $0.spentMilliseconds > 0 } }) {
+      lines.append(
+        Screen.paint("  Time is measured between runs, without breaks of 30 minutes or more.", .grey))
+    }
+    if !course.isEmpty { lines += [""] + course.map { Text(verbatim: $0) } }
+    for week in weeks {
+      lines += [
+        "",
+        week.nextStatus.map { $0.stage.invitation(isBonus: $0.worth.isBonus) }
+          ?? "Every stage of \(week.suite.week) is done.",
+      ]
+    }
+    if let level { lines += ["", level] }
+    if !recent.isEmpty { lines += ["", "Recent runs"] + recent.map(Self.line) }
+    return lines.map(\.localized)
+  }
+
+  private static func points(of status: StageStatus) -> Text {
+    guard status.worth.points > 0 else { return "not graded" }
+    return
+      "\(status.worth.isBonus ? "+" : "")\(Decimals.text(hundredths: status.hundredths))/\(status.worth.points)"
+  }
+
+  private static func line(_ status: StageStatus, titleColumns: Int, pointsColumns: Int) -> Text {
+    let isDone = status.points == status.stage.maxPoints
+    let mark =
+      switch status.latest {
+      case nil: Screen.paint("·", .grey)
+      case .passed: isDone ? Screen.paint("✔", .green) : Screen.paint("·", .yellow)
+      default: Screen.paint("✘", .red)
+      }
+    let state: Text =
+      switch status.latest {
+      case nil where status.isProvided, .passed where status.isProvided: "catch-up code"
+      case nil: status.attempts == 0 ? "not started" : "too few seeds"
+      case .passed: isDone ? "passed" : "partly passed"
+      case let outcome?: outcome.words
+      }
+    let attempts: Text =
+      status.attempts == 0 ? "" : status.attempts == 1 ? "1 run" : "\(status.attempts) runs"
+    let spent = status.spentMilliseconds == 0 ? "–" : duration(status.spentMilliseconds)
+    return
+      "  \(mark) \(Screen.pad(verbatim: status.stage.id, 3)) \(Screen.pad(status.stage.title, titleColumns)) "
+      + "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state + (status.isOutdated ? " *" : ""), 17)) "
+      + "\(Screen.pad(attempts, 9)) \(progress(spent, ofMinutes: status.stage.minutes))"
+  }
+
+  private static func line(_ run: RunSummary) -> Text {
+    var points: Text = ""
+    if let earned = run.points, let max = run.maxPoints, max > 0 { points = "\(earned)/\(max) points" }
+    let outcome: Text =
+      run.outcome.flatMap { Outcome(rawValue: $0)?.words }
+      ?? (run.state == "running" ? "running" : "interrupted")
+    let what = run.arguments.isEmpty ? run.week : Screen.harmless(run.arguments)
+    return
+      "  #\(Screen.pad(verbatim: String(run.id), 4)) \(Screen.pad(outcome, 16)) \(Screen.pad(points, 13)) "
+      + "\(Screen.pad("seed \(Screen.seed(run.seed))", 23)) \(what.cut(toColumns: 30))"
+  }
+
+  private static func progress(_ spent: Text, ofMinutes minutes: Int) -> Text {
+    minutes < 60 ? "\(spent) of about \(minutes) min" : "\(spent) of about \(minutes / 60) h"
+  }
+
+  private static func duration(_ milliseconds: Int) -> Text {
+    let minutes = milliseconds / 60_000
+    return minutes < 60 ? "\(minutes) min" : "\(minutes / 60) h \(minutes % 60) min"
+  }
+}
+
+extension Stage {
+  /// Sends a student to the stage that comes next.
+  public var invitation: Text { invitation(isBonus: isBonus) }
+
+  /// Explains why stages that passed with only some of their seeds are not done.
+  package static func shortRunAdvice(for stages: [String]) -> Text {
+    "Short runs do not count. To earn the points, run all seeds: lab test \(stages.joined(separator: " "))"
+  }
+
+  fileprivate func invitation(isBonus: Bool) -> Text {
+    let next: Text = isBonus ? "Next: \(id) \(title), a bonus." : "Next: \(id) \(title)."
+    return next + " Read it with: lab read \(id)   Test it with: lab test \(id)"
+  }
+}

@@ -1,0 +1,68 @@
+import Curriculum
+import Foundation
+import Languages
+import Platform
+import ReferenceSolutions
+import Runner
+
+/// The programs that `--design`, `--only`, `--mistakes` and `--shard` select.
+extension Verifier {
+  /// All of a week's designs, or the one that was named.
+  package func designs(of suite: Suite) throws -> [Design] {
+    let all = Design.all(of: suite, in: try SolutionCourse.repository())
+    guard let design else { return all }
+    guard let named = all.first(where: { $0.name == design }) else {
+      throw UsageError(
+        "\(suite.week) has no design \(design). It has: \(all.map(\.name).joined(separator: ", "))")
+    }
+    return [named]
+  }
+
+  func mutants(of suite: Suite) throws -> [CourseProgram] {
+    let all = try designs(of: suite).flatMap { design in
+      guard mistakes else { return design.mutants }
+      return design.mutants.filter(Set(try PlantedMistakes(in: design, of: suite).mutants.values).contains)
+    }
+    return try select(all, named: \.name, kind: "mutant", suite)
+  }
+
+  /// The correct programs besides the reference solution: its variants, and the other designs.
+  func variants(of suite: Suite, allowingNone: Bool = false) throws -> [CourseProgram] {
+    let all = try designs(of: suite).flatMap { design in
+      guard design.isReference else { return [CourseProgram(design: design)] }
+      return try allPatches("Variants", suite).map { CourseProgram(design: design, patch: $0) }
+    }
+    if all.isEmpty, allowingNone { return [] }
+    return try select(all, named: \.name, kind: "variant", suite)
+  }
+
+  /// The selected patches of the reference solution in a folder of `Tests`.
+  package func patches(_ folder: String, _ suite: Suite) throws -> [URL] {
+    try select(
+      allPatches(folder, suite), named: { $0.deletingPathExtension().lastPathComponent }, kind: "patch", suite
+    )
+  }
+
+  private func allPatches(_ folder: String, _ suite: Suite) throws -> [URL] {
+    let place = Design.folder(folder, of: suite, in: try SolutionCourse.repository())
+    guard FileManager.default.fileExists(atPath: place.path) else { return [] }
+    return try SourceFiles.all(in: place).filter { $0.hasSuffix(".patch") }.map {
+      place.appendingPathComponent($0)
+    }
+  }
+
+  private func select<Item>(_ items: [Item], named name: (Item) -> String, kind: String, _ suite: Suite)
+    throws -> [Item]
+  {
+    let parts = only?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } ?? []
+    func matches(_ item: Item, _ part: String) -> Bool { (name(item) + ".patch").contains(part) }
+    if let unknown = parts.first(where: { part in !items.contains { matches($0, part) } }) {
+      throw LabError(
+        "no \(kind) of \(suite.week) has \"\(unknown)\" in its name; --only takes part of a patch's name")
+    }
+    let named = items.filter { item in parts.isEmpty || parts.contains { matches(item, $0) } }
+    let chosen = shard?.part(of: named) ?? named
+    guard !chosen.isEmpty else { throw LabError("these options select no \(kind) of \(suite.week)") }
+    return chosen
+  }
+}

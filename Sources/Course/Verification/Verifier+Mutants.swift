@@ -1,0 +1,130 @@
+import Builds
+import Checkers
+import Curriculum
+import Foundation
+import Languages
+import Platform
+import ReferenceSolutions
+import Runner
+import TerminalOutput
+
+extension Verifier {
+  /// Runs each planted bug as a student's `lab test` would, and prints what caught it, after how many seeds and seconds. A
+  /// bug of one stage alone, as its patch may say, is left to that stage.
+  package func verifyMutants(_ suite: Suite, _ base: UInt64) throws {
+    var survivors = 0
+    var stalePictures = 0
+    var unlisted: Set<String> = []
+    var staleWitnesses: [String] = []
+    var table = try RequirementWitnesses(of: suite, in: SolutionCourse.repository())
+    let (witnesses, mutants) = (table.witnesses.values, try mutants(of: suite))
+    let width = mutants.map(\.name.count).reduce(34, max)
+    Screen.say(
+      "\(Screen.pad(verbatim: "mutant", width)) caught  by              seeds, most  seconds, most   what broke"
+    )
+    try PatchBench.forEach(mutants, of: suite) { mutant, course in
+      guard let patch = mutant.patch else { throw LabError("\(mutant.name) is not a mutant") }
+      var program = try WeekBuild(suite, in: course).build()
+      let scenarios = try ordered(scenarios(for: patch, suite), for: patch)
+      let started = SuspendingClock.now
+      let catches = try (0..<runs).compactMap { run in
+        // An optimised build comes to the same, and pays where the runs that remain would take long.
+        if run > 0, started.duration(to: .now) / run * (runs - run) > .seconds(45) {
+          program = try WeekBuild(suite, in: course, .release).build()
+        }
+        return try firstCatch(
+          scenarios, of: suite, SuiteRunner(program: program, baseSeed: SuiteRunner.seed(run, base: base)))
+      }
+      let runner = SuiteRunner(program: program, baseSeed: base)
+      let keepsPicture = try !mutant.design.isReference || self.keepsPicture(patch, suite, runner)
+      let stale = witnesses.filter { $0.mutant == mutant.name && !$0.holds(with: runner) }.map(\.requirement)
+      return (catches: catches, keepsPicture: keepsPicture, stale: stale)
+    } tell: { mutant, found in
+      if write {
+        for id in found.stale { table.witnesses[id] = nil }
+        let new = found.catches.compactMap { $0.result.witness(mutant, base: $0.base) }
+        table.witnesses.merge(new.map { ($0.requirement, $0) }) { old, _ in old }
+        try table.write()
+      } else {
+        staleWitnesses += found.stale
+      }
+      if found.catches.count < runs { survivors += 1 }
+      if !found.keepsPicture { stalePictures += 1 }
+      let cited = found.catches.compactMap(\.result.requirement)
+      unlisted.formUnion(Set(cited.map(\.id)).subtracting(suite.requirements.map(\.id)))
+      let broken = found.catches.first.map { $0.result.requirement?.title ?? $0.result.outcome.words }
+      let columns = [
+        (mutant.name, width),
+        ("\(found.catches.count)/\(runs)", 7),
+        (Set(found.catches.map(\.result.scenario.id)).sorted().joined(separator: " "), 15),
+        (Self.medianAndMost(found.catches.map(\.result.seedsRun)) { "\($0)" }, 12),
+        (Self.medianAndMost(found.catches.map(\.wallMilliseconds), Screen.seconds), 15),
+      ]
+      Screen.say(
+        verbatim: columns.map { Screen.pad(verbatim: $0, $1) }.joined(separator: " ") + " "
+          + (broken?.english ?? "")
+          + (found.keepsPicture ? "" : "   ITS DIAGRAM IS OUT OF DATE"))
+    }
+    if stalePictures > 0 {
+      Screen.say(
+        "\n\(stalePictures) diagrams are out of date. Update them with: lab verify \(suite.week) "
+          + "--pictures --write")
+    }
+    Screen.say(survivors == 0 ? "\nevery mutant is caught" : "\n\(survivors) mutants survive")
+    for id in unlisted.sorted() {
+      Screen.say("✘ a violation cites \(id), which is not among the requirements of \(suite.week)'s suite")
+    }
+    for id in staleWitnesses.sorted() {
+      Screen.say("✘ the run in requirements.tsv no longer breaks \(id). Run this command again with --write")
+    }
+    if survivors + stalePictures + unlisted.count + staleWitnesses.count > 0 { throw VerificationFailure() }
+  }
+
+  /// The scenario that is expected to find the bug comes first: whatever `lab test` would say before, it would come to that
+  /// one.
+  package func ordered(_ scenarios: [Scenario], for patch: URL) throws -> [Scenario] {
+    guard let expected = try UnifiedPatch(file: patch).expectedCatcher else { return scenarios }
+    let first = scenarios.filter { $0.id == expected }
+    guard !first.isEmpty else {
+      throw LabError("\(patch.path) expects \(expected) to catch it, but its stages have no such scenario")
+    }
+    return first + scenarios.filter { $0.id != expected }
+  }
+
+  /// The first scenario that fails, and the time from the first scenario on.
+  ///
+  /// - Throws: A `LabError` if the suite could not judge: that catches nobody.
+  func firstCatch(_ scenarios: [Scenario], of suite: Suite, _ runner: SuiteRunner) throws -> (
+    result: ScenarioResult, wallMilliseconds: Int, base: UInt64
+  )? {
+    var session = SuiteSession(
+      suite: suite, runner: runner, only: scenarios.map(\.id), seeds: seeds, runsAll: true)
+    session.endsAfter = { $0.outcome != .passed && $0.outcome != .notExercised }
+    let results = try session.run(scenarios)
+    guard let result = results.last, session.endsAfter(result) else { return nil }
+    if result.outcome == .labError {
+      throw LabError("\(result.scenario.id): \((result.message ?? result.outcome.words).english)")
+    }
+    try requireSameAgain(result, runner)
+    return (result, results.reduce(0) { $0 + $1.wallMilliseconds }, runner.baseSeed)
+  }
+
+  /// What a student is shown is the run once more, with all that can be kept of it: that must break in the same way.
+  private func requireSameAgain(_ result: ScenarioResult, _ runner: SuiteRunner) throws {
+    guard result.outcome == .failed, !result.scenario.isScattered, let seed = result.failingSeed else {
+      return
+    }
+    let again = runner.replay(result.scenario, seed: seed, recorded: result.outcome)
+    guard again.outcome != result.outcome || again.message != result.message else { return }
+    throw LabError(
+      "\(result.scenario.id), seed \(Screen.seed(seed)): "
+        + "\((result.message ?? result.outcome.words).english)\nReplaying the run with recording gives a "
+        + "different result: \((again.message ?? again.outcome.words).english)")
+  }
+
+  private static func medianAndMost(_ values: [Int], _ words: (Int) -> String) -> String {
+    guard let most = values.max() else { return "" }
+    let median = values.sorted()[(values.count - 1) / 2]
+    return values.count == 1 ? words(most) : "\(words(median)), \(words(most))"
+  }
+}

@@ -1,0 +1,112 @@
+import Builds
+import Curriculum
+import Foundation
+import Languages
+import Platform
+import ReferenceSolutions
+import Runner
+import TerminalOutput
+import TestReports
+
+/// Checks the course itself: solutions and variants must pass, and mutants must be caught.
+///
+/// Each check prints what it finds. The properties are `lab verify`'s options of the same names.
+package struct Verifier {
+  package var variants = false
+  package var write = false
+  package var runs = 1
+  package var seeds: Int?
+  package var only: String?
+  package var scenarioNames: [String] = []
+  package var shard: Shard?
+  package var apart = false
+  package var design: String?
+  package var mistakes: Bool = false
+
+  /// Creates a verifier with the default options.
+  package init() {}
+
+  package static func verifySolution(
+    _ suite: Suite, _ base: UInt64, design: Design? = nil, only: [String] = [], seeds: Int? = nil,
+    isApart: Bool = false, showsCoverage: Bool = false
+  ) throws {
+    _ = try suite.selection(only)
+    let course =
+      try design.map { try CourseProgram(design: $0).course(of: suite) } ?? SolutionCourse.make(suite)
+    Screen.note("building \(suite.week)'s solution")
+    let program = try WeekBuild(suite, in: course, .release).build()
+    try Canary.check(suite, program: program, baseSeed: base)
+    let started = ContinuousClock.now
+    let screen = TestScreen()
+    let mode = RunMode.verification(isApart: isApart, keeping: showsCoverage ? .coverage : nil)
+    let runner = SuiteRunner(program: program, baseSeed: base, mode: mode) { screen.progress.advance(to: $0) }
+    let session = SuiteSession(suite: suite, runner: runner, only: only, seeds: seeds, runsAll: true) {
+      screen.show($0)
+    }
+    let results = try session.run()
+    let wall = Int((ContinuousClock.now - started) / .milliseconds(1))
+    func points(isBonus: Bool) -> Int {
+      results.filter { $0.stage.isBonus == isBonus }.reduce(0) { $0 + $1.points }
+    }
+    let sum = Screen.points(
+      points(isBonus: false), of: suite.maxPoints, bonus: points(isBonus: true), of: suite.maxBonusPoints)
+    if showsCoverage {
+      // Gaps belong to the scenarios, and only the standard language has all mutants.
+      let standard = suite.written(in: ProgrammingLanguages.standard)
+      let gaps = only.isEmpty ? try GapReport(standard, in: SolutionCourse.repository()).lines : []
+      let lines = CoverageReport(suite, results.flatMap(\.scenarios)).lines + gaps
+      Screen.say(verbatim: "\n" + lines.joined(separator: "\n"))
+    }
+    Screen.say("\n\(sum) in \(Screen.seconds(wall))")
+    for result in results.flatMap(\.scenarios) where result.outcome != .passed {
+      Screen.say(failure(result))
+    }
+    if results.contains(where: { $0.outcome != .passed }) { throw VerificationFailure() }
+  }
+
+  /// What broke in a scenario, with the seed that brings it back.
+  package static func failure(_ result: ScenarioResult) -> Text {
+    let seed = result.failingSeed.map(Screen.seed) ?? "-"
+    return "\(result.scenario.id) \(result.outcome.words), seed \(seed): \(result.message ?? "")"
+  }
+
+  /// The scenarios that were asked for, of the stages that a patch is for: these are all unless it names some.
+  package func scenarios(for patch: URL?, _ suite: Suite) throws -> [Scenario] {
+    let asked = try suite.selection(scenarioNames).flatMap(\.scenarios)
+    guard let patch, let stages = try UnifiedPatch(file: patch).stages else { return asked }
+    return try stages.flatMap { id in
+      guard let stage = suite.stages.first(where: { $0.id == id }) else {
+        throw LabError("\(patch.path) is for stage \(id), but \(suite.week) has no such stage")
+      }
+      return stage.scenarios.filter { asked.map(\.id).contains($0.id) }
+    }
+  }
+
+  /// To optimise takes longer than a few seeds do without it.
+  var configuration: WeekBuild.Configuration { seeds.map { $0 <= 20 } ?? false ? .debug : .release }
+
+  package func verifyVariants(_ suite: Suite, _ base: UInt64) throws {
+    var rejected = 0
+    let covering = try variants(of: suite).filter { try !scenarios(for: $0.patch, suite).isEmpty }
+    guard !covering.isEmpty else {
+      throw UsageError("none of these variants covers \(scenarioNames.joined(separator: " "))")
+    }
+    try PatchBench.forEach(covering, of: suite) { variant, course in
+      let program = try WeekBuild(suite, in: course, configuration).build()
+      let runner = SuiteRunner(program: program, baseSeed: base)
+      return try SuiteSession(suite: suite, runner: runner, seeds: seeds, runsAll: true).run(
+        scenarios(for: variant.patch, suite))
+    } tell: { variant, results in
+      let (name, failed) = (variant.name, results.filter { $0.outcome != .passed })
+      let missed = results.filter { $0.scenario.situation != nil && $0.seedsReached == 0 }.map(\.scenario.id)
+      let note = missed.isEmpty ? "" : " (situation not reached: \(missed.joined(separator: " ")))"
+      if failed.isEmpty { return Screen.say("✔ \(name)\(note)") }
+      rejected += 1
+      for result in failed { Screen.say("✘ \(name): \(Self.failure(result))") }
+    }
+    if rejected > 0 { throw VerificationFailure() }
+  }
+}
+
+/// A check did not pass, and has printed why.
+package struct VerificationFailure: Error {}

@@ -1,0 +1,75 @@
+import Curriculum
+import Diagnosis
+import Diagrams
+import Foundation
+import Languages
+import Platform
+import Synchronization
+
+/// The picture behind one of the five mistakes of a stage's handout: a failing run of code that makes it.
+///
+/// The runs are kept with the course as `Pictures/1C.3.json`, without the lines of the code, and drawn as pages where a
+/// student has the course. `lab verify --pictures` makes them from the planted bugs.
+public struct MistakePicture: Sendable {
+  /// "1C"
+  public let stage: String
+  /// Which of the five it is, counted from 1.
+  public let number: Int
+  public let trace: FailureTrace
+
+  public init(stage: String, number: Int, trace: FailureTrace) {
+    self.stage = stage
+    self.number = number
+    self.trace = trace
+  }
+
+  /// Where a mistake's run is kept.
+  public static func file(_ stage: String, _ number: Int, in week: URL) -> URL {
+    week.appendingPathComponent("Pictures/\(stage).\(number).json")
+  }
+
+  /// The name of a mistake's page.
+  public var page: String { "\(stage).\(number).html" }
+
+  /// The pictures of a stage's mistakes, in order.
+  ///
+  /// - Parameter courseFiles: where the course's files lie, if not beside this program.
+  public static func all(of stage: Stage, in suite: Suite, courseFiles: URL? = nil) throws -> [MistakePicture]
+  {
+    let week = try suite.starterFolder(in: courseFiles)
+    return try (1...5).compactMap { number in
+      let file = file(stage.id, number, in: week)
+      guard FileManager.default.fileExists(atPath: file.path) else { return nil }
+      return MistakePicture(
+        stage: stage.id, number: number, trace: try FailureTrace(json: Data(contentsOf: file)))
+    }
+  }
+
+  /// Draws a week's pictures as pages in a folder, unless this program has drawn them there in this language.
+  public static func draw(_ suite: Suite, into folder: URL) throws {
+    let files = FileManager.default
+    let stampFile = folder.appendingPathComponent(".\(suite.week)-drawn")
+    let built = try FileStatus(atPath: CurrentProcess.executable.path).modified
+    let drawer = "\(Language.translator?.language ?? "en") \(suite.language.id) \(built)"
+    let stamp = ((try? String(contentsOf: stampFile, encoding: .utf8)) ?? "").split(separator: "\n")
+    if stamp.first == drawer[...],
+      stamp.dropFirst().allSatisfy({ files.fileExists(atPath: "\(folder.path)/\($0)") })
+    {
+      return
+    }
+    let pictures = try suite.stages.flatMap { try all(of: $0, in: suite) }
+    guard !pictures.isEmpty else { return }
+    try files.createDirectory(at: folder, withIntermediateDirectories: true)
+    let pages = Mutex<[String: Result<String, any Error>]>([:])
+    DispatchQueue.concurrentPerform(iterations: pictures.count) { index in
+      let page = Result { try SpaceTimeDiagram.html(pictures[index].trace.picture) }
+      pages.withLock { $0[pictures[index].page] = page }
+    }
+    for (name, html) in pages.withLock({ $0 }) {
+      let (file, page) = (folder.appendingPathComponent(name), Data(try html.get().utf8))
+      if (try? Data(contentsOf: file)) != page { try page.write(to: file, options: .atomic) }
+    }
+    try Data(([drawer] + pictures.map(\.page)).joined(separator: "\n").utf8).write(
+      to: stampFile, options: .atomic)
+  }
+}

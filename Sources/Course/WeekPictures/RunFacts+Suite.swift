@@ -1,0 +1,18 @@
+import Checkers
+import Curriculum
+import Diagnosis
+import Runner
+
+extension RunFacts {
+  /// The facts of a seed that did not pass.
+  public init(
+    suite: Suite, scenario: Scenario, seed: UInt64, alterations: Alterations = .none,
+    result: SuiteRunner.SeedResult
+  ) {
+    self.init(
+      week: suite.week, descriptions: suite.descriptions, scenario: scenario, seed: seed,
+      alterations: alterations,
+      result: result)
+    propertyId = result.violation.map { PropertyNames.of(week: suite.week).id(of: $0.property) }
+  }
+}

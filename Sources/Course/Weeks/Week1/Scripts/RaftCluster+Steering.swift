@@ -1,0 +1,56 @@
+import LabKit
+import Runner
+
+/// Building blocks of adaptive scripts. They require nothing, because a correct design may not follow them.
+extension RaftCluster {
+  /// Almost stops the clocks of some nodes, so that they reply but start no election. All other clocks run normally.
+  func stopClocks(of nodes: [Int]) {
+    setClocks(of: trial.nodes.filter { !nodes.contains($0) }, driftPartsPerMillion: 0)
+    setClocks(of: nodes, driftPartsPerMillion: -999_000)
+  }
+
+  /// Restarts all nodes and lets only `candidate` start elections. It is isolated at the moment when it wins, so that not
+  /// even a no-op leaves it. Returns whether it won. The other nodes' clocks stay stopped.
+  func electAndIsolate(_ candidate: Int, voters: [Int]) throws -> Bool {
+    let (nodes, timeout) = (Array(trial.nodes), RaftBounds.longestElectionTimeoutMilliseconds)
+    trial.isolate(nodes)
+    for node in nodes { trial.crash(node) }
+    trial.boot(nodes)
+    try trial.advance(milliseconds: 1)
+    let election = trial.watch(Self.election) { [unowned trial] _, _ in trial.isolate(nodes) }
+    defer { trial.unwatch(election) }
+    for _ in 0..<2 {
+      stopClocks(of: nodes.filter { $0 != candidate })
+      trial.partition([[candidate] + voters])
+      if try trial.advance(until: { isLeader(candidate) }, withinMilliseconds: 3 * timeout) { return true }
+      // A node may refuse to vote for one election timeout after it starts.
+      trial.isolate(nodes)
+      stopClocks(of: [])
+      try trial.advance(milliseconds: timeout)
+    }
+    return false
+  }
+
+  /// Proposes commands to a leader, and gives one that batches proposals the time to append them.
+  func append(_ count: Int, at leader: Int, payloadBytes: Int = 0) throws {
+    let goal = lastIndex(leader) + count
+    for _ in 0..<count { propose(to: leader, payload: Array(repeating: 0x78, count: payloadBytes)) }
+    _ = try trial.advance(until: { lastIndex(leader) >= goal }, withinMilliseconds: Self.roundMilliseconds)
+  }
+
+  /// Ends a script at any point, and requires progress.
+  func endScript() throws {
+    stopClocks(of: [])
+    try calm()
+  }
+
+  /// Enough for the slowest heartbeat and its reply.
+  static let roundMilliseconds: Int =
+    RaftBounds.heartbeatMilliseconds.upperBound + 2 * RaftBounds.ordinaryDelayMilliseconds.upperBound
+
+  /// The term of an entry in a node's log; nil if the log ends before it.
+  func entryTerm(_ node: Int, at index: Int) -> Int? {
+    let log = safety.logs[NodeID(node).index]
+    return log.indices.contains(index - 1) ? log[index - 1].term : nil
+  }
+}

@@ -1,0 +1,364 @@
+import Checkers
+import Curriculum
+import LabKit
+import Runner
+
+extension Stage {
+  /// 1D: log compaction (Raft, 7).
+  static let logCompaction = Stage(
+    "1D", "Log compaction", needs: ["1C"], hours: 7,
+    scenarios: [compact, laggard, restart, late, inside, overhang, candidate, between, churn])
+
+  private static let compact = Scenario(
+    "1D.compact", "the log is compacted as it grows", points: 2,
+    bound: "at most \(RaftBounds.mostAppliedEntries) applied entries in the log", program: "replica",
+    clusterSizes: [3, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial, replicatesLedger: true)
+    trial.boot(trial.nodes)
+    for _ in 0..<8 {
+      try cluster.burst(trial.choices.next(in: 10...40))
+      try cluster.requireCompactLogs()
+    }
+    try cluster.requireSnapshots()
+  }
+
+  private static let laggard = Scenario(
+    "1D.laggard", "a returning follower needs entries that were compacted", points: 2, program: "replica",
+    clusterSizes: [3, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial, replicatesLedger: true)
+    trial.boot(trial.nodes)
+    for _ in 0..<2 {
+      let leader = try cluster.awaitLeader()
+      let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+      let others = trial.nodes.filter { $0 != away }
+      let crashes = trial.choices.chance(partsPerMillion: 500_000)
+      if crashes { trial.crash(away) } else { trial.isolate([away]) }
+      let before = cluster.installations
+      // More than any node may keep, so that only a snapshot brings the laggard up to date.
+      for _ in 0..<5 { try cluster.burst(40, among: others) }
+      if crashes { trial.boot(away) } else { trial.heal() }
+      try cluster.agree(on: 2)
+      guard cluster.installations > before else {
+        throw Violation(
+          .snapshotsAreSent,
+          seen:
+            """
+            n\(away) missed 200 entries but caught up without a snapshot, so the other nodes did not compact \
+            their logs.
+            """,
+          nodes: [NodeID(away), NodeID(leader)])
+      }
+    }
+  }
+
+  private static let restart = Scenario(
+    "1D.restart", "nodes restart from their snapshots", points: 2, program: "replica",
+    clusterSizes: [3, 4, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial, replicatesLedger: true)
+    trial.boot(trial.nodes)
+    for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
+      try cluster.burst(trial.choices.next(in: 20...60))
+      // Now and then the log ends where the snapshot does.
+      if trial.choices.chance(partsPerMillion: 500_000) { try cluster.fillUpToSnapshot() }
+      let down = Array(trial.choices.shuffled(Array(trial.nodes)).prefix(count))
+      for node in down { trial.crash(node) }
+      try trial.advance(milliseconds: trial.choices.next(in: 0...800))
+      trial.boot(down)
+      try cluster.agree(on: 2)
+    }
+    try cluster.requireSnapshots()
+    for node in trial.nodes where cluster.snapshotIndex(node) > 0 && cluster.restoredTo[node] == 0 {
+      throw Violation(
+        .restartedNodeRestoresItsSnapshot,
+        seen:
+          """
+          n\(node) has a snapshot up to index \(cluster.snapshotIndex(node)), but has not output \
+          `.restored` since it started.
+          """,
+        subjects: [Subject(.entry, cluster.snapshotIndex(node))], nodes: [NodeID(node)])
+    }
+  }
+
+  private static let late = Scenario(
+    "1D.late", "late and duplicate snapshots overlap a newer log", points: 2, seeds: 200,
+    program: "replica", clusterSizes: [3]
+  ) { trial in
+    let cluster = RaftCluster(trial, replicatesLedger: true)
+    trial.boot(trial.nodes)
+    try cluster.letSnapshotMeetLeader()
+    for _ in 0..<6 {
+      let leader = try cluster.awaitLeader()
+      let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+      trial.isolate([away])
+      for _ in 0..<trial.choices.next(in: 1...3) {
+        try cluster.burst(40, among: trial.nodes.filter { $0 != away })
+      }
+      // What is sent to the laggard comes twice, and one copy takes its time.
+      trial.heal()
+      for node in trial.nodes where node != away {
+        trial.command(
+          .setLink(
+            from: node, to: away,
+            LinkProfile(
+              delayMicroseconds: 1_000...10_000, duplicationPartsPerMillion: 700_000,
+              tailPartsPerMillion: 400_000, tailMicroseconds: 300_000)))
+      }
+      for _ in 0..<6 {
+        cluster.proposeToLeaders(trial.choices.next(in: 1...20))
+        try trial.advance(milliseconds: trial.choices.next(in: 5...60))
+        if trial.choices.chance(partsPerMillion: 300_000) {
+          trial.crash(away)
+          trial.boot(away)
+        }
+      }
+      trial.setAllLinks(LinkProfile())
+      try trial.advance(milliseconds: 300)
+    }
+    try cluster.calm()
+    try cluster.requireSnapshots()
+  }
+  .reaching("a follower becomes leader before its old leader's delayed message arrives")
+
+  private static let inside = Scenario(
+    "1D.inside", "a leader resends entries that a follower has compacted", points: 1,
+    program: "replica", clusterSizes: [3]
+  ) { trial in
+    let cluster = RaftCluster(trial, replicatesLedger: true)
+    trial.boot(trial.nodes)
+    if trial.isExtended { return try cluster.resendCompactedEntries() }
+    for _ in 0..<4 {
+      let leader = try cluster.awaitLeader()
+      let silent = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+      trial.command(.cut(from: silent, to: leader, true))
+      // Until the follower's snapshot ends behind the leader's, which may be a matter of one entry. A leader that sends
+      // nothing twice leaves the follower behind instead.
+      for _ in 0..<40 {
+        cluster.proposeToLeaders(trial.choices.next(in: 1...8))
+        try trial.advance(milliseconds: trial.choices.next(in: 3...20))
+        guard cluster.snapshotIndex(silent) <= cluster.snapshotIndex(leader) else { break }
+      }
+      if cluster.snapshotIndex(silent) > cluster.snapshotIndex(leader) { trial.reachSituation() }
+      trial.heal()
+      try cluster.agree(on: 1)
+    }
+  }
+  .extended(oneIn: 8)
+  .reaching("a follower whose replies are lost compacts further than its leader")
+
+  private static let overhang = Scenario(
+    "1D.overhang", "a follower's log conflicts after the snapshot's last index", points: 1,
+    program: "replica",
+    clusterSizes: [3]
+  ) { trial in
+    let cluster = RaftCluster(trial, replicatesLedger: true)
+    trial.boot(trial.nodes)
+    cluster.observeSnapshotBeforeConflict()
+    if trial.isExtended {
+      try cluster.provokeSnapshotBeforeConflict()
+      return try cluster.endScript()
+    }
+    let fallen = try cluster.awaitLeader()
+    let others = trial.nodes.filter { $0 != fallen }
+    // A leader hears of a majority before its followers do, and so its snapshot often ends earlier than theirs.
+    for _ in 0..<40 {
+      cluster.proposeToLeaders(trial.choices.next(in: 1...8))
+      try trial.advance(milliseconds: trial.choices.next(in: 3...20))
+      if others.allSatisfy({ cluster.snapshotIndex($0) > cluster.snapshotIndex(fallen) }) { break }
+    }
+    try trial.advance(milliseconds: 200)
+    trial.isolate([fallen])
+    for _ in 0..<trial.choices.next(in: 3...10) { cluster.propose(to: fallen) }
+    try trial.advance(milliseconds: 20)
+    // It forgets what is committed beyond its snapshot, and how much of its log the others share.
+    trial.crash(fallen)
+    try cluster.agree(on: trial.choices.next(in: 1...2), among: others)
+    trial.boot(fallen)
+    trial.heal()
+    try cluster.agree(on: 2)
+  }
+  .extended(oneIn: 6)
+  .reaching("a follower receives a snapshot that ends before its conflicting entries")
+
+  private static let candidate = Scenario(
+    "1D.candidate", "a leader's first message to a candidate is a snapshot", points: 1, program: "replica",
+    clusterSizes: [3, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial, replicatesLedger: true)
+    trial.boot(trial.nodes)
+    // With pre-vote a laggard is nobody's rival: it catches up, and there is no more to see.
+    let canBeRival = try cluster.campaignsAlone()
+    for _ in 0..<(canBeRival ? 40 : 1) {
+      let leader = try cluster.awaitLeader()
+      let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
+      let others = trial.nodes.filter { $0 != away }
+      trial.crash(away)
+      for _ in 0..<4 { try cluster.burst(40, among: others) }
+      // The leader falls, and the laggard starts: it hears everyone, and nobody hears it.
+      trial.crash(leader)
+      for node in others { trial.command(.cut(from: away, to: node, true)) }
+      trial.boot(away)
+      let rivals = others.filter { $0 != leader }
+      if rivals.count < trial.majority { trial.boot(leader) }
+      let electorate = rivals.count < trial.majority ? others : rivals
+      let isElected = try trial.advance(
+        until: { cluster.leader(among: electorate) != nil }, withinMilliseconds: 5_000, stepMilliseconds: 1)
+      let new = cluster.leader(among: electorate)
+      let isRival = new.map { cluster.isCandidate(away) && cluster.term(away) == cluster.term($0) } ?? false
+      // Time for one message, but not for another campaign.
+      try trial.advance(milliseconds: 25)
+      if isElected, isRival, let new, cluster.isLeader(new), cluster.term(away) == cluster.term(new) {
+        trial.reachSituation()
+        guard !cluster.isCandidate(away) else {
+          throw Violation(
+            .candidateFollowsLeaderOfItsTerm,
+            seen:
+              """
+              n\(away) is still a candidate in term \(cluster.term(away)), although it received a message from \
+              n\(new), the leader of that term.
+              """,
+            nodes: [NodeID(away), NodeID(new)])
+        }
+        trial.boot(trial.nodes.filter { !trial.isUp[$0] })
+        trial.heal()
+        try cluster.agree(on: 1)
+        return
+      }
+      trial.boot(trial.nodes.filter { !trial.isUp[$0] })
+      trial.heal()
+      try cluster.agree(on: 1)
+    }
+  }
+  .reaching("a node that needs a snapshot is a candidate in a term that another node wins")
+
+  private static let between = Scenario(
+    "1D.between", "crashes between effects while taking or installing snapshots", points: 2,
+    seeds: 200, program: "replica", clusterSizes: [3, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial, replicatesLedger: true)
+    // Whoever's snapshot moves may fall before, between or after the effects of that handler.
+    let strikes = cluster.strike(whenChanged: [.snapshotIndex], partsPerMillion: 500_000)
+    trial.boot(trial.nodes)
+    for _ in 0..<25 {
+      cluster.proposeToLeaders(trial.choices.next(in: 5...30))
+      try trial.advance(milliseconds: trial.choices.next(in: 20...250))
+      for node in trial.nodes where !trial.isUp[node] && trial.choices.chance(partsPerMillion: 600_000) {
+        trial.boot(node)
+      }
+    }
+    try strikes.end()
+    try cluster.calm()
+  }
+
+  private static let churn = Scenario(
+    "1D.churn", "snapshots under crashes, partitions and message loss", points: 2, seeds: 150,
+    program: "replica", clusterSizes: [3, 4, 5, 7]
+  ) { trial in
+    let cluster = RaftCluster(trial, replicatesLedger: true)
+    trial.boot(trial.nodes)
+    try cluster.endureFaults(rounds: 36, maxProposals: 25)
+    try cluster.calm()
+    try cluster.requireCompactLogs()
+  }
+  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
+}
+
+extension RaftCluster {
+  /// Proposes commands to the leader at one time, and waits until all of `nodes` have applied them.
+  func burst(_ count: Int, among nodes: [Int]? = nil) throws {
+    let nodes = nodes ?? Array(trial.nodes)
+    let leader = try awaitLeader(among: nodes)
+    for _ in 1..<max(2, count) { propose(to: leader) }
+    try agree(among: nodes)
+  }
+
+  /// Proposes one command after another until some node's log is empty behind its snapshot.
+  func fillUpToSnapshot() throws {
+    for _ in 0..<(2 * RaftBounds.compactionEntries) {
+      if trial.nodes.contains(where: {
+        trial.isUp[$0] && snapshotIndex($0) > 0 && lastIndex($0) == snapshotIndex($0)
+      }) {
+        return
+      }
+      try agree()
+    }
+  }
+
+  /// A leader's snapshot is long under way. When it arrives, the node that it is for leads a newer term, and goes on leading.
+  func letSnapshotMeetLeader() throws {
+    let old = try awaitLeader()
+    let new = trial.choices.element(of: trial.nodes.filter { $0 != old })
+    trial.crash(new)
+    try burst(40, among: trial.nodes.filter { $0 != new })
+    let delay = 2_000
+    var arrival = 0
+    trial.watch(Watch(.received, on: old, peer: new)) { [unowned self] hit, _ in
+      guard isLeader(old) else { return }
+      // What the node's first word leads to is slow; what is sent after that brings it up to date.
+      arrival = trial.nowMilliseconds + delay
+      trial.command(
+        .setLink(from: old, to: new, LinkProfile(delayMicroseconds: delay * 1_000...delay * 1_000)))
+      trial.applyFirst(hit.effects.count)
+      trial.command(.setLink(from: old, to: new, LinkProfile()))
+    }
+    trial.boot(new)
+    try agree()
+    try letLead(new, insteadOf: old)
+    // Who is slowly elected meets it as a follower.
+    let rest = arrival - 10 - trial.nowMilliseconds
+    if isLeader(new), rest > 0 {
+      try trial.advance(milliseconds: rest)
+      let wasLeader = isLeader(new)
+      if wasLeader { trial.reachSituation() }
+      let term = term(new)
+      // It may lose the lead for another reason in that very moment: only what it does when it hears this counts.
+      let fall = trial.watch(
+        Watch(
+          .received, on: new, peer: old,
+          where: [StatusCondition(field: RaftStatus.Field.role.rawValue, .changed)])
+      ) { _, _ in }
+      try trial.advance(milliseconds: 20)
+      trial.unwatch(fall)
+      guard !wasLeader || trial.hits(of: fall) == 0 else {
+        throw Violation(
+          .requestsFromOlderTermsAreRejected,
+          seen:
+            """
+            n\(new), leader of term \(term), stepped down on a delayed message that n\(old) sent as leader of \
+            an older term. Now: \(describe([new]))
+            """,
+          nodes: [NodeID(new), NodeID(old)])
+      }
+    }
+    setClocks(of: Array(trial.nodes), driftPartsPerMillion: 0)
+    trial.boot(old)
+  }
+
+  /// The entries that a node has applied and still holds are few.
+  func requireCompactLogs() throws {
+    let allowed = RaftBounds.mostAppliedEntries
+    for node in trial.nodes where trial.isUp[node] && commitIndex(node) - snapshotIndex(node) > allowed {
+      throw Violation(
+        .logIsCompacted,
+        seen:
+          """
+          n\(node) has commit index \(commitIndex(node)) and its snapshot ends at \(snapshotIndex(node)), \
+          so its log still has \(commitIndex(node) - snapshotIndex(node)) applied entries. At most \
+          \(allowed) are allowed.
+          """,
+        nodes: [NodeID(node)])
+    }
+  }
+
+  /// Every node has taken part in compaction.
+  func requireSnapshots() throws {
+    for node in trial.nodes where snapshotIndex(node) == 0 {
+      throw Violation(
+        .logIsCompacted,
+        seen: "n\(node) has committed up to index \(commitIndex(node)) but has no snapshot.",
+        nodes: [NodeID(node)])
+    }
+  }
+}

@@ -1,0 +1,320 @@
+import Checkers
+import Curriculum
+import LabKit
+import Runner
+import Workloads
+
+extension Stage {
+  /// 1E: a linearizable key-value service (Raft, 8; thesis, 6).
+  static let keyValueService = Stage(
+    "1E", "A linearizable key-value service", needs: ["1C"], hours: 9,
+    scenarios: [serve, concurrent, speed, once, refused, fresh, stale, deposed, snapshots, chaos])
+
+  private static let serve = Scenario(
+    "1E.serve", "one client, one operation after another", points: 3, program: "key-value",
+    clusterSizes: [3, 4, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    try cluster.awaitLeader()
+    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 1, keys: 2))
+    try clients.work(untilAnswered: 40)
+    try clients.close()
+  }
+
+  private static let concurrent = Scenario(
+    "1E.concurrent", "many concurrent clients", points: 3, program: "key-value", clusterSizes: [3, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    try cluster.awaitLeader()
+    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 8, keys: 3))
+    try clients.work(untilAnswered: 150)
+    try clients.close()
+  }
+
+  private static let speed = Scenario(
+    "1E.speed", "writes are fast when there are no faults", points: 2,
+    bound:
+      """
+      median write at most \(KeyValueBounds.medianWriteMilliseconds) ms, at least \
+      \(KeyValueBounds.leastOperationsASecond) operations per second
+      """,
+    program: "key-value", clusterSizes: [3, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.setAllLinks(LinkProfile(delayMicroseconds: 10_000...10_000))
+    trial.boot(trial.nodes)
+    try cluster.awaitLeader()
+    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 4, keys: 3, restMilliseconds: 0...5))
+    try clients.work(untilAnswered: 10)
+    let start = trial.nowMilliseconds
+    let count = 200
+    try clients.work(untilAnswered: count)
+    let elapsed = trial.nowMilliseconds - start
+    let times = clients.writeMicroseconds.sorted()
+    guard times.count > 20 else {
+      throw NotExercised("only \(times.count) writes completed on the first attempt")
+    }
+    let median = times[times.count / 2] / 1_000
+    try trial.measure(
+      "ms of median write latency with a 10 ms link delay", median,
+      .atMost(KeyValueBounds.medianWriteMilliseconds),
+      requirement: .writeLatency)
+    try trial.measure(
+      "operations per second with four clients", count * 1_000 / max(1, elapsed),
+      .atLeast(KeyValueBounds.leastOperationsASecond), requirement: .throughput)
+    try clients.close()
+  }
+
+  private static let once = Scenario(
+    "1E.once", "replies are lost and requests are duplicated", points: 3, seeds: 150, program: "key-value",
+    clusterSizes: [3, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    try cluster.awaitLeader()
+    let clients = KeyValueClients(
+      cluster,
+      ClientBehaviour(
+        clients: 5, keys: 3, patienceMilliseconds: 250, longestOperationMilliseconds: 20_000,
+        lostAnswersPartsPerMillion: 200_000, repeatedRequestsPartsPerMillion: 300_000))
+    for _ in 0..<4 {
+      try clients.work(milliseconds: trial.choices.next(in: 300...900))
+      guard let leader = cluster.leader(among: Array(trial.nodes)) else { continue }
+      let crashes = trial.choices.chance(partsPerMillion: 500_000)
+      if crashes { trial.crash(leader) } else { trial.isolate([leader]) }
+      try clients.work(milliseconds: trial.choices.next(in: 200...800))
+      if crashes { trial.boot(leader) } else { trial.heal() }
+    }
+    try clients.work(untilAnswered: 20)
+    try clients.close()
+  }
+
+  private static let refused = Scenario(
+    "1E.refused", "a node rejects a request, then gets a duplicate as leader", points: 1,
+    program: "key-value", clusterSizes: [3]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 6, keys: 4))
+    let old = try cluster.awaitLeader()
+    let others = trial.nodes.filter { $0 != old }
+    try trial.advance(milliseconds: 200)
+    // It forgets that it led. What the others forward to it comes twice, and a copy may take its time.
+    trial.crash(old)
+    trial.boot(old)
+    let doubling = LinkProfile(
+      duplicationPartsPerMillion: 1_000_000, tailPartsPerMillion: 500_000, tailMicroseconds: 1_500_000)
+    for node in others { trial.command(.setLink(from: node, to: old, doubling)) }
+    for number in 0..<6 { clients.turn(number, to: trial.choices.element(of: others)) }
+    // The others are slow to campaign, so that it mostly leads again.
+    cluster.setClocks(of: others, driftPartsPerMillion: -500_000)
+    try clients.work(milliseconds: 100)
+    trial.setAllLinks(LinkProfile())
+    try trial.advance(milliseconds: 1_500)
+    if cluster.isLeader(old) { trial.reachSituation() }
+    cluster.setClocks(of: others, driftPartsPerMillion: 0)
+    try cluster.awaitLeader()
+    try clients.close()
+  }
+  .reaching("a restarted leader is re-elected while duplicates may be in flight")
+
+  private static let fresh = Scenario(
+    "1E.fresh", "a new leader gets a read before it knows what is committed", points: 4, seeds: 200,
+    program: "key-value", clusterSizes: [3]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 2, keys: 1))
+    clients.isClosing = true
+    for round in 0..<10 {
+      let leader = try cluster.awaitLeader()
+      clients.turn(0, to: leader)
+      try clients.perform(.put("k0", "\(round)"), by: 0)
+      guard let last = cluster.leader(among: Array(trial.nodes)) else { continue }
+      // The write is answered; whether the others know that it is committed is a matter of a moment.
+      trial.crash(last)
+      trial.setAllLinks(
+        LinkProfile(delayMicroseconds: 1_000...40_000, lossPartsPerMillion: 250_000))
+      let others = trial.nodes.filter { $0 != last }
+      let isElected = try trial.advance(
+        until: { cluster.leader(among: others) != nil }, withinMilliseconds: 8_000, stepMilliseconds: 4)
+      if isElected, let new = cluster.leader(among: others) {
+        if cluster.commitIndex(new) < cluster.safety.highestCommitted { trial.reachSituation() }
+        clients.turn(1, to: new)
+        try clients.tryOnce(.get("k0"), by: 1, withinMilliseconds: 400)
+      }
+      trial.setAllLinks(LinkProfile())
+      trial.boot(trial.nodes.filter { !trial.isUp[$0] })
+    }
+    try cluster.awaitLeader()
+    try clients.close()
+    try clients.requireCompletedPut()
+    // A leader falls right after it has begun, and comes back. What it committed with one other, it holds without that one.
+    let first = try cluster.awaitLeader()
+    trial.crash(first)
+    let others = trial.nodes.filter { $0 != first }
+    let second = try cluster.awaitNewLeader(among: others, after: cluster.term(first))
+    try trial.advance(milliseconds: 200)
+    trial.crash(second)
+    trial.isolate(others.filter { $0 != second })
+    trial.boot([first, second])
+    try cluster.awaitLeader(among: [first, second])
+  }
+  .reaching("a new leader gets a read while its commit index is behind")
+
+  private static let stale = Scenario(
+    "1E.stale", "reads at an old leader as a new one writes, with clock drift", points: 4,
+    seeds: 150,
+    program: "key-value", clusterSizes: [3, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 2, keys: 1, patienceMilliseconds: 5_000))
+    clients.isClosing = true
+    if trial.isExtended {
+      try clients.readWhileOldRepliesArrive()
+      try clients.requireCompletedPut()
+      return try trial.always {
+        try cluster.endFaults()
+        try cluster.awaitLeader()
+        try clients.close()
+      }
+    }
+    for round in 0..<7 {
+      if round == 6 { try cluster.reElectWithDelayedMessages() }
+      let old = try cluster.awaitLeader()
+      clients.turn(0, to: old)
+      try clients.perform(.put("k0", "before \(round)"), by: 0)
+      guard cluster.isLeader(old) else { continue }
+      // The old leader's clock is slow, and those of the others are fast.
+      for node in trial.nodes {
+        trial.command(
+          .setClock(
+            node: node,
+            driftPartsPerMillion: (node == old ? -1 : 1) * KeyValueBounds.clockDriftPartsPerMillion,
+            wallOffsetMicroseconds: 0))
+      }
+      try trial.advance(milliseconds: trial.choices.next(in: 30...120))
+      // The old leader may keep a follower, as long as both are a minority.
+      let followers = trial.choices.shuffled(trial.nodes.filter { $0 != old })
+      let kept = trial.nodeCount > 3 ? followers.prefix(trial.choices.next(in: 0...1)) : []
+      let others = followers.filter { !kept.contains($0) }
+      // One of them may have heard nothing for a while, when another still hears the old leader.
+      let (first, lead) = (trial.choices.element(of: others), trial.choices.next(in: -200...200))
+      if lead > 0 {
+        trial.command(.cut(from: old, to: first, true))
+        try trial.advance(milliseconds: lead)
+      }
+      trial.partition([[old] + kept, others])
+      let isElected = try trial.advance(
+        until: { cluster.leader(among: others) != nil }, withinMilliseconds: 4_000, stepMilliseconds: 4)
+      if isElected, let new = cluster.leader(among: others) {
+        clients.turn(0, to: new)
+        try clients.perform(.put("k0", "after \(round)"), by: 0)
+        if cluster.isLeader(old) { trial.reachSituation() }
+        clients.turn(1, to: old)
+        try clients.tryOnce(.get("k0"), by: 1, withinMilliseconds: 300)
+      }
+      trial.heal()
+      for node in trial.nodes {
+        trial.command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: 0))
+      }
+    }
+    try cluster.awaitLeader()
+    try clients.close()
+  }
+  .extended(oneIn: 6, clusterSizes: [3, 4, 5])
+  .reaching("an old leader gets a read after a new leader has completed a write")
+
+  private static let deposed = Scenario(
+    "1E.deposed", "an isolated leader steps down and replies to its clients", points: 3,
+    bound: "within \(RaftBounds.stepDownMilliseconds) ms",
+    program: "key-value", clusterSizes: [3, 4, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    let clients = KeyValueClients(cluster, ClientBehaviour(clients: 4, keys: 2, patienceMilliseconds: 30_000))
+    try cluster.awaitLeader()
+    try clients.work(untilAnswered: 10)
+    let old = try cluster.awaitLeader()
+    for number in 0..<4 { clients.turn(number, to: old) }
+    try clients.work(milliseconds: 20)
+    guard cluster.isLeader(old) else { throw NotExercised("the leader changed unexpectedly") }
+    trial.isolate([old])
+    for number in 0..<4 where clients.isResting(number) {
+      clients.open(number.isMultiple(of: 2) ? .append("k0", "+\(number)") : .get("k1"), by: number)
+    }
+    clients.isClosing = true
+    let limit = RaftBounds.stepDownMilliseconds
+    let waiting = { clients.waiting(at: old) }
+    let hasStopped = try trial.advance(
+      until: {
+        try clients.hearAnswers()
+        return !cluster.isLeader(old) && waiting() == 0
+      }, withinMilliseconds: limit)
+    guard hasStopped else {
+      let unanswered = clients.unanswered(at: old)
+      throw Violation(
+        cluster.isLeader(old) ? .leaderWithoutMajorityStepsDown : .deposedLeaderReplies,
+        seen: cluster.isLeader(old)
+          ? """
+          n\(old) has been isolated for \(limit) ms, but is still leader of term \(cluster.term(old)). \
+          Requests still waiting for a reply: \(waiting()).
+          """
+          : """
+          n\(old) has been isolated for \(limit) ms. It stepped down, but did not reply to \
+          \(list(unanswered.map(\.requestText))).
+          """,
+        subjects: cluster.isLeader(old) ? [] : unanswered.prefix(1).map { Subject(.key, $0.input.key) },
+        nodes: [NodeID(old)], witnesses: unanswered.map(\.witness))
+    }
+    trial.heal()
+    try cluster.awaitLeader()
+    try clients.close()
+  }
+
+  private static let snapshots = Scenario(
+    "1E.snapshots", "values and sessions survive restarts from snapshots", points: 3,
+    program: "key-value",
+    clusterSizes: [3]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    try cluster.awaitLeader()
+    let clients = KeyValueClients(
+      cluster, ClientBehaviour(clients: 4, keys: 3, patienceMilliseconds: 400, restMilliseconds: 0...2))
+    for _ in 0..<3 {
+      let leader = try cluster.awaitLeader()
+      // This client's answer is lost, and it asks again only when everyone has forgotten what is not in a snapshot.
+      let request = clients.whisper(.append("k0", "!"), to: leader)
+      try clients.work(untilAnswered: 3 * RaftBounds.compactionEntries)
+      for node in trial.nodes { trial.crash(node) }
+      try trial.advance(milliseconds: trial.choices.next(in: 1...300))
+      trial.boot(trial.nodes)
+      try clients.repeatAloud(request, to: try cluster.awaitLeader())
+      try clients.work(untilAnswered: 10)
+    }
+    try clients.close()
+    try cluster.requireSnapshots()
+    try cluster.requireCompactLogs()
+  }
+
+  private static let chaos = Scenario(
+    "1E.chaos", "long histories under all kinds of faults", points: 4, seeds: 100, program: "key-value",
+    clusterSizes: [3, 5]
+  ) { trial in
+    let cluster = RaftCluster(trial)
+    trial.boot(trial.nodes)
+    let swarm = Swarm(trial)
+    let clients = KeyValueClients(cluster, ClientBehaviour(swarm))
+    try cluster.nemesis(swarm).run(rounds: 20, milliseconds: 20...600, work: clients.work(milliseconds:))
+    try trial.always {
+      try cluster.endFaults()
+      try clients.work(untilAnswered: 20)
+      try clients.close()
+    }
+  }
+  .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
+}

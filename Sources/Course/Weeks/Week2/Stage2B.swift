@@ -1,0 +1,276 @@
+import Checkers
+import Curriculum
+import LabKit
+import Runner
+
+extension Stage {
+  /// 2B: which nodes hold which keys (Karger and others, 1997; DeCandia and others, 2007, 4.2 and 4.3).
+  static let placement = Stage(
+    "2B", "Consistent hashing", needs: [], hours: 4,
+    scenarios: [owner, list, join, leave, order, collisions, processes, balance, weights],
+    chart: ShardingChart.plan)
+
+  private static let owner = Scenario(
+    "2B.owner", "every key has one owner as nodes join and leave", points: 1,
+    bound: "the owner is first in the key's preference list", program: "placement", clusterSizes: [1]
+  ) { trial in
+    let run = try PlacementRun(trial, keys: 50)
+    _ = (try run.owners(), try run.lists(1))
+    var servers = run.servers(8)
+    try run.add(servers[0])
+    // Removing a node that is not present must change nothing.
+    if trial.isExtended { try run.remove(servers[1]) }
+    for _ in 0..<6 {
+      servers = trial.choices.shuffled(servers)
+      let isThere = run.members().contains(servers[0])
+      if isThere, run.members().count > 1 { try run.remove(servers[0]) } else { try run.add(servers[0]) }
+      try run.requireOwnerFirst()
+    }
+  }
+  .extended(oneIn: 10)
+
+  // MARK: Balance
+
+  private static let balance = Scenario(
+    "2B.balance",
+    "\(PlacementBounds.balancedKeys) keys are spread evenly over \(PlacementBounds.balancedNodes) nodes",
+    points: 3, bound: "each node owns at most \(PlacementBounds.mostKeysPercent) % of the mean key count",
+    program: "placement", clusterSizes: [1]
+  ) { trial in
+    let run = try PlacementRun(trial, keys: PlacementBounds.balancedKeys)
+    try run.add(run.servers(PlacementBounds.balancedNodes))
+    let counts = counts(try run.owners())
+    let mean = PlacementBounds.balancedKeys / PlacementBounds.balancedNodes
+    let fullest = counts.max { ($0.value, $0.key) < ($1.value, $1.key) }
+    try trial.measure(
+      "% of the mean on the fullest node", (fullest?.value ?? 0) * 100 / mean,
+      .atMost(PlacementBounds.mostKeysPercent), requirement: .keysSpreadEvenly,
+      subjects: fullest.map { [Subject(.member, NodeID($0.key))] } ?? [])
+  }
+
+  private static let weights = Scenario(
+    "2B.weights", "a node with twice the weight owns twice as many keys", points: 2,
+    bound: """
+      each node owns \(PlacementBounds.weightedPercent.lowerBound) to \
+      \(PlacementBounds.weightedPercent.upperBound) % of its fair share
+      """, program: "placement",
+    clusterSizes: [1]
+  ) { trial in
+    let run = try PlacementRun(trial, keys: 2_000)
+    let servers = run.servers(6)
+    // The first two are sure to differ.
+    for (server, weight) in zip(servers, [1, 4, 3, 2, 2, 4]) { try run.add(server, weight: weight) }
+    func judge() throws {
+      let (counts, weights) = (counts(try run.owners()), run.weights[1])
+      let total = weights.values.reduce(0, +)
+      for (server, weight) in weights.sorted(by: { $0.key < $1.key }) {
+        try run.requireShare(
+          counts[server, default: 0], of: (weight, total), within: PlacementBounds.weightedPercent,
+          .keysFollowWeights, server: server, "n\(server) (weight \(weight) of \(total) in total)")
+      }
+    }
+    try judge()
+    // Whoever is added again has the new weight.
+    try run.add(servers[0], weight: 4)
+    try run.add(servers[1], weight: 1)
+    try judge()
+  }
+
+  // MARK: Movement
+
+  private static let join = Scenario(
+    "2B.join", "a new node takes its share, and no other keys move", points: 2,
+    bound: """
+      the new node owns \(PlacementBounds.movedPercent.lowerBound) to \
+      \(PlacementBounds.movedPercent.upperBound) % of its fair share
+      """, program: "placement",
+    clusterSizes: [1]
+  ) { trial in
+    let run = try PlacementRun(trial, keys: 600)
+    let servers = run.servers(trial.choices.next(in: 8...11))
+    try run.add(Array(servers.dropLast(3)))
+    var before = try run.lists(3)
+    for server in servers.suffix(3) {
+      try run.add(server)
+      let after = try run.lists(3)
+      try run.requireSame(
+        after.map { $0.filter { $0 != server } },
+        zip(before, after).map { Array($0.prefix($1.count { $0 != server })) },
+        .joinMinimalMovement
+      ) { key, actual, expected in
+        """
+        After n\(server) joined, the other nodes in the preference list of key \(key) must still be \
+        \(expected), but they are \(actual).
+        """
+      }
+      before = after
+      let taken = after.count { $0[0] == server }
+      try run.requireShare(
+        taken, of: (1, run.members().count), within: PlacementBounds.movedPercent,
+        .joinFairShare, server: server, "n\(server) (one of \(run.members().count) nodes)")
+    }
+  }
+
+  private static let leave = Scenario(
+    "2B.leave", "when a node leaves, only its keys move", points: 2,
+    bound: "adding the node back restores the same placement", program: "placement", clusterSizes: [1]
+  ) { trial in
+    let run = try PlacementRun(trial, keys: 300)
+    let servers = run.servers(trial.choices.next(in: 5...9))
+    try run.add(servers)
+    let whole = try run.lists(3)
+    var before = whole
+    for server in servers.prefix(2) {
+      try run.remove(server)
+      let after = try run.lists(3)
+      try run.requireSame(
+        zip(before, after).map { list, now in
+          Array(now.prefix(list.count { $0 != server }))
+        }, before.map { $0.filter { $0 != server } },
+        .leaveMinimalMovement
+      ) { key, actual, expected in
+        """
+        After n\(server) was removed, the preference list of key \(key) must start with its remaining \
+        nodes, \(expected), but it starts with \(actual).
+        """
+      }
+      before = after
+    }
+    try run.add(Array(servers.prefix(2)))
+    try run.requireSame(
+      try run.lists(3), whole, .rejoinSameKeys
+    ) { key, actual, expected in
+      """
+      After \(run.shown(Array(servers.prefix(2)))) were removed and added again, the preference list of \
+      key \(key) must be \(expected) as before, but it is \(actual).
+      """
+    }
+  }
+
+  // MARK: Replicas
+
+  private static let list = Scenario(
+    "2B.list", "replicas are placed on distinct nodes", points: 2,
+    bound: "the requested number of nodes, or all if there are fewer",
+    program: "placement", clusterSizes: [1]
+  ) { trial in
+    let run = try PlacementRun(trial, keys: 50)
+    for (number, server) in run.servers(6).enumerated() {
+      try run.add(server, weight: trial.isExtended ? trial.choices.next(in: 1...4) : 1)
+      let count = trial.choices.next(in: 1...5)
+      let lists = try run.lists(count)
+      // A longer list goes on where a shorter one ends.
+      let longer = try run.lists(count + 2)
+      try run.requireSame(
+        longer.map { Array($0.prefix(count)) }, lists, .preferenceListPrefix
+      ) { key, actual, expected in
+        """
+        On a ring of size \(number + 1), the preference list of key \(key) with count \(count) is \
+        \(expected). A longer list must start the same way, but it starts with \(actual).
+        """
+      }
+    }
+  }
+  .extended(oneIn: 10)
+
+  // MARK: The same everywhere
+
+  private static let order = Scenario(
+    "2B.order", "placement does not depend on the order nodes were added in", points: 1,
+    bound: "all preference lists are identical",
+    program: "placement", clusterSizes: [2]
+  ) { trial in
+    let run = try PlacementRun(trial, keys: 150)
+    try run.buildAlike(run.servers(5))
+  }
+
+  private static let processes = Scenario(
+    "2B.processes", "every process computes the same placement", points: 1,
+    bound: "all preference lists are identical", program: "placement",
+    clusterSizes: [2, 3], isScattered: true
+  ) { trial in
+    let run = try PlacementRun(trial, keys: 150)
+    try run.buildAlike(run.servers(5))
+  }
+
+  private static let collisions = Scenario(
+    "2B.collisions", "virtual nodes collide under a small hash range", points: 1,
+    bound: "hashes have only \(PlacementBounds.collidingBits) bits", program: "placement", clusterSizes: [2]
+  ) { trial in
+    let bits = PlacementBounds.collidingBits
+    let run = try PlacementRun(
+      trial, keys: 150, hash: PlacementHash(seed: trial.choices.next(), bits: bits))
+    let servers = run.servers(trial.isExtended ? 8 : 4)
+    let lists = try run.buildAlike(servers)
+    if trial.isExtended { try run.requireOwnerFirst() }
+    // Whoever goes takes nothing of the others' along.
+    let gone = servers[trial.choices.next(in: 0...3)]
+    try run.remove(gone)
+    try run.requireSame(
+      try run.lists(servers.count), lists.map { $0.filter { $0 != gone } },
+      .leaveMinimalMovement
+    ) { key, actual, expected in
+      """
+      After n\(gone) was removed, the preference list of key \(key) must start with its remaining \
+      nodes, \(expected), but it starts with \(actual).
+      """
+    }
+    // The lists come from the hash function that was given.
+    try run.begin(PlacementHash(seed: trial.choices.next(), bits: bits))
+    try run.add(servers)
+    guard try run.lists(servers.count) != lists else {
+      throw run.broken(
+        .providedHashFunction,
+        """
+        A different hash function must change the placement, but all \(run.keys.count) keys kept their \
+        preference lists. Check that the ring uses the function passed to `init(hash:)`.
+        """)
+    }
+  }
+  .extended(oneIn: 5)
+
+  /// How many keys each server owns.
+  private static func counts(_ owners: [Int]) -> [Int: Int] {
+    owners.reduce(into: [:]) { $0[$1, default: 0] += 1 }
+  }
+}
+
+extension PlacementRun {
+  fileprivate func requireOwnerFirst() throws {
+    try requireSame(
+      try lists(1), try owners().map { [$0] }, .ownerFirst
+    ) { key, actual, expected in
+      """
+      The preference list of key \(key) must start with its owner, \(expected), but it starts with \
+      \(actual).
+      """
+    }
+  }
+
+  /// Lets every probe add the same servers, each in an order of its own, and one more that goes again. Returns the whole
+  /// preference lists, which must be alike.
+  @discardableResult
+  fileprivate func buildAlike(_ servers: [Int]) throws -> [[Int]] {
+    var lists: [[Int]] = []
+    for node in trial.nodes {
+      let visitor = 100 + node
+      var coming = trial.choices.shuffled(servers)
+      coming.insert(visitor, at: trial.choices.next(in: 0...servers.count))
+      try add(coming, at: node)
+      try remove(visitor, at: node)
+      let mine = try self.lists(servers.count, at: node)
+      if node > 1 {
+        try requireSame(
+          lists, mine, .deterministicPlacement, at: [node, 1]
+        ) { key, first, other in
+          """
+          The preference list of key \(key) must be the same everywhere, but it is \(first) on n1 and \
+          \(other) on n\(node), which added the same nodes in a different order.
+          """
+        }
+      }
+      lists = node > 1 ? lists : mine
+    }
+    return lists
+  }
+}

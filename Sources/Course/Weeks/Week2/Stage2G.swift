@@ -1,0 +1,100 @@
+import Curriculum
+import LabKit
+import Localization
+import Runner
+import Workloads
+
+extension Stage {
+  /// 2G: what consistency costs (Abadi, 2012; Attiya, Bar-Noy and Dolev, 1995).
+  static let tradeOffs = Stage(
+    "2G", "Consistency trade-offs", needs: ["2C"], hours: 3, isBonus: true,
+    scenarios: [fast, linearizable, minority],
+    chart: TradeOffChart.plan)
+
+  private static let fast = Scenario(
+    "2G.fast", "R = 1 and W = 1 while two of three replicas lag by seconds", points: 3,
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    clusterSizes: [3, 5]
+  ) { trial in
+    let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(1, 1)]))
+    try clients.start()
+    for round in 0..<4 {
+      let key = round % 2
+      let holders = trial.choices.shuffled(try clients.locate(StoreClients.key(key), askingNode: 1))
+      for slow in holders.prefix(2) { trial.slow(slow) }
+      let others = trial.nodes.filter { !holders.prefix(2).contains($0) }
+      for client in 0...1 {
+        try clients.demandRead(key, by: client, through: trial.choices.element(of: others), nodes: 1)
+        try clients.demandWrite(key, by: client, through: trial.choices.element(of: others), nodes: 1)
+      }
+      trial.setAllLinks(LinkProfile())
+    }
+    try clients.close()
+  }
+
+  private static let linearizable = Scenario(
+    "2G.linearizable", "linearizable gets and puts under faults",
+    points: 5,
+    program: "store", clusterSizes: [3, 5]
+  ) { trial in
+    let clients = RegisterClients(trial, clients: trial.isExtended ? 6 : 4, keys: trial.isExtended ? 1 : 2)
+    try clients.start()
+    if trial.isExtended { try clients.putWithPartitionBetweenRounds(1) }
+    for key in 0...1 { try clients.demandHalfWritten(key) }
+    trial.setAllLinks(.harsh)
+    for _ in 0..<8 {
+      clients.disturb()
+      try clients.work(milliseconds: trial.choices.next(in: 100...500))
+    }
+    try trial.always {
+      trial.heal()
+      trial.setAllLinks(LinkProfile())
+      trial.boot(trial.nodes)
+      try clients.work(milliseconds: 300)
+      try clients.drain()
+      for node in trial.nodes {
+        for key in 0...1 { try clients.demand(.get, key, through: node, "all replicas are reachable") }
+      }
+      try clients.judge()
+    }
+  }
+  .extended(oneIn: 5, clusterSizes: [3, 4, 6])
+  .reaching("a get returns a put whose coordinator crashed before replying")
+
+  private static let minority = Scenario(
+    "2G.minority", "linearizable requests succeed only on the majority side", points: 2,
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    clusterSizes: [3, 5]
+  ) { trial in
+    let clients = RegisterClients(trial, clients: 3, keys: 2)
+    try clients.start()
+    for round in 0..<4 {
+      let key = round % 2
+      let holders = trial.choices.shuffled(try clients.locate(key))
+      let few = [holders[0]] + trial.nodes.filter { !holders.contains($0) }.prefix(1)
+      let many = trial.nodes.filter { !few.contains($0) }
+      trial.partition([few, many])
+      for kind in [RegisterClients.Kind.put, .get] {
+        try clients.demand(
+          kind, key, through: trial.choices.element(of: many), "two of the key's three replicas are reachable"
+        )
+        try clients.forbid(
+          kind, key, through: trial.choices.element(of: few),
+          "only one of the key's three replicas is reachable")
+      }
+      trial.heal()
+      try clients.requireGet(key, through: holders[1], despiteCrashOf: holders[0])
+    }
+    let nemesis = Nemesis(Swarm(trial), FaultTargets(allOf: trial))
+    nemesis.lasting.expendable = Array(trial.nodes)
+    try nemesis.run(rounds: 6, milliseconds: 100...500, work: clients.work(milliseconds:))
+    try trial.always {
+      trial.endFaults(restart: trial.restartCrashedNodes)
+      try trial.advance(milliseconds: 1)
+      try clients.drain()
+    }
+    try clients.judge()
+  }
+  .extended(oneIn: 8, clusterSizes: [3, 4, 6])
+  .reaching("a replica crashes right after sending to the coordinator of a pending get")
+}

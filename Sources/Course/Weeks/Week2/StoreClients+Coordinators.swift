@@ -1,0 +1,98 @@
+import LabKit
+import Runner
+import Workloads
+
+/// Scripts that put one coordinator in a difficult position.
+extension StoreClients {
+  /// Keeps a coordinator busy while one request there cannot reach its quorum. That request must still get its reply.
+  func requireTimeoutUnderLoad() throws {
+    let holders = trial.choices.shuffled(try locate(Self.key(0), askingNode: 1))
+    trial.isolate([holders[1]])
+    (reachable, behaviour.busyKeys, behaviour.restMilliseconds) = ([holders[0]], 1, 0...20)
+    if trial.choices.chance(partsPerMillion: 500_000) {
+      openRead(0, by: 0, through: holders[0], quorum: replicas)
+    } else {
+      openWrite(0, by: 0, through: holders[0], quorum: replicas)
+    }
+    _ = try work(
+      until: { pendingRequest(of: 0) == nil }, withinMilliseconds: 2 * StoreBounds.answerMilliseconds)
+    reachable = Array(trial.nodes)
+    try closeInCalm()
+  }
+
+  /// Crashes the only other reachable replica before it persists a write, and then reads without the coordinator.
+  func writeWhileSecondReplicaCrashes() throws {
+    let holders = trial.choices.shuffled(try locate(Self.key(0), askingNode: 1))
+    trial.isolate([holders[2]])
+    strikeHalfway([holders[1]])
+    try write(0, through: holders[0], quorum: 2)
+    trial.isolate([holders[0]])
+    try raiseTheFallen()
+    try read(0, by: 1, through: holders[1], quorum: 2)
+    try judge()
+    try writeThroughNonReplicaWhileReplicaCrashes()
+    try closeInCalm()
+  }
+
+  /// Crashes the only replica that a non-replica coordinator can reach during a write, and then reads from all replicas.
+  private func writeThroughNonReplicaWhileReplicaCrashes() throws {
+    let holders = trial.choices.shuffled(try locate(Self.key(1), askingNode: 1))
+    guard let coordinator = trial.nodes.first(where: { !holders.contains($0) }) else { return }
+    trial.partition([
+      [coordinator, holders[0]], trial.nodes.filter { $0 != coordinator && $0 != holders[0] },
+    ])
+    strikeHalfway([holders[0]])
+    try write(1, through: coordinator, quorum: 1)
+    // The coordinator's retries could otherwise replace the lost copy.
+    trial.isolate([coordinator])
+    try raiseTheFallen()
+    try read(1, by: 1, through: holders[0], quorum: replicas)
+    try judge()
+  }
+
+  /// Requires every node to accept a sloppy write with W = 1 while it reaches no other node.
+  func requireWritesOnIsolatedNodes() throws {
+    trial.isolate(Array(trial.nodes))
+    for node in trial.nodes { try demandWrite(0, by: 0, through: node, quorum: 1, nodes: 1) }
+  }
+
+  /// Restarts a fallback replica right after it acknowledges the only copy of a write, and keeps it isolated for long.
+  func requireLoneHintsToSurvive() throws {
+    let fallbacks = try (0..<behaviour.keys).map { key in
+      let holders = try locate(Self.key(key), askingNode: 1)
+      return trial.choices.element(of: trial.nodes.filter { !holders.contains($0) })
+    }
+    trial.isolate(fallbacks)
+    for (key, fallback) in fallbacks.enumerated() {
+      strikeAfterReplying(fallback)
+      try write(key, through: fallback, quorum: 1)
+      try raiseTheFallen()
+    }
+    try trial.advance(milliseconds: trial.choices.element(of: [5_000, 120_000]))
+    trial.heal()
+    try requireAgreement()
+  }
+
+  /// Leaves the only copies of many writes on one fallback replica, which must hand them all off in time.
+  func requireBacklogHandoff() throws {
+    let candidates = (0..<Self.backlog * trial.nodeCount * 5 / 4).map(KeyRange.key)
+    let lists = try locate(candidates, askingNodes: [1])[1, default: []]
+    let holders = Set(trial.choices.element(of: lists))
+    let fallback = trial.choices.element(of: trial.nodes.filter { !holders.contains($0) })
+    let keys = zip(candidates, lists).filter { Set($1) == holders }.prefix(Self.backlog).map(\.0)
+    let store = ManyKeys(trial, named: keys)
+    try trial.always {
+      trial.isolate([fallback])
+      try store.write(keys.indices, quorum: 1, isSloppy: true, through: [fallback])
+      // Until the coordinator stops retrying, it could deliver the writes without a handoff.
+      try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
+      trial.heal()
+      try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
+      let replica = trial.choices.element(of: holders.sorted())
+      trial.isolateToProbe(replica)
+      try store.requireNewest(keys.indices, through: replica, citing: .hintedHandoff)
+    }
+  }
+
+  private static let backlog: Int = 400
+}

@@ -1,0 +1,111 @@
+import LabKit
+import Runner
+import Workloads
+
+/// Membership changes that move one key while a partition separates its old quorum from its new one.
+///
+/// No request has to succeed during these partitions, but one that succeeds must be correct.
+extension StoreClients {
+  /// Removes a replica and adds it again. Each view reaches only one side of a partition at first.
+  func changeWithSplitViews(_ service: ViewService) throws {
+    let (all, before) = (service.members, try shuffledReplicas())
+    try changeWithSplitViews(service, to: all.filter { $0 != before[0] }, behind: Array(before.prefix(2)))
+    let displaced = try shuffledReplicas().filter { !before.contains($0) }
+    try changeWithSplitViews(service, to: all, behind: displaced + [before[1]])
+  }
+
+  private func changeWithSplitViews(_ service: ViewService, to members: [Int], behind: [Int]) throws {
+    var lastView = service.number
+    try change(service, to: members) { _ in
+      guard service.number != lastView else { return false }
+      lastView = service.number
+      let ahead = service.concerned.filter { !behind.contains($0) }
+      try read(0, through: behind[0], quorum: replicas)
+      trial.partition([behind, ahead])
+      try deliverView(of: service, to: ahead)
+      let nodes = trial.choices.shuffled([behind, ahead]).map { trial.choices.element(of: $0) }
+      let lists = try nodes.map { Set(try locate(Self.key(0), askingNode: $0)) }
+      if lists[0] != lists[1] { trial.reachSituation() }
+      try write(0, through: nodes[0])
+      try read(0, by: 1, through: nodes[1])
+      try judge()
+      trial.heal()
+      return true
+    }
+  }
+
+  /// Removes a replica during a read. The new owner replies before it has the key, and that reply arrives after the change.
+  func changeWithDelayedReply(_ service: ViewService) throws {
+    let holders = try shuffledReplicas()
+    let outsiders = trial.choices.shuffled(service.members.filter { !holders.contains($0) })
+    let (reader, delay) = (outsiders[0], trial.choices.next(in: 300_000...900_000))
+    trial.partition([outsiders, trial.nodes.filter { $0 != reader }])
+    for node in outsiders.dropFirst() {
+      trial.command(.setLink(from: node, to: reader, LinkProfile(delayMicroseconds: delay...delay)))
+    }
+    var hasAsked = false
+    try change(service, to: service.members.filter { $0 != holders[0] }) { _ in
+      if !hasAsked {
+        hasAsked = true
+        try deliverView(of: service, to: outsiders)
+        openRead(0, by: 1, through: reader, quorum: 1)
+        try trial.advance(milliseconds: 30)
+      }
+      guard pendingRequest(of: 1) == nil else { return true }
+      trial.endFaults {}
+      return false
+    }
+    try settle()
+    try judge()
+    trial.endFaults {}
+  }
+
+  /// Removes a replica while the only nodes that have a write cannot reach the new owner, for up to a minute.
+  func changeWithBlockedTransfer(_ service: ViewService) throws {
+    let holders = Array(try shuffledReplicas().prefix(quorums(of: 0).write))
+    let others = service.members.filter { !holders.contains($0) }
+    try read(0, through: holders[0])
+    trial.partition([holders, others])
+    try write(0, through: holders[0])
+    var hasWaited = false
+    try change(
+      service, to: service.members.filter { $0 != holders[0] },
+      during: { _ in
+        guard !hasWaited else { return false }
+        hasWaited = true
+        try awaitEarlySettling(
+          service, restarting: trial.choices.chance(partsPerMillion: 600_000) ? holders : [])
+        if !service.isSettled { trial.heal() }
+        return true
+      },
+      whenClosing: {
+        trial.partition([holders, others])
+        try deliverView(of: service, to: others)
+        try read(0, by: 1, through: trial.choices.element(of: others))
+        try judge()
+        trial.heal()
+      })
+    trial.crash(holders[0])
+  }
+
+  private func awaitEarlySettling(_ service: ViewService, restarting nodes: [Int]) throws {
+    try deliverView(of: service, to: service.concerned)
+    for node in nodes {
+      trial.crash(node)
+      trial.commandAlways(.boot(node: node))
+    }
+    for _ in 0..<trial.choices.element(of: [4, 15, 60]) where !service.isSettled {
+      try trial.advance(milliseconds: 1_000)
+      try service.serve()
+    }
+  }
+
+  private func shuffledReplicas() throws -> [Int] {
+    trial.choices.shuffled(try locate(Self.key(0), askingNode: reachable[0]))
+  }
+
+  private func deliverView(of service: ViewService, to nodes: [Int]) throws {
+    for node in nodes { try service.serve(only: node) }
+    try trial.pass(milliseconds: 1)
+  }
+}

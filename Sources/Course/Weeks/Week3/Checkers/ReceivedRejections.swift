@@ -1,0 +1,40 @@
+import Checkers
+import LabKit
+
+/// Checks the limit on rejections across crashes, by counting only those that the service has certainly handled.
+///
+/// It assumes a reliable network: a delayed attempt may be rejected after the service has given up.
+struct ReceivedRejections {
+  /// A service that has not crashed for this long after a rejection has received it, and has had time to persist it.
+  private static let settleMicroseconds: Int = 15_000
+  /// Attempts that were in flight when the service gave up.
+  private static let tolerance: Int = 2
+
+  private var pending: [(parcel: Parcel, time: Int)] = []
+  private var counts: [Parcel: Int] = [:]
+
+  /// The carrier has rejected a parcel while the service was up.
+  mutating func add(_ parcel: Parcel, at time: Int) { pending.append((parcel, time)) }
+
+  /// An operator redrives a customer's parcels, which resets their counts.
+  mutating func reset(_ customer: String) {
+    pending.removeAll { $0.parcel.customer == customer }
+    counts = counts.filter { $0.key.customer != customer }
+  }
+
+  mutating func see(_ record: TraceRecord, at time: Int, service: Int) throws(Violation) {
+    while let (parcel, rejected) = pending.first, time - rejected > Self.settleMicroseconds {
+      pending.removeFirst()
+      counts[parcel, default: 0] += 1
+      guard let count = counts[parcel], count > DispatchBounds.mostAttempts + Self.tolerance else { continue }
+      throw Violation(
+        .rejectionsAreCountedAcrossRestarts,
+        seen: """
+          A parcel must be given up after \(DispatchBounds.mostAttempts) rejections, also across restarts. \
+          n\(service) has received \(count) rejections of parcel \(parcel.id).
+          """,
+        subjects: [Subject(.value, parcel.id), Subject(.key, parcel.customer)], nodes: [NodeID(service)])
+    }
+    if case .crashed(service, _) = record { pending = [] }
+  }
+}

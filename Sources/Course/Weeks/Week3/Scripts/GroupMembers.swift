@@ -1,0 +1,181 @@
+import Checkers
+import LabKit
+import Runner
+import Workloads
+
+/// The members of one consumer group, which a script lets join, leave and time out.
+struct GroupMembers {
+  let clients: LogClients
+  let group: ConsumerGroup
+  var present: [String] = []
+  private var former: (member: String, generation: Int, partitions: [Int])?
+  /// Whether the former member stopped sending heartbeats, rather than leaving.
+  private var hasFormerTimedOut: Bool = false
+  private var assigned: [String: (generation: Int, partitions: [Int])] = [:]
+
+  init(_ clients: LogClients, _ group: ConsumerGroup) {
+    self.clients = clients
+    self.group = group
+  }
+
+  private var anyNode: Int { clients.trial.choices.next(in: clients.trial.nodes) }
+
+  mutating func come(_ member: String) throws {
+    present.append(member)
+    assigned[member] = try clients.join(group, member, through: anyNode)
+  }
+
+  mutating func leave() throws {
+    let member = remove()
+    hasFormerTimedOut = false
+    try clients.leave(group, member, through: anyNode)
+  }
+
+  /// One member is heard no more; the others join again as long as it takes.
+  mutating func fallSilent(_ member: String? = nil) throws {
+    _ = remove(member)
+    hasFormerTimedOut = true
+    for _ in 0..<(LogBounds.expiryMilliseconds / 400 + 1) {
+      try clients.trial.advance(milliseconds: 400)
+      try sendHeartbeats()
+    }
+  }
+
+  private mutating func remove(_ chosen: String? = nil) -> String {
+    let member = chosen ?? clients.trial.choices.element(of: present)
+    present.removeAll { $0 == member }
+    former = assigned[member].map { (member, $0.generation, $0.partitions) }
+    return member
+  }
+
+  /// Two members join, and send their heartbeats almost as seldom as they may.
+  mutating func requireSlowMembersToStay() throws {
+    let trial = clients.trial
+    for member in ["slow1", "slow2"] { try come(member) }
+    try requireSharing()
+    let start = trial.nowMilliseconds
+    try sendHeartbeats()
+    let before = assigned
+    try trial.pass(milliseconds: LogBounds.sessionMilliseconds - 150)
+    try sendHeartbeats()
+    // Slow replies may have stretched a gap beyond the limit.
+    guard trial.nowMilliseconds - start <= LogBounds.sessionMilliseconds else { return try sendHeartbeats() }
+    for member in present {
+      guard let generation = before[member]?.generation, generation != assigned[member]?.generation else {
+        continue
+      }
+      throw unnecessaryRebalance(ending: generation, at: member)
+    }
+  }
+
+  /// Members vanish after a single join, sometimes right before the brokers restart. Then the whole group is silent for
+  /// a long time, which must not cost it its offsets or its generation.
+  mutating func requireVanishedMembersToExpire() throws {
+    let trial = clients.trial
+    // With more members than partitions, a vanished one might own none.
+    while present.count >= LogBounds.partitions { try leave() }
+    for _ in 0..<2 {
+      let member = trial.choices.element(of: ["a", "z"])
+      try come(member)
+      if trial.choices.chance(partsPerMillion: 400_000) {
+        for node in trial.nodes { trial.crash(node) }
+        try trial.start()
+      }
+      try fallSilent(member)
+      try requireSharing()
+      try requireCommits()
+    }
+    while !present.isEmpty { _ = remove() }
+    try trial.advanceLong()
+    try come("last")
+    try requireSharing()
+    _ = try clients.committed(group, through: anyNode)
+  }
+
+  private mutating func sendHeartbeats() throws {
+    for member in present { assigned[member] = try clients.join(group, member, through: anyNode) }
+  }
+
+  private func unnecessaryRebalance(ending generation: Int, at member: String) -> Violation {
+    Violation(
+      .noUnnecessaryRebalance,
+      seen: """
+        Generation \(generation) of group \(group) ended when \(member) rejoined in time, although \
+        no member had joined or left.
+        """,
+      subjects: [Subject(.member, member), Subject(.group, group)])
+  }
+
+  /// Once everyone has joined again, in one generation, each partition is somebody's, and nobody has two more than another.
+  mutating func requireSharing() throws {
+    let rounds = 2
+    for round in 0..<rounds {
+      for member in present {
+        let before = assigned[member]
+        assigned[member] = try clients.join(group, member, through: anyNode)
+        guard round == rounds - 1, let before, before.generation != assigned[member]?.generation else {
+          continue
+        }
+        throw unnecessaryRebalance(ending: before.generation, at: member)
+      }
+    }
+    let shares = present.map { assigned[$0]?.partitions ?? [] }
+    let unowned = (0..<LogBounds.partitions).filter { !shares.joined().contains($0) }
+    if let first = unowned.first {
+      let generations = present.compactMap { assigned[$0]?.generation }
+      let departed = former.flatMap { generations.contains($0.generation) ? $0.member : nil }
+      throw Violation(
+        departed == nil ? .eachPartitionIsAssignedToOneMember : .departedMembersAreRemoved,
+        expected: departed.map(expectedRemoval),
+        seen: """
+          All members of group \(group) have rejoined (\(present.sorted().joined(separator: ", "))), but \
+          partition \(first) is not assigned to any of them.
+          """,
+        subjects: (departed.map { [Subject(.member, $0)] } ?? []) + [Subject(.group, group)])
+    }
+    if hasFormerTimedOut, former?.partitions.isEmpty == false { clients.trial.reachSituation() }
+    let counts = shares.map(\.count)
+    if let most = counts.max(), let least = counts.min(), most > least + 1 {
+      throw Violation(
+        .partitionsAreAssignedEvenly,
+        seen: "One member of group \(group) has \(most) partitions, but another has only \(least).",
+        subjects: [Subject(.group, group)])
+    }
+  }
+
+  private func expectedRemoval(of member: String) -> Text {
+    hasFormerTimedOut
+      ? "a new generation without \(member), which has sent no heartbeat for \(LogBounds.expiryMilliseconds) ms"
+      : "a new generation without \(member), which has left"
+  }
+
+  /// Who has a partition commits it; who had one does not.
+  mutating func requireCommits() throws {
+    let member = clients.trial.choices.element(of: present)
+    guard let (generation, partitions) = assigned[member] else { return }
+    if let former {
+      _ = try clients.commit(
+        group, former.member, generation: former.generation,
+        Dictionary(uniqueKeysWithValues: former.partitions.map { ($0, 1) }), through: anyNode)
+    }
+    // Nor does who has it still, in the name of a generation that is over.
+    if let former, former.generation != generation {
+      _ = try clients.commit(
+        group, member, generation: former.generation,
+        Dictionary(uniqueKeysWithValues: partitions.map { ($0, 1) }), through: 1)
+    }
+    let offset = clients.trial.choices.next(in: 1...9)
+    let reply = try clients.commit(
+      group, member, generation: generation,
+      Dictionary(uniqueKeysWithValues: partitions.map { ($0, offset) }),
+      through: anyNode)
+    guard reply != .committed else { return }
+    throw Violation(
+      .validCommitsAreAccepted,
+      seen: """
+        Member \(member) of group \(group) had just been assigned partitions \(partitions) in generation \
+        \(generation), but its commit for them was rejected.
+        """,
+      subjects: [Subject(.member, member), Subject(.group, group)])
+  }
+}

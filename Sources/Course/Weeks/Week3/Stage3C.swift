@@ -1,0 +1,164 @@
+import Curriculum
+import LabKit
+import Localization
+import Runner
+import WeekSupport
+import Workloads
+
+extension Stage {
+  /// 3C: idempotent consumers (Helland, "Life beyond Distributed Transactions", CIDR 2007, section 4).
+  package static let consumers = Stage(
+    "3C", "Idempotent consumers", needs: [], hours: 5,
+    scenarios: [calm, twice, between, members, pay, unsure, chaos])
+
+  private static let calmBound: Text =
+    "all events applied and committed within \(ConsumerBounds.calmMilliseconds) ms of the last event"
+  private static let settleBound: Text =
+    """
+    all events applied and committed within \(ConsumerBounds.settleMilliseconds / 1_000) s of the \
+    last fault
+    """
+
+  private static let calm = Scenario(
+    "3C.calm", "inventory reserves ordered items and commits its offsets", points: 3,
+    bound: calmBound, program: "inventory", clusterSizes: [1]
+  ) { trial in
+    let clients = ConsumerClients(trial, .inventory)
+    clients.habits.repeatsPercent = 0
+    try trial.start()
+    try clients.work(milliseconds: 1_500)
+    try clients.closeInCalm(withinMilliseconds: ConsumerBounds.calmMilliseconds)
+  }
+
+  private static let twice = Scenario(
+    "3C.twice", "events are redelivered much later and arrive out of order", points: 3,
+    bound: calmBound, program: "inventory", clusterSizes: [1]
+  ) { trial in
+    let clients = ConsumerClients(trial, .inventory)
+    clients.habits = .init(restMilliseconds: 0...20, repeatsPercent: 30, overtakenPercent: 30)
+    try trial.start()
+    try clients.work(milliseconds: 1_500)
+    if trial.isExtended {
+      try trial.advanceLong()
+      try clients.work(milliseconds: 100)
+    }
+    clients.tellAgain(40)
+    try clients.work(milliseconds: 200)
+    try clients.closeInCalm(withinMilliseconds: ConsumerBounds.calmMilliseconds)
+  }
+  .extended(oneIn: 20)
+
+  private static let between = Scenario(
+    "3C.between", "the inventory service crashes between any two effects", points: 3, bound: settleBound,
+    program: "inventory", clusterSizes: [1]
+  ) { trial in
+    let clients = ConsumerClients(trial, .inventory)
+    clients.habits.restMilliseconds = 0...20
+    trial.reachSituationAtCrashInHandler()
+    try trial.start()
+    for _ in 0..<8 {
+      clients.run.strikeService(within: 6, at: [.persisted, .persisted, .sent])
+      try clients.work(milliseconds: trial.choices.next(in: 50...500), untilServiceFalls: true)
+      try clients.run.raiseTheFallen()
+    }
+    try clients.closeInCalm()
+  }
+  .reaching("a node crashes between two effects of a handler")
+
+  private static let members = Scenario(
+    "3C.members", "an idle member takes partitions mid-batch, then disappears", points: 3,
+    bound: settleBound, program: "inventory", clusterSizes: [1]
+  ) { trial in
+    let clients = ConsumerClients(trial, .inventory)
+    clients.habits.restMilliseconds = trial.isExtended ? 0...50 : 0...15
+    try trial.start()
+    for _ in 0..<3 where !trial.isExtended {
+      try clients.work(milliseconds: trial.choices.next(in: 100...400))
+      clients.idlerComes()
+      try clients.work(milliseconds: trial.choices.next(in: 50...1_500))
+      clients.idlerGoes(leaving: trial.choices.chance(partsPerMillion: 600_000))
+    }
+    if trial.isExtended { try clients.rebalanceWithLateReplies() }
+    try clients.closeInCalm()
+    if trial.sentCount(like: ConsumerClients.refusal) > 0 { trial.reachSituation() }
+  }
+  .reaching("the log refuses a commit after a rebalance")
+  .extended(oneIn: 4)
+
+  private static let pay = Scenario(
+    "3C.pay", "each order is charged once and refunded at most once", points: 3, bound: calmBound,
+    program: "payments", clusterSizes: [1]
+  ) { trial in
+    let clients = ConsumerClients(trial, .payments)
+    clients.habits = .init(restMilliseconds: 0...80, repeatsPercent: 25, overtakenPercent: 20)
+    try trial.start()
+    try clients.work(milliseconds: 1_500)
+    try clients.closeInCalm(withinMilliseconds: ConsumerBounds.calmMilliseconds)
+  }
+
+  private static let unsure = Scenario(
+    "3C.unsure", "provider messages lost, duplicated or late; service crashes",
+    points: 3, bound: settleBound, program: "payments", clusterSizes: [1]
+  ) { trial in
+    let clients = ConsumerClients(trial, .payments)
+    clients.habits = .init(restMilliseconds: 0...40, repeatsPercent: 10, overtakenPercent: 35)
+    try trial.start()
+    // While it has nothing else to ask the provider. It comes back to orders that are over meanwhile.
+    for _ in 0..<2 {
+      clients.run.strikeHalfway(clients.service.node)
+      try clients.work(milliseconds: 200, untilServiceFalls: true)
+      if trial.choices.chance(partsPerMillion: 500_000) { clients.returnAll() }
+      try clients.run.raiseTheFallen()
+    }
+    for _ in 0..<5 {
+      if trial.choices.chance(partsPerMillion: 700_000) {
+        clients.run.disturb(ConsumerClients.provider, clients.service.node)
+      } else {
+        trial.heal()
+      }
+      try clients.work(milliseconds: trial.choices.next(in: 50...500))
+      if trial.choices.chance(partsPerMillion: 500_000) {
+        clients.run.strikeService(within: 8)
+      } else {
+        // While it asks the provider, or has just done so.
+        clients.run.strike(
+          clients.service.node, at: .sent, to: ConsumerClients.provider,
+          occurrence: trial.choices.next(in: 1...6))
+      }
+      try clients.work(milliseconds: trial.choices.next(in: 50...600), untilServiceFalls: true)
+      try clients.run.raiseTheFallen()
+    }
+    try clients.run.holdOutage(ofOneOf: [ConsumerClients.provider, ConsumerClients.provider, ServiceRun.log])
+    { try clients.work(milliseconds: $0) }
+    try clients.closeInCalm()
+    if trial.sentCount(like: .transferred(id: "")) > clients.transfers.count { trial.reachSituation() }
+  }
+  .reaching("the provider receives a transfer that it has already executed")
+  .extended(oneIn: 12)
+
+  private static let chaos = Scenario(
+    "3C.chaos", "all faults combined", points: 2, bound: settleBound, program: "payments", clusterSizes: [1]
+  ) { trial in
+    let clients = ConsumerClients(trial, .payments)
+    let (log, provider, service) = (ServiceRun.log, ConsumerClients.provider, clients.service.node)
+    let swarm = Swarm(trial)
+    clients.habits = .init(
+      restMilliseconds: swarm.setting("think-time", 0...60, or: 0...600),
+      repeatsPercent: swarm.rate("redelivery", 20, or: 60),
+      overtakenPercent: swarm.rate("reordering", 15, or: 80))
+    let nemesis = Nemesis(
+      swarm,
+      FaultTargets(
+        crashable: [service, log], crashableBetweenHandlers: [provider], connected: [log, provider, service]))
+    nemesis.preferredVictim = { service }
+    nemesis.add("rebalance") { _ in clients.idlerComes() }
+    nemesis.didHeal = { clients.idlerGoes(leaving: trial.choices.chance(partsPerMillion: 500_000)) }
+    try trial.start()
+    try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
+    // The last thing that was said may be lost.
+    clients.run.disturb(log, service)
+    try clients.work(milliseconds: 300)
+    try clients.closeInCalm()
+  }
+  .extended(oneIn: 6)
+}

@@ -1,0 +1,154 @@
+import Curriculum
+import LabKit
+import Localization
+import Runner
+import WeekSupport
+import Workloads
+
+extension Stage {
+  /// 3D: sagas (Garcia-Molina and Salem, "Sagas", SIGMOD 1987; Richardson, "Microservices Patterns", 2018, chapter 4).
+  static let saga = Stage(
+    "3D", "Sagas", needs: [], hours: 7,
+    scenarios: [calm, refused, slow, between, late, lost, chaos], exploration: .saga)
+
+  private static let decisionBound: Text =
+    "each order completed or cancelled within \(SagaBounds.decisionMilliseconds) ms"
+  private static let settleBound: Text =
+    "each order completed or cancelled within \(SagaBounds.settleMilliseconds / 1_000) s of the last fault"
+
+  private static let calm = Scenario(
+    "3D.calm", "every order completes, one step at a time", points: 3,
+    bound: "each order completed within \(SagaBounds.calmMilliseconds) ms", program: "saga",
+    clusterSizes: [1]
+  ) { trial in
+    let clients = SagaClients(trial, isCalm: true)
+    try trial.start()
+    clients.askForUnknown()
+    try clients.work(milliseconds: 1_000)
+    try clients.closeInCalm(withinMilliseconds: SagaBounds.calmMilliseconds)
+  }
+
+  private static let refused = Scenario(
+    "3D.refused", "a participant refuses; some compensations need retries", points: 4,
+    bound: decisionBound, program: "saga", clusterSizes: [1]
+  ) { trial in
+    let clients = SagaClients(trial, isCalm: true)
+    clients.trouble.refusedPercent = 60
+    clients.trouble.mostTimesPutOff = 3
+    trial.reachSituation(atSagaEffect: .undone)
+    try trial.start()
+    try clients.work(milliseconds: 1_000)
+    try clients.closeInCalm(withinMilliseconds: SagaBounds.decisionMilliseconds)
+  }
+  .reaching("a finished step is compensated")
+
+  private static let slow = Scenario(
+    "3D.slow", "a slow step finishes after its timeout", points: 4,
+    bound:
+      "wait at least \(SagaBounds.patienceMilliseconds) ms for a step; \(decisionBound)", program: "saga",
+    clusterSizes: [1]
+  ) { trial in
+    let clients = SagaClients(trial, isCalm: true)
+    clients.trouble.slowPercent = 60
+    clients.trouble.mostTimesPutOff = 1
+    trial.reachSituation(atSagaEffect: .blocked)
+    try trial.start()
+    try clients.work(milliseconds: 1_000)
+    try clients.closeInCalm(withinMilliseconds: SagaBounds.decisionMilliseconds)
+  }
+  .reaching("a compensation blocks a step that is not done yet")
+
+  private static let between = Scenario(
+    "3D.between", "the orchestrator crashes between effects; starts are retried", points: 3,
+    bound: settleBound, program: "saga", clusterSizes: [1]
+  ) { trial in
+    let clients = SagaClients(trial, isCalm: false)
+    clients.trouble = .init(
+      refusedPercent: 30, slowPercent: 20, mostTimesPutOff: 2, repeatsPercent: 25, restMilliseconds: 0...120)
+    trial.reachSituationAtCrashInHandler()
+    try trial.start()
+    for _ in 0..<8 {
+      clients.run.strikeService(within: 8)
+      try clients.work(milliseconds: trial.choices.next(in: 50...600), untilServiceFalls: true)
+      try clients.run.raiseTheFallen()
+    }
+    try clients.closeInCalm()
+  }
+  .reaching("a node crashes between two effects of a handler")
+
+  private static let late = Scenario(
+    "3D.late", "messages sent before an orchestrator crash arrive late", points: 2,
+    bound: settleBound, program: "saga", clusterSizes: [1]
+  ) { trial in
+    let clients = SagaClients(trial, isCalm: false)
+    let service = SagaClients.service
+    let patience = SagaBounds.patienceMilliseconds
+    trial.reachSituation(atRestartWithMessagesFrom: service)
+    try trial.start()
+    for _ in 0..<6 {
+      let step = trial.choices.element(of: [SagaStep.payment, .inventory])
+      let participant = step.participant.number
+      // It is done a little later than it is waited for.
+      let milliseconds = trial.choices.next(in: patience + 200...2 * patience)
+      if trial.takes(.request) { clients.start(slow: [step: milliseconds]) }
+      try clients.wait(milliseconds: 100)
+      let delay = trial.choices.next(in: 200...patience)
+      trial.command(
+        .setLink(
+          from: service, to: participant,
+          LinkProfile(delayMicroseconds: delay * 1_000...(delay + 100) * 1_000)))
+      let isBack = trial.choices.chance(partsPerMillion: 700_000)
+      if isBack { try clients.wait(milliseconds: trial.choices.next(in: patience - 150...patience + 350)) }
+      clients.run.strike(
+        service, at: .sent, to: participant, occurrence: trial.choices.next(in: 1...(isBack ? 3 : 8)))
+      try clients.wait(milliseconds: 1_000, untilServiceFalls: true)
+      trial.setAllLinks(LinkProfile())
+      try clients.run.raiseTheFallen()
+      try clients.wait(milliseconds: trial.choices.next(in: 100...patience))
+    }
+    try clients.closeInCalm()
+  }
+  .reaching("the orchestrator restarts while its messages are in flight")
+
+  private static let lost = Scenario(
+    "3D.lost", "messages are lost, duplicated or late; participants crash", points: 1,
+    bound: settleBound, program: "saga", clusterSizes: [1]
+  ) { trial in
+    let clients = SagaClients(trial, isCalm: false)
+    clients.trouble = .init(
+      refusedPercent: 20, slowPercent: 20, mostTimesPutOff: 2, restMilliseconds: 0...300)
+    try trial.start()
+    for _ in 0..<(trial.isExtended ? 1 : 4) {
+      trial.setAllLinks(.harsh)
+      try clients.work(milliseconds: trial.choices.next(in: 200...1_500))
+      trial.crash(trial.choices.next(in: 1...4))
+      try clients.work(milliseconds: trial.choices.next(in: 50...3_500))
+      try clients.run.raiseTheFallen()
+    }
+    try clients.run.holdOutage(ofOneOf: Array(1...4)) { try clients.work(milliseconds: $0) }
+    try clients.closeInCalm()
+  }
+  .extended(oneIn: 4)
+
+  private static let chaos = Scenario(
+    "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1]
+  ) { trial in
+    let clients = SagaClients(trial, isCalm: false)
+    let swarm = Swarm(trial)
+    clients.trouble = .init(
+      refusedPercent: swarm.rate("refusals", 25, or: 90), slowPercent: swarm.rate("slow-steps", 25, or: 90),
+      mostTimesPutOff: swarm.setting("retries", 3, or: 0),
+      repeatsPercent: swarm.rate("repeated-starts", 15, or: 45),
+      restMilliseconds: swarm.setting("think-time", 0...120, or: 0...1_000))
+    let nemesis = Nemesis(
+      swarm,
+      FaultTargets(
+        crashable: [SagaClients.service], crashableBetweenHandlers: Array(1...4),
+        connected: Array(trial.nodes)))
+    nemesis.preferredVictim = { SagaClients.service }
+    try trial.start()
+    try nemesis.run(rounds: 12, milliseconds: 50...800) { try clients.work(milliseconds: $0) }
+    try clients.closeInCalm()
+  }
+  .extended(oneIn: 6)
+}

@@ -1,0 +1,379 @@
+import Curriculum
+import LabKit
+import Localization
+import Runner
+import Workloads
+
+extension Stage {
+  /// 4B: timeouts, retries and bulkheads (Nygard, "Release It!", 2nd edition, 2018, chapter 5; Beyer and others, "Site
+  /// Reliability Engineering", 2016, chapters 21 and 22).
+  package static let proxy = Stage(
+    "4B", "Timeouts, retries and bulkheads", needs: [], hours: 5,
+    scenarios: [deadline, retry, jitter, budget, bulkhead, chaos])
+
+  private static let direct = [ProxyClients.front]
+  private static let chain = [ProxyClients.front, ProxyClients.back]
+
+  private static let deadline = Scenario(
+    "4B.deadline", "each call has a deadline that is propagated to the service",
+    points: 3,
+    bound: "answer by the deadline, or give up within \(ProxyBounds.marginMilliseconds) ms after it",
+    program: "proxy", clusterSizes: [2]
+  ) { trial in
+    var settings = ProxySettings(attemptMilliseconds: 10_000)
+    settings.permits = trial.choices.next(in: 1...3)
+    settings.places = trial.choices.next(in: 0...6)
+    let clients = ProxyClients(trial, settings)
+    try clients.start()
+    for _ in 0..<60 {
+      let service = trial.choices.next(in: 0...1)
+      let route = trial.choices.chance(partsPerMillion: 500_000) ? direct : chain
+      let (limit, takes) = (trial.choices.next(in: 40...1_500), trial.choices.next(in: 0...800))
+      let outcome = trial.choices.element(
+        of: [.isSilent, .refuses] + Array(repeating: Manner.Outcome.answers, count: 6))
+      let repetition = clients.repetition()
+      let rest = trial.choices.next(in: 0...250)
+      // Several whose time is over at one instant.
+      let count = trial.choices.chance(partsPerMillion: 200_000) ? 3 : 1
+      if trial.takes(.request) {
+        for _ in 0..<count {
+          clients.ask(
+            service, through: route, within: limit, repetition, manners: [(outcome, milliseconds: takes)])
+        }
+      }
+      try trial.advance(milliseconds: rest)
+    }
+    try clients.closeInCalm()
+  }
+
+  private static let retry = Scenario(
+    "4B.retry", "one attempt in ten fails; not every call is safe to retry",
+    points: 3,
+    bound: "answer at least \(ProxyBounds.answeredPercent)% of the calls that can succeed with retries",
+    program: "proxy", clusterSizes: [2]
+  ) { trial in
+    let settings = ProxySettings()
+    let clients = ProxyClients(trial, settings)
+    try clients.start()
+    // Two attempts that come to nothing, and the waits for them, take no longer than this.
+    var allowance = RetryAllowance(
+      reserve: settings.retryReserve, percent: settings.retryPercent, delay: 1_500_000)
+    var attainable: [String] = []
+    for _ in 0..<150 {
+      let service = trial.choices.next(in: 0...1)
+      let repetition = clients.repetition()
+      let trouble: Manner.Outcome = trial.choices.element(of: [.fails, .isSilent, .isBusy])
+      let kind = trial.choices.next(in: 0...99)
+      let takes = trial.choices.next(in: 0...100)
+      let rest = trial.choices.next(in: 20...200)
+      guard trial.takes(.request) else {
+        try trial.advance(milliseconds: rest)
+        continue
+      }
+      let good = (kind >= 90 ? Manner.Outcome.refuses : .answers, milliseconds: takes)
+      let bad = (trouble, milliseconds: trouble == .isSilent ? 0 : takes)
+      let name = clients.ask(
+        service, through: direct, within: 5_000, repetition,
+        manners: kind < 2 ? [bad, bad, good] : kind < 10 ? [bad, good] : [good])
+      let isRepeated = kind < 10 && (repetition != .never || trouble == .isBusy)
+      allowance.asked(name, retries: isRepeated ? kind < 2 ? 2 : 1 : 0, at: trial.nowMicroseconds)
+      if kind < 90, kind >= 10 || isRepeated { attainable.append(name) }
+      try trial.advance(milliseconds: rest)
+    }
+    try clients.settle(milliseconds: 5_000)
+    try trial.always {
+      let attainable = attainable.filter(allowance.covers)
+      let answered = attainable.count { clients.rules.ending(of: $0) == .answered }
+      guard answered * 100 < attainable.count * ProxyBounds.answeredPercent else { return }
+      let names = attainable.filter { clients.rules.ending(of: $0) != .answered }
+      throw clients.broken(
+        .retryableFailuresRetried,
+        """
+        \(attainable.count) calls could have succeeded, with retries where needed, but only \(answered) \
+        did. Unanswered calls include \(names.prefix(3).joined(separator: ", ")).
+        """,
+        ProxyClients.front, calls: names)
+    }
+  }
+
+  private static let jitter = Scenario(
+    "4B.jitter", "fifty calls fail at the same instant, then fail again", points: 2,
+    bound: "at most \(ProxyBounds.busiestPercent)% of first retries in any 100 ms window",
+    program: "proxy", clusterSizes: [2], isShrunk: false
+  ) { trial in
+    let settings = ProxySettings(
+      backoffMilliseconds: 2_000, longestBackoffMilliseconds: 3_000, retryReserve: 400, permits: 15,
+      places: 50)
+    let clients = ProxyClients(trial, settings)
+    // The proxy behind waits for moments only, so that many retries take little time.
+    var hasty = settings
+    (hasty.backoffMilliseconds, hasty.longestBackoffMilliseconds) = (20, 40)
+    try clients.start(back: hasty)
+    let names = (0..<50).map { _ in
+      clients.ask(
+        0, through: direct, within: 60_000,
+        manners: [(.fails, milliseconds: 0), (.fails, milliseconds: 0), (.answers, milliseconds: 0)])
+    }
+    try clients.settle(milliseconds: 20_000)
+    let begun = clients.rules.arrivals(of: names, attempt: 1).filter { $0 < 500_000 }
+    guard begun.count == names.count else {
+      throw clients.broken(
+        .backoffHoldsNoPermit,
+        """
+        \(names.count) simultaneous calls each fail immediately, but only \(begun.count) were attempted \
+        within 500 ms. There are \(settings.permits) permits, and a call must not hold one while it waits \
+        for its retry.
+        """,
+        ProxyClients.front, calls: Array(names.prefix(1)))
+    }
+    let retries = clients.rules.arrivals(of: names, attempt: 2).sorted()
+    guard retries.count == names.count else {
+      throw clients.broken(
+        .retryableFailuresRetried,
+        """
+        \(names.count) calls failed at the same instant, and \(names.count - retries.count) of them were \
+        never retried, although they had time left and the reserve allowed \(settings.retryReserve) \
+        retries.
+        """,
+        ProxyClients.front, calls: names.filter { clients.rules.arrivals(of: [$0], attempt: 2).isEmpty })
+    }
+    let busiest = retries.map { first in retries.count { (first..<first + 100_000).contains($0) } }.max() ?? 0
+    guard busiest * 100 <= ProxyBounds.busiestPercent * retries.count else {
+      throw clients.broken(
+        .retryJitter,
+        """
+        \(names.count) calls failed at the same instant, and \(busiest) of their first retries arrived \
+        within one 100 ms window. Each must wait a random time of up to \(settings.backoffMilliseconds) \
+        ms.
+        """,
+        ProxyClients.front)
+    }
+    let (first, second) = (clients.rules.waits(beforeRetry: 1), clients.rules.waits(beforeRetry: 2))
+    // A message there and back, and the wait for a permit.
+    let slack = 100_000
+    guard let shortest = first.min(), shortest <= settings.backoffMilliseconds * 250 + slack else {
+      throw clients.broken(
+        .fullJitter,
+        """
+        The shortest backoff among \(first.count) first retries was \((first.min() ?? 0) / 1_000) ms. \
+        Choose each backoff at random from the whole range, 0 to \(settings.backoffMilliseconds) ms.
+        """,
+        ProxyClients.front)
+    }
+    guard let longest = first.max(), longest <= settings.backoffMilliseconds * 1_000 + slack else {
+      throw clients.broken(
+        .exponentialBackoff,
+        """
+        A first retry arrived \((first.max() ?? 0) / 1_000) ms after the failed attempt, but the first \
+        backoff must be at most \(settings.backoffMilliseconds) ms.
+        """,
+        ProxyClients.front)
+    }
+    guard let longer = second.max(), longer > settings.backoffMilliseconds * 1_000 + slack,
+      longer <= settings.longestBackoffMilliseconds * 1_000 + slack
+    else {
+      throw clients.broken(
+        .exponentialBackoff,
+        """
+        The longest backoff among \(second.count) second retries was \((second.max() ?? 0) / 1_000) ms. \
+        Choose the second backoff at random from 0 to \
+        \(min(2 * settings.backoffMilliseconds, settings.longestBackoffMilliseconds)) ms.
+        """,
+        ProxyClients.front)
+    }
+    try requireJitterAtLongestBackoff(clients, settings)
+    // A wait that is doubled as often as this fits no number: the longest wait is all there is to it.
+    let (failures, limit) = (70, 15_000)
+    let name = clients.ask(
+      0, through: [ProxyClients.back], within: limit,
+      manners: Array(repeating: (Manner.Outcome.fails, milliseconds: 0), count: failures)
+        + [(.answers, milliseconds: 0)])
+    try clients.settle(milliseconds: limit)
+    guard clients.rules.ending(of: name) == .answered else {
+      throw clients.broken(
+        .retryableFailuresRetried,
+        """
+        \(name) would have succeeded after \(failures) failed attempts. It was not answered, although it \
+        had \(limit / 1_000) s, a backoff of at most \(hasty.longestBackoffMilliseconds) ms and enough \
+        retry budget.
+        """,
+        ProxyClients.back, calls: [name])
+    }
+  }
+
+  /// Later retries are spread out too, although their backoff no longer grows.
+  private static func requireJitterAtLongestBackoff(_ clients: ProxyClients, _ settings: ProxySettings) throws
+  {
+    let failures = 5
+    let manners = Array(repeating: (Manner.Outcome.fails, milliseconds: 0), count: failures)
+    for _ in 0..<50 {
+      clients.ask(0, through: direct, within: 60_000, manners: manners + [(.answers, milliseconds: 0)])
+    }
+    try clients.settle(milliseconds: 20_000)
+    for retry in 2...failures {
+      let waits = clients.rules.waits(beforeRetry: retry)
+      let busiest = waits.map { first in waits.count { (first..<first + 100_000).contains($0) } }.max() ?? 0
+      guard waits.count >= 50, busiest * 100 > ProxyBounds.busiestPercent * waits.count else { continue }
+      throw clients.broken(
+        .fullJitter,
+        """
+        Before retry \(retry), \(busiest) of \(waits.count) calls waited for the same time, to within 100 \
+        ms. Apply the maximum of \(settings.longestBackoffMilliseconds) ms first, and then draw the wait \
+        from the whole range.
+        """,
+        ProxyClients.front)
+    }
+  }
+
+  private static let budget = Scenario(
+    "4B.budget", "a service behind two proxies goes down and recovers", points: 3,
+    bound: "at most \(ProxyBounds.attemptsPercent) attempts per 100 calls, through both proxies",
+    program: "proxy",
+    clusterSizes: [2]
+  ) { trial in
+    let clients = ProxyClients(trial, ProxySettings())
+    try clients.start(frontAttemptMilliseconds: 5_000)
+    let outage = trial.choices.element(of: [Manner.Outcome.fails, .isSilent, .isBusy])
+    try trial.always {
+      // Good times save nothing beyond the reserve.
+      for _ in 0..<150 {
+        clients.ask(0, through: chain, within: 2_000)
+        try trial.advance(milliseconds: 30)
+      }
+      try clients.settle(milliseconds: 2_000)
+      let before = clients.rules.attempts
+      clients.setMood(of: 0, outage)
+      var failing: [String] = []
+      for _ in 0..<200 {
+        failing.append(clients.ask(0, through: chain, within: 2_000))
+        try trial.advance(milliseconds: trial.choices.next(in: 60...120))
+      }
+      try clients.settle(milliseconds: 2_000)
+      let attempts = clients.rules.attempts - before
+      guard attempts <= 200 * ProxyBounds.attemptsPercent / 100 else {
+        throw clients.broken(
+          .noRetryAmplification,
+          """
+          During an outage, 200 calls through two proxies may cause at most \
+          \(200 * ProxyBounds.attemptsPercent / 100) attempts, but users received \(attempts). \
+          \(words(outage)).
+          """,
+          ProxyClients.back)
+      }
+      let retried = clients.rules.arrivals(of: failing, attempt: 2).count
+      if retried > 0, retried < clients.rules.arrivals(of: failing, attempt: 1).count {
+        trial.reachSituation()
+      }
+      clients.setMood(of: 0, .answers)
+      let names = try (0..<20).map { _ in
+        try trial.advance(milliseconds: 50)
+        return clients.ask(0, through: chain, within: 2_000)
+      }
+      try clients.settle(milliseconds: 2_000)
+      guard let name = names.first(where: { clients.rules.ending(of: $0) != .answered }) else { return }
+      throw clients.broken(
+        .recoveredServiceAnswers,
+        "The users service has recovered, but \(name) was not answered.",
+        ProxyClients.front, calls: [name])
+    }
+  }.reaching("the retry budget runs out during an outage")
+
+  private static func words(_ outage: Manner.Outcome) -> Text {
+    switch outage {
+    case .isSilent: "The service ignored every attempt"
+    case .isBusy: "The service replied busy to every attempt"
+    default: "The service failed every attempt"
+    }
+  }
+
+  private static let bulkhead = Scenario(
+    "4B.bulkhead", "one service hangs while the other stays fast", points: 3,
+    bound: """
+      per service, at most \(ProxySettings().permits) attempts in flight and \(ProxySettings().places) \
+      calls queued
+      """,
+    program: "proxy", clusterSizes: [2]
+  ) { trial in
+    let clients = ProxyClients(trial, ProxySettings(attemptMilliseconds: 1_000))
+    try clients.start()
+    for _ in 0..<6 {
+      let sick = trial.choices.next(in: 0...1)
+      let mood = trial.choices.element(of: [Manner.Outcome.isSilent, .answers, .fails])
+      let takes = mood == .isSilent ? 0 : trial.choices.next(in: 200...1_500)
+      clients.setMood(of: sick, mood, milliseconds: takes)
+      clients.setMood(of: 1 - sick, .answers)
+      for _ in 0..<12 {
+        let burst = trial.choices.next(in: 1...8)
+        let limit = trial.choices.next(in: 300...3_000)
+        let repetition = clients.repetition()
+        var calls: [String] = []
+        if trial.takes(.request) {
+          calls = (0..<burst).map { _ in clients.ask(sick, through: direct, within: limit, repetition) }
+        }
+        guard trial.takes(.request) else { continue }
+        try trial.always {
+          let well = clients.ask(1 - sick, through: direct, within: 1_000)
+          try trial.advance(milliseconds: 60)
+          if calls.contains(where: { clients.rules.ending(of: $0) == .overloaded }) { trial.reachSituation() }
+          guard clients.rules.ending(of: well) != .answered else { return }
+          throw clients.broken(
+            .bulkheadIsolation,
+            """
+            \(ProxyClients.names[1 - sick]) is idle and replies immediately, but \(well) was not answered \
+            within 60 ms. Check whether it waited behind calls to the faulty service, \
+            \(ProxyClients.names[sick]).
+            """,
+            ProxyClients.front, calls: [well])
+        }
+      }
+      try clients.settle(milliseconds: 3_000)
+    }
+    try clients.closeInCalm()
+  }.reaching("a call arrives while the other service's bulkhead is full")
+
+  private static let chaos = Scenario(
+    "4B.chaos", "all faults combined, with lost and delayed messages", points: 1,
+    bound: "every permit is released by the end of the run", program: "proxy", clusterSizes: [2]
+  ) { trial in
+    var settings = ProxySettings(
+      attemptMilliseconds: trial.choices.next(in: 50...600),
+      backoffMilliseconds: trial.choices.next(in: 10...300),
+      retryReserve: trial.choices.next(in: 0...20), retryPercent: trial.choices.next(in: 0...50))
+    settings.permits = trial.choices.next(in: 1...8)
+    settings.places = trial.choices.next(in: 0...8)
+    let clients = ProxyClients(trial, settings)
+    try clients.start()
+    clients.areLinksOrdinary = false
+    let swarm = Swarm(trial)
+    let kinds = swarm.subset(
+      "outcomes", of: [Manner.Outcome.answers, .answers, .refuses, .fails, .isSilent, .isBusy])
+    let nemesis = Nemesis(
+      swarm, FaultTargets(crashable: [], connected: Array(trial.nodes), allowsDuplicates: false))
+    func ask(andWait milliseconds: Int?) throws {
+      let service = trial.choices.next(in: 0...swarm.setting("services", 1, or: 0))
+      let route = trial.choices.chance(partsPerMillion: 600_000) ? direct : chain
+      let repetition = clients.repetition()
+      let limit = trial.choices.next(in: 30...2_500)
+      let outcomes = (0..<swarm.setting("attempts", 3, or: 8)).map { _ in trial.choices.element(of: kinds) }
+      let takes = trial.choices.next(in: 0...700)
+      let rest = trial.choices.next(in: 0...150)
+      if trial.takes(.request) {
+        clients.ask(
+          service, through: route, within: limit, repetition,
+          manners: outcomes.map { ($0, milliseconds: takes) })
+      }
+      try trial.advance(milliseconds: milliseconds ?? rest)
+    }
+    nemesis.lasting.maxDelayMilliseconds = settings.attemptMilliseconds
+    nemesis.lasting.expendable = ProxyClients.services
+    nemesis.lasting.spreadOverOutages(ask)
+    nemesis.begin()
+    for call in 0..<100 {
+      if call == 50 { try nemesis.injectLastingFaults(work: ask) }
+      if call.isMultiple(of: 10) { try nemesis.step() }
+      try ask(andWait: nil)
+    }
+    nemesis.end()
+    try clients.closeInCalm()
+  }.extended()
+}

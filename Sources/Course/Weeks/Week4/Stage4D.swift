@@ -1,0 +1,203 @@
+import Checkers
+import Curriculum
+import LabKit
+import Runner
+import WeekSupport
+import Workloads
+
+extension Stage {
+  /// 4D: the bank (Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery in Database Systems", 1987; Jepsen's
+  /// workload "bank").
+  static let bank = Stage(
+    "4D", "Distributed transactions", needs: [], hours: 10,
+    scenarios: [alone, transfers, funds, linked, between, gone, snapshot, serial, long])
+
+  private static let settleBound: Text =
+    "reply to every request within \(BankBounds.settleMilliseconds / 1_000) s after the last fault"
+  private static let answerBound: Text = "reply to every request within \(BankBounds.answerMilliseconds) ms"
+
+  private static let alone = Scenario(
+    "4D.alone", "clients send requests one at a time", points: 3, bound: answerBound, program: "bank",
+    clusterSizes: [BankBounds.nodes]
+  ) { trial in
+    let clients = BankClients(trial, isCalm: true)
+    clients.habits = .init(transfers: 4, readings: 1, transactions: 2, cents: 1...150)
+    try trial.start()
+    for _ in 0..<25 { try clients.askAlone() }
+    try clients.closeInCalm()
+  }
+
+  private static let transfers = Scenario(
+    "4D.transfers", "concurrent transfers and reads of all balances", points: 5,
+    bound: "at least \(BankBounds.donePercent)% of transfers succeed; \(answerBound)", program: "bank",
+    clusterSizes: [BankBounds.nodes]
+  ) { trial in
+    let clients = BankClients(trial, clients: 5, isCalm: true)
+    clients.habits = .init(transfers: 6, readings: 1, cents: 1...20, restMilliseconds: 0...200)
+    try trial.start()
+    try clients.work(milliseconds: 3_000)
+    try clients.settle()
+    try trial.always { try clients.requireTransfers() }
+    try clients.closeInCalm()
+  }
+
+  private static let funds = Scenario(
+    "4D.funds", "concurrent transfers compete for the same funds", points: 3, bound: answerBound,
+    program: "bank",
+    clusterSizes: [BankBounds.nodes]
+  ) { trial in
+    let clients = BankClients(trial, isCalm: true)
+    clients.habits = .init(transfers: 6, readings: 1, cents: 50...100, restMilliseconds: 0...30)
+    try trial.start()
+    try clients.spendTwice()
+    for _ in 0..<3 {
+      clients.habits.accounts = (0..<3).map { _ in trial.choices.element(of: AccountID.all) }
+      try clients.work(milliseconds: 500)
+    }
+    try clients.closeInCalm()
+  }
+
+  private static let linked = Scenario(
+    "4D.linked", "two concurrent withdrawals from two linked accounts", points: 3, bound: answerBound,
+    program: "bank", clusterSizes: [BankBounds.nodes]
+  ) { trial in
+    let clients = BankClients(trial, isCalm: true)
+    try trial.start()
+    for number in stride(from: 1, to: BankBounds.accounts, by: 2) {
+      let pair = [AccountID(number), AccountID(number + 1)]
+      try clients.withdraw(from: pair)
+    }
+    try clients.closeInCalm()
+  }.reaching("two withdrawals from linked accounts overlap")
+
+  private static let between = Scenario(
+    "4D.between", "nodes crash between any two effects", points: 4, bound: settleBound, program: "bank",
+    clusterSizes: [BankBounds.nodes]
+  ) { trial in
+    let clients = BankClients(trial)
+    clients.habits = .init(transfers: 4, readings: 1, transactions: 1, repeatsPercent: 20)
+    try trial.start()
+    for _ in 0..<6 {
+      if trial.isExtended { clients.run.strikeHalfway(trial.choices.next(in: trial.nodes)) }
+      for _ in 0..<trial.choices.next(in: 1...2) {
+        clients.run.strike(
+          trial.choices.next(in: trial.nodes), at: trial.choices.element(of: [.persisted, .sent, .replied]),
+          occurrence: trial.choices.next(in: 1...12))
+      }
+      try clients.work(milliseconds: trial.choices.next(in: 100...700))
+      if clients.hasInterruptedRequest { trial.reachSituation() }
+      try clients.run.raiseTheFallen()
+      try clients.work(milliseconds: trial.choices.next(in: 100...700))
+    }
+    if trial.takes(.fault) { try trial.always { try clients.transferInTwoLives() } }
+    try clients.closeInCalm()
+  }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 8)
+
+  private static let gone = Scenario(
+    "4D.gone", "a node crashes while replying and stays down for long", points: 3, bound: settleBound,
+    program: "bank", clusterSizes: [BankBounds.nodes]
+  ) { trial in
+    let clients = BankClients(trial)
+    clients.habits = .init(transfers: 5, readings: 1, restMilliseconds: 0...500)
+    try trial.start()
+    if trial.isExtended {
+      try clients.interruptTransfer()
+      try trial.advance(milliseconds: 180_000)
+      try clients.work(milliseconds: 1_000)
+      if clients.hasInterruptedRequest { trial.reachSituation() }
+      return try clients.closeInCalm()
+    }
+    // A promise holds for a minute as well. Nobody asks for anything then: soon every client would wait for who is gone.
+    // Not in every run: a minute is long for nodes that look at the time every few milliseconds.
+    let waitsAMinute = trial.choices.chance(partsPerMillion: 500_000)
+    if waitsAMinute {
+      clients.run.strikeAfterWrite(trial.choices.next(in: trial.nodes), at: .replied)
+      try clients.work(milliseconds: 500)
+      try trial.advance(milliseconds: 60_000)
+      try clients.work(milliseconds: 5_000)
+      try clients.run.raiseTheFallen()
+      try clients.work(milliseconds: 500)
+    }
+    for _ in 0..<(waitsAMinute ? 1 : 2) {
+      clients.run.strike(
+        trial.choices.next(in: trial.nodes), at: .replied, occurrence: trial.choices.next(in: 1...5))
+      // Somebody may hear of a decision only when the one who made it has begun anew.
+      let away = trial.choices.next(in: trial.nodes)
+      if trial.choices.chance(partsPerMillion: 500_000) { trial.isolate([away]) }
+      try clients.work(milliseconds: trial.choices.next(in: 3_000...15_000))
+      if clients.hasInterruptedRequest { trial.reachSituation() }
+      try clients.run.raiseTheFallen()
+      try clients.work(milliseconds: trial.choices.next(in: 10...200))
+      trial.heal()
+      try clients.work(milliseconds: trial.choices.next(in: 500...2_000))
+    }
+    try clients.closeInCalm()
+  }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 5)
+
+  private static let snapshot = Scenario(
+    "4D.snapshot", "reads and appends under faults: snapshot isolation", points: 3,
+    bound: settleBound, program: "bank", clusterSizes: [BankBounds.nodes]
+  ) { trial in try transact(.snapshotIsolation, trial) }
+
+  private static let serial = Scenario(
+    "4D.serial", "reads and appends under faults: serializability", points: 3, bound: settleBound,
+    program: "bank", clusterSizes: [BankBounds.nodes]
+  ) { trial in try transact(.serializable, trial) }
+
+  private static func transact(_ level: IsolationLevel, _ trial: Trial) throws {
+    let clients = BankClients(trial)
+    clients.habits = .init(
+      transactions: 1, accounts: Array(AccountID.all.prefix(4)), restMilliseconds: 0...40)
+    try trial.start()
+    for _ in 0..<2 {
+      try clients.work(milliseconds: 500)
+      if trial.choices.chance(partsPerMillion: 500_000) { trial.setAllLinks(.harsh) }
+      try clients.work(milliseconds: 500)
+      trial.setAllLinks(LinkProfile())
+      clients.run.strike(
+        trial.choices.next(in: trial.nodes), at: .persisted, occurrence: trial.choices.next(in: 1...12))
+      try clients.work(milliseconds: 500)
+      try clients.run.raiseTheFallen()
+    }
+    try clients.closeInCalm()
+    try clients.judgeTransactions(level)
+  }
+
+  private static let long = Scenario(
+    "4D.long", "five minutes of transfers, reads and faults", points: 3, bound: settleBound, seeds: 10,
+    program: "bank", clusterSizes: [BankBounds.nodes], isShrunk: false
+  ) { trial in
+    let clients = BankClients(trial)
+    try trial.start()
+    if trial.isExtended { return try endureLastingFaults(clients) }
+    for phase in 0..<20 {
+      let swarm = Swarm(trial, phase: phase)
+      clients.habits = .init(
+        transfers: 5, readings: swarm.rate("reads", 1, or: 5),
+        accounts: swarm.setting("accounts", AccountID.all, or: Array(AccountID.all.prefix(2))),
+        restMilliseconds: 0...3_000, repeatsPercent: swarm.rate("retries", 10, or: 50))
+      try Nemesis(swarm, FaultTargets(allOf: trial))
+        .run(rounds: 6, milliseconds: 200...3_000, work: clients.work(milliseconds:))
+      try clients.run.endFaults()
+      try clients.work(milliseconds: max(1_000, (phase + 1) * 15_000 - trial.nowMilliseconds))
+    }
+    try clients.closeInCalm()
+  }.extended(oneIn: 2)
+
+  /// A busier bank than usual, so that an outage or a slowdown begins with transactions in progress.
+  private static func endureLastingFaults(_ clients: BankClients) throws {
+    for phase in 0..<2 {
+      let swarm = Swarm(clients.trial, phase: phase)
+      clients.habits = .init(
+        transfers: 5, readings: 1, transactions: 1,
+        accounts: swarm.setting("accounts", AccountID.all, or: Array(AccountID.all.prefix(2))),
+        restMilliseconds: 0...600, repeatsPercent: swarm.rate("retries", 10, or: 50))
+      clients.addOneTimeClients(6)
+      try Nemesis(swarm, FaultTargets(allOf: clients.trial))
+        .run(rounds: 4, milliseconds: 200...1_000, work: clients.work(milliseconds:))
+      try clients.run.endFaults()
+      try clients.work(milliseconds: 3_000)
+    }
+    try clients.closeInCalm()
+  }
+}

@@ -1,0 +1,34 @@
+import Foundation
+import GradePolicy
+import GradebookDatabase
+import Settings
+import TerminalOutput
+
+extension ClassGrades {
+  /// Says for which of these stages students can still earn points, and until when.
+  package func openDeadlineWarnings(for stageIDs: [String]) -> [Text] {
+    func time(_ date: Date) -> String { TimeWords.text(date, in: settings.timeZone) }
+
+    return schedule.assignments.flatMap { assignment -> [Text] in
+      let stages = assignment.stages.filter(stageIDs.contains).joined(separator: ", ")
+      guard !stages.isEmpty else { return [] }
+      guard let due = assignment.rules.due else {
+        return ["\(stages): there is no deadline, so students can still submit."]
+      }
+      if due > now {
+        return ["\(stages): the deadline is \(time(due)). Do not hand out this file before then."]
+      }
+      guard let stop = schedule.hardStop(of: assignment) else {
+        return ["\(stages): there is no hard_stop, so late work still counts."]
+      }
+      var warnings: [Text] = stop > now ? ["\(stages): late work counts until \(time(stop))."] : []
+      for row in rows {
+        guard let own = row.grade(in: assignment).lastMoment, own > max(now, stop) else { continue }
+        warnings.append(
+          "\(stages): \(Screen.harmless(row.student.id)) has an extension, and can submit until \(time(own))."
+        )
+      }
+      return warnings
+    }
+  }
+}

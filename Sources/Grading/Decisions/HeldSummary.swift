@@ -1,0 +1,135 @@
+import Foundation
+import GradePolicy
+import GradebookDatabase
+import Languages
+import Platform
+import Settings
+import SharedRecords
+
+/// Everything that is held, each with the reason and the commands that resolve it.
+public struct HeldSummary {
+  /// The lines to show; none if nothing is held. They may contain students' text.
+  public private(set) var lines: [String] = []
+  private let option: String
+
+  /// Describes what is held in the columns of `grades`.
+  ///
+  /// - Parameter option: What commands need to find the gradebook, after a space.
+  public init(_ grades: ClassGrades, option: String) {
+    self.option = option
+    let names = Dictionary(grades.rows.map { ($0.student.id, $0.student.label) }) { $1 }
+    var listed: Set<Hold> = []
+    for (index, item) in grades.columns.enumerated() {
+      func rows(with doubt: Grade.Doubt) -> [ClassGrades.Row] {
+        grades.rows.filter { $0.cells[index].doubts.contains(doubt) }
+      }
+      let holds = grades.holds.filter { item.overlaps($0.scope) }
+      let untimed = rows(with: .time).flatMap { row in
+        row.cells[index].untimed.reduce(into: [Submission]()) { files, next in
+          if !files.contains(where: next.isFromSameFile) { files.append(next) }
+        }
+      }
+      let failed = rows(with: .toolchain).flatMap { row in
+        row.pieces(of: item).flatMap(\.versionDoubts).reduce(into: [VersionDoubt]()) { doubts, next in
+          if !doubts.contains(next) { doubts.append(next) }
+        }
+      }
+      let count = holds.count + untimed.count + failed.count
+      guard count > 0 else { continue }
+      let held = grades.rows.count { $0.cells[index].state == .held }
+      lines.append(
+        "Held in \(item.name): \(count.counted("file")). "
+          + "Exports leave \(held.counted("grade")) empty until you decide.")
+      for hold in holds {
+        // A file for a whole week is held in each of its assignments.
+        if listed.insert(hold).inserted {
+          add(hold, names: names)
+        } else {
+          lines.append("  \(hold.path.pathFromCurrentFolder): see above")
+        }
+      }
+      for doubt in failed { add(doubt, in: item, names: names) }
+      let unmatched = rows(with: .unmatchedFile).map(\.student.id)
+      if !unmatched.isEmpty {
+        lines += [
+          "",
+          "  Students without a submission are held while a file has no owner: \(unmatched.abbreviated(to: 20))",
+        ]
+      }
+      add(
+        untimed.filter { $0.timeSource == .canvasLate }, "Canvas marks these as late, by an unknown amount",
+        names: names)
+      add(
+        untimed.filter { $0.timeSource != .canvasLate },
+        "These may be late: they have only the time of a download, copy or clone", names: names)
+    }
+  }
+
+  private mutating func add(_ hold: Hold, names: [String: String]) {
+    let path = hold.path.pathFromCurrentFolder
+    let students = hold.students.map { names[$0] ?? $0 }.abbreviated()
+    let owners = hold.students.map(\.asShellWord)
+    func assign(_ owners: String, _ more: String = "") -> String {
+      "lab gradebook assign \((path.hasPrefix("-") ? "./" + path : path).asShellWord) \(owners) \(hold.scope.option)\(more)\(option)"
+    }
+    lines += ["", "  \(path)", "    \(hold.reason.prefix(1).uppercased())\(hold.reason.dropFirst())."]
+    switch hold.kind {
+    case .owner, .order:
+      if !students.isEmpty { lines.append("    Likely: \(students)") }
+      lines += [
+        "    assign:  "
+          + assign(owners.count == 1 || hold.kind == .order ? owners.joined(separator: " ") : "STUDENT"),
+        "    ignore:  " + assign("none"),
+      ]
+    case .assignment:
+      lines += [
+        "    From \(students). Grade it with its own assignment, or:",
+        "    count it here:  " + assign(owners.joined(separator: " ")),
+        "    ignore it here: " + assign("none"),
+      ]
+    case .content:
+      lines.append("    From \(students). Grade a corrected file, or:")
+      if hold.hasSeveralCopies {
+        lines.append("    choose:  " + assign(owners.joined(separator: " "), " --folder COPY"))
+      }
+      lines.append(
+        "    give no points for it:  lab gradebook accept \(owners.first ?? "STUDENT") \(hold.scope.name)\(option) --reason \"…\""
+      )
+    case .assigned:
+      lines.append(
+        "    Repeat your lab grade command, or:  lab grade \(path.asShellWord) \(hold.scope.option)\(option)")
+    }
+  }
+
+  private mutating func add(_ doubt: VersionDoubt, in item: GradeItem, names: [String: String]) {
+    let (submission, needed) = (doubt.submission, "\(doubt.languageName) \(doubt.neededVersion)")
+    let cause =
+      switch doubt.cause {
+      case .code(let evidence): evidence
+      case .archive: "The student has \(needed)"
+      case .settings: "\(CourseSettings.fileName) promises \(needed)"
+      }
+    lines += [
+      "", "  \(names[submission.student] ?? submission.student): \(submission.source)",
+      "    It fails with this grader's \(doubt.languageName) \(doubt.version), and may work with a newer one. \(cause).",
+      "    Install \(needed), and repeat your lab grade command on this machine "
+        + "\(ProgrammingLanguages.named(doubt.language)?.toolsSelection ?? "with it"). Or:",
+      "    keep the result:  lab gradebook accept \(submission.student.asShellWord) \(item.name)\(option) --reason \"…\"",
+    ]
+  }
+
+  private mutating func add(_ submissions: [Submission], _ reason: String, names: [String: String]) {
+    guard !submissions.isEmpty else { return }
+    lines += ["", "  \(reason)."]
+    for submission in submissions {
+      lines += [
+        "    \(names[submission.student] ?? submission.student): \(submission.source)",
+        "      lab gradebook time \(submission.student.asShellWord) \(submission.scope.name) \"YYYY-MM-DD HH:MM\" "
+          + "--submission \(submission.id)\(option) --reason \"…\"",
+      ]
+    }
+    lines.append(
+      "    For all of them, repeat your lab grade command with --times TABLE, or with --received \"YYYY-MM-DD HH:MM\""
+    )
+  }
+}

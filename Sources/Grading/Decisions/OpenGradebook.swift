@@ -1,0 +1,101 @@
+import Curriculum
+import Foundation
+import GradePolicy
+import GradebookDatabase
+import Intake
+import Platform
+import Settings
+import SharedRecords
+import TerminalOutput
+
+/// A gradebook with the settings that lie beside it.
+package struct OpenGradebook {
+  package static let usualFile = "gradebook.sqlite"
+
+  package let gradebook: Gradebook
+  package let suites: [Suite]
+  package let settings: SettingsFile
+  package let schedule: Schedule
+
+  /// Reads the settings. If `warns` is set, prints the warnings about them, and the grades that changed since the last command.
+  package init(_ gradebook: Gradebook, suites: [Suite], warns: Bool) throws {
+    self.gradebook = gradebook
+    self.suites = suites
+    settings = try SettingsFile(beside: gradebook, weeks: suites.map(CourseWeek.init))
+    schedule = Schedule(settings.settings, weeks: suites.map(CourseWeek.init))
+    guard warns else { return }
+    for warning in try settings.settings.warnings + warningsAboutRecords() {
+      Screen.warn(Text(verbatim: warning))
+    }
+    try reportChanges(on: .error)
+  }
+
+  /// The private scenarios beside the gradebook; none if there is no such file.
+  package func privateScenarios() throws -> PrivateScenarios {
+    try PrivateScenarios(beside: gradebook, course: suites)
+  }
+
+  /// What another command needs to find the same gradebook.
+  package var option: String { Self.words(for: gradebook.file) }
+
+  /// What another command needs to find the same gradebook, after a space; nothing where the file has its usual name.
+  package static func words(for file: String) -> String {
+    file == usualFile ? "" : " --gradebook \(file.asShellWord)"
+  }
+
+  /// The suites of an item's weeks. Throws for work that a person marks.
+  package func suites(of item: GradeItem) throws -> [Suite] {
+    guard item.kind != .marked else {
+      throw UsageError(
+        "\(item.name) has no stages. Import its marks with: lab gradebook import FILE --assignment \(item.name)\(option)"
+      )
+    }
+    return suites.filter { item.weeks.contains($0.week) }
+  }
+
+  /// The options for taking in the files of a week or an assignment.
+  package func intakeOptions(for item: GradeItem) -> IntakeOptions {
+    var options = IntakeOptions(settings: settings.settings, course: suites)
+    options.assignment = item.kind == .week ? nil : item
+    return options
+  }
+
+  /// The week or assignment that the commands in messages name as an example.
+  package var example: Scope {
+    let assignment = schedule.assignmentsWithPoints.first { schedule.isByAssignment && $0.kind != .marked }
+    return assignment?.scope ?? Scope(week: schedule.course.first { !$0.isOptional }?.week ?? "WEEK")
+  }
+
+  package func grades(assuming rejudgings: [Rejudging] = []) throws -> ClassGrades {
+    ClassGrades(
+      try gradebook.classRecords(assuming: rejudgings), settings: settings.settings, weeks: schedule.course)
+  }
+
+  /// The grades of one week or assignment alone, even if it is not part of the course.
+  package func grades(of item: GradeItem, assuming rejudgings: [Rejudging] = []) throws -> ClassGrades {
+    let schedule = schedule(with: item.scope.week)
+    return ClassGrades(
+      try gradebook.classRecords(assuming: rejudgings), settings: schedule.settings, weeks: schedule.course
+    )
+    .only(item)
+  }
+
+  /// How the scenarios of an item's weeks ended, by the digest of the submission.
+  package func scores(of item: GradeItem) throws -> [String: [ScenarioRecord]] {
+    try item.weeks.reduce(into: [:]) { $0.merge(try gradebook.countingScores(week: $1), uniquingKeysWith: +) }
+  }
+
+  /// A student's submissions for an item, in the order in which they were received.
+  package func submissions(of student: Student, for item: GradeItem) throws -> [Submission] {
+    try item.weeks.flatMap { try gradebook.submissions(week: $0, student: student.id) }
+      .filter { item.overlaps($0.scope) }.sorted {
+        ($0.receivedMilliseconds, $0.id) < ($1.receivedMilliseconds, $1.id)
+      }
+  }
+
+  /// The course's schedule; for a week that is not part of the course, one with that week alone.
+  package func schedule(with week: String) -> Schedule {
+    guard !schedule.course.contains(where: { $0.week == week }) else { return schedule }
+    return Schedule(settings.settings, unlisted: week, among: suites.map(CourseWeek.init))
+  }
+}

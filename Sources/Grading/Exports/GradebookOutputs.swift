@@ -1,0 +1,246 @@
+import Curriculum
+import Decisions
+import Feedback
+import Foundation
+import GradePolicy
+import GradebookDatabase
+import Intake
+import Platform
+import ReferenceSolutions
+import Rosters
+import Settings
+import SharedRecords
+import TerminalOutput
+
+/// Files that a gradebook gives out.
+package struct GradebookOutputs {
+  enum Format: String, CaseIterable {
+    case canvas, moodle, gradescope, autolab, nbgrader, csv, json
+  }
+
+  /// What there is a column or a page for.
+  package enum Grouping: String, CaseIterable {
+    case week, assignment
+  }
+
+  package let open: OpenGradebook
+  /// The week or assignment that was selected.
+  package let item: GradeItem?
+  private let grouping: Grouping?
+  let protected: ProtectedFiles
+
+  /// - Parameter grouping: By default, by assignment if the settings name any and nothing is selected.
+  package init(open: OpenGradebook, item: GradeItem?, grouping: Grouping? = nil) throws {
+    self.open = open
+    self.item = item
+    self.grouping =
+      grouping ?? (item == nil && !open.settings.settings.assignments.isEmpty ? .assignment : nil)
+    protected = try ProtectedFiles(of: open.gradebook)
+  }
+
+  // MARK: Exports
+
+  package func export(
+    _ word: String, to file: String?, student: String?, worksheet: String?, scales: Bool = false
+  ) throws {
+    guard let format = Format(rawValue: word.lowercased()) else {
+      let near = NearestName.of(word, among: Format.allCases.map(\.rawValue))
+      throw UsageError(
+        "--export: there is no format \"\(word)\"."
+          + (near.map { " Did you mean: \($0)" }
+            ?? " Available: \(Format.allCases.map(\.rawValue).joined(separator: ", "))"))
+    }
+    guard let file else {
+      throw UsageError(
+        "--export: name the file to write: lab gradebook\(open.option) --export \(format) "
+          + "grades.\(format == .json ? "json" : "csv")")
+    }
+    guard worksheet == nil || format == .moodle else {
+      throw UsageError("--worksheet requires --export moodle")
+    }
+    let grades = try grades()
+    let exported: ExportedFile
+    switch format {
+    case .csv: exported = grades.commaSeparated()
+    case .canvas: exported = forPlatform(grades).canvas()
+    case .nbgrader: exported = forPlatform(grades).nbgrader()
+    case .json: exported = try grades.json()
+    case .moodle:
+      if let worksheet {
+        exported = try MoodleWorksheet(Roster.contents(ofFile: worksheet), name: worksheet).filled(
+          with: grades, item: neededItem("--worksheet"), scales: scales)
+      } else {
+        exported = forPlatform(grades).moodle()
+      }
+    case .gradescope, .autolab:
+      return try exportEach(format, grades, to: file, student: student)
+    }
+    guard student == nil else {
+      throw UsageError("--student requires --export gradescope or --export autolab")
+    }
+    try write(Data(exported.text.utf8), to: file)
+    for warning in exported.warnings { Screen.warn(Text(verbatim: warning)) }
+    if worksheet != nil { Screen.note(Text(verbatim: MoodleWorksheet.uploadAdvice)) }
+    try done("\(grades.rows.count) students are in \(file).", format.rawValue)
+  }
+
+  /// Without the assignments that are not due yet: a platform would show their zeros to the students.
+  private func forPlatform(_ grades: ClassGrades) -> ClassGrades {
+    guard grouping == .assignment, item?.kind ?? .week == .week else {
+      let split = grades.columns.filter { $0.kind == .week && $0.parts.count > 1 }.map(\.name)
+      if grouping == nil, !split.isEmpty {
+        Screen.warn(
+          "One column holds several deadlines in \(split.joined(separator: ", ")). For a column per assignment, add: --by assignment"
+        )
+      }
+      return grades
+    }
+    let later = grades.columns.filter { $0.rules.due ?? .distantPast > grades.now }
+    if !later.isEmpty { Screen.warn("Not due yet, and left out: \(later.map(\.name).abbreviated())") }
+    return grades.showing(grades.columns.filter { !later.contains($0) })
+  }
+
+  /// These formats know one submission at a time.
+  private func exportEach(_ format: Format, _ grades: ClassGrades, to file: String, student: String?) throws {
+    let item = try neededItem("--export \(format)")
+    let grades = grades.only(item)
+    func data(_ feedback: StudentFeedback) throws -> Data {
+      format == .gradescope ? try feedback.gradescope() : Data((try feedback.autolab() + "\n").utf8)
+    }
+    if let student = try student.map(open.student) {
+      guard let feedback = try feedback(grades, item).first(where: { $0.student == student }),
+        feedback.grade.state == .graded
+      else {
+        throw UsageError(
+          "\(student.id) has no grade in \(item.name). See why: lab gradebook \(student.id.asShellWord)\(open.option)"
+        )
+      }
+      try write(data(feedback), to: file)
+      if format == .autolab { warnAboutAutolab([feedback]) }
+      return try done("The result of \(student.id) is in \(file).", format.rawValue)
+    }
+    let graded = try feedback(grades, item).filter { $0.grade.state == .graded }
+    try makeFolder(file)
+    for feedback in graded {
+      try write(data(feedback), to: "\(file)/\(feedback.student.id.asFileName).json")
+    }
+    let written = Set(graded.map(\.student.id))
+    for id in try knownIDs() where !written.contains(id) { try removeStale("\(file)/\(id.asFileName).json") }
+    for warning in grades.excusedWarning + grades.unknownWarnings("No file was written for those students.") {
+      Screen.warn(Text(verbatim: warning))
+    }
+    if format == .autolab { warnAboutAutolab(graded) }
+    try done("\(graded.count) results are in \(file), one file per student.", format.rawValue)
+  }
+
+  private func warnAboutAutolab(_ exported: [StudentFeedback]) {
+    let different = exported.filter { $0.autolabDifference != 0 }
+    guard !different.isEmpty else { return }
+    Screen.warn(
+      "Autolab's format has only the points per stage, so it does not include lateness and adjustments. "
+        + "Enter these as tweaks there, unless Autolab applies its own late penalty:")
+    for feedback in different {
+      Screen.note(
+        "    \(Screen.harmless(feedback.student.label)): \(Decimals.text(hundredths: feedback.autolabDifference))"
+      )
+    }
+  }
+
+  // MARK: Pages
+
+  package func plagiarismFolder(_ path: String) throws {
+    let item = try neededItem("--jplag")
+    let suites = try open.suites(of: item)
+    let (provided, grades) = (try ProvidedCode(of: suites, in: open.gradebook), try open.grades(of: item))
+    let folder = PlagiarismFolder(folder: URL(fileURLWithPath: path))
+    let (count, commands) = try folder.write(
+      grades, item: item, from: open.gradebook, starter: provided.files)
+    try provided.warnOfUndeclaredUses(in: grades, item: item, from: open.gradebook)
+    try done("\(count) submissions are in \(path). Compare them with:", "JPlag")
+    for command in commands { Screen.say(verbatim: command) }
+  }
+
+  package func gradescopeAutograder(_ path: String, minutes: Int) throws {
+    let item = try neededItem("--gradescope-autograder")
+    let suites = try open.suites(of: item)
+    let scenarios = try open.privateScenarios()
+    for suite in suites.map(scenarios.added) {
+      try PrivateScenarios.requireAllThatWereUsed(in: suite.stages, of: suite, open.gradebook)
+    }
+    let autograder = GradescopeAutograder(
+      for: item, suites: suites, in: URL(fileURLWithPath: path), minutes: minutes)
+    try autograder.write(
+      open.settings.settings, keys: item.weeks.map(open.gradebook.seedKey(week:)),
+      privateScenarios: scenarios.text, from: SolutionCourse.repository())
+    Screen.say("Pack it, and upload the archive as the assignment's autograder:")
+    Screen.say("  (cd \(path.asShellWord) && zip -qr ../\(item.name)-autograder.zip .)")
+    Screen.say(
+      "In the assignment's settings, choose a timeout of \(minutes) minutes, and a container with at least 3 GB."
+    )
+    Screen.say(
+      "Its scores have no late penalty. For final grades, export the submissions and run lab grade. See: lab read gradescope"
+    )
+    Screen.say(
+      "It contains the class's seeds, so keep it private. Export it again after lab grade "
+        + "--release.")
+  }
+
+  // MARK: Parts
+
+  /// The class, with the columns that were selected.
+  package func grades() throws -> ClassGrades {
+    let grades = try item.map { try open.grades(of: $0) } ?? open.grades()
+    guard grouping == .assignment else { return item == nil ? grades.showing(grades.schedule.weeks) : grades }
+    return grades.showing(item.map(grades.schedule.assignments(in:)) ?? grades.schedule.assignmentsWithPoints)
+  }
+
+  private func feedback(_ grades: ClassGrades, _ item: GradeItem) throws -> [StudentFeedback] {
+    let (scores, released) = (try open.scores(of: item), try open.gradebook.releasedStages())
+    return try grades.rows.map { row in
+      let due = row.pieces(of: item).filter { $0.isVisible(at: grades.now, released: released) }
+      let own = Grade(name: item.name, combining: due).scores(among: scores)
+      return try StudentFeedback(grades, row: row, item: item, scores: own).usingCodeNames(from: open)
+    }
+  }
+
+  func neededItem(_ option: String) throws -> GradeItem {
+    guard let item else {
+      throw UsageError(
+        "\(option) applies to a single week or assignment: add --assignment NAME or --week WEEK, such as \(open.example.option)"
+      )
+    }
+    return item
+  }
+
+  /// Every id that a file may have been written for.
+  func knownIDs() throws -> [String] {
+    try (open.gradebook.students() + open.gradebook.removedStudents()).flatMap {
+      [$0.id, $0.otherIDs[.former]].compactMap { $0 }
+    }
+  }
+
+  /// Removes an earlier output, if it is there.
+  func removeStale(_ path: String) throws {
+    guard FileManager.default.fileExists(atPath: path) else { return }
+    try protected.check(path)
+    do { try FileManager.default.removeItem(atPath: path) } catch {
+      throw UsageError("cannot remove the outdated file \(path): \(error.localizedDescription)")
+    }
+  }
+
+  func makeFolder(_ path: String) throws {
+    try protected.check(path)
+    do { try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true) } catch {
+      throw UsageError("cannot create the folder \(path): \(error.localizedDescription)")
+    }
+  }
+
+  package func write(_ data: Data, to file: String) throws { try protected.write(data, to: file) }
+
+  /// Says what was written, and notes in the log that grades have left the gradebook, where that can be written.
+  package func done(_ words: String, _ format: String) throws {
+    do { try open.gradebook.recordExport(of: item?.scope ?? .course, format) } catch GradebookError.readOnly {
+    }
+    Screen.say(verbatim: words)
+  }
+}

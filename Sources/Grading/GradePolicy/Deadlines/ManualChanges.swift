@@ -1,0 +1,112 @@
+import Foundation
+import GradebookDatabase
+import Localization
+import Platform
+import Settings
+import SharedRecords
+
+/// Applies one student's marks, adjustments, set grades and excuses to what their submissions earned.
+struct ManualChanges {
+  let overrides: [Override]
+  let adjustments: [Adjustment]
+
+  /// - Parameter pieces: In the order of their due dates.
+  func apply(to pieces: inout [PartGrade]) {
+    for index in pieces.indices where !overrides.isEmpty {
+      let own = overrides.filter { $0.scope.applies(to: pieces[index].part) }
+      if let mark = own.last(where: \.kind.decidesMark) { apply(mark, at: index, to: &pieces) }
+      if let decision = own.last(where: \.kind.decidesGrade) { apply(decision, at: index, to: &pieces) }
+    }
+    // For each part with a deduction, the others that the deduction is about too.
+    var reach: [Int: Set<Int>] = [:]
+    for adjustment in adjustments {
+      let all = pieces.indices.filter { adjustment.scope.applies(to: pieces[$0].part) }
+      let open = all.filter { !pieces[$0].isFixed }
+      // It is about the work that was last due when it was made.
+      let time = Date(milliseconds: adjustment.milliseconds)
+      guard let index = open.last(where: { pieces[$0].classDue ?? .distantFuture <= time }) ?? open.first
+      else {
+        let points = Decimals.text(hundredths: adjustment.hundredths)
+        if let last = all.last {
+          pieces[last].grade.notes.append("an adjustment of \(points) does not apply: \(adjustment.reason)")
+        }
+        continue
+      }
+      pieces[index].grade.parts.append(
+        Grade.Part(
+          kind: .adjustment, words: "\(adjustment.reason) (\(adjustment.who))",
+          hundredths: adjustment.hundredths))
+      if adjustment.hundredths < 0 { reach[index, default: []].formUnion(open) }
+    }
+    for (index, others) in reach.sorted(by: { $0.key < $1.key }) {
+      settle(at: index, with: others.sorted(), in: &pieces)
+    }
+  }
+
+  private func apply(_ override: Override, at index: Int, to pieces: inout [PartGrade]) {
+    var piece = pieces[index]
+    let cause = override.reason.isEmpty ? override.who : "\(override.reason) (\(override.who))"
+    // Points that were given out of another maximum keep their proportion.
+    func scaled(_ hundredths: Int) -> Int {
+      guard let before = override.maxPoints, before != piece.part.maxPoints else { return hundredths }
+      piece.grade.notes.append(
+        "\(Decimals.text(hundredths: hundredths)) of \(before) points, scaled to the maximum of \(piece.part.maxPoints)"
+      )
+      return (2 * hundredths * piece.part.maxPoints + before) / (2 * before)
+    }
+    switch override.kind {
+    case .mark(let given):
+      let hundredths = scaled(given)
+      piece.grade.state = .graded
+      piece.grade.parts = [
+        Grade.Part(
+          kind: .mark, words: override.reason.isEmpty ? "marked by \(override.who)" : Text(verbatim: cause),
+          hundredths: hundredths, maxHundredths: 100 * piece.part.maxPoints)
+      ]
+    case .set(let given):
+      let hundredths = scaled(given)
+      let share = share(of: hundredths, at: index, among: pieces, in: override.scope)
+      piece.grade.parts.append(
+        Grade.Part(
+          kind: .set,
+          words: "\(override.scope.name) is set to \(Decimals.text(hundredths: hundredths)): \(cause)",
+          hundredths: share - piece.points))
+      (piece.grade.state, piece.grade.doubts, piece.grade.untimed, piece.isFixed) = (.graded, [], [], true)
+    case .excused:
+      (piece.grade.state, piece.grade.doubts, piece.grade.parts, piece.isFixed) = (.excused, [], [], true)
+      piece.grade.notes = [
+        override.reason.isEmpty
+          ? "excused from this work in the table of marks (\(override.who))"
+          : "excused from this work: \(cause)"
+      ]
+    case .cleared, .unmarked, .accepted, .choice: break
+    }
+    if piece.isFixed { piece.versionDoubts = [] }
+    pieces[index] = piece
+  }
+
+  /// A grade that was set for several parts is divided in proportion to their points, so that the shares add up exactly.
+  private func share(of hundredths: Int, at index: Int, among pieces: [PartGrade], in scope: Scope) -> Int {
+    let all = pieces.indices.filter { scope.applies(to: pieces[$0].part) }
+    let hasPoints = all.contains { pieces[$0].part.maxPoints > 0 }
+    func weight(upTo end: Int) -> Int {
+      all.filter { $0 < end }.reduce(0) { $0 + (hasPoints ? pieces[$1].part.maxPoints : 1) }
+    }
+    let total = weight(upTo: pieces.count)
+    return hundredths * weight(upTo: index + 1) / total - hundredths * weight(upTo: index) / total
+  }
+
+  /// Takes what a part lacks from the others, and cancels the rest.
+  private func settle(at index: Int, with others: [Int], in pieces: inout [PartGrade]) {
+    let words: Text = "a deduction that is shared with another deadline"
+    for other in others where !pieces[other].grade.isPending {
+      let amount = min(-pieces[index].points, pieces[other].points)
+      guard amount > 0 else { continue }
+      pieces[index].grade.parts.append(Grade.Part(kind: .carried, words: words, hundredths: amount))
+      pieces[other].grade.parts.append(Grade.Part(kind: .carried, words: words, hundredths: -amount))
+    }
+    guard pieces[index].points < 0 else { return }
+    pieces[index].grade.parts.append(
+      Grade.Part(kind: .floor, words: "never below 0", hundredths: -pieces[index].points))
+  }
+}

@@ -1,0 +1,129 @@
+import Foundation
+import GradebookDatabase
+import Localization
+import Settings
+
+/// Computes the grades of each student from their records, and from what holds for the whole class.
+struct StudentGrader {
+  /// One student's records, the oldest first.
+  struct OwnRecords {
+    var submissions: [Submission] = []
+    var extensions: [Extension] = []
+    var adjustments: [Adjustment] = []
+    var overrides: [Override] = []
+    /// The held files that are, or are likely to be, this student's.
+    var holds: [Hold] = []
+  }
+
+  /// One part of an assignment, as it is for the whole class.
+  private struct ClassPart {
+    let deadline: Deadline
+    let week: CourseWeek
+    let weekRules: WeekRules
+    /// Whether `lab grade` has read any file for it.
+    let isGraded: Bool
+    /// Whether a held file may be any student's.
+    let hasUnmatchedFile: Bool
+  }
+
+  private let records: ClassRecords
+  private let schedule: Schedule
+  private let now: Date
+  /// For each assignment of the schedule.
+  private let parts: [[ClassPart]]
+
+  init(_ records: ClassRecords, schedule: Schedule, now: Date) {
+    self.records = records
+    self.schedule = schedule
+    self.now = now
+    // Another assignment's files do not show that this one's were downloaded.
+    let read = Set(
+      records.submissions.map(\.scope) + records.holds.filter { $0.kind != .assignment }.map(\.scope))
+    let unmatched = Set(records.holds.filter(\.mayBeAnyones).map(\.scope))
+    parts = schedule.assignments.map { assignment in
+      assignment.parts.compactMap { part in
+        schedule.course.first { $0.week == part.week }.map { week in
+          ClassPart(
+            deadline: Deadline(part, of: assignment, in: schedule), week: week,
+            weekRules: schedule.settings.rules(of: week.week),
+            isGraded: read.contains { $0.applies(to: part) },
+            hasUnmatchedFile: unmatched.contains { $0.applies(to: part) })
+        }
+      }
+    }
+  }
+
+  /// The grades of all parts, in the order of the assignments.
+  func grades(from own: OwnRecords) -> [PartGrade] {
+    var pieces = zip(parts.joined(), earnedGrades(from: own).joined()).map { part, piece in
+      finished(piece, part, own)
+    }
+    ManualChanges(overrides: own.overrides, adjustments: own.adjustments).apply(to: &pieces)
+    return pieces
+  }
+
+  /// Grades without extensions, then again with one more each time. An assignment keeps its free days, and its submission if
+  /// that gives more, from one round to the next. So an extension cannot lower any grade.
+  private func earnedGrades(from own: OwnRecords) -> [[PartGrade]] {
+    let standing = schedule.assignments.map { schedule.standingExtensions(of: $0, among: own.extensions) }
+    var grades: [[PartGrade]] = parts.map { _ in [] }
+    var freeDays = schedule.settings.freeDays
+    for round in [-1] + Set(standing.joined().map(\.offset)).sorted() {
+      for (index, assignment) in schedule.assignments.enumerated() {
+        let former = grades[index]
+        let isExtended = standing[index].contains { $0.offset == round }
+        guard round < 0 || isExtended || freeDays > 0 else { continue }
+        let extended = schedule.extendedDue(
+          of: assignment, by: standing[index].filter { $0.offset <= round }.map(\.element))
+        freeDays += former.map(\.grade.freeDaysSpent).max() ?? 0
+        grades[index] = parts[index].enumerated().map { offset, part in
+          grade(
+            part, of: assignment, extended: extended, freeDays: freeDays,
+            former: former.isEmpty ? nil : former[offset].grade.submission, own)
+        }
+        freeDays -= grades[index].map(\.grade.freeDaysSpent).max() ?? 0
+      }
+    }
+    return grades
+  }
+
+  private func grade(
+    _ part: ClassPart, of assignment: GradeItem, extended: (date: Date, cause: Extension)?, freeDays: Int,
+    former: Submission?, _ own: OwnRecords
+  ) -> PartGrade {
+    let stages = part.deadline.part
+    let timeZone = schedule.settings.timeZone
+    let overrides = own.overrides.filter { $0.scope.applies(to: stages) }
+    let isExcused = overrides.last(where: \.kind.decidesGrade)?.kind == .excused
+    let submissions = isExcused ? [] : own.submissions.filter { $0.scope.applies(to: stages) }
+    var deadline = part.deadline
+    deadline.consider(submissions)
+    if let extended { deadline.move(to: extended.date) }
+    var piece = DeadlineGrader(
+      records: records, settings: schedule.settings, week: part.week, weekRules: part.weekRules,
+      deadline: deadline, freeDays: min(freeDays, deadline.rules.maxFreeDays ?? .max),
+      submissions: submissions, accepted: overrides.acceptedDigests
+    )
+    .grade(of: assignment.name, choice: overrides.last(where: \.kind.isChoice), former: former)
+    if let (date, cause) = extended {
+      piece.grade.notes.insert(
+        "due \(TimeWords.text(date, in: timeZone)) for this student, by \(cause.who): \(cause.reason)", at: 0)
+    }
+    return piece
+  }
+
+  /// Adds what depends on the time and on held files.
+  private func finished(_ earned: PartGrade, _ part: ClassPart, _ own: OwnRecords) -> PartGrade {
+    var piece = earned
+    piece.grade.isClosed = piece.grade.lastMoment.map { $0 < now } ?? false
+    piece.grade.isClassGraded = part.isGraded
+    if own.holds.contains(where: { $0.scope.applies(to: piece.part) }) {
+      piece.grade.doubts.insert(.file)
+    } else if part.hasUnmatchedFile, !own.submissions.contains(where: { $0.scope.applies(to: piece.part) }) {
+      piece.grade.doubts.insert(.unmatchedFile)
+    }
+    if !piece.versionDoubts.isEmpty { piece.grade.doubts.insert(.toolchain) }
+    if !piece.grade.doubts.isEmpty { piece.grade.state = .held }
+    return piece
+  }
+}

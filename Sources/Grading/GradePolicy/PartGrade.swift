@@ -1,0 +1,122 @@
+import Foundation
+import GradebookDatabase
+import Localization
+import Settings
+
+/// What a student has in the stages of one week that are due together. Weeks and assignments are sums of these.
+public struct PartGrade: Sendable, Equatable {
+  /// The stages.
+  public let part: GradeItem.Part
+  /// The class's due date.
+  public let classDue: Date?
+  /// The points for these stages alone.
+  public var grade: Grade
+  /// The results that the stages count from.
+  public var results: [ClassRecords.Result] = []
+  /// The submissions that came after the hard stop.
+  public var excluded: [Submission] = []
+  /// The last submission, if an earlier one counts because it gives at least as many points.
+  public var weakerLater: Submission?
+  /// A submission that would give more points than the one that counts.
+  public var better: Submission?
+  /// Whether a submission that is not graded yet counts instead if it gives more points.
+  public var mayRise: Bool = false
+  /// Whether the instructor set the grade or excused the student, so that nothing else changes it.
+  public var isFixed: Bool = false
+  /// The submissions that may count, and whose failure may be due to the grader's toolchain.
+  public var versionDoubts: [VersionDoubt] = []
+
+  var points: Int { grade.sum { _ in true } }
+
+  /// Whether its stages earned all that they can, before lateness.
+  var hasFullPoints: Bool {
+    grade.sum { $0 == .stage || $0 == .bonus } >= 100 * (part.maxPoints + part.maxBonusPoints)
+  }
+
+  /// Its stages in a sentence: "1D, 1E".
+  public var stageNames: String { part.stages.isEmpty ? part.week : part.stages.joined(separator: ", ") }
+}
+
+extension Grade {
+  /// The sum of some parts, in the order of their due dates.
+  public init(name: String, combining pieces: [PartGrade]) {
+    let counted = pieces.filter { $0.grade.state != .excused }
+    let grades = counted.map(\.grade)
+    let maxPoints = pieces.reduce(0) { $0 + $1.part.maxPoints }
+    self = grades.last ?? Grade(name: name, state: .excused, maxPoints: maxPoints)
+    self.name = name
+    self.maxPoints = maxPoints
+    guard pieces.count > 1 else {
+      notes = pieces.first?.grade.notes ?? []
+      return
+    }
+    if let other = grades.first(where: { $0.state == .held }) ?? grades.first(where: \.isPending)
+      ?? grades.first(where: { $0.state == .graded })
+    {
+      state = other.state
+    }
+    if let last = grades.last(where: { $0.submission != nil }) {
+      (submission, result) = (last.submission, last.result)
+    }
+    stages = grades.flatMap(\.stages).sorted { $0.id < $1.id }
+    parts = Self.parts(of: counted)
+    notes = Self.notes(of: pieces)
+    doubts = Set(grades.flatMap(\.doubts))
+    untimed = grades.flatMap(\.untimed).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+    isClassGraded = grades.allSatisfy(\.isClassGraded)
+    // The parts of one assignment share their free days.
+    freeDaysSpent = Dictionary(grades.map { ($0.name, $0.freeDaysSpent) }, uniquingKeysWith: max).values
+      .reduce(0, +)
+    scale(from: counted.reduce(0) { $0 + $1.part.maxPoints })
+  }
+
+  /// Makes up for the stages that are excused.
+  private mutating func scale(from countedPoints: Int) {
+    guard countedPoints < maxPoints else { return }
+    guard countedPoints > 0 else {
+      (state, parts, stages) = (.excused, [], [])
+      return
+    }
+    let sum = sum { _ in true }
+    parts.append(
+      Part(
+        kind: .excused,
+        words: "scaled from \(countedPoints) to \(maxPoints) points, because some stages are excused",
+        hundredths: (2 * sum * maxPoints + countedPoints) / (2 * countedPoints) - sum))
+  }
+
+  private static func parts(of pieces: [PartGrade]) -> [Part] {
+    let all = pieces.flatMap { piece in
+      piece.grade.parts.map { part in
+        var part = part
+        if part.kind == .late { part.words = "for \(piece.stageNames): \(part.words)" }
+        return part
+      }
+    }
+    var merged: [Part] = []
+    for part in all where [.carried, .set, .floor].contains(part.kind) {
+      if let index = merged.firstIndex(where: { $0.kind == part.kind && $0.words == part.words }) {
+        merged[index].hundredths += part.hundredths
+      } else {
+        merged.append(part)
+      }
+    }
+    return all.filter { $0.kind == .stage || $0.kind == .bonus }.sorted {
+      $0.words.english < $1.words.english
+    }
+      + all.filter { $0.kind == .late } + all.filter { $0.kind == .adjustment }
+      + merged.filter { $0.kind != .carried || $0.hundredths != 0 }
+  }
+
+  /// Each note says which stages it is about, unless all parts of one assignment have it.
+  private static func notes(of pieces: [PartGrade]) -> [Text] {
+    let isOneAssignment = pieces.allSatisfy { $0.grade.name == pieces[0].grade.name }
+    let shared = pieces[0].grade.notes.filter { note in
+      isOneAssignment && pieces.allSatisfy { $0.grade.notes.contains(note) }
+    }
+    return shared
+      + pieces.flatMap { piece in
+        piece.grade.notes.filter { !shared.contains($0) }.map { "for \(piece.stageNames): \($0)" }
+      }
+  }
+}

@@ -1,0 +1,143 @@
+import Foundation
+import GRDB
+import Localization
+import SQLiteSupport
+import SharedRecords
+
+/// All that the points of a class are computed from, read in one step.
+public struct ClassRecords: Sendable {
+  /// Files of one week; whoever handed them in has their points.
+  public struct Work: Sendable, Hashable {
+    public var week: String
+    public var digest: String
+
+    public init(week: String, digest: String) {
+      self.week = week
+      self.digest = digest
+    }
+  }
+
+  /// What the attempt that counts came to.
+  public struct Result: Sendable, Equatable {
+    public var identity: String
+    public var outcome: String
+    public var message: Text?
+    public var stages: [StageOutline]
+    public var pointsByStage: [String: Int]
+    public var remarks: [String]
+    public var isSandboxed: Bool
+    /// The ids of the stages that the attempt was limited to.
+    public var onlyStages: [String]?
+    /// Set if the outcome may depend on the version of the compiler or interpreter.
+    public var toolchainFailure: ToolchainFailure?
+
+    package init(
+      identity: String, outcome: String, message: Text?, stages: [StageOutline],
+      pointsByStage: [String: Int], remarks: [String], isSandboxed: Bool, onlyStages: [String]? = nil
+    ) {
+      self.onlyStages = onlyStages
+      self.identity = identity
+      self.outcome = outcome
+      self.message = message
+      self.stages = stages
+      self.pointsByStage = pointsByStage
+      self.remarks = remarks
+      self.isSandboxed = isSandboxed
+    }
+  }
+
+  public var students: [Student] = []
+  /// In the order in which they were received.
+  public var submissions: [Submission] = []
+  /// The newest first. A stage counts from the first that has it.
+  public var results: [Work: [Result]] = [:]
+  /// What was tried and ended with an error in lab. It matters only for a stage without a result.
+  public var labErrors: Set<Work> = []
+  public var extensions: [Extension] = []
+  public var adjustments: [Adjustment] = []
+  public var overrides: [Override] = []
+  /// The files that wait for a decision.
+  public var holds: [Hold] = []
+  /// The stages for which a submission's code was provided, by its digest.
+  public var catchUpStages: [String: Set<String>] = [:]
+  /// The versions of the compiler or interpreter that students packed some files with, by their digest.
+  public var sourceVersions: [String: [String]] = [:]
+
+  public init() {}
+}
+
+extension Gradebook {
+  /// Reads what the points of the class are computed from.
+  ///
+  /// - Parameter rejudgings: Those to treat as applied, to see what they would change.
+  public func classRecords(assuming rejudgings: [Rejudging] = []) throws -> ClassRecords {
+    var records = ClassRecords()
+    records.students = try students()
+    records.extensions = try extensions()
+    records.adjustments = try adjustments()
+    records.overrides = try overrides()
+    records.holds = try holds()
+    try read { database in
+      let sql = "SELECT * FROM correctedSubmission ORDER BY receivedMilliseconds, id"
+      records.submissions = try Row.fetchAll(database, sql: sql).map(Submission.init)
+      records.catchUpStages = try CatchUpMarker.all(in: database)
+      for row in try Row.fetchAll(database, sql: "SELECT digest, version FROM sourceVersion") {
+        records.sourceVersions[row[0], default: []].append(row[1])
+      }
+      records.results = try results(
+        "SELECT id FROM countingAttempt \(CountingAttempt.newestFirst)", [], in: database)
+      for rejudging in rejudgings {
+        let newer = try results(
+          """
+          SELECT MAX(attempt.id) FROM attempt JOIN attemptEnd ON attemptEnd.attempt = attempt.id
+          WHERE rejudging = ? AND outcome <> 'labError' GROUP BY digest, onlyStages ORDER BY 1 DESC
+          """, [rejudging.id], in: database)
+        records.results.merge(newer) { $1 + $0 }
+      }
+      let ended = try Row.fetchAll(
+        database,
+        sql:
+          "SELECT DISTINCT week, digest FROM attempt JOIN attemptEnd ON attempt = id WHERE outcome = 'labError'"
+      )
+      records.labErrors = Set(ended.map { ClassRecords.Work(week: $0[0], digest: $0[1]) })
+    }
+    return records
+  }
+
+  private func results(
+    _ attempts: String, _ arguments: StatementArguments, in database: Database
+  ) throws -> [ClassRecords.Work: [ClassRecords.Result]] {
+    var points: [Int64: [String: Int]] = [:]
+    let sums = try Row.fetchCursor(
+      database,
+      sql: """
+        SELECT attempt, stage, SUM(points) FROM score JOIN scenario ON scenario.id = score.scenario
+        WHERE attempt IN (\(attempts)) GROUP BY attempt, stage
+        """, arguments: arguments)
+    while let row = try sums.next() { points[row[0], default: [:]][row[1]] = row[2] }
+    var outlines: [Int64: [StageOutline]] = [:]
+    for row in try Row.fetchAll(database, sql: "SELECT id, text FROM document WHERE kind = 'stages'") {
+      outlines[row[0]] = try decoded([StageOutline].self, row[1])
+    }
+    let rows = try Row.fetchAll(
+      database,
+      sql: """
+        SELECT id, identity, week, digest, outcome, message, messageTemplate, stages, remarks, isSandboxed, onlyStages,
+          toolchainFailure
+        FROM attempt JOIN attemptEnd ON attempt = id WHERE id IN (\(attempts))
+        """, arguments: arguments)
+    var results: [ClassRecords.Work: [ClassRecords.Result]] = [:]
+    let byID = Dictionary(rows.map { ($0["id"] as Int64, $0) }) { $1 }
+    for row in try Int64.fetchAll(database, sql: attempts, arguments: arguments).compactMap({ byID[$0] }) {
+      var result = ClassRecords.Result(
+        identity: row["identity"], outcome: row["outcome"], message: row.storedMessage,
+        stages: outlines[row["stages"]] ?? [],
+        pointsByStage: points[row["id"]] ?? [:],
+        remarks: row["remarks"] == "[]" ? [] : try decoded([String].self, row["remarks"]),
+        isSandboxed: row["isSandboxed"], onlyStages: Scope.stages(in: row["onlyStages"]))
+      result.toolchainFailure = row.toolchainFailure
+      results[ClassRecords.Work(week: row["week"], digest: row["digest"]), default: []].append(result)
+    }
+    return results
+  }
+}

@@ -1,0 +1,127 @@
+import Curriculum
+import Decisions
+import Exports
+import Foundation
+import GradePolicy
+import GradebookDatabase
+import Intake
+import Languages
+import Platform
+import Runner
+import Settings
+import SharedRecords
+import TerminalOutput
+
+extension GradingRun {
+  /// Grades the submissions with these digests, here or on the cluster, and prints each as it ends.
+  func grade(_ digests: [String], _ intake: IntakeReport, _ terms: GradingTerms) throws {
+    let progress = ProgressLine()
+    defer { progress.erase() }
+    let submissions = Dictionary(grouping: intake.received, by: \.digest)
+    let rejudgings = try open.gradebook.openRejudgings().filter { $0.id == terms.rejudging }
+    var troubles = 0
+    func report(_ endings: [SlurmGrader.Ending]) throws {
+      progress.erase()
+      let rows = options.printsJSON ? [] : try open.grades(of: item, assuming: rejudgings).rows
+      let grades = Dictionary(
+        rows.map { row in
+          (
+            row.student.id,
+            Grade(
+              name: item.name, combining: row.pieces(of: item).filter { $0.part.week == terms.suite.week })
+          )
+        }
+      ) { $1 }
+      for (digest, trouble) in endings {
+        let attempt = try terms.result(at: digest, in: open.gradebook)
+        if let results = options.results, trouble == nil, let identity = attempt?.identity {
+          try open.gradebook.attemptFile(identity)?.write(into: URL(fileURLWithPath: results))
+        }
+        if trouble != nil { troubles += 1 }
+        for student in options.printsJSON ? [] : submissions[digest]?.map(\.student) ?? [] {
+          Screen.say(verbatim: GradedLine(student, attempt, trouble, grade: grades[student]).text)
+        }
+      }
+    }
+
+    if options.recordsPartialResults {
+      for digest in digests { try PartialResult.record(at: digest, terms: terms, in: open.gradebook) }
+      try report(digests.map { ($0, nil) })
+    } else if let slurm = options.slurm {
+      try gradeOnSlurm(digests, terms, slurm, progress, ended: report)
+    } else {
+      try gradeHere(digests, terms, progress, ended: report)
+    }
+    guard troubles == 0 else {
+      progress.erase()
+      Screen.complain(
+        "\(troubles.counted("submission")) could not be graded because of errors in lab. Run the "
+          + "same command again to retry")
+      throw Failure.errorsInLab
+    }
+  }
+
+  /// Ends the Slurm jobs of the item's weeks.
+  package func cancelJobs() throws {
+    let count = try suites.reduce(0) { $0 + (try SlurmGrader.cancel(in: sharedFolder(of: $1.week))) }
+    Screen.say(
+      "\(count.counted("task")) cancelled. Results that have arrived are merged when you grade with --on slurm again."
+    )
+  }
+
+  private func gradeHere(
+    _ digests: [String], _ terms: GradingTerms, _ progress: ProgressLine,
+    ended: ([SlurmGrader.Ending]) throws -> Void
+  ) throws {
+    let arguments = ["--gradebook", open.gradebook.file, "--terms", try terms.parameters.json()]
+    try runWorkers(
+      digests.map { ($0, $0) }, of: terms.suite, title: "grading", progress,
+      timeout: { GradingLimits(seeds: terms.seeds, language: $0).submissionWallTime },
+      arguments: { ["grade-one", $0] + arguments }, ended: { try ended([($0, $1)]) })
+  }
+
+  private func gradeOnSlurm(
+    _ digests: [String], _ terms: GradingTerms, _ slurm: SlurmOptions, _ progress: ProgressLine,
+    ended: ([SlurmGrader.Ending]) throws -> Void
+  ) throws {
+    var grader = try SlurmGrader(
+      in: sharedFolder(of: terms.suite.week), book: open.gradebook, terms: terms)
+    let folder = (options.sharedFolder.map { " --shared \($0.asShellWord)" } ?? "") + open.option
+    onInterrupt(
+      progress,
+      say: "The jobs keep running. Run the same command to attach again, or end them: "
+        + "lab grade --on slurm --cancel \(item.scope.option)\(folder)")
+    do {
+      try grader.run(
+        digests, privateScenarios: open.privateScenarios().text, options: slurm,
+        progress: progress,
+        install: host.install, ended: ended)
+    } catch is SlurmGrader.Cancelled {
+      progress.erase()
+      Screen.note("the jobs were cancelled; run the same command again to continue")
+      throw Failure.cancelled
+    }
+  }
+
+  private func sharedFolder(of week: String) throws -> SharedFolder {
+    let parent =
+      options.sharedFolder.map { URL(fileURLWithPath: $0) }
+      ?? URL(fileURLWithPath: open.gradebook.file).deletingLastPathComponent()
+    let url = parent.standardizedFileURL.appendingPathComponent("slurm-\(week)")
+    guard !url.path.contains(where: { "\"\\%".contains($0) || $0.isNewline }) else {
+      throw UsageError(
+        "Slurm cannot use a path with a quote, a backslash, % or a line break. Name another folder with --shared"
+      )
+    }
+    return SharedFolder(url, week: week)
+  }
+
+  /// From now on, Ctrl-C ends `lab` with the exit code for work that can be resumed.
+  func onInterrupt(_ progress: ProgressLine, say line: String) {
+    Interrupt.catchAll(leavingWith: host.resumableExitCode)
+    Interrupt.beforeEnding {
+      progress.erase()
+      Screen.note(Text(verbatim: "\n" + line))
+    }
+  }
+}

@@ -1,0 +1,131 @@
+import Curriculum
+import Decisions
+import Exports
+import Foundation
+import GradebookDatabase
+import Intake
+import Languages
+import Platform
+import Settings
+import SharedRecords
+import TerminalOutput
+
+/// The workflow of `lab grade`, for a week or an assignment.
+package struct GradingRun {
+  /// Why a run ended without doing all of its work. The instructor has been told.
+  package enum Failure: Error {
+    case nothingToGrade, errorsInLab, cancelled
+  }
+
+  /// The files of one week, and the terms that they are graded under.
+  struct Batch {
+    var terms: GradingTerms
+    let intake: IntakeReport
+  }
+
+  let open: OpenGradebook
+  let item: GradeItem
+  let suites: [Suite]
+  let options: GradingOptions
+  let host: GradingHost
+
+  package init(_ item: GradeItem, in open: OpenGradebook, options: GradingOptions, host: GradingHost) throws {
+    self.open = open
+    self.item = item
+    suites = try open.suites(of: item)
+    self.options = options
+    self.host = host
+  }
+
+  /// Takes the files in and grades them.
+  ///
+  /// - Returns: The command to run next; nil if there is nothing to look at.
+  package func grade() throws -> String? {
+    for suite in suites where !open.schedule.course.contains(where: { $0.week == suite.week }) {
+      Screen.warn(
+        "\(suite.week) counts in no total, and is exported only with --week, until \(SettingsFile.name) lists it under \"weeks:\""
+      )
+    }
+    let terms = try terms()
+    for terms in terms where !options.recordsPartialResults {
+      // The reference solution in any language will do.
+      let installed = open.settings.settings.languages(of: terms.suite).first { (try? $0.tools()) != nil }
+      try host.checkPrivateScenarios(installed.map(terms.suite.written(in:)) ?? terms.suite)
+    }
+    var batches = try takeIn(terms)
+    var (failure, count): ((any Error)?, Int) = (nil, 0)
+    for index in batches.indices {
+      let week = batches[index].terms.suite.week
+      batches[index].terms.rejudging = try options.rejudge.map {
+        try open.gradebook.rejudge(week: week, reason: $0).id
+      }
+      var seen: Set<String> = []
+      let digests = batches[index].intake.received.map(\.digest).filter {
+        seen.insert($0).inserted && options.isInShard($0)
+      }
+      guard !digests.isEmpty, failure == nil || failure as? Failure == .errorsInLab else { continue }
+      count += digests.count
+      if batches.count > 1 {
+        Screen.note(
+          "\n\(item.name), \(week): \(batches[index].terms.stages.map(\.id).joined(separator: ", "))")
+      }
+      do { try grade(digests, batches[index].intake, batches[index].terms) } catch { failure = error }
+    }
+    if count == 0, batches.contains(where: { !$0.intake.received.isEmpty }) {
+      Screen.note("this shard has nothing to grade")
+    }
+    // What could not be graded for an error in lab is in it, too.
+    if options.printsJSON { try printDocument(of: batches) }
+    try warnOfUndeclaredCatchUp()
+    // Before what is held, so that a long report does not push that off the screen.
+    try open.reportChanges(on: options.printsJSON ? .error : .output)
+    try sayHeld()
+    if let failure { throw failure }
+    try requireSubmissions(in: batches)
+    guard !options.printsJSON, count > 0 else { return nil }
+    return "lab gradebook" + (options.rejudge == nil ? "" : " rejudging \(item.scope.option)") + open.option
+  }
+
+  private func warnOfUndeclaredCatchUp() throws {
+    // A marker in any submission shows that the class has received catch-up code.
+    guard try !open.gradebook.classRecords().catchUpStages.isEmpty else { return }
+    try ProvidedCode(of: suites, in: open.gradebook)
+      .warnOfUndeclaredUses(in: open.grades(of: item), item: item, from: open.gradebook)
+  }
+
+  private func printDocument(of batches: [Batch]) throws {
+    var document = GradingDocument(week: item.scope.week, assignment: item.kind == .week ? nil : item.name)
+    for batch in batches {
+      let week = batch.terms.suite.week
+      let graded = try batch.intake.received.map {
+        ($0, try batch.terms.result(at: $0.digest, in: open.gradebook))
+      }
+      // A refusal is the same under all terms.
+      let refused = try batch.intake.refused.map {
+        ($0, try open.gradebook.attempts(at: $0.digest, week: week).last)
+      }
+      for (submission, attempt) in (graded + refused).sorted(by: { $0.0.student < $1.0.student })
+      where options.isInShard(submission.digest) {
+        document.add(student: submission.student, digest: submission.digest, week: week, attempt)
+      }
+    }
+    try Screen.write(document.json(), to: .output)
+  }
+
+  func workers(for count: Int) -> Int {
+    min(options.jobs ?? max(1, ProcessInfo.processInfo.activeProcessorCount), count)
+  }
+
+  /// Throws unless submissions can run in a sandbox on this machine.
+  package static func requireSandbox() throws {
+    do { _ = try SandboxProbe.check() } catch let error as SandboxError {
+      throw UsageError(
+        """
+        \(error).
+        Without a sandbox, students' code would run with all of your permissions on this machine.
+        \(SandboxRemedy.advice(for: error))
+        To grade anyway, use --unsandboxed. Every result is then marked as unsandboxed.
+        """)
+    }
+  }
+}

@@ -1,0 +1,27 @@
+import GradebookDatabase
+
+/// What became of a class's files on their way into the gradebook.
+public struct IntakeReport: Sendable {
+  /// What became of one file.
+  public struct Row: Sendable {
+    /// The path as the instructor would type it.
+    public let path: String
+    /// The ids of its owners; none if they are not known.
+    public let students: [String]
+    /// What identified them.
+    public let basis: String?
+    /// The time that the gradebook has for it.
+    public let time: ReceivedTime?
+    /// Why it is not graded; nil if it is.
+    public let problem: String?
+  }
+
+  /// One row per file, sorted by path.
+  public internal(set) var rows: [Row] = []
+  /// The submissions that can be graded.
+  public internal(set) var received: [Submission] = []
+  /// Those that are refused. They have an attempt on record all the same.
+  public internal(set) var refused: [Submission] = []
+  /// What else the instructor should know, a line each.
+  public internal(set) var remarks: [String] = []
+}

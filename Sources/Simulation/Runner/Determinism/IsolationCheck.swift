@@ -1,0 +1,161 @@
+import Dispatch
+import Foundation
+import Localization
+
+/// Runs one seed in other ways than the suite did, and says what differs and why.
+///
+/// The same seed must give the same trace in one process and in several, in a fresh process and in a used one. Where
+/// it does not, a node reads a clock or the system's random source, or shares state with another node or with an
+/// earlier run. The order of sets and dictionaries is told apart from these: it differs between processes for a
+/// correct node as well, and costs no points.
+public struct IsolationCheck: Sendable {
+  /// What a check found.
+  public enum Finding: Sendable, Equatable {
+    /// Two runs of one seed differ through the node's own fault.
+    case nonDeterministic(Text, parting: TraceDivergence?)
+    /// Two runs differ by the order in which a set or dictionary is gone through.
+    case hashOrder(Text)
+  }
+
+  private let runner: SuiteRunner
+
+  /// `runner` has the program, and says whether the ordinary runs were together or apart.
+  public init(_ runner: SuiteRunner) { self.runner = runner }
+
+  private enum Way {
+    case together, apart
+    /// Apart, with random hashing.
+    case scattered
+  }
+
+  private func run(_ scenario: Scenario, _ seed: UInt64, _ way: Way, recording: Recording = .nothing)
+    -> SuiteRunner.SeedResult
+  {
+    let runner = runner.running(apart: way != .together && !scenario.isSelfChecked)
+    let pool = runner.makePool(usesRandomHashing: way == .scattered)
+    return runner.runSeed(scenario, seed, pool, recording: recording)
+  }
+
+  /// Checks a seed that passed, with the digest that its trace had then. Nil if all is well.
+  public func finding(for scenario: Scenario, seed: UInt64, digest: UInt64) -> Finding? {
+    let others = Results(2)
+    // What the suite ran together is run apart, and the other way round.
+    let other: Way = runner.isApart ? .together : .apart
+    DispatchQueue.concurrentPerform(iterations: 2) { number in
+      others[number] = run(scenario, seed, number == 0 ? other : .scattered)
+    }
+    guard let way = others[0], let scattered = others[1] else { return nil }
+    // An error in lab is no evidence against anyone.
+    guard way.outcome != .labError, scattered.outcome != .labError else { return nil }
+    if way.digest == digest && scattered.digest == digest { return nil }
+    return cause(scenario, seed, digest)
+  }
+
+  /// Checks that a seed that failed fails again in the same way. Nil if it does.
+  public func findingOfRepetition(of scenario: Scenario, seed: UInt64, digest: UInt64) -> Finding? {
+    let way: Way = runner.isApart ? .apart : .together
+    let again = run(scenario, seed, way)
+    if again.digest == digest || again.outcome == .labError { return nil }
+    return cause(scenario, seed, digest)
+  }
+
+  // MARK: Causes
+
+  /// Finds out why runs of one seed differ, by running it again in each way.
+  private func cause(_ scenario: Scenario, _ seed: UInt64, _ digest: UInt64) -> Finding? {
+    let ordinary: Way = runner.isApart ? .apart : .together
+    let once = run(scenario, seed, ordinary, recording: .trace)
+    let twice = run(scenario, seed, ordinary, recording: .trace)
+    if once.digest != twice.digest {
+      let parting = parting(once, "first", twice, "second", of: scenario)
+      return finding(
+        """
+        Two runs of this seed differ, although their inputs are the same. Does a node read the system's clock or \
+        random numbers? Use the context's instead.
+        """, parting, once, twice)
+    }
+    let apart = ordinary == .apart ? once : run(scenario, seed, .apart, recording: .trace)
+    // A set of two has few orders: one run may well hit the same one.
+    let scattered = (0..<4).lazy.map { _ in run(scenario, seed, .scattered, recording: .trace) }
+      .first { $0.digest != apart.digest }
+    let together = ordinary == .together ? once : run(scenario, seed, .together, recording: .trace)
+    if scattered == nil, together.digest != apart.digest {
+      let parting = parting(together, "one process", apart, "process per node", of: scenario)
+      return finding(
+        """
+        The nodes share state: they behave differently in one process than in a process each. Keep all of a node's \
+        state in its own fields, without globals, locks or shared classes.
+        """, parting, together, apart)
+    }
+    if once.digest != digest { return remembering(scenario, seed, once, ordinary) }
+    guard let scattered else { return nil }
+    let place = [runner.firstOrderDependence(in: scenario, seed: seed)].compactMap(\.self)
+    let difference = words(parting(apart, "one order", scattered, "another", of: scenario), apart, scattered)
+    let collection = runner.runtime.terms.unorderedCollection
+    return .hashOrder(
+      """
+      A node's behaviour depends on the order of \(collection), which differs in every process. Sort it before \
+      you iterate. The order alone costs no points.
+      \((place + [difference]).joined(by: "\n"))
+      """)
+  }
+
+  /// A fresh process repeats itself, a used one did something else: the program remembers an earlier run.
+  private func remembering(
+    _ scenario: Scenario, _ seed: UInt64, _ fresh: SuiteRunner.SeedResult, _ way: Way
+  ) -> Finding {
+    let runner = runner.running(apart: way != .together)
+    let pool = runner.makePool()
+    var used = fresh
+    for number in 1...3 where used.digest == fresh.digest {
+      _ = runner.runSeed(scenario, SuiteRunner.seed(number, base: ~seed), pool)
+      used = runner.runSeed(scenario, seed, pool, recording: .trace)
+    }
+    let introduction: Text =
+      """
+      The program remembers earlier runs: this seed does something else in a process that has run other seeds. \
+      Keep all that a node knows in its fields, without globals.
+      """
+    guard used.digest != fresh.digest else { return .nonDeterministic(introduction, parting: nil) }
+    return finding(introduction, parting(fresh, "fresh", used, "used", of: scenario), fresh, used)
+  }
+
+  private func finding(
+    _ introduction: Text, _ parting: TraceDivergence?, _ first: SuiteRunner.SeedResult,
+    _ second: SuiteRunner.SeedResult
+  ) -> Finding {
+    var parting = parting
+    parting?.introduction = introduction
+    return .nonDeterministic(
+      [introduction, words(parting, first, second)].joined(by: "\n"), parting: parting)
+  }
+
+  private func parting(
+    _ first: SuiteRunner.SeedResult, _ firstName: Text, _ second: SuiteRunner.SeedResult,
+    _ secondName: Text, of scenario: Scenario
+  ) -> TraceDivergence? {
+    try? TraceDivergence(
+      between: first.trace, named: firstName, and: second.trace, named: secondName, of: scenario)
+  }
+
+  private func words(
+    _ parting: TraceDivergence?, _ first: SuiteRunner.SeedResult, _ second: SuiteRunner.SeedResult
+  ) -> Text {
+    parting?.text
+      ?? "Their traces are the same, but their results differ: \(end(first)); \(end(second))"
+  }
+
+  private func end(_ result: SuiteRunner.SeedResult) -> Text { result.message ?? result.outcome.words }
+
+  /// Results of runs at once, each written by one of them.
+  private final class Results: @unchecked Sendable {
+    // Every access holds the lock.
+    private let lock = NSLock()
+    private var results: [SuiteRunner.SeedResult?]
+    init(_ count: Int) { results = Array(repeating: nil, count: count) }
+    subscript(number: Int) -> SuiteRunner.SeedResult? {
+      get { lock.withLock { results[number] } }
+      set { lock.withLock { results[number] = newValue } }
+    }
+  }
+}

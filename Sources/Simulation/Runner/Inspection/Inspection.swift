@@ -1,0 +1,113 @@
+import LabKit
+import Platform
+
+/// What a replay shows beyond its trace: each handler's prints, its changes, and where its effects came from.
+public struct Inspection: Sendable, Codable {
+  /// A line of a node's state or disk that is new or changed, or that is gone if it has no text.
+  public struct Update: Sendable, Hashable, Codable {
+    /// Such as `log.entries[2]`.
+    public let path: String
+    /// The value in one line.
+    public let text: String?
+  }
+
+  /// One effect of a handler.
+  public struct Effect: Sendable, Hashable, Codable {
+    /// The node that a message is for; 0 for other effects.
+    public let receiver: Int
+    /// All that a message carries.
+    public let contents: String
+    /// What a persist changes on the disk.
+    public let disk: [Update]
+    /// The student's lines that led to it, innermost first, such as "Raft/Raft.swift:31".
+    public fileprivate(set) var callers: [String] = []
+    fileprivate let addresses: [UInt64]
+  }
+
+  /// One call of a handler of the student's.
+  public struct Handler: Sendable, Codable {
+    /// The node, counted from 1.
+    public let node: Int
+    /// Which of that node's handlers it is, counted from 1.
+    public let number: Int
+    /// The processor time that it took.
+    public let microseconds: Int
+    /// The lines that it printed.
+    public let prints: [String]
+    /// What changed in the node's stored properties.
+    public let fields: [Update]
+    /// The whole disk before the handler; nil unless the node starts, or is inspected for the first time.
+    public let disk: [Update]?
+    /// In the order in which the handler asked for them.
+    public fileprivate(set) var effects: [Effect]
+    /// Likely mistakes that did not stop the handler, such as reading a causal context as the wrong type; nil if there are none.
+    public internal(set) var warnings: [Text]?
+  }
+
+  /// The first byte of a handler's frame.
+  static let frameTag: UInt8 = 30
+
+  /// In the order in which each process ran them.
+  public var handlers: [Handler] = []
+  /// What the handler that did not return had printed.
+  public var lastPrints: [String] = []
+  /// The warnings of the handler that did not return; nil if there are none.
+  public var lastWarnings: [Text]?
+
+  /// Creates an empty inspection.
+  public init() {}
+
+  /// Turns the effects' return addresses into lines of the student's sources.
+  mutating func findCallers(in program: String, runtime: any ProgramRuntime) {
+    let addresses = Set(handlers.lazy.flatMap(\.effects).flatMap(\.addresses))
+    guard !addresses.isEmpty else { return }
+    let lines = Symbolizer.callSites(of: addresses.sorted(), in: program).mapValues { locations in
+      locations.compactMap {
+        runtime.studentPlace("\($0.path):\($0.line)")?.dropFirst(runtime.sourceFolder.count)
+      }
+    }
+    for handler in handlers.indices {
+      for effect in handlers[handler].effects.indices {
+        let callers = handlers[handler].effects[effect].addresses.flatMap { lines[$0] ?? [] }
+        handlers[handler].effects[effect].callers = callers.reduce(into: []) { unique, caller in
+          if unique.last != String(caller) { unique.append(String(caller)) }
+        }
+      }
+    }
+  }
+
+  /// Splits printed bytes into lines. Invalid UTF-8 becomes replacement characters.
+  static func lines(of bytes: some Collection<UInt8>, isTruncated: Bool) -> [String] {
+    var lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+    if lines.last?.isEmpty == true { lines.removeLast() }
+    return lines.map { String(decoding: $0, as: UTF8.self) } + (isTruncated ? ["…"] : [])
+  }
+}
+
+extension Inspection.Handler {
+  /// Reads a handler's frame.
+  init(frame: ArraySlice<UInt8>) throws {
+    var reader = WireReader(frame)
+    _ = try reader.byte()
+    (node, number, microseconds) = (try reader.integer(), try reader.integer(), try reader.integer())
+    prints = Inspection.lines(of: try reader.raw(), isTruncated: try reader.byte() != 0)
+    fields = try Self.updates(&reader)
+    disk = try reader.byte() == 0 ? nil : Self.updates(&reader)
+    effects = try (0..<reader.count()).map { _ in
+      Inspection.Effect(
+        receiver: try reader.integer(), contents: try reader.text(), disk: try Self.updates(&reader),
+        addresses: try (0..<reader.count()).map { _ in try reader.unsigned() })
+    }
+    // A program without return addresses sends its lines as text.
+    guard !reader.isAtEnd else { return }
+    for effect in effects.indices {
+      effects[effect].callers = try (0..<reader.count()).map { _ in try reader.text() }
+    }
+  }
+
+  private static func updates(_ reader: inout WireReader) throws -> [Inspection.Update] {
+    try (0..<reader.count()).map { _ in
+      Inspection.Update(path: try reader.text(), text: try reader.byte() == 0 ? nil : reader.text())
+    }
+  }
+}

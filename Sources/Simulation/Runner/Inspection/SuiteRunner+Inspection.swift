@@ -1,0 +1,47 @@
+import Localization
+
+/// Running a seed once more, to look inside the nodes.
+extension SuiteRunner {
+  /// Only the last handlers of a long run are inspected: as many as a diagram shows.
+  private static let maxInspectedHandlers: Int = 12_000
+  /// A stack sampled inside a system library may have none of the student's frames.
+  private static let maxStackSamples: Int = 4
+  /// A longer run is not drawn, so inspecting it would be wasted.
+  public static let maxDrawnHandlers: Int = 1_000_000
+
+  /// A run with its inspection added. It is returned unchanged if the inspected run ends differently.
+  public func inspected(
+    _ result: SeedResult, of scenario: Scenario, seed: UInt64, alterations: Alterations = .none
+  ) -> SeedResult {
+    guard result.calls <= Self.maxDrawnHandlers, result.outcome != .nonDeterministic else { return result }
+    // With a process per node, each process counts only its own handlers.
+    let isTogether = !isApart && !scenario.isScattered
+    // The trace of a message storm ends long before its run does.
+    let first = isTogether ? max(0, min(result.calls, result.eventsSeen) - Self.maxInspectedHandlers) : 0
+    let isHung = result.outcome == .hung
+    let attempts = scenario.isScattered ? Self.triesOfScattered : isHung ? Self.maxStackSamples : 1
+    for attempt in 1...attempts {
+      let again = inspect(scenario, seed: seed, alterations: alterations, from: first, expectsHang: isHung)
+      guard again.outcome == result.outcome else { continue }
+      if isHung, again.diagnosis == nil, attempt < attempts { continue }
+      // No two runs of a scattered scenario are alike, so the inspection fits only its own trace.
+      var result = scenario.isScattered ? again : result
+      result.inspection = again.inspection
+      if let stack = again.diagnosis { result.message = [result.message ?? "", stack].joined(by: "\n") }
+      return result
+    }
+    return result
+  }
+
+  /// Runs a seed in fresh processes that report their handlers, from the one with the number `first` on.
+  public func inspect(
+    _ scenario: Scenario, seed: UInt64, alterations: Alterations = .none, from first: Int = 0,
+    expectsHang: Bool = false, usesRandomHashing: Bool = false
+  ) -> SeedResult {
+    let pool = makePool(usesRandomHashing: usesRandomHashing)
+    pool.scrutiny = .inspection(firstHandler: first, expectsHang: expectsHang)
+    var result = runSeed(scenario, seed, pool, recording: .traceWithSources, alterations: alterations)
+    result.inspection?.findCallers(in: pool.program, runtime: runtime)
+    return result
+  }
+}

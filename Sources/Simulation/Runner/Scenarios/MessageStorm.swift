@@ -1,0 +1,57 @@
+import Checkers
+import LabKit
+
+/// Nodes that answer each other without end, or timers that ring on and on: more handlers run within a second of virtual time
+/// than correct nodes need. The engine ends such a run; here is kept where it began, for what follows is the same again and
+/// again.
+package struct MessageStorm {
+  package static let requirement: Requirement = Requirement(
+    "messages-come-to-an-end", stage: nil, kind: .endless, title: "Messages come to an end",
+    sentence:
+      """
+      Do not send again just because a reply arrived with nothing new: that loops without end. Set a \
+      timer to retry.
+      """)
+
+  /// How far a run had come.
+  struct Place {
+    var records: Int
+    var events: Int
+    var eventsSinceFault: Int
+    var recordedBytes: Int
+  }
+
+  /// Time is looked at in windows of this length. A longer one would hold a storm together with what came before it, such as
+  /// a burst of requests, and that would be shown in its place.
+  private static let windowMicroseconds = 100_000
+  /// A window with so many events may be a part of it, and they show how it goes on.
+  private static let busyEvents = 200
+
+  /// Where it shows, if it is one: in the first of the last windows that were all busy.
+  private(set) var place: Place?
+  private var windowEnd = 0
+  private var eventsInWindow = 0
+
+  /// Takes in that an event took place, the last one of `place`.
+  mutating func see(_ place: Place, at microseconds: Int) {
+    if microseconds >= windowEnd {
+      if eventsInWindow < Self.busyEvents { self.place = nil }
+      (windowEnd, eventsInWindow) = (microseconds + Self.windowMicroseconds, 0)
+    }
+    eventsInWindow += 1
+    if eventsInWindow == Self.busyEvents, self.place == nil { self.place = place }
+  }
+
+  /// - Parameter sent: How many messages of each kind were sent in the whole run.
+  static func violation(sent: [(kind: String, count: Int)]) -> Violation {
+    let most = sent.sorted { $0.count > $1.count }.prefix(2).map { "\($0.count) \($0.kind)" }
+    let messages: Text = most.isEmpty ? "no message was sent" : "\(list(verbatim: most)) were sent"
+    return Violation(
+      requirement,
+      seen:
+        """
+        Over \(AdvanceEnd.handlersOfStorm / 1_000),000 handlers ran within a second of virtual time, with \
+        no end in sight; \(messages).
+        """)
+  }
+}

@@ -1,0 +1,56 @@
+import Checkers
+
+/// What became of one scenario over its seeds.
+public struct ScenarioResult: Sendable {
+  public let scenario: Scenario
+  public var outcome: Outcome
+  public var seedsRun = 0
+  public var seedsFailed = 0
+  /// How many seeds reached the scenario's situation.
+  public var seedsReached: Int = 0
+  public var failingSeed: UInt64?
+  /// A seed in which what the scenario waits for did not come about, if it never did.
+  public var idleSeed: UInt64?
+  public var nodeCount = 0
+  public var message: Text?
+  /// What the failing seed violated, if a checker ended it.
+  public var violation: Violation?
+  /// The requirement that was broken, by the failing seed or by all seeds together.
+  public var requirement: Requirement? {
+    guard outcome == .failed else { return nil }
+    return violation?.requirement ?? (pooled == nil ? nil : scenario.pool?.requirement)
+  }
+  /// The line of the student's code that trapped in the failing seed, if it is known.
+  package var trapLocation: String?
+  public var virtualMilliseconds = 0
+  public var wallMilliseconds = 0
+  public var calls = 0
+  /// A seed that passed, with its trace's digest: the last one, whose process had run others before.
+  public var sample: (seed: UInt64, digest: UInt64)?
+  /// The worst of what was measured against a bound, where the runner keeps it.
+  public var measurements: [BoundedQuantity] = []
+  /// What the seeds exercised, where the runner keeps it.
+  public var coverage = Coverage()
+  /// The digest of the failing seed's trace.
+  public var failingDigest: UInt64 = 0
+  /// Where two runs of the failing seed part, if it is not deterministic.
+  public var parting: TraceDivergence?
+  /// What costs no points and should be known: a hint at the order of a set, or at seeds that were left out.
+  public var remark: Text?
+  /// Whether the student's code called `print`.
+  public var hasPrinted = false
+  /// The seed whose run is worth a look.
+  public var seedToShow: UInt64? { failingSeed ?? idleSeed }
+  /// The remark with the scenario that it came up in.
+  public var namedRemark: Text? { remark.map { "\(scenario.id): \($0)" } }
+
+  /// What all seeds came to together, if they were judged together.
+  public var pooled: Pool.Verdict?
+
+  public var points: Int { outcome == .passed ? scenario.points : pooled?.points ?? 0 }
+
+  public init(scenario: Scenario, outcome: Outcome) {
+    self.scenario = scenario
+    self.outcome = outcome
+  }
+}

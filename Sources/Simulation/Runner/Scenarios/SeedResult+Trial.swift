@@ -1,0 +1,18 @@
+import Checkers
+import LabKit
+
+extension SuiteRunner.SeedResult {
+  /// The result of a run, with what its trial recorded. The trial is nil if the program did not start.
+  package init(_ outcome: Outcome, _ message: Text?, _ violation: Violation?, of trial: Trial?) {
+    self.init(outcome: outcome, message: message, violation: violation)
+    guard let trial else { return }
+    (virtualMilliseconds, calls, digest) = (trial.nowMilliseconds, trial.calls, trial.digest.final)
+    (recordsSeen, eventsSeen, eventsSinceFault) = (
+      trial.recordsSeen, trial.eventsSeen, trial.eventsSinceFault
+    )
+    (trace, requestBodies, tally) = (trial.recording ?? [], trial.requestBodies, trial.tally)
+    (probeMicroseconds, subjects) = (trial.probeMicroseconds, trial.subjects)
+    (isUnconditional, hasReachedSituation) = (trial.isUnconditional, trial.hasReachedSituation)
+    if outcome != .passed { (steps, clientOperations) = (trial.steps, trial.clientOperations) }
+  }
+}

@@ -1,0 +1,76 @@
+import Localization
+
+/// Running a failure again, to see more of it.
+extension SuiteRunner {
+  /// Runs a recorded failure again: what it comes to now, and the whole trace of it.
+  public func replay(
+    _ scenario: Scenario, seed: UInt64, recorded: Outcome, alterations: Alterations = .none
+  ) -> SeedResult {
+    // The traces of a run that is not deterministic are compared.
+    var result = run(
+      scenario, seed, recording: recorded == .nonDeterministic ? .trace : .traceWithSources, alterations,
+      scrutiny: recorded == .hung ? .none : .recording)
+    if result.outcome.isEndOfProgram {
+      if let end = lastHandler(
+        of: scenario, seed: seed, outcome: result.outcome, alterations, isDetailed: true)
+      {
+        // The message and the trace must be of one run.
+        result = end.run
+        result.message = (result.message ?? "") + end.words
+      }
+    } else if recorded == .nonDeterministic,
+      case .nonDeterministic(let message, let parting)? = IsolationCheck(self).finding(
+        for: scenario, seed: seed, digest: result.digest)
+    {
+      result.outcome = .nonDeterministic
+      result.message = message
+      result.parting = parting
+    }
+    return result
+  }
+
+  /// How often a scattered scenario is run, at most, until it fails: no two of its runs are alike.
+  public static var triesOfScattered: Int { 20 }
+
+  private func run(
+    _ scenario: Scenario, _ seed: UInt64, recording: Recording, _ alterations: Alterations,
+    scrutiny: HostedProcess.Scrutiny
+  ) -> SeedResult {
+    let pool = makePool()
+    pool.scrutiny = scrutiny
+    var result = runSeed(scenario, seed, pool, recording: recording, alterations: alterations)
+    guard scenario.isScattered else { return result }
+    for _ in 1..<Self.triesOfScattered where result.outcome == .passed {
+      // A process keeps the order that its sets have.
+      pool.discard()
+      result = runSeed(scenario, seed, pool, recording: recording, alterations: alterations)
+    }
+    return result
+  }
+
+  /// What a node was handling when a program ended, in a line of its own, and a run whose trace ends with that event.
+  ///
+  /// The seed runs again as it did before, together or apart, because a mistake may show elsewhere in the other mode. Nil if
+  /// it does not come to the same end.
+  ///
+  /// - Parameter isDetailed: Whether to record message details and source lines, and to find out if a handler that hung is slow
+  ///   or endless, which takes some seconds.
+  package func lastHandler(
+    of scenario: Scenario, seed: UInt64, outcome: Outcome, _ alterations: Alterations = .none,
+    isDetailed: Bool = false
+  ) -> (words: Text, run: SeedResult)? {
+    let pool = makePool()
+    pool.previewsTrace = true
+    if isDetailed { pool.scrutiny = outcome == .hung ? .timing : .recording }
+    let again = runSeed(
+      scenario, seed, pool, recording: isDetailed ? .traceWithSources : .trace, alterations: alterations)
+    guard again.outcome == outcome, let records = try? TraceText.records(again.trace, of: scenario),
+      let last = records.last(where: \.isEvent)
+    else { return nil }
+    let handler: Text =
+      again.endedInHandler
+      ? "\nThe handler: \(last.text), at \(last.time) of virtual time"
+      : "\nThe last event before that: \(last.text), at \(last.time) of virtual time"
+    return (handler + (again.diagnosis.map { "\n" + $0 } ?? ""), again)
+  }
+}

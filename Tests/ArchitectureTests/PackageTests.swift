@@ -1,0 +1,89 @@
+import Foundation
+import Testing
+
+@Suite("The modules and their groups")
+struct PackageTests {
+  /// From the top down. A module imports only modules of lower layers.
+  private static let layers: [Set<String>] = [
+    ["lab", "checkers-benchmark"], ["Weeks", "Projects", "Verification", "Distribution"],
+    ["Week0", "Week1", "Week2", "Week3", "Week4", "Byzantine"], ["WeekSupport", "Grader", "StudentCommands"],
+    ["Exports", "Cluster"], ["Feedback"], ["Decisions"], ["Intake"], ["Rosters"],
+    ["GradePolicy", "TestReports"],
+    ["Settings", "Submissions", "Builds", "ReferenceSolutions"], ["CourseFolder", "WeekPictures"],
+    ["Curriculum", "Stepper"], ["Languages", "Charts", "Stories", "Diagrams"],
+    ["Diagnosis", "ModelChecker", "Workloads"],
+    ["Runner", "Histories", "Kafka", "ProgressDatabase", "GradebookDatabase", "TerminalOutput", "HTMLPages"],
+    ["Checkers", "CourseFiles", "SQLiteSupport", "HTTPSupport"], ["Platform", "SharedRecords"],
+    ["LabKit", "CZlib", "LinuxCalls", "Localization"],
+  ]
+
+  /// The other groups whose modules a group may import.
+  private static let groups: [String: Set<String>] = [
+    "Support": [], "Simulation": ["Support"], "Explanation": ["Simulation", "Support"],
+    "Live": ["Simulation", "Support"], "Grading": ["Course", "Explanation", "Simulation", "Support"],
+    "Course": ["Grading", "Live", "Explanation", "Simulation", "Support"],
+    "lab": ["Course", "Grading", "Live", "Explanation", "Simulation", "Support"],
+  ]
+
+  private let modules: [Module]
+
+  init() throws { modules = try Module.all.get() }
+
+  /// The package's modules that some modules depend on, directly or not.
+  private func closure(of names: Set<String>) -> [Module] {
+    let more = modules.filter { names.contains($0.name) }.reduce(names) { $0.union($1.declared) }
+    return more == names ? modules.filter { names.contains($0.name) } : closure(of: more)
+  }
+
+  @Test func `Each target declares exactly the modules that it imports`() throws {
+    let toolchain: Set<String> = [
+      "Dispatch", "Foundation", "FoundationXML", "Glibc", "Synchronization", "Testing",
+    ]
+    #expect(modules.count > 40)
+    for module in modules {
+      let imported = Set(try module.files().flatMap(\.imports).map(String.init)).subtracting(toolchain)
+      // TemporaryFolder works by being linked.
+      let declared = module.declared.subtracting(["TemporaryFolder"])
+      #expect(imported.subtracting(declared) == [], "add them to \(module.name) in Package.swift")
+      #expect(declared.subtracting(imported) == [], "remove them from \(module.name) in Package.swift")
+    }
+  }
+
+  @Test func `Imports run downwards`() throws {
+    func layer(of name: String) -> Int? { Self.layers.firstIndex { $0.contains(name) } }
+    for module in modules where module.group != nil {
+      let own = try #require(layer(of: module.name), "\(module.name) is in no layer")
+      #expect(module.declared.filter { (layer(of: $0) ?? .max) <= own } == [], "\(module.name)")
+    }
+  }
+
+  @Test func `A group imports only the groups that it builds on`() throws {
+    for module in modules {
+      guard let group = module.group else { continue }
+      let allowed = try #require(Self.groups[group], "\(module.path) is in no group").union([group])
+      let used = modules.filter { module.declared.contains($0.name) }.compactMap(\.group)
+      #expect(Set(used).subtracting(allowed) == [], "\(module.name)")
+    }
+  }
+
+  @Test func `The simulation needs no screen, page, database or course file`() {
+    let needed = closure(of: Set(modules.filter { $0.group == "Simulation" }.map(\.name)))
+    #expect(
+      Set(needed.filter { $0.group != "Simulation" }.map(\.name)) == [
+        "LabKit", "LinuxCalls", "Localization", "Platform",
+      ])
+  }
+
+  @Test func `Student commands need no grading module but the submissions and the settings`() throws {
+    let imported = try SourceFile.all(in: "Sources/lab/Student").flatMap(\.imports).map(String.init)
+    #expect(imported.contains("StudentCommands"))
+    let grading = closure(of: Set(imported)).filter { $0.group == "Grading" }
+    #expect(Set(grading.map(\.name)) == ["Settings", "Submissions"])
+  }
+
+  @Test func `The architecture page names every module`() throws {
+    let page = try SourceFile.text(of: "Labs/Manual/architecture.md")
+    let names = modules.filter { $0.group != nil && !$0.path.contains("/Weeks/") }.map(\.name)
+    #expect(names.filter { !page.contains("`\($0)`") } == [])
+  }
+}

@@ -1,0 +1,71 @@
+import Foundation
+import GradebookDatabase
+import Intake
+import Localization
+import Rosters
+import Settings
+import Submissions
+import Testing
+
+struct WorkbookFormatTests {
+  /// A header and one row, whose cells are numbers with a format's code or a built-in format's id.
+  private func workbook(
+    _ header: [String], _ cells: [(value: String, format: String)], is1904: Bool = false,
+    moreSheets: String = ""
+  ) throws -> Data {
+    let formats = cells.enumerated().map { "<numFmt numFmtId='\(164 + $0)' formatCode='\($1.format)'/>" }
+    let styles = cells.enumerated().map {
+      "<xf numFmtId='\($1.format.hasPrefix("id") ? $1.format.dropFirst(2) : "\(164 + $0)")'/>"
+    }
+    let parts = [
+      "workbook.xml":
+        "<workbook xmlns:r='r'><workbookPr date1904='\(is1904)'/><sheet name='a' r:id='1'/>\(moreSheets)</workbook>",
+      "_rels/workbook.xml.rels": "<all><Relationship Id='1' Target='sheet.xml'/></all>",
+      "styles.xml":
+        "<all>\(formats.joined())<cellStyleXfs><xf numFmtId='14'/></cellStyleXfs><cellXfs>\(styles.joined())</cellXfs></all>",
+      "sheet.xml": "<all><row>\(header.map { "<c t='inlineStr'><t>\($0)</t></c>" }.joined())</row><row>"
+        + cells.enumerated().map { "<c s='\($0)'><v>\($1.value)</v></c>" }.joined() + "</row></all>",
+    ]
+    var zip = ZipWriter()
+    for (name, text) in parts { try zip.add("xl/" + name, Data(text.utf8)) }
+    return zip.finished()
+  }
+
+  @Test(arguments: [
+    (["44839.3958333333"], ["yyyy-mm-dd hh:mm"], true, "09:30"),
+    (["44839.3958333333"], ["General"], true, "09:30"),
+    (["46301"], ["yyyy\\-mm\\-dd"], false, "23:59"), (["46301"], ["id14"], false, "23:59"),
+    (["46301"], ["id0"], false, "23:59"),
+    (["46301"], ["id22"], false, "00:00"), (["46301.3958333333"], ["[$-409]d-mmm;@"], false, "09:30"),
+    (["46301", "0.3958333333333333"], ["yyyy-mm-dd", "hh:mm"], false, "09:30"),
+    (["44839", "0.3958333333333333"], ["id14", "id20"], true, "09:30"),
+    (["46301", "0.3958333333333333"], ["id0", "id0"], false, "09:30"),
+  ])
+  func `A time is read as the workbook means it`(
+    values: [String], formats: [String], is1904: Bool, clock: String
+  ) throws {
+    let file = try workbook(
+      ["id"] + ["date", "time"].prefix(values.count), [("1", "id0")] + zip(values, formats).map { ($0, $1) },
+      is1904: is1904)
+    let course = try ClassFolder(roster: "id,name\n1,Ana Lee\n")
+    try course.handIn("1.zip")
+    try course.grade(table: file)
+    let submission = try #require(course.gradebook.submissions(week: "week1").first)
+    #expect(ReceivedTime(of: submission).text(in: course.settings.timeZone).english == "2026-10-06 " + clock)
+  }
+
+  @Test(arguments: [
+    ("42", "00000000", "00000042"), ("20270042", "0000\\-0000", "2027-0042"), ("42", "\"S\"0000", "S0042"),
+    ("12345", "000", "12345"),
+    ("42", "0.00", "42"), ("42", "0_);[Red](0)", "42"),
+  ])
+  func `An id is read as it is shown`(value: String, format: String, id: String) throws {
+    #expect(try Roster(workbook(["i_x0064_"], [(value, format)]), name: "r.xlsx").students.map(\.id) == [id])
+  }
+
+  @Test func `A cover sheet is named as the reason for a missing header`() throws {
+    let file = try workbook(["Autumn term"], [], moreSheets: "<sheet name='b' r:id='2'/>")
+    let error = #expect(throws: (any Error).self) { try Roster(file, name: "r.xlsx") }
+    #expect("\(try #require(error))".contains("only the first sheet, \"a\", is read"))
+  }
+}

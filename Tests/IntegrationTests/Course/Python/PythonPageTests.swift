@@ -1,0 +1,54 @@
+import CourseFolder
+import Curriculum
+import Foundation
+import Languages
+import TestSupport
+import Testing
+import Weeks
+
+@Suite("A student who follows the Python pages")
+struct PythonPageTests {
+  private func page(_ name: String, of suite: Suite) throws -> HandoutPage {
+    try HandoutPage(name, of: suite.written(in: #require(ProgrammingLanguages.named("python"))), .english)
+  }
+
+  @Test func `Each step of the first hour ends as the page says`() throws {
+    let (course, path) = (try PythonCourse("week1", isSolved: false), "src/raft/node.py")
+    let hour = try #require(try page("README", of: Suites.week1).section("The first hour"))
+    let file = course.week.appendingPathComponent(path)
+    #expect(hour.fences.count { $0.language == "text" } == 5)
+    for fence in hour.fences where fence.language != "sh" {
+      if fence.language == "text" {
+        let screen = try course.lab("test", "1A.elect", "--seed", "1").output.replacing("week1/", with: "")
+        #expect(screen.contains(fence.text.components(separatedBy: "  ")[0]), "\(screen)")
+      } else if fence.text.hasPrefix("    def ") {
+        // A later definition replaces an earlier one.
+        try (Data(contentsOf: file) + Data("\n\(fence.text)\n".utf8)).write(to: file)
+      } else {
+        try course.insert(
+          fence.text.trimmingCharacters(in: .whitespaces), before: "self.last_applied =", in: path)
+      }
+    }
+  }
+
+  @Test func `The examples pass under pytest right after the start`() throws {
+    let course = try PythonCourse("week1", isSolved: false)
+    let pages = try [page("Handout/python", of: Week.week0.suite), page("Handout/api", of: Suites.week1)]
+    let examples = pages.flatMap(\.fences).map(\.text).joined(separator: "\n")
+    try Data(examples.utf8).write(to: course.week.appendingPathComponent("tests/test_examples.py"))
+    let result = try course.shell(PythonCourse.pytest + " tests/test_examples.py")
+    #expect(result.status == 0 && result.output.contains("2 passed"), "\(result.output)")
+  }
+
+  @Test func `Pages and hints follow the course's language, and a week in Swift says so`() throws {
+    let course = try PythonCourse("week0", isSolved: false)
+    #expect(try course.lab("hint", "0A").output.contains("NotImplementedError"))
+    #expect(try course.lab("read", "1B").output.contains("match_index"))
+    #expect(try course.lab("start", "week1").output.contains("lab start week1 --python"))
+    #expect(try course.lab("read", "1B").output.contains("matchIndex"))
+    #expect(try course.lab("start", "week1", "--python").status == 64)
+    let outside = try Scratch.folder()
+    #expect(try LabProcess.run("read", "api", "--python", in: outside).output.contains("set_timer"))
+    #expect(try LabProcess.run("read", "python", in: outside).output.contains("pdb"))
+  }
+}

@@ -1,0 +1,80 @@
+import CourseFolder
+import Curriculum
+import Foundation
+import TestSupport
+import Testing
+import Weeks
+
+struct InstructorNotesTests {
+  private func collapsed(_ text: some StringProtocol) -> String {
+    text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  /// A command of a console block, and the lines after it.
+  private struct Step {
+    let command: String
+    let lines: [Substring]
+  }
+
+  private func steps(of week: String, in language: CourseLanguage) throws -> [Step] {
+    let page = try String(
+      contentsOf: LabProcess.repository.appendingPathComponent("Solutions/Notes/" + language.fileName(week)),
+      encoding: .utf8)
+    return page.matches(of: /(?s)```console(\n.*?)```/).flatMap { $0.1.split(separator: "\n$ ") }.map {
+      let lines = $0.split(separator: "\n")
+      return Step(command: String(lines[0]), lines: Array(lines.dropFirst()))
+    }
+  }
+
+  /// Runs a command, and requires the lines to appear in its output, in order. `…` stands for any text.
+  private func run(_ command: String, in folder: URL, printing lines: [Substring]) throws {
+    let path = LabProcess.executable.deletingLastPathComponent().path
+    let output = try LabProcess.shell("PATH='\(path)':$PATH; { \(command)\n} 2>&1", in: folder).output
+    var rest = collapsed(output)[...]
+    for part in lines.flatMap({ $0.split(separator: "…") }).map(collapsed) where !part.isEmpty {
+      let found = try #require(rest.firstRange(of: part), "\(command) lacks \(part):\n\(output)")
+      rest = rest[found.upperBound...]
+    }
+  }
+
+  /// Both pages have the same commands, so they run once, in a language that alternates between the weeks. Where the pages
+  /// show different output, which is a failure's screen, that failure is replayed in the other language.
+  @Test(arguments: Suites.all.indices)
+  func `A demonstration prints what the notes say`(index: Int) throws {
+    let suite = Suites.all[index]
+    let (own, other): (CourseLanguage, CourseLanguage) =
+      index.isMultiple(of: 2) ? (.english, .korean) : (.korean, .english)
+    let (english, korean) = try (steps(of: suite.week, in: .english), steps(of: suite.week, in: .korean))
+    try #require(english.count >= 3)
+    try #require(
+      korean.map(\.command)
+        == english.map { $0.command + ($0.command.hasPrefix("lab demo") ? " --language ko" : "") })
+    var folder = try Scratch.folder()
+    for (step, translation) in own == .english ? zip(english, korean) : zip(korean, english) {
+      if step.command.hasPrefix("cd ") {
+        folder = folder.appendingPathComponent(String(step.command.dropFirst(3))).standardizedFileURL
+        continue
+      }
+      try run(step.command, in: folder, printing: step.lines)
+      guard translation.lines != step.lines else { continue }
+      let course = folder.deletingLastPathComponent()
+      _ = try Course.start(suite, in: course, language: other)
+      let replay = step.command.contains("--shrink-for 0s") ? "lab replay --whole" : "lab replay"
+      try run(replay, in: folder, printing: translation.lines)
+      _ = try Course.start(suite, in: course, language: own)
+    }
+  }
+
+  @Test(arguments: Suites.all.map(\.week), CourseLanguage.allCases)
+  func `lab read shows the notes, with diagrams that exist`(week: String, language: CourseLanguage) throws {
+    let folder = try Scratch.folder()
+    let output = try LabProcess.run(
+      "read", "notes", "--week", week, "--language", language.rawValue, in: folder,
+      environment: ["XDG_CACHE_HOME": folder.path]
+    ).output
+    let diagrams = output.matches(of: /\/\S*\/pictures\/\S+\.html/).map { String($0.0) }
+    // Week 0's demonstration writes its diagrams.
+    #expect(output.contains("--week \(week)") && diagrams.isEmpty == (week == "week0"))
+    #expect(diagrams.allSatisfy(FileManager.default.fileExists), "\(diagrams)")
+  }
+}

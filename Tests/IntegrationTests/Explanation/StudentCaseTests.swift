@@ -1,0 +1,136 @@
+import Curriculum
+import Foundation
+import Languages
+import Platform
+import ReferenceSolutions
+import Runner
+import StudentCommands
+import TestSupport
+import Testing
+import Weeks
+
+/// Runs the programs behind the stored traces. `LAB_WRITE_SCREENS=1` records the traces again, and shrinks a run whose file is
+/// missing.
+@Suite("Screens that must show the cause", .serialized, .courseFolder)
+struct StudentCaseTests {
+  private static let solutions = OutsideFiles("cases/students")
+
+  private static let mistakes = OutsideFiles("cases/800d5aa")
+
+  private func course(of name: String, in suite: Curriculum.Suite) throws -> StudentCourse {
+    try course(with: Self.solutions.location().appendingPathComponent("\(name)/Sources"), in: suite)
+  }
+
+  private func course(with solution: URL, in suite: Curriculum.Suite) throws -> StudentCourse {
+    let student = try StudentCourse.starter(of: suite)
+    let sources = student.course.folder(of: suite).appendingPathComponent("Sources")
+    try FileManager.default.removeItem(at: sources)
+    try FileManager.default.copyItem(at: solution, to: sources)
+    try Tool.output(of: ["chmod", "-R", "u+w", sources.path])
+    return student
+  }
+
+  /// A mistake applies to the solution beside it, or else to the reference solution.
+  private func course(of failure: StudentCase) throws -> StudentCourse {
+    let suite = try failure.suite()
+    guard let mistake = failure.mistake else { return try course(of: failure.name, in: suite) }
+    let file = try Self.mistakes.location().appendingPathComponent(mistake)
+    let solution = file.deletingLastPathComponent().appendingPathComponent("Sources")
+    let student =
+      try FileManager.default.fileExists(atPath: solution.path)
+      ? course(with: solution, in: suite) : StudentCourse(of: suite)
+    if file.pathExtension == "patch" {
+      let folder = student.course.folder(of: suite)
+      var contents: [String: Data] = [:]
+      for path in try SourceFiles.all(in: folder) {
+        contents[path] = try Data(contentsOf: folder.appendingPathComponent(path))
+      }
+      try UnifiedPatch(file: file).apply(to: &contents)
+      for (path, data) in contents { try data.write(to: folder.appendingPathComponent(path)) }
+    } else {
+      try student.write(String(contentsOf: file, encoding: .utf8), to: "Cart.swift")
+    }
+    return student
+  }
+
+  @discardableResult
+  private func expectScreen(of failure: StudentCase, in student: StudentCourse) throws -> (
+    NearestPass, SuiteRunner.SeedResult
+  ) {
+    let (scenario, seed) = (try failure.scenario(), failure.seed)
+    let runner = SuiteRunner(
+      program: try student.build(scenario.isShrunk ? .debug : .release), baseSeed: seed)
+    if StudentCase.rewritesFiles, !FileManager.default.fileExists(atPath: failure.file("json").path) {
+      let shrunk = Shrinker(runner, scenario, seed: seed, effort: scenario.isShrunk ? .standard : .none)
+        .shrink()
+      try JSONEncoder().encode(shrunk?.alterations ?? .none).write(to: failure.file("json"))
+    }
+    let alterations = try failure.alterations()
+    let replayed = runner.replay(scenario, seed: seed, recorded: failure.outcome, alterations: alterations)
+    let run = runner.inspected(replayed, of: scenario, seed: seed, alterations: alterations)
+    if StudentCase.rewritesFiles, failure.hasStoredTrace {
+      try StoredTrace(of: failure, program: runner.program, inspection: run.inspection)
+        .write(to: failure.file("trace.gz"))
+    }
+    try failure.expectScreen(of: run)
+    return (NearestPass(runner, scenario, seed: seed, alterations), run)
+  }
+
+  @Test func `Figure 8 quotes section 5.4.2, and shows the commit and all logs`() throws {
+    let student = try StudentCourse()
+    try student.replace(
+      ", log.term(at: held) == currentTerm else", with: " else", in: "Raft+Replication.swift")
+    try expectScreen(of: StudentCase.all[0], in: student)
+  }
+
+  /// `StoredScreenTests` checks the other cases' screens without a build.
+  private static let liveCases = StudentCase.all.dropFirst().filter {
+    StudentCase.rewritesFiles || !$0.hasStoredTrace || $0.name == "week2-empty-replica"
+  }
+
+  @Test(.needs(solutions), .needs(mistakes), arguments: liveCases)
+  func `The screen shows the cause`(failure: StudentCase) throws {
+    let (comparison, run) = try expectScreen(of: failure, in: course(of: failure))
+    guard failure.name == "week2-empty-replica" else { return }
+    // The partitions of the final check are no faults, so `--compare` cannot blame them.
+    let removed = try #require(
+      comparison.find(run)?.alterations.leftOut.subtracting(comparison.alterations.leftOut).first)
+    let firstProbe = try #require(run.steps.firstIndex(of: .fixed))
+    #expect(!run.probeMicroseconds.isEmpty && removed < firstProbe)
+  }
+
+  @Test(.needs(mistakes))
+  func `A comparison ends with the fields that differ`() throws {
+    let student = try course(
+      of: #require(StudentCase.all.first { $0.name == "week1-read-before-no-op-commits" }))
+    let folder = student.course.folder(of: student.suite)
+    _ = try LabProcess.run("test", "1E.fresh", "--seed", "77", in: folder)
+    let output = try LabProcess.run("replay", "--compare", in: folder).output
+    #expect(output.contains(/values\[k0\]: – +│ machine.store.values\[k0\]: \d/), "\(output)")
+  }
+
+  @Test(.needs(mistakes))
+  func `A shorter failure is explained in place of a long first one`() throws {
+    let student = try course(of: #require(StudentCase.all.first { $0.name == "week1-probe-never-unpaused" }))
+    let output = try LabProcess.run(
+      "test", "1B.leaders", "1B.rejoin", "--seed", "77", "--seeds", "1", "--shrink-for", "1s",
+      in: student.course.folder(of: student.suite)
+    ).output
+    #expect(output.contains("✘ 1B.leaders") && output.contains("Next: lab replay 2 "), "\(output)")
+    #expect(output.matches(of: /(1B\.\w+) failed:/).map(\.1) == ["1B.rejoin"])
+  }
+
+  @Test(.needs(solutions))
+  func `A slow ring is named, with its line`() throws {
+    let student = try course(of: "week2-slow-ring", in: Suites.week2)
+    // With its own number of points, a fast processor stays under the limit.
+    try student.replace("200 * weight", with: "10_000 * weight", in: "HashRing.swift")
+    let runner = SuiteRunner(program: try student.build(), baseSeed: 0x41b7_6a3c_76bb_166e)
+    let result = runner.run(try student.scenario("2B.join"), seeds: 1)
+    try #require(result.outcome == .hung)
+    // How far it gets depends on the processor, so there is no snapshot.
+    let explanation = withAbortUnblocked { Explanation(result, runner: runner, effort: .none) }
+    let message = try #require(explanation?.run.message?.english)
+    #expect(message.contains(/It was running:\n.*Ring\.swift:\d+/), "\(message)")
+  }
+}

@@ -1,0 +1,131 @@
+import Curriculum
+import LabKit
+import Languages
+import Localization
+import Runner
+import Testing
+
+@Suite("Shrinking", .courseFolder)
+struct ShrinkingTests {
+  private func solution() throws -> (StudentCourse, SuiteRunner) {
+    (try StudentCourse(), SuiteRunner(program: try SolutionProgram.path(), baseSeed: 7))
+  }
+
+  /// Leaves out a random share of whatever a scenario does.
+  private func alterations(_ random: inout RandomStream, _ scenario: Scenario) -> Alterations {
+    var alterations = Alterations()
+    let share = random.next(in: 0...1_000_000)
+    for step in 0..<2_000 where random.chance(partsPerMillion: share) { alterations.leftOut.insert(step) }
+    if random.chance(partsPerMillion: 300_000) { alterations.nodes = scenario.clusterSizes.min() }
+    if random.chance(partsPerMillion: 500_000) { alterations.extraordinary = [] }
+    alterations.judgesEarly = random.chance(partsPerMillion: 500_000)
+    return alterations
+  }
+
+  @Test("a correct node breaks nothing that must always hold, whatever is left out of a run")
+  func noFalseAccusation() throws {
+    let (student, runner) = try solution()
+    var random = RandomStream(seed: UInt64.random(in: .min ... .max))
+    let pool = ProcessPool(program: runner.program)
+    for scenario in student.suite.stages.flatMap(\.scenarios) {
+      for _ in 0..<8 {
+        let seed = random.next()
+        let altered = alterations(&random, scenario)
+        let result = runner.runSeed(scenario, seed, pool, alterations: altered)
+        #expect(
+          result.outcome == .passed || !result.isUnconditional,
+          "\(scenario.id), seed \(seed), \(altered): \(result.message?.english ?? "")")
+        #expect(
+          [.passed, .failed, .notExercised].contains(result.outcome), "\(result.message?.english ?? "")")
+      }
+    }
+  }
+
+  @Test("a smaller run breaks the same property, is smaller, and comes to the same every time")
+  func smallerRun() throws {
+    let student = try StudentCourse()
+    try student.replace(
+      "held > commitIndex, log.term(at: held) == currentTerm else", with: "held > commitIndex else",
+      in: "Raft+Replication.swift")
+    let runner = SuiteRunner(program: try student.build(), baseSeed: 7)
+    let scenario = try student.scenario("1C.figure8")
+    let failing = runner.run(scenario)
+    let seed = try #require(failing.failingSeed)
+    let run = try #require(Shrinker(runner, scenario, seed: seed, effort: .thorough).shrink())
+    #expect(run.result.property == "Leader completeness")
+    #expect(run.after.events < run.before.events)
+    #expect(run.tries > 10)
+    // The search is the same on any number of cores, and can be continued.
+    let brief = try [1, 3].map { workers in
+      let runner = SuiteRunner(program: runner.program, baseSeed: 7, workers: workers)
+      return try #require(Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(tries: 15)).shrink())
+    }
+    #expect(brief[0].alterations == brief[1].alterations && brief[0].tries == brief[1].tries)
+    #expect(brief[0].isUnfinished)
+    let continued = try #require(
+      Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(tries: 300)).shrink(
+        from: brief[0].alterations))
+    #expect(continued.before == brief[0].after && continued.after.events < continued.before.events)
+    let record = try ShrunkRecord(text: ShrunkRecord(run).text())
+    #expect(record.alterations == run.alterations)
+    let again = runner.replay(scenario, seed: seed, recorded: .failed, alterations: record.alterations)
+    #expect(again.message?.english == record.message)
+    #expect(again.digest == run.result.digest)
+    // The run needs its faults: without one of them the promise holds.
+    let search = NearestPass(runner, scenario, seed: seed, record.alterations)
+    #expect(search.exists(again))
+    let nearest = try #require(search.find(again))
+    #expect(nearest.result.property != run.result.property)
+    #expect(nearest.alterations != record.alterations)
+    // It goes another way where something happens out of turn, and the same way every time.
+    var branched = record.alterations
+    let handlers = run.result.calls / 2
+    branched.branches = (1...5).flatMap { node in
+      ["election", "heartbeat"].map { Branch(afterHandler: handlers, .ring(node: node, timer: $0)) }
+    }
+    let branch = runner.replay(scenario, seed: seed, recorded: .failed, alterations: branched)
+    #expect(branch.digest != again.digest)
+    #expect(
+      runner.replay(scenario, seed: seed, recorded: .failed, alterations: branched).digest == branch.digest)
+  }
+
+  @Test("a run without progress loses the faults that it does not need")
+  func withoutProgress() throws {
+    let student = try StudentCourse()
+    try student.replace("      context.cancelTimer(.heartbeat)\n", with: "", in: "Raft+Election.swift")
+    let runner = SuiteRunner(program: try student.build(), baseSeed: 7)
+    let scenario = try student.scenario("1A.reelect")
+    let seed = try #require(runner.run(scenario).failingSeed)
+    let run = try #require(Shrinker(runner, scenario, seed: seed, effort: .thorough).shrink())
+    #expect(run.result.property == "No progress: no leader")
+    #expect(run.result.isUnconditional)
+    // An old leader that is cut off, and comes back.
+    #expect(run.after.faults == 1)
+  }
+
+  @Test("what passes is not shrunk")
+  func nothingToShrink() throws {
+    let (student, runner) = try solution()
+    #expect(Shrinker(runner, try student.scenario("1A.elect"), seed: 1, effort: .standard).shrink() == nil)
+  }
+
+  @Test(
+    "messages that are kept ordinary are neither lost nor doubled"
+  )
+  func ordinaryMessages() throws {
+    let (student, runner) = try solution()
+    let scenario = try student.scenario("1C.unreliable")
+    let pool = ProcessPool(program: runner.program)
+    func fates(_ alterations: Alterations) throws -> [UInt8] {
+      var fates: [UInt8] = []
+      var reader = TraceReader()
+      let trace = runner.runSeed(scenario, 3, pool, recording: .trace, alterations: alterations).trace
+      try reader.read(trace) { _, record in if case .sent(_, _, let fate) = record { fates.append(fate) } }
+      return fates
+    }
+    var altered = Alterations()
+    altered.extraordinary = []
+    #expect(try fates(.none).contains(SendFate.lost.rawValue))
+    #expect(try fates(altered).allSatisfy { $0 == SendFate.ordinary.rawValue })
+  }
+}

@@ -1,0 +1,116 @@
+import Curriculum
+import Diagnosis
+import Foundation
+import Runner
+import Stories
+import TerminalOutput
+import Testing
+import WeekPictures
+import Weeks
+
+/// A failure whose screen must show the cause. Most are in independently written solutions.
+package struct StudentCase: Sendable, CustomTestStringConvertible {
+  /// The name of the solution.
+  package let name: String
+  let scenarioID: String
+  /// The seed that fails.
+  package let seed: UInt64
+  /// What the screen must say, whatever else changes in it.
+  let cause: [String]
+  /// The outside file with the mistake: a patch, or a replacement for the cart. Nil if the solution itself has the mistake.
+  package var mistake: String?
+  /// How the run ends.
+  package var outcome: Outcome = .failed
+
+  /// The name in a test's output.
+  package var testDescription: String { "\(name) \(scenarioID)" }
+
+  /// All cases.
+  package static let all: [StudentCase] =
+    [
+      StudentCase(
+        name: "week1-figure8", scenarioID: "1C.figure8", seed: 1,
+        cause: ["(Raft, 5.4.2)", "commits up to 3", "n2     1  1  2   leader of term 6"]),
+      StudentCase(
+        name: "week1-envelope-off-by-one", scenarioID: "1B.agree", seed: 0x901a_8aa7_39d7_0636,
+        cause: ["success true, index 2", "print: DEBUG n2 answers 2, holds 1", "Replication.swift:109"]),
+      StudentCase(
+        name: "week1-snapshot-not-resent", scenarioID: "1D.laggard", seed: 0x5246_bf76_7783_57d7,
+        cause: ["MsgSnap from n2 is lost", "n3 has applied only up to 1"]),
+      StudentCase(
+        name: "week2-two-versions", scenarioID: "2G.linearizable", seed: 0xe40e_974d_080d_ccc7,
+        cause: ["must return at most one version", "register without siblings"]),
+      StudentCase(
+        name: "week2-sends-everything", scenarioID: "2E.payload", seed: 0x7bbf_c4ec_5264_cebb,
+        cause: ["messages that were measured", " × replicate"]),
+      StudentCase(
+        name: "week2-empty-replica", scenarioID: "2E.available", seed: 0x56f1_de45_2434_6b8c,
+        cause: ["n4: no value"]),
+      StudentCase(
+        name: "week3-commit-first", scenarioID: "3C.between", seed: 0x3c56_944d_1f5a_6dbe,
+        cause: ["o2", "A crash interrupted this handler after: send commit"]),
+      StudentCase(
+        name: "week3-five-mistakes", scenarioID: "3C.calm", seed: 0x4f9b_b2bb_42cb_d7d5,
+        cause: ["timer tick fires", "timer tick fired at 100 ms and was never set again"]),
+      StudentCase(
+        name: "week3-five-mistakes", scenarioID: "3C.unsure", seed: 0x4c43_e954_5de5_db91,
+        cause: ["(refund:o14) to n2, lost", "rows[o14]: phase charged"]),
+      StudentCase(
+        name: "week3-five-mistakes", scenarioID: "3D.late", seed: 0xab8e_51f8_043e_e323,
+        cause: ["sagas[o1]: undoing(payment) → doing(inventory)"]),
+      StudentCase(
+        name: "week4-counter-restart", scenarioID: "4A.chaos", seed: 0x57d9_2125_47c6_05a4,
+        cause: ["n3 crashes", "n3 restarts"]),
+      StudentCase(
+        name: "week4-commit-twice", scenarioID: "4D.transfers", seed: 0x46ca_bf3f_f590_eff6,
+        cause: ["1404.0 ms", "1414.8 ms", "accounts[a4].cents: 46 → 41"]),
+    ] + mistakes
+
+  /// The suite of the solution's week.
+  package func suite() throws -> Curriculum.Suite {
+    try #require(Suites.all.first { name.hasPrefix($0.week) })
+  }
+
+  /// The scenario that fails.
+  package func scenario() throws -> Scenario {
+    try #require(suite().stages.flatMap(\.scenarios).first { $0.id == scenarioID })
+  }
+
+  /// One of the case's files: the shrunk run (`json`), its trace (`trace.gz`) or its screen (`txt`).
+  package func file(_ ending: String) -> URL {
+    LabProcess.repository.appendingPathComponent(
+      "Tests/Explanation/ExplanationTests/Cases/\(name)-\(scenarioID).\(ending)")
+  }
+
+  /// The shrunk run. It is stored, so that a change to the shrinker does not change the screen.
+  package func alterations() throws -> Alterations {
+    try JSONDecoder().decode(Alterations.self, from: Data(contentsOf: file("json")))
+  }
+
+  /// The failure screen of the case's run.
+  package func story(of run: SuiteRunner.SeedResult) throws -> FailureStory {
+    let alterations = try alterations()
+    let facts = try RunFacts(
+      suite: suite(), scenario: scenario(), seed: seed, alterations: alterations, result: run)
+    var story = FailureStory(scenario: scenarioID, outcome: run.outcome, message: run.message ?? "")
+    story.picture = try RunPicture(trace: run.trace, about: facts, inspection: run.inspection)
+    story.size = RunSize(run, alterations, nodes: facts.nodeCount)
+    (story.again, story.failure, story.pictureFile) = ("lab test \(scenarioID)", 1, "page.html")
+    return story
+  }
+
+  /// Expects a run's screen to show the cause and to equal the stored one, which `LAB_WRITE_SCREENS=1` rewrites.
+  package func expectScreen(of run: SuiteRunner.SeedResult) throws {
+    let screen = try story(of: run).lines(columns: 100).map(\.text).joined(separator: "\n") + "\n"
+    if Self.rewritesFiles { try Data(screen.utf8).write(to: file("txt")) }
+    for text in cause { #expect(screen.contains(text), "\(screen)") }
+    #expect(!screen.contains("Optional(") && screen.count { $0 == "\n" } <= 40)
+    #expect(try String(contentsOf: file("txt"), encoding: .utf8) == screen)
+  }
+
+  /// Whether the tests rewrite the cases' files.
+  package static let rewritesFiles: Bool = ProcessInfo.processInfo.environment["LAB_WRITE_SCREENS"] != nil
+
+  /// Whether the trace is stored. The payload case has a million events, and a trap needs a process.
+  package var hasStoredTrace: Bool { scenarioID != "2E.payload" && outcome == .failed }
+}
