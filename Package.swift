@@ -146,7 +146,7 @@ let course: [Target] = [
       "Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "Histories",
       "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner",
       "Settings", "SharedRecords", "Stepper", "Stories", "Submissions", "TerminalOutput", "TestReports",
-      "WeekPictures",
+      "WeekDiagrams",
     ], settings: unoptimised),
   module(
     "Course/TestReports",
@@ -160,7 +160,7 @@ let course: [Target] = [
   module("Course/SharedRecords", ["Localization"]),
   module("Course/Charts", ["HTMLPages", "Localization", "Runner", "TerminalOutput"], settings: unoptimised),
   module(
-    "Course/WeekPictures",
+    "Course/WeekDiagrams",
     ["Checkers", "Curriculum", "Diagnosis", "Diagrams", "Languages", "Platform", "Runner"],
     settings: unoptimised),
   module(
@@ -177,7 +177,7 @@ let course: [Target] = [
     [
       "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization",
       "ModelChecker", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "SharedRecords",
-      "Stories", "StudentCommands", "TerminalOutput", "TestReports", "WeekPictures",
+      "Stories", "StudentCommands", "TerminalOutput", "TestReports", "WeekDiagrams",
     ], settings: unoptimised),
   module(
     "Course/Distribution",
@@ -234,7 +234,7 @@ let grading: [Target] = [
     [
       "Builds", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports",
       "GradePolicy", "GradebookDatabase", "Intake", "LabKit", "Languages", "Localization", "Platform",
-      "Rosters", "Runner", "Settings", "SharedRecords", "Submissions", "TerminalOutput", "WeekPictures",
+      "Rosters", "Runner", "Settings", "SharedRecords", "Submissions", "TerminalOutput", "WeekDiagrams",
     ], settings: unoptimised),
 ]
 
@@ -280,7 +280,7 @@ let testTargets: [Target] = [
     [
       "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GradePolicy",
       "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization", "Platform", "Rosters",
-      "Runner", "Settings", "SharedRecords", "Stories", "Submissions", "TerminalOutput", "WeekPictures",
+      "Runner", "Settings", "SharedRecords", "Stories", "Submissions", "TerminalOutput", "WeekDiagrams",
       "Weeks",
     ]),
   testHelpers("Simulation/CheckerSupport", ["Checkers"], settings: []),
@@ -296,7 +296,7 @@ let testTargets: [Target] = [
     "Explanation/ExplanationTests",
     [
       "Checkers", "Curriculum", "Diagnosis", "Diagrams", "LabKit", "Localization", "Runner", "Stepper",
-      "Stories", "TerminalOutput", "TestSupport", "WeekPictures", "Weeks",
+      "Stories", "TerminalOutput", "TestSupport", "WeekDiagrams", "Weeks",
     ], exclude: ["Cases", "Screens"]),
   tests(
     "Course/CourseTests",
@@ -304,7 +304,7 @@ let testTargets: [Target] = [
       "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "GRDB", "LabKit",
       "Languages", "Localization", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner",
       "SQLiteSupport", "SharedRecords", "TerminalOutput", "TestReports", "TestSupport", "Verification",
-      "WeekPictures", "Weeks",
+      "WeekDiagrams", "Weeks",
     ]),
   tests(
     "Course/WeeksTests",
@@ -318,7 +318,7 @@ let testTargets: [Target] = [
       "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "Feedback",
       "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization",
       "Platform", "ProgressDatabase", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport", "Settings",
-      "SharedRecords", "Submissions", "TestSupport", "Verification", "WeekPictures", "Weeks",
+      "SharedRecords", "Submissions", "TestSupport", "Verification", "WeekDiagrams", "Weeks",
     ]),
   tests(
     "Live/ClusterTests",
@@ -346,7 +346,7 @@ let testTargets: [Target] = [
       "HTTPSupport", "Intake", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
       "NIOPosix", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "Settings", "SharedRecords",
       "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
-      "Verification", "WeekPictures", "Weeks", "lab",
+      "Verification", "WeekDiagrams", "Weeks", "lab",
     ], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
 ]
 
@@ -369,7 +369,7 @@ let package = Package(
         "Histories", "Intake", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
         "ProgressDatabase", "Projects", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport",
         "Settings", "SharedRecords", "Stories", "StudentCommands", "Submissions", "TerminalOutput",
-        "TestReports", "Verification", "WeekPictures", "Weeks",
+        "TestReports", "Verification", "WeekDiagrams", "Weeks",
       ], settings: unoptimised)
   ] + [simulation, explanation, weeks, course, grading, live, support, labs, testTargets].joined(),
   swiftLanguageModes: [.v6]

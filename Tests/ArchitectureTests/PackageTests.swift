@@ -9,7 +9,7 @@ struct PackageTests {
     ["Week0", "Week1", "Week2", "Week3", "Week4", "Byzantine"], ["WeekSupport", "Grader", "StudentCommands"],
     ["Exports", "Cluster"], ["Feedback"], ["Decisions"], ["Intake"], ["Rosters"],
     ["GradePolicy", "TestReports"],
-    ["Settings", "Submissions", "Builds", "ReferenceSolutions"], ["CourseFolder", "WeekPictures"],
+    ["Settings", "Submissions", "Builds", "ReferenceSolutions"], ["CourseFolder", "WeekDiagrams"],
     ["Curriculum", "Stepper"], ["Languages", "Charts", "Stories", "Diagrams"],
     ["Diagnosis", "ModelChecker", "Workloads"],
     ["Runner", "Histories", "Kafka", "ProgressDatabase", "GradebookDatabase", "TerminalOutput", "HTMLPages"],

@@ -21,7 +21,7 @@ struct TranslationTests {
     "Sources/Course/SharedRecords/StageWorth.swift",
     "Sources/Course/StudentCommands",
     "Sources/Course/TestReports",
-    "Sources/Course/WeekPictures",
+    "Sources/Course/WeekDiagrams",
     "Sources/Course/Weeks/Maturity.swift",
     "Sources/Course/Weeks/WeekSupport",
     "Sources/Explanation",

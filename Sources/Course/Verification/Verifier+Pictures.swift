@@ -7,7 +7,7 @@ import Languages
 import ReferenceSolutions
 import Runner
 import TerminalOutput
-import WeekPictures
+import WeekDiagrams
 
 extension Verifier {
   /// Runs the failing run behind each mistake of the handouts again, and says whether it still is what is drawn; writes

@@ -5,7 +5,7 @@ import Foundation
 import Languages
 import Runner
 import TerminalOutput
-import WeekPictures
+import WeekDiagrams
 
 extension Verifier {
   /// Shrinks the first failing run of each planted bug, and prints how far.

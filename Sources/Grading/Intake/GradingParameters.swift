@@ -18,6 +18,15 @@ public struct GradingParameters: Codable, Sendable, Equatable {
   public var rejudging: String?
   /// The ids of the stages that run; nil for all.
   public var onlyStages: [String]?
+
+  /// Creates parameters for all stages, without a search.
+  public init(week: String, seeds: Int, isSandboxed: Bool, reason: String, rejudging: String?) {
+    self.week = week
+    self.seeds = seeds
+    self.isSandboxed = isSandboxed
+    self.reason = reason
+    self.rejudging = rejudging
+  }
 }
 
 extension GradingParameters {

@@ -15,15 +15,17 @@ struct GradeOneCommand: ParsableCommand {
 
   @Argument var digest: String
   @Option var gradebook: String
-  @Option(transform: GradingParameters.init(json:)) var terms: GradingParameters
+  @Option(transform: GradingParameters.init(json:)) var terms: GradingParameters?
+  @OptionGroup var released: SeparateTermsOptions
 
   func run() throws {
     // Killed with the command that started it, it leaves the rest to the next one.
     CurrentProcess.endWithParent()
+    let parameters = try terms ?? released.parameters()
     let open = try OpenGradebook(Gradebook(file: gradebook), warns: false)
     let terms = try GradingTerms(
-      terms, course: Lab.suites, adding: open.privateScenarios(),
-      key: open.gradebook.seedKey(week: terms.week, digest: digest), settings: open.settings.text)
+      parameters, course: Lab.suites, adding: open.privateScenarios(),
+      key: open.gradebook.seedKey(week: parameters.week, digest: digest), settings: open.settings.text)
     let bench = try GradingBench.shared(
       for: terms.suite.written(like: open.gradebook.paths(of: digest)), isSandboxed: terms.isSandboxed)
     let grader = SubmissionGrader(bench: bench, terms: terms)

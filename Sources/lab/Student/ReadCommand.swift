@@ -6,7 +6,7 @@ import Languages
 import Platform
 import ReferenceSolutions
 import TerminalOutput
-import WeekPictures
+import WeekDiagrams
 import Weeks
 
 struct ReadCommand: ParsableCommand {

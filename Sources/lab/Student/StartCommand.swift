@@ -8,7 +8,7 @@ import Platform
 import ProgressDatabase
 import StudentCommands
 import TerminalOutput
-import WeekPictures
+import WeekDiagrams
 import Weeks
 
 struct StartCommand: ParsableCommand {

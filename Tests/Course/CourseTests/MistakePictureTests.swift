@@ -7,7 +7,7 @@ import ReferenceSolutions
 import Runner
 import TestSupport
 import Testing
-import WeekPictures
+import WeekDiagrams
 import Weeks
 
 @Suite("The pictures behind the mistakes of the handouts")

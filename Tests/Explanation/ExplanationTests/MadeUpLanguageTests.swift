@@ -5,7 +5,7 @@ import Stories
 import TerminalOutput
 import TestSupport
 import Testing
-import WeekPictures
+import WeekDiagrams
 import Weeks
 
 struct MadeUpLanguageTests {

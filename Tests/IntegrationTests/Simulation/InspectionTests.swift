@@ -6,7 +6,7 @@ import Stories
 import StudentCommands
 import TerminalOutput
 import Testing
-import WeekPictures
+import WeekDiagrams
 
 @Suite("Looking inside a node", .serialized, .courseFolder)
 struct InspectionTests {

@@ -5,7 +5,7 @@ import Runner
 import Stories
 import TerminalOutput
 import Testing
-import WeekPictures
+import WeekDiagrams
 import Weeks
 
 /// A failure whose screen must show the cause. Most are in independently written solutions.

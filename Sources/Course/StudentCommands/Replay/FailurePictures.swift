@@ -7,7 +7,7 @@ import Foundation
 import Histories
 import Languages
 import Runner
-import WeekPictures
+import WeekDiagrams
 
 /// Failing runs as files, in `.lab/failures/` of a course folder: `12-1C.churn.html` is the picture of failure 12, and the
 /// `.json` beside it holds what it takes to run it again. A run with clients whose operations make a history adds it as

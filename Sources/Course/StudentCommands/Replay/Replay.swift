@@ -8,7 +8,7 @@ import Runner
 import Stepper
 import Stories
 import TerminalOutput
-import WeekPictures
+import WeekDiagrams
 
 /// One `lab replay`: runs a recorded failure again, and shows it in the way that was asked for.
 package struct Replay {

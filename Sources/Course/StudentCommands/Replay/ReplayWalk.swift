@@ -4,7 +4,7 @@ import Platform
 import Runner
 import Stepper
 import TerminalOutput
-import WeekPictures
+import WeekDiagrams
 
 /// `lab replay --step`: keys on a terminal, lines from anywhere else.
 struct ReplayWalk {

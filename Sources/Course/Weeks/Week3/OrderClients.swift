@@ -21,7 +21,7 @@ final class OrderClients: Workload {
 
   let pool: ClientPool<Details>
   let run: ServiceRun
-  /// By client, what was asked and not answered, for the service fell.
+  /// By client, the request that a crash of the service left unanswered.
   private var unanswered: [Int: OrderRequest] = [:]
   private var requests: [IdempotentRequests.Request] = []
   private var costs: [String: Int] = [:]

@@ -7,7 +7,7 @@ import Languages
 import Platform
 import Runner
 import SharedRecords
-import WeekPictures
+import WeekDiagrams
 
 /// Finds for each scenario that a submission did not pass a run that shows its student why.
 public struct FailingRuns {

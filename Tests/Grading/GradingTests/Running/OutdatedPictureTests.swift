@@ -3,7 +3,7 @@ import Diagnosis
 import Localization
 import Testing
 import Verification
-import WeekPictures
+import WeekDiagrams
 import Weeks
 
 struct OutdatedPictureTests {

@@ -5,7 +5,7 @@ import Languages
 import ReferenceSolutions
 import TestSupport
 import Testing
-import WeekPictures
+import WeekDiagrams
 import Weeks
 
 @Suite("A Korean course folder")
