@@ -24,9 +24,11 @@ _ENTRY_POINT = "programs.py"
 # Imported once before the grader forks, instead of at every start of a node. The list is fixed,
 # because importing some other modules has side effects.
 _PRELOADED = {
-    *("labkit.cafe", "labkit.raft", "labkit.keyvalue", "__future__", "bisect", "copy", "hashlib"),
-    *("heapq", "json", "logging", "math", "pickle", "pprint", "statistics", "string", "zlib"),
+    *("__future__", "bisect", "copy", "hashlib", "heapq", "json", "logging", "math", "pickle"),
+    *("pprint", "statistics", "string", "zlib"),
 }
+# labkit's other modules are the weeks' contracts, whose codecs are built when they are imported.
+_NOT_PRELOADED = ("labkit._", "labkit.project", "labkit.testing")
 
 
 def _program_names(tree: ast.Module) -> list[str]:
@@ -51,7 +53,9 @@ def _main_module(root: Path, trees: dict[str, ast.Module]) -> CodeType:
     modules = [path[:-3].replace("/", ".").removesuffix(".__init__") for path in trees]
     modules.remove(_ENTRY_POINT[:-3])
     used = {module for tree in trees.values() for _, module in imports(tree)}
-    manifest = (f"{root}/", _program_names(trees[_ENTRY_POINT]), modules, sorted(used & _PRELOADED))
+    weeks = {name for name in used if name.startswith("labkit.")}
+    preloaded = used & _PRELOADED | {name for name in weeks if not name.startswith(_NOT_PRELOADED)}
+    manifest = (f"{root}/", _program_names(trees[_ENTRY_POINT]), modules, sorted(preloaded))
     source = f"from labkit._host.program import Manifest, main\nmain(Manifest{manifest!r})"
     return compile(source, "<main>", "exec")
 

@@ -24,6 +24,7 @@ from labkit._buffers import (
 )
 from labkit._codec import encode
 from labkit._contract import FIELD_ERRORS, Contract
+from labkit._reflection import field_names
 from labkit._values import NODE_NUMBERS, NodeId, Token
 
 Reply = TypeVar("Reply")
@@ -55,6 +56,18 @@ def _name(function: str, name: str) -> bytes:
     return name.encode()
 
 
+# The enum members that have named a timer, so that `timer_fired` gets the member back.
+TIMER_MEMBERS: dict[bytes, Enum] = {}
+
+
+def _timer_name(function: str, name: str | Enum) -> bytes:
+    if isinstance(name, str) or not isinstance(name, Enum):
+        return _name(function, name)
+    text = f"{type(name).__name__}.{name.name}".encode()
+    TIMER_MEMBERS[text] = name
+    return text
+
+
 def _kind(kind: object) -> str:
     return str(kind.name if isinstance(kind, Enum) else kind)
 
@@ -82,11 +95,12 @@ class Context(Generic[Reply, Output]):
     The node can crash between any two.
     """
 
-    __slots__ = ("_contract", "_part", "id")
+    __slots__ = ("_contract", "_part", "_write_message", "id")
 
     def __init__(self, node_id: NodeId, contract: Contract) -> None:
         self.id = node_id
         self._contract = contract
+        self._write_message = contract.write_message
         self._part: _PartContext | None = None
 
     @property
@@ -113,7 +127,9 @@ class Context(Generic[Reply, Output]):
 
     def send(self, message: object, to: NodeId | Iterable[NodeId]) -> None:
         """Sends a copy of a message. It may arrive late, twice, out of order or never."""
-        body = encode(message)
+        body = self._write_message(message)
+        if isinstance(message, type) and field_names(message):
+            raise _errors.class_sent(message)
         kind = getattr(message, "kind", None)
         name = (type(message).__name__ if kind is None or callable(kind) else _kind(kind)).encode()
         # Nearly every handler sends to one node, so that case avoids further calls.
@@ -125,10 +141,10 @@ class Context(Generic[Reply, Output]):
                 raise _errors.unknown_receiver(receiver)
             _record(SEND, name, body, NODE_NUMBERS[receiver])
 
-    def set_timer(self, name: str, after_ms: float) -> None:
+    def set_timer(self, name: str | Enum, after_ms: float) -> None:
         """Sets a timer that fires once. It replaces a running timer of the same name."""
         try:
-            text = name.encode()
+            text = name.encode() if type(name) is str else _timer_name("set_timer", name)
             record = pack_record(SET_TIMER, round(after_ms * 1000), 0, len(text), 0)
         except FIELD_ERRORS:
             raise _errors.wrong_argument("set_timer", "(str, float)", (name, after_ms)) from None
@@ -136,9 +152,9 @@ class Context(Generic[Reply, Output]):
             _record_source()
         _write(record + text)
 
-    def cancel_timer(self, name: str) -> None:
+    def cancel_timer(self, name: str | Enum) -> None:
         """Cancels a timer, if it is running."""
-        _record(CANCEL_TIMER, _name("cancel_timer", name), b"")
+        _record(CANCEL_TIMER, _timer_name("cancel_timer", name), b"")
 
     def persist(self, key: str, value: object) -> None:
         """Atomically replaces what is on disk under `key` with a copy of `value` as it is now."""
@@ -148,19 +164,11 @@ class Context(Generic[Reply, Output]):
         """Replies to a client's request, in the handler that received it or in a later one."""
         if not isinstance(to, Token):
             raise _errors.wrong_argument("reply(to=)", "Token", to)
-        try:
-            body = self._contract.write_reply(reply)
-        except FIELD_ERRORS:
-            raise _errors.wrong_field(reply) from None
-        _record(REPLY, b"", body, to.client, to.operation)
+        _record(REPLY, b"", self._contract.write_reply(reply), to.client, to.operation)
 
     def output(self, output: Output) -> None:
         """Emits an output for the state machine and the checkers."""
-        try:
-            body = self._contract.write_output(output)
-        except FIELD_ERRORS:
-            raise _errors.wrong_field(output) from None
-        _record(OUTPUT, b"", body)
+        _record(OUTPUT, b"", self._contract.write_output(output))
 
     @overload
     def run(self, handler: "Callable[[Context[_R, _O]], object]", /) -> PartResult[_R, _O]: ...

@@ -41,8 +41,23 @@ def not_a_method(name: str) -> NodeError:
     return NodeError("{0} must be an ordinary method, not a property or an attribute", name)
 
 
-def wrong_field(value: object) -> NodeError:
-    return NodeError("a field of {0} has the wrong type or is out of range", _shown(value))
+def wrong_field(function: str, path: str, expected: str, value: object) -> NodeError:
+    return NodeError("{0}: {1} must be {2}, but is {3}", function, path, expected, _shown(value))
+
+
+def missing_entry(index: int) -> NodeError:
+    return NodeError(
+        "entry({0}) returned None, but status() says that this entry is in the log. Is a return missing?",  # noqa: E501
+        index,
+    )
+
+
+def unused_effect(function: str) -> NodeError:
+    return NodeError("this stage's node must not call {0}", function)
+
+
+def class_sent(kind: type) -> NodeError:
+    return NodeError("context.send got the class {0}. Send an instance: {0}(...)", kind.__name__)
 
 
 def unknown_receiver(value: object) -> NodeError:
@@ -95,7 +110,7 @@ def shared_iterator(name: str) -> NodeError:
 
 
 def too_many_effects(mebibytes: int) -> NodeError:
-    return NodeError("one handler sent and persisted more than {0} MiB", mebibytes)
+    return NodeError("one handler's effects exceed {0} MiB. Is it in an endless loop?", mebibytes)
 
 
 def reply_is_none() -> NodeError:

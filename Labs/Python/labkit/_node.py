@@ -50,6 +50,8 @@ class Node(ABC, Generic[Message, Request, Reply, Output]):
     """
 
     _contract: ClassVar[Contract]
+    # In one of labkit's own nodes: the attribute with the student's object, which screens show.
+    _shown_attribute: ClassVar[str | None] = None
 
     @abstractmethod
     def start(self, disk: Disk, context: Context[Reply, Output]) -> None:
@@ -60,8 +62,8 @@ class Node(ABC, Generic[Message, Request, Reply, Output]):
         """Handles a message from a node."""
 
     @abstractmethod
-    def timer_fired(self, timer: str, context: Context[Reply, Output]) -> None:
-        """Handles a timer that this node set."""
+    def timer_fired(self, timer: Any, context: Context[Reply, Output]) -> None:
+        """Handles a timer that this node set. `timer` is its name: a str or an enum's member."""
 
     @abstractmethod
     def handle(self, request: Request, token: Token, context: Context[Reply, Output]) -> None:

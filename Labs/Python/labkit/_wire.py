@@ -34,10 +34,6 @@ def text(value: str) -> bytes:
     return raw(value.encode(errors="replace"))
 
 
-def optional_text(value: str | None) -> bytes:
-    return b"\0" if value is None else b"\1" + text(value)
-
-
 class Maybe(NamedTuple):
     """An optional value, for `pack`."""
 
@@ -70,8 +66,11 @@ class Reader:
     def at_end(self) -> bool:
         return self._offset >= len(self._data)
 
+    def byte(self) -> int:
+        self._offset += 1
+        return self._data[self._offset - 1]
+
     def unsigned(self) -> int:
-        """Also reads a tag or a flag, which are below 128."""
         data, offset = self._data, self._offset
         value = shift = 0
         while (digit := data[offset]) >= 128:
@@ -82,7 +81,11 @@ class Reader:
         return value | digit << shift
 
     def integer(self) -> int:
-        value = self.unsigned()
+        value = self._data[self._offset]
+        if value < 128:
+            self._offset += 1
+        else:
+            value = self.unsigned()
         return value >> 1 ^ -(value & 1)
 
     def raw(self) -> bytes:
@@ -93,10 +96,12 @@ class Reader:
         return self._data[self._offset - count : self._offset]
 
     def text(self) -> str:
-        return self.raw().decode(errors="replace")
-
-    def optional_text(self) -> str | None:
-        return self.text() if self.unsigned() else None
+        start = self._offset + 1
+        end = start + self._data[start - 1]
+        if end - start >= 128 or end > len(self._data):
+            return self.raw().decode(errors="replace")
+        self._offset = end
+        return self._data[start:end].decode(errors="replace")
 
 
 def finalize(value: int) -> int:
@@ -111,3 +116,12 @@ def finalize(value: int) -> int:
 def combine(left: int, right: int) -> int:
     """Mixes two numbers as the checkers do."""
     return finalize(left ^ (right * GOLDEN + 0x7F4A7C159E3779B9) & MASK)
+
+
+@lru_cache(maxsize=1 << 15)
+def hash_text(value: str) -> int:
+    """LabKit's `stableHash` of a text, so that both languages place a key alike."""
+    digest = 0xCBF29CE484222325
+    for byte in value.encode():
+        digest = (digest ^ byte) * 0x100000001B3 & MASK
+    return finalize(digest)

@@ -1,14 +1,17 @@
 """Week 0: what the client and the server are asked, and what they reply."""
 
+from __future__ import annotations
+
 from abc import abstractmethod
 from dataclasses import dataclass
-from typing import Any, NoReturn, TypeAlias
+from typing import Annotated, NoReturn, TypeAlias
 
-from labkit import _errors, _wire
-from labkit._buffers import pack_claims
 from labkit._context import Context
-from labkit._contract import FIELD_ERRORS, Contract
+from labkit._contract import derive
 from labkit._node import Message, Node
+from labkit._schema import FRAMED, TERMINATED, Via, represent, tags
+
+_Texts: TypeAlias = Annotated[list[str], TERMINATED, FRAMED]
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +51,7 @@ class Confirmed:
 class Orders:
     """The items of all processed orders, oldest first."""
 
-    items: list[str]
+    items: _Texts
 
 
 @dataclass(slots=True)
@@ -64,59 +67,31 @@ CafeReply: TypeAlias = Echoed | Confirmed | Orders
 CafeContext: TypeAlias = Context[CafeReply, NoReturn]
 
 
-def _write_texts(texts: list[str]) -> bytes:
-    return _wire.raw(b"".join(b"\1" + _wire.text(text) for text in texts) + b"\0")
-
-
-def _read_request(body: bytes) -> CafeRequest:
-    match list(iter(_wire.Reader(_wire.Reader(body).raw()).optional_text, None)):
-        case ["echo", text]:
-            return Echo(text)
-        case ["order", item]:
-            return Order(item)
-    return ListOrders()
-
-
-def _write_request(request: object) -> bytes:
+def _words(request: CafeRequest) -> list[str]:
     match request:
         case Echo(text):
-            return _write_texts(["echo", text])
+            return ["echo", text]
         case Order(item):
-            return _write_texts(["order", item])
+            return ["order", item]
         case ListOrders():
-            return _write_texts([])
-    raise _errors.wrong_argument("request", "Echo | Order | ListOrders", request)
+            return []
+    raise TypeError(request)
 
 
-def _write_reply(reply: object) -> bytes:
-    match reply:
-        case Echoed(text):
-            return b"\0" + _wire.text(text)
-        case Confirmed(number):
-            return b"\1" + _wire.integer(number)
-        case Orders(items):
-            return b"\2" + _write_texts(items)
-    raise _errors.wrong_argument("reply", "Echoed | Confirmed | Orders", reply)
+def _request(words: list[str]) -> CafeRequest:
+    if not words:
+        return ListOrders()
+    return Echo(words[1]) if words[0] == "echo" else Order(words[1])
 
 
-def _write_output(output: object) -> bytes:
-    raise _errors.wrong_argument("output", "NoReturn", output)
-
-
-def _claims(node: "CafeNode[Any]") -> bytes:
-    status = node.status()
-    if not isinstance(status, CafeStatus):
-        raise _errors.wrong_result("status()", "CafeStatus", status)
-    try:
-        return pack_claims(0, status.orders, status.pending, *[0] * 11)
-    except FIELD_ERRORS:
-        raise _errors.wrong_field(status) from None
+represent(CafeRequest, Via(_Texts, _words, _request))
+tags(CafeReply, 0)
 
 
 class CafeNode(Node[Message, CafeRequest, CafeReply, NoReturn]):
     """The client or the server. For both, `members` is the server alone."""
 
-    _contract = Contract(_read_request, _write_request, _write_reply, _write_output, _claims)
+    _contract = derive(CafeRequest, CafeReply, status=CafeStatus)
 
     @abstractmethod
     def status(self) -> CafeStatus:

@@ -1,19 +1,20 @@
 """Runs your nodes in lab's simulator from your own tests."""
 
 import weakref
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from copy import deepcopy
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, NamedTuple, TypeVar
 
 from labkit import _wire
 from labkit._context import Context
-from labkit._contract import Contract
+from labkit._contract import PROVIDED, Contract, Provided
 from labkit._host import engine
 from labkit._host.nodes import Host
 from labkit._node import Node
+from labkit._schema import Codec
 from labkit._values import MAX_NODES, NODE_NAMES, NODE_NUMBERS, NodeId, Token
 
-__all__ = ["Cluster"]
+__all__ = ["Cluster", "Sent"]
 # pytest leaves these frames out of a traceback.
 __tracebackhide__ = True
 
@@ -26,13 +27,41 @@ def _command(tag: int, *numbers: int) -> bytes:
     return bytes([tag]) + b"".join(map(_wire.integer, numbers))
 
 
+class Sent(NamedTuple):
+    """A message that one of your nodes sent."""
+
+    message: Any
+    sender: NodeId
+    receiver: NodeId
+
+
 class _TestHost(Host):
-    def __init__(self, make: Callable[[NodeId, list[NodeId]], object]) -> None:
+    def __init__(
+        self, make: Callable[[NodeId, list[NodeId]], object], provided: tuple[Provided, ...]
+    ) -> None:
         super().__init__()
         self._make = make
+        self._provided = provided
         self.error: BaseException | None = None
         self.replies: dict[Token, Any] = {}
-        self.outputs: dict[NodeId, list[Any]] = {}
+        self.outputs: dict[NodeId, list[Any]] = {
+            NODE_NAMES[n + 1]: [] for n in range(len(provided))
+        }
+        self.sent: list[Sent] = []
+
+    def write_request(self, number: int, request: object) -> bytes:
+        if number > len(self._provided):
+            return self.nodes[number][2].write_request(request)
+        if self._provided[number - 1].request is None:
+            raise ValueError(f"the provided node n{number} takes no requests")
+        return Codec(self._provided[number - 1].request, "request").write(request)
+
+    def observe(self, number: int, token: Token | None, body: bytes) -> None:
+        _, reply, output = self._provided[number - 1]
+        if token and reply:
+            self.replies.setdefault(token, Codec(reply, "").read(body))
+        elif not token and output:
+            self.outputs[NODE_NAMES[number]].append(Codec(output, "").read(body))
 
     def make_node(self, program: str, node_id: NodeId, members: list[NodeId]) -> object:
         return self._make(node_id, members)
@@ -53,6 +82,11 @@ class _RecordingContext(Context[Any, Any]):
         super().__init__(node_id, contract)
         self._host = host
 
+    def send(self, message: object, to: NodeId | Iterable[NodeId]) -> None:
+        receivers = [to] if isinstance(to, str) or not isinstance(to, Iterable) else list(to)
+        super().send(message, receivers)
+        self._host.sent += [Sent(deepcopy(message), self.id, each) for each in receivers]
+
     def reply(self, reply: Any, to: Token) -> None:
         super().reply(reply, to)
         self._host.replies.setdefault(to, deepcopy(reply))
@@ -66,7 +100,8 @@ class Cluster(Generic[N]):
     """Nodes that start at the same instant. The same seed always gives the same run.
 
     `make` is your node's class, or a function of a node's id and the members.
-    The members are the first `members` nodes; by default, all of them.
+    The members are the first `members` nodes; by default, all of them. From week 3 on, `program`
+    names a key of `PROGRAMS`. Its provided nodes come first, and `ids` lists only yours.
     """
 
     def __init__(
@@ -76,18 +111,30 @@ class Cluster(Generic[N]):
         *,
         seed: int = 1,
         members: int | None = None,
+        program: str | None = None,
     ) -> None:
-        members = size if members is None else members
-        if not 1 <= members <= size <= MAX_NODES:
+        if program is not None and program not in PROVIDED:
+            known = ", ".join(sorted(PROVIDED)) or "none"
+            raise ValueError(f"{program!r} has no provided nodes. These programs do: {known}")
+        provided = PROVIDED[program] if program else ()
+        members, count = size if members is None else members, len(provided) + size
+        if not 1 <= members <= size <= count <= MAX_NODES:
             raise ValueError(f"a cluster has 1 to {MAX_NODES} nodes, and 1 to `size` members")
-        self.ids: list[NodeId] = list(NODE_NAMES[1 : size + 1])
-        self._host = _TestHost(make)
+        self._all: list[NodeId] = list(NODE_NAMES[1 : count + 1])
+        self.ids: list[NodeId] = self._all[len(provided) :]
+        self._host = _TestHost(make, provided)
         self._down: set[NodeId] = set()
         self._now = 0
         self._requests = 0
-        self._world = engine.library().lab_open_world(seed, size, members)
-        weakref.finalize(self, engine.library().lab_close_world, self._world)
-        self._run(*(_command(_BOOT, self._number(node)) for node in self.ids))
+        library = engine.library()
+        self._world = library.lab_open_world(seed, count, members, (program or "").encode())
+        weakref.finalize(self, library.lab_close_world, self._world)
+        self._run(*(_command(_BOOT, self._number(node)) for node in self._all))
+
+    @property
+    def now_ms(self) -> float:
+        """The simulated time since the cluster was created."""
+        return self._now / 1000
 
     @property
     def nodes(self) -> dict[NodeId, N]:
@@ -102,8 +149,13 @@ class Cluster(Generic[N]):
 
     @property
     def outputs(self) -> dict[NodeId, list[Any]]:
-        """Each node's outputs since it last started."""
+        """Each node's outputs since it last started, and all of a provided node's."""
         return self._host.outputs
+
+    @property
+    def sent(self) -> list[Sent]:
+        """Every message that your nodes have sent, oldest first."""
+        return self._host.sent
 
     def advance(self, ms: float) -> None:
         """Lets simulated time pass. An exception in a handler is raised here."""
@@ -115,10 +167,17 @@ class Cluster(Generic[N]):
     def request(self, request: object, to: NodeId) -> Token:
         """Hands a client's request to a node now, and returns its key in `replies`."""
         number = self._number(to)
-        body = self._host.nodes[number][2].write_request(request)
+        body = self._host.write_request(number, request)
         self._requests += 1
         self._run(_command(_REQUEST, number, 1, self._requests, self._now) + _wire.raw(body))
         return Token(1, self._requests)
+
+    def ask(self, request: object, to: NodeId, within_ms: float = 1000) -> Any:
+        """Sends a request and lets time pass until its reply, or returns None after `within_ms`."""
+        token, end = self.request(request, to), self.now_ms + within_ms
+        while token not in self.replies and self.now_ms < end:
+            self.advance(1)
+        return self.replies.get(token)
 
     def crash(self, node: NodeId) -> None:
         """Crashes a node. It loses its memory and keeps what it persisted."""
@@ -150,12 +209,12 @@ class Cluster(Generic[N]):
         self._run(*(_command(_SET_LINK, a, b, *delays, *chances, 0, 0) for a, b in self._links()))
 
     def _links(self) -> list[tuple[int, int]]:
-        numbers = range(1, len(self.ids) + 1)
+        numbers = range(1, len(self._all) + 1)
         return [(a, b) for a in numbers for b in numbers if a != b]
 
     def _number(self, node: NodeId) -> int:
-        if node not in self.ids:
-            raise ValueError(f"there is no node {node!r}; the nodes are {', '.join(self.ids)}")
+        if node not in self._all:
+            raise ValueError(f"there is no node {node!r}; the nodes are {', '.join(self._all)}")
         return NODE_NUMBERS[node]
 
     def _run(self, *commands: bytes) -> None:

@@ -87,7 +87,7 @@ package struct EventLines {
   /// What a message carries, without the fields that all messages of the run share if it is too long with them.
   private func contents(of message: RunPicture.Message) -> String? {
     guard let contents = message.contents else { return nil }
-    let own = RunPicture.FieldChange.parts(of: "(" + contents + ")").filter { part in
+    let own = RunPicture.FieldChange.parts(of: "(\(contents))").filter { part in
       !picture.messages.allSatisfy { $0.contents?.contains(part) ?? true }
     }
     let candidates = [contents] + (own.isEmpty ? [] : ["…, " + own.joined(separator: ", ")])

@@ -1,7 +1,6 @@
-"""Describes a node's fields, disk and messages for failure screens. Only replays ask for it."""
+"""Describes a node's fields, disk and messages in Python's notation, for failure screens."""
 
 from collections import deque
-from collections.abc import Iterable
 from enum import Enum
 from functools import cache, lru_cache
 from typing import Any
@@ -19,7 +18,18 @@ _cached: dict[int, tuple[object, bytes]] = {}
 
 def describe_node(node: object) -> bytes:
     """A node's attributes, even if it has a `__str__`."""
-    return _record(node, attributes(node), (id(node),))
+    fields, parents = attributes(node), [id(node)]
+    if name := getattr(node, "_shown_attribute", None):
+        # The student's fields keep the names that they have in the student's code.
+        inner = fields.pop(name)
+        fields = {key: value for key, value in fields.items() if not key.startswith("_")}
+        own = attributes(inner) if is_plain_class(type(inner)) else {name: inner}
+        node, fields, parents = (
+            inner,
+            own | {k: v for k, v in fields.items() if k not in own},
+            [*parents, id(inner)],
+        )
+    return _record(node, fields, tuple(parents))
 
 
 def describe(value: object, parents: tuple[int, ...] = ()) -> bytes:
@@ -29,7 +39,7 @@ def describe(value: object, parents: tuple[int, ...] = ()) -> bytes:
     if known := _cached.get(id(value)):
         return known[1]
     if id(value) in parents or len(parents) > _MAX_PARENTS:
-        return _atom("…")
+        return _text("…")
     try:
         description = _describe(value, (*parents, id(value)))
         if is_immutable(value):
@@ -38,43 +48,50 @@ def describe(value: object, parents: tuple[int, ...] = ()) -> bytes:
             _cached[id(value)] = (value, description)
     except Exception:
         # A broken `__str__` must not make the replay end differently from the run.
-        return _atom(type(value).__name__)
+        return _text(type(value).__name__)
     return description
 
 
 @lru_cache(maxsize=4096, typed=True)
 def _atom(value: object) -> bytes:
-    if isinstance(value, bytes):
-        value = f"{len(value)} B"
-    # Screens write none, true and false in every language.
-    is_keyword = value is None or isinstance(value, bool)
-    return _TEXT + _wire.text(str(value).lower() if is_keyword else str(value))
+    return _text(f"{len(value)} B" if isinstance(value, bytes) else repr(value))
 
 
-def _group(tag: bytes, parts: Iterable[bytes]) -> bytes:
-    return tag + _wire.raw(b"".join(parts))
+@lru_cache(maxsize=4096)
+def _text(text: str) -> bytes:
+    return _TEXT + _wire.text(text)
+
+
+def _group(tag: bytes, opening: str, parts: list[bytes], closing: str) -> bytes:
+    if not parts:
+        return _text("set()" if tag == _SET else opening + closing)
+    return tag + _wire.raw(_wire.text(opening) + _wire.text(closing) + b"".join(parts))
 
 
 def _describe(value: Any, parents: tuple[int, ...]) -> bytes:
     kind: type = type(value)
     if isinstance(value, Enum):
-        return _atom(str(value.name).lower())
+        return _text(f"{kind.__name__}.{value.name}")
     if isinstance(value, dict):
-        return _group(_DICTIONARY, (describe(x, parents) for pair in value.items() for x in pair))
+        pairs = [describe(part, parents) for pair in value.items() for part in pair]
+        return _group(_DICTIONARY, "{", pairs, "}")
     if isinstance(value, tuple) and hasattr(value, "_asdict"):
         return _record(value, value._asdict(), parents)
-    if isinstance(value, (list, tuple, deque)):
-        return _group(_LIST, [describe(element, parents) for element in value])
+    if isinstance(value, tuple):
+        elements = [describe(element, parents) for element in value]
+        return _group(_LIST, "(", elements, ",)" if len(value) == 1 else ")")
+    if isinstance(value, (list, deque)):
+        return _group(_LIST, "[", [describe(element, parents) for element in value], "]")
     if isinstance(value, (set, frozenset)):
-        return _group(_SET, sorted(describe(element, parents) for element in value))
+        return _group(_SET, "{", sorted(describe(element, parents) for element in value), "}")
     if isinstance(value, bytearray):
         return _atom(bytes(value))
     if isinstance(value, (int, float, range)) or _has_text(kind):
-        return _atom(str(value))
+        return _text(str(value))
     if is_plain_class(kind):
         return _record(value, attributes(value), parents)
     # Its `repr` may contain an address, which differs between runs.
-    return _atom(getattr(value, "__name__", kind.__name__))
+    return _text(getattr(value, "__name__", kind.__name__))
 
 
 @cache
@@ -97,11 +114,11 @@ def _record(value: object, fields: dict[str, Any], parents: tuple[int, ...]) -> 
         if description.startswith(_RECORD):
             actual: type = type(field)
             if _is_union(kind, name, actual.__name__):
-                description = _group(_VARIANT, [_atom(actual.__name__), description])
+                description = _VARIANT + description[1:]
             elif _has_siblings(actual):
-                parts.append(_atom(f"{name}.__class__") + _atom(actual.__name__))
-        parts.append(_atom(name) + description)
-    return _group(_RECORD, parts) if parts else _atom(kind.__name__)
+                parts.append(_text(f"{name}.__class__") + _text(actual.__name__))
+        parts.append(_text(name) + description)
+    return _group(_RECORD, kind.__name__ + "(", parts, ")")
 
 
 def _is_record(value: object) -> bool:

@@ -24,7 +24,7 @@ def library() -> ctypes.PyDLL:
     engine.lab_connect.argtypes = [c_void_p, c_void_p, c_int64, Callback]
     engine.lab_serve.argtypes = [c_char_p]
     engine.lab_print.argtypes = [c_char_p, c_int64]
-    engine.lab_open_world.argtypes = [c_uint64, c_int64, c_int64]
+    engine.lab_open_world.argtypes = [c_uint64, c_int64, c_int64, c_char_p]
     engine.lab_open_world.restype = c_void_p
     engine.lab_advance_world.argtypes = [c_void_p, c_char_p, c_int64, c_int64]
     engine.lab_advance_world.restype = c_int64

@@ -7,8 +7,8 @@ from typing import Any
 from labkit import _errors, _wire
 from labkit._buffers import BODY_OFFSET, pack_mark, request, result
 from labkit._codec import decode
-from labkit._context import Context
-from labkit._contract import FIELD_ERRORS, Contract
+from labkit._context import TIMER_MEMBERS, Context
+from labkit._contract import FIELD_ERRORS, Contract, check_entry
 from labkit._host.description import describe, describe_node
 from labkit._host.shared_state import SharedState
 from labkit._node import Node, read_disk
@@ -17,7 +17,7 @@ from labkit._values import NODE_NAMES, NodeId, Token
 __tracebackhide__ = True
 
 _START, _MESSAGE, _TIMER, _REQUEST, _ENTRY, _DESCRIBE_NODE, _DESCRIBE_VALUE = range(1, 8)
-_FINGERPRINT = 17
+_FINGERPRINT, _REPLY = 17, 18
 _unpack_header = Struct("5q").unpack_from
 _seek, _write, _tell = result.seek, result.write, result.tell
 
@@ -43,6 +43,10 @@ class Host(ABC):
         """Answers a question that the engine asks only about a project."""
         raise NotImplementedError
 
+    def observe(self, number: int, token: Token | None, body: bytes) -> None:
+        """In a test's world: takes a provided node's reply, or its output if there is no token."""
+        raise NotImplementedError
+
     def make_context(self, node_id: NodeId, contract: Contract) -> Context[Any, Any]:
         return Context(node_id, contract)
 
@@ -53,6 +57,11 @@ class Host(ABC):
             body = request[BODY_OFFSET : BODY_OFFSET + length]
             _seek(0)
             if operation > _REQUEST:
+                if operation > _FINGERPRINT:
+                    self.observe(
+                        number, Token(first, second) if operation == _REPLY else None, body
+                    )
+                    return 0
                 if _DESCRIBE_VALUE < operation < _FINGERPRINT:
                     return _write(self.ask_project(operation, number, first, second, body))
                 return _write(self._read(operation, number, first, body))
@@ -60,9 +69,11 @@ class Host(ABC):
                 self._start(number, body)
             node, context, contract = self.nodes[number]
             if operation == _MESSAGE:
-                node.receive(decode(body), NODE_NAMES[first], context)
+                node.receive(contract.read_message(body), NODE_NAMES[first], context)
             elif operation == _TIMER:
-                node.timer_fired(body.decode(), context)
+                node.timer_fired(
+                    TIMER_MEMBERS[body] if body in TIMER_MEMBERS else body.decode(), context
+                )
             elif operation == _REQUEST:
                 node.handle(contract.read_request(body), Token(first, second), context)
             _write(contract.claims(node))
@@ -90,7 +101,7 @@ class Host(ABC):
 
     def _read(self, operation: int, number: int, index: int, body: bytes) -> bytes:
         if operation == _DESCRIBE_VALUE:
-            return describe(decode(body))
+            return describe(self.nodes[number][2].read_message(body) if number else decode(body))
         node = self.nodes[number][0]
         if operation == _DESCRIBE_NODE:
             return describe_node(node)
@@ -101,9 +112,10 @@ class Host(ABC):
             return fingerprint(node)
         mark = node.entry(index)
         try:
-            return pack_mark(1, mark.term, mark.digest & _wire.MASK) if mark else pack_mark(0, 0, 0)
+            return pack_mark(1, mark.term, mark.digest & _wire.MASK)
         except FIELD_ERRORS:
-            raise _errors.wrong_result("entry()", "EntryMark(int, int) | None", mark) from None
+            check_entry(index, mark)
+            raise
 
 
 def is_handler_requested() -> bool:

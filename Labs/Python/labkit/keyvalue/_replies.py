@@ -1,11 +1,11 @@
 """What the service replies."""
 
-from dataclasses import dataclass
-from typing import TypeAlias
+from __future__ import annotations
 
-from labkit import _errors
-from labkit._values import NODE_NUMBERS
-from labkit._wire import integer, optional_text
+from dataclasses import dataclass
+from typing import Annotated, TypeAlias
+
+from labkit._schema import Via, tags
 from labkit.raft import NotLeader
 
 
@@ -23,9 +23,9 @@ class Done:
 
 @dataclass(frozen=True, slots=True)
 class Swapped:
-    """The reply to `CompareAndSet`."""
+    """The reply to `CompareAndSet`. Any true value counts as True."""
 
-    succeeded: bool
+    succeeded: Annotated[bool, Via(bool, bool, bool)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,22 +39,4 @@ class Stale:
 
 
 KeyValueReply: TypeAlias = Value | Done | Swapped | NotLeader | Unknown | Stale
-
-
-def write_reply(reply: object) -> bytes:
-    match reply:
-        case Value():
-            return b"\1" + optional_text(reply.value)
-        case Done():
-            return b"\2"
-        case Swapped():
-            return b"\3\1" if reply.succeeded else b"\3\0"
-        case NotLeader():
-            return b"\4" + integer(NODE_NUMBERS[reply.hint])
-        case Unknown():
-            return b"\5"
-        case Stale():
-            return b"\6"
-    raise _errors.wrong_argument(
-        "reply", "Value | Done | Swapped | NotLeader | Unknown | Stale", reply
-    )
+tags(KeyValueReply, 1)

@@ -3,17 +3,14 @@
 from typing import Any, NoReturn, TypeAlias
 
 from labkit import _errors
-from labkit._buffers import pack_claims
 from labkit._codec import decode, encode
 from labkit._context import Context
-from labkit._contract import Contract
+from labkit._contract import NO_CLAIMS, Contract
 from labkit._node import Node
 from labkit._values import Token
 
 ProjectContext: TypeAlias = Context[Any, NoReturn]
 """The context of a project's handlers."""
-
-_NO_CLAIMS = pack_claims(*[0] * 14)
 
 
 def _write_reply(reply: object) -> bytes:
@@ -30,10 +27,10 @@ class ProjectNode(Node[Any, Any, Any, NoReturn]):
     """A node of your own system. Requests and replies can be anything that you can send."""
 
     _contract = Contract(
-        decode, encode, _write_reply, _write_output, lambda _: _NO_CLAIMS, has_status=False
+        decode, encode, _write_reply, _write_output, lambda _: NO_CLAIMS, has_status=False
     )
 
-    def timer_fired(self, timer: str, context: ProjectContext) -> None:
+    def timer_fired(self, timer: Any, context: ProjectContext) -> None:
         """Handles a timer. A node that sets none can leave it out."""
         raise _errors.MissingHandlerError("timer_fired", type(self))
 

@@ -1,69 +1,63 @@
 """Week 1's values in lab's wire format."""
 
+from __future__ import annotations
+
+from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
 from labkit import _errors
 from labkit._buffers import pack_claims
-from labkit._contract import FIELD_ERRORS, Contract
-from labkit._values import NODE_NAMES, NODE_NUMBERS, EntryMark, NodeId
-from labkit._wire import MASK, Reader, integer, raw, unsigned
+from labkit._contract import FIELD_ERRORS, check_entry, derive
+from labkit._schema import Codec, UInt64, Via, represent, tags
+from labkit._values import NODE_NUMBERS, EntryMark, NodeId
+from labkit._wire import MASK
 from labkit.raft._types import (
-    Accepted,
-    AddMember,
     Applied,
     Command,
-    NotLeader,
+    RaftOutput,
+    RaftReply,
     RaftRequest,
     RaftStatus,
-    Refused,
-    RemoveMember,
     Restored,
-    TransferLeadership,
 )
 
-_CHANGES = (AddMember, RemoveMember, TransferLeadership)
+
+@dataclass(slots=True)
+class _AppliedNothing:
+    index: int
+    term: int
 
 
-def _read_request(body: bytes) -> RaftRequest:
-    reader = Reader(body)
-    tag = reader.unsigned()
-    if tag == 1:
-        return Command(reader.unsigned(), reader.raw())
-    return _CHANGES[tag - 2](NODE_NAMES[reader.integer()])
+@dataclass(slots=True)
+class _AppliedCommand:
+    """The checkers need no payload."""
+
+    index: int
+    term: int
+    id: UInt64
 
 
-def _write_request(request: object) -> bytes:
-    if isinstance(request, Command):
-        return b"\1" + unsigned(request.id) + raw(request.payload)
-    if isinstance(request, _CHANGES):
-        return unsigned(2 + _CHANGES.index(type(request))) + integer(NODE_NUMBERS[request.node])
-    raise _errors.wrong_argument("request", "Command | AdminRequest", request)
+def _to_wire(output: Any) -> Any:
+    if not isinstance(output, Applied):
+        return output
+    if output.command is None:
+        return _AppliedNothing(output.index, output.term)
+    return _AppliedCommand(output.index, output.term, output.command.id)
 
 
-def _write_reply(reply: object) -> bytes:
-    if isinstance(reply, Accepted):
-        return b"\1" + integer(reply.index) + integer(reply.term)
-    if isinstance(reply, NotLeader):
-        return b"\2" + integer(NODE_NUMBERS[reply.hint])
-    if isinstance(reply, Refused):
-        return b"\3"
-    raise _errors.wrong_argument("reply", "Accepted | NotLeader | Refused", reply)
-
-
-# Every node applies the same commands at about the same time.
-_command_id = lru_cache(maxsize=256)(unsigned)
-
-
-def _write_output(output: object) -> bytes:
-    if isinstance(output, Applied):
-        entry = integer(output.index) + integer(output.term)
-        if output.command is None:
-            return b"\1" + entry
-        return b"\2" + entry + _command_id(output.command.id)
+def _from_wire(output: _AppliedNothing | _AppliedCommand | Restored) -> RaftOutput:
     if isinstance(output, Restored):
-        return b"\3" + integer(output.index) + raw(output.snapshot)
-    raise _errors.wrong_argument("output", "Applied | Restored", output)
+        return output
+    command = Command(output.id) if isinstance(output, _AppliedCommand) else None
+    return Applied(output.index, output.term, command)
+
+
+_WireOutput = _AppliedNothing | _AppliedCommand | Restored
+tags(RaftRequest, 1)
+tags(RaftReply, 1)
+tags(_WireOutput, 1)
+represent(RaftOutput, Via(_WireOutput, _to_wire, _from_wire))
 
 
 @lru_cache(maxsize=256)
@@ -74,16 +68,18 @@ def _bits(*nodes: NodeId) -> int:
 
 
 _NO_ENTRY = EntryMark(0, 0)
+_STATUS = Codec(RaftStatus, "status()", is_result=True)
 
 
 def _claims(node: Any) -> bytes:
     status = node.status()
     if not isinstance(status, RaftStatus):
-        raise _errors.wrong_result("status()", "RaftStatus", status)
+        raise _STATUS.error(status)
     snapshot, last = status.snapshot_index, status.last_index
     if type(snapshot) is not int or type(last) is not int:
-        raise _errors.wrong_field(status)
-    mark = (last > snapshot and node.entry(last)) or _NO_ENTRY
+        name = "last_index" if type(snapshot) is int else "snapshot_index"
+        raise _errors.wrong_field("status()", f"RaftStatus.{name}", "int", getattr(status, name))
+    mark = node.entry(last) if last > snapshot else _NO_ENTRY
     try:
         return pack_claims(
             0,
@@ -102,10 +98,8 @@ def _claims(node: Any) -> bytes:
             mark.digest & MASK,
         )
     except FIELD_ERRORS:
-        match mark:
-            case EntryMark(int(), int()):
-                raise _errors.wrong_field(status) from None
-        raise _errors.wrong_result("entry()", "EntryMark(int, int) | None", mark) from None
+        check_entry(last, mark)
+        raise _STATUS.error(status) from None
 
 
-CONTRACT = Contract(_read_request, _write_request, _write_reply, _write_output, _claims)
+CONTRACT = derive(RaftRequest, RaftReply, RaftOutput)._replace(claims=_claims, has_status=True)

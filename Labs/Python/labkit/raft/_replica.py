@@ -1,6 +1,7 @@
 """The state machine that stages 1D and 1F put on top of a student's Raft."""
 
 from dataclasses import dataclass
+from typing import Any
 
 from labkit import _errors, _wire
 from labkit._context import NO_RESULT, PartResult
@@ -54,6 +55,7 @@ class Replica(LogNode[Message, RaftRequest, RaftReply]):
     """Passes a Raft node's outputs to a `Ledger`, and compacts its log."""
 
     _contract = CONTRACT
+    _shown_attribute = "consensus"
 
     def __init__(self, consensus: RaftNode[Message]) -> None:
         self.consensus = consensus
@@ -76,7 +78,7 @@ class Replica(LogNode[Message, RaftRequest, RaftReply]):
         """Passes the event on."""
         self._finish(context.run(self.consensus.receive, message, sender), context)
 
-    def timer_fired(self, timer: str, context: RaftContext) -> None:
+    def timer_fired(self, timer: Any, context: RaftContext) -> None:
         """Passes the event on."""
         self._finish(context.run(self.consensus.timer_fired, timer), context)
 

@@ -1,11 +1,14 @@
 """Week 1's requests, replies, outputs and status."""
 
+from __future__ import annotations
+
 from collections.abc import Collection
 from dataclasses import dataclass
 from enum import IntEnum
 from typing import TypeAlias
 
 from labkit._context import Context
+from labkit._schema import NodeOrZero, UInt64
 from labkit._values import NodeId
 
 
@@ -13,7 +16,7 @@ from labkit._values import NodeId
 class Command:
     """A command for the state machine. Raft does not interpret its payload."""
 
-    id: int
+    id: UInt64
     payload: bytes = b""
 
     def __str__(self) -> str:
@@ -56,7 +59,7 @@ class Accepted:
 class NotLeader:
     """This node did not take the request. `hint` is the leader, if it knows one."""
 
-    hint: NodeId | None = None
+    hint: NodeOrZero = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -79,7 +79,10 @@ extension RunPicture {
     // The event's own line has what the week has put into words.
     let reported = event.meaning?.consequences.isEmpty == false ? event.changes : []
     let others = event.fieldChanges.filter { change in
-      !known.contains(change) && !reported.contains { $0.before == change.before && $0.after == change.after }
+      !known.contains(change)
+        && !reported.contains {
+          $0.before == change.before?.plainValue && $0.after == change.after?.plainValue
+        }
     }
     var counts: [String: Int] = [:]
     let ranked = (ofSubject + others).map { change -> (rank: Int, change: FieldChange) in

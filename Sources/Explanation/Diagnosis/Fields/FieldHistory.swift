@@ -17,7 +17,7 @@ package struct FieldHistory {
     var histories: [String: FieldHistory] = [:]
     func record(_ value: String?, at path: String, in event: Int?) {
       guard !FieldPath(path).steps.contains(where: FieldPath.isSubscript) else { return }
-      guard let value, value != "[]", value.count <= maxValueLength else {
+      guard let value, value.plainValue != "[]", value.count <= maxValueLength else {
         histories[path] = nil
         return
       }
@@ -30,7 +30,7 @@ package struct FieldHistory {
     for event in own where event.id > start.id {
       for change in event.fields ?? [] { record(change.after, at: change.path, in: event.id) }
     }
-    return histories.values.filter { $0.values != ["n\(node)"] }.sorted {
+    return histories.values.filter { $0.values.map(\.plainValue) != ["n\(node)"] }.sorted {
       ($0.rank, $1.lastWrite ?? 0, $0.path) < ($1.rank, $0.lastWrite ?? 0, $1.path)
     }
   }
@@ -56,6 +56,6 @@ package struct FieldHistory {
     if isNoise { return 3 }
     if values.count > 1 { return 0 }
     // Any other constant is probably a setting.
-    return ["0", "false", "true", "none"].contains(values[0]) ? 1 : 2
+    return ["0", "false", "true", "none"].contains(values[0].plainValue) ? 1 : 2
   }
 }

@@ -53,16 +53,18 @@ package enum FieldSummary {
       }
       if rest.allSatisfy(\.steps.isEmpty) {
         let value = rest[rest.count - 1].change.valueText
+        // The braces around a set's members are written by the caller.
+        if name.hasPrefix("{"), group[0].steps.count == 1 { name = String(name.dropFirst().dropLast()) }
         return mark + name + (value.isEmpty || name.isEmpty ? "" : ": ") + value
       }
       // An optional struct that was set or cleared: one line replaces its fields, or the other way round.
       if !isMarked, mark.isEmpty, let whole = rest.first(where: \.steps.isEmpty)?.change,
-        (whole.before ?? whole.after) == "none"
+        let none = whole.before ?? whole.after, none.plainValue == "none"
       {
         let fields =
           "{" + parts(of: rest.filter { !$0.steps.isEmpty }, isMarked: true).joined(separator: ", ") + "}"
         return name + ": "
-          + (whole.before == nil ? [fields, "none"] : ["none", fields]).joined(separator: " → ")
+          + (whole.before == nil ? [fields, none] : [none, fields]).joined(separator: " → ")
       }
       let inner = parts(of: rest, isMarked: isMarked || !mark.isEmpty)
       return "\(mark)\(name) {\(inner.joined(separator: ", "))}"

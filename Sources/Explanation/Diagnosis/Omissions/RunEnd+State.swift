@@ -105,7 +105,7 @@ extension RunEnd {
       var writes: [String: (event: Int, count: Int)] = [:]
       for event in handlers where event.node == node {
         for change in picture.substantialChanges(of: event)
-        where change.before != nil || change.after == "none" {
+        where change.before != nil || change.after?.plainValue == "none" {
           writes[change.path] = (event.id, (writes[change.path]?.count ?? 0) + 1)
         }
       }
@@ -115,9 +115,10 @@ extension RunEnd {
           return false
         }
         let others = all.values.reduce(0, +) - same
-        let isFlag = value == "true" || value == "false"
-        if others == 0 { return same == 1 && (isFlag || value == "none") }
-        return others >= same && (isFlag || others > 1 && value.allSatisfy(\.isLetter))
+        let plain = value.plainValue
+        let isFlag = plain == "true" || plain == "false"
+        if others == 0 { return same == 1 && (isFlag || plain == "none") }
+        return others >= same && (isFlag || others > 1 && plain.allSatisfy(\.isLetter))
       }.sorted { ($1.value.event, $0.key) < ($0.value.event, $1.key) }
       guard let latest = odd.first.map({ picture.events[$0.value.event] }) else { return nil }
       let state = summary(of: odd.map(\.key), on: node)

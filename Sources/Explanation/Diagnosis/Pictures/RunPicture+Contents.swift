@@ -25,27 +25,30 @@ extension RunPicture {
 
     /// Of two values with the same fields, only the fields that differ.
     private static func difference(_ before: String, _ after: String) -> String {
-      let (old, new) = (parts(of: before), parts(of: after))
-      guard before.hasPrefix("("), after.hasPrefix("("), old.count == new.count else {
+      // Python writes "Entry(term=1, command=None)".
+      let name = before.first?.isUppercase == true && before.contains("=") ? before.prefix { $0 != "(" } : ""
+      let (old, new) = (parts(of: before.dropFirst(name.count)), parts(of: after.dropFirst(name.count)))
+      guard before.hasPrefix(name + "("), after.hasPrefix(name + "("), old.count == new.count else {
         return "\(before) → \(after)"
       }
+      let separator: Character = name.isEmpty ? " " : "="
       return zip(old, new).filter { $0 != $1 }.map { old, new in
-        let label = old.prefix { $0 != " " } + " "
+        let label = old.prefix { $0 != separator } + [separator]
         return "\(old) → \(new.trimmingPrefix(label))"
       }.joined(separator: ", ")
     }
 
     /// The fields of "(a 1, b (c 2, d 3))", split only at its own commas.
-    package static func parts(of value: String) -> [Substring] {
+    package static func parts(of value: Substring) -> [Substring] {
       var depth = 0
       return value.dropFirst().dropLast().split { character in
-        depth += "([".contains(character) ? 1 : ")]".contains(character) ? -1 : 0
+        depth += "([{".contains(character) ? 1 : ")]}".contains(character) ? -1 : 0
         return character == "," && depth == 0
       }.map { $0.trimmingPrefix(" ") }
     }
 
     /// Whether it only says that a collection became empty or stopped being empty, which its elements' lines show too.
-    var isRedundant: Bool { before == nil && after == "[]" || before == "[]" && after == nil }
+    var isRedundant: Bool { (before == nil || after == nil) && (before ?? after)?.plainValue == "[]" }
   }
 
   /// A log keeps its entries below `first`, and then holds entries of these terms.

@@ -262,6 +262,10 @@ public final class HostedProcess {
       let endless: Text =
         "It had not returned after \(2 + Self.graceSeconds) s either, so it is probably an endless loop."
       return hung(scrutiny == .timing ? endless : runningCalls)
+    case .slow(let milliseconds)
+    where [UncaughtException.frameTag, ProgramMessage.trapTag].contains(process.nextFrameTag):
+      return hung(
+        "It never returned: an error ended it after \(milliseconds) ms, so it is probably an endless loop.")
     case .slow(let milliseconds):
       return hung("It is slow, not endless: it returned after \(milliseconds) ms.")
     case .waiting where !expectsHang && runtime.isCrashing(printed: process.printedText):

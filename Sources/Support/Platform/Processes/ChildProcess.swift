@@ -247,6 +247,9 @@ public final class ChildProcess {
     return inbox[taken..<taken + length]
   }
 
+  /// The first byte of the next frame, if it has been read already.
+  public var nextFrameTag: UInt8? { filled - taken > 4 ? inbox[taken + 4] : nil }
+
   /// Reads until so many bytes are at hand, and whatever else has come.
   private func fill(atLeast count: Int) throws(Trouble) {
     guard filled - taken < count else { return }

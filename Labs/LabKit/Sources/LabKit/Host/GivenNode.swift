@@ -46,25 +46,29 @@ public struct AnyGivenNode: Sendable {
 extension NodeProgram {
   /// Offers services that run beside nodes of the course, as the stage says.
   @inlinable public init<N: Node>(service name: String, _ type: N.Type) where N.Message: GivenMessage {
+    self.init(service: name) { N(id: $0, members: $1) }
+  }
+
+  @inlinable init<N: Node>(service name: String, make: @escaping @Sendable (NodeID, [NodeID]) -> N)
+  where N.Message: GivenMessage {
     let given = N.Message.givenNodes(beside: name)
     self.init(
       name, givenNodes: given.count,
-      makeWorld: { Self.world(service: type, beside: given, $0) },
+      makeWorld: { Self.world(beside: given, $0, make: make) },
       // In a process of its own it is a node as any other.
-      makeNode: NodeProgram(name, type).makeNode)
+      makeNode: NodeProgram(name, make: make).makeNode)
   }
 
   @inlinable static func world<N: Node>(
-    service type: N.Type, beside given: [GivenNode<N.Message>], _ configuration: WorldConfiguration
+    beside given: [GivenNode<N.Message>], _ configuration: WorldConfiguration,
+    make: @escaping @Sendable (NodeID, [NodeID]) -> N
   ) -> WorldCore where N.Message: GivenMessage {
     let messages = MessageStore<N.Message>()
     let names = NameTable()
     return WorldCore(configuration, messages: messages, names: names) { id, members in
       given.indices.contains(id.number - 1)
         ? given[id.number - 1].box(id, members, messages, names)
-        : LocalNode(id: id, members: members, messages: messages, names: names) {
-          N(id: $0, members: $1)
-        }.box
+        : LocalNode(id: id, members: members, messages: messages, names: names, make: make).box
     }
   }
 }
@@ -78,7 +82,7 @@ extension World where Message: GivenMessage {
     let given = Message.givenNodes(beside: program)
     let configuration = WorldConfiguration(
       seed: seed, nodes: given.count + count, program: program, givenNodes: given.count)
-    self.init(core: NodeProgram.world(service: type, beside: given, configuration))
+    self.init(core: NodeProgram.world(beside: given, configuration) { N(id: $0, members: $1) })
   }
 }
 

@@ -27,6 +27,7 @@ struct ValueText {
     if let described = value as? any CustomStringConvertible { return truncated(described.description) }
     guard let first = mirror.children.first else { return truncated("\(value)") }
     guard depth < Self.maxDepth else { return "…" }
+    if let record = value as? ForeignValue { return text(ofRecord: record, depth: depth) }
     if mirror.displayStyle == .enum {
       return "\(first.label ?? "")(\(parts(ofPayload: first.value, depth: depth).joined(separator: ", ")))"
     }
@@ -36,6 +37,7 @@ struct ValueText {
 
   /// What a message carries besides its kind: one "name value" per field.
   func parts(ofMessage message: Any) -> [String] {
+    if let foreign = message as? ForeignData { return parts(ofForeignMessage: foreign.described) }
     let mirror = Mirror(reflecting: message)
     guard mirror.displayStyle == .enum else { return parts(of: mirror, depth: 0, except: "kind") }
     return mirror.children.first.map { parts(ofPayload: $0.value, depth: 0) } ?? []
@@ -86,7 +88,8 @@ struct ValueText {
         .joined(separator: ": ")
     }
     let listed = (isOrdered ? texts : texts.sorted()).prefix(maxElements)
-    return "[" + listed.joined(separator: ", ") + (count > listed.count ? ", … ×\(count)]" : "]")
+    let (open, close) = (value as? ForeignValue)?.brackets ?? ("[", "]")
+    return open + listed.joined(separator: ", ") + (count > listed.count ? ", … ×\(count)" : "") + close
   }
 
   /// Compares types, because any empty array can be cast to `[UInt8]`.

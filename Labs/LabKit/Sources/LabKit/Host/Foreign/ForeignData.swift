@@ -22,10 +22,6 @@ struct ForeignData: NodeMessage {
   var described: Any { ForeignValue.described(by: .describeValue, body: bytes) }
 }
 
-extension ForeignData: CustomReflectable {
-  var customMirror: Mirror { Mirror(reflecting: described) }
-}
-
 extension Disk {
   /// Writes each key, and its value in the foreign runtime's encoding.
   func writeForeignValues(to writer: inout WireWriter) {

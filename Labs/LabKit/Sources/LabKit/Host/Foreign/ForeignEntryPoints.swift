@@ -13,7 +13,7 @@ public func connectForeignRuntime(
 /// Serves `lab` with the programs that are named, separated by spaces. It never returns.
 @_cdecl("lab_serve") @_spi(Foreign)
 public func serveForeignPrograms(_ names: UnsafePointer<CChar>) {
-  let programs = String(cString: names).split(separator: " ").map { ForeignNode.program(named: String($0)) }
+  let programs = String(cString: names).split(separator: " ").map { NodeProgram.foreign(named: String($0)) }
   NodeHost.run(
     programs.flatMap { $0.name == ProjectManifest.program ? $0.asProject(ForeignProjectCode.init) : [$0] })
 }
@@ -24,13 +24,13 @@ public func printForeignText(_ text: UnsafePointer<UInt8>, _ count: Int) {
   print(String(decoding: UnsafeBufferPointer(start: text, count: count), as: UTF8.self), terminator: "")
 }
 
-/// Creates a world of 1 to 64 nodes for a test that runs without `lab`.
+/// Creates a world of 1 to 64 nodes for a test that runs without `lab`. The first are those that the program is provided with.
 @_cdecl("lab_open_world") @_spi(Foreign)
-public func openForeignWorld(_ seed: UInt64, _ nodes: Int, _ members: Int) -> UnsafeMutableRawPointer {
-  let configuration = WorldConfiguration(
-    seed: seed, nodes: nodes, firstMembers: members, program: "", givenNodes: 0)
-  let world = ForeignNode.program(named: "").makeWorld(configuration)
-  world.flush = { _ in }
+public func openForeignWorld(_ seed: UInt64, _ nodes: Int, _ members: Int, _ program: UnsafePointer<CChar>)
+  -> UnsafeMutableRawPointer
+{
+  let world = ForeignWorld(
+    of: .foreign(named: String(cString: program)), seed: seed, nodes: nodes, members: members)
   return Unmanaged.passRetained(world).toOpaque()
 }
 
@@ -39,16 +39,13 @@ public func openForeignWorld(_ seed: UInt64, _ nodes: Int, _ members: Int) -> Un
 public func advanceForeignWorld(
   _ handle: UnsafeRawPointer, _ commands: UnsafePointer<UInt8>, _ count: Int, _ time: Int
 ) -> Int {
-  let world = Unmanaged<WorldCore>.fromOpaque(handle).takeUnretainedValue()
-  var reader = WireReader(Array(UnsafeBufferPointer(start: commands, count: count)))
-  do {
-    while !reader.isAtEnd { try world.perform(WorldCommand(from: &reader)) }
-    return Int(try world.advance(until: time, stopsOnReply: false).rawValue)
-  } catch { return -1 }
+  let world = Unmanaged<ForeignWorld>.fromOpaque(handle).takeUnretainedValue()
+  let end = try? world.advance(after: Array(UnsafeBufferPointer(start: commands, count: count)), until: time)
+  return end.map { Int($0.rawValue) } ?? -1
 }
 
 /// Frees a world.
 @_cdecl("lab_close_world") @_spi(Foreign)
 public func closeForeignWorld(_ handle: UnsafeRawPointer) {
-  Unmanaged<WorldCore>.fromOpaque(handle).release()
+  Unmanaged<ForeignWorld>.fromOpaque(handle).release()
 }

@@ -1,24 +1,12 @@
 /// A node whose code runs in a `ForeignRuntime`. To the engine it is an ordinary node, so every mode works with it.
-struct ForeignNode: Node {
+struct ForeignNode<Message: ForeignMessage>: Node {
   typealias Reply = ForeignBody
   typealias Output = ForeignBody
-
-  struct Status: NodeStatus {
-    static let fieldNames: [String] = []
-    var fields: SIMD8<Int64> = .zero
-  }
-
-  private enum Record: Int {
-    case send = 1
-    case setTimer, cancelTimer, persist, reply, output
-    /// The source lines of the next effect.
-    case source
-  }
 
   private let id: NodeID
   private let members: [NodeID]
   private var program: String = ""
-  private(set) var status: Status = Status()
+  private(set) var status: ForeignStatus = ForeignStatus()
   private(set) var heldEntries: Range<Int> = 1..<1
   /// It comes with each result, because the engine reads it after every handler.
   private var lastEntry: EntryMark?
@@ -30,13 +18,10 @@ struct ForeignNode: Node {
     self.members = members
   }
 
-  /// The runtime's program of this name.
-  static func program(named name: String) -> NodeProgram {
-    NodeProgram(name) { id, members in
-      var node = ForeignNode(id: id, members: members)
-      node.program = name
-      return node
-    }
+  /// A node of the runtime's program of this name.
+  init(id: NodeID, members: [NodeID], program: String) {
+    self.init(id: id, members: members)
+    self.program = program
   }
 
   func entry(at index: Int) -> EntryMark? {
@@ -53,8 +38,10 @@ struct ForeignNode: Node {
     run(.start, body: body.bytes, &context)
   }
 
-  mutating func receive(_ message: ForeignData, from sender: NodeID, _ context: inout Context<Self>) {
-    run(.message, sender.number, body: message.bytes, &context)
+  mutating func receive(_ message: Message, from sender: NodeID, _ context: inout Context<Self>) {
+    do {
+      run(.message, sender.number, body: try message.foreignBytes(coder: Self.runtime.coder), &context)
+    } catch { HostMessage.unencodableValue(error).trap() }
   }
 
   mutating func timerFired(_ timer: TimerName, _ context: inout Context<Self>) {
@@ -69,7 +56,7 @@ struct ForeignNode: Node {
     _ operation: ForeignRuntime.Operation, _ first: Int = 0, _ second: Int = 0, body: [UInt8],
     _ context: inout Context<Self>
   ) {
-    guard let runtime = ForeignRuntime.current else { preconditionFailure("lab_connect was not called") }
+    let runtime = Self.runtime
     handlerSeed = context.environment.randomSeed
     runtime.prepare(context.environment)
     var result = runtime.call(operation, node: id.number, first, second, body: body)
@@ -82,15 +69,26 @@ struct ForeignNode: Node {
     lastEntry = result.mark()
   }
 
+  private static var runtime: ForeignRuntime {
+    guard let runtime = ForeignRuntime.current else { preconditionFailure("lab_connect was not called") }
+    return runtime
+  }
+
+  private static func message(kind: String, bytes: [UInt8]) -> Message {
+    do { return try Message(kind: kind, foreignBytes: bytes, coder: runtime.coder) } catch {
+      HostMessage.unencodableValue(error).trap()
+    }
+  }
+
   private static func readEffects(_ result: inout ForeignResult, into context: inout Context<Self>) {
     var stack: [ForeignLine] = []
-    while let record = Record(rawValue: result.word()) {
+    while let record = ForeignRecord(rawValue: result.word()) {
       let (first, second) = (result.word(), result.word())
       let (nameLength, bodyLength) = (result.word(), result.word())
       let name = String(decoding: result.bytes(nameLength), as: UTF8.self)
       let body = bodyLength == 0 ? [] : Array(result.bytes(bodyLength))
       switch record {
-      case .send: context.send(ForeignData(kind: name, bytes: body), to: NodeID(first))
+      case .send: context.send(message(kind: name, bytes: body), to: NodeID(first))
       case .setTimer: context.setTimer(TimerName(name), after: .microseconds(first))
       case .cancelTimer: context.cancelTimer(TimerName(name))
       case .persist: context.persist(ForeignData(bytes: body), under: name)
@@ -107,6 +105,19 @@ struct ForeignNode: Node {
 
 extension ForeignNode: CustomReflectable {
   var customMirror: Mirror { Mirror(reflecting: ForeignValue.described(by: .describeNode, node: id.number)) }
+}
+
+/// The numbers that a foreign node reports about itself.
+struct ForeignStatus: NodeStatus {
+  static let fieldNames: [String] = []
+  var fields: SIMD8<Int64> = .zero
+}
+
+private enum ForeignRecord: Int {
+  case send = 1
+  case setTimer, cancelTimer, persist, reply, output
+  /// The source lines of the next effect.
+  case source
 }
 
 /// A line of a foreign node's source code.

@@ -12,6 +12,7 @@ final class ForeignRuntime {
     case entry, describeNode, describeValue
     case beginProject, check, nextRequest, recordReply, history, fromJSON, toJSON
     case saveMemory, restoreMemory, fingerprint
+    case providedReply, providedOutput
   }
 
   private static let headerWords: Int = 9
@@ -19,6 +20,8 @@ final class ForeignRuntime {
   /// Set before any node is created. A program has one thread.
   nonisolated(unsafe) static var current: ForeignRuntime?
 
+  /// Converts the messages that are in LabKit's encoding.
+  let coder: WireCoder = WireCoder(isKept: true)
   private let request: UnsafeMutablePointer<Int>
   private let result: UnsafeRawPointer
   private let capacity: Int

@@ -1,4 +1,4 @@
-/// A foreign runtime's description of a value. It reflects like a Swift value, so screens show both in the same way.
+/// A foreign runtime's description of a value. It reflects like a Swift value, but is written in its own language's notation.
 ///
 /// Children are read on demand: an inspection skips those whose bytes have not changed.
 struct ForeignValue: Equatable, CustomReflectable {
@@ -23,8 +23,18 @@ struct ForeignValue: Equatable, CustomReflectable {
     return values
   }
 
+  /// What its language writes before and after its parts: "Entry(" and ")".
+  var brackets: (open: String, close: String) {
+    var reader = WireReader(body)
+    return ((try? reader.text()) ?? "", (try? reader.text()) ?? "")
+  }
+
+  var hasFields: Bool { shape == .record || shape == .variant }
+
   var customMirror: Mirror {
-    let values = Self.values(in: body)
+    var reader = WireReader(body)
+    _ = (try? reader.raw(), try? reader.raw())
+    let values = Self.values(in: body[reader.offset...])
     var pairs: [(key: Any, value: Any)] {
       stride(from: 1, to: values.count, by: 2).map { (values[$0 - 1], values[$0]) }
     }
@@ -35,6 +45,28 @@ struct ForeignValue: Equatable, CustomReflectable {
     case .dictionary: Mirror(self, unlabeledChildren: pairs, displayStyle: .dictionary)
     case .record: Mirror(self, children: fields, displayStyle: .struct)
     case .variant: Mirror(self, children: fields, displayStyle: .enum)
+    }
+  }
+}
+
+extension ValueText {
+  /// A foreign record: "Entry(term=1, command=None)".
+  func text(ofRecord record: ForeignValue, depth: Int) -> String {
+    record.brackets.open + fields(of: record, depth: depth).joined(separator: ", ") + record.brackets.close
+  }
+
+  /// What a foreign message carries besides its kind, from its description.
+  func parts(ofForeignMessage message: Any) -> [String] {
+    if let record = message as? ForeignValue, record.hasFields {
+      return fields(of: record, depth: 0, except: "kind")
+    }
+    let text = text(of: message)
+    return text.hasSuffix("()") ? [] : [text]
+  }
+
+  private func fields(of record: ForeignValue, depth: Int, except omitted: String = "") -> [String] {
+    record.customMirror.children.filter { $0.label != omitted }.map {
+      "\($0.label ?? "")=\(text(of: $0.value, depth: depth + 1))"
     }
   }
 }

@@ -12,7 +12,7 @@ protocol InspectableNode {
 }
 
 extension LocalNode: InspectableNode {
-  var inspectedValue: Any { node }
+  var inspectedValue: Any { (node as? any InspectableNode)?.inspectedValue ?? node }
 }
 
 /// Sends `lab` one extra frame per handler, with its prints, its changes and where its effects came from.
@@ -105,21 +105,24 @@ final class Inspector {
       } else {
         frame.byte(0)
       }
-      writeEffects(of: result, &observed, to: &frame)
+      writeEffects(of: result, on: node, &observed, to: &frame)
       bytesSent += frame.bytes.count
     }
     observed.isReported = true
   }
 
-  private func writeEffects(of result: HandlerResult, _ observed: inout Observed, to frame: inout WireWriter)
-  {
+  private func writeEffects(
+    of result: HandlerResult, on node: Int, _ observed: inout Observed, to frame: inout WireWriter
+  ) {
     // The trace leaves out a send to a node that does not exist.
     let positions = result.effects.indices.filter { position in
       guard case .send(_, let receiver) = result.effects[position] else { return true }
       return (1...configuration.nodes).contains(Int(receiver))
     }
     let contents = result.slots.map { slot in
-      let parts = ValueText(maxElements: 8, maxStringLength: 80).parts(ofMessage: messages.value(slot))
+      let (message, describer) = (messages.value(slot), ValueText(maxElements: 8, maxStringLength: 80))
+      let foreign = ForeignRuntime.current?.description(ofMessage: message, from: node)
+      let parts = foreign.map(describer.parts(ofForeignMessage:)) ?? describer.parts(ofMessage: message)
       return String(parts.joined(separator: ", ").prefix(Self.maxMessageLength))
     }
     frame.unsigned(UInt64(positions.count))

@@ -16,6 +16,8 @@ public struct Corruptible<Honest: Node>: Node {
   /// Creates an honest node.
   public init(id: NodeID, members: [NodeID]) { node = Honest(id: id, members: members) }
 
+  init(_ node: Honest) { self.node = node }
+
   /// The honest node's status.
   public var status: Honest.Status { node.status }
 

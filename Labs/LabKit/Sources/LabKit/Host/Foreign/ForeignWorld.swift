@@ -1,0 +1,35 @@
+/// A world for a test in a foreign runtime. It tells the runtime what the provided nodes reply and output.
+final class ForeignWorld {
+  private let core: WorldCore
+  private var reader: TraceReader = TraceReader()
+
+  init(of program: NodeProgram, seed: UInt64, nodes: Int, members: Int) {
+    core = program.makeWorld(
+      WorldConfiguration(
+        seed: seed, nodes: nodes, firstMembers: members, program: program.name, givenNodes: program.givenNodes
+      ))
+    core.flush = { [unowned self] in try report($0) }
+  }
+
+  func advance(after commands: [UInt8], until time: Int) throws -> AdvanceEnd {
+    var commands = WireReader(commands)
+    while !commands.isAtEnd { try core.perform(WorldCommand(from: &commands)) }
+    let end = try core.advance(until: time, stopsOnReply: false)
+    try report(core.takeTrace())
+    return end
+  }
+
+  private func report(_ trace: [UInt8]) throws {
+    let provided = core.configuration.givenNodes
+    guard provided > 0, let runtime = ForeignRuntime.current else { return }
+    try reader.read(trace) { _, record in
+      switch record {
+      case .replied(let node, let client, let operation, true, let body) where node <= provided:
+        _ = runtime.call(.providedReply, node: node, client, operation, body: body)
+      case .output(let node, let body) where node <= provided:
+        _ = runtime.call(.providedOutput, node: node, body: body)
+      default: break
+      }
+    }
+  }
+}

@@ -1,0 +1,60 @@
+"""Reads and writes the values of one type, and says what is wrong with any other."""
+
+from contextlib import suppress
+from typing import Any
+
+from labkit import _errors
+from labkit._schema.derivation import format_of
+from labkit._schema.formats import WRITE_ERRORS, Format
+from labkit._wire import Reader
+
+
+class Codec:
+    """`function` is how errors name the call that got a wrong value, or returned it."""
+
+    def __init__(self, kind: Any, function: str, *, is_result: bool = False) -> None:
+        self._format = format_of(kind)
+        self._write, self._read = self._format.write, self._format.read
+        self._function = function
+        self._is_result = is_result
+
+    def write(self, value: object) -> bytes:
+        """Raises a `NodeError` for a value of another type."""
+        try:
+            return self._write(value)
+        except WRITE_ERRORS:
+            raise self.error(value) from None
+
+    def read(self, data: bytes) -> Any:
+        """Raises `ValueError` if the data is not one whole value."""
+        reader = Reader(data)
+        try:
+            value = self._read(reader)
+        except (IndexError, KeyError):
+            raise ValueError(data) from None
+        if not reader.at_end:
+            raise ValueError(data)
+        return value
+
+    def error(self, value: object) -> _errors.NodeError:
+        """Names the innermost part of a value that cannot be written."""
+        path, expected, part = _mismatch(self._format, value)
+        if path:
+            return _errors.wrong_field(self._function, type(value).__name__ + path, expected, part)
+        report = _errors.wrong_result if self._is_result else _errors.wrong_argument
+        return report(self._function, expected, value)
+
+
+def _mismatch(outer: Format, value: object) -> tuple[str, str, object]:
+    with suppress(*WRITE_ERRORS):
+        for step, inner, part in outer.parts(value):
+            try:
+                inner.write(part)
+            except WRITE_ERRORS:
+                path, expected, culprit = _mismatch(inner, part)
+                return step + path, expected, culprit
+    # The range is worth stating only to someone who has exceeded it.
+    name = outer.name
+    if type(value) is not int:
+        name = name.replace(" from -2**63 to 2**63 - 1", "").replace(" from 0 to 2**64 - 1", "")
+    return "", name, value
