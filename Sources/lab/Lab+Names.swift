@@ -75,10 +75,9 @@ extension Lab {
     return suite
   }
 
-  /// A week in the language of its pages: as it was started, or else as the latest week was, if it has that language.
+  /// A week in the language of its pages: as it was started, or else as the latest week was.
   static func forReading(_ suite: Suite, in course: Course) -> Suite {
-    let wanted = course.programmingLanguage(of: suite) ?? startedSuites(in: course).last?.language
-    return suite.languages.first { $0.id == wanted?.id }.map(suite.written) ?? suite
+    course.asStarted(course.latestProgrammingLanguage(among: Suites.all).map(suite.written) ?? suite)
   }
 
   private static func startedSuite(in course: Course, named week: String?) throws -> Suite {

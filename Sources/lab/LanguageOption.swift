@@ -1,25 +1,48 @@
 import ArgumentParser
+import CourseFolder
 import Curriculum
 import Languages
 import Platform
+import Settings
+import StudentCommands
 import Weeks
 
-/// The flag that selects a programming language.
+/// The flags that select a programming language.
 struct LanguageOption: ParsableArguments {
-  @Flag(help: "Use Python instead of Swift.") var python: Bool = false
+  @Flag(help: "Use Python.") var python: Bool = false
+  @Flag(help: "Use Swift.") var swift: Bool = false
 
   /// Nil if no flag is set.
-  var language: (any ProgrammingLanguage)? { python ? ProgrammingLanguages.named("python") : nil }
+  var language: (any ProgrammingLanguage)? {
+    python || swift ? ProgrammingLanguages.named(python ? "python" : "swift") : nil
+  }
+
+  func validate() throws {
+    if python, swift { throw ValidationError(translating: "use either --python or --swift") }
+  }
 
   /// The week in the selected language, or as it is if none is selected. Throws if the week lacks that language.
   func applied(to suite: Suite) throws(UsageError) -> Suite {
     guard let language else { return suite }
-    let weeks = Suites.all.filter { $0.languages.contains { $0.id == language.id } }.map(\.week)
-    guard weeks.contains(suite.week) || suite.kind == .project else {
-      throw UsageError(
-        "\(suite.week) is not available in \(language.name). These weeks are: \(weeks.joined(separator: ", "))"
-      )
+    guard suite.languages.contains(where: { $0.id == language.id }) else {
+      throw UsageError("\(suite.week) is not available in \(language.name)")
     }
     return suite.written(in: language)
+  }
+
+  /// The week or project that is to be started in a course folder, which need not exist yet.
+  ///
+  /// Without a flag, it has the language in which it was started, or else the folder's if the course accepts that.
+  /// Throws if the flag names another language than it was started in.
+  func applied(to suite: Suite, startingIn course: Course) throws -> Suite {
+    if language != nil {
+      let wanted = try applied(to: suite)
+      try course.requireLanguage(of: wanted)
+      return wanted
+    }
+    let settings = try? StudentSettings(in: course, suites: Lab.suites).settings
+    let accepted = settings?.languages(of: suite) ?? suite.languages
+    let latest = course.latestProgrammingLanguage(among: Suites.all)
+    return course.asStarted(suite.written(in: accepted.first { $0.id == latest?.id } ?? accepted[0]))
   }
 }

@@ -45,7 +45,7 @@ struct InstallUsageTests {
   {
     let proxy = try Scratch.script(named: "swiftc", "echo 'No installed swift toolchain' >&2; exit 1")
     let said = try LabProcess.run(
-      "doctor", in: LabProcess.repository,
+      "doctor", "--swift", in: LabProcess.repository,
       environment: ["PATH": "\(proxy.deletingLastPathComponent().path):/usr/bin:/bin"])
     #expect(said.status == 1 && said.output.contains("No installed swift toolchain"), "\(said.output)")
     #expect(said.output.contains("swiftly install") && !said.output.contains("sandbox"))

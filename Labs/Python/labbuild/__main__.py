@@ -1,6 +1,6 @@
 """Usage: python -m labbuild SOURCE_FOLDER OUTPUT FILE...
 
-Each FILE is a path in SOURCE_FOLDER. It prints errors, typos and uses of newer Python as JSON.
+Each FILE is a path in SOURCE_FOLDER. It prints errors, warnings and uses of newer Python as JSON.
 Without errors, it writes OUTPUT, a zip archive that this interpreter can run.
 """
 
@@ -10,13 +10,15 @@ import marshal
 import sys
 import warnings
 import zipfile
+from collections.abc import Iterable
 from importlib.machinery import SourceFileLoader
 from importlib.util import MAGIC_NUMBER
 from pathlib import Path, PurePath
 from types import CodeType
 
 from labbuild.checks import Finding, findings, imports
-from labbuild.source import read
+from labbuild.slips import slips
+from labbuild.source import read, text
 from labbuild.typos import typos
 from labbuild.versions import needs_of_files
 
@@ -60,6 +62,12 @@ def _main_module(root: Path, trees: dict[str, ast.Module]) -> CodeType:
     return compile(source, "<main>", "exec")
 
 
+def _sources_module(root: Path, paths: Iterable[str]) -> CodeType:
+    """The sources' lines, for tracebacks."""
+    lines = {path: text(root / path).split("\n") for path in paths}
+    return compile(f"LINES = {lines!a}", "<sources>", "exec")
+
+
 def _write(output: str, codes: dict[str, CodeType | None]) -> None:
     folders = {str(folder) for path in codes for folder in PurePath(path).parents} - {"."}
     with zipfile.ZipFile(output, "w") as archive:
@@ -76,7 +84,6 @@ def main(source_folder: str, output: str, *paths: str) -> None:
     """Checks and packs the files."""
     warnings.simplefilter("ignore")
     root = Path(source_folder)
-    packages = {path.partition("/")[0] for path in paths}
     trees: dict[str, ast.Module] = {}
     codes: dict[str, CodeType | None] = {}
     errors: list[dict[str, object]] = []
@@ -84,7 +91,7 @@ def main(source_folder: str, output: str, *paths: str) -> None:
         try:
             tree = trees[path] = ast.parse(read(root / path))
             codes[path] = compile(tree, root / path, "exec")
-            found = findings(tree, packages)
+            found = findings(tree, paths)
             if path == _ENTRY_POINT and not _program_names(tree):
                 found.append(Finding(1, "entryPoint", "PROGRAMS"))
         except SyntaxError as error:
@@ -93,10 +100,15 @@ def main(source_folder: str, output: str, *paths: str) -> None:
             found = [Finding(1, "syntax", f"{type(error).__name__}: {error}")]
         errors += [{"path": path, **finding._asdict()} for finding in found]
     if not errors:
-        _write(output, codes | _labkit() | {"__main__.py": _main_module(root, trees)})
+        own = {
+            "__main__.py": _main_module(root, trees),
+            "__sources__.py": _sources_module(root, trees),
+        }
+        _write(output, codes | _labkit() | own)
     report = {
         "errors": errors[:20],
         "typos": [typo._asdict() for typo in typos(trees)],
+        "slips": [{"path": path, **slip._asdict()} for path, slip in slips(trees)][:20],
         "needs": needs_of_files(root, paths),
     }
     print(json.dumps(report))

@@ -53,15 +53,20 @@ def imports(tree: ast.AST) -> Iterator[tuple[int, str]]:
                 yield from imports(node)
 
 
-def findings(tree: ast.Module, packages: Collection[str]) -> list[Finding]:
-    """Everything in a module that is refused. `packages` are the student's own."""
+def findings(tree: ast.Module, paths: Collection[str]) -> list[Finding]:
+    """Everything in a module that is refused. `paths` are the student's files: "raft/node.py"."""
+    packages = {path.partition("/")[0] for path in paths}
+    modules = [
+        path.removesuffix(".py").removesuffix("/__init__").replace("/", ".") for path in paths
+    ]
     found: list[Finding] = []
     for line, module in imports(tree):
         top = module.partition(".")[0]
         if top in _KINDS:
             found.append(Finding(line, _KINDS[top], top))
         elif top not in sys.stdlib_module_names and top not in (*packages, "labkit"):
-            found.append(Finding(line, "import", top))
+            own = next((name for name in modules if name.endswith("." + module)), None)
+            found.append(Finding(line, "ownImport", own) if own else Finding(line, "import", top))
     found += _in_scope(tree, frozenset(), bound_names(tree), in_function=False)
     return sorted(set(found))
 

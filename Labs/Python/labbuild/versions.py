@@ -12,12 +12,11 @@ import sys
 import tokenize
 import warnings
 from collections.abc import Iterable, Iterator
-from importlib.util import decode_source
 from pathlib import Path
 from typing import NamedTuple
 
 from labbuild.annotations import lazy_annotations
-from labbuild.source import read
+from labbuild.source import text
 
 _OLDEST = 10
 _MAX_NEEDS = 100
@@ -154,9 +153,7 @@ def needs_of_files(folder: Path, paths: Iterable[str]) -> list[dict[str, object]
     found: list[tuple[str, Need]] = []
     for path in paths:
         try:
-            data = read(folder / path)
-            source = data if isinstance(data, str) else decode_source(data)
-            found += [(path, need) for need in needs(source)]
+            found += [(path, need) for need in needs(text(folder / path))]
         except (SyntaxError, ValueError, RecursionError, MemoryError, tokenize.TokenError):
             continue  # The build reports a file that cannot be read.
     found.sort(key=lambda each: -each[1].minor)

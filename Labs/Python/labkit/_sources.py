@@ -38,3 +38,9 @@ def callers(frame: FrameType) -> list[Line]:
 def origin(error: BaseException) -> list[Line]:
     """The student's lines in a traceback, innermost first."""
     return _own(traceback.walk_tb(error.__traceback__))[::-1]
+
+
+def code(line: Line) -> str:
+    """The text of a line. The build packs the sources, because the sandbox has no other copy."""
+    lines: list[str] = __import__("__sources__").LINES.get(line.path, [])
+    return lines[line.number - 1].strip() if 0 < line.number <= len(lines) else ""

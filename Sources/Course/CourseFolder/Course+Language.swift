@@ -21,4 +21,16 @@ extension Course {
   public func asStarted(_ suite: Suite) -> Suite {
     programmingLanguage(of: suite).map(suite.written) ?? suite
   }
+
+  /// The language of the latest week that was started. Folders of older versions of `lab` have not recorded it.
+  public func latestProgrammingLanguage(among suites: [Suite]) -> (any ProgrammingLanguage)? {
+    (try? versions().programmingLanguage).flatMap(ProgrammingLanguages.named)
+      ?? suites.compactMap(programmingLanguage).last
+  }
+
+  /// Throws if a week was started here in another language than the suite's.
+  public func requireLanguage(of suite: Suite) throws(CourseError) {
+    guard let started = programmingLanguage(of: suite), started.id != suite.language.id else { return }
+    throw .otherLanguage(week: suite.week, started: started.name, wanted: suite.language.name)
+  }
 }

@@ -14,7 +14,8 @@ extension Course {
   {
     let files = FileManager.default
     let course = try destination(from: directory)
-    let suite = try course.keepingLanguage(of: suite)
+    let suite = course.asStarted(suite)
+    let isNew = course.programmingLanguage(of: suite) == nil
     let starter = try Starter(suite)
     let week = course.folder(of: suite)
     // Everything is looked at before anything is written.
@@ -41,7 +42,13 @@ extension Course {
         "handout and hints are in \(language.name) from now on; no file was changed, both languages are in \(suite.week)/"
       )
     }
-    versions = Versions(starters: versions.starters, language: language ?? versions.language ?? .english)
+    versions = Versions(
+      starters: versions.starters, language: language ?? versions.language ?? .english,
+      programmingLanguage: versions.programmingLanguage)
+    // A project in another language does not change that of the weeks.
+    if isNew, suite.kind != .project || versions.starters.isEmpty {
+      versions.programmingLanguage = suite.language.id
+    }
     versions.starters[suite.week] = versions.starters[suite.week] ?? CourseVersion.starter
     try course.write(versions)
     return report
@@ -69,18 +76,6 @@ extension Course {
     }
     if !files.fileExists(atPath: Self.versionsFile(in: folder).path) { try write(Versions()) }
     return try versions()
-  }
-
-  /// A week in the programming language in which it was started. Throws if the suite asks for another one.
-  ///
-  /// The standard language is what a suite has when nothing was asked for.
-  public func keepingLanguage(of suite: Suite) throws(CourseError) -> Suite {
-    let started = asStarted(suite)
-    guard [started.language.id, ProgrammingLanguages.standard.id].contains(suite.language.id) else {
-      throw CourseError.otherLanguage(
-        week: suite.week, started: started.language.name, wanted: suite.language.name)
-    }
-    return started
   }
 
   /// Throws if a file is where the path needs a folder, or a folder where it needs a file.

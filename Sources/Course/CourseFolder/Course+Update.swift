@@ -22,7 +22,7 @@ extension Course {
   ///
   /// - Parameter courseFiles: where the course's files lie, if not beside this program.
   public func update(_ suite: Suite, from courseFiles: URL? = nil) throws -> [Change] {
-    let suite = try keepingLanguage(of: suite)
+    let suite = asStarted(suite)
     let files = FileManager.default
     let week = folder(of: suite)
     guard files.fileExists(atPath: week.path) else {

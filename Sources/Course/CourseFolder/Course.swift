@@ -46,6 +46,8 @@ public struct Course: Workspace {
     /// The version of each week's starter that the student has.
     var starters: [String: Int] = [:]
     var language: CourseLanguage?
+    /// The id of the programming language in which the latest week was started.
+    var programmingLanguage: String?
   }
 
   /// Marks the folder as a course folder of this `lab`, with no week started.

@@ -24,18 +24,26 @@ package enum Doctor {
 
   /// Runs the checks in order, and reports each as it ends. Those that need a compiler are skipped without one.
   ///
-  /// Only the `languages` are checked; the standard one, if there are none.
+  /// Only the `languages` are checked. If there are none, all are, and it is enough that one of them works.
   package static func examine(languages: [any ProgrammingLanguage] = [], _ report: (Finding) -> Void) {
-    let standard = ProgrammingLanguages.standard.id
-    let ids = Set(languages.isEmpty ? [standard] : languages.map(\.id))
-    let toolchain = ids.contains(standard) ? check(Text(verbatim: "swift"), swiftAdvice, swift) : nil
-    if let toolchain { report(toolchain) }
-    for language in ProgrammingLanguages.all.dropFirst() where ids.contains(language.id) {
+    let checked = ProgrammingLanguages.all.filter { language in
+      languages.isEmpty || languages.contains { $0.id == language.id }
+    }
+    let tools = checked.map(tools(of:))
+    let hasLanguage = tools.contains { $0.status == .passed }
+    for (language, finding) in zip(checked, tools) {
+      guard finding.status == .failed, hasLanguage, languages.isEmpty else {
+        report(finding)
+        continue
+      }
+      let advice: [Text] = ["You need it only if you write in \(language.name).", finding.advice].compactMap(
+        \.self)
       report(
-        check(Text(verbatim: language.id), "See: lab read install") {
-          let tools = try language.tools()
-          return "\(tools.version) in \(tools.root.path)"
-        })
+        Finding(topic: finding.topic, status: .warning, text: finding.text, advice: advice.joined(by: "\n  "))
+      )
+    }
+    let hasSwift = zip(checked, tools).contains {
+      $0.id == ProgrammingLanguages.standard.id && $1.status == .passed
     }
     let courseFiles = check(
       "course files", "Unpack the whole archive again, and keep bin, lib and share together."
@@ -43,7 +51,7 @@ package enum Doctor {
       Text(verbatim: try Course.resourcesPath())
     }
     report(courseFiles)
-    if toolchain?.status == .passed {
+    if hasSwift {
       report(
         check("linker", "Run: sudo apt-get install build-essential libxml2 libncurses6 libedit2", linker))
       if courseFiles.status == .passed {
@@ -55,8 +63,8 @@ package enum Doctor {
     report(runtime())
     report(check("records", "Check that the temporary folder is writable and not full.", records))
     report(check("processes", "Run: sudo mount -t proc proc /proc", processes))
-    if toolchain?.status != .failed { report(sandbox()) }
-    guard toolchain != nil else { return }
+    if hasLanguage { report(sandbox()) }
+    guard hasSwift else { return }
     let debugger = DebuggerCheck.start()
     report(
       Finding(
@@ -64,12 +72,16 @@ package enum Doctor {
         advice: debugger.runs ? nil : DebuggerCheck.mending(debugger.said)))
   }
 
-  private static var swiftAdvice: Text {
-    let install: Text = "Install Swift 6 from swift.org. With swiftly, run: swiftly install --use latest"
-    let others: [Text] = ProgrammingLanguages.all.dropFirst().map {
-      "If you use only \($0.name), you need no Swift. Type: lab doctor --\($0.id)"
+  private static func tools(of language: any ProgrammingLanguage) -> Finding {
+    let topic = Text(verbatim: language.id)
+    guard language.id != ProgrammingLanguages.standard.id else {
+      return check(
+        topic, "Install Swift 6 from swift.org. With swiftly, run: swiftly install --use latest", swift)
     }
-    return ([install] + others).joined(by: "\n  ")
+    return check(topic, "See: lab read install") {
+      let tools = try language.tools()
+      return "\(tools.version) in \(tools.root.path)"
+    }
   }
 
   private static func check(_ topic: Text, _ advice: Text, _ test: () throws -> Text) -> Finding {

@@ -1,5 +1,6 @@
 import Curriculum
 import Foundation
+import Languages
 import Platform
 import Runner
 import Stories
@@ -102,7 +103,7 @@ extension RunReport {
     guard let handle = try? FileHandle(forReadingFrom: file) else { return false }
     defer { try? handle.close() }
     let start = (try? handle.read(upToCount: 512)) ?? Data()
-    return start.isEmpty
-      || !start.contains(0) && (file.pathExtension == "xml" || start.starts(with: "<?xml".utf8))
+    let suffixes = ProgrammingLanguages.all.map(\.layout.sourceSuffix) + [".yaml", ".yml", ".csv", ".tsv"]
+    return !start.contains(0) && !suffixes.contains(where: file.path.lowercased().hasSuffix)
   }
 }

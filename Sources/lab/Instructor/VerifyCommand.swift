@@ -132,8 +132,8 @@ struct VerifyCommand: ParsableCommand {
     {
       throw ValidationError("this check uses only the reference solution, so leave out --design")
     }
-    if let language = code.language,
-      screens || pictures || signatures || gaps || mistakes || write || generate != nil
+    if let language = code.language, language.id != ProgrammingLanguages.standard.id,
+      pictures || signatures || gaps || mistakes || write || generate != nil
     {
       throw ValidationError(
         "this check needs the \(ProgrammingLanguages.standard.name) mutants, so leave out --\(language.id)")

@@ -28,10 +28,10 @@ struct ChartCommand: ParsableCommand {
     // The list of charts needs no course folder, but uses its language.
     Lab.useCourseLanguage()
     guard let typed = stage else { return Self.list() }
-    let (suite, stage, plan) = try Self.chart(typed)
+    let (week, stage, plan) = try Self.chart(typed)
     guard let seed = try Lab.parse(seed: seed) else { return }
     let course = try Lab.openCourse()
-    _ = try Lab.suite(in: course, named: suite.week)
+    let suite = try Lab.suite(in: course, named: week.week)
     Interrupt.catchAll()
     switch try draw(plan, suite, course, seed: seed) {
     case .made(let chart):

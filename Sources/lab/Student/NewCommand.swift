@@ -25,11 +25,8 @@ struct NewCommand: ParsableCommand {
     let parent = (try? Course.containing(Lab.currentFolder))?.folder ?? Lab.currentFolder
     try ProjectFolder.validate(name, in: parent, beside: Lab.suites)
     let project = Suite.project(named: name)
-    for line in try Course.start(
-      programming.language.map(project.written) ?? project, in: parent, language: language)
-    {
-      Screen.say(line)
-    }
+    let wanted = try programming.applied(to: project, startingIn: Course(folder: parent))
+    for line in try Course.start(wanted, in: parent, language: language) { Screen.say(line) }
     let course = try Lab.openCourse()
     let suite = course.asStarted(project)
     try suite.language.prepare(course)

@@ -35,7 +35,9 @@ struct ReadCommand: ParsableCommand {
       return try show(lines(of: Manual.pagesWithCode.contains(page) ? renderer.render(text) : text))
     }
     Language.select(language.rawValue)
-    if page == "notes" { return try showNotes(suite(with: nil, course), in: language) }
+    if page == "notes" {
+      return try showNotes(programming.applied(to: suite(with: nil, course)), in: language)
+    }
     let found = try suite(with: page, course)
     let usual = course.map { Lab.forReading(found, in: $0) } ?? found
     // The introduction to a programming language needs no flag.
@@ -60,7 +62,8 @@ struct ReadCommand: ParsableCommand {
       "Solutions/Notes/" + language.fileName(Lab.suite(suite.week).week))
     let pictures = InstallLayout.cache.appendingPathComponent("pictures/" + language.rawValue)
     try MistakePicture.draw(suite, into: pictures)
-    let text = try String(contentsOf: file, encoding: .utf8)
+    let renderer = try PageRenderer(suite, folder: suite.starterFolder())
+    let text = try renderer.render(String(contentsOf: file, encoding: .utf8))
     try show(lines(of: text.replacing("(../../.lab/pictures/", with: "(\(pictures.path)/")))
   }
 

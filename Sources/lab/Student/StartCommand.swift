@@ -14,7 +14,8 @@ import Weeks
 struct StartCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "start", abstract: "Unpack a week's handout, code and tests into this folder.",
-    discussion: "Existing files are never changed.")
+    discussion:
+      "Existing files are never changed. Later weeks keep the programming language, so they need no flag.")
 
   @Argument(help: "The week, such as week1.") var week: String?
   @Option(help: "The language of handouts, hints and messages: en or ko.") var language: String?
@@ -48,14 +49,15 @@ struct StartCommand: ParsableCommand {
       for line in try Course.start(project, in: course.folder, language: language) { Screen.say(line) }
       return
     }
-    let wanted = try programming.applied(to: Lab.suite(week))
-    let earlier = (try? Course.containing(Lab.currentFolder)).map(Lab.startedSuites) ?? []
+    let (named, destination) = try (Lab.suite(week), Course.destination(from: Lab.currentFolder))
+    let wanted = try programming.applied(to: named, startingIn: destination)
+    let isNew = destination.programmingLanguage(of: wanted) == nil
     let report = try Course.start(wanted, in: Lab.currentFolder, language: language)
     let course = try Lab.openCourse()
     let suite = try Lab.suite(in: course, named: wanted.week)
     for line in report { Screen.say(line) }
-    if programming.language == nil, !earlier.contains(where: { $0.week == suite.week }) {
-      for line in languageNotes(on: suite, after: earlier) { Screen.say(line) }
+    if programming.language == nil, isNew {
+      for line in languageNotes(on: suite) { Screen.say(line) }
     }
     try prepare(suite, in: course)
     let readme = course.language.fileName("README")
@@ -71,14 +73,13 @@ struct StartCommand: ParsableCommand {
     try writeDevContainer(in: course)
   }
 
-  /// Names a new week's programming language if the student may have expected another one.
-  private func languageNotes(on suite: Suite, after earlier: [Suite]) -> [Text] {
+  /// Names a new week's programming language if no flag selected it, unless it is the standard one and is installed.
+  private func languageNotes(on suite: Suite) -> [Text] {
     let (week, name) = (suite.week, suite.language.name)
-    let hasUsedAnother = earlier.contains { $0.language.id != suite.language.id }
-    guard hasUsedAnother || (try? suite.language.tools()) == nil else { return [] }
-    let others = suite.languages.filter { $0.id != suite.language.id }
-    if others.isEmpty { return ["\(week) is available only in \(name)."] }
-    return others.map {
+    guard suite.language.id != ProgrammingLanguages.standard.id || (try? suite.language.tools()) == nil else {
+      return []
+    }
+    return suite.languages.filter { $0.id != suite.language.id }.map {
       "\(week) is in \(name). To use \($0.name) instead, delete the new \(week)/ and type: lab start \(week) --\($0.id)"
     }
   }
@@ -90,7 +91,7 @@ struct StartCommand: ParsableCommand {
 
   private func updateWeek() throws {
     let course = try Lab.openCourse()
-    let suite = try course.keepingLanguage(of: programming.applied(to: Lab.suite(in: course, named: week)))
+    let suite = try programming.applied(to: Lab.suite(in: course, named: week), startingIn: course)
     for line in try course.bringUpToDate() { Screen.say(line) }
     try suite.language.prepare(course)
     try writeDevContainer(in: course)

@@ -131,7 +131,7 @@ struct TestCommand: ParsableCommand {
       throw UsageError("--junit: there is no folder \(folder)")
     }
     guard RunReport.mayReplace(withJUnit: URL(fileURLWithPath: path)) else {
-      throw UsageError("--junit: \(path) is not an XML file, and is never overwritten. Name another file.")
+      throw UsageError("--junit: \(path) holds code or data, and is never overwritten. Name another file.")
     }
   }
 

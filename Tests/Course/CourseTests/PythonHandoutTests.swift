@@ -9,7 +9,7 @@ import Weeks
 
 @Suite("Handouts in Python")
 struct PythonHandoutTests {
-  private static let weeks: [String] = ["week0", "week1"]
+  private static let weeks: [String] = Suites.all.map(\.week)
 
   /// Python's own words, and names that the pages suggest for what the student writes.
   private static let otherNames: Set<String> = [
@@ -88,7 +88,8 @@ struct PythonHandoutTests {
         continue
       }
       // Commands, ids of scenarios and requirements, strings and other files.
-      guard try matches(of: #"^(lab |pytest|\d\w|week\d|")|^[a-z-]+$|/|\.(md|toml)$"#, in: span).isEmpty
+      guard
+        try matches(of: #"^(lab |pytest|\d\w|B[A-D]\b|week\d|")|^[a-z-]+$|/|\.(md|toml)$"#, in: span).isEmpty
       else { continue }
       #expect(try Set(matches(of: #"[A-Za-z_]\w*"#, in: span)).subtracting(known) == [], "\(span)")
     }
@@ -98,8 +99,27 @@ struct PythonHandoutTests {
   func `The table has no unused name, and Swift's pages have no marker`(week: String) throws {
     let suite = try suite(week)
     let text = try pages(of: suite.written(in: ProgrammingLanguages.standard)).map(\.text).joined()
-    #expect(try Set(suite.codeNames.replacements.keys).subtracting(spans(in: text)) == [])
+    let catalog = try Catalog.entries(in: files(in: folder(of: suite), endingWith: ".po").joined())
+    let used = try ([text] + catalog.keys).flatMap(spans)
+    #expect(Set(suite.codeNames.replacements.keys).subtracting(used) == [])
     #expect(try matches(of: "<!--|```python|pytest", in: text) == [])
+  }
+
+  /// A viewer shows a comment in a code block, and does not format a line that begins with one.
+  @Test(arguments: weeks)
+  func `A Markdown viewer shows each file as Swift's page`(week: String) throws {
+    let suite = try suite(week)
+    let notes = try CourseLanguage.allCases.map {
+      try String(
+        contentsOf: LabProcess.repository.appendingPathComponent("Solutions/Notes/" + $0.fileName(week)),
+        encoding: .utf8)
+    }
+    for file in try files(in: folder(of: suite), endingWith: ".md") + notes {
+      #expect(try matches(of: #"(?m)^\s*(<!-- /?swift -->|<!-- python:).+"#, in: file) == [])
+      #expect(try matches(of: "(?ms)^ *```.*?^ *```", in: file).filter { $0.contains("<!--") } == [])
+      let viewed = file.replacing(/(?ms)^<!--(?:(?!-->).)*-->\n|<!--.*?-->/, with: "")
+      #expect(viewed == PageRenderer(ProgrammingLanguages.standard).render(file))
+    }
   }
 
   @Test(arguments: weeks)
@@ -126,8 +146,8 @@ struct PythonHandoutTests {
   }
 
   @Test(arguments: [
-    ("a <!-- swift -->nil<!-- /swift --><!-- python -->None<!-- /python -->\nb", "a None\nb"),
-    ("a\n<!-- swift -->\nb\n<!-- /swift -->\n<!-- python -->\nc\n<!-- /python -->\nd", "a\nc\nd"),
+    ("a <!-- swift -->nil<!-- /swift --><!-- python: None -->\nb", "a None\nb"),
+    ("a\n<!-- swift -->\nb\n<!-- /swift -->\n<!-- python:\nc\n-->\nd", "a\nc\nd"),
     ("`.value`, `a.value`.value`b`", "`Value`, `a.value`.value`b`"),
     ("a <!-- swift -->b `.value", "a <!-- swift -->b `.value"),
   ])

@@ -118,11 +118,11 @@ struct RunReportTests {
 
   @Test(arguments: [
     ("report.xml", "<?xml version=\"1.0\"?>", true), ("report.xml", "stale", true),
-    ("report", "<?xml ", true),
+    ("report.out", "an earlier log", true),
     ("made-by-mktemp", "", true), ("roster.csv", "id,name\n", false), ("course.yaml", "weeks:\n", false),
     ("Raft.swift", "import LabKit\n", false), ("gradebook.xml", "SQLite format 3\0", false),
   ])
-  func `A JUnit report replaces only XML and empty files, also through a link`(
+  func `A JUnit report replaces no code or data, also through a link`(
     name: String, content: String, isReplaced: Bool
   ) throws {
     let folder = try Scratch.folder()

@@ -1,4 +1,5 @@
 import Foundation
+import GradebookDatabase
 import Platform
 import TestSupport
 import Testing
@@ -41,6 +42,19 @@ struct MixedClassTests {
     let second = try lab(grade)
     #expect(second.contains(/ada +5\/5/) && second.contains(/bob +5\/5/), "\(second)")
     #expect(second.contains(/cy +0\/5 .*src\/cafe\/extra.py:1/), "\(second)")
+  }
+
+  @Test func `grade-one takes its released options`() throws {
+    try shell("cp -r week0 class/ada")
+    _ = try lab(grade)
+    let gradebook = try Gradebook(file: course.folder.path + "/gradebook.sqlite")
+    let digest = try #require(try gradebook.submissions(week: "week0").first?.digest)
+    _ = try lab([
+      "grade-one", digest, "--gradebook", gradebook.file, "--week", "week0", "--seeds", "3", "--stage", "0A",
+      "--search", "--unsandboxed", "--rejudging", "again",
+    ])
+    let attempt = try #require(try gradebook.attempts(at: digest, week: "week0").last).attempt
+    #expect(attempt.seeds == 3 && attempt.onlyStages == ["0A"] && !attempt.isSandboxed)
   }
 
   @Test func `Submitting and grading need no Swift toolchain`() throws {

@@ -3,6 +3,9 @@ import ast
 import pytest
 
 from labbuild.checks import findings
+from labbuild.slips import slips
+
+PATHS = ["raft/log.py", "raft/node.py"]
 
 
 @pytest.mark.parametrize(
@@ -13,6 +16,7 @@ from labbuild.checks import findings
         ("import concurrent.futures as f", "concurrency"),
         ("async def f(): pass", "concurrency"),
         ("import numpy", "import"),
+        ("from log import Log", "ownImport"),
         ("def f(): open('a')", "file"),
         ("vote = 0\ndef f():\n global vote\n vote += 1", "sharedState"),
         ("class A:\n def f(self): A.vote = 1", "sharedState"),
@@ -21,7 +25,7 @@ from labbuild.checks import findings
     ],
 )
 def test_refused(source, kind):
-    assert [finding.kind for finding in findings(ast.parse(source), ["raft"])] == [kind]
+    assert [finding.kind for finding in findings(ast.parse(source), PATHS)] == [kind]
 
 
 @pytest.mark.parametrize(
@@ -37,4 +41,10 @@ def test_refused(source, kind):
     ],
 )
 def test_accepted(source):
-    assert findings(ast.parse(source), ["raft"]) == []
+    assert findings(ast.parse(source), PATHS) == []
+
+
+def test_slips():
+    source = "class Ping: pass\nbreakpoint()\nc.send(Ping, a)\nc.send(Ping(), a)\nc.send(ping, a)"
+    found = [slip for _, slip in slips({"raft/node.py": ast.parse(source)})]
+    assert found == [(2, "breakpoint", ""), (3, "classSent", "Ping")]

@@ -1,7 +1,10 @@
+from enum import Enum
+
 import pytest
 
 from labkit import NodeError, Token
-from labkit.cafe import CafeNode, CafeStatus, Confirmed, Order
+from labkit.cafe import CafeNode, CafeStatus, Confirmed, Order, Orders
+from labkit.raft import RaftNode, RaftStatus, Role
 from labkit.testing import Cluster
 
 
@@ -73,7 +76,18 @@ def test_network_faults():
         (lambda context: context.persist([], "log"), "takes str"),
         (lambda context: context.set_timer(100, "retry"), "set_timer takes"),
         (lambda context: context.reply("ok", Token(1, 1)), "reply takes Echoed"),
-        (lambda context: context.reply(Confirmed(None), Token(1, 1)), "a field of Confirmed"),
+        (
+            lambda context: context.reply(Confirmed(None), Token(1, 1)),
+            "Confirmed.number must be int, but",
+        ),
+        (lambda context: context.reply(Confirmed(2**63), Token(1, 1)), r"int from -2\*\*63"),
+        (
+            lambda context: context.reply(Orders(["a", 1]), Token(1, 1)),
+            r"Orders.items\[1\] must be str",
+        ),
+        (lambda context: context.reply(Orders("tea"), Token(1, 1)), r"must be list\[str\]"),
+        (lambda context: context.send(Order, "n2"), "got the class Order"),
+        (lambda context: context.output(1), "must not call context.output"),
         (lambda context: context.randint(0.1, 0.3), "randint takes"),
     ],
 )
@@ -84,3 +98,41 @@ def test_misuse_is_raised_in_the_test(call, message):
 
     with pytest.raises(NodeError, match=message):
         Cluster(Misuse, 2)
+
+
+def test_an_enum_member_names_a_timer():
+    timers = Enum("Timer", ["KEPT", "CANCELLED"])
+
+    class Timed(Aliasing):
+        def start(self, disk, context):
+            context.set_timer(timers.KEPT, 1)
+            context.set_timer(timers.CANCELLED, 2)
+            context.cancel_timer(timers.CANCELLED)
+
+    cluster = Cluster(Timed, 1)
+    cluster.advance(5)
+    assert cluster.nodes["n1"].fired == (timers.KEPT, 1)
+
+
+@pytest.mark.parametrize(
+    ("status", "message"),
+    [
+        (RaftStatus("follower", 0, None, None), "RaftStatus.role must be Role, but is 'follower'"),
+        (RaftStatus(Role.LEADER, 0, 1, None), r"RaftStatus.vote must be NodeId \| None, but is 1"),
+        (RaftStatus(Role.LEADER, 0, None, None, last_index=None), "last_index must be int"),
+        (RaftStatus(Role.LEADER, 0, None, None, last_index=1), r"entry\(1\) returned None"),
+        (None, r"status\(\) must return RaftStatus"),
+    ],
+)
+def test_a_wrong_status_is_named(status, message):
+    class Wrong(RaftNode):
+        def __init__(self, node_id, members):
+            pass
+
+        def status(self):
+            return status
+
+        start = receive = timer_fired = entry = lambda *_: None
+
+    with pytest.raises(NodeError, match=message):
+        Cluster(Wrong, 1)

@@ -13,6 +13,7 @@ _TO_LAB = 4
 _REASON, _EXCEPTION, _NOT_IMPLEMENTED = b"\x1f", b"\x22", b"\xfa"
 _MAX_LINES = 24
 _MAX_TEXT = 1000
+_MAX_CODE = 160
 
 
 def _send(frame: bytes) -> None:
@@ -69,6 +70,5 @@ def _send_exception(error: BaseException, lines: list[_sources.Line]) -> None:
             + b"".join(arguments)
         )
     summary = _summary(error)[:_MAX_TEXT]
-    _send(
-        _EXCEPTION + _wire.text(summary) + _wire.unsigned(len(lines)) + b"".join(map(_line, lines))
-    )
+    calls = [*map(_line, lines), *(_wire.text(_sources.code(line)[:_MAX_CODE]) for line in lines)]
+    _send(_EXCEPTION + _wire.text(summary) + _wire.unsigned(len(lines)) + b"".join(calls))

@@ -5,7 +5,8 @@ import Localization
 
 /// Turns a page that all programming languages share into the page for one of them.
 ///
-/// Text between `<!-- swift -->` and `<!-- /swift -->` is only for that language, and likewise for the others.
+/// Text between `<!-- swift -->` and `<!-- /swift -->` is only for Swift. Another language's text is inside one comment,
+/// as in `<!-- python: None -->`, so that a Markdown viewer shows the file as Swift's page.
 /// Code spans are then replaced from the language's `names.tsv`.
 package struct PageRenderer: Sendable {
   /// The table's file in a language's starter.
@@ -30,7 +31,8 @@ package struct PageRenderer: Sendable {
   }
 
   private func resolving(_ page: String, sectionsOf id: String) -> String {
-    let (opening, closing) = ("<!-- \(id) -->", "<!-- /\(id) -->")
+    let isVisible = id == ProgrammingLanguages.standard.id
+    let (opening, closing) = isVisible ? ("<!-- \(id) -->", "<!-- /\(id) -->") : ("<!-- \(id):", "-->")
     let pieces = page.components(separatedBy: opening)
     return pieces.dropFirst().reduce(into: pieces[0]) { result, piece in
       guard let end = piece.range(of: closing) else {
@@ -41,6 +43,8 @@ package struct PageRenderer: Sendable {
       // The markers of a block have lines of their own, which go with them.
       if section.hasPrefix("\n"), section.hasSuffix("\n") {
         (section, rest) = (section.dropFirst(), rest.trimmingPrefix("\n"))
+      } else if !isVisible {
+        section = section.dropFirst().dropLast()
       }
       if id == languageID { result += section }
       result += rest

@@ -41,6 +41,7 @@ extension PythonLanguage {
     built.warnings = report.typos.map {
       "\(layout.sourceFolder + $0.path):\($0.line): the attribute `\($0.name)` is assigned but never read. Did you mean `\($0.similar)`?"
     }
+    built.warnings += report.slips.map { $0.text(in: layout, of: suite) }
     return built
   }
 }
@@ -56,14 +57,15 @@ private struct Report: Decodable {
 
   let errors: [Finding]
   let typos: [Typo]
+  let slips: [Finding]
   let needs: [PythonNeed]
 }
 
-/// An error that `labbuild` found.
+/// An error or a slip that `labbuild` found.
 private struct Finding: Decodable {
   let path: String
   let line: Int
-  /// "syntax", "import", "entryPoint" or a `ForbiddenKind`.
+  /// "syntax", "import", "ownImport", "entryPoint", "breakpoint", "classSent" or a `ForbiddenKind`.
   let kind: String
   let subject: String
 
@@ -85,6 +87,10 @@ private struct Finding: Decodable {
         cannot import `\(subject)`. A node may use only the standard library, labkit and your own package, as in \
         `from \(package).MODULE import NAME`.
         """
+      case "ownImport": "import your own modules by their full names, as in `from \(subject) import NAME`."
+      case "breakpoint":
+        "`breakpoint()` is skipped in a test run. To stop there in a failing run, type: lab replay --debug"
+      case "classSent": "this sends the class `\(subject)`. To send a message, write `\(subject)(...)`."
       case "entryPoint":
         "`\(subject)` is missing. Delete this file, and restore it with: lab start \(suite.week)"
       default: Text(verbatim: subject)

@@ -8,6 +8,10 @@ extension RunPicture {
     /// Nil if the line is gone.
     public var after: String?
 
+    package init(path: String, before: String? = nil, after: String? = nil) {
+      (self.path, self.before, self.after) = (path, before, after)
+    }
+
     /// The change in one line: "balances[a4]: 46 → 41".
     package var text: String {
       switch (before, after) {

@@ -6,6 +6,8 @@ public struct StudentCall: Sendable, Equatable {
   package let function: String
   /// "Sources/Raft/Raft.swift:57"
   package let place: String
+  /// The source line, if the program has reported it.
+  fileprivate var code: String = ""
 
   private static let maxShown: Int = 4
 
@@ -15,9 +17,12 @@ public struct StudentCall: Sendable, Equatable {
     self.place = place
   }
 
-  /// The first calls of a stack, one per line.
+  /// The first calls of a stack, each on a line of its own above its code.
   static func list(_ stack: [StudentCall], limit: Int = maxShown) -> Text {
-    Text(verbatim: stack.prefix(limit).map { "  \($0.function), \($0.place)" }.joined(separator: "\n"))
+    let lines = stack.prefix(limit).flatMap {
+      ["  \($0.function), \($0.place)"] + ($0.code.isEmpty ? [] : ["    " + $0.code])
+    }
+    return Text(verbatim: lines.joined(separator: "\n"))
   }
 }
 
@@ -34,13 +39,17 @@ struct UncaughtException {
   init(frame: ArraySlice<UInt8>, sourceFolder: String) throws {
     var reader = WireReader(frame.dropFirst())
     summary = ProgramMessage.argument(try reader.raw())
-    for _ in 0..<(try reader.count()) where stack.count < Self.maxCalls {
+    var calls: [StudentCall] = []
+    for _ in 0..<(try reader.count()) {
       let function = ProgramMessage.argument(try reader.raw()).english
       let file = ProgramMessage.argument(try reader.raw()).english
-      let call = StudentCall(function: function, place: "\(sourceFolder)\(file):\(try reader.integer())")
-      // A recursion would fill the list.
-      if !stack.contains(call) { stack.append(call) }
+      calls.append(StudentCall(function: function, place: "\(sourceFolder)\(file):\(try reader.integer())"))
     }
+    for index in calls.indices where !reader.isAtEnd {
+      calls[index].code = ProgramMessage.argument(try reader.raw()).english
+    }
+    // A recursion would fill the list.
+    for call in calls where stack.count < Self.maxCalls && !stack.contains(call) { stack.append(call) }
   }
 
   /// - Parameter reason: The library's own message, if the library raised the exception.

@@ -7,7 +7,9 @@ import Weeks
 @Suite("Settings and limits per programming language")
 struct LanguageSettingsTests {
   private func read(_ text: String) throws -> CourseSettings {
-    try CourseSettings(text, file: "course.yaml", course: Suites.all.map(CourseWeek.init))
+    let swiftOnly = CourseWeek(week: "week9", title: "Swift only", maxPoints: 1)
+    return try CourseSettings(
+      text, file: "course.yaml", course: Suites.all.map(CourseWeek.init) + [swiftOnly])
   }
 
   @Test func `A week overrides the course, for students and the autograder too`() throws {
@@ -24,8 +26,8 @@ struct LanguageSettingsTests {
     ("programming_languages: [pyton]", 1, "Did you mean: python"),
     ("programming_languages: ko", 1, "no programming language \"ko\""),
     ("programming_languages: []", 1, "at least one language"),
-    ("teams: no\nprogramming_languages: [python]", 2, "week2, which is available only in swift. Move"),
-    ("weeks:\n  week3:\n    programming_languages: python", 3, "no language for week3"),
+    ("teams: no\nprogramming_languages: [python]", 2, "week9, which is available only in swift. Move"),
+    ("weeks:\n  week9:\n    programming_languages: python", 3, "no language for week9"),
   ])
   func `A mistake is reported with its line`(text: String, line: Int, words: String) throws {
     let error = try #require(throws: SettingsError.self) { try read(text) }

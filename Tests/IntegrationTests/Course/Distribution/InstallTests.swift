@@ -40,7 +40,7 @@ struct InstallTests {
       ["install"], with: InstalledLab.student(), in: home, environment: environment)
     #expect(said.status == 0, "\(said.errors)")
     let doctor = try InstalledLab.run(
-      ["doctor"], with: home.appendingPathComponent(".local"), in: home, environment: environment)
+      ["doctor", "--swift"], with: home.appendingPathComponent(".local"), in: home, environment: environment)
     #expect(doctor.status == 1 && doctor.output.contains("no `swift` on the PATH"), "\(doctor.output)")
   }
 }

@@ -1,6 +1,8 @@
+import Curriculum
 import Foundation
 import TestSupport
 import Testing
+import Weeks
 
 @Suite("labkit for Python")
 struct PythonLibraryTests {
@@ -12,7 +14,7 @@ struct PythonLibraryTests {
     #expect(result.status == 0, "\(result.output)\(result.errors)")
   }
 
-  @Test(arguments: ["week0", "week1"])
+  @Test(arguments: Suites.all.map(\.week))
   func `The visible tests fail on the starter and pass on the solution`(week: String) throws {
     let starter = try PythonCourse(week, isSolved: false).shell(PythonCourse.pytest)
     #expect(starter.status == 1 && starter.output.contains("NotImplementedError"))

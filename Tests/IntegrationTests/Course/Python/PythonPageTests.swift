@@ -40,13 +40,22 @@ struct PythonPageTests {
     #expect(result.status == 0 && result.output.contains("2 passed"), "\(result.output)")
   }
 
-  @Test func `Pages and hints follow the course's language, and a week in Swift says so`() throws {
+  @Test func `Pages, hints and later weeks follow the course's language, until a flag changes it`() throws {
     let course = try PythonCourse("week0", isSolved: false)
     #expect(try course.lab("hint", "0A").output.contains("NotImplementedError"))
     #expect(try course.lab("read", "1B").output.contains("match_index"))
-    #expect(try course.lab("start", "week1").output.contains("lab start week1 --python"))
+    #expect(try course.lab("start", "week4").output.contains("week4 is in Python"))
+    #expect(try course.lab("new", "paxos").output.contains("paxos/src/app"))
+    #expect(try course.lab("start", "week1", "--swift").status == 0)
     #expect(try course.lab("read", "1B").output.contains("matchIndex"))
-    #expect(try course.lab("start", "week1", "--python").status == 64)
+    for flags in [["week1", "--python"], ["week0", "--swift"], ["week2", "--python", "--swift"]] {
+      #expect(try LabProcess(["start"] + flags, in: course.folder).wait().status == 64)
+    }
+    #expect(try course.lab("start", "week2").status == 0)
+    #expect(try course.shell("ls ../week2").output.contains("Package.swift"))
+    try Data("programming_languages: [python]".utf8).write(
+      to: course.folder.appendingPathComponent("course.yaml"))
+    #expect(try course.lab("start", "week3").output.contains("week3 is in Python"))
     let outside = try Scratch.folder()
     #expect(try LabProcess.run("read", "api", "--python", in: outside).output.contains("set_timer"))
     #expect(try LabProcess.run("read", "python", in: outside).output.contains("pdb"))

@@ -15,14 +15,17 @@ struct PythonStudentTests {
   @Test(arguments: [
     ("if True print(1)", 3, "SyntaxError"), ("import random", 3, "context.randint"),
     ("{}['tea']", 1, "KeyError: 'tea'"), ("self.orderss", 1, "Did you mean: 'orders'"),
-    ("raise SystemExit(0)", 1, "SystemExit"),
+    ("raise SystemExit(0)", 1, "SystemExit"), ("half = 1 / 0", 1, "half = 1 / 0"),
+    ("from messages import Message", 3, "from cafe.messages import"),
+    ("breakpoint()", 0, "lab replay --debug"),
+    ("while True: context.cancel_timer('a')", 1, "endless loop"),
     ("context.send(1, None)", 1, "cannot send to None"), ("while True: pass", 1, "It was running"),
   ])
   func `An error is shown with its line`(statement: String, status: Int32, text: String) throws {
     let course = try PythonCourse("week0")
     let place = try course.insert(statement, before: "context.send(", in: server)
     let result = try course.lab("test", "0A", "--seed", "1", "--shrink-for", "1s")
-    let screen = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    let screen = (result.output + result.errors).split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(result.status == status && screen.contains(text) && screen.contains(place), "\(result.output)")
   }
 
@@ -58,7 +61,7 @@ struct PythonStudentTests {
       "self.orders.append('extra'); print('took', 6 * 7)", before: "context.persist(", in: server)
     let result = try course.lab("test", "0C", "--seed", "1")
     #expect(result.status == 1 && result.output.contains("took 42"), "\(result.output)")
-    #expect(result.output.contains(/server\.py:\d+/) && result.output.contains("extra"), "\(result.output)")
+    #expect(result.output.contains(/server\.py:\d+/) && result.output.contains("'extra'"), "\(result.output)")
     let command = try #require(try course.lab("replay", "--debug").output.firstMatch(of: /sh \S+pdb\.sh/))
     let session = try course.shell("cd .. && printf 'p sender\\nq\\n' | \(command.output)")
     #expect(
@@ -71,11 +74,14 @@ struct PythonStudentTests {
     #expect(result.status == 0 && result.output.contains("traces that differ"), "\(result.output)")
   }
 
-  @Test func `Without Swift, lab doctor passes in a Python course or with --python`() throws {
+  @Test func `Without Swift, lab doctor fails only if Swift is asked for`() throws {
     let (empty, course) = try (Scratch.folder(), PythonCourse("week0").folder)
     let environment = ["PATH": empty.path]
     #expect(try LabProcess.run("doctor", in: course, environment: environment).status == 0)
     #expect(try LabProcess.run("doctor", "--python", in: empty, environment: environment).status == 0)
+    let either = try LabProcess.run("doctor", in: empty, environment: environment)
+    #expect(either.status == 0 && either.output.contains(/(?s)! swift.*✔ python/), "\(either.output)")
+    #expect(try LabProcess.run("doctor", "--swift", in: empty, environment: environment).status == 1)
     let missing = try LabProcess.run("doctor", in: course, environment: ["LAB_PYTHON": "/usr/bin/false"])
     #expect(missing.status == 1 && missing.output.contains("LAB_PYTHON"))
   }
@@ -84,12 +90,5 @@ struct PythonStudentTests {
     let course = try PythonCourse("week0")
     try FileManager.default.removeItem(at: course.folder.appendingPathComponent(".lab/engine/libLabKit.so"))
     #expect(try course.lab("test", "0A").status == 0)
-  }
-
-  @Test func `Another week says which weeks have Python`() throws {
-    let folder = try Scratch.folder()
-    let result = try LabProcess.run("start", "week2", "--python", in: folder)
-    #expect(result.status == 64 && result.errors.contains("week0, week1"))
-    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
   }
 }

@@ -1,6 +1,7 @@
 import CourseFolder
 import Curriculum
 import Foundation
+import Languages
 import TestSupport
 import Testing
 import Weeks
@@ -16,10 +17,11 @@ struct InstructorNotesTests {
     let lines: [Substring]
   }
 
-  private func steps(of week: String, in language: CourseLanguage) throws -> [Step] {
-    let page = try String(
-      contentsOf: LabProcess.repository.appendingPathComponent("Solutions/Notes/" + language.fileName(week)),
-      encoding: .utf8)
+  private func steps(of suite: Curriculum.Suite, in language: CourseLanguage) throws -> [Step] {
+    let file = LabProcess.repository.appendingPathComponent(
+      "Solutions/Notes/" + language.fileName(suite.week))
+    let page = try PageRenderer(suite, folder: suite.starterFolder()).render(
+      String(contentsOf: file, encoding: .utf8))
     return page.matches(of: /(?s)```console(\n.*?)```/).flatMap { $0.1.split(separator: "\n$ ") }.map {
       let lines = $0.split(separator: "\n")
       return Step(command: String(lines[0]), lines: Array(lines.dropFirst()))
@@ -39,12 +41,12 @@ struct InstructorNotesTests {
 
   /// Both pages have the same commands, so they run once, in a language that alternates between the weeks. Where the pages
   /// show different output, which is a failure's screen, that failure is replayed in the other language.
-  @Test(arguments: Suites.all.indices)
-  func `A demonstration prints what the notes say`(index: Int) throws {
-    let suite = Suites.all[index]
+  @Test(arguments: Suites.all.indices, ProgrammingLanguages.all.indices)
+  func `A demonstration prints what the notes say`(week: Int, code: Int) throws {
+    let suite = Suites.all[week].written(in: ProgrammingLanguages.all[code])
     let (own, other): (CourseLanguage, CourseLanguage) =
-      index.isMultiple(of: 2) ? (.english, .korean) : (.korean, .english)
-    let (english, korean) = try (steps(of: suite.week, in: .english), steps(of: suite.week, in: .korean))
+      (week + code).isMultiple(of: 2) ? (.english, .korean) : (.korean, .english)
+    let (english, korean) = try (steps(of: suite, in: .english), steps(of: suite, in: .korean))
     try #require(english.count >= 3)
     try #require(
       korean.map(\.command)

@@ -1,0 +1,42 @@
+from dataclasses import dataclass
+
+import pytest
+
+from labkit._host.description import describe, describe_node
+from labkit._wire import Reader
+from labkit.raft import Replica, Role
+
+
+def parse(reader):
+    """A text, or a group as its opening, its parts and its closing."""
+    shape, body = reader.byte(), reader.raw()
+    if shape == 0:
+        return body.decode()
+    inner = Reader(body)
+    opening, closing, parts = inner.text(), inner.text(), []
+    while not inner.at_end:
+        parts.append(parse(inner))
+    return [opening, *parts, closing]
+
+
+@dataclass
+class Entry:
+    term: object
+
+
+@pytest.mark.parametrize(
+    ("value", "shown"),
+    [
+        ([1, "1", True, None], ["[", "1", "'1'", "True", "None", "]"]),
+        ({"n3", "n1"}, ["{", "'n1'", "'n3'", "}"]),
+        ((set(),), ["(", "set()", ",)"]),
+        (Entry(Role.LEADER), ["Entry(", "term", "Role.LEADER", ")"]),
+    ],
+)
+def test_values_are_in_python_notation(value, shown):
+    assert parse(Reader(describe(value))) == shown
+
+
+def test_a_wrapped_node_keeps_its_own_field_names():
+    fields = parse(Reader(describe_node(Replica(Entry(1)))))[1:-1:2]
+    assert fields == ["term", "ledger"]
