@@ -7,7 +7,8 @@ struct PythonContractTests {
   private static let weeks: URL = LabProcess.repository.appendingPathComponent(
     "Labs/LabKit/Sources/LabKit/Weeks")
   private static let samples: [String: @Sendable () throws -> ContractSamples] = [
-    "Week0": ContractSamples.week0, "Week1": ContractSamples.week1,
+    "Week0": ContractSamples.week0, "Week1": ContractSamples.week1, "Week2": ContractSamples.week2,
+    "Week3": ContractSamples.week3, "Week4": ContractSamples.week4, "Byzantine": ContractSamples.byzantine,
   ]
 
   private static var folders: [String] {
@@ -20,7 +21,8 @@ struct PythonContractTests {
   func `Every case of a contract has a sample, which labkit reads and writes as LabKit does`(week: String)
     throws
   {
-    let samples = try #require(Self.samples[week])()
+    let makeSamples = try #require(Self.samples[week])
+    let samples = try makeSamples()
     #expect(try samples.uncoveredTypes(in: Self.weeks.appendingPathComponent(week)) == [])
     let file = try Scratch.folder().appendingPathComponent("samples.json")
     try JSONEncoder().encode(samples.samples).write(to: file)
