@@ -60,6 +60,10 @@ def class_sent(kind: type) -> NodeError:
     return NodeError("context.send got the class {0}. Send an instance: {0}(...)", kind.__name__)
 
 
+def not_constructible(kind: type, alternative: str) -> NodeError:
+    return NodeError("cannot create a {0} directly. Use {1}", kind.__name__, alternative)
+
+
 def unknown_receiver(value: object) -> NodeError:
     return NodeError("cannot send to {0}: use a node id such as 'n2', or several", _shown(value))
 
