@@ -1,0 +1,1 @@
+"""Broadcast and replication that tolerate Byzantine faults."""
