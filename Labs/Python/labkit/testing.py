@@ -20,7 +20,7 @@ __tracebackhide__ = True
 
 N = TypeVar("N", bound=Node[Any, Any, Any, Any])
 
-_BOOT, _CRASH, _SET_LINK, _CUT, _REQUEST = 1, 2, 6, 7, 9
+_BOOT, _CRASH, _PAUSE, _RESUME, _SET_LINK, _CUT, _SET_CLOCK, _REQUEST = 1, 2, 4, 5, 6, 7, 8, 9
 
 
 def _command(tag: int, *numbers: int) -> bytes:
@@ -188,6 +188,18 @@ class Cluster(Generic[N]):
         """Starts a node from its disk, after crashing it if it is up."""
         self._run(_command(_CRASH, self._number(node)), _command(_BOOT, self._number(node)))
         self._down.discard(node)
+
+    def pause(self, node: NodeId) -> None:
+        """Pauses a node's process. Its messages, requests and timers wait until `resume`."""
+        self._run(_command(_PAUSE, self._number(node)))
+
+    def resume(self, node: NodeId) -> None:
+        """Lets a paused node continue."""
+        self._run(_command(_RESUME, self._number(node)))
+
+    def set_wall_clock(self, node: NodeId, offset_ms: float) -> None:
+        """Sets a node's wall clock ahead of the true time, or behind it with a negative offset."""
+        self._run(_command(_SET_CLOCK, self._number(node), 0, round(offset_ms * 1000)))
 
     def partition(self, *nodes: NodeId) -> None:
         """Separates these nodes from the others. It replaces an earlier partition."""
