@@ -36,10 +36,10 @@ class CircuitBreaker:
     state: State
 
     def __init__(self, settings: BreakerSettings) -> None:
-        self.settings = settings
         self.state = Closed(RecentOutcomes(settings.limit))
         # Counts the state changes, because an outcome counts only in the state that admitted it.
         self.generation = 0
+        self.settings = settings
 
     def admit(self, now_ms: float) -> int | None:
         """Returns the generation to pass to `record`, or `None` if the call is rejected."""

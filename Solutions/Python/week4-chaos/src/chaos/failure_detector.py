@@ -14,10 +14,10 @@ class FailureDetector:
     """Learns one instance's heartbeat intervals, and decides when its silence is too long."""
 
     def __init__(self) -> None:
-        # An initial estimate of about one second, which the first heartbeats replace.
-        self.intervals_ms = deque([750.0, 1250.0], maxlen=WINDOW)
         self.heard_at_ms = 0.0
         self.timeout_ms = 2000.0
+        # An initial estimate of about one second, which the first heartbeats replace.
+        self.intervals_ms = deque([750.0, 1250.0], maxlen=WINDOW)
 
     def is_suspicious(self, now_ms: float) -> bool:
         return now_ms - self.heard_at_ms > self.timeout_ms

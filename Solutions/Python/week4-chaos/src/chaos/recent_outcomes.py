@@ -5,9 +5,9 @@ from labkit.chaos.breaker import BreakerLimit, ConsecutiveFailures, FailureRate
 
 class RecentOutcomes:
     def __init__(self, limit: BreakerLimit) -> None:
-        self.limit = limit
         # Whether each call failed, oldest first.
         self.failures: list[bool] = []
+        self.limit = limit
 
     def append(self, is_failure: bool) -> None:
         self.failures.append(is_failure)
