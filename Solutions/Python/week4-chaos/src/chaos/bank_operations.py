@@ -21,15 +21,15 @@ from labkit.chaos.bank import (
 from chaos.bank_messages import Accounts
 
 
-def accounts_of(operation: BankOperation) -> list[AccountId]:
-    """The accounts that the operation reads or changes, each once."""
+def accounts_of(operation: BankOperation) -> set[AccountId]:
+    """The accounts that the operation reads or changes."""
     match operation:
         case Transfer(_, source, other) | WithdrawLinked(_, source, other):
-            return sorted({source, other})
+            return {source, other}
         case ReadAll():
-            return list(ACCOUNTS)
+            return set(ACCOUNTS)
         case NoteTransaction(steps):
-            return sorted({step.account for step in steps})
+            return {step.account for step in steps}
 
 
 def apply(operation: BankOperation, accounts: Accounts) -> BankReply:

@@ -79,7 +79,7 @@ class Coordinator:
         self.last_number += 1
         transaction_id = TransactionId(self.id, self.journal.incarnation, self.last_number)
         transaction = Transaction(transaction_id, request, token, context.uptime_ms, {})
-        for name in accounts_of(request.operation):
+        for name in sorted(accounts_of(request.operation)):
             transaction.unprepared.setdefault(home_of(name), []).append(name)
         self.transactions[transaction_id] = transaction
         self.prepare_next(transaction, context)

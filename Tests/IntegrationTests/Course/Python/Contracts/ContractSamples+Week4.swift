@@ -40,7 +40,10 @@ extension ContractSamples {
     add(
       "ServiceBehavior",
       outcomes.map {
-        (Manner(question: "q", $0, milliseconds: 70, ask: 2), "ServiceBehavior('q', ServiceOutcome.\($1), 70, 2)")
+        (
+          Manner(question: "q", $0, milliseconds: 70, ask: 2),
+          "ServiceBehavior('q', ServiceOutcome.\($1), 70, 2)"
+        )
       } + [(Manner(question: ""), "ServiceBehavior('')")])
     add("BehaviorSet", [(MannerNoted(), "BehaviorSet()")])
     add(
@@ -111,14 +114,18 @@ extension ContractSamples {
       ])
     for part in PagePart.allCases {
       let name = "PagePart.\(part.description.uppercased())"
-      try addMessages("PageMessage", [(PageMessage.fetch(part, user: "u", call: 9), "Fetch(\(name), 'u', 9)")])
+      try addMessages(
+        "PageMessage", [(PageMessage.fetch(part, user: "u", call: 9), "Fetch(\(name), 'u', 9)")])
       add("ServedPiece", [(ServedPiece(part: part, user: "u", text: "t"), "ServedPiece(\(name), 'u', 't')")])
       expect("list(\(name).instances)", equals: part.instances.map { "\($0)" })
     }
     add("PageRequest", [(PageRequest(user: "u"), "PageRequest('u')")])
     add(
       "Page",
-      [(Page(), "Page()"), (Page(user: .fresh("f"), orders: .kept("k")), "Page(Fresh('f'), Cached('k'), Missing())")])
+      [
+        (Page(), "Page()"),
+        (Page(user: .fresh("f"), orders: .kept("k")), "Page(Fresh('f'), Cached('k'), Missing())"),
+      ])
     let outcomes = zip(InstanceMood.Outcome.allCases, ["ANSWER", "FAILURE", "SILENCE", "CORRUPTION"])
     add(
       "InstanceBehavior",
@@ -148,7 +155,10 @@ extension ContractSamples {
       (.transfer(cents: 30, from: a1, to: a10), "Transfer(30, 'a1', 'a10')"),
       (.withdrawLinked(cents: 150, from: a10, linked: a1), "WithdrawLinked(150, 'a10', 'a1')"),
       (.readAll, "ReadAll()"),
-      (.transaction([.read(a1), .append(5, to: a10)]), "NoteTransaction((ReadNotes('a1'), AppendNote(5, 'a10')))"),
+      (
+        .transaction([.read(a1), .append(5, to: a10)]),
+        "NoteTransaction((ReadNotes('a1'), AppendNote(5, 'a10')))"
+      ),
     ]
     add("BankRequest", operations.map { (BankRequest(client: 7, number: 2, $0), "BankRequest(7, 2, \($1))") })
     add(
@@ -212,14 +222,16 @@ extension ContractSamples {
     }
     func fault() -> Fault {
       Fault(
-        Fault.Kind.allCases[random.next(in: 0...4)], rarely() ? "d" : ["a", "b", "c"][random.next(in: 0...2)],
+        Fault.Kind.allCases[random.next(in: 0...4)],
+        rarely() ? "d" : ["a", "b", "c"][random.next(in: 0...2)],
         atSecond: rarely() ? random.next(in: 26...31) : random.next(in: 4...14),
         forSeconds: rarely() ? -1 : random.next(in: 0...4))
     }
     for _ in 0..<300 {
       let experiment = Experiment(
         "e", on: rarely() ? "bank" : "store", steadyState: rarely() ? [] : [condition()],
-        faults: rarely() ? [] : [fault(), fault()], hypothesis: rarely() ? [] : [condition()], abort: condition())
+        faults: rarely() ? [] : [fault(), fault()], hypothesis: rarely() ? [] : [condition()],
+        abort: condition())
       expect(
         "find_problem(\(experiment.python), HIDDEN_SYSTEMS)",
         equals: experiment.problem(among: SystemPage.hidden).map { "'\($0)'" } ?? "None")
@@ -232,7 +244,9 @@ extension ContractSamples {
       "HealingMessage",
       [
         (HealingMessage.beat(InstanceState()), "Heartbeat(InstanceState())"),
-        (.beat(InstanceState(life: 2, version: 3, epoch: 4, open: 5)), "Heartbeat(InstanceState(2, 3, 4, 5))"),
+        (
+          .beat(InstanceState(life: 2, version: 3, epoch: 4, open: 5)), "Heartbeat(InstanceState(2, 3, 4, 5))"
+        ),
         (.pong(1), "Pong(1)"), (.lead(epoch: 2), "Lead(2)"), (.retire(epoch: 3), "Retire(3)"),
         (.upgrade(to: 4), "Upgrade(4)"), (.ping(5), "Ping(5)"), (.relay(6, to: 3), "Relay(6, 'n3')"),
         (.read(epoch: 1), "StoreRead(1)"), (.last(2, epoch: 3), "StoreLast(2, 3)"),
