@@ -145,7 +145,8 @@ class Context(Generic[Reply, Output]):
         """Sets a timer that fires once. It replaces a running timer of the same name."""
         try:
             text = name.encode() if type(name) is str else _timer_name("set_timer", name)
-            record = pack_record(SET_TIMER, round(after_ms * 1000), 0, len(text), 0)
+            # A timer for the rounding error that is left of a deadline must still let time pass.
+            record = pack_record(SET_TIMER, round(after_ms * 1000) or after_ms > 0, 0, len(text), 0)
         except FIELD_ERRORS:
             raise _errors.wrong_argument("set_timer", "(str, float)", (name, after_ms)) from None
         if header[WANTS_SOURCES]:

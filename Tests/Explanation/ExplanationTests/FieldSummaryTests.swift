@@ -13,6 +13,10 @@ struct FieldSummaryTests {
     #expect(summary([("votes{n1}", nil, "")]) == "+ votes{n1}")
   }
 
+  @Test func `A long fraction keeps its start, and a hash its end`() {
+    #expect(FieldSummary.abbreviated("103.99999999999998 12345678901234") == "103.999… …1234")
+  }
+
   @Test func `A Python record shows only the fields that changed`() {
     let change = ("log[0]", "Entry(term=1, ids={1, 2})", "Entry(term=2, ids={1, 2})")
     #expect(summary([change]) == "log[0]: term=1 → 2")

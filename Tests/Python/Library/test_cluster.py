@@ -100,6 +100,16 @@ def test_misuse_is_raised_in_the_test(call, message):
         Cluster(Misuse, 2)
 
 
+def test_a_tiny_delay_lets_time_pass():
+    class Tiny(Aliasing):
+        def start(self, disk, context):
+            context.set_timer("rest", 0.1 + 0.2 - 0.3)
+
+    cluster = Cluster(Tiny, 1)
+    cluster.advance(1)
+    assert cluster.nodes["n1"].fired == ("rest", 0.001)
+
+
 def test_an_enum_member_names_a_timer():
     timers = Enum("Timer", ["KEPT", "CANCELLED"])
 

@@ -31,6 +31,8 @@ def library() -> ctypes.PyDLL:
     engine.lab_close_world.argtypes = [c_void_p]
     engine.lab_read_node.argtypes = [c_int64, c_void_p, c_int64]
     engine.lab_read_node.restype = c_int64
+    engine.lab_run_experiment.argtypes = [c_char_p, c_int64, c_int64, c_uint64, c_void_p, c_int64]
+    engine.lab_run_experiment.restype = c_int64
     return engine
 
 
@@ -39,6 +41,13 @@ def read_node(number: int) -> bytes:
     # The check's own result is written only afterwards.
     length: int = library().lab_read_node(number, _address(_buffers.result), _buffers.CAPACITY)
     return _buffers.result[:length]
+
+
+def run_experiment(experiment: bytes, bug: int, seed: int) -> bytes:
+    """The encoded report of an experiment on stage 4E's practice system."""
+    buffer = _address(_buffers.result), _buffers.CAPACITY
+    length: int = library().lab_run_experiment(experiment, len(experiment), bug, seed, *buffer)
+    return _buffers.result[: max(0, length)]
 
 
 def _address(buffer: mmap.mmap) -> int:

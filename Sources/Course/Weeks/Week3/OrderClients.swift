@@ -172,7 +172,7 @@ final class OrderClients: Workload {
       throw Violation(
         .acknowledgedResultsAreDurable,
         seen:
-          "The service acknowledged order \(id), but later answered a request to cancel it with .noSuchOrder.",
+          "The service acknowledged order \(id), but later answered a request to cancel it with `.noSuchOrder`.",
         subjects: [Subject(.order, id)], nodes: [NodeID(Self.service)])
     default:
       throw Violation(

@@ -185,7 +185,7 @@ final class SagaClients {
       throw Violation(
         .answerFitsTheRequest,
         expected: body == .outcome(order: Self.unknown)
-          ? "the reply .noSuchOrder, because that order was never started" : nil,
+          ? "the reply `.noSuchOrder`, because that order was never started" : nil,
         seen: """
           n\(Self.service) answered the request \"\(ServiceWords.words(body))\" with \(ServiceWords.quoted(reply)), which \
           is not a valid reply to it.

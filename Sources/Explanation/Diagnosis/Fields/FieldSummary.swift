@@ -28,13 +28,16 @@ package enum FieldSummary {
     return text(of: lines, columns: columns, marksAdditions: false)
   }
 
-  /// The text with only the end of each very long number.
+  /// The text with only the end of each very long number, and only the start of a long fraction.
   package static func abbreviated(_ text: String) -> String {
     var (result, digits) = ([UInt8](), 0)
     for byte in Array(text.utf8) + [0] {
       let isDigit = (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
       if !isDigit, digits > maxDigits {
-        result.replaceSubrange(result.count - digits..<result.count - 4, with: "…".utf8)
+        let start = result.count - digits
+        let isFraction = result[..<start].last == UInt8(ascii: ".")
+        result.replaceSubrange(
+          isFraction ? start + 3..<result.count : start..<result.count - 4, with: "…".utf8)
       }
       digits = isDigit ? digits + 1 : 0
       result.append(byte)

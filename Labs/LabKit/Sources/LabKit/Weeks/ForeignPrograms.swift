@@ -37,5 +37,5 @@ extension NodeProgram {
 
 /// A foreign node's fields are shown under the names in its own code.
 extension Corruptible: InspectableNode {
-  var inspectedValue: Any { ForeignRuntime.current == nil ? self : node }
+  var inspectedValue: Any { (node as? any InspectableNode)?.inspectedValue ?? self }
 }

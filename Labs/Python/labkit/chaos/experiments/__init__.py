@@ -1,5 +1,6 @@
 """Stage 4E: chaos experiments as data. `lab` runs them on the provided systems."""
 
+from labkit.chaos.experiments._practice import CounterBug, Report, run_on_counter
 from labkit.chaos.experiments._probe import ExperimentProbe
 from labkit.chaos.experiments._specs import (
     COUNTER,
@@ -53,6 +54,7 @@ __all__ = [
     "AtLeast",
     "AtMost",
     "Condition",
+    "CounterBug",
     "Experiment",
     "ExperimentProbe",
     "Fault",
@@ -60,6 +62,8 @@ __all__ = [
     "Guarantee",
     "Metric",
     "Reading",
+    "Report",
     "SystemSpec",
     "find_problem",
+    "run_on_counter",
 ]

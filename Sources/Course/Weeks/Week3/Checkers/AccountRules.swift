@@ -98,7 +98,7 @@ public struct AccountRules: Sendable {
     guard balance + cents >= 0 else {
       throw Violation(
         .noBalanceIsNegative,
-        expected: "the reply .insufficient, and no event",
+        expected: "the reply `.insufficient`, and no event",
         seen:
           "Event \(place) was appended for command \(words(command)), but \(account) holds only \(balance) cents.",
         subjects: [Subject(.request, id), Subject(.account, account)])
@@ -162,7 +162,7 @@ public struct AccountRules: Sendable {
       return .violated(
         Violation(
           .retryOfAnAppliedCommandSucceeds,
-          expected: "the reply .done with version \(doneAt)",
+          expected: "the reply `.done` with version \(doneAt)",
           seen: """
             Command \(words(command)) is already in the store as event \(command.account)/\(doneAt), but a \
             retry of it was refused.

@@ -114,7 +114,7 @@ public struct ConsumerGroups: Sendable {
       if commit.generation < highest {
         throw Violation(
           .commitsFromOldGenerationsAreRejected,
-          expected: "the reply .refused",
+          expected: "the reply `.refused`",
           seen: """
             The log accepted a commit (\(words(commit.offsets))) from \(commit.member) in generation \
             \(commit.generation), although group \(name) had already reached generation \(highest).
@@ -125,7 +125,7 @@ public struct ConsumerGroups: Sendable {
       if let foreign = commit.offsets.keys.sorted().first(where: { !own.contains($0) }) {
         throw Violation(
           .memberCommitsOnlyItsOwnPartitions,
-          expected: "the reply .refused",
+          expected: "the reply `.refused`",
           seen: """
             The log accepted a commit of partition \(foreign) from \(commit.member) of group \(name) in \
             generation \(commit.generation), but that member was assigned partitions [\(words(own))].

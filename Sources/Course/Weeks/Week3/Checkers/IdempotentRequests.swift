@@ -128,7 +128,7 @@ public struct IdempotentRequests: Sendable {
     guard effect.body == request.body else {
       throw Violation(
         .keyReusedForAnotherRequestIsRejected,
-        expected: "the reply .conflict",
+        expected: "the reply `.conflict`",
         seen: """
           The request with \(request.name) asked for \(request.body), but it was answered with order \(id), \
           which is for \(effect.body).

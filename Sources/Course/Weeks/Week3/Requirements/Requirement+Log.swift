@@ -40,7 +40,7 @@ extension Requirement {
     title: "All nodes agree on the partition owner",
     sentence: """
       Without faults, an append must reach its owner and be answered within the bound. Every process must \
-      compute the same owner, so do not use hashValue, which differs between processes.
+      compute the same owner, so do not use `hashValue`, which differs between processes.
       """)
 
   static let partitionsAreSpreadAcrossNodes: Requirement = Requirement(
@@ -202,6 +202,6 @@ extension Requirement {
     title: "No progress: a request is never answered",
     sentence: """
       A broker that does not crash must answer every request within the bound. If the owner does not \
-      reply, the answer is .unknown.
+      reply, the answer is `.unknown`.
       """)
 }

@@ -56,7 +56,7 @@ extension Requirement {
 
   static let unknownOrdersCannotBeCancelled: Requirement = Requirement(
     "unknown-orders-cannot-be-cancelled", stage: "3B", title: "Unknown orders cannot be cancelled",
-    sentence: "A request to cancel an order that was never placed must be answered with .noSuchOrder.")
+    sentence: "A request to cancel an order that was never placed must be answered with `.noSuchOrder`.")
 
   static let oneOrderPerIdempotencyKey: Requirement = Requirement(
     "one-order-per-idempotency-key", stage: "3B", title: "One order per idempotency key",

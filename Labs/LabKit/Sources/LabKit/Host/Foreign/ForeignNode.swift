@@ -10,8 +10,6 @@ struct ForeignNode<Message: ForeignMessage>: Node {
   private(set) var heldEntries: Range<Int> = 1..<1
   /// It comes with each result, because the engine reads it after every handler.
   private var lastEntry: EntryMark?
-  /// Makes the node differ after every handler, so that an inspection reads its state again.
-  private var handlerSeed: UInt64 = 0
 
   init(id: NodeID, members: [NodeID]) {
     self.id = id
@@ -57,7 +55,6 @@ struct ForeignNode<Message: ForeignMessage>: Node {
     _ context: inout Context<Self>
   ) {
     let runtime = Self.runtime
-    handlerSeed = context.environment.randomSeed
     runtime.prepare(context.environment)
     var result = runtime.call(operation, node: id.number, first, second, body: body)
     Self.readEffects(&result, into: &context)
@@ -103,8 +100,8 @@ struct ForeignNode<Message: ForeignMessage>: Node {
   }
 }
 
-extension ForeignNode: CustomReflectable {
-  var customMirror: Mirror { Mirror(reflecting: ForeignValue.described(by: .describeNode, node: id.number)) }
+extension ForeignNode: InspectableNode {
+  var inspectedValue: Any { ForeignValue.described(by: .describeNode, node: id.number) }
 }
 
 /// The numbers that a foreign node reports about itself.
