@@ -12,7 +12,7 @@ from enum import Enum
 from marshal import dumps, loads
 from typing import Any, TypeAlias
 
-from labkit import _errors, _wire
+from labkit import _compact, _errors, _wire
 from labkit._reflection import (
     ATOMS,
     attributes,
@@ -24,9 +24,10 @@ from labkit._reflection import (
 
 Flat: TypeAlias = tuple[Any, ...]
 
-# The last version of marshal's format without references between objects.
-FORMAT = 2
-_LIST, _TUPLE, _DICT, _CLASS, _OBJECT, _CALL = range(6)
+FORMAT = _compact.FORMAT
+_LIST, _TUPLE, _DICT, _CLASS, _OBJECT, _CALL = _compact.TAGS
+# How marshal begins a flattened dict.
+_DICT_START = dumps((_DICT, None, None), FORMAT)[:-2]
 _MAX_CACHED_BYTES = 1 << 20
 
 
@@ -38,18 +39,43 @@ def encode(value: object) -> bytes:
         raise _errors.circular(type(value)) from None
 
 
+def encode_compactly(value: object) -> bytes:
+    """Like `encode`, but slower, and about as small as Swift's encoding."""
+    try:
+        return _compact.pack(FLATTENERS[type(value)](value))
+    except RecursionError:
+        raise _errors.circular(type(value)) from None
+
+
 def decode(data: bytes) -> Any:
     """Returns a new copy of the value that `encode` was given."""
     try:
-        flat = loads(data)
+        flat = loads(data) if data[0] else _compact.unpack(data)
         return BUILDERS[flat[0]](flat) if type(flat) is tuple else flat
-    except (EOFError, ValueError, IndexError):
+    except (EOFError, ValueError, LookupError):
         raise _errors.undecodable(len(data)) from None
 
 
 def stable_hash(value: object) -> int:
-    """A 64-bit digest of a value's encoding. Unlike `hash`, it is the same in every process."""
-    return _wire.finalize(int.from_bytes(encode(value), "big") % (2**64 - 59))
+    """A 64-bit digest of a value. Unlike `hash`, it is the same in every process.
+
+    The order of a dict's entries does not affect it.
+    """
+    data = encode(value)
+    if _DICT_START in data and type(value) not in ATOMS:
+        data = dumps(_sort_dicts(loads(data)), FORMAT)
+    return _wire.finalize(int.from_bytes(data, "big") % (2**64 - 59))
+
+
+def _sort_dicts(flat: Any) -> Any:
+    if type(flat) is list:
+        return [part if type(part) in ATOMS else _sort_dicts(part) for part in flat]
+    if flat[0] == _DICT:
+        pairs = zip(_sort_dicts(flat[1]), _sort_dicts(flat[2]), strict=True)
+        return (_DICT, sorted([dumps(pair, FORMAT) for pair in pairs]))
+    if flat[0] in (_LIST, _TUPLE) and flat[2] is not None:
+        flat = (flat[0], list(map(loads, flat[2])))
+    return tuple([part if type(part) in ATOMS else _sort_dicts(part) for part in flat])
 
 
 def _flatten_all(values: Iterable[Any]) -> list[Any]:

@@ -22,7 +22,6 @@ from labkit._buffers import (
     pack_record,
     result,
 )
-from labkit._codec import encode
 from labkit._contract import FIELD_ERRORS, Contract
 from labkit._reflection import field_names
 from labkit._values import NODE_NUMBERS, NodeId, Token
@@ -158,7 +157,7 @@ class Context(Generic[Reply, Output]):
 
     def persist(self, key: str, value: object) -> None:
         """Atomically replaces what is on disk under `key` with a copy of `value` as it is now."""
-        _record(PERSIST, _name("persist(key=)", key), encode(value))
+        _record(PERSIST, _name("persist(key=)", key), self._contract.write_persisted(value))
 
     def reply(self, reply: Reply, to: Token) -> None:
         """Replies to a client's request, in the handler that received it or in a later one."""

@@ -30,6 +30,7 @@ class Contract(NamedTuple):
     has_status: bool = True
     read_message: Callable[[bytes], Any] = decode
     write_message: Callable[[Any], bytes] = encode
+    write_persisted: Callable[[Any], bytes] = encode
 
 
 def derive(
