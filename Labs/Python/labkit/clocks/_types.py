@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from enum import Enum
-from typing import NamedTuple, Protocol, TypeVar
+from typing import Protocol, TypeVar
 
 from labkit._values import NodeId
 
@@ -17,7 +18,8 @@ MAX_JUMP_MS = 5_000
 _Self = TypeVar("_Self")
 
 
-class ProcessId(NamedTuple):
+@dataclass(frozen=True, slots=True, order=True)
+class ProcessId:
     """One incarnation of a node: from a start to the next crash."""
 
     node: NodeId
