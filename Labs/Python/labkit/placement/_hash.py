@@ -11,7 +11,7 @@ from labkit._schema import UInt64
 _combine = _wire.combine.__wrapped__
 
 
-# The tests look up the same thousands of keys after every change of members.
+# The tests look up the same thousands of keys after every membership change.
 @lru_cache(maxsize=1 << 15)
 def _hash(text: str, seed: int) -> int:
     return _combine(_wire.hash_text(text), seed)
