@@ -1,6 +1,6 @@
 """Write a node of a distributed system, and let `lab` test it.
 
-`labkit.cafe`, `labkit.raft` and `labkit.keyvalue` have the weeks' own types.
+Modules such as `labkit.raft` have the weeks' own types, and each week's API page lists them.
 `labkit.testing` runs your nodes under pytest. `labkit.project` is for your own systems.
 """
 

@@ -3,7 +3,7 @@
 import re
 from typing import Any, NoReturn
 
-from labkit import _errors
+from labkit import _errors, _sources
 from labkit._context import Context, Output, Reply
 from labkit._node import Disk, Node, Request
 from labkit._values import NodeId
@@ -20,6 +20,11 @@ class Probe(Node[Any, Request, Reply, Output]):
 
     def timer_fired(self, timer: NoReturn, context: Context[Reply, Output]) -> None:
         pass
+
+
+def attribute_effects(owner: object, method: str) -> None:
+    """Makes screens show a method of the student's beside the probe's next effects."""
+    _sources.probed = getattr(owner, method, None)
 
 
 def check_in_place(function: str, target: object, result: object) -> None:

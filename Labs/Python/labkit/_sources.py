@@ -2,11 +2,13 @@
 
 import traceback
 from collections.abc import Iterable
-from types import FrameType
+from types import CodeType, FrameType
 from typing import NamedTuple
 
 # The week's `src` folder, with a trailing slash. None unless `lab` built this program.
 root: str | None = None
+# The student's method whose result a probe is reporting. It has returned, so no stack shows it.
+probed: object = None
 
 
 class Line(NamedTuple):
@@ -17,9 +19,9 @@ class Line(NamedTuple):
     number: int
 
 
-def path_of(frame: FrameType) -> str | None:
-    """The frame's file, if it is in one of the student's packages."""
-    file = frame.f_code.co_filename
+def path_of(code: CodeType) -> str | None:
+    """The code's file, if it is in one of the student's packages."""
+    file = code.co_filename
     if root is None or not file.startswith(root):
         return None
     path = file[len(root) :]
@@ -27,12 +29,15 @@ def path_of(frame: FrameType) -> str | None:
 
 
 def _own(frames: Iterable[tuple[FrameType, int]]) -> list[Line]:
-    return [Line(f.f_code.co_name, path, n or 0) for f, n in frames if (path := path_of(f))]
+    return [Line(f.f_code.co_name, path, n or 0) for f, n in frames if (path := path_of(f.f_code))]
 
 
 def callers(frame: FrameType) -> list[Line]:
-    """The student's lines on the stack, innermost first."""
-    return _own(traceback.walk_stack(frame))
+    """The student's lines on the stack, innermost first, or else the probed method's."""
+    lines, method = _own(traceback.walk_stack(frame)), getattr(probed, "__code__", None)
+    if not lines and method and (path := path_of(method)):
+        return [Line(method.co_name, path, method.co_firstlineno)]
+    return lines
 
 
 def origin(error: BaseException) -> list[Line]:

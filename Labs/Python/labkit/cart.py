@@ -10,7 +10,7 @@ from labkit import _errors
 from labkit._codec import decode, encode
 from labkit._context import Context
 from labkit._contract import derive
-from labkit._probe import Probe, check_in_place
+from labkit._probe import Probe, attribute_effects, check_in_place
 from labkit._schema import tags
 from labkit._values import Token
 
@@ -82,6 +82,7 @@ class CartProbe(Probe[CartRequest, CartReply, NoReturn]):
         if not (isinstance(items, Set) and all(isinstance(item, str) for item in items)):
             shown = type(items) if callable(items) else items
             raise _errors.wrong_field(type(cart).__name__, "items", "set[str]", shown)
+        attribute_effects(cart, "merge" if others else "remove" if request.removed else "add")
         context.reply(CartReply(len(self.versions) - 1, sorted(items)), token)
 
 

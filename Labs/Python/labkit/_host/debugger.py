@@ -34,7 +34,7 @@ class DebuggedHost(ProgramHost):
         return length
 
     def _await_handler(self, frame: FrameType, event: str, _: object) -> Any:
-        if not _sources.path_of(frame) or frame.f_code.co_name not in _HANDLERS:
+        if not _sources.path_of(frame.f_code) or frame.f_code.co_name not in _HANDLERS:
             return None
         self._debugger.set_trace(frame)
         return frame.f_trace

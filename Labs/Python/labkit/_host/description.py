@@ -76,7 +76,7 @@ def _describe(value: Any, parents: tuple[int, ...]) -> bytes:
         pairs = [describe(part, parents) for pair in value.items() for part in pair]
         return _group(_DICTIONARY, "{", pairs, "}")
     if isinstance(value, tuple) and hasattr(value, "_asdict"):
-        return _record(value, value._asdict(), parents)
+        return _text(str(value)) if _has_text(kind) else _record(value, value._asdict(), parents)
     if isinstance(value, tuple):
         elements = [describe(element, parents) for element in value]
         return _group(_LIST, "(", elements, ",)" if len(value) == 1 else ")")

@@ -14,7 +14,7 @@ from labkit._codec import decode, encode
 from labkit._context import Context
 from labkit._contract import derive
 from labkit._node import Disk
-from labkit._probe import Probe, check_in_place, stable_repr
+from labkit._probe import Probe, attribute_effects, check_in_place, stable_repr
 from labkit._reflection import attributes
 from labkit._schema import Codec
 from labkit._values import NODE_NUMBERS, NodeId, Token
@@ -59,6 +59,8 @@ class _ClockProbe(Probe[ClockRequest, ClockReply, StampedEvent]):
 
     _contract = derive(ClockRequest, ClockReply, StampedEvent)
     _shown_attribute = "clock"
+    # What its methods return is checked, whatever their annotations say.
+    clock: Any
 
     @abstractmethod
     def _tick(self, wall_ms: int) -> Any:
@@ -82,6 +84,7 @@ class _ClockProbe(Probe[ClockRequest, ClockReply, StampedEvent]):
 
     def start(self, disk: Disk, context: _Context) -> None:
         self._process = ProcessId(context.id, disk.get("boot", 0) + 1)
+        attribute_effects(None, "start")
         context.persist("boot", self._process.boot)
 
     def receive(self, message: StampedMessage, sender: NodeId, context: _Context) -> None:
@@ -99,14 +102,19 @@ class _ClockProbe(Probe[ClockRequest, ClockReply, StampedEvent]):
             case Compare(encoded):
                 stamps = [decode(data) for data in encoded]
                 orders = [self._compare(left, right) for left in stamps for right in stamps]
+                attribute_effects(self.clock, "compare")
                 context.reply(Orders(orders), token)
             case Merge(first, second):
+                attribute_effects(self.clock, "merge")
                 context.reply(Merged(encode(self._merge(decode(first), decode(second)))), token)
             case Describe(data):
+                attribute_effects(None, "describe")
                 context.reply(Described(_describe(decode(data))), token)
 
     def _report(self, kind: EventKind, stamp: Any, context: _Context) -> None:
-        numbers = self._numbers(stamp, "receive()" if kind is EventKind.RECEIVE else "tick()")
+        method = "receive" if kind is EventKind.RECEIVE else "tick"
+        numbers = self._numbers(stamp, method + "()")
+        attribute_effects(self.clock, method)
         context.output(StampedEvent(kind, int(context.wall_ms), numbers, encode(stamp)))
 
 
@@ -131,8 +139,7 @@ class VectorProbe(_ClockProbe):
     """Calls your vector clock for each event, and reports a copy of it as the timestamp."""
 
     def __init__(self, make_clock: Callable[[], VectorClockLike]) -> None:
-        # What its methods return is checked, whatever their annotations say.
-        self.clock: Any = make_clock()
+        self.clock = make_clock()
 
     def _tick(self, wall_ms: int) -> Any:
         check_in_place("tick()", self.clock, self.clock.tick(self._process))

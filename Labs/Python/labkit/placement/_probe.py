@@ -6,7 +6,7 @@ from typing import Any, NoReturn
 from labkit import _errors
 from labkit._context import Context
 from labkit._contract import derive
-from labkit._probe import Probe, check_in_place
+from labkit._probe import Probe, attribute_effects, check_in_place
 from labkit._values import NodeId, Token
 from labkit.placement._contract import (
     NUMBERS,
@@ -25,6 +25,13 @@ from labkit.placement._hash import PlacementHash
 from labkit.placement._types import Placement
 
 _NODES = frozenset(NUMBERS)
+_METHODS = {
+    Reset: "__init__",
+    AddNode: "add",
+    RemoveNode: "remove",
+    GetOwners: "owner",
+    GetPreferenceLists: "preference_list",
+}
 
 
 class PlacementProbe(Probe[PlacementRequest, PlacementReply, NoReturn]):
@@ -53,6 +60,7 @@ class PlacementProbe(Probe[PlacementRequest, PlacementReply, NoReturn]):
                 reply = Owners([self._owner(key) for key in keys.names()])
             case GetPreferenceLists(keys, count):
                 reply = PreferenceLists([self._list(key, count) for key in keys.names()])
+        attribute_effects(self.placement, _METHODS[type(request)])
         context.reply(reply, token)
 
     def _owner(self, key: str) -> NodeId | None:
