@@ -53,8 +53,9 @@ struct MixedClassTests {
       "grade-one", digest, "--gradebook", gradebook.file, "--week", "week0", "--seeds", "3", "--stage", "0A",
       "--search", "--unsandboxed", "--rejudging", "again",
     ])
-    let attempt = try #require(try gradebook.attempts(at: digest, week: "week0").last).attempt
-    #expect(attempt.seeds == 3 && attempt.onlyStages == ["0A"] && !attempt.isSandboxed)
+    let attempts = try gradebook.attempts(at: digest, week: "week0").map(\.attempt)
+    let conditions = try #require(attempts.first { $0.rejudging == "again" }).conditions
+    #expect(conditions.seedsPerScenario == 3 && conditions.onlyStages == ["0A"] && !conditions.isSandboxed)
   }
 
   @Test func `Submitting and grading need no Swift toolchain`() throws {

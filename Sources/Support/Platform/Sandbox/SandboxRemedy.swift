@@ -49,7 +49,7 @@ package enum SandboxRemedy {
   /// The cause of a failed `SandboxProbe.check`, followed by the command that fixes it.
   package static func advice(for error: any Error, on machine: Machine = .current) -> Text {
     switch error as? SandboxError {
-    case nil: return "The sandbox needs a working Swift toolchain and a writable /var/tmp."
+    case nil: return "The sandbox needs a writable /var/tmp and, for Swift, a working toolchain."
     case .missing(let tool):
       let name = tool == "bwrap" ? "bubblewrap" : "util-linux"
       return "Run: sudo apt-get install \(name)"

@@ -31,13 +31,16 @@ struct PythonPageTests {
     }
   }
 
-  @Test func `The examples pass under pytest right after the start`() throws {
-    let course = try PythonCourse("week1", isSolved: false)
-    let pages = try [page("Handout/python", of: Week.week0.suite), page("Handout/api", of: Suites.week1)]
-    let examples = pages.flatMap(\.fences).map(\.text).joined(separator: "\n")
+  @Test(arguments: Suites.all.map(\.week))
+  func `The examples pass under pytest right after the start`(week: String) throws {
+    let (course, suite) = try (
+      PythonCourse(week, isSolved: false), #require(Suites.all.first { $0.week == week })
+    )
+    let page = try page(suite.kind == .introduction ? "Handout/python" : "Handout/api", of: suite)
+    let examples = page.fences.filter { $0.language == "python" }.map(\.text).joined(separator: "\n")
     try Data(examples.utf8).write(to: course.week.appendingPathComponent("tests/test_examples.py"))
     let result = try course.shell(PythonCourse.pytest + " tests/test_examples.py")
-    #expect(result.status == 0 && result.output.contains("2 passed"), "\(result.output)")
+    #expect(result.status == 0 && result.output.contains(" passed"), "\(result.output)")
   }
 
   @Test func `Pages, hints and later weeks follow the course's language, until a flag changes it`() throws {
