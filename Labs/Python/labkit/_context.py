@@ -128,7 +128,7 @@ class Context(Generic[Reply, Output]):
         """Sends a copy of a message. It may arrive late, twice, out of order or never."""
         body = self._write_message(message)
         if isinstance(message, type) and field_names(message):
-            raise _errors.class_sent(message)
+            raise _errors.class_passed("context.send", message)
         kind = getattr(message, "kind", None)
         name = (type(message).__name__ if kind is None or callable(kind) else _kind(kind)).encode()
         # Nearly every handler sends to one node, so that case avoids further calls.

@@ -2,6 +2,8 @@
 
 import reprlib
 
+from labkit._reflection import field_names
+
 
 class NodeError(Exception):
     """A node used labkit incorrectly.
@@ -45,6 +47,16 @@ def wrong_field(function: str, path: str, expected: str, value: object) -> NodeE
     return NodeError("{0}: {1} must be {2}, but is {3}", function, path, expected, _shown(value))
 
 
+def needs_wrapper(function: str, value: object, wrapper: type) -> NodeError:
+    fields = ", ".join(field_names(wrapper))
+    return NodeError(
+        "{0} cannot take {1} by itself. Put it into {2}",
+        function,
+        type(value).__name__,
+        f"{wrapper.__name__}({fields})",
+    )
+
+
 def missing_entry(index: int) -> NodeError:
     return NodeError(
         "entry({0}) returned None, but status() says that this entry is in the log. Is a return missing?",  # noqa: E501
@@ -56,8 +68,8 @@ def unused_effect(function: str) -> NodeError:
     return NodeError("this stage's node must not call {0}", function)
 
 
-def class_sent(kind: type) -> NodeError:
-    return NodeError("context.send got the class {0}. Send an instance: {0}(...)", kind.__name__)
+def class_passed(function: str, kind: type) -> NodeError:
+    return NodeError("{0} got the class {1}. Pass an instance: {1}(...)", function, kind.__name__)
 
 
 def not_constructible(kind: type, alternative: str) -> NodeError:

@@ -21,7 +21,8 @@ package struct Starter {
     let names = own.union(try SourceFiles.all(in: shared).filter(Self.isPage))
     files = try names.sorted().filter { !(Self.kept + replaced).contains(where: $0.hasPrefix) }.map { name in
       var contents = try Data(contentsOf: (own.contains(name) ? code : shared).appendingPathComponent(name))
-      if Self.isPage(name) {
+      // A language's own page has its names already.
+      if Self.isPage(name), code == shared || !own.contains(name) {
         contents = Data(renderer.render(String(decoding: contents, as: UTF8.self)).utf8)
       }
       // A hidden file would not travel with the course's files.

@@ -1,13 +1,16 @@
 import CourseFolder
 import Curriculum
 import ProgressDatabase
+import SharedRecords
 import TerminalOutput
 import TestReports
 
 /// Gives out a stage's hints one at a time.
 package enum Hints {
   /// The next hint, remembered as seen.
-  package static func lines(_ name: String?, _ suite: Suite, _ course: Course, again: Bool = false) throws
+  package static func lines(
+    _ name: String?, _ suite: Suite, _ course: Course, worth: [String: StageWorth] = [:], again: Bool = false
+  ) throws
     -> [Text]
   {
     guard suite.kind != .project else { return ["A project has no hints. See: lab read projects"] }
@@ -16,7 +19,7 @@ package enum Hints {
     if let name {
       // The name that a failure shows is its scenario's.
       stage = try suite.stage(named: String(name.prefix { $0 != "." }))
-    } else if let next = try StatusReport(store, suites: [suite]).weeks.first?.next {
+    } else if let next = try StatusReport(store, suites: [suite], worth: worth).weeks.first?.next {
       stage = next
     } else {
       return [

@@ -11,6 +11,11 @@ package struct CodeNames: Sendable {
     }
   }
 
+  /// The name of a provided message or status field. Its row's key is `@LABEL`, or `@PROGRAM/LABEL` for one program.
+  package func label(_ label: String, in program: String) -> String {
+    replacements.isEmpty ? label : replacements["@\(program)/\(label)"] ?? replacements["@" + label] ?? label
+  }
+
   /// Replaces each span between backticks that is in the table as a whole.
   package func applied(to text: String) -> String {
     guard !replacements.isEmpty, text.utf8.contains(UInt8(ascii: "`")) else { return text }

@@ -24,7 +24,7 @@ package enum Language {
   }
 
   /// What the code spans in templates are replaced with.
-  static var codeNames: CodeNames { scopedNames ?? selectedNames.withLock { $0 } }
+  package static var codeNames: CodeNames { scopedNames ?? selectedNames.withLock { $0 } }
 
   /// Selects the names of the student's programming language.
   package static func select(names: CodeNames) { selectedNames.withLock { $0 = names } }

@@ -17,6 +17,7 @@ struct HintCommand: ParsableCommand {
     let course = try Lab.openCourse()
     let named = week == nil ? stage.flatMap(Lab.suite(withStage:)) : nil
     let suite = try named.map { Lab.forReading($0, in: course) } ?? Lab.suite(in: course, named: week)
-    for line in try Hints.lines(stage, suite, course, again: again) { Screen.say(line) }
+    let worth = (try? StudentSettings(in: course, suites: Lab.suites).worth) ?? [:]
+    for line in try Hints.lines(stage, suite, course, worth: worth, again: again) { Screen.say(line) }
   }
 }

@@ -73,13 +73,13 @@ struct StartCommand: ParsableCommand {
     try writeDevContainer(in: course)
   }
 
-  /// Names a new week's programming language if no flag selected it, unless it is the standard one and is installed.
+  /// Names a new week's programming language, which no flag selected, if the student may have wanted another one.
   private func languageNotes(on suite: Suite) -> [Text] {
     let (week, name) = (suite.week, suite.language.name)
     guard suite.language.id != ProgrammingLanguages.standard.id || (try? suite.language.tools()) == nil else {
       return []
     }
-    return suite.languages.filter { $0.id != suite.language.id }.map {
+    return suite.languages.filter { $0.id != suite.language.id && (try? $0.tools()) != nil }.map {
       "\(week) is in \(name). To use \($0.name) instead, delete the new \(week)/ and type: lab start \(week) --\($0.id)"
     }
   }

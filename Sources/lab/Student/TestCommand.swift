@@ -80,6 +80,7 @@ struct TestCommand: ParsableCommand {
       Screen.note("\ninterrupted; the results of finished scenarios are saved")
     }
     var run = TestRun(course: course, suite: suite)
+    run.worth = (try? StudentSettings(in: course, suites: Lab.suites).worth) ?? [:]
     run.names = names
     run.baseSeed = try Lab.parse(seed: seed)
     run.seeds = seeds

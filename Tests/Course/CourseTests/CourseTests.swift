@@ -86,10 +86,10 @@ struct CourseTests {
     _ = try Course.start(suite, in: folder)
     let (before, python) = try (SourceFiles.digest(in: folder), inPython(suite))
     let refusal = CourseError.otherLanguage(week: "week1", started: "Swift", wanted: "Python")
-    #expect(throws: refusal) { try Course.start(python, in: folder, language: .korean) }
-    #expect(throws: refusal) { try Course(folder: folder).update(python) }
+    #expect(throws: refusal) { try Course(folder: folder).requireLanguage(of: python) }
+    _ = try Course.start(python, in: folder)
+    #expect(try Course(folder: folder).update(python).isEmpty)
     #expect(try SourceFiles.digest(in: folder) == before)
-    #expect(Course(folder: folder).language == .english)
   }
 
   // MARK: Starting

@@ -14,7 +14,8 @@ struct PythonHandoutTests {
   /// Python's own words, and names that the pages suggest for what the student writes.
   private static let otherNames: Set<String> = [
     "breakpoint", "global", "min", "pp", "last_term", "next_index", "peer", "pre_vote", "send_entries",
-    "table", "term_at", "voters", "deadline_ms", "is_paused", "on_", "math", "sqrt", "a1", "FORGED", "v0",
+    "table", "term_at", "voters", "deadline_ms", "is_paused", "on_", "math", "sqrt", "a1", "FORGED", "s1",
+    "v0",
   ]
 
   private func suite(_ week: String) throws -> Suite {
@@ -91,7 +92,8 @@ struct PythonHandoutTests {
       }
       // Commands, ids of scenarios and requirements, strings and other files.
       guard
-        try matches(of: #"^(lab |pytest|\d\w|B[A-D]\b|week\d|")|^[a-z-]+$|/|\.(md|toml)$"#, in: span).isEmpty
+        try matches(of: #"^(lab |pytest|\d\w|B[A-D]\b|week\d|")|^[a-z-]+$|/|\.(md|toml|gz)$"#, in: span)
+          .isEmpty
       else { continue }
       #expect(try Set(matches(of: #"[A-Za-z_]\w*"#, in: span)).subtracting(known) == [], "\(span)")
     }
@@ -103,7 +105,13 @@ struct PythonHandoutTests {
     let text = try pages(of: suite.written(in: ProgrammingLanguages.standard)).map(\.text).joined()
     let catalog = try Catalog.entries(in: files(in: folder(of: suite), endingWith: ".po").joined())
     let used = try ([text] + catalog.keys).flatMap(spans)
-    #expect(Set(suite.codeNames.replacements.keys).subtracting(used) == [])
+    let labKit = try files(in: HandoutPage.labs.appendingPathComponent("LabKit"), endingWith: ".swift")
+      .joined()
+    let unused = suite.codeNames.replacements.keys.filter { key in
+      key.hasPrefix("@")
+        ? !labKit.contains("\"\(key.replacing(/@(.*\/)?/, with: ""))\"") : !used.contains(key)
+    }
+    #expect(unused == [])
     #expect(try matches(of: "<!--|```python|pytest", in: text) == [])
   }
 
@@ -130,6 +138,15 @@ struct PythonHandoutTests {
       try pages(of: suite(week), in: [language]).flatMap(\.fences).filter { !$0.language.isEmpty }
     }
     #expect(code[0] == code[1])
+  }
+
+  @Test func `Python's own page keeps a name that the table replaces elsewhere`() throws {
+    let suite = try suite("week2")
+    let own = try Data(
+      contentsOf: suite.codeFolder(in: folder(of: suite)).appendingPathComponent("Handout/api.md"))
+    try #require(suite.codeNames.applied(to: String(decoding: own, as: UTF8.self)).utf8.count != own.count)
+    #expect(try Data(Handout(suite, .english).essay("api").utf8) == own)
+    #expect(try Starter(suite).files.first { $0.name == "Handout/api.md" }?.contents == own)
   }
 
   @Test func `Week 0's edits lead from the starter to the solution`() throws {

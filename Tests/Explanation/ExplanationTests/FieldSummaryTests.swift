@@ -20,6 +20,7 @@ struct FieldSummaryTests {
   @Test func `A Python record shows only the fields that changed`() {
     let change = ("log[0]", "Entry(term=1, ids={1, 2})", "Entry(term=2, ids={1, 2})")
     #expect(summary([change]) == "log[0]: term=1 → 2")
+    #expect(summary([("state", "Open(since=3)", "Closed()")]) == "state: Open(…) → Closed()")
   }
 
   @Test func `An optional record that was set reads as one change, with Python's None too`() {

@@ -51,11 +51,11 @@ struct MixedClassTests {
     let digest = try #require(try gradebook.submissions(week: "week0").first?.digest)
     _ = try lab([
       "grade-one", digest, "--gradebook", gradebook.file, "--week", "week0", "--seeds", "3", "--stage", "0A",
-      "--search", "--unsandboxed", "--rejudging", "again",
+      "--search", "--unsandboxed",
     ])
     let attempts = try gradebook.attempts(at: digest, week: "week0").map(\.attempt)
-    let conditions = try #require(attempts.first { $0.rejudging == "again" }).conditions
-    #expect(conditions.seedsPerScenario == 3 && conditions.onlyStages == ["0A"] && !conditions.isSandboxed)
+    let conditions = try #require(attempts.first { $0.conditions.seedsPerScenario == 3 }).conditions
+    #expect(conditions.onlyStages == ["0A"] && !conditions.isSandboxed)
   }
 
   @Test func `Submitting and grading need no Swift toolchain`() throws {

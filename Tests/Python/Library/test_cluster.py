@@ -87,6 +87,7 @@ def test_network_faults():
         ),
         (lambda context: context.reply(Orders("tea"), Token(1, 1)), r"must be list\[str\]"),
         (lambda context: context.send(Order, "n2"), "got the class Order"),
+        (lambda context: context.reply(Confirmed, Token(1, 1)), "got the class Confirmed"),
         (lambda context: context.output(1), "must not call context.output"),
         (lambda context: context.randint(0.1, 0.3), "randint takes"),
     ],

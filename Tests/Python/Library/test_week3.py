@@ -3,10 +3,12 @@
 import pytest
 
 from labkit import NodeError, decode, encode
+from labkit._schema import Codec
 from labkit.events.accounts import EventRecord
 from labkit.events.choreography import SagaStep, StepCancelled, StepDone, StepEvent
 from labkit.events.dispatch import Parcel
-from labkit.events.log import LogRecord, hash_text
+from labkit.events.log import GetOffsets, LogRecord, hash_text
+from labkit.events.messages import ServiceMessage
 from labkit.events.orders import Order, OrderEvent, OrderPlaced, PlacedOrder
 
 
@@ -42,3 +44,8 @@ def test_events_can_be_persisted():
         EventRecord("changed", -3, "", schema=1),
     ]
     assert decode(encode(events)) == events
+
+
+def test_a_request_without_its_envelope_is_named():
+    with pytest.raises(NodeError, match=r"GetOffsets by itself. Put it into Ask\(request, call\)"):
+        Codec(ServiceMessage, "context.send").write(GetOffsets(None))

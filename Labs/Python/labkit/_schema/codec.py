@@ -1,10 +1,13 @@
 """Reads and writes the values of one type, and says what is wrong with any other."""
 
 from contextlib import suppress
+from dataclasses import is_dataclass
 from typing import Any
 
 from labkit import _errors
-from labkit._schema.derivation import format_of
+from labkit._reflection import field_names
+from labkit._schema.declarations import members
+from labkit._schema.derivation import field_types, format_of
 from labkit._schema.formats import WRITE_ERRORS, Format
 from labkit._wire import Reader
 
@@ -13,6 +16,7 @@ class Codec:
     """`function` is how errors name the call that got a wrong value, or returned it."""
 
     def __init__(self, kind: Any, function: str, *, is_result: bool = False) -> None:
+        self._kind = kind
         self._format = format_of(kind)
         self._write, self._read = self._format.write, self._format.read
         self._function = function
@@ -41,8 +45,19 @@ class Codec:
         path, expected, part = _mismatch(self._format, value)
         if path:
             return _errors.wrong_field(self._function, type(value).__name__ + path, expected, part)
+        if isinstance(value, type) and value in members(self._kind) and not self._is_result:
+            return _errors.class_passed(self._function, value)
+        if len(wrappers := _wrappers(self._kind, value)) == 1:
+            return _errors.needs_wrapper(self._function, value, wrappers[0])
         report = _errors.wrong_result if self._is_result else _errors.wrong_argument
         return report(self._function, expected, value)
+
+
+def _wrappers(kind: Any, value: object) -> list[type]:
+    """The cases of a union that have a field for a value of this dataclass."""
+    given: Any = type(value)
+    cases = [case for case in members(kind) if field_names(case) and is_dataclass(given)]
+    return [c for c in cases if any(given in members(f) for f in field_types(c).values())]
 
 
 def _mismatch(outer: Format, value: object) -> tuple[str, str, object]:

@@ -48,12 +48,12 @@ public struct Handout: Sendable {
   public func hints(_ stage: Stage) -> [Hint] { Hint.all(in: text("Hints/\(stage.id)") ?? "") }
 
   private func text(_ name: String) -> String? {
-    // A programming language's own page replaces the shared one.
+    // A programming language's own page replaces the shared one, and has its names already.
     for source in [suite.codeFolder(in: folder), folder] {
       for language in [language, .english] {
         let file = source.appendingPathComponent(language.fileName(name))
         guard let text = try? String(contentsOf: file, encoding: .utf8) else { continue }
-        return PageRenderer(suite, folder: folder).render(text)
+        return source == folder ? PageRenderer(suite, folder: folder).render(text) : text
       }
     }
     return nil

@@ -38,6 +38,12 @@ package struct Replay {
     var failure = failure
     var replayed = runner.replay(
       failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: failure.alterations)
+    // Shrinking may have removed a node's start or the end of a fault, and no code can make progress without those.
+    if failure.isShrunk, !failure.isRepeated(by: replayed), replayed.violation?.kind == .progress {
+      failure.alterations = .none
+      replayed = runner.replay(
+        failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: .none)
+    }
     // The other views refer to the events of the last screen, so they keep its run.
     if !step, !debug, !compare, failure.isShrinkingUnfinished, failure.isRepeated(by: replayed),
       let smaller = try shrinkFurther(failure, in: course)

@@ -101,5 +101,7 @@ package final class RunRecorder {
   }
 
   /// The first stage that is not done, this run counted in.
-  func nextStage() throws -> Stage? { try StatusReport(store, suites: [suite]).weeks.first?.next }
+  func nextStage(worth: [String: StageWorth]) throws -> Stage? {
+    try StatusReport(store, suites: [suite], worth: worth).weeks.first?.next
+  }
 }

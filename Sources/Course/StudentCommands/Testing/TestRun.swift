@@ -6,6 +6,7 @@ import Languages
 import Platform
 import Runner
 import Stories
+import SharedRecords
 import TerminalOutput
 import TestReports
 
@@ -27,6 +28,8 @@ package struct TestRun {
   package var shrinkEffort: Shrinker.Effort = .standard
   /// Checks the code against the grader's release of its language, if the course states that.
   package var versionCheck: VersionCheck?
+  /// What the course's settings make each stage worth, so that the advice skips a stage that is not assigned.
+  package var worth: [String: StageWorth] = [:]
 
   /// What the student's optimised code may use per scenario.
   private static let processorBudget = Duration.seconds(60)
@@ -92,7 +95,7 @@ package struct TestRun {
       report, explained: explainer.story,
       next: suite.kind == .project
         ? Advice.next(afterProject: report, explained: explainer.story)
-        : Advice.next(after: report, next: try recorder.nextStage(), explained: explainer.story))
+        : Advice.next(after: report, next: try recorder.nextStage(worth: worth), explained: explainer.story))
     return report
   }
 

@@ -143,7 +143,7 @@ enum ServiceWords {
 
   private static func words(totals: [String: Int]) -> Text {
     totals.isEmpty
-      ? "nothing" : totals.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }.joined(by: ", ")
+      ? "no totals" : totals.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }.joined(by: ", ")
   }
 
   private static func words(_ offsets: [Int: Int]) -> Text {

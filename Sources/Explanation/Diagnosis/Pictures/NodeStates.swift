@@ -42,7 +42,7 @@ package struct NodeStates: Sendable {
     let facts = picture.facts
     nodeCount = facts.nodeCount
     (explainer, hasRoles) = (facts.explainer, !picture.roles.isEmpty)
-    fields = (0...nodeCount).map { facts.descriptions.fieldNames(of: $0, in: facts.program) }
+    fields = (0...nodeCount).map(facts.fieldNames)
     nodes = Array(repeating: Node(), count: nodeCount + 1)
     endMicroseconds = picture.startMicroseconds
     for state in picture.nodesAtStart where nodes.indices.contains(state.node) {

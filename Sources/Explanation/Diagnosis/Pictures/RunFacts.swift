@@ -128,6 +128,26 @@ public struct RunFacts: Codable, Sendable, Hashable {
     node <= givenNodes?.count ?? 0 || faultyNodes?.contains(node) == true
   }
 
+  /// The names of a node's status fields in the student's programming language.
+  func fieldNames(of node: Int) -> [String] {
+    descriptions.fieldNames(of: node, in: program).map { Language.codeNames.label($0, in: program) }
+  }
+
+  /// A record whose message is labelled as in the student's programming language.
+  func relabelled(_ record: TraceRecord, with names: CodeNames) -> TraceRecord {
+    func words(_ kind: String) -> String {
+      let label = TraceRecord.label(ofMessage: kind)
+      return names.label(label, in: program) + kind.dropFirst(label.count)
+    }
+    guard !names.replacements.isEmpty else { return record }
+    if case .sent(let to, let kind, let fate) = record { return .sent(to: to, kind: words(kind), fate: fate) }
+    if case .delivered(let node, let from, let kind, let number) = record {
+      return .delivered(node: node, from: from, kind: words(kind), number: number)
+    }
+    guard case .lost(let node, let from, let kind, let number) = record else { return record }
+    return .lost(node: node, from: from, kind: words(kind), number: number)
+  }
+
   /// The request with this number, if the week describes it.
   func request(_ operation: Int) -> RequestDescription? {
     requestBodies[operation].flatMap { descriptions.request($0, in: program) }

@@ -30,10 +30,13 @@ extension RunPicture {
     /// Of two values with the same fields, only the fields that differ.
     private static func difference(_ before: String, _ after: String) -> String {
       // Python writes "Entry(term=1, command=None)".
-      let name = before.first?.isUppercase == true && before.contains("=") ? before.prefix { $0 != "(" } : ""
+      let name =
+        before.first?.isUppercase == true && before.contains("=") && before.hasSuffix(")")
+        ? before.prefix { $0 != "(" } : ""
       let (old, new) = (parts(of: before.dropFirst(name.count)), parts(of: after.dropFirst(name.count)))
       guard before.hasPrefix(name + "("), after.hasPrefix(name + "("), old.count == new.count else {
-        return "\(before) → \(after)"
+        // The old object's fields would push the new one off the line.
+        return name.isEmpty || after.hasPrefix(name + "(") ? "\(before) → \(after)" : "\(name)(…) → \(after)"
       }
       let separator: Character = name.isEmpty ? " " : "="
       return zip(old, new).filter { $0 != $1 }.map { old, new in

@@ -17,9 +17,12 @@ extension RunPicture {
     var count = 0
     try Self.read(trace, limit: limit) { _, record in if record.isPictured { count += 1 } }
     var artist = Artist(facts, skipping: max(0, count - max(1, mostEvents)))
-    try Self.read(trace, limit: limit) { artist.draw($1, at: $0) }
+    let names = Language.codeNames
+    try Self.read(trace, limit: limit) { artist.draw(facts.relabelled($1, with: names), at: $0) }
     self = artist.finished()
-    if facts.kind == .budget { traffic = try Traffic.totals(of: trace, limit: limit) }
+    if facts.kind == .budget {
+      traffic = try Traffic.totals(of: trace, limit: limit) { facts.relabelled($0, with: names) }
+    }
     if let inspection { attach(inspection) }
     findViolation()
     findSubjects()
@@ -383,7 +386,7 @@ private struct Artist {
   private var descriptions: any TraceDescriptions { picture.facts.descriptions }
 
   private func fieldNames(of node: Int) -> [String] {
-    descriptions.fieldNames(of: node, in: picture.facts.program)
+    picture.facts.fieldNames(of: node)
   }
 
   private func value(_ position: Int, _ value: Int64) -> String {

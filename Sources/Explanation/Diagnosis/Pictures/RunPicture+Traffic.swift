@@ -14,7 +14,9 @@ extension RunPicture {
     public var bytes: Int = 0
 
     /// The totals of a trace, largest first. If the scenario measures sizes, only measured messages count.
-    static func totals(of trace: [UInt8], limit: Int) throws -> [Traffic] {
+    static func totals(of trace: [UInt8], limit: Int, relabelling relabel: (TraceRecord) -> TraceRecord)
+      throws -> [Traffic]
+    {
       var all: [Traffic: Int] = [:]
       var measured: [Traffic: (count: Int, bytes: Int)] = [:]
       var (records, latest, source) = (0, Traffic(label: ""), String?.none)
@@ -24,7 +26,7 @@ extension RunPicture {
         guard records <= limit else { return }
         if case .source(let file, let line) = record {
           source = "\(file):\(line)"
-        } else if case .sent(_, let kind, _) = record {
+        } else if case .sent(_, let kind, _) = relabel(record) {
           latest = Traffic(label: TraceRecord.label(ofMessage: kind), source: source)
           all[latest, default: 0] += 1
         } else if case .weighed(_, let bytes) = record {

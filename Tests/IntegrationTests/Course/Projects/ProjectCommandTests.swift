@@ -12,7 +12,8 @@ struct ProjectCommandTests {
     #expect(run.status == 1 && document.top["maxPoints"] as? Int == 0)
     let shrunk = try #require(document.top["shrunk"] as? [String: Any], "\(run.errors)")
     #expect(shrunk["requests"] as? Int == 1 && shrunk["faults"] as? Int == 1, "\(shrunk)")
-    #expect(run.screen.contains(/asks n1: [aA]dd \(amount \d\).*n1 restarts.*total: \d → 0/), "\(run.errors)")
+    #expect(
+      run.screen.contains(/asks n1: [aA]dd \(amount[ =]\d\).*n1 restarts.*total: \d → 0/), "\(run.errors)")
     #expect(
       try String(contentsOf: project.folder.appendingPathComponent("report.xml"), encoding: .utf8).contains(
         "No backup is ahead"))

@@ -1,4 +1,5 @@
 import Foundation
+import ProgressDatabase
 import TestSupport
 import Testing
 
@@ -28,7 +29,28 @@ struct PythonCommandTests {
 
   @Test func `lab explore shows the changes of a node without a status`() throws {
     let result = try LabProcess.run("explore", "BA", in: lecture("byzantine", mutant: "origin-not-checked"))
-    #expect(result.status == 1 && result.output.contains("+ echoed"), "\(result.output)")
+    #expect(
+      result.status == 1 && result.output.contains("+ echoed") && result.output.contains("receives Initial"),
+      "\(result.output)")
+  }
+
+  @Test func `Hints and advice skip a stage that the course does not assign`() throws {
+    let course = try PythonCourse("week3")
+    try Data("weeks: {week3: {stages: {3A: {points: 0}}}}".utf8).write(
+      to: course.folder.appendingPathComponent("course.yaml"))
+    #expect(try course.lab("hint").output.contains("on 3B"))
+    #expect(try course.lab("test", "3C.calm", "--seeds", "1").output.contains("Next: 3B"))
+  }
+
+  @Test func `A shrunk run in which a node never starts does not fail correct code`() throws {
+    let course = try PythonCourse("week0", isSolved: false)
+    #expect(try course.lab("test", "0A", "--seed", "1", "--shrink-for", "0s").status == 1)
+    let shrunk =
+      #"{"alterations":{"judgesEarly":true,"leftOut":[0],"shortened":{}},"isUnfinished":false,"message":"","nodes":2,"schema":1}"#
+    try ProgressStore(file: course.folder.path + "/.lab/progress.sqlite").record(shrunk: shrunk, failure: 1)
+    _ = try course.shell("cp -r '\(LabProcess.repository.path)/Solutions/Python/week0-lost-reply/src' .")
+    let replay = try course.lab("replay", "1")
+    #expect(replay.status == 0 && replay.output.contains("passes now"), "\(replay.output)\(replay.errors)")
   }
 
   @Test func `lab chaos runs Python services beside the provided nodes`() throws {

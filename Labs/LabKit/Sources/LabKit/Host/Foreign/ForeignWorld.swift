@@ -23,12 +23,10 @@ final class ForeignWorld {
     let provided = core.configuration.givenNodes
     guard provided > 0, let runtime = ForeignRuntime.current else { return }
     try reader.read(trace) { _, record in
-      switch record {
-      case .replied(let node, let client, let operation, true, let body) where node <= provided:
+      if case .replied(let node, let client, let operation, true, let body) = record, node <= provided {
         _ = runtime.call(.providedReply, node: node, client, operation, body: body)
-      case .output(let node, let body) where node <= provided:
+      } else if case .output(let node, let body) = record, node <= provided {
         _ = runtime.call(.providedOutput, node: node, body: body)
-      default: break
       }
     }
   }
