@@ -11,7 +11,9 @@ extension Course {
     let isRefreshed = try refreshLabKit(from: CourseFiles.folder())
     forgetBuildsOfAnotherPlace()
     let before = try versions()
-    var now = Versions(starters: before.starters, language: before.language)
+    var now = Versions(
+      starters: before.starters, language: before.language,
+      programmingLanguage: before.programmingLanguage)
     now.labKit = CourseVersion.labKit
     if now != before { try write(now) }
     return isRefreshed && !isNew ? ["LabKit in .lab/LabKit is up to date now"] : []

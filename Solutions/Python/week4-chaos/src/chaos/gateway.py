@@ -122,7 +122,7 @@ class Gateway(GatewayNode):
         return False
 
     def call_another(self, page: int, part: PagePart, context: GatewayContext) -> None:
-        """Calls a second instance, if the budget covers it."""
+        """Calls another instance, if the budget covers it."""
         budget = self.budgets[part]
         if budget.retries > 0 and self.start_call(page, part, context):
             budget.spend()
