@@ -101,7 +101,7 @@ struct CatchUpGradingTests {
     #expect(try term.lab("package --solution-through 1B").contains("ana has an extension"))
     #expect(try Term().lab("package --solution-through 1A").contains("late work still counts"))
     for wrong in [
-      "1E", "9Z", "2B --python", "1A --output course.yaml", "1A --output catch-up-1B-swift.tar.gz",
+      "1E", "9Z", "2E --python", "1A --output course.yaml", "1A --output catch-up-1B-swift.tar.gz",
     ] {
       try term.lab("package --solution-through " + wrong, status: 64)
     }
