@@ -37,6 +37,10 @@ extension CourseSettings {
     #   python: 3.11                # lab submit warn students about code that needs a newer one
     #   swift: 6.2
 
+    submissions_per_hour: 6         # how often one participant may use lab submit --send
+    # results: at_once              # when lab serve shows the result of what was sent: at_once or
+                                    # after_release; by default at once only without a due date
+
     weeks:
       week1:
         due: 2026-10-05 23:59       # this minute is still on time; no due date means never late

@@ -8,6 +8,7 @@ extension CourseSettings {
     case title, due, grace, percent_a_day, hard_stop, counts, bonus, seeds, feedback, pictures, teams
     case weight, stages, points, required
     case assignments, max_penalty, programming_languages, max_free_days, grader_versions
+    case results, submissions_per_hour
 
     static let ofWeekAlone: [Key] = [.title, .due, .weight, .stages]
     static let ofStage: [Key] = [.points, .due, .required]
@@ -47,6 +48,8 @@ extension CourseSettings {
         warnings += reader.commentWarning(entry)
       case .free_days: freeDays = try reader.number(entry, in: 0...365)
       case .grader_versions: graderVersions = try reader.graderVersions(entry)
+      case .results: results = try reader.choice(entry) as ResultTiming
+      case .submissions_per_hour: submissionsPerHour = try reader.number(entry, in: 1...1_000)
       case .time_zone, .weeks, .assignments: break
       default: try reader.read(entry, into: &rules, timeZone: timeZone)
       }

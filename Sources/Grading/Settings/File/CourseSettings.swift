@@ -18,6 +18,12 @@ public struct CourseSettings: Sendable, Equatable {
   public var assignments: [AssignmentRules] = []
   /// The releases that submissions are graded with, by the id of the programming language.
   public var graderVersions: [String: LanguageVersion] = [:]
+  /// When `lab serve` shows participants the result of what they sent.
+  ///
+  /// Nil means at once for work without a due date, and after the release for other work.
+  public var results: ResultTiming?
+  /// How many times per hour one participant may use `lab submit --send`.
+  public var submissionsPerHour: Int = 6
   /// What the file says that may not be what its author meant, each with its line.
   public var warnings: [String] = []
 
@@ -79,6 +85,14 @@ public struct AssignmentRules: Sendable, Equatable {
 
 public enum CountingSubmission: String, Sendable, CaseIterable {
   case latest, best
+}
+
+/// When participants see the result of a submission that they sent to `lab serve`.
+public enum ResultTiming: String, Sendable, CaseIterable {
+  /// As soon as it is graded.
+  case atOnce = "at_once"
+  /// After `lab grade --release`.
+  case afterRelease = "after_release"
 }
 
 /// What students are told of runs that they cannot see.

@@ -110,6 +110,9 @@ package struct SettingsReader {
             CourseSettings.Key.ofWeek.contains(key) ? "at the top level, or under a week" : "at the top level"
           throw error(line, "\"\(name)\" cannot differ between assignments. Set it \(place)")
         }
+        if let key = CourseSettings.Key(rawValue: name), [.results, .submissions_per_hour].contains(key) {
+          throw error(line, "\"\(name)\" applies to the whole course, so it belongs at the top level")
+        }
         if ["points", "required"].contains(name) {
           throw error(line, "\"\(name)\" belongs in a stage, under a week's \"stages:\"")
         }
@@ -145,7 +148,8 @@ package struct SettingsReader {
     case .programming_languages: rules.programmingLanguages = try programmingLanguages(entry)
     case .max_free_days: rules.maxFreeDays = try number(entry, in: 0...365)
     case .weight: rules.weight = try weight(entry)
-    case .course, .time_zone, .free_days, .weeks, .stages, .points, .required, .assignments, .grader_versions:
+    case .course, .time_zone, .free_days, .weeks, .stages, .points, .required, .assignments, .grader_versions,
+      .results, .submissions_per_hour:
       break
     }
   }
@@ -195,11 +199,13 @@ package struct SettingsReader {
     return Double(hundredths) / 100
   }
 
-  private func choice<Choice: RawRepresentable<String> & CaseIterable>(
+  /// Spaces, hyphens and underscores in the value are optional: "at once" means `at_once`.
+  func choice<Choice: RawRepresentable<String> & CaseIterable>(
     _ entry: Entry
   ) throws(SettingsError) -> Choice {
     let text = try text(entry)
-    guard let choice = Choice(rawValue: text.lowercased()) else {
+    func letters(_ text: String) -> String { text.lowercased().filter { !" -_".contains($0) } }
+    guard let choice = Choice.allCases.first(where: { letters($0.rawValue) == letters(text) }) else {
       let known = Choice.allCases.map(\.rawValue).joined(separator: ", ")
       throw error(entry.line, "\"\(entry.key.rawValue)\" must be one of \(known), not \"\(text)\"")
     }
