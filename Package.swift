@@ -248,6 +248,29 @@ let live: [Target] = [
   module("Live/Kafka", ["CZlib", "HTTPSupport", "NIOCore"]),
 ]
 
+let workshop: [Target] = [
+  module("Workshop/WorkshopAPI", ["Localization"], settings: unoptimised),
+  module(
+    "Workshop/WorkshopClient",
+    [
+      "CourseFolder", "Curriculum", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner",
+      "Settings", "StudentCommands", "TerminalOutput", "TestReports", "WorkshopAPI",
+    ], settings: unoptimised),
+  module(
+    "Workshop/WorkshopDatabase", ["GRDB", "Platform", "SQLiteSupport", "WorkshopAPI"], settings: unoptimised),
+  module(
+    "Workshop/Board",
+    ["Checkers", "Curriculum", "Languages", "Localization", "Runner", "WorkshopAPI", "WorkshopDatabase"],
+    settings: unoptimised),
+  module(
+    "Workshop/WorkshopServer",
+    [
+      "Board", "Curriculum", "Decisions", "Exports", "Feedback", "GradePolicy", "GradebookDatabase", "Grader",
+      "HTMLPages", "HTTPSupport", "Intake", "Localization", "NIOHTTP1", "Platform", "Settings",
+      "SharedRecords", "Submissions", "TerminalOutput", "WorkshopAPI", "WorkshopDatabase",
+    ], settings: unoptimised),
+]
+
 let support: [Target] = [
   module("Support/Platform", ["LabKit", "LinuxCalls", "Localization"], exclude: ["LinuxCalls"]),
   module("Support/Platform/LinuxCalls", []),
@@ -326,6 +349,12 @@ let testTargets: [Target] = [
       "Checkers", "Cluster", "HTTPSupport", "Kafka", "LabKit", "Languages", "Localization", "NIOHTTP1",
       "Platform", "Week3", "Weeks",
     ]),
+  tests(
+    "Workshop/WorkshopTests",
+    [
+      "Board", "Curriculum", "Localization", "Platform", "ProgressDatabase", "SharedRecords", "TestSupport",
+      "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopDatabase", "WorkshopServer",
+    ]),
   tests("Support/SupportTests", ["Localization", "Platform", "Runner", "TerminalOutput", "TestReports"]),
   tests("ArchitectureTests", ["Curriculum", "Localization", "Platform", "TestSupport", "Weeks"]),
   // The executable itself, from the outside.
@@ -346,7 +375,7 @@ let testTargets: [Target] = [
       "HTTPSupport", "Intake", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
       "NIOPosix", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "Settings", "SharedRecords",
       "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
-      "Verification", "WeekDiagrams", "Weeks", "lab",
+      "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopServer", "lab",
     ], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
 ]
 
@@ -369,8 +398,9 @@ let package = Package(
         "Histories", "Intake", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
         "ProgressDatabase", "Projects", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport",
         "Settings", "SharedRecords", "Stories", "StudentCommands", "Submissions", "TerminalOutput",
-        "TestReports", "Verification", "WeekDiagrams", "Weeks",
+        "TestReports", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient",
+        "WorkshopDatabase", "WorkshopServer",
       ], settings: unoptimised)
-  ] + [simulation, explanation, weeks, course, grading, live, support, labs, testTargets].joined(),
+  ] + [simulation, explanation, weeks, course, grading, live, workshop, support, labs, testTargets].joined(),
   swiftLanguageModes: [.v6]
 )

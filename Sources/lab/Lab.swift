@@ -13,6 +13,7 @@ import Submissions
 import TerminalOutput
 import TestReports
 import Verification
+import WorkshopClient
 
 /// The command line: parsing and wiring, nothing else.
 @main struct Lab: ParsableCommand {
@@ -29,14 +30,16 @@ import Verification
     version: CourseVersion.lab,
     subcommands: [
       StartCommand.self, TestCommand.self, StatusCommand.self, ReplayCommand.self, HintCommand.self,
-      ExploreCommand.self, NewCommand.self, ReadCommand.self, SubmitCommand.self, ClusterCommand.self,
+      ExploreCommand.self, NewCommand.self, ReadCommand.self, SubmitCommand.self, JoinCommand.self,
+      AskCommand.self, ClusterCommand.self,
       ChaosCommand.self,
       ChartCommand.self,
       CheckHistoryCommand.self, VerifyCommand.self,
       DemoCommand.self,
-      BenchCommand.self, GradeCommand.self, GradebookCommand.self, DiagnoseCommand.self, RerunCommand.self,
+      BenchCommand.self, GradeCommand.self, GradebookCommand.self, ServeCommand.self, DiagnoseCommand.self,
+      RerunCommand.self,
       DoctorCommand.self, InstallCommand.self, PackageCommand.self, GradeOneCommand.self,
-      ReleaseOneCommand.self, GradeTaskCommand.self,
+      ReleaseOneCommand.self, GradeTaskCommand.self, ReportCommand.self,
     ])
 
   static func main() {
@@ -69,6 +72,7 @@ import Verification
       is Roster.Trouble, is ControlRefusal:
       ExitCodes.usage
     case let error as GradebookError: error.isOfUse ? ExitCodes.usage : ExitCodes.errorInLab
+    case let error as ServerProblem: error.isTemporary ? ExitCodes.resumable : ExitCodes.usage
     case is BuildFailure: ExitCodes.didNotBuild
     case is ExitCode, is ValidationError, is CleanExit: nil
     case is LabError, is RecordsError, is Screen.WriteFailure: ExitCodes.errorInLab

@@ -5,7 +5,8 @@ import Testing
 struct PackageTests {
   /// From the top down. A module imports only modules of lower layers.
   private static let layers: [Set<String>] = [
-    ["lab", "checkers-benchmark"], ["Weeks", "Projects", "Verification", "Distribution"],
+    ["lab", "checkers-benchmark"], ["WorkshopServer", "WorkshopClient"], ["Board"], ["WorkshopDatabase"],
+    ["WorkshopAPI"], ["Weeks", "Projects", "Verification", "Distribution"],
     ["Week0", "Week1", "Week2", "Week3", "Week4", "Byzantine"], ["WeekSupport", "Grader", "StudentCommands"],
     ["Exports", "Cluster"], ["Feedback"], ["Decisions"], ["Intake"], ["Rosters"],
     ["GradePolicy", "TestReports"],
@@ -22,7 +23,8 @@ struct PackageTests {
     "Support": [], "Simulation": ["Support"], "Explanation": ["Simulation", "Support"],
     "Live": ["Simulation", "Support"], "Grading": ["Course", "Explanation", "Simulation", "Support"],
     "Course": ["Grading", "Live", "Explanation", "Simulation", "Support"],
-    "lab": ["Course", "Grading", "Live", "Explanation", "Simulation", "Support"],
+    "Workshop": ["Course", "Grading", "Simulation", "Support"],
+    "lab": ["Workshop", "Course", "Grading", "Live", "Explanation", "Simulation", "Support"],
   ]
 
   private let modules: [Module]

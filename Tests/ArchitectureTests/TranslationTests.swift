@@ -52,14 +52,18 @@ struct TranslationTests {
     "Sources/Support/Platform/UsageError.swift",
     "Sources/Support/SQLiteSupport/RecordsError.swift",
     "Sources/Support/TerminalOutput",
+    "Sources/Workshop/WorkshopAPI/Refusal.swift",
+    "Sources/Workshop/WorkshopClient",
     "Sources/lab/Cluster",
     "Sources/lab/Lab+Names.swift",
     "Sources/lab/Lab+Projects.swift",
     "Sources/lab/LanguageOption.swift",
     "Sources/lab/OutputFile.swift",
+    "Sources/lab/Student/AskCommand.swift",
     "Sources/lab/Student/ChartCommand.swift",
     "Sources/lab/Student/ExploreCommand.swift",
     "Sources/lab/Student/HintCommand.swift",
+    "Sources/lab/Student/JoinCommand.swift",
     "Sources/lab/Student/NewCommand.swift",
     "Sources/lab/Student/ReadCommand.swift",
     "Sources/lab/Student/ReplayCommand.swift",
@@ -160,7 +164,7 @@ struct TranslationTests {
     let code = try NSRegularExpression(pattern: "`[^`]+`")
     let command = try NSRegularExpression(
       pattern:
-        #"\blab (?:start|test|status|replay|hint|read|submit|cluster|chaos|chart|check-history|doctor|install)\b"#
+        #"\blab (?:start|test|status|join|ask|replay|hint|read|submit|cluster|chaos|chart|check-history|doctor|install)\b"#
         + #"(?: --[a-z-]+| \{\d+\}| \d\w*| week\d|(?<=read) [a-z-]+$)*"#)
     for (english, korean) in try entries() {
       #expect(matches(of: placeholder, in: korean) == matches(of: placeholder, in: english), "\(english)")

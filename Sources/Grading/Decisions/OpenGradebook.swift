@@ -9,7 +9,7 @@ import SharedRecords
 import TerminalOutput
 
 /// A gradebook with the settings that lie beside it.
-package struct OpenGradebook {
+package struct OpenGradebook: Sendable {
   package static let usualFile = "gradebook.sqlite"
 
   package let gradebook: Gradebook

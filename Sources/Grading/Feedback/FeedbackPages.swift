@@ -9,7 +9,7 @@ import Settings
 import SharedRecords
 
 /// The feedback pages of a class for one week or assignment.
-package struct FeedbackPages {
+package struct FeedbackPages: Sendable {
   /// One student's page, and the diagrams that it links to.
   package struct Page {
     package let feedback: StudentFeedback
@@ -47,7 +47,18 @@ package struct FeedbackPages {
   ///
   /// - Parameter name: What the names of the diagrams begin with.
   package func page(for row: ClassGrades.Row, named name: String) throws -> Page? {
-    let shown = row.pieces(of: item).filter { $0.isVisible(at: grades.now, released: released) }
+    try page(
+      for: row, showing: row.pieces(of: item).filter { $0.isVisible(at: grades.now, released: released) },
+      diagramsNamed: name)
+  }
+
+  /// Whether `lab grade --release` has released all that counts in a part.
+  package func isReleased(_ piece: PartGrade) -> Bool { piece.isReleased(released) }
+
+  /// A student's page about some parts of the item. Without a name, no diagrams are drawn.
+  package func page(for row: ClassGrades.Row, showing shown: [PartGrade], diagramsNamed name: String?) throws
+    -> Page?
+  {
     guard shown.contains(where: { $0.grade.isClassGraded || $0.grade.state != .notSubmitted }) else {
       return nil
     }
@@ -59,7 +70,8 @@ package struct FeedbackPages {
         for (id, run) in try open.gradebook.releasedRuns(of: result.identity) ?? [:]
         where scenarios.contains(where: { $0.scenario == id && stages.contains($0.stage) }) {
           let trace = try FailureTrace(json: run.trace)
-          let file = grades.settings.rules(of: piece.part.week).showsPictures ? "\(name)-\(id).html" : nil
+          let file =
+            grades.settings.rules(of: piece.part.week).showsPictures ? name.map { "\($0)-\(id).html" } : nil
           if let file, let stage = piece.grade.stages.first(where: { $0.attempt == result.identity }) {
             diagrams[file] = try Language.using(names: open.codeNames(stage: stage.id, digest: stage.digest))
             {

@@ -84,10 +84,11 @@ extension PartGrade {
   ///
   /// - Parameter released: The released stages, by the identity of their attempt.
   package func isVisible(at now: Date, released: [String: Set<String>]) -> Bool {
-    grade.dueDate ?? .distantPast < now || part.stages.isEmpty
-      || (grade.stages.contains { $0.attempt != nil }
-        && grade.stages.allSatisfy {
-          $0.attempt == nil || released[$0.attempt ?? ""]?.contains($0.id) == true
-        })
+    grade.dueDate ?? .distantPast < now || part.stages.isEmpty || isReleased(released)
+  }
+
+  func isReleased(_ released: [String: Set<String>]) -> Bool {
+    grade.stages.contains { $0.attempt != nil }
+      && grade.stages.allSatisfy { $0.attempt == nil || released[$0.attempt ?? ""]?.contains($0.id) == true }
   }
 }

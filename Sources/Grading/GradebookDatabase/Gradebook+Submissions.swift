@@ -8,7 +8,8 @@ extension Gradebook {
   /// The same files again are the same submission, received when they first came, unless others came in between.
   public func receive(_ new: NewSubmission) throws -> Submission {
     if let known = try read({ try Self.submission(like: new, in: $0) }) { return known }
-    return try write(isDurable: false) { database in try receive(new, in: database) }
+    // Nobody repeats the intake of an upload, so it must survive a loss of power.
+    return try write(isDurable: new.timeSource == .server) { database in try receive(new, in: database) }
   }
 
   func receive(_ new: NewSubmission, in database: Database) throws -> Submission {

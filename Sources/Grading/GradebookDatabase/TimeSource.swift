@@ -20,6 +20,8 @@ public enum TimeSource: String, Sendable, Codable {
   case blackboard
   /// The time in the name of a file from Brightspace.
   case brightspace
+  /// The clock of `lab serve`, when it gave the receipt.
+  case server
   /// A table of times from the instructor.
   case table
   /// Set by the instructor for this one submission.
@@ -29,7 +31,7 @@ public enum TimeSource: String, Sendable, Codable {
   public var isUncertain: Bool { self == .download || self == .canvasLate }
 
   /// Whether a platform recorded the time of this very file.
-  public var isRecordedPerUpload: Bool { [.gradescope, .blackboard, .brightspace].contains(self) }
+  public var isRecordedPerUpload: Bool { [.gradescope, .blackboard, .brightspace, .server].contains(self) }
 
   /// The source as screens and the log name it.
   public var description: String {
@@ -44,6 +46,7 @@ public enum TimeSource: String, Sendable, Codable {
     case .gradescope: "Gradescope"
     case .blackboard: "Blackboard"
     case .brightspace: "Brightspace"
+    case .server: "lab serve"
     case .table: "table of times"
     case .instructor: "set by the instructor"
     }

@@ -99,7 +99,13 @@ public struct ClassIntake {
         .map { ($0.digest, $0.label, $0.form?.answers[.team]) }
     }
     authors = DeclaredAuthors(matcher: matcher, files: files, authors: contents.map { $0?.label.author })
-    submitters = authors.completing(matcher.submitters(of: files))
+    if let sender = options.upload?.student {
+      // The directory has the student with their team in this assignment.
+      let student = matcher.directory.students(.id, sender.id).first { $0.id == sender.id } ?? sender
+      submitters = files.map { _ in .known([student], .token) }
+    } else {
+      submitters = authors.completing(matcher.submitters(of: files))
+    }
     clock = SubmissionClock(
       for: zip(files, submitters).filter(\.0.canHoldCode).map { ($0, $1.students.only) }, options: options,
       tableTimes: table?.times ?? [:], due: rules.due)
@@ -118,7 +124,7 @@ public struct ClassIntake {
       case .known(let owners, let basis) where file.canHoldCode || !matcher.isOpenEnrollment:
         let present = owners.filter { !removed.contains($0.id) }
         if present.isEmpty { skip(file, "its student was removed from the class") }
-        let isDecided = matcher.assignment(of: file)?.isForOtherWork == false
+        let isDecided = options.upload != nil || matcher.assignment(of: file)?.isForOtherWork == false
         let conflict =
           isDecided || !file.canHoldCode ? nil : declared.conflict(of: file, label: contents[index]?.label)
         owned += present.map {
@@ -361,11 +367,13 @@ public struct ClassIntake {
     }
     let submitted = Set(owned.map(\.file.path.absolutePath) + holds.map(\.path))
     try gradebook.remember(submitted.map { InputFile(path: $0, kind: InputFile.submission) })
+    report.remarks += recorder.remarks
+    // One upload says nothing about the rest of the class.
+    guard options.upload == nil else { return }
     try gradebook.enrol(
       matcher.students(
         students,
         withCanvasIDsFrom: owned.filter { $0.owners.count == 1 }.map { ($0.file, $0.student, $0.basis) }))
-    report.remarks += recorder.remarks
     let pending = Set(holds.flatMap(\.students))
     let missing = students.filter { !recorder.hasSubmission(from: $0.id) && !pending.contains($0.id) }
     if !missing.isEmpty {

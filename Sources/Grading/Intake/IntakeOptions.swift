@@ -1,5 +1,6 @@
 import Curriculum
 import Foundation
+import GradebookDatabase
 import Rosters
 import Settings
 import SharedRecords
@@ -22,6 +23,8 @@ public struct IntakeOptions: Sendable {
   public var updatesTeams: Bool = false
   /// Whether the command's times replace earlier ones of the same code, even if they are later.
   public var correctsTimes: Bool = false
+  /// For one file that `lab serve` received: who sent it, and when. Nothing in the file overrules that.
+  public var upload: (student: Student, time: Date)?
 
   var schedule: Schedule { Schedule(settings, weeks: course.map(CourseWeek.init)) }
 

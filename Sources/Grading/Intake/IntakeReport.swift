@@ -1,4 +1,5 @@
 import GradebookDatabase
+import Settings
 
 /// What became of a class's files on their way into the gradebook.
 public struct IntakeReport: Sendable {
@@ -24,4 +25,13 @@ public struct IntakeReport: Sendable {
   public internal(set) var refused: [Submission] = []
   /// What else the instructor should know, a line each.
   public internal(set) var remarks: [String] = []
+}
+
+extension IntakeReport {
+  /// The submissions that `lab serve` has recorded for an item in one week.
+  package init(sentFor item: GradeItem, week: String, in gradebook: Gradebook) throws {
+    received = try gradebook.submissions(week: week).filter {
+      $0.timeSource == .server && item.overlaps($0.scope)
+    }
+  }
 }

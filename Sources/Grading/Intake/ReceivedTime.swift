@@ -44,6 +44,7 @@ public struct ReceivedTime: Sendable, Equatable {
   ///   again, which makes nothing later.
   func corrects(_ recorded: Submission, isSameFile: Bool, due: Date?) -> Bool {
     let before = recorded.timeSource
+    guard before != .server else { return false }
     let change = milliseconds - recorded.receivedMilliseconds
     guard isSameFile else {
       return change < 0 && !source.isUncertain && before != .canvasOnTime && before != .instructor
@@ -82,7 +83,7 @@ extension TimeSource {
     case .unrecorded: 2
     case .canvasLate, .canvasOnTime: 3
     case .received: 4
-    case .moodle, .gradescope, .blackboard, .brightspace, .table: 5
+    case .moodle, .gradescope, .blackboard, .brightspace, .server, .table: 5
     case .instructor: 6
     }
   }

@@ -93,6 +93,12 @@ struct SubmissionRecorder {
     -> Submission
   {
     let own = recorded[new.student] ?? []
+    let name = (new.source as NSString).lastPathComponent
+    if let sent = own.first(where: {
+      $0.timeSource == .server && $0.source == name && $0.digest == new.digest
+    }) {
+      return sent
+    }
     // Most platforms give every upload a name of its own. Elsewhere, earlier files may have been handed in again.
     let hasOwnName = file.name.platform.map { $0.kind != .moodle } ?? false
     let known = own.last {
@@ -101,7 +107,7 @@ struct SubmissionRecorder {
     }
     var submission = try known ?? gradebook.receive(new)
     // Earlier versions recorded an archive without the folder around it.
-    let isSameFile = [new.source, (new.source as NSString).lastPathComponent].contains(submission.source)
+    let isSameFile = [new.source, name].contains(submission.source)
     let (before, after) = (
       ReceivedTime(of: submission).description(in: settings.timeZone), time.description(in: settings.timeZone)
     )

@@ -13,8 +13,11 @@ public struct WebRequest: Sendable {
   private let question: String
   public let headers: HTTPHeaders
   public let body: [UInt8]
+  /// The IP address that it came from; nil on a Unix socket.
+  package let peer: String?
 
-  package init(_ head: HTTPRequestHead, body: [UInt8]) {
+  package init(_ head: HTTPRequestHead, body: [UInt8], peer: String? = nil) {
+    self.peer = peer
     method = head.method
     let parts = head.uri.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
     path = String(parts[0])
@@ -32,7 +35,7 @@ public struct WebRequest: Sendable {
   /// The same request for another path.
   package init(_ request: WebRequest, path: String) {
     (method, query, headers, body) = (request.method, request.query, request.headers, request.body)
-    question = request.question
+    (question, peer) = (request.question, request.peer)
     self.path = path
   }
 

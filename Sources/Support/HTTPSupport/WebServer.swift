@@ -77,7 +77,7 @@ private final class WebConnection: ChannelInboundHandler {
       guard let head, !isRefused else { return }
       deadline?.cancel()
       isAnswering = true
-      respond(to: WebRequest(head, body: body), head, context)
+      respond(to: WebRequest(head, body: body, peer: context.remoteAddress?.ipAddress), head, context)
     }
   }
 

@@ -17,8 +17,8 @@ package enum Language {
     selected.withLock { $0 = translator }
   }
 
-  /// Uses a translator on the current task, for the duration of `body`.
-  package static func using<Result>(_ translator: Translator, _ body: () throws -> Result) rethrows -> Result
+  /// Uses a translator on the current task, for the duration of `body`. With nil, the selected language stays.
+  package static func using<Result>(_ translator: Translator?, _ body: () throws -> Result) rethrows -> Result
   {
     try $scoped.withValue(translator, operation: body)
   }

@@ -32,7 +32,8 @@ struct GradeCommand: ParsableCommand {
       resolves it, and its student's grade stays empty. The exit code is 4 if there is nothing to grade.
       """)
 
-  @Argument(help: "Submissions, or folders that contain them.") var paths: [String] = []
+  @Argument(help: "Submissions, or folders that contain them. Without any, what lab serve has received.")
+  var paths: [String] = []
   @Option(help: "The week to grade. Its files count for all of its deadlines.") var week: String?
   @Option(
     help: ArgumentHelp(
@@ -128,9 +129,21 @@ struct GradeCommand: ParsableCommand {
     if cluster.place == .slurm && release {
       throw ValidationError("--release runs on this machine only: leave out --on")
     }
-    if paths.isEmpty && merge == nil && !release && !cluster.cancel {
-      throw ValidationError("Name the submissions: lab grade submissions/ \(selection)")
+  }
+
+  /// Whether the command grades what `lab serve` has recorded.
+  private var gradesSentWork: Bool { paths.isEmpty && merge == nil && !release && !cluster.cancel }
+
+  private func requireSentWork() throws {
+    if FileManager.default.fileExists(atPath: gradebook) {
+      let open = try OpenGradebook(Gradebook(reading: gradebook), warns: false)
+      let item = try open.neededItem(week: week, assignment: assignment)
+      let sent = try item.weeks.flatMap {
+        try IntakeReport(sentFor: item, week: $0, in: open.gradebook).received
+      }
+      if !sent.isEmpty { return }
     }
+    throw UsageError("Name the submissions: lab grade submissions/ \(selection)")
   }
 
   func run() throws {
@@ -140,6 +153,7 @@ struct GradeCommand: ParsableCommand {
         "there is no file or folder \"\(path)\". Name the submissions, or a folder that contains them"
       )
     }
+    if gradesSentWork { try requireSentWork() }
     do { try perform(options()) } catch let failure as GradingRun.Failure {
       switch failure {
       case .nothingToGrade: throw ExitCodes.nothingRun
@@ -151,18 +165,16 @@ struct GradeCommand: ParsableCommand {
 
   private func perform(_ options: GradingOptions) throws {
     func run(in open: OpenGradebook) throws -> GradingRun {
-      let host = GradingHost(
-        checkPrivateScenarios: { try PrivateScenarioCheck.run($0, from: PrivateScenarios.fileName) },
-        install: { try Lab.installTree.write(to: $0) },
-        resumableExitCode: ExitCodes.resumable.rawValue)
-      return try GradingRun(
-        open.neededItem(week: week, assignment: assignment), in: open, options: options, host: host)
+      try GradingRun(
+        open.neededItem(week: week, assignment: assignment), in: open, options: options, host: .lab)
     }
     if dryRun { return try run(in: OpenGradebook(Gradebook(copying: gradebook))).showIntake() }
     if cluster.cancel {
       return try run(in: OpenGradebook(Gradebook(copying: gradebook), warns: false)).cancelJobs()
     }
-    if cluster.place == .local, release || !paths.isEmpty, !unsandboxed { try GradingRun.requireSandbox() }
+    if cluster.place == .local, release || !paths.isEmpty || gradesSentWork, !unsandboxed {
+      try GradingRun.requireSandbox()
+    }
     if release, !FileManager.default.fileExists(atPath: gradebook) {
       throw GradebookError.missing(file: gradebook)
     }
@@ -172,7 +184,7 @@ struct GradeCommand: ParsableCommand {
     var next: String? = "lab gradebook" + open.option
     try open.reportingChanges(on: json ? .error : .output) {
       if let merge { try grading.merge(merge) }
-      if !paths.isEmpty { next = try grading.grade() }
+      if !paths.isEmpty || gradesSentWork { next = try grading.grade() }
     }
     if let next { Screen.say(verbatim: "\nNext: " + next) }
   }
@@ -192,4 +204,11 @@ struct GradeCommand: ParsableCommand {
     options.sharedFolder = cluster.shared
     return options
   }
+}
+
+extension GradingHost {
+  /// What this program provides to the grader.
+  static let lab: GradingHost = GradingHost(
+    checkPrivateScenarios: { try PrivateScenarioCheck.run($0, from: PrivateScenarios.fileName) },
+    install: { try Lab.installTree.write(to: $0) }, resumableExitCode: ExitCodes.resumable.rawValue)
 }

@@ -14,16 +14,8 @@ import TerminalOutput
 extension PackageCommand {
   func writeCatchUp(through name: String) throws {
     guard !printSettings else { throw UsageError("use either --print-settings or --solution-through") }
-    let (repository, stage) = (try SolutionCourse.repository(), name.uppercased())
-    guard let suite = try Lab.suite(withStage: stage).map(programming.applied),
-      CatchUpCode.availableStages(of: suite, in: repository).contains(stage)
-    else {
-      let available = Lab.suites.flatMap { CatchUpCode.availableStages(of: $0, in: repository) }
-      throw UsageError(
-        "there is no catch-up code through \(name). It exists for the stages that later ones need: \(available.joined(separator: ", "))"
-      )
-    }
-    let code = try CatchUpCode(suite, through: stage, in: repository)
+    let code = try CatchUpCode(through: name, writtenIn: programming.applied)
+    let suite = code.suite
     let path = output ?? code.name + ".tar.gz"
     guard path.hasSuffix(".tar.gz") || path.hasSuffix(".tgz") else {
       throw UsageError("--output: catch-up code is a .tar.gz file")
@@ -62,5 +54,21 @@ extension PackageCommand {
     let grades = ClassGrades(
       try Gradebook(copying: gradebook).classRecords(), settings: settings, weeks: weeks)
     return grades.openDeadlineWarnings(for: code.stages)
+  }
+}
+
+extension CatchUpCode {
+  /// The code up to a stage as it was typed, for the week in the programming language that `writtenIn` selects.
+  init(through name: String, writtenIn language: (Suite) throws -> Suite) throws {
+    let (repository, stage) = (try SolutionCourse.repository(), name.uppercased())
+    guard let suite = try Lab.suite(withStage: stage).map(language),
+      CatchUpCode.availableStages(of: suite, in: repository).contains(stage)
+    else {
+      let available = Lab.suites.flatMap { CatchUpCode.availableStages(of: $0, in: repository) }
+      throw UsageError(
+        "there is no catch-up code through \(name). It exists for the stages that later ones need: \(available.joined(separator: ", "))"
+      )
+    }
+    try self.init(suite, through: stage, in: repository)
   }
 }

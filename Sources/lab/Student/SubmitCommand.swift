@@ -11,13 +11,14 @@ import SharedRecords
 import StudentCommands
 import Submissions
 import TerminalOutput
+import WorkshopClient
 
 struct SubmitCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "submit", abstract: "Pack what will be graded, and show it.",
     discussion: """
       Writes week1-submission.tar.gz beside the week's folder: your modules' sources and SUBMISSION.md, in which you say \
-      with whom and with what you worked. Nothing is sent anywhere: you hand the file in yourself.
+      with whom and with what you worked. You hand the file in yourself, or with --send after lab join.
 
       With the name of an assignment, as lab status shows it, the file has that name and contains every week that the \
       assignment has stages of. The file records that assignment, your student id if SUBMISSION.md has it, and the \
@@ -29,11 +30,16 @@ struct SubmitCommand: ParsableCommand {
   @Option(help: ArgumentHelp("The assignment, in place of <week>.", valueName: "name")) var assignment:
     String?
   @Flag(help: "Read the archive back and build it as the grader will.") var check = false
+  @Flag(help: "Hand it in to the server that you have joined, and print the receipt.") var send: Bool = false
 
   func run() throws {
     let course = try Lab.openCourse()
+    let membership = send ? try Membership(requiredOf: course) : nil
+    // The assignments may have changed. If the server is down, sending says so.
+    try? membership?.synchronize(suites: Lab.suites)
     let settings = try settings(in: course)
     let isProject = try assignment == nil && Lab.project(in: course, named: week) != nil
+    guard !isProject || !send else { throw UsageError("the server grades no projects. Leave out --send") }
     let item = isProject ? nil : try chosenAssignment(settings.schedule)
     if week == nil, item == nil { try requireOneWeek(in: course, settings) }
     let suites =
@@ -61,8 +67,15 @@ struct SubmitCommand: ParsableCommand {
       if check { try checkArchive(archive, packed.sources.digest, suite, course, versions(of: suite)) }
     }
     if let item { Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))") }
-    Screen.say("\nHand in this file: \(archive.path)")
-    if !check { Screen.say("To see that it builds for the grader, too: lab submit \(name) --check") }
+    if let membership {
+      try membership.handIn(archive, for: name, timeZone: settings.settings.timeZone)
+    } else {
+      Screen.say("\nHand in this file: \(archive.path)")
+      if !isProject, Membership(of: course) != nil {
+        Screen.say("Nothing was sent. To send it: lab submit \(name) --send")
+      }
+      if !check { Screen.say("To see that it builds for the grader, too: lab submit \(name) --check") }
+    }
     for (suite, packed) in zip(suites, packed) where !isProject {
       settings.warnUnlessAccepted(suite.written(in: packed.sources.language))
       for warning in versions(of: suite).warnings() { Screen.warn(warning) }

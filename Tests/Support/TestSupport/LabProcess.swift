@@ -59,6 +59,8 @@ package struct LabProcess {
 
   /// What it has printed on standard error until now.
   package var errorsSoFar: String { said("errors") }
+  /// What it has printed on standard output until now.
+  package var outputSoFar: String { said("output") }
 
   package func signal(_ number: Int32) { kill(pid, number) }
 

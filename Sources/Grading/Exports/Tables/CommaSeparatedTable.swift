@@ -1,8 +1,9 @@
 import Platform
 
 /// A table as RFC 4180 has it, that opens in a spreadsheet without running anything.
-struct CommaSeparatedTable {
-  enum Cell {
+package struct CommaSeparatedTable {
+  /// What a cell holds.
+  package enum Cell {
     /// Somebody's words: made harmless if a spreadsheet would take them for a formula.
     case words(String)
     /// Hundredths, with two decimals.
@@ -12,9 +13,14 @@ struct CommaSeparatedTable {
     case empty
   }
 
-  private(set) var text = ""
+  /// The rows so far.
+  package private(set) var text = ""
 
-  mutating func add(_ cells: [Cell]) {
+  /// Creates a table without rows.
+  package init() {}
+
+  /// Appends a row.
+  package mutating func add(_ cells: [Cell]) {
     text += cells.map(Self.text).joined(separator: ",") + "\r\n"
   }
 

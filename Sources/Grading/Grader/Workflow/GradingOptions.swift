@@ -4,6 +4,7 @@ import Platform
 
 /// What one `lab grade` is asked to do. Its help explains each option.
 package struct GradingOptions {
+  /// Without any, the submissions that `lab serve` has recorded are graded.
   package var paths: [String] = []
   package var rosters: [String] = []
   package var received: String?
@@ -31,17 +32,17 @@ package struct GradingOptions {
 }
 
 /// What the workflow needs from modules above it.
-package struct GradingHost {
+package struct GradingHost: Sendable {
   /// Throws unless the reference solution passes a suite's private scenarios.
-  let checkPrivateScenarios: (Suite) throws -> Void
+  let checkPrivateScenarios: @Sendable (Suite) throws -> Void
   /// Writes a copy of this program into an empty folder.
-  let install: (InstallLayout) throws -> Void
+  let install: @Sendable (InstallLayout) throws -> Void
   /// The exit code for work that the same command resumes.
   let resumableExitCode: Int32
 
   package init(
-    checkPrivateScenarios: @escaping (Suite) throws -> Void,
-    install: @escaping (InstallLayout) throws -> Void,
+    checkPrivateScenarios: @escaping @Sendable (Suite) throws -> Void,
+    install: @escaping @Sendable (InstallLayout) throws -> Void,
     resumableExitCode: Int32
   ) {
     self.checkPrivateScenarios = checkPrivateScenarios

@@ -34,7 +34,7 @@ extension GradingRun {
   }
 
   /// The terms that the options and the settings ask for.
-  private func terms(for suite: Suite) throws -> GradingTerms {
+  func terms(for suite: Suite) throws -> GradingTerms {
     let asked = options.seeds ?? open.settings.settings.rules(of: suite.week).seedsPerScenario
     var terms = GradingTerms(
       suite, key: try open.gradebook.seedKey(week: suite.week), seeds: asked ?? Self.ordinarySeeds,
@@ -72,7 +72,10 @@ extension GradingRun {
     }
     var told: Set<String> = []
     return try terms.map { terms in
-      let report = try ClassIntake.run(options.paths, terms: terms, options: intake, into: open.gradebook)
+      let report =
+        try options.paths.isEmpty
+        ? IntakeReport(sentFor: item, week: terms.suite.week, in: open.gradebook)
+        : ClassIntake.run(options.paths, terms: terms, options: intake, into: open.gradebook)
       for line in report.remarks where told.insert(line).inserted {
         Screen.note(Text(verbatim: Screen.harmless(line)))
       }

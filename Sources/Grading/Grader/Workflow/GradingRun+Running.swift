@@ -73,11 +73,16 @@ extension GradingRun {
     _ digests: [String], _ terms: GradingTerms, _ progress: ProgressLine,
     ended: ([SlurmGrader.Ending]) throws -> Void
   ) throws {
-    let arguments = ["--gradebook", open.gradebook.file, "--terms", try terms.parameters.json()]
+    let arguments = try workerOptions(for: terms)
     try runWorkers(
       digests.map { ($0, $0) }, of: terms.suite, title: "grading", progress,
       timeout: { GradingLimits(seeds: terms.seeds, language: $0).submissionWallTime },
       arguments: { ["grade-one", $0] + arguments }, ended: { try ended([($0, $1)]) })
+  }
+
+  /// What follows `grade-one DIGEST`.
+  func workerOptions(for terms: GradingTerms) throws -> [String] {
+    ["--gradebook", open.gradebook.file, "--terms", try terms.parameters.json()]
   }
 
   private func gradeOnSlurm(

@@ -47,11 +47,7 @@ package struct GradingRun {
       )
     }
     let terms = try terms()
-    for terms in terms where !options.recordsPartialResults {
-      // The reference solution in any language will do.
-      let installed = open.settings.settings.languages(of: terms.suite).first { (try? $0.tools()) != nil }
-      try host.checkPrivateScenarios(installed.map(terms.suite.written(in:)) ?? terms.suite)
-    }
+    if !options.recordsPartialResults { try checkPrivateScenarios(of: terms) }
     var batches = try takeIn(terms)
     var (failure, count): ((any Error)?, Int) = (nil, 0)
     for index in batches.indices {
@@ -84,6 +80,14 @@ package struct GradingRun {
     try requireSubmissions(in: batches)
     guard !options.printsJSON, count > 0 else { return nil }
     return "lab gradebook" + (options.rejudge == nil ? "" : " rejudging \(item.scope.option)") + open.option
+  }
+
+  /// Throws unless the reference solution passes the private scenarios. Its version in any language will do.
+  package func checkPrivateScenarios(of terms: [GradingTerms]) throws {
+    for terms in terms {
+      let installed = open.settings.settings.languages(of: terms.suite).first { (try? $0.tools()) != nil }
+      try host.checkPrivateScenarios(installed.map(terms.suite.written(in:)) ?? terms.suite)
+    }
   }
 
   private func warnOfUndeclaredCatchUp() throws {

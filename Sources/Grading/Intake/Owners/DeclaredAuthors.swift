@@ -41,7 +41,8 @@ struct DeclaredAuthors {
   /// Leaves the files to the instructor whose author is a student other than their owners.
   func checking(_ owners: [Ownership]) -> [Ownership] {
     files.indices.map { index in
-      guard case .known(let students, let basis) = owners[index], ![.hand, .formerTeam].contains(basis),
+      guard case .known(let students, let basis) = owners[index],
+        ![.hand, .formerTeam, .token].contains(basis),
         !matcher.isOpenEnrollment, let author = author(at: index),
         !students.contains(where: { $0.id == author.id })
       else { return owners[index] }

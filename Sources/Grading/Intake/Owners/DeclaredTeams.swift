@@ -30,7 +30,11 @@ struct DeclaredTeams {
     return files.indices.map { index in
       guard case .known(let students, let basis) = owners[index], basis != .hand else { return owners[index] }
       let others = declared[index].known.filter { !students.contains($0) }
-      if let unknown = declared[index].unknown.first {
+      if let unknown = declared[index].unknown.first, basis == .token {
+        // A hold would let any participant block a classmate's grade.
+        remarks.append(
+          "\(students[0].label) names the teammate \"\(unknown.prefix(40))\", who is not on the roster")
+      } else if let unknown = declared[index].unknown.first {
         return .uncertain(
           reason:
             "its \(SubmissionForm.fileName) names the teammate \"\(unknown.prefix(40))\", who is not on the roster",

@@ -15,6 +15,7 @@ enum Ownership {
     case formerTeam = "its team when it was graded"
     case name
     case author = "the author in the archive"
+    case token = "the token of lab join"
     /// There is no roster.
     case fileName = "file name"
   }

@@ -22,4 +22,13 @@ package enum FileLock {
     }
     return OpenFile(descriptor)
   }
+
+  /// Takes the lock of that name without waiting; nil if another process holds it.
+  package static func acquireIfFree(_ path: String) throws(SystemError) -> OpenFile? {
+    let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
+    guard descriptor >= 0 else { throw .last }
+    guard flock(descriptor, LOCK_EX | LOCK_NB) != 0 else { return OpenFile(descriptor) }
+    close(descriptor)
+    return nil
+  }
 }

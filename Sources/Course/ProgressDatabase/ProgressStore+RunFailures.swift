@@ -1,0 +1,39 @@
+import GRDB
+
+/// The first thing that went wrong in a run.
+public struct RunFailure: Sendable, Equatable {
+  /// The run's week.
+  public let week: String
+  /// When the run started.
+  public let startedMilliseconds: Int
+  /// How its first scenario that did not pass ended, or the whole run if it did not build; nil if all passed.
+  public let outcome: String?
+  /// That scenario's id.
+  public let scenario: String?
+  /// The id of the requirement that it broke.
+  public let requirementID: String?
+}
+
+extension ProgressStore {
+  /// The latest runs of some weeks that have any result, the newest first.
+  public func runFailures(in weeks: [String], limit: Int) throws -> [RunFailure] {
+    try read { database in
+      try Row.fetchAll(
+        database,
+        sql: """
+          SELECT week, startedMilliseconds, scenario, requirementID,
+            COALESCE(result.outcome, IIF(run.outcome = 'didNotBuild', run.outcome, NULL)) AS outcome
+          FROM run LEFT JOIN scenarioResult AS result ON result.id = (
+            SELECT MIN(id) FROM scenarioResult WHERE run = run.id AND outcome NOT IN ('passed', 'skipped'))
+          WHERE week IN (\(databaseQuestionMarks(count: weeks.count)))
+            AND (run.outcome = 'didNotBuild' OR EXISTS (SELECT 1 FROM scenarioResult WHERE run = run.id))
+          ORDER BY run.id DESC LIMIT \(limit)
+          """, arguments: StatementArguments(weeks)
+      ).map { row in
+        RunFailure(
+          week: row["week"], startedMilliseconds: row["startedMilliseconds"], outcome: row["outcome"],
+          scenario: row["scenario"], requirementID: row["requirementID"])
+      }
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import Localization
+
+/// Why the server does not do what was asked. The client translates the message.
+package struct Refusal: Error, Sendable {
+  /// The body of the response.
+  package struct Body: Codable, Sendable {
+    /// The message in English.
+    package let error: String
+    /// The message as a template; nil if the HTTP server itself refused.
+    package let message: Text?
+  }
+
+  /// The HTTP status.
+  package let status: Int
+  /// What is wrong, and what to do.
+  package let message: Text
+
+  /// The body of the response.
+  package var body: Body { Body(error: message.english, message: message) }
+
+  private init(_ status: Int, _ message: Text) {
+    self.status = status
+    self.message = message
+  }
+
+  /// The code is nobody's.
+  package static let wrongCode: Refusal = Refusal(
+    403, "this code is not valid. Check it for typos, or ask your instructor for your code")
+  /// Too many wrong codes have come.
+  package static let tooManyGuesses: Refusal = Refusal(
+    429, "too many wrong codes came from your network. Try again in a minute")
+  /// The room's code came without a name.
+  package static let nameNeeded: Refusal = Refusal(
+    400, "this code is for the whole room, so add your name to the command: --name \"Your Name\"")
+  /// The room's code has admitted as many people as it may.
+  package static let roomIsFull: Refusal = Refusal(403, "the room is full. Ask your instructor for a code")
+  /// The token is missing, unknown, or of another kind than the route needs.
+  package static let notJoined: Refusal = Refusal(
+    401,
+    "the server does not know you, or your code was replaced. Ask your instructor, and use lab join again")
+  /// The token is not the instructor's.
+  package static let notInstructor: Refusal = Refusal(401, "open the whole address that lab serve printed")
+  /// The client speaks an earlier version of the protocol.
+  package static let oldClient: Refusal = Refusal(
+    426, "your lab is too old for this server. Install the one from your instructor")
+  /// The client speaks a later version of the protocol.
+  package static let oldServer: Refusal = Refusal(
+    426, "your lab is newer than the server's. Install the one from your instructor")
+  /// The body or the query is not what the route takes.
+  package static let malformed: Refusal = Refusal(400, "the server cannot read this request")
+  /// There is no such page or file for this participant.
+  package static let notFound: Refusal = Refusal(404, "the server has no such file for you")
+  /// A name or a question is too long.
+  package static let textTooLong: Refusal = Refusal(
+    400, "use at most \(WorkshopProtocol.maxTextLength) characters")
+  /// The server cannot read or write its files, for example on a full disk.
+  package static let cannotStore: Refusal = Refusal(
+    507, "the server has a problem with its disk, and stored nothing. Tell your instructor, and try again")
+
+  /// The course has no such week or assignment with stages.
+  package static func unknownWork(_ name: String) -> Refusal {
+    Refusal(422, "the course has no week or assignment \"\(name)\" to hand in. See: lab status")
+  }
+
+  /// The archive cannot be graded.
+  package static func unreadable(_ reason: Text) -> Refusal { Refusal(422, reason) }
+
+  /// The participant has used all submissions of the last hour.
+  package static func tooManySubmissions(limit: Int, minutesLeft: Int) -> Refusal {
+    Refusal(
+      429, "the course's limit of submissions per hour is \(limit). You can send again in \(minutesLeft) min")
+  }
+}

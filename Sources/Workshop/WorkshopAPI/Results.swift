@@ -1,0 +1,72 @@
+import Localization
+
+/// What one participant may know about their own work now.
+package struct ParticipantResults: Codable, Sendable, Equatable {
+  /// The weeks and assignments that they have handed in.
+  package let work: [WorkResult]
+  /// Their own due dates where those differ from the class's, in milliseconds since 1970, by assignment.
+  package let extensions: [String: Int]
+  /// Whether they are waiting for help.
+  package let isHandRaised: Bool
+
+  /// Creates the response.
+  package init(work: [WorkResult], extensions: [String: Int], isHandRaised: Bool) {
+    self.work = work
+    self.extensions = extensions
+    self.isHandRaised = isHandRaised
+  }
+}
+
+/// What became of a participant's submissions for a week or an assignment.
+package struct WorkResult: Codable, Sendable, Equatable {
+  /// How much is known.
+  package enum State: String, Codable, Sendable {
+    /// It is not graded yet.
+    case waiting
+    /// The result is shown once the instructor releases it.
+    case withheld
+    case shown
+  }
+
+  /// A scenario that did not pass.
+  package struct Failure: Codable, Sendable, Equatable {
+    /// The scenario's id.
+    package let scenario: String
+    /// What went wrong, as far as the settings tell it.
+    package let reason: Text?
+    /// The command that repeats a released run.
+    package let command: String?
+
+    /// Creates the failure.
+    package init(scenario: String, reason: Text?, command: String?) {
+      self.scenario = scenario
+      self.reason = reason
+      self.command = command
+    }
+  }
+
+  /// The week or assignment.
+  package let name: String
+  /// Their latest receipt; nil if the work came from a teammate or as a file.
+  package let receipt: Receipt?
+  /// Unless it is `shown`, the remaining properties are empty.
+  package var state: State
+  /// The points, after any late penalty; nil if they are not known.
+  package var points: Double?
+  /// The points without a bonus.
+  package let maxPoints: Int
+  /// The points in words, or why there are none.
+  package var summary: Text?
+  /// Penalties, adjustments and build errors.
+  package var notes: [Text] = []
+  /// The hidden runs that failed.
+  package var failures: [Failure] = []
+
+  /// Creates a result that tells nothing yet.
+  package init(name: String, receipt: Receipt?, state: State, maxPoints: Int) {
+    self.name = name
+    self.receipt = receipt
+    self.state = state
+    self.maxPoints = maxPoints
+  }
+}

@@ -1,0 +1,35 @@
+/// Every request that `lab serve` answers. workshop-api.md in the manual describes them.
+package enum Route: String, CaseIterable, Sendable {
+  case home = "GET /"
+  case boardPage = "GET /board"
+  case projectorPage = "GET /projector"
+  case join = "POST /api/join"
+  case progress = "PUT /api/progress"
+  case raiseHand = "PUT /api/hand"
+  case lowerHand = "DELETE /api/hand"
+  case submit = "POST /api/submissions"
+  case results = "GET /api/results"
+  case feedback = "GET /api/feedback"
+  case catchUp = "GET /api/catch-up"
+  case board = "GET /api/board"
+  case helped = "POST /api/helped"
+  case room = "GET /api/room"
+
+  /// The request's method.
+  package var method: String { String(rawValue.prefix { $0 != " " }) }
+
+  /// The request's path, with its leading slash.
+  package var path: String { String(rawValue.drop { $0 != "/" }) }
+}
+
+/// What `lab` and the server must agree on.
+package enum WorkshopProtocol {
+  /// Rises when a client of the previous version could no longer work.
+  package static let version: Int = 1
+  /// The request header that has the client's version.
+  package static let header: String = "Lab-Protocol"
+  /// The size of the largest archive that the server takes.
+  package static let maxUploadBytes: Int = 1 << 20
+  /// The length of the longest name or question, in Unicode scalars.
+  package static let maxTextLength: Int = 200
+}

@@ -1,0 +1,32 @@
+import Foundation
+import Localization
+import Platform
+
+/// Where a workshop's server is, as `lab join` was given it.
+package struct ServerAddress: Codable, Sendable, Equatable {
+  /// The address without a slash at its end. It may have a path, if a reverse proxy adds one.
+  package let url: String
+
+  /// Reads an address as people type or paste it. Without a scheme, it is plain HTTP.
+  package init(_ text: String) throws(UsageError) {
+    let typed = text.trimmingCharacters(in: .whitespacesAndNewlines.union(["<", ">", "\"", "'", "/"]))
+    guard var parts = URLComponents(string: typed.contains("://") ? typed : "http://" + typed),
+      let scheme = parts.scheme?.lowercased(), ["http", "https"].contains(scheme),
+      parts.host?.isEmpty == false,
+      parts.user == nil, (1...65_535).contains(parts.port ?? 80)
+    else {
+      throw UsageError("\"\(text)\" is not a server's address. It looks like this: https://lab.example.edu")
+    }
+    (parts.scheme, parts.query, parts.fragment) = (scheme, nil, nil)
+    parts.path = parts.path.replacing(/\/(?:board|projector)?\/*$/, with: "")
+    url = parts.string ?? typed
+  }
+
+  /// Whether the server is on this machine.
+  package var isLoopback: Bool {
+    url.prefixMatch(of: /https?:\/\/(?:localhost|127(?:\.\d+){3}|\[::1\])(?:[:\/]|$)/.ignoresCase()) != nil
+  }
+
+  /// Whether others on the network can read what is sent.
+  package var isUnencrypted: Bool { url.hasPrefix("http:") && !isLoopback }
+}

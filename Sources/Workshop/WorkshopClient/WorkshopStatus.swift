@@ -1,0 +1,64 @@
+import CourseFolder
+import Curriculum
+import Foundation
+import Localization
+import Platform
+import WorkshopAPI
+
+/// What `lab status` shows about the workshop. It is the key `workshop` of its JSON document.
+package struct WorkshopStatus: Encodable {
+  private static let resultsFile: String = "results.json"
+
+  let server: String
+  let student: String
+  let name: String
+  /// Why the server could not be asked just now. The rest is then what it said last.
+  private(set) var error: Text?
+  private(set) var results: [WorkResult] = []
+  private(set) var extensions: [String: Int] = [:]
+  private(set) var isHandRaised: Bool = false
+  /// The paths of the feedback pages, by week or assignment.
+  private(set) var pages: [String: String] = [:]
+  /// The paths of the catch-up code that is handed out.
+  let catchUp: [String]
+
+  /// Reports the progress, and asks the server for everything new.
+  package init(asking membership: Membership, suites: [Suite]) {
+    (server, student, name) = (membership.server.url, membership.admission.student, membership.admission.name)
+    var known = (try? Data(contentsOf: membership.file(Self.resultsFile))).flatMap {
+      try? JSONDecoder().decode(ParticipantResults.self, from: $0)
+    }
+    do {
+      try membership.synchronize(suites: suites)
+      let new = try membership.connection(timeoutSeconds: 15).response(ParticipantResults.self, to: .results)
+      defer { known = new }
+      for work in new.work where work.state == .shown && known?.work.contains(work) != true {
+        try membership.saveFeedback(on: work.name)
+      }
+      try membership.save(JSONEncoder(texts: .templates).encode(new), as: Self.resultsFile)
+    } catch {
+      self.error = Text(describing: error)
+    }
+    func path(_ name: String) -> String { membership.course.displayPath(".lab/workshop/" + name) }
+    catchUp = membership.catchUpFiles.map(path)
+    guard let known else { return }
+    (results, extensions, isHandRaised) = (known.work, known.extensions, known.isHandRaised)
+    for work in results
+    where work.state == .shown
+      && FileManager.default.fileExists(atPath: membership.file(work.name + ".html").path)
+    {
+      pages[work.name] = path(work.name + ".html")
+    }
+  }
+}
+
+extension Membership {
+  /// Downloads a feedback page with its diagrams.
+  fileprivate func saveFeedback(on work: String) throws {
+    let files = try connection(timeoutSeconds: 30)
+      .response([String: String].self, to: .feedback, ["work": work, "language": course.language.rawValue])
+    for (name, page) in files where Self.isFileName(name, endingWith: ".html") {
+      try save(Data(page.utf8), as: name)
+    }
+  }
+}

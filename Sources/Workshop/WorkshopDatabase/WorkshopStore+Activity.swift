@@ -1,0 +1,79 @@
+import Foundation
+import GRDB
+import WorkshopAPI
+
+/// What a participant who has joined has told the server.
+package struct Activity: Sendable {
+  /// When they last joined.
+  package let joined: Date
+  /// Their latest report, and when it arrived.
+  package var report: (content: ProgressReport, time: Date)?
+  /// Their question while their hand is raised, and when they raised it.
+  package var hand: (question: String, time: Date)?
+  /// How many receipts they have.
+  package var submissions: Int = 0
+
+  /// Creates the activity of a participant who has only joined.
+  package init(joined: Date) { self.joined = joined }
+}
+
+extension WorkshopStore {
+  /// Replaces a participant's report. Their hand goes down once the stage that they asked about is done.
+  package func record(_ report: ProgressReport, of participant: Participant, at time: Date) throws {
+    try write(isDurable: false) { database in
+      try database.execute(
+        sql: """
+          UPDATE participant SET report = :report, reportedMilliseconds = :time,
+            askedMilliseconds = IIF(askedInStage IN (SELECT value FROM json_each(:report, '$.doneStages')), NULL, askedMilliseconds)
+          WHERE id = :id
+          """,
+        arguments: ["report": try Self.json(report), "time": Self.milliseconds(time), "id": participant.id])
+    }
+  }
+
+  /// Raises a hand. One that is already raised keeps its place in the queue.
+  package func raiseHand(of participant: Participant, question: String, at time: Date) throws {
+    try write(isDurable: false) { database in
+      try database.execute(
+        sql: """
+          UPDATE participant SET question = ?, askedMilliseconds = COALESCE(askedMilliseconds, ?),
+            askedInStage = (SELECT stage FROM (SELECT json_extract(report, '$.stage') AS stage)
+              WHERE stage NOT IN (SELECT value FROM json_each(report, '$.doneStages')))
+          WHERE id = ?
+          """, arguments: [question, Self.milliseconds(time), participant.id])
+    }
+  }
+
+  /// Lowers a student's hand, if it is raised.
+  package func lowerHand(of student: String) throws {
+    try write(isDurable: false) {
+      try $0.execute(
+        sql: "UPDATE participant SET askedMilliseconds = NULL WHERE student = ?", arguments: [student])
+    }
+  }
+
+  /// The activity of everyone who has joined, or of one student, by the student's id.
+  package func activities(of student: String? = nil) throws -> [String: Activity] {
+    let rows = try read { database in
+      try Row.fetchAll(
+        database,
+        sql: """
+          SELECT *, (SELECT COUNT(*) FROM upload WHERE participant = id) AS submissions FROM participant
+          WHERE joinedMilliseconds IS NOT NULL AND student = COALESCE(?, student)
+          """, arguments: [student])
+    }
+    let decoder = JSONDecoder()
+    return try rows.reduce(into: [:]) { activities, row in
+      var activity = Activity(joined: Self.date(row["joinedMilliseconds"]))
+      if let report: String = row["report"] {
+        activity.report = (
+          try decoder.decode(ProgressReport.self, from: Data(report.utf8)),
+          Self.date(row["reportedMilliseconds"])
+        )
+      }
+      activity.hand = (row["askedMilliseconds"] as Int?).map { (row["question"], Self.date($0)) }
+      activity.submissions = row["submissions"]
+      activities[row["student"]] = activity
+    }
+  }
+}

@@ -1,0 +1,119 @@
+import Foundation
+import GRDB
+import Platform
+import WorkshopAPI
+
+/// A submission that has a receipt. It is first recorded in the gradebook, and then graded.
+package struct Upload: Sendable, Equatable {
+  /// Its receipt.
+  package let receipt: Receipt
+  /// The sender's id in the gradebook.
+  package let student: String
+  /// A stage of its assignment, which finds that after it was renamed; nil for a week.
+  package let stage: String?
+  /// When the gradebook had it; nil until then.
+  package let recorded: Date?
+  /// The digest of its sources by week, once it is recorded.
+  package let digests: [String: String]
+  /// Whether the server has finished grading it.
+  package let isGraded: Bool
+
+  fileprivate init(_ row: Row) throws {
+    receipt = Receipt(
+      number: row["number"], work: row["work"], receivedMilliseconds: row["receivedMilliseconds"],
+      sha256: row["sha256"])
+    (student, stage, isGraded) = (row["student"], row["stage"], row["isGraded"])
+    recorded = (row["recordedMilliseconds"] as Int?).map(WorkshopStore.date)
+    digests = try JSONDecoder().decode(
+      [String: String].self, from: Data((row["digests"] as String? ?? "{}").utf8))
+  }
+}
+
+extension WorkshopStore {
+  /// Stores an archive durably, and returns its receipt.
+  ///
+  /// A repetition of the participant's latest upload gets the same receipt, because the client may have missed the reply.
+  ///
+  /// - Throws: A `Refusal` if they have sent `hourlyLimit` other archives within the last hour.
+  package func store(
+    _ archive: Data, from participant: Participant, work: String, stage: String?, at time: Date,
+    hourlyLimit: Int
+  ) throws -> Receipt {
+    let (sha256, now) = (SHA256.hexadecimal(archive), Self.milliseconds(time))
+    return try write { database in
+      let own = try Self.uploads(where: "participant = ?", [participant.id], in: database).map(\.receipt)
+      if let latest = own.last, latest.work == work, latest.sha256 == sha256 { return latest }
+      let recent = own.map { $0.receivedMilliseconds + 3_600_000 - now }.filter { $0 > 0 }
+      if recent.count >= hourlyLimit {
+        throw Refusal.tooManySubmissions(
+          limit: hourlyLimit, minutesLeft: recent[recent.count - hourlyLimit] / 60_000 + 1)
+      }
+      try database.execute(
+        sql: """
+          INSERT INTO upload (participant, work, stage, receivedMilliseconds, sha256, archive) VALUES (?, ?, ?, ?, ?, ?)
+          """, arguments: [participant.id, work, stage, now, sha256, archive])
+      return Receipt(
+        number: database.lastInsertedRowID, work: work, receivedMilliseconds: now, sha256: sha256)
+    }
+  }
+
+  /// A participant's uploads, the oldest first.
+  package func uploads(of participant: Participant) throws -> [Upload] {
+    try read { try Self.uploads(where: "participant = ?", [participant.id], in: $0) }
+  }
+
+  /// The uploads that are not graded yet, the oldest first.
+  package func ungradedUploads() throws -> [Upload] {
+    try read { try Self.uploads(where: "NOT isGraded", [], in: $0) }
+  }
+
+  /// The archive of an upload that is not recorded yet.
+  package func archive(of upload: Upload) throws -> Data? {
+    try read {
+      try Data.fetchOne(
+        $0, sql: "SELECT archive FROM upload WHERE number = ?", arguments: [upload.receipt.number])
+    }
+  }
+
+  /// Notes that the gradebook has an upload, and drops the copy of its archive. A held one keeps that.
+  package func markRecorded(_ upload: Upload, digests: [String: String], at time: Date) throws {
+    try write(isDurable: false) { database in
+      try database.execute(
+        sql:
+          "UPDATE upload SET recordedMilliseconds = ?, digests = ?, archive = IIF(?, archive, NULL) WHERE number = ?",
+        arguments: [Self.milliseconds(time), try Self.json(digests), digests.isEmpty, upload.receipt.number])
+    }
+  }
+
+  /// Notes that an upload is graded.
+  package func markGraded(_ upload: Upload) throws {
+    try write(isDurable: false) {
+      try $0.execute(
+        sql: "UPDATE upload SET isGraded = 1 WHERE number = ?", arguments: [upload.receipt.number])
+    }
+  }
+
+  private static func uploads(where condition: String, _ arguments: StatementArguments, in database: Database)
+    throws -> [Upload]
+  {
+    try Row.fetchAll(
+      database,
+      sql: """
+        SELECT number, student, work, stage, receivedMilliseconds, sha256, recordedMilliseconds, digests, isGraded
+        FROM upload JOIN participant ON id = participant WHERE \(condition) ORDER BY number
+        """, arguments: arguments
+    ).map(Upload.init)
+  }
+}
+
+extension Upload {
+  /// Each student's newest upload for a piece of work first, because somebody is waiting for its result.
+  ///
+  /// - Parameter uploads: The oldest first.
+  package static func inGradingOrder(_ uploads: [Upload]) -> [Upload] {
+    let newest = Set(
+      Dictionary(uploads.map { ([$0.student, $0.receipt.work], $0.receipt.number) }) { $1 }.values)
+    return uploads.filter { newest.contains($0.receipt.number) }
+      + uploads.filter { !newest.contains($0.receipt.number) }
+  }
+}

@@ -1,0 +1,110 @@
+import Foundation
+import GRDB
+import Platform
+import SQLiteSupport
+
+/// The server's own records: codes, tokens, the board's data, and submissions until the gradebook has them.
+///
+/// Several processes may use one file at once.
+package struct WorkshopStore: Sendable {
+  private let pool: any DatabaseWriter
+  private let file: String
+
+  /// Opens the records, and creates them if there are none.
+  package init(file: String) throws(RecordsError) {
+    self.file = file
+    var configuration = Configuration()
+    configuration.busyMode = .timeout(15)
+    do {
+      pool = try FileLock.holding(file + ".lock") {
+        let pool = try JournalMode(for: file).open(file, configuration: configuration)
+        if try pool.read(Self.migrations.hasBeenSuperseded) { throw RecordsError.newer(file: file) }
+        try Self.migrations.migrate(pool)
+        return pool
+      }
+    } catch {
+      throw (error as? DatabaseError).map { RecordsError($0, file: file) } ?? error as? RecordsError
+        ?? .unreachable(file: file, reason: "\(error)")
+    }
+  }
+
+  private static var migrations: DatabaseMigrator {
+    var migrator = DatabaseMigrator()
+    migrator.registerMigration("1 participants and uploads") { database in
+      try database.execute(
+        sql: """
+          CREATE TABLE setting (name TEXT PRIMARY KEY, value TEXT NOT NULL);
+          CREATE TABLE participant (
+            id INTEGER PRIMARY KEY AUTOINCREMENT, student TEXT NOT NULL UNIQUE, code TEXT NOT NULL UNIQUE,
+            isGuest INTEGER NOT NULL, joinedMilliseconds INTEGER, report TEXT, reportedMilliseconds INTEGER,
+            question TEXT, askedMilliseconds INTEGER, askedInStage TEXT);
+          CREATE TABLE token (hash TEXT PRIMARY KEY, participant INTEGER NOT NULL REFERENCES participant);
+          CREATE TABLE upload (
+            number INTEGER PRIMARY KEY AUTOINCREMENT, participant INTEGER NOT NULL REFERENCES participant,
+            work TEXT NOT NULL, stage TEXT, receivedMilliseconds INTEGER NOT NULL, sha256 TEXT NOT NULL,
+            recordedMilliseconds INTEGER, digests TEXT, isGraded INTEGER NOT NULL DEFAULT 0, archive BLOB);
+          CREATE INDEX uploadByParticipant ON upload (participant);
+          """)
+    }
+    return migrator
+  }
+
+  /// Makes a change in one transaction.
+  ///
+  /// - Parameter isDurable: Whether it must survive a loss of power, and not only the end of this process.
+  func write<Value>(isDurable: Bool = true, _ body: (Database) throws -> Value) throws -> Value {
+    do {
+      return try pool.writeWithoutTransaction { database in
+        try database.execute(sql: "PRAGMA synchronous = \(isDurable ? "FULL" : "NORMAL")")
+        var results: [Value] = []
+        try database.inTransaction(.immediate) {
+          results = [try body(database)]
+          return .commit
+        }
+        return results[0]
+      }
+    } catch let error as DatabaseError {
+      throw RecordsError(error, file: file)
+    }
+  }
+
+  func read<Value>(_ body: (Database) throws -> Value) throws -> Value {
+    do { return try pool.read(body) } catch let error as DatabaseError {
+      throw RecordsError(error, file: file)
+    }
+  }
+
+  static func milliseconds(_ date: Date) -> Int { Int(date.timeIntervalSince1970 * 1_000) }
+
+  static func date(_ milliseconds: Int) -> Date { Date(timeIntervalSince1970: Double(milliseconds) / 1_000) }
+
+  static func json(_ value: some Encodable) throws -> String {
+    String(decoding: try JSONEncoder().encode(value), as: UTF8.self)
+  }
+}
+
+extension WorkshopStore {
+  /// A single value that the server keeps.
+  package enum Setting: String {
+    /// The instructor's token. It is stored as it is, so that the board's address survives a restart.
+    case boardToken
+    /// The code for a room without a roster.
+    case roomCode
+    /// The SHA-256 of the codes that were last written to a file.
+    case writtenCodes
+  }
+
+  /// A setting's value; nil if it has none.
+  package func value(of setting: Setting) throws -> String? {
+    try read {
+      try String.fetchOne($0, sql: "SELECT value FROM setting WHERE name = ?", arguments: [setting.rawValue])
+    }
+  }
+
+  /// Replaces a setting's value.
+  package func set(_ setting: Setting, to value: String) throws {
+    try write {
+      try $0.execute(sql: "REPLACE INTO setting VALUES (?, ?)", arguments: [setting.rawValue, value])
+    }
+  }
+}

@@ -1,0 +1,141 @@
+import Decisions
+import Feedback
+import Foundation
+import GradePolicy
+import GradebookDatabase
+import Localization
+import Platform
+import Settings
+import SharedRecords
+import Synchronization
+import TerminalOutput
+import WorkshopAPI
+import WorkshopDatabase
+
+/// Tells a participant what the settings allow about their own grades.
+final class ResultRoutes: Sendable {
+  /// The class's grades at one moment. Computing them takes too long to repeat for every request.
+  private struct Snapshot {
+    let time: Date = Date()
+    var course: ClassGrades?
+    var submissions: [String: [Submission]] = [:]
+    var pages: [String: FeedbackPages] = [:]
+  }
+
+  private let classroom: Classroom
+  private let snapshot: Mutex<Snapshot> = Mutex(Snapshot())
+
+  init(_ classroom: Classroom) { self.classroom = classroom }
+
+  func results(of participant: Participant) throws -> ParticipantResults {
+    let (state, uploads) = (classroom.state, try classroom.store.uploads(of: participant))
+    let isHandRaised = try classroom.store.activities(of: participant.student).values.contains {
+      $0.hand != nil
+    }
+    return try withSnapshot(state) { snapshot in
+      let recorded = snapshot.submissions[participant.student, default: []].compactMap {
+        state.item(named: $0.scope.name) ?? $0.scope.stages?.first.flatMap(state.item)
+      }
+      var names: Set<String> = []
+      let items = (recorded + uploads.compactMap(state.item)).filter { names.insert($0.name).inserted }
+      let work = try items.map { item in
+        let latest = uploads.last { state.item(of: $0)?.name == item.name }
+        let pages = try Self.pages(for: item, state, &snapshot)
+        return try Self.result(in: pages, of: participant.student, latest: latest, asOf: snapshot.time)
+      }
+      let moved =
+        snapshot.course?.row(of: participant.student)?.pieces.filter { $0.grade.dueDate != $0.classDue } ?? []
+      return ParticipantResults(
+        work: work,
+        extensions: moved.reduce(into: [:]) { $0[$1.grade.name] = $1.grade.dueDate?.milliseconds },
+        isHandRaised: isHandRaised)
+    }
+  }
+
+  /// The feedback page and its diagrams, by file name.
+  func pages(of participant: Participant, for work: String, in language: String) throws -> [String: String] {
+    let state = classroom.state
+    guard let item = state.item(named: work), language.wholeMatch(of: /[a-z]{2}/) != nil else {
+      throw Refusal.notFound
+    }
+    let pages = try withSnapshot(state) { try Self.pages(for: item, state, &$0) }
+    return try Language.using(Language.translator(for: language)) {
+      guard let row = pages.grades.row(of: participant.student),
+        let page = try pages.page(for: row, showing: pages.shownPieces(of: row), diagramsNamed: item.name)
+      else { throw Refusal.notFound }
+      var files = page.diagrams.mapValues { String(decoding: $0, as: UTF8.self) }
+      files[item.name + ".html"] = try page.feedback.page()
+      return files
+    }
+  }
+
+  private func withSnapshot<Value: Sendable>(
+    _ state: Classroom.State, _ body: (inout Snapshot) throws -> Value
+  ) throws
+    -> Value
+  {
+    try snapshot.withLock { snapshot in
+      if snapshot.course == nil || abs(snapshot.time.timeIntervalSinceNow) >= 1 {
+        var new = Snapshot()
+        let records = try state.open.gradebook.classRecords()
+        new.course = ClassGrades(records, settings: state.settings, weeks: state.open.schedule.course)
+        new.submissions = Dictionary(grouping: records.submissions, by: \.student)
+        snapshot = new
+      }
+      return try body(&snapshot)
+    }
+  }
+
+  private static func pages(for item: GradeItem, _ state: Classroom.State, _ snapshot: inout Snapshot) throws
+    -> FeedbackPages
+  {
+    if let known = snapshot.pages[item.name] { return known }
+    let isInCourse = state.open.schedule.course.contains { $0.week == item.scope.week }
+    let grades = try (isInCourse ? snapshot.course?.only(item) : nil) ?? state.open.grades(of: item)
+    let pages = try FeedbackPages(grades, item: item, from: state.open)
+    snapshot.pages[item.name] = pages
+    return pages
+  }
+
+  private static func result(in pages: FeedbackPages, of student: String, latest: Upload?, asOf time: Date)
+    throws
+    -> WorkResult
+  {
+    let item = pages.item
+    var result = WorkResult(
+      name: item.name, receipt: latest?.receipt, state: .waiting, maxPoints: item.maxPoints)
+    guard let row = pages.grades.row(of: student) else { return result }
+    let shown = pages.shownPieces(of: row)
+    guard !shown.isEmpty else {
+      result.state = .withheld
+      return result
+    }
+    // The result of an earlier submission must not pass for that of the latest.
+    let isRecorded = latest.map { $0.recorded ?? .distantFuture < time } ?? true
+    guard isRecorded,
+      !shown.contains(where: { $0.grade.state == .waiting || $0.mayRise && latest?.isGraded == false }),
+      let feedback = try pages.page(for: row, showing: shown, diagramsNamed: nil)?.feedback
+    else { return result }
+    let grade = feedback.grade
+    (result.state, result.summary) = (.shown, feedback.summary)
+    result.points = grade.hundredths.map { Double($0) / 100 }
+    result.notes =
+      grade.parts.filter { ![.stage, .bonus].contains($0.kind) }
+      .map { Text(verbatim: Decimals.text(hundredths: $0.hundredths) + " ") + $0.words }
+      + feedback.remarks + feedback.problems.map { $0.title + Text(verbatim: ":\n") + $0.message }
+    result.failures = grade.stages.flatMap { feedback.scenarios[$0.id] ?? [] }.filter { !$0.isPassed }.map {
+      WorkResult.Failure(scenario: $0.id, reason: $0.words, command: $0.run?.command)
+    }
+    return result
+  }
+}
+
+extension FeedbackPages {
+  /// The parts of the item whose results a participant may see now.
+  fileprivate func shownPieces(of row: ClassGrades.Row) -> [PartGrade] {
+    row.pieces(of: item).filter { piece in
+      (grades.settings.results ?? (piece.classDue == nil ? .atOnce : .afterRelease)) == .atOnce
+        || isReleased(piece)
+    }
+  }
+}

@@ -1,0 +1,122 @@
+import Dispatch
+import Foundation
+import HTTPSupport
+import Localization
+import NIOHTTP1
+import WorkshopAPI
+import WorkshopDatabase
+
+/// Checks who sent a request, and passes it to its route.
+struct Router: Sendable {
+  private let classroom: Classroom
+  private let admissions: Admissions
+  private let boards: BoardRoutes
+  private let results: ResultRoutes
+
+  // Every route blocks on a database. With a queue per kind, a rush of submissions does not delay reports or the board.
+  private let quickQueue: DispatchQueue = DispatchQueue(label: "quick")
+  private let uploadQueue: DispatchQueue = DispatchQueue(label: "uploads")
+  private let gradebookQueue: DispatchQueue = DispatchQueue(label: "gradebook")
+
+  init(_ classroom: Classroom, gradesUploads: Bool, language: String) throws {
+    self.classroom = classroom
+    admissions = Admissions(classroom)
+    boards = try BoardRoutes(classroom, gradesUploads: gradesUploads, language: language)
+    results = ResultRoutes(classroom)
+  }
+
+  func answer(_ request: WebRequest) async -> WebResponse {
+    // Taken first, so that waiting in a queue makes no submission late.
+    let arrival = Date()
+    let routes = Route.allCases.filter { $0.path == request.path }
+    guard let route = routes.first(where: { $0.method == request.method.rawValue }) else {
+      return routes.isEmpty
+        ? WebResponse(.notFound) : .notAllowed(routes.map(\.method).joined(separator: ", "))
+    }
+    let queue =
+      route == .submit
+      ? uploadQueue : [.results, .feedback, .join].contains(route) ? gradebookQueue : quickQueue
+    return await withCheckedContinuation { continuation in
+      queue.async { continuation.resume(returning: response(to: request, on: route, at: arrival)) }
+    }
+  }
+
+  private func response(to request: WebRequest, on route: Route, at time: Date) -> WebResponse {
+    do {
+      let response = try perform(request, on: route, at: time)
+      classroom.warnings.remove(.request(route.rawValue))
+      return response
+    } catch let refusal as Refusal {
+      return WebResponse(refusal)
+    } catch {
+      // The cause may name the instructor's files, so participants do not get it.
+      classroom.warnings.add(.request(route.rawValue), error, "Participants are told to try again.")
+      return WebResponse(.cannotStore)
+    }
+  }
+
+  private func perform(_ request: WebRequest, on route: Route, at time: Date) throws -> WebResponse {
+    let store = classroom.store
+    switch route {
+    case .home: return .text("This is a workshop's server. To join it, type: lab join ADDRESS CODE\n")
+    case .boardPage: return boards.page(isProjector: false)
+    case .projectorPage: return boards.page(isProjector: true)
+    case .join:
+      try request.requireSameProtocol()
+      return .json(try admissions.admit(request, at: time))
+    case .progress:
+      let participant = try participant(of: request)
+      try store.record(request.decoded(ProgressReport.self), of: participant, at: time)
+      return .json(classroom.state.updates)
+    case .raiseHand:
+      let participant = try participant(of: request)
+      try store.raiseHand(
+        of: participant, question: request.decoded(Question.self).text.asOneLine(), at: time)
+      return .done
+    case .lowerHand:
+      try store.lowerHand(of: participant(of: request).student)
+      return .done
+    case .submit:
+      let participant = try participant(of: request)
+      return .json(
+        try classroom.receive(Data(request.body), from: participant, for: request.parameter("work"), at: time)
+      )
+    case .results: return .json(try results.results(of: participant(of: request)), texts: .templates)
+    case .feedback:
+      let participant = try participant(of: request)
+      return .json(
+        try results.pages(of: participant, for: request.parameter("work"), in: request.parameter("language")))
+    case .catchUp:
+      _ = try participant(of: request)
+      guard let file = classroom.state.catchUp[try request.parameter("name")] else { throw Refusal.notFound }
+      return WebResponse(.ok, "application/gzip", Array(file))
+    case .board:
+      try require(request, hasOneOf: [classroom.folder.pageTokens().board])
+      return try boards.board(at: time)
+    case .helped:
+      try require(request, hasOneOf: [classroom.folder.pageTokens().board])
+      try store.lowerHand(of: request.parameter("student"))
+      return .done
+    case .room:
+      let tokens = try classroom.folder.pageTokens()
+      try require(request, hasOneOf: [tokens.board, tokens.projector])
+      return try boards.room(at: time)
+    }
+  }
+
+  /// The sender. A student who was removed from the class is not one.
+  private func participant(of request: WebRequest) throws -> Participant {
+    guard let token = request.token, let participant = try classroom.store.participant(withToken: token),
+      classroom.state.students[participant.student] != nil
+    else { throw Refusal.notJoined }
+    try request.requireSameProtocol()
+    return participant
+  }
+
+  /// Hashes are compared, so that the time of the comparison tells nothing about a token.
+  private func require(_ request: WebRequest, hasOneOf tokens: [String]) throws {
+    guard let token = request.token, tokens.map(Secrets.hash).contains(Secrets.hash(token)) else {
+      throw Refusal.notInstructor
+    }
+  }
+}

@@ -1,0 +1,143 @@
+import Curriculum
+import Decisions
+import Foundation
+import GradebookDatabase
+import Grader
+import Intake
+import Platform
+import Settings
+import Synchronization
+import TerminalOutput
+import WorkshopAPI
+import WorkshopDatabase
+
+/// Moves uploads into the gradebook and grades them.
+///
+/// The database is the queue, and every step can be repeated. So a server that was killed continues where it was.
+final class GradingQueue: Sendable {
+  /// How long an upload waits after an error before it is tried again.
+  private static let retrySeconds: TimeInterval = 30
+  private static let pollSeconds: TimeInterval = 0.2
+
+  private let classroom: Classroom
+  private let host: GradingHost
+  private let jobs: Int
+  private let isSandboxed: Bool
+  /// By receipt, when an upload may next be worked on. While a worker has it, that is never.
+  private let blockedUntil: Mutex<[Int64: Date]> = Mutex([:])
+  /// The outcome of checking private scenarios against the solution, by their text and the stages.
+  private let checks: Mutex<[[String]: Result<Void, any Error>]> = Mutex([:])
+
+  init(_ classroom: Classroom, host: GradingHost, jobs: Int, isSandboxed: Bool) {
+    (self.classroom, self.host, self.jobs, self.isSandboxed) = (classroom, host, jobs, isSandboxed)
+  }
+
+  /// Starts one thread that records, and one per job that grades.
+  func start() {
+    repeatForever { [self] in try recordNext() }
+    for processor in 0..<jobs { repeatForever { [self] in try gradeNext(on: processor) } }
+  }
+
+  /// - Parameter step: Returns whether it found work.
+  private func repeatForever(_ step: @escaping @Sendable () throws -> Bool) {
+    Thread.detachNewThread { [classroom] in
+      while true {
+        var foundWork = false
+        classroom.warnings.attempt(.queue) { foundWork = try step() }
+        if !foundWork { Thread.sleep(forTimeInterval: Self.pollSeconds) }
+      }
+    }
+  }
+
+  private func recordNext() throws -> Bool {
+    let state = classroom.state
+    // A student's uploads are recorded in their order. Those of a removed student wait for their return.
+    var seen: Set<[String]> = []
+    let candidates = try classroom.store.ungradedUploads().filter {
+      $0.recorded == nil && seen.insert([$0.student, $0.receipt.work]).inserted
+    }
+    return work(onFirstOf: candidates.filter { state.students[$0.student] != nil }) { upload in
+      guard let student = state.students[upload.student],
+        let archive = try classroom.store.archive(of: upload)
+      else {
+        return
+      }
+      let file = classroom.folder.file(of: upload)
+      try NotWritable.writing(file) {
+        try FileManager.default.createDirectory(
+          at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try archive.write(to: file, options: .atomic)
+        try FileManager.default.setAttributes(
+          [.modificationDate: upload.receipt.received], ofItemAtPath: file.path)
+      }
+      // Half a millisecond keeps the time from being rounded down to the one before.
+      let (digests, remarks) = try run(for: upload, state)
+        .takeIn(upload: file.path, from: student, at: upload.receipt.received.addingTimeInterval(0.0005))
+      try classroom.store.markRecorded(upload, digests: digests, at: Date())
+      log(upload, "received")
+      for remark in remarks { Screen.warn(Text(verbatim: remark)) }
+    }
+  }
+
+  private func gradeNext(on processor: Int) throws -> Bool {
+    // The worker reads the settings again, and would fail.
+    guard !classroom.warnings.has(.settings) else { return false }
+    let uploads = try classroom.store.ungradedUploads().filter { $0.recorded != nil }
+    return work(onFirstOf: Upload.inGradingOrder(uploads)) { upload in
+      let state = classroom.state
+      let run = try run(for: upload, state)
+      let terms = try run.uploadTerms()
+      let key = [try state.open.privateScenarios().text] + terms.flatMap(\.stages).map(\.id)
+      try checks.withLock { checks in
+        let result = checks[key] ?? Result { try run.checkPrivateScenarios(of: terms) }
+        // Only a verdict on the scenarios is kept. Other errors, such as a full disk, may pass.
+        if case .failure(let error) = result, !(error is UsageError) { throw error }
+        checks[key] = result
+        try result.get()
+      }
+      for terms in terms {
+        guard let digest = upload.digests[terms.suite.week] else { continue }
+        try run.grade(upload: digest, terms: terms, processor: processor)
+      }
+      try classroom.store.markGraded(upload)
+      log(upload, upload.digests.isEmpty ? "held. See: lab gradebook" : "graded")
+    }
+  }
+
+  /// Runs a step on the first upload that is free, and returns whether there was one.
+  private func work(onFirstOf uploads: [Upload], _ step: (Upload) throws -> Void) -> Bool {
+    let chosen = blockedUntil.withLock { blocked in
+      let upload = uploads.first { blocked[$0.receipt.number] ?? .distantPast < Date() }
+      if let upload { blocked[upload.receipt.number] = .distantFuture }
+      return upload
+    }
+    guard let chosen else { return false }
+    let number = chosen.receipt.number
+    let succeeded = classroom.warnings.attempt(.upload(number), "The submission is safe, and is tried again.")
+    {
+      // Another thread may have finished this step since the list was read.
+      if try classroom.store.ungradedUploads().contains(chosen) { try step(chosen) }
+    }
+    blockedUntil.withLock { $0[number] = succeeded ? nil : Date(timeIntervalSinceNow: Self.retrySeconds) }
+    return true
+  }
+
+  private func run(for upload: Upload, _ state: Classroom.State) throws -> GradingRun {
+    guard let item = state.item(of: upload) else {
+      throw LabError(
+        "\(upload.receipt.work) has submissions, but \(SettingsFile.name) no longer has it or its stages.")
+    }
+    var options = GradingOptions()
+    options.isSandboxed = isSandboxed
+    return try GradingRun(item, in: state.open, options: options, host: host)
+  }
+
+  private func log(_ upload: Upload, _ event: String) {
+    let time = TimeWords.text(Date(), in: classroom.state.settings.timeZone)
+    Screen.note(
+      Text(
+        verbatim: Screen.harmless(
+          "\(time)  receipt \(upload.receipt.number), \(upload.receipt.work) from \(upload.student): \(event)"
+        )))
+  }
+}

@@ -1,0 +1,47 @@
+import Localization
+import Synchronization
+import TerminalOutput
+
+/// What is wrong with the server now. Each problem is printed once, and stays on the board until its step succeeds.
+final class Warnings: Sendable {
+  enum Topic: Hashable {
+    case settings, classFiles
+    /// Answering the requests of one route.
+    case request(String)
+    /// Recording or grading the upload with this receipt.
+    case upload(Int64)
+    case queue
+  }
+
+  private let messages: Mutex<[Topic: String]> = Mutex([:])
+
+  var all: [String] { Set(messages.withLock { Array($0.values) }).sorted() }
+
+  func has(_ topic: Topic) -> Bool { messages.withLock { $0[topic] != nil } }
+
+  /// Runs a step, and returns whether it succeeded.
+  ///
+  /// - Parameter consequence: What follows the error's message.
+  @discardableResult func attempt(_ topic: Topic, _ consequence: String = "", _ body: () throws -> Void)
+    -> Bool
+  {
+    do { try body() } catch {
+      add(topic, error, consequence)
+      return false
+    }
+    remove(topic)
+    return true
+  }
+
+  func add(_ topic: Topic, _ error: any Error, _ consequence: String) {
+    let message = [Text(describing: error).english, consequence].filter { !$0.isEmpty }.joined(
+      separator: "\n")
+    let isNew = messages.withLock { messages in
+      defer { messages[topic] = message }
+      return !messages.values.contains(message)
+    }
+    if isNew { Screen.warn(Text(verbatim: message)) }
+  }
+
+  func remove(_ topic: Topic) { messages.withLock { $0[topic] = nil } }
+}

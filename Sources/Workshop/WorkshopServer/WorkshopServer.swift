@@ -1,0 +1,69 @@
+import Decisions
+import Foundation
+import Grader
+import HTTPSupport
+import Localization
+import Platform
+
+/// `lab serve`: answers participants and the board, and grades what is sent.
+package struct WorkshopServer {
+  /// How to run it.
+  package struct Options: Sendable {
+    /// The address to listen on.
+    package let host: String
+    /// The port; 0 lets the system choose one.
+    package let port: Int
+    /// How many submissions are graded at once. With 0, they are only recorded.
+    package let jobs: Int
+    /// Whether submissions run in the sandbox.
+    package let isSandboxed: Bool
+    /// The code of the board's language.
+    package let language: String
+
+    /// Creates the options.
+    package init(host: String, port: Int, jobs: Int, isSandboxed: Bool, language: String) {
+      (self.host, self.port, self.jobs) = (host, port, jobs)
+      (self.isSandboxed, self.language) = (isSandboxed, language)
+    }
+  }
+
+  private let classroom: Classroom
+  private let queue: GradingQueue
+  private let listener: WebListener
+
+  /// The port that it listens on.
+  package var port: Int? { listener.port }
+
+  /// The code for everyone; nil if the class has a roster.
+  package var roomCode: String? { classroom.state.roomCode }
+
+  /// Starts listening. Throws if the port is taken, or another server uses the folder.
+  package init(_ open: OpenGradebook, in folder: WorkshopFolder, options: Options, host: GradingHost) throws {
+    // The lock is held until the process ends.
+    guard try folder.lock() != nil else {
+      throw UsageError(
+        "lab serve is already running for \(open.gradebook.file). Use that one, or stop it first")
+    }
+    classroom = try Classroom(open, in: folder)
+    queue = GradingQueue(classroom, host: host, jobs: options.jobs, isSandboxed: options.isSandboxed)
+    let router = try Router(classroom, gradesUploads: options.jobs > 0, language: options.language)
+    do {
+      listener = try WebServer().listen(on: .port(host: options.host, options.port)) {
+        await router.answer($0)
+      }
+    } catch {
+      throw UsageError(
+        "cannot listen on \(options.host), port \(options.port): \(error). Choose another with --port or --host"
+      )
+    }
+  }
+
+  /// Grades, and follows changes to the class and the settings, until the process ends.
+  package func run() -> Never {
+    queue.start()
+    while true {
+      Thread.sleep(forTimeInterval: 1)
+      classroom.refresh()
+    }
+  }
+}

@@ -1,0 +1,77 @@
+import ArgumentParser
+import CourseFolder
+import Localization
+import Platform
+import TerminalOutput
+import WorkshopAPI
+import WorkshopClient
+
+struct JoinCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "join", abstract: "Connect this course folder to your instructor's server.",
+    discussion: """
+      Your instructor then sees your progress, lab ask raises your hand, and lab submit --send hands in. \
+      Without joining, nothing leaves your machine. Without arguments, this shows what is sent, and where.
+      """)
+
+  @Argument(help: "The server's address, from your instructor.") var address: String?
+  @Argument(help: "Your code, or - to read it from standard input.") var code: [String] = []
+  @Option(help: "Your name, if the code is for the whole room.") var name: String?
+  @Flag(help: "Stop sending anything, and delete the token.") var leave: Bool = false
+
+  func run() throws {
+    Lab.useCourseLanguage()
+    guard let address else { return try showOrLeave() }
+    guard !leave else { throw UsageError("--leave takes no address or code") }
+    let typed = code == ["-"] ? readLine() ?? "" : code.joined()
+    guard !typed.isEmpty else { throw UsageError("the code is missing. Type: lab join ADDRESS CODE") }
+    let server = try ServerAddress(address)
+    if server.isUnencrypted {
+      Screen.warn(
+        "\(server.url) is not encrypted, so others on this network could read your token and what you hand in."
+      )
+    }
+    let course = try Course.destination(from: Lab.currentFolder)
+    let membership = try Membership(joining: server, JoinRequest(code: typed, name: name), in: course)
+    describe(membership)
+    do { try membership.synchronize(suites: Lab.suites) } catch { Screen.warn(Text(describing: error)) }
+    membership.markUpdatesSeen()
+    if Lab.startedSuites(in: course).isEmpty { Screen.say("\nTo begin, type: lab start") }
+  }
+
+  private func showOrLeave() throws {
+    let membership = try Membership(requiredOf: Lab.openCourse())
+    guard leave else { return describe(membership) }
+    try membership.leave()
+    Screen.say(
+      "You have left \(membership.server.url). Nothing more is sent. What you have handed in stays there.")
+  }
+
+  private func describe(_ membership: Membership) {
+    let admission = membership.admission
+    let person = admission.name.isEmpty ? admission.student : "\(admission.name) (\(admission.student))"
+    Screen.say(Screen.harmless("You have joined \(membership.server.url) as \(person)." as Text))
+    if let code = admission.personalCode {
+      Screen.say("To join from another folder or machine, use your own code: \(Screen.harmless(code))")
+    }
+    Screen.say(
+      """
+
+      After lab test, lab hint and lab status, your instructor's board receives:
+        your stage and the stages that you have passed, and your programming language
+        the scenario and the requirement that failed last, for how long and in how many runs
+        the time since your last run, and how many hints you have read
+      None of that affects a grade. Your code is sent only when you type: lab submit --send
+      To raise your hand: lab ask   To stop all of this: lab join --leave
+      """)
+  }
+}
+
+/// What `Membership.reportInBackground()` starts.
+struct ReportCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "report", abstract: "Send your progress to the server that you have joined.",
+    shouldDisplay: false)
+
+  func run() throws { try Membership(requiredOf: Lab.openCourse()).reportPatiently(suites: Lab.suites) }
+}
