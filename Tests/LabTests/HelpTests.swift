@@ -11,7 +11,8 @@ struct HelpTests {
     "the help texts are those in the folder Help; LAB_WRITE_HELP=1 writes them anew",
     arguments: [
       "", "start", "test", "status", "replay", "hint", "read", "chart", "submit", "doctor", "demo", "grade",
-      "gradebook", "diagnose", "cluster", "chaos", "check-history", "install", "package",
+      "gradebook", "diagnose", "cluster", "chaos", "check-history", "install", "package", "join", "ask",
+      "serve",
     ])
   func snapshot(command: String) throws {
     let arguments = command.isEmpty ? ["--help"] : ["help", command]

@@ -12,6 +12,14 @@ public struct RunFailure: Sendable, Equatable {
   public let scenario: String?
   /// The id of the requirement that it broke.
   public let requirementID: String?
+
+  /// Creates the record of a run.
+  public init(
+    week: String, startedMilliseconds: Int, outcome: String?, scenario: String?, requirementID: String?
+  ) {
+    (self.week, self.startedMilliseconds, self.outcome) = (week, startedMilliseconds, outcome)
+    (self.scenario, self.requirementID) = (scenario, requirementID)
+  }
 }
 
 extension ProgressStore {

@@ -9,7 +9,7 @@ package struct ServerAddress: Codable, Sendable, Equatable {
 
   /// Reads an address as people type or paste it. Without a scheme, it is plain HTTP.
   package init(_ text: String) throws(UsageError) {
-    let typed = text.trimmingCharacters(in: .whitespacesAndNewlines.union(["<", ">", "\"", "'", "/"]))
+    let typed = text.trimmingCharacters(in: .whitespacesAndNewlines.union(["<", ">", "\"", "'"]))
     guard var parts = URLComponents(string: typed.contains("://") ? typed : "http://" + typed),
       let scheme = parts.scheme?.lowercased(), ["http", "https"].contains(scheme),
       parts.host?.isEmpty == false,

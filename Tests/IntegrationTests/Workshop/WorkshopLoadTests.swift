@@ -105,7 +105,8 @@ struct WorkshopLoadTests {
     let (crowd, client, rounds) = (Crowd(), workshop.client, 9)
     // A report's number of hints is its sequence number.
     let sent = Mutex<[String: [Date]]>([:])
-    let (refused, receiptSeconds) = (Mutex(0), Mutex<[Double]>([]))
+    let refused = Mutex(0)
+    let receiptSeconds = Mutex<[Double]>([])
     for (student, token) in tokens {
       crowd.add {
         let start = Date(timeIntervalSinceNow: .random(in: 0..<10))
