@@ -4,31 +4,58 @@ import Localization
 import Settings
 import WeekSupport
 
-/// A ready plan for a term or a workshop: which stages are due after each week or day.
+/// A ready plan for a term or a workshop: which stages are due after each week, day or evening.
 public struct CourseCalendar: Sendable {
-  /// Every calendar. No stage comes before one that it needs.
+  /// What one assignment's time is. The raw value starts the assignment's name.
+  enum Period: String {
+    case week = "hw"
+    case day
+    /// One meeting per week. What is left of its stage is homework.
+    case evening
+
+    var days: Int { self == .day ? 1 : 7 }
+  }
+
+  /// Every calendar. No stage comes before one that it needs or builds on.
   public static let all: [CourseCalendar] = [
-    CourseCalendar(name: "4", periods: [["1A", "2A"], ["1B"], ["1C", "3C"], ["3B", "4A", "3F"]]),
+    CourseCalendar(name: "4", periods: [["1A", "2A"], ["1B"], ["1C", "4A"], ["3B", "3C", "3F"]]),
     CourseCalendar(
       name: "8",
       periods: [
-        ["1A", "2A"], ["1B"], ["1C", "2B"], ["1E"], ["2C", "3B"], ["3C", "4B"], ["3D", "4A"], ["4E", "3A"],
+        ["1A", "2A"], ["1B"], ["1C", "1E"], ["2B", "2C"], ["3A", "3B"], ["3C", "3D"], ["4A", "4B"], ["4E"],
       ]),
     CourseCalendar(
       name: "14",
       periods: [
-        ["1A", "2A"], ["1B"], ["1C", "2B"], ["1D"], ["1E"], ["2C", "3F"], ["2D"], ["2E"], ["3A", "3B"],
-        ["3C", "3E"],
-        ["3D", "4A"], ["4B", "4E"], ["4C"], ["4D"],
+        ["1A"], ["1B"], ["1C", "1D"], ["1E"], ["2A", "2B"], ["2C"], ["2D"], ["2E"], ["3A", "3B"],
+        ["3C", "3E"], ["3D", "3F"], ["4A", "4B"], ["4C", "4E"], ["4D"],
       ], hasBonus: true),
-    CourseCalendar(name: "workshop", periods: [["1A"], ["2A", "4A"]], isDaily: true),
+    CourseCalendar(name: "workshop", periods: [["1A"], ["2A", "4A"]], period: .day),
+    CourseCalendar(name: "day", periods: [["1A"]], period: .day, extras: ["2A"]),
+    CourseCalendar(name: "evenings", periods: [["1A"], ["2A"], ["3B"], ["4A"]], period: .evening),
+  ]
+
+  /// By stage, the stages whose code it can reuse or whose ideas its handout assumes, apart from its `needs`.
+  ///
+  /// Its tests do not need them, so a calendar may leave them out. It must not put them later.
+  public static let buildsOn: [String: [String]] = [
+    "1E": ["1D"], "1F": ["1D", "1E"], "2D": ["2A"], "2F": ["2D", "2E"], "3D": ["3C"], "3F": ["3C"],
+    "3G": ["3C", "3D"], "4B": ["4A"], "4C": ["4A", "4B"],
   ]
 
   /// The instructor guide's table of all calendars, as Markdown.
   public static var table: String {
-    let header = ["Week or day"] + all.map { "\($0.length) (\($0.stages.reduce(0) { $0 + $1.hours }) h)" }
-    let rows = (0..<(all.map(\.periods.count).max() ?? 0)).map { index in
-      ["\(index + 1)"] + all.map { $0.periods.dropFirst(index).first?.joined(separator: ", ") ?? "" }
+    let header = ["Calendar", "Assignment", "Stages", "Hours"]
+    let rows = all.flatMap { calendar in
+      calendar.assignments.enumerated().map { index, assignment in
+        let titles = assignment.stages.map {
+          "\($0.id) \($0.title.english)" + (calendar.extras.contains($0.id) ? " (bonus)" : "")
+        }
+        return [
+          index == 0 ? "`\(calendar.name)` (\(calendar.hours(of: calendar.stages)) h)" : "", assignment.name,
+          titles.joined(separator: "; "), "\(calendar.hours(of: assignment.stages))",
+        ]
+      }
     }
     return ([header, header.map { _ in "---" }] + rows).map { "| " + $0.joined(separator: " | ") + " |\n" }
       .joined()
@@ -36,15 +63,28 @@ public struct CourseCalendar: Sendable {
 
   /// What `--calendar` calls it.
   public let name: String
-  /// The ids of the stages that are due at the end of each week or day.
+  /// The ids of the required stages that are due at the end of each week, day or evening.
   public let periods: [[String]]
-  var isDaily: Bool = false
-  /// Whether the bonus stages count. They are due with the last assignment.
+  var period: Period = .week
+  /// Whether the suites' bonus stages count. They are due with the last assignment.
   var hasBonus: Bool = false
+  /// The ids of stages that are a bonus in the last assignment, for participants who finish early.
+  public private(set) var extras: [String] = []
 
-  private var length: String { "\(periods.count) \(isDaily ? "days" : "weeks")" }
+  private var length: String { "\(periods.count) \(period)\(periods.count == 1 ? "" : "s")" }
 
   private var stages: [Stage] { Suites.core.flatMap(\.stages).filter { periods.joined().contains($0.id) } }
+
+  private var assignments: [(name: String, stages: [Stage])] {
+    zip(1..., periods).map { number, required in
+      let ids = required + (number == periods.count ? extras : [])
+      return ("\(period.rawValue)\(number)", Suites.core.flatMap(\.stages).filter { ids.contains($0.id) })
+    }
+  }
+
+  private func hours(of stages: [Stage]) -> Int {
+    stages.filter { !extras.contains($0.id) }.reduce(0) { $0 + $1.hours }
+  }
 
   /// A complete `course.yaml`. Its dates are local times, so they stay right if the time zone is edited.
   ///
@@ -55,35 +95,38 @@ public struct CourseCalendar: Sendable {
     func day(_ offset: Int) -> Substring {
       TimeWords.text(first.addingTimeInterval(TimeInterval(offset * 86_400)), in: .gmt).prefix(10)
     }
-    func due(_ period: Int) -> String { "    due: \(day(period * (isDaily ? 1 : 7) - 1)) 23:59" }
+    func due(_ number: Int) -> String { "    due: \(day(number * period.days - 1)) 23:59" }
 
-    let assignments = zip(1..., periods).flatMap { number, ids in
-      let comments = stages.filter { ids.contains($0.id) }.map {
-        "    # \($0.id) \($0.title.english): \($0.maxPoints) points, about \($0.hours) h"
+    let assigned = zip(1..., assignments).flatMap { number, assignment in
+      let meeting = period == .evening ? "  # meets on \(day((number - 1) * period.days))" : ""
+      let comments = assignment.stages.map {
+        "    # \($0.id) \($0.title.english): \($0.maxPoints)\(extras.contains($0.id) ? " bonus" : "") points, about \($0.hours) h"
       }
-      return ["  \(isDaily ? "day" : "hw")\(number):"] + comments + [
-        "    stages: [\(ids.joined(separator: ", "))]", due(number),
+      return ["  \(assignment.name):\(meeting)"] + comments + [
+        "    stages: [\(assignment.stages.map(\.id).joined(separator: ", "))]", due(number),
       ]
     }
     let weeks = Suites.core.flatMap { suite in
-      let dropped = suite.stages.filter { !periods.joined().contains($0.id) && !(hasBonus && $0.isBonus) }
+      let changed = suite.stages.filter { !periods.joined().contains($0.id) && !(hasBonus && $0.isBonus) }
       return ["  \(suite.week):"] + (hasBonus ? [due(periods.count)] : [])
-        + (dropped.isEmpty ? [] : ["    stages:"])
-        + dropped.map { "      \($0.id): {points: 0}" }
+        + (changed.isEmpty ? [] : ["    stages:"])
+        + changed.map { "      \($0.id): {\(extras.contains($0.id) ? "required: no" : "points: 0")}" }
     }
+    let results =
+      period == .week ? "" : "\nresults: at_once  # lab serve shows each result as soon as it is graded"
     return """
       # \(length) from \(day(0)), worth \(stages.reduce(0) { $0 + $1.maxPoints }) points. Save this file as course.yaml.
       # Assign week0 before the first class. For all keys, see: lab read settings
 
       course: Distributed Systems
       time_zone: \(timeZone.identifier)  # of all dates in this file
-      percent_a_day: \(isDaily ? 0 : 10)%  # of the earned points, lost per started late day
-      hard_stop: 3 days  # later submissions do not count
+      percent_a_day: \(period == .week ? 10 : 0)%  # of the earned points, lost per started late day
+      hard_stop: 3 days  # later submissions do not count\(results)
 
       assignments:
-      \(assignments.joined(separator: "\n"))
+      \(assigned.joined(separator: "\n"))
 
-      # \(hasBonus ? "The bonus stages are due on the last day." : "The stages that this calendar leaves out.")
+      # \(hasBonus ? "The bonus stages are due on the last day." : "The stages that this calendar does not require.")
       weeks:
       \(weeks.joined(separator: "\n"))
 

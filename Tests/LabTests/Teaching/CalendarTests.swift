@@ -8,6 +8,8 @@ import Testing
 import Weeks
 
 struct CalendarTests {
+  private static let stages: [Stage] = Suites.core.flatMap(\.stages)
+
   private func term(_ options: String) throws -> Term {
     try Term(settings: Term().lab("gradebook --settings --calendar " + options))
   }
@@ -18,20 +20,44 @@ struct CalendarTests {
     let grades = try term("\(calendar.name) --start 2027-03-02 --time-zone Seoul").open().grades()
     let required = grades.schedule.assignments.filter { $0.maxPoints > 0 }
     #expect(grades.settings.warnings == [])
-    #expect(required.map(\.stages) == calendar.periods.map { $0.sorted() })
+    #expect(required.map { $0.stages.filter { !calendar.extras.contains($0) } } == calendar.periods)
+    #expect(grades.settings.results == (Int(calendar.name) == nil ? .atOnce : nil))
     #expect(grades.schedule.assignmentsWithPoints.allSatisfy { $0.rules.due != nil })
-    var (done, total) = (Set<String>(), 0)
-    for assignment in required {
-      let stages = Suites.core.flatMap(\.stages).filter { assignment.stages.contains($0.id) }
-      #expect(done.isSuperset(of: stages.flatMap(\.needs)))
+    let assigned = grades.schedule.assignmentsWithPoints.flatMap(\.stages)
+    for (index, stage) in assigned.compactMap({ id in Self.stages.first { $0.id == id } }).enumerated() {
+      let earlier = stage.needs + (CourseCalendar.buildsOn[stage.id] ?? []).filter(assigned.contains)
+      #expect(Set(assigned[..<index]).isSuperset(of: earlier), "\(stage.id)")
+    }
+    var total = 0
+    for (assignment, ids) in zip(required, calendar.periods) {
+      let stages = Self.stages.filter { ids.contains($0.id) }
       #expect(assignment.maxPoints == stages.map(\.maxPoints).reduce(0, +))
-      done.formUnion(assignment.stages)
+      #expect(stages.map(\.hours).reduce(0, +) <= (Int(calendar.name) == nil ? 6 : 13), "\(assignment.name)")
       total += assignment.maxPoints
     }
     #expect(grades.maxPoints == total && (calendar.name != "14" || total == 400))
   }
 
+  @Test func `A handout that names an earlier stage of its week builds on it`() throws {
+    func foundations(of id: String) -> [String] {
+      let direct = (Self.stages.first { $0.id == id }?.needs ?? []) + (CourseCalendar.buildsOn[id] ?? [])
+      return direct + direct.flatMap(foundations)
+    }
+    for suite in Suites.core {
+      for stage in suite.stages {
+        let file = LabProcess.repository.appendingPathComponent("Labs/\(suite.folder)/Handout/\(stage.id).md")
+        let named = try String(contentsOf: file, encoding: .utf8).matches(of: /\b[1-4][A-G]\b/).map {
+          String($0.0)
+        }
+        #expect(
+          Set(named.filter { $0 < stage.id }).subtracting(foundations(of: stage.id)) == [], "\(stage.id)")
+      }
+    }
+  }
+
   @Test(arguments: [
+    ("evenings --start 2027-03-16 --time-zone Europe/Berlin", "2027-03-22 22:59", "2027-04-12 21:59"),
+    ("day --start 2027-03-28 --time-zone Europe/Berlin", "2027-03-28 21:59", "2027-03-28 21:59"),
     ("14 --start 2027-03-02 --time-zone America/New_York", "2027-03-09 04:59", "2027-06-08 03:59"),
     ("8 --start 2027-10-04 --time-zone Europe/Berlin", "2027-10-10 21:59", "2027-11-28 22:59"),
     ("4 --start 2027-03-15 --time-zone Australia/Sydney", "2027-03-21 12:59", "2027-04-11 13:59"),
@@ -58,7 +84,7 @@ struct CalendarTests {
   @Test func `The guide's table is generated from the calendars`() throws {
     let file = LabProcess.repository.appendingPathComponent("Labs/Manual/instructor-guide.md")
     let guide = try String(contentsOf: file, encoding: .utf8)
-    let table = try #require(guide.firstRange(of: /\| Week or day .*\n(?:\|.*\n)+/))
+    let table = try #require(guide.firstRange(of: /\| Calendar .*\n(?:\|.*\n)+/))
     if ProcessInfo.processInfo.environment["LAB_WRITE_HELP"] != nil {
       try guide.replacingCharacters(in: table, with: CourseCalendar.table).write(
         to: file, atomically: true, encoding: .utf8)

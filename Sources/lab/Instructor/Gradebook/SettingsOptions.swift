@@ -8,7 +8,10 @@ import Weeks
 /// The options of `lab gradebook` that print a `course.yaml`.
 struct SettingsOptions: ParsableArguments {
   @Flag(help: "Print an example course.yaml that explains every key.") var settings: Bool = false
-  @Option(help: "With --settings: print a complete course of this many weeks, or a two-day workshop.")
+  @Option(
+    help:
+      "With --settings: print a complete course of this many weeks, a two-day workshop, one day, or four evenings."
+  )
   var calendar: CourseCalendar?
   @Option(help: ArgumentHelp("With --calendar: the day of the first class.", valueName: "date")) var start:
     String?
