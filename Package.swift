@@ -228,6 +228,7 @@ let grading: [Target] = [
       "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Diagrams", "Feedback",
       "GradePolicy", "GradebookDatabase", "HTMLPages", "Intake", "Languages", "Localization", "Platform",
       "ReferenceSolutions", "Rosters", "Runner", "Settings", "SharedRecords", "Submissions", "TerminalOutput",
+      "TestReports",
     ]),
   module(
     "Grading/Grader",
@@ -333,8 +334,8 @@ let testTargets: [Target] = [
     "LabTests",
     [
       "ArgumentParser", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports", "GradePolicy",
-      "GradebookDatabase", "Intake", "Languages", "Localization", "Platform", "Runner", "Settings",
-      "SharedRecords", "Submissions", "TestSupport", "Weeks", "lab",
+      "GradebookDatabase", "Intake", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner",
+      "Settings", "SharedRecords", "Submissions", "TestSupport", "Weeks", "lab",
     ], exclude: ["Help", "Releases"]),
   // Every test that needs a compiler, a sandbox, a browser or a server. `Tests/run --quick` runs the other targets.
   // The excluded folders have hostile student code, which the tests build in a sandbox.

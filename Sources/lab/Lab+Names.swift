@@ -5,6 +5,7 @@ import Curriculum
 import Foundation
 import Languages
 import Platform
+import StudentCommands
 import TerminalOutput
 import Weeks
 
@@ -49,8 +50,11 @@ extension Lab {
 
   /// The course folder that the user is in. From here on, messages are in its language.
   static func openCourse() throws -> Course {
+    try restoreClone()
     try createCourseOfCurrentProject()
     let course = try Course.containing(currentFolder)
+    // An earlier lab did not do this. A read-only folder must still open.
+    try? course.hideFromGit()
     Language.select(course.language.rawValue)
     return course
   }
@@ -62,15 +66,20 @@ extension Lab {
 
   /// The weeks that were started in a course, each in its programming language.
   static func startedSuites(in course: Course) -> [Suite] {
-    Suites.all.filter { FileManager.default.fileExists(atPath: course.folder(of: $0).path) }.map(
-      course.asStarted)
+    course.started(among: suites)
   }
 
-  /// The week or project that a command means: the one named, the one whose folder one stands in, or the last one started.
+  /// What the course assigns, and how far the student is. A mistake in the settings is only a warning.
+  static func agenda(of course: Course) throws -> Agenda {
+    try Agenda(StudentSettings.orDefaults(in: course, suites: suites), suites: suites, in: course)
+  }
+
+  /// The week or project that a command means: the one named, the one whose folder one stands in, or else the
+  /// agenda's current week or the last one started.
   ///
   /// From here on, messages use the names of its programming language.
-  static func suite(in course: Course, named week: String?) throws -> Suite {
-    let suite = try project(in: course, named: week) ?? startedSuite(in: course, named: week)
+  static func suite(in course: Course, named week: String?, following agenda: Agenda? = nil) throws -> Suite {
+    let suite = try project(in: course, named: week) ?? startedSuite(in: course, named: week, agenda)
     Language.select(names: suite.codeNames)
     return suite
   }
@@ -80,7 +89,14 @@ extension Lab {
     course.asStarted(course.latestProgrammingLanguage(among: Suites.all).map(suite.written) ?? suite)
   }
 
-  private static func startedSuite(in course: Course, named week: String?) throws -> Suite {
+  /// The week whose folder the user is in.
+  static func currentWeek(in course: Course) -> Suite? {
+    let here = currentFolder.standardizedFileURL.path + "/"
+    return startedSuites(in: course).first { here.hasPrefix(course.folder(of: $0).path + "/") }
+  }
+
+  private static func startedSuite(in course: Course, named week: String?, _ agenda: Agenda?) throws -> Suite
+  {
     let started = startedSuites(in: course)
     if let week {
       let suite = try suite(week)
@@ -89,9 +105,9 @@ extension Lab {
       }
       return course.asStarted(suite)
     }
-    let here = currentFolder.standardizedFileURL.path + "/"
-    if let suite = started.first(where: { here.hasPrefix(course.folder(of: $0).path + "/") }) { return suite }
-    guard let suite = started.last else {
+    if let suite = currentWeek(in: course) { return suite }
+    let current = agenda?.currentWeek
+    guard let suite = started.first(where: { $0.week == current }) ?? started.last else {
       throw CourseError.notStarted(week: Suites.core[0].week, folder: course.folder.path)
     }
     return suite

@@ -40,8 +40,8 @@ struct LanguageOption: ParsableArguments {
       try course.requireLanguage(of: wanted)
       return wanted
     }
-    let settings = try? StudentSettings(in: course, suites: Lab.suites).settings
-    let accepted = settings?.languages(of: suite) ?? suite.languages
+    let settings = StudentSettings.orDefaults(in: course, suites: Lab.suites).settings
+    let accepted = settings.languages(of: suite)
     let latest = course.latestProgrammingLanguage(among: Suites.all)
     return course.asStarted(suite.written(in: accepted.first { $0.id == latest?.id } ?? accepted[0]))
   }

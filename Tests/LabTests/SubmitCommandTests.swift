@@ -22,7 +22,10 @@ struct SubmitCommandTests {
     let second = try LabProcess.run("submit", in: folder)
     #expect(second.status == 64)
     #expect(second.errors.contains("SUBMISSION.md의 \"함께한 사람\", \"사용한 도구\""), "\(second.errors)")
-    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted() == [".lab", "week1"])
+    #expect(
+      try FileManager.default.contentsOfDirectory(atPath: folder.path).filter { !$0.hasPrefix(".") } == [
+        "week1"
+      ])
   }
 
   @Test("with several weeks begun, it asks which one is meant, unless one stands in it")

@@ -5,7 +5,7 @@ import Localization
 import Platform
 
 extension Course {
-  /// Unpacks a week. Never touches a file that is there already. Returns what it did, a line each.
+  /// Unpacks a week. Of existing files, it only adds a line to `.gitignore`. Returns what it did, a line each.
   ///
   /// Without a language the course keeps the one it has, English at first. Both languages are unpacked in any case, each
   /// under its own name, so that changing the language changes no file.
@@ -51,16 +51,13 @@ extension Course {
     }
     versions.starters[suite.week] = versions.starters[suite.week] ?? CourseVersion.starter
     try course.write(versions)
+    course.prepareForGit()
     return report
   }
 
   /// The course that contains a folder, or else a new one there, which is not created yet.
   package static func destination(from directory: URL) throws -> Course {
-    if FileManager.default.fileExists(
-      atPath: directory.appendingPathComponent("Labs/LabKit/Package.swift").path)
-    {
-      throw CourseError.ownSources(folder: directory.path)
-    }
+    if isOwnSources(directory) { throw CourseError.ownSources(folder: directory.path) }
     do { return try containing(directory) } catch CourseError.notACourse {
       return Course(folder: directory.standardizedFileURL)
     }
@@ -74,7 +71,8 @@ extension Course {
     try NotWritable.writing(hidden) {
       try files.createDirectory(at: hidden, withIntermediateDirectories: true)
     }
-    if !files.fileExists(atPath: Self.versionsFile(in: folder).path) { try write(Versions()) }
+    try hideFromGit()
+    if !isCreated { try write(versions()) }
     return try versions()
   }
 

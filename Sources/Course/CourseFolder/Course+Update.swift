@@ -13,6 +13,8 @@ extension Course {
     public let place: String
     /// The lines that came and went, marked with + and -.
     public let lines: [String]
+    /// Whether the difference may be the student's own, because the file as it was handed out is unknown, as in a clone.
+    public var mayBeOwnEdit: Bool = false
   }
 
   /// Writes what is new in a week's starter beside the student's files, never over one.
@@ -44,13 +46,14 @@ extension Course {
         changes.append(
           Change(
             kind: .changed, name: file.name, place: "\(beside.lastPathComponent)/\(file.name)",
-            lines: Self.difference(from: before ?? own ?? Data(), to: new)))
+            lines: Self.difference(from: before ?? own ?? Data(), to: new), mayBeOwnEdit: before == nil))
       }
       try remember(file.name, as: new, of: suite)
     }
     var versions = try versions()
     versions.starters[suite.week] = CourseVersion.starter
     try write(versions)
+    prepareForGit()
     return changes
   }
 

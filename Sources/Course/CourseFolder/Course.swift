@@ -55,24 +55,20 @@ public struct Course: Workspace {
 
   static func versionsFile(in folder: URL) -> URL { folder.appendingPathComponent(".lab/course.json") }
 
-  /// The course folder that `directory` lies in.
+  /// The course folder that `directory` lies in. In a fresh clone, it is not created yet.
   ///
   /// Throws `CourseError` if there is none, if its file of versions is damaged, or if a newer `lab` made it.
   public static func containing(_ directory: URL) throws -> Course {
-    var candidate = directory.standardizedFileURL
-    while true {
-      if FileManager.default.fileExists(atPath: versionsFile(in: candidate).path) {
-        let course = Course(folder: candidate)
-        _ = try course.versions()
-        return course
-      }
-      let parent = candidate.deletingLastPathComponent().standardizedFileURL
-      guard parent.path != candidate.path else { throw CourseError.notACourse(folder: directory.path) }
-      candidate = parent
+    guard let folder = directory.foldersUpwards.first(where: isMarked) else {
+      throw CourseError.notACourse(folder: directory.path)
     }
+    let course = Course(folder: folder)
+    _ = try course.versions()
+    return course
   }
 
   func versions() throws(CourseError) -> Versions {
+    guard isCreated else { return Versions(language: marker?.language) }
     let file = Self.versionsFile(in: folder)
     guard let data = try? Data(contentsOf: file),
       let versions = try? JSONDecoder().decode(Versions.self, from: data)

@@ -7,6 +7,8 @@ public enum CourseError: Error, Sendable, Equatable, TextConvertible {
   case notACourse(folder: String)
   /// `lab`'s own sources are no place for a course.
   case ownSources(folder: String)
+  /// A repository is a single week, and no course folder is around it.
+  case weekAlone(folder: String, week: String)
   /// The file of versions is not what `lab` wrote.
   case damaged(file: String)
   /// A newer `lab` made the folder.
@@ -27,6 +29,11 @@ public enum CourseError: Error, Sendable, Equatable, TextConvertible {
     case .ownSources(let folder):
       """
       \(folder) is lab's own source folder. Make an empty folder for the course and type there: lab start \(CourseFiles.firstWeek)
+      """
+    case .weekAlone(let folder, let week):
+      """
+      \(folder) has the code of \(week), but is not in a course folder. Move it into an empty folder, name it \(week), \
+      and type the command again there.
       """
     case .damaged(let file):
       """

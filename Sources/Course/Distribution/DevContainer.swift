@@ -5,17 +5,30 @@ import Platform
 /// A development container with Swift and this `lab`, for students on macOS or Windows.
 package enum DevContainer {
   private static let archiveName = "lab.tar.gz"
+  /// A clone needs the archive to build the container, also if the repository ignores other archives.
+  private static let keepsArchive: String = "!\(archiveName)"
 
   /// Writes `.devcontainer/` into a course folder, and returns what it did. Existing files are kept.
   package static func write(in course: URL, archive: StudentArchive) throws -> Text {
     let folder = course.appendingPathComponent(".devcontainer")
     let isNew = !FileManager.default.fileExists(atPath: folder.path)
     try writeDefinition(to: folder)
+    try stopIgnoringArchive(in: folder)
     let file = folder.appendingPathComponent(archiveName)
     if !FileManager.default.fileExists(atPath: file.path) { try archive.write(to: file) }
     return isNew
       ? ".devcontainer/ defines a container with Swift and lab. See: lab read install"
       : ".devcontainer/ already exists: its files were kept, and missing ones were added"
+  }
+
+  /// Replaces the line with which earlier releases kept the archive out of git.
+  private static func stopIgnoringArchive(in folder: URL) throws {
+    let file = folder.appendingPathComponent(".gitignore")
+    guard let old = try? String(contentsOf: file, encoding: .utf8),
+      let line = old.split(whereSeparator: \.isNewline).first(where: { $0 == "\(archiveName)*" })
+    else { return }
+    let new = old.replacingCharacters(in: line.startIndex..<line.endIndex, with: keepsArchive)
+    try Data(new.utf8).write(to: file, options: .atomic)
   }
 
   /// Writes the definition, which needs the student archive beside it.
@@ -24,7 +37,7 @@ package enum DevContainer {
     let image = image(release: try Toolchain.current().release, system: system)
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     let files = [
-      "devcontainer.json": settings, "Dockerfile": dockerfile(from: image), ".gitignore": "\(archiveName)*\n",
+      "devcontainer.json": settings, "Dockerfile": dockerfile(from: image), ".gitignore": "\(keepsArchive)\n",
     ]
     for (name, text) in files where !FileManager.default.fileExists(atPath: "\(folder.path)/\(name)") {
       try Data(text.utf8).write(to: folder.appendingPathComponent(name), options: .atomic)
@@ -49,7 +62,7 @@ package enum DevContainer {
     return """
       # The platform is the one that lab was built for. Docker emulates it on other processors.
       FROM --platform=\(platform) \(image)
-      RUN apt-get update && apt-get install -y --no-install-recommends libsqlite3-0 curl less python3 python3-pytest && rm -rf /var/lib/apt/lists/*
+      RUN apt-get update && apt-get install -y --no-install-recommends libsqlite3-0 ca-certificates curl git less python3 python3-pytest && rm -rf /var/lib/apt/lists/*
       ADD \(archiveName) /opt/
       RUN ln -s /opt/\(StudentArchive.folderName)/bin/lab /usr/local/bin/lab
 

@@ -63,6 +63,7 @@ package enum Doctor {
     report(runtime())
     report(check("records", "Check that the temporary folder is writable and not full.", records))
     report(check("processes", "Run: sudo mount -t proc proc /proc", processes))
+    report(curl())
     if hasLanguage { report(sandbox()) }
     guard hasSwift else { return }
     let debugger = DebuggerCheck.start()
@@ -149,6 +150,16 @@ package enum Doctor {
   private static func processes() throws -> Text {
     guard CurrentProcess.hasProcessTable else { throw LabError(translatable: "/proc is missing") }
     return "/proc is there, \(ProcessInfo.processInfo.activeProcessorCount) cores"
+  }
+
+  private static func curl() -> Finding {
+    let topic = Text(verbatim: "curl")
+    guard let program = Tool.find("curl") else {
+      return Finding(
+        topic: topic, status: .warning, text: "not on the PATH",
+        advice: "Only `lab join` needs it, to reach a workshop's server. Run: sudo apt-get install curl")
+    }
+    return Finding(topic: topic, status: .passed, text: Text(verbatim: program.path))
   }
 
   private static func sandbox() -> Finding {

@@ -1,31 +1,31 @@
 import CourseFolder
 import Curriculum
 import ProgressDatabase
-import SharedRecords
 import TerminalOutput
-import TestReports
 
 /// Gives out a stage's hints one at a time.
 package enum Hints {
-  /// The next hint, remembered as seen.
+  /// The next hint on an agenda's step, or what to do if its week is not started or there is no step.
   package static func lines(
-    _ name: String?, _ suite: Suite, _ course: Course, worth: [String: StageWorth] = [:], again: Bool = false
-  ) throws
+    on step: Agenda.Step?, of agenda: Agenda, _ current: Suite, _ course: Course, again: Bool = false
+  ) throws -> [Text] {
+    guard let step else {
+      let done: Text =
+        agenda.next(from: current.week) == nil
+        ? agenda.conclusion(in: current.week) : "No assigned stage is left in \(current.week)."
+      return [done + " A stage's hints: lab hint \(current.stages[0].id) --again"]
+    }
+    return step.isStarted ? try lines(step.stage.id, step.suite, course, again: again) : [step.invitation]
+  }
+
+  /// The next hint on a stage or a scenario, remembered as seen.
+  package static func lines(_ name: String, _ suite: Suite, _ course: Course, again: Bool = false) throws
     -> [Text]
   {
     guard suite.kind != .project else { return ["A project has no hints. See: lab read projects"] }
     let store = try ProgressStore(file: course.database)
-    let stage: Stage
-    if let name {
-      // The name that a failure shows is its scenario's.
-      stage = try suite.stage(named: String(name.prefix { $0 != "." }))
-    } else if let next = try StatusReport(store, suites: [suite], worth: worth).weeks.first?.next {
-      stage = next
-    } else {
-      return [
-        "Every stage of \(suite.week) is done. A stage's hints: lab hint \(suite.stages[0].id) --again"
-      ]
-    }
+    // The name that a failure shows is its scenario's.
+    let stage = try suite.stage(named: String(name.prefix { $0 != "." }))
     let hints = try Handout(suite, course.language).hints(stage)
     guard !hints.isEmpty else {
       return ["There are no hints on \(stage.id). Its part of the handout: lab read \(stage.id)"]

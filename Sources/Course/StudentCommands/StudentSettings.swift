@@ -7,6 +7,7 @@ import Localization
 import Platform
 import Settings
 import SharedRecords
+import Synchronization
 import TerminalOutput
 import TestReports
 
@@ -15,7 +16,10 @@ package struct StudentSettings {
   /// The settings; the defaults if the student has none.
   package let settings: CourseSettings
   package let schedule: Schedule
-  private let exists: Bool
+  /// Whether there is a `course.yaml`.
+  package let exists: Bool
+
+  private static let hasWarned: Atomic<Bool> = Atomic(false)
 
   /// Reads `course.yaml` in the course folder, or else the one that came with the student archive.
   package init(in course: Course, suites: [Suite]) throws {
@@ -34,6 +38,20 @@ package struct StudentSettings {
     exists = false
     settings = CourseSettings()
     schedule = Schedule(settings, weeks: suites.map(CourseWeek.init))
+  }
+
+  /// The settings, or the defaults if they cannot be read, because that must not keep a student from working.
+  ///
+  /// The mistake is reported once per command.
+  package static func orDefaults(in course: Course, suites: [Suite]) -> StudentSettings {
+    do { return try StudentSettings(in: course, suites: suites) } catch {
+      if !hasWarned.exchange(true, ordering: .relaxed) {
+        Screen.warn(
+          Text(describing: error) + "\n"
+            + "lab continues without the course's settings. Ask your instructor for a correct course.yaml.")
+      }
+      return StudentSettings(defaultsFor: suites)
+    }
   }
 
   private var weeks: [CourseWeek] { schedule.course }
@@ -67,13 +85,7 @@ package struct StudentSettings {
   package func lines(for report: StatusReport, now: Date = Date()) -> [String] {
     guard exists else { return [] }
     let total = CourseTotal(schedule)
-    let points = Dictionary(
-      report.weeks.flatMap { week in
-        week.stages.filter { !$0.worth.isBonus || settings.rules(of: week.suite.week).addsBonus }
-          .map { ($0.stage.id, $0.hundredths) }
-      }
-    ) { $1 }
-    let sum = Decimals.text(hundredths: total.hundredths { $0.stages.reduce(0) { $0 + (points[$1] ?? 0) } })
+    let sum = Decimals.text(hundredths: totalHundredths(in: report))
     var lines: [Text] = [
       Screen.paint(Text(verbatim: Screen.harmless(settings.course)), .bold),
       "  Your tests give \(sum) of \(total.maxPoints) points in the course. Grading uses other seeds, and may add scenarios.",
@@ -87,6 +99,17 @@ package struct StudentSettings {
     return (lines + dueLines(for: report, now: now) + lateLines).map(\.localized)
   }
 
+  /// The course total that the student's test results would give, in hundredths of a point.
+  func totalHundredths(in report: StatusReport) -> Int {
+    let points = Dictionary(
+      report.weeks.flatMap { week in
+        week.stages.filter { !$0.worth.isBonus || settings.rules(of: week.suite.week).addsBonus }
+          .map { ($0.stage.id, $0.hundredths) }
+      }
+    ) { $1 }
+    return CourseTotal(schedule).hundredths { $0.stages.reduce(0) { $0 + (points[$1] ?? 0) } }
+  }
+
   /// The first assignment with stages that is not due yet, among those that have a week.
   package func nextAssignment(with week: String? = nil, now: Date = Date()) -> GradeItem? {
     schedule.assignmentsWithPoints.first {
@@ -95,14 +118,11 @@ package struct StudentSettings {
   }
 
   private func dueLines(for report: StatusReport, now: Date) -> [Text] {
-    let points = Dictionary(
-      report.weeks.flatMap(\.stages).filter { !$0.worth.isBonus }.map { ($0.stage.id, $0.hundredths) }
-    ) { $1 }
     let rows = schedule.assignmentsWithPoints.filter { $0.rules.due != nil || $0.scope.assignment != nil }.map
     { item in
       let earned =
         item.kind == .marked
-        ? "–" : Decimals.text(hundredths: item.stages.reduce(0) { $0 + (points[$1] ?? 0) })
+        ? "–" : Decimals.text(hundredths: report.requiredHundredths(of: item.stages))
       let work = [item.name] + (item.scope.stages ?? [])
       return (due: item.rules.due, work: work.joined(separator: " "), points: "\(earned)/\(item.maxPoints)")
     }

@@ -32,10 +32,15 @@ extension RunReport: Encodable {
   }
 
   /// The document as text, its keys in alphabetical order.
-  public func json() throws -> String {
+  public func json() throws -> String { try JSONEncoder.document(self) }
+}
+
+extension JSONEncoder {
+  /// A value as `--json` prints it: indented, with sorted keys and a final newline.
+  package static func document(_ value: some Encodable) throws -> String {
     let encoder = JSONEncoder()
     encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    return String(decoding: try encoder.encode(self), as: UTF8.self) + "\n"
+    return String(decoding: try encoder.encode(value), as: UTF8.self) + "\n"
   }
 }
 

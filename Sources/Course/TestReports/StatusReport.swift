@@ -15,16 +15,15 @@ public struct StatusReport: Sendable {
     /// The points of the bonus stages, in hundredths.
     public var bonusHundredths: Int { stages.filter(\.worth.isBonus).reduce(0) { $0 + $1.hundredths } }
 
-    fileprivate func maxPoints(isBonus: Bool) -> Int {
+    /// What the required stages, or the bonus stages, are worth in this course.
+    package func maxPoints(isBonus: Bool) -> Int {
       stages.filter { $0.worth.isBonus == isBonus }.reduce(0) { $0 + $1.worth.points }
     }
 
     /// The first stage that is not done: of the required stages and those that they build on, or else of the bonus.
-    public var next: Stage? { nextStatus?.stage }
-
-    fileprivate var nextStatus: StageStatus? {
-      let open = stages.filter { $0.points < $0.stage.maxPoints && !$0.isProvided }
-      return open.first { isNeeded($0) } ?? open.first { $0.worth.points > 0 }
+    public var next: Stage? {
+      let open = stages.filter { !$0.isDone }
+      return (open.first { isNeeded($0) } ?? open.first { $0.worth.points > 0 })?.stage
     }
 
     fileprivate func isNeeded(_ status: StageStatus) -> Bool {
@@ -49,6 +48,8 @@ public struct StatusReport: Sendable {
     public let spentMilliseconds: Int
     /// Whether catch-up code solves it.
     public let isProvided: Bool
+    /// Whether no work is left in it.
+    public var isDone: Bool { points >= stage.maxPoints || isProvided }
   }
 
   public let weeks: [Week]
@@ -103,10 +104,18 @@ public struct StatusReport: Sendable {
 }
 
 extension StatusReport {
+  /// What the required ones among some stages have earned in this course, in hundredths of a point.
+  package func requiredHundredths(of ids: [String]) -> Int {
+    weeks.flatMap(\.stages).filter { !$0.worth.isBonus && ids.contains($0.stage.id) }
+      .reduce(0) { $0 + $1.hundredths }
+  }
+
   /// The report as a person reads it.
   ///
-  /// - Parameter course: lines about the whole course, which follow the weeks.
-  public func lines(course: [String] = []) -> [String] {
+  /// - Parameters:
+  ///   - course: lines about the whole course, which follow the weeks.
+  ///   - next: what to do next.
+  public func lines(course: [String] = [], next: Text? = nil) -> [String] {
     var lines: [Text] = []
     for week in weeks {
       let minutes = week.stages.filter(week.isNeeded).reduce(0) { $0 + $1.stage.minutes }
@@ -138,14 +147,8 @@ extension StatusReport {
       lines.append(
         Screen.paint("  Time is measured between runs, without breaks of 30 minutes or more.", .grey))
     }
-    if !course.isEmpty { lines += [""] + course.map { Text(verbatim: $0) } }
-    for week in weeks {
-      lines += [
-        "",
-        week.nextStatus.map { $0.stage.invitation(isBonus: $0.worth.isBonus) }
-          ?? "Every stage of \(week.suite.week) is done.",
-      ]
-    }
+    if !course.isEmpty { lines += (lines.isEmpty ? [] : [""]) + course.map { Text(verbatim: $0) } }
+    if let next { lines += ["", next] }
     if let level { lines += ["", level] }
     if !recent.isEmpty { lines += ["", "Recent runs"] + recent.map(Self.line) }
     return lines.map(\.localized)
@@ -204,16 +207,8 @@ extension StatusReport {
 }
 
 extension Stage {
-  /// Sends a student to the stage that comes next.
-  public var invitation: Text { invitation(isBonus: isBonus) }
-
   /// Explains why stages that passed with only some of their seeds are not done.
   package static func shortRunAdvice(for stages: [String]) -> Text {
     "Short runs do not count. To earn the points, run all seeds: lab test \(stages.joined(separator: " "))"
-  }
-
-  fileprivate func invitation(isBonus: Bool) -> Text {
-    let next: Text = isBonus ? "Next: \(id) \(title), a bonus." : "Next: \(id) \(title)."
-    return next + " Read it with: lab read \(id)   Test it with: lab test \(id)"
   }
 }

@@ -4,6 +4,7 @@ import GradebookDatabase
 import Localization
 import Runner
 import SharedRecords
+import TestReports
 
 /// The document that `lab grade --json` prints: each submission in the form of `lab test --json`. `grade-json.md` in the manual
 /// says what it has beside.

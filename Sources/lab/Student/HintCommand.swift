@@ -1,4 +1,5 @@
 import ArgumentParser
+import Curriculum
 import Foundation
 import StudentCommands
 import TerminalOutput
@@ -9,15 +10,24 @@ struct HintCommand: ParsableCommand {
     discussion: "Hints get more specific, from a nudge to the exact place. lab remembers which ones you have "
       + "seen.")
 
-  @Argument(help: "The stage, such as 1A. By default, the first unfinished one.") var stage: String?
+  @Argument(help: "The stage, such as 1A. By default, the next unfinished one.") var stage: String?
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
   @Flag(help: "Show the hints that you have already seen.") var again = false
 
   func run() throws {
     let course = try Lab.openCourse()
     let named = week == nil ? stage.flatMap(Lab.suite(withStage:)) : nil
-    let suite = try named.map { Lab.forReading($0, in: course) } ?? Lab.suite(in: course, named: week)
-    let worth = (try? StudentSettings(in: course, suites: Lab.suites).worth) ?? [:]
-    for line in try Hints.lines(stage, suite, course, worth: worth, again: again) { Screen.say(line) }
+    let agenda = try Lab.agenda(of: course)
+    let suite =
+      try named.map { Lab.forReading($0, in: course) }
+      ?? Lab.suite(in: course, named: week, following: agenda)
+    let lines: [Text]
+    if stage != nil || suite.kind == .project {
+      lines = try Hints.lines(stage ?? "", suite, course, again: again)
+    } else {
+      let step = week == nil ? agenda.nextForHint(from: suite.week) : agenda.next(in: suite.week)
+      lines = try Hints.lines(on: step, of: agenda, suite, course, again: again)
+    }
+    for line in lines { Screen.say(line) }
   }
 }

@@ -21,6 +21,7 @@ struct NewCommand: ParsableCommand {
     let language = try Lab.language(language)
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
     let name = name.hasSuffix("/") ? String(name.dropLast()) : name
+    try Lab.restoreClone()
     try Lab.createCourseOfCurrentProject()
     let parent = (try? Course.containing(Lab.currentFolder))?.folder ?? Lab.currentFolder
     try ProjectFolder.validate(name, in: parent, beside: Lab.suites)

@@ -23,9 +23,11 @@ struct ReadCommand: ParsableCommand {
   @OptionGroup var programming: LanguageOption
 
   func run() throws {
+    // Pages can be read anywhere, so a folder that cannot be set up is no obstacle.
+    try? Lab.restoreClone()
     let course = try? Course.containing(Lab.currentFolder)
     // A scenario is read of in its stage's part.
-    let current = course.flatMap { try? Lab.suite(in: $0, named: week) }
+    let current = course.flatMap { try? currentSuite(in: $0) }
     let page =
       stage.map { String($0.lowercased().prefix { $0 != "." }) }
       ?? (current?.kind == .project ? "projects" : nil)
@@ -82,14 +84,19 @@ struct ReadCommand: ParsableCommand {
     Markdown.lines(text, columns: min(100, Screen.columns() ?? 100), hasColour: Screen.hasColour(on: .output))
   }
 
+  /// The week or project that `lab test` would choose.
+  private func currentSuite(in course: Course) throws -> Suite {
+    try Lab.suite(in: course, named: week, following: try? Lab.agenda(of: course))
+  }
+
   /// The week that has a page, or the one that is meant if none is named.
   private func suite(with page: String?, _ course: Course?) throws -> Suite {
     guard let page else {
-      return try course.map { try Lab.suite(in: $0, named: week) } ?? Lab.suite(week ?? Suites.core[0].week)
+      return try course.map { try currentSuite(in: $0) } ?? Lab.suite(week ?? Suites.core[0].week)
     }
     var suites = try week.map { [try Lab.suite($0)] } ?? Suites.all
     // Every week has an API page: the current week's is meant.
-    if week == nil, let current = course.flatMap({ try? Lab.suite(in: $0, named: nil) }),
+    if week == nil, let current = course.flatMap({ try? currentSuite(in: $0) }),
       current.kind != .project
     {
       suites = [current] + suites.filter { $0.week != current.week }

@@ -37,13 +37,12 @@ extension StartCommand {
     Screen.say(
       "This code earns no points, although lab test shows them. These stages count from what you submitted before."
     )
-    if let schedule = try? StudentSettings(in: course, suites: Lab.suites).schedule {
-      for stage in code.stages {
-        guard let due = schedule.due(ofStage: stage, in: suite.week), due > Date() else { continue }
-        Screen.warn(
-          "\(stage) is not due until \(TimeWords.text(due, in: schedule.settings.timeZone)). Submit your own code for it first."
-        )
-      }
+    let schedule = StudentSettings.orDefaults(in: course, suites: Lab.suites).schedule
+    for stage in code.stages {
+      guard let due = schedule.due(ofStage: stage, in: suite.week), due > Date() else { continue }
+      Screen.warn(
+        "\(stage) is not due until \(TimeWords.text(due, in: schedule.settings.timeZone)). Submit your own code for it first."
+      )
     }
     guard hasOwnWork else { return Screen.say("\nTo continue, type: lab test") }
     let own = course.asStarted(suite)

@@ -15,7 +15,8 @@ struct StartCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "start", abstract: "Unpack a week's handout, code and tests into this folder.",
     discussion:
-      "Existing files are never changed. Later weeks keep the programming language, so they need no flag.")
+      "Your files are never changed, except that .gitignore gets a line for .lab. Later weeks keep the programming language, so they need no flag."
+  )
 
   @Argument(help: "The week, such as week1.") var week: String?
   @Option(help: "The language of handouts, hints and messages: en or ko.") var language: String?
@@ -32,6 +33,7 @@ struct StartCommand: ParsableCommand {
   func run() throws {
     let language = try Lab.language(language)
     guard !update || catchUp == nil else { throw UsageError("use either --update or --catch-up") }
+    try Lab.restoreClone()
     if update { return try updateWeek() }
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
     if let catchUp { return try unpackCatchUp(catchUp, language: language) }
@@ -60,6 +62,14 @@ struct StartCommand: ParsableCommand {
       for line in languageNotes(on: suite) { Screen.say(line) }
     }
     try prepare(suite, in: course)
+    let agenda = try Lab.agenda(of: course)
+    if agenda.isLeftOut(suite.week) { return Screen.say("\n" + agenda.advice(onLeftOut: suite.week)) }
+    // The handout begins with the week's first stage, and a bare lab test may choose another week.
+    if agenda.followsSettings, let step = agenda.next(in: suite.week),
+      step.stage.id != suite.stages.first?.id || agenda.currentWeek != suite.week
+    {
+      return Screen.say("\n" + step.invitation)
+    }
     let readme = course.language.fileName("README")
     Screen.say("\nRead \(suite.week)/\(readme) (or type: lab read), then type: lab test")
   }
@@ -67,7 +77,7 @@ struct StartCommand: ParsableCommand {
   /// Sets up what a week needs apart from its own folder.
   func prepare(_ suite: Suite, in course: Course) throws {
     try suite.language.prepare(course)
-    try? StudentSettings(in: course, suites: Lab.suites).warnUnlessAccepted(suite)
+    StudentSettings.orDefaults(in: course, suites: Lab.suites).warnUnlessAccepted(suite)
     try ProgressStore(file: course.database).recordBegun(week: suite.week)
     try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures"))
     try writeDevContainer(in: course)
@@ -98,6 +108,11 @@ struct StartCommand: ParsableCommand {
     let changes = try course.update(suite)
     if changes.isEmpty { return Screen.say("\(suite.week)/ is up to date; nothing is new") }
     for change in changes { Screen.show(change) }
+    if changes.contains(where: \.mayBeOwnEdit) {
+      Screen.say(
+        "\nlab does not have the files that you started from, as in a fresh clone. So this list includes files that only you changed."
+      )
+    }
     Screen.say("\nYour files are unchanged. Copy any updates that you want.")
   }
 }

@@ -18,26 +18,36 @@ struct StatusCommand: ParsableCommand {
       estimate.
       """)
 
+  @Flag(help: "Print one JSON document on standard output. See: lab read status-json") var json: Bool = false
+
   func run() throws {
     let course = try Lab.openCourse()
     let started = Lab.startedSuites(in: course)
     let projects = ProjectFolder.all(in: course).map(\.week)
-    defer {
-      if !projects.isEmpty {
-        Screen.say("Your projects, which have no points: \(projects.joined(separator: ", "))")
-      }
-    }
-    guard !started.isEmpty else {
-      guard projects.isEmpty else { return }
-      throw CourseError.notStarted(week: Suites.core[0].week, folder: course.folder.path)
-    }
+    let settings = try StudentSettings(in: course, suites: Lab.suites)
     let store = try ProgressStore(file: course.database)
     // Without a toolchain there is no digest, and the records are shown as they are.
     let digests = started.reduce(into: [:]) { $0[$1.week] = try? WeekBuild($1, in: course).sourceDigest() }
-    let settings = try StudentSettings(in: course, suites: Lab.suites)
     let report = try StatusReport(
       store, suites: started, levels: Suites.maturityLevels, sourceDigests: digests, worth: settings.worth,
       provided: started.flatMap(course.providedStages))
-    for line in report.lines(course: settings.lines(for: report)) { Screen.say(verbatim: line) }
+    let agenda = try Agenda(settings, suites: Lab.suites, in: course)
+    let week = Lab.currentWeek(in: course)?.week ?? agenda.currentWeek
+    let next = agenda.next(from: week) ?? started.lazy.compactMap { agenda.next(in: $0.week) }.first
+    if json {
+      let document = StatusDocument(report, settings: settings, next: next, projects: projects)
+      return try Screen.write(document.json(), to: .output)
+    }
+    if !started.isEmpty || (settings.exists && projects.isEmpty) {
+      let advice = next?.invitation ?? agenda.conclusion(in: started.map(\.week).joined(separator: ", "))
+      for line in report.lines(course: settings.lines(for: report), next: advice) {
+        Screen.say(verbatim: line)
+      }
+    } else if projects.isEmpty {
+      throw CourseError.notStarted(week: Suites.core[0].week, folder: course.folder.path)
+    }
+    if !projects.isEmpty {
+      Screen.say("Your projects, which have no points: \(projects.joined(separator: ", "))")
+    }
   }
 }

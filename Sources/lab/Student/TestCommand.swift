@@ -15,8 +15,8 @@ struct TestCommand: ParsableCommand {
     commandName: "test",
     abstract: "Build your code, run it under injected faults, and show the first failure.")
 
-  @Argument(help: "Stages or scenarios, such as 1A or 1A.elect. By default, all of them.") var names:
-    [String] = []
+  @Argument(help: "Stages or scenarios, such as 1A or 1A.elect. By default, all that your course assigns.")
+  var names: [String] = []
   @Option(help: "The week or project, where it is not clear from the folder.") var week: String?
   @Option(help: "The first seed, hexadecimal. With --seeds 1, exactly this run.") var seed: String?
   @Option(help: "How many seeds each scenario runs. Slow scenarios run fewer, unless you name them.")
@@ -32,7 +32,7 @@ struct TestCommand: ParsableCommand {
       valueName: "time"))
   var shrinkFor: SoakTime = SoakTime(duration: .seconds(5))
   @Flag(help: "Run again whenever a source file changes.") var watch = false
-  @Flag(help: "Run every stage, even if a prerequisite stage fails.") var all = false
+  @Flag(help: "Run every stage, even if it is not assigned or a prerequisite stage fails.") var all = false
   @Flag(help: "Give each node a process of its own.") var apart = false
   @Flag(help: "Show what your code prints in the first seed of each scenario.") var prints = false
   @Flag(help: "Print one JSON document on standard output; all else goes to standard error.") var json = false
@@ -58,7 +58,11 @@ struct TestCommand: ParsableCommand {
   func run() throws {
     let course = try Lab.openCourse()
     let named = try week ?? work(namedIn: course)
-    let suite = try Lab.suite(in: course, named: named)
+    let agenda = try Lab.agenda(of: course)
+    let suite = try Lab.suite(in: course, named: named, following: agenda)
+    if named == nil, names.isEmpty, !all, agenda.isLeftOut(suite.week) {
+      throw UsageError(agenda.advice(onLeftOut: suite.week))
+    }
     course.warnIfInCopy(of: suite, from: Lab.currentFolder)
     if named == nil { try Lab.announceChoice(of: suite, in: course) }
     if let own = ProjectFolder.containing(Lab.currentFolder)?.lastPathComponent, own != suite.week {
@@ -80,7 +84,7 @@ struct TestCommand: ParsableCommand {
       Screen.note("\ninterrupted; the results of finished scenarios are saved")
     }
     var run = TestRun(course: course, suite: suite)
-    run.worth = (try? StudentSettings(in: course, suites: Lab.suites).worth) ?? [:]
+    run.agenda = agenda
     run.names = names
     run.baseSeed = try Lab.parse(seed: seed)
     run.seeds = seeds
@@ -89,8 +93,8 @@ struct TestCommand: ParsableCommand {
     run.showsPrints = prints
     run.soakDuration = soak?.duration
     run.shrinkEffort = Shrinker.Effort(nominal: shrinkFor.duration)
-    // A mistake in the settings must not keep a student from testing.
-    if suite.kind != .project, let settings = try? StudentSettings(in: course, suites: Lab.suites).settings,
+    let settings = StudentSettings.orDefaults(in: course, suites: Lab.suites).settings
+    if suite.kind != .project,
       case let check = VersionCheck(suite, in: course, graderVersions: settings.graderVersions),
       check.isStated
     {

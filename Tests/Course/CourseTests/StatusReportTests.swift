@@ -30,17 +30,17 @@ struct StatusReportTests {
     }
   }
 
-  private func status(code: String) throws -> (stage: StatusReport.StageStatus, text: String) {
+  private func status(code: String) throws -> (stage: StatusReport.StageStatus, text: String, next: String?) {
     let report = try StatusReport(
       store, suites: [Suites.week1], levels: Suites.maturityLevels, sourceDigests: ["week1": code])
-    return (report.weeks[0].stages[0], report.lines().joined(separator: "\n"))
+    return (report.weeks[0].stages[0], report.lines().joined(separator: "\n"), report.weeks[0].next?.id)
   }
 
   @Test func `Scenarios that passed one by one add up`() throws {
     for scenario in stage.scenarios { try run([scenario], .passed, code: "a") }
-    let (status, text) = try status(code: "a")
+    let (status, text, next) = try status(code: "a")
     #expect(status.points == stage.maxPoints && status.latest == .passed && !status.isOutdated)
-    #expect(text.contains("Next: 1B") && !text.contains("Level"))
+    #expect(next == "1B" && !text.contains("Level"))
     #expect(try self.status(code: "b").stage.isOutdated)
   }
 
@@ -50,16 +50,16 @@ struct StatusReportTests {
     try run(first, .failed, code: "b")
     try run(first, .passed, code: "b")
     try run(first, .passed, seeds: 1, code: "c")
-    let (status, text) = try status(code: "c")
+    let (status, _, next) = try status(code: "c")
     #expect(status.latest == .failed && status.points == stage.maxPoints - stage.scenarios[0].points)
-    #expect(text.contains("Next: 1A"))
+    #expect(next == "1A")
     try run(first, .passed, code: "c")
     #expect(try self.status(code: "c").stage.points == stage.maxPoints)
   }
 
   @Test func `A few seeds earn nothing`() throws {
     try run(stage.scenarios, .passed, seeds: 1, code: "a")
-    let (status, text) = try status(code: "a")
+    let (status, text, _) = try status(code: "a")
     #expect(status.points == 0 && text.contains("too few seeds"))
   }
 
@@ -67,7 +67,7 @@ struct StatusReportTests {
     try run(stage.scenarios, .notImplemented, code: "a")
     #expect(try self.status(code: "a").stage.latest == .notImplemented)
     try run(stage.scenarios, .passed, seeds: 1, code: "b")
-    let (status, text) = try status(code: "b")
+    let (status, text, _) = try status(code: "b")
     #expect(status.points == 0 && text.contains("too few seeds") && !text.contains("not implemented"))
     #expect(text.contains("run all seeds: lab test 1A"))
   }

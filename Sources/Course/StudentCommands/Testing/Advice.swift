@@ -6,9 +6,23 @@ import TestReports
 
 /// What to do next.
 enum Advice {
-  /// `next` is the first stage that is not done.
-  static func next(after report: RunReport, next: Stage?, explained: FailureStory? = nil) -> Text {
-    guard let main = report.mainFailure(explained: explained) else { return afterPass(report, next: next) }
+  /// What follows a run of a week. `isWholeWeek` says that the student named no stage.
+  static func next(after report: RunReport, _ agenda: Agenda, isWholeWeek: Bool, explained: FailureStory?)
+    -> Text
+  {
+    guard let main = report.mainFailure(explained: explained) else { return afterPass(report, agenda) }
+    // A run of the whole week also reaches stages whose turn has not come.
+    if isWholeWeek, agenda.followsSettings, !agenda.isLeftOut(report.week),
+      main.result.outcome == .notImplemented,
+      agenda.next(from: report.week)?.stage.scenarios.contains(where: { $0.id == main.result.scenario.id })
+        != true
+    {
+      return afterPass(report, agenda)
+    }
+    return afterFailure(main, in: report)
+  }
+
+  private static func afterFailure(_ main: ScenarioReport, in report: RunReport) -> Text {
     let failure = main.result
     let failing = report.stages.map(\.result.stage).first {
       $0.scenarios.contains { $0.id == failure.scenario.id }
@@ -51,7 +65,7 @@ enum Advice {
       return "Next: lab test --for 10m searches for rare bugs."
     }
     if [.notImplemented, .incomplete, .labError].contains(main.result.outcome) {
-      return next(after: report, next: nil, explained: explained)
+      return afterFailure(main, in: report)
     }
     guard let number = main.failure, main.result.outcome != .notExercised else {
       return "Next: lab read projects explains workloads and scenarios."
@@ -59,13 +73,17 @@ enum Advice {
     return "Next: lab replay \(number) shows the failing run."
   }
 
-  private static func afterPass(_ report: RunReport, next: Stage?) -> Text {
-    guard let next else { return "Next: every stage is done. lab test --for 10m searches for rare bugs." }
+  private static func afterPass(_ report: RunReport, _ agenda: Agenda) -> Text {
+    guard let next = agenda.next(from: report.week) else {
+      return agenda.followsSettings
+        ? "Next: all assigned stages are done. lab submit packs them, and lab test --for 10m searches for rare bugs."
+        : "Next: every stage is done. lab test --for 10m searches for rare bugs."
+    }
     let short = report.stages.map(\.result).filter { stage in
       stage.scenarios.contains { $0.outcome == .passed && $0.seedsRun < $0.scenario.ordinarySeeds }
     }.map(\.stage.id)
     guard !short.isEmpty else { return next.invitation }
     let advice = Stage.shortRunAdvice(for: short)
-    return short.contains(next.id) ? advice : advice + "\n" + next.invitation
+    return short.contains(next.stage.id) ? advice : advice + "\n" + next.invitation
   }
 }

@@ -99,9 +99,4 @@ package final class RunRecorder {
       seeds[scenario.id] = ScenarioStatus(scenario, histories: histories)?.failingSeed
     }
   }
-
-  /// The first stage that is not done, this run counted in.
-  func nextStage(worth: [String: StageWorth]) throws -> Stage? {
-    try StatusReport(store, suites: [suite], worth: worth).weeks.first?.next
-  }
 }

@@ -6,7 +6,6 @@ import Languages
 import Platform
 import Runner
 import Stories
-import SharedRecords
 import TerminalOutput
 import TestReports
 
@@ -28,8 +27,8 @@ package struct TestRun {
   package var shrinkEffort: Shrinker.Effort = .standard
   /// Checks the code against the grader's release of its language, if the course states that.
   package var versionCheck: VersionCheck?
-  /// What the course's settings make each stage worth, so that the advice skips a stage that is not assigned.
-  package var worth: [String: StageWorth] = [:]
+  /// What the course assigns, and in which order; nil to follow the week alone.
+  package var agenda: Agenda?
 
   /// What the student's optimised code may use per scenario.
   private static let processorBudget = Duration.seconds(60)
@@ -95,8 +94,31 @@ package struct TestRun {
       report, explained: explainer.story,
       next: suite.kind == .project
         ? Advice.next(afterProject: report, explained: explainer.story)
-        : Advice.next(after: report, next: try recorder.nextStage(worth: worth), explained: explainer.story))
+        : Advice.next(
+          after: report, try currentAgenda(), isWholeWeek: names.isEmpty && !runsAll,
+          explained: explainer.story))
     return report
+  }
+
+  /// The agenda with all results so far.
+  func currentAgenda() throws -> Agenda {
+    try agenda?.updated() ?? Agenda(StudentSettings(defaultsFor: [suite]), suites: [suite], in: course)
+  }
+
+  /// The suite without the stages that the course leaves out, unless the student asked for them.
+  private func suiteToRun() -> Suite {
+    guard names.isEmpty, !runsAll, let omitted = agenda?.unassignedStages(of: suite),
+      let first = omitted.first
+    else { return suite }
+    Screen.note(
+      "skipping what your course does not require: \(omitted.joined(separator: ", ")). To run a stage anyway: lab test \(first)"
+    )
+    return Suite(
+      week: suite.week, folder: suite.folder, title: suite.title, product: suite.product,
+      modules: suite.modules,
+      stages: suite.stages.filter { !omitted.contains($0.id) }, descriptions: suite.descriptions,
+      kind: suite.kind
+    ).written(in: suite.language)
   }
 
   /// Lists what the first seed of a scenario prints.
@@ -111,6 +133,7 @@ package struct TestRun {
   private func results(
     with runner: SuiteRunner, _ recorder: RunRecorder, _ explainer: FailureExplainer, _ screen: TestScreen
   ) throws -> [StageResult] {
+    let suite = suiteToRun()
     guard let soakDuration else {
       var session = SuiteSession(suite: suite, runner: runner, only: names, seeds: seeds, runsAll: runsAll) {
         event in

@@ -36,12 +36,23 @@ package struct Watch {
           current.names = report.failures.map(\.result.scenario.id)
           break waiting
         case .hint:
-          let stage = report.stages.first { $0.result.outcome != .passed }?.result.stage.id
-          for line in try Hints.lines(stage, run.suite, run.course) { screen.say(line) }
+          for line in try hint(after: report, of: current) { screen.say(line) }
         case .leave: return
         }
       }
     }
+  }
+
+  /// A hint on the stage that failed. If none did, or the run only reached unwritten code, it is on the next stage.
+  private func hint(after report: RunReport, of run: TestRun) throws -> [Text] {
+    let failing = report.stages.map(\.result).first {
+      $0.outcome != .passed && !(run.names.isEmpty && [.notImplemented, .skipped].contains($0.outcome))
+    }
+    guard failing == nil, run.suite.kind != .project else {
+      return try Hints.lines(failing?.stage.id ?? "", run.suite, run.course)
+    }
+    let agenda = try run.currentAgenda()
+    return try Hints.lines(on: agenda.nextForHint(from: run.suite.week), of: agenda, run.suite, run.course)
   }
 
   private func wait(since digest: String, _ report: RunReport) throws -> Wish {

@@ -4,6 +4,7 @@ import GradebookDatabase
 import Localization
 import Settings
 import SharedRecords
+import TestReports
 
 extension ClassGrades {
   /// The class as one JSON document; `grade-json.md` says what each key means.

@@ -142,7 +142,7 @@ struct StudentArchiveTests {
     let course = try Scratch.folder()
     let archive = try InstalledLab.archive()
     let before =
-      "mkdir .devcontainer && ln -s \(archive.path) .devcontainer/ && echo mine > .devcontainer/.gitignore"
+      "mkdir .devcontainer && ln -s \(archive.path) .devcontainer/ && printf 'mine\\nlab.tar.gz*\\n' > .devcontainer/.gitignore"
     let said = try InstalledLab.shell(
       before + " && lab start week1 --devcontainer", with: InstalledLab.student(), in: course)
     #expect(said.status == 0, "\(said.errors)")
@@ -152,7 +152,10 @@ struct StudentArchiveTests {
     let settings = try JSONSerialization.jsonObject(with: data("devcontainer.json")) as? [String: Any]
     #expect(settings?["build"] as? [String: String] == ["dockerfile": "Dockerfile"])
     #expect(try String(decoding: data("Dockerfile"), as: UTF8.self).contains("ADD lab.tar.gz"))
-    #expect(try data(".gitignore") == Data("mine\n".utf8))
+    #expect(try data(".gitignore") == Data("mine\n!lab.tar.gz\n".utf8))
+    let tracked = try LabProcess.shell(
+      "echo '*.gz' >> .gitignore && git init -q . && git add -A && git ls-files .devcontainer", in: course)
+    #expect(tracked.output.contains("lab.tar.gz\n"), "\(tracked.errors)")
     #expect(DevContainer.image(release: "6.3.1", system: "VERSION_CODENAME=jammy\n") == "swift:6.3.1-jammy")
     #expect(DevContainer.image(release: "6.2", system: "ID=fedora\n") == "swift:6.2")
   }

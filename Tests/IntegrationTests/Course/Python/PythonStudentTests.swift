@@ -81,6 +81,7 @@ struct PythonStudentTests {
     #expect(try LabProcess.run("doctor", "--python", in: empty, environment: environment).status == 0)
     let either = try LabProcess.run("doctor", in: empty, environment: environment)
     #expect(either.status == 0 && either.output.contains(/(?s)! swift.*✔ python/), "\(either.output)")
+    #expect(either.output.contains(/! curl .*\n.*lab join/), "\(either.output)")
     #expect(try LabProcess.run("doctor", "--swift", in: empty, environment: environment).status == 1)
     let missing = try LabProcess.run("doctor", in: course, environment: ["LAB_PYTHON": "/usr/bin/false"])
     #expect(missing.status == 1 && missing.output.contains("LAB_PYTHON"))

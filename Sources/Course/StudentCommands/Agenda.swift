@@ -1,0 +1,155 @@
+import CourseFolder
+import Curriculum
+import Foundation
+import Localization
+import ProgressDatabase
+import Settings
+import SharedRecords
+import TestReports
+
+/// Decides what a student works on next, from the course's assignments and the test results.
+///
+/// Without `course.yaml`, each week is followed on its own.
+package struct Agenda {
+  /// A stage to work on.
+  package struct Step {
+    /// Its week, in the student's programming language if it is started.
+    package let suite: Suite
+    /// The stage.
+    package let stage: Stage
+    /// Whether the course treats it as a bonus.
+    package let isBonus: Bool
+    /// Whether its week is started.
+    package let isStarted: Bool
+
+    /// The line that names the stage and its first commands.
+    package var invitation: Text {
+      let (id, title) = (stage.id, stage.title)
+      let next: Text = isBonus ? "Next: \(id) \(title), a bonus." : "Next: \(id) \(title)."
+      return isStarted
+        ? next + " Read it with: lab read \(id)   Test it with: lab test \(id)"
+        : next + " Start its week with: lab start \(suite.week)   Read it with: lab read \(id)"
+    }
+  }
+
+  private let settings: StudentSettings
+  private let suites: [Suite]
+  private let course: Course
+  private let now: Date
+  /// The started weeks.
+  private let weeks: [StatusReport.Week]
+  private let weekOfLatestRun: String?
+
+  /// Reads the student's results in those of the `suites` that are started.
+  package init(_ settings: StudentSettings, suites: [Suite], in course: Course, now: Date = Date()) throws {
+    (self.settings, self.suites, self.course, self.now) = (settings, suites, course, now)
+    let started = course.started(among: suites)
+    let report = try StatusReport(
+      ProgressStore(file: course.database), suites: started, worth: settings.worth,
+      provided: started.flatMap(course.providedStages)
+    )
+    (weeks, weekOfLatestRun) = (report.weeks, report.recent.first?.week)
+  }
+
+  /// Whether the course has settings, which then decide the order.
+  package var followsSettings: Bool { settings.exists }
+
+  /// The same agenda with the results that were recorded since.
+  package func updated() throws -> Agenda { try Agenda(settings, suites: suites, in: course) }
+
+  /// The next stage for a student who is in a week; nil if nothing is left.
+  package func next(from week: String?) -> Step? { steps(from: week).first }
+
+  /// The next stage of one week; nil if nothing is left there.
+  package func next(in week: String) -> Step? { steps(from: week).first { $0.suite.week == week } }
+
+  /// The stage that a student in a week wants a hint on: that week's next one if it fails, or else the next of all.
+  package func nextForHint(from week: String) -> Step? {
+    guard let own = next(in: week), let outcome = status(of: own.stage)?.latest,
+      ![.passed, .notImplemented].contains(outcome)
+    else { return next(from: week) }
+    return own
+  }
+
+  /// The started week that a command means outside the weeks' folders.
+  package var currentWeek: String? {
+    let started = weeks.map(\.suite.week)
+    guard followsSettings else { return started.last }
+    return steps(from: weekOfLatestRun).first(where: \.isStarted)?.suite.week
+      ?? started.last { !isLeftOut($0) } ?? started.last
+  }
+
+  /// Whether the course has dropped every stage of a week.
+  package func isLeftOut(_ week: String) -> Bool {
+    weeks.first { $0.suite.week == week }?.stages.allSatisfy { $0.worth.points == 0 } ?? false
+  }
+
+  /// Says that a week is left out, and what is next instead.
+  package func advice(onLeftOut week: String) -> Text {
+    let first: Text = "Your course assigns no stage of \(week). To test it anyway, type: lab test \(week)"
+    return first + "\n" + (next(from: week)?.invitation ?? conclusion(in: week))
+  }
+
+  /// What to say if there is no next stage.
+  package func conclusion(in week: String) -> Text {
+    followsSettings ? "All assigned stages are done." : "Every stage of \(week) is done."
+  }
+
+  /// The ids of the stages that `lab test` runs only if they are named.
+  ///
+  /// These are not assigned, or are a bonus only in this course and were never run, and no other stage needs them.
+  /// They are never all of a week's stages.
+  package func unassignedStages(of suite: Suite) -> [String] {
+    let assigned = weeks.first { $0.suite.week == suite.week }?.stages.filter { $0.worth.points > 0 } ?? []
+    let wanted = assigned.filter { !$0.worth.isBonus || $0.stage.isBonus || $0.attempts > 0 }
+    let kept = (wanted.isEmpty ? assigned : wanted).flatMap { suite.withPrerequisites($0.stage) }.map(\.id)
+    return kept.isEmpty ? [] : suite.stages.map(\.id).filter { !kept.contains($0) }
+  }
+
+  private func status(of stage: Stage) -> StatusReport.StageStatus? {
+    weeks.lazy.flatMap(\.stages).first { $0.stage.id == stage.id }
+  }
+
+  private func isOpen(_ stage: Stage) -> Bool { status(of: stage)?.isDone != true }
+
+  /// The unfinished stages in order. An optional week that the student is in, such as the introduction, comes first.
+  private func steps(from current: String?) -> [Step] {
+    let isAssigned = followsSettings && settings.schedule.course.contains { $0.week == current }
+    let own = weeks.first { $0.suite.week == current && !isAssigned }.flatMap { week in
+      week.next.map { Step(suite: week.suite, stage: $0, isBonus: $0.isBonus, isStarted: true) }
+    }
+    return [own].compactMap(\.self) + (followsSettings ? assignedSteps(from: current) : [])
+  }
+
+  /// Work that still counts comes before work that is past its hard stop, and required work before a bonus.
+  /// Then the due dates decide, then the order of the named assignments, and then which week is nearest at hand.
+  private func assignedSteps(from current: String?) -> [Step] {
+    let worth = settings.worth
+    var ranked: [(rank: (Int, Date, Int, Int), steps: [Step])] = []
+    for item in settings.schedule.assignmentsWithPoints {
+      let due = item.rules.due ?? .distantFuture
+      let isClosed = item.rules.hardStopSeconds.map { due + TimeInterval($0) < now } ?? false
+      let position = settings.settings.assignments.firstIndex { $0.name == item.name } ?? .max
+      for suite in suites {
+        let started = weeks.first { $0.suite.week == suite.week }?.suite
+        let distance = suite.week == current ? 0 : started == nil ? 2 : 1
+        for stage in suite.stages where item.stages.contains(stage.id) && isOpen(stage) {
+          let isBonus = worth[stage.id]?.isBonus ?? stage.isBonus
+          if isBonus, !settings.settings.rules(of: suite.week).addsBonus { continue }
+          let steps = suite.withPrerequisites(stage).filter(isOpen).map {
+            Step(suite: started ?? suite, stage: $0, isBonus: isBonus, isStarted: started != nil)
+          }
+          ranked.append((((isClosed ? 2 : 0) + (isBonus ? 1 : 0), due, position, distance), steps))
+        }
+      }
+    }
+    return ranked.sorted { $0.rank < $1.rank }.flatMap(\.steps)
+  }
+}
+
+extension Suite {
+  /// The stages that a stage needs, directly or not, followed by itself.
+  fileprivate func withPrerequisites(_ stage: Stage) -> [Stage] {
+    stages.filter { stage.needs.contains($0.id) }.flatMap(withPrerequisites) + [stage]
+  }
+}
