@@ -183,7 +183,7 @@ let course: [Target] = [
     "Course/Distribution",
     [
       "CourseFiles", "CourseFolder", "Languages", "Localization", "Platform", "ProgressDatabase",
-      "ReferenceSolutions",
+      "ReferenceSolutions", "Rosters",
     ], settings: unoptimised),
 ]
 
@@ -269,7 +269,7 @@ let labs: [Target] = [
       .copy("LabKit"), .copy("Python"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
       .copy("week3-events"), .copy("project"), .copy("week4-chaos"), .copy("byzantine-faults"),
       .copy("Manual"),
-      .copy("Messages"), .copy("Pages"),
+      .copy("Messages"), .copy("Pages"), .copy("Server"),
     ]),
 ]
 

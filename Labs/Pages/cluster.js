@@ -74,11 +74,12 @@ function moment(milliseconds) {
 let seenEvent = 0, seenMessage = 0, isSilent = false, timer = 0;
 const events = [];
 
+// Addresses are relative, because on a shared server the page is behind a proxy's prefix.
 async function poll() {
   const asked = seenEvent;
   let news = null;
   try {
-    const answer = await fetch(`/_lab/state?texts=localized&events=${seenEvent}&messages=${seenMessage}`,
+    const answer = await fetch(`_lab/state?texts=localized&events=${seenEvent}&messages=${seenMessage}`,
       { cache: "no-store", signal: AbortSignal.timeout(5000) });
     if (answer.ok) news = await answer.json();
   } catch { /* nobody answers */ }
@@ -113,7 +114,7 @@ function accept(news) {
 // Another cluster answers: it counts from 1, and its page has a token of its own.
 async function startAgain() {
   try {
-    const text = await (await fetch("/", { cache: "no-store" })).text();
+    const text = await (await fetch("./", { cache: "no-store" })).text();
     const page = new DOMParser().parseFromString(text, "text/html");
     token = page.querySelector('meta[name="lab-token"]').content;
   } catch {
@@ -130,7 +131,7 @@ async function startAgain() {
 
 async function control(change) {
   try {
-    const answer = await fetch("/_lab/control?texts=localized", {
+    const answer = await fetch("_lab/control?texts=localized", {
       method: "POST", headers: { "Content-Type": "application/json", "X-Lab-Token": token },
       body: JSON.stringify(change), signal: AbortSignal.timeout(15000),
     });
@@ -582,7 +583,7 @@ async function ask(event) {
   const headers = { "X-Lab-Token": token };
   if (action !== "get" && contexts.has(key)) headers["X-Lab-Context"] = contexts.get(key);
   try {
-    const response = await fetch(`/_lab/nodes/${node}/kv/${encodeURIComponent(key.toWellFormed?.() ?? key)}`, {
+    const response = await fetch(`_lab/nodes/${node}/kv/${encodeURIComponent(key.toWellFormed?.() ?? key)}`, {
       method: methods[action], headers, cache: "no-store", signal: AbortSignal.timeout(30000),
       body: action === "put" || action === "append" ? form.elements.value.value : undefined,
     });

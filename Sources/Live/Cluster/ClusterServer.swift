@@ -11,6 +11,7 @@ public final class ClusterServer: Sendable {
   private let web = WebServer()
   private let host: String
   public let firstPort: Int
+  private let proxyOrigin: String?
   /// Tells this cluster from others that were served here.
   private let run = String(UInt64.random(in: .min ... .max), radix: 16)
   /// What the cluster's own page must show to change it.
@@ -20,11 +21,14 @@ public final class ClusterServer: Sendable {
   private let orders = Mutex<WebListener?>(nil)
   private let kafka = Mutex<WebListener?>(nil)
 
-  /// - Parameter host: The address of this machine at which others may ask.
-  public init(_ cluster: LiveCluster, host: String, firstPort: Int) {
+  /// - Parameters:
+  ///   - host: The address of this machine at which others may ask.
+  ///   - proxyOrigin: The origin of a proxy through which the owner's browser opens the page.
+  public init(_ cluster: LiveCluster, host: String, firstPort: Int, proxyOrigin: String? = nil) {
     self.cluster = cluster
     self.host = host
     self.firstPort = firstPort
+    self.proxyOrigin = proxyOrigin
   }
 
   /// Opens every port, or none.
@@ -71,7 +75,7 @@ public final class ClusterServer: Sendable {
 
   private func openPort(of node: LiveNode) throws {
     let port = port(of: node)
-    let visitor = Visitor(port: port)
+    let visitor = Visitor(port: port, proxyOrigin: proxyOrigin)
     func listen(at host: String) throws -> WebListener {
       try web.listen(on: .port(host: host, port)) { [self] request in
         if let objection = visitor.objection(to: request) { return .problem(.forbidden, objection) }

@@ -6,16 +6,24 @@ import NIOHTTP1
 /// asked (`Host`), nor hide where it comes from (`Origin`), nor read the token that the cluster's own page holds.
 package struct Visitor {
   let port: Int
+  /// The origin of a proxy that passes on its user's requests with their headers, such as `https://lab.example.edu`.
+  let proxyOrigin: String?
 
-  package init(port: Int) { self.port = port }
+  package init(port: Int, proxyOrigin: String? = nil) {
+    self.port = port
+    self.proxyOrigin = proxyOrigin
+  }
 
   /// Why a request is refused; nil if it is not.
   package func objection(to request: WebRequest) -> String? {
-    guard let host = request.headers["Host"].first, Self.isAddress(Self.name(in: host)) else {
+    let host = request.headers["Host"].first ?? ""
+    let isProxied = proxyOrigin?.hasSuffix("://\(host)") == true
+    guard isProxied || Self.isAddress(Self.name(in: host)) else {
       return "the Host header must name the address that the request went to, such as localhost:\(port)"
     }
     guard let origin = request.headers["Origin"].first else { return nil }
-    return origin == "http://\(host)" ? nil : "requests of other sites' pages are refused (Origin: \(origin))"
+    let ownOrigin = isProxied ? proxyOrigin : "http://\(host)"
+    return origin == ownOrigin ? nil : "requests of other sites' pages are refused (Origin: \(origin))"
   }
 
   /// Without its port.

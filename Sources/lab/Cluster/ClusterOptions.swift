@@ -8,6 +8,7 @@ import Languages
 import Platform
 import Projects
 import ReferenceSolutions
+import StudentCommands
 import TerminalOutput
 import Weeks
 
@@ -92,7 +93,8 @@ struct RunningCluster: Sendable {
   init(_ plan: ClusterPlan, host: String, firstPort: Int) {
     self.plan = plan
     cluster = LiveCluster(plan)
-    server = ClusterServer(cluster, host: host, firstPort: firstPort)
+    server = ClusterServer(
+      cluster, host: host, firstPort: firstPort, proxyOrigin: BrowserAddress.current.proxyOrigin)
   }
 
   /// Ends its nodes, and frees its ports.

@@ -3,6 +3,7 @@ import Cluster
 import Foundation
 import Kafka
 import Platform
+import StudentCommands
 import TerminalOutput
 
 struct ClusterUpCommand: ParsableCommand {
@@ -40,7 +41,7 @@ struct ClusterUpCommand: ParsableCommand {
     let place: Text =
       nodes == 1 ? "one node, at port \(port)" : "\(nodes) nodes, at ports \(port) to \(port + nodes - 1)"
     Screen.say("\(plan.week) is running on \(place). Watch it and inject faults at:")
-    Screen.say(verbatim: "\n  http://localhost:\(port)/\n")
+    Screen.say(verbatim: "\n  \(BrowserAddress.current.of(port: port))\n")
     showExamples(of: plan.service)
     Screen.say("\nPress Ctrl-C to stop it.\n")
   }
@@ -96,7 +97,8 @@ struct ClusterUpCommand: ParsableCommand {
           Screen.say("\nTry:")
           showExamples(of: service)
         }
-        return Screen.say("\nWatch it: http://localhost:\(port)/   Stop it: lab cluster down --port \(port)")
+        let page = BrowserAddress.current.of(port: port)
+        return Screen.say("\nWatch it: \(page)   Stop it: lab cluster down --port \(port)")
       }
       Thread.sleep(forTimeInterval: 0.05)
     }

@@ -35,32 +35,52 @@ struct PackageCommand: ParsableCommand {
       valueName: "stage"))
   var solutionThrough: String?
   @OptionGroup var programming: LanguageOption
+  @OptionGroup var shared: SharedServerOptions
+
+  var settingsPath: String { settings ?? SettingsFile.name }
 
   func run() throws {
+    if let folder = shared.server { return try writeServer(to: folder) }
     if let solutionThrough { return try writeCatchUp(through: solutionThrough) }
     if let language = programming.language {
-      throw UsageError("--\(language.id) needs --solution-through. The student archive has every language")
+      throw UsageError(
+        "--\(language.id) needs --solution-through or --server. The student archive has every language")
     }
     let output = output ?? "lab.tar.gz"
-    let path = settings ?? SettingsFile.name
-    var tree = Lab.installTree
-    if settings != nil || printSettings || FileManager.default.fileExists(atPath: path) {
-      let settings = try SettingsFile(reading: path, weeks: Lab.suites.map(CourseWeek.init)).settings
-      for warning in settings.warnings { Screen.warn(Text(verbatim: warning)) }
-      if printSettings { return try Screen.write(settings.publicText, to: .output) }
-      tree.additions[SettingsFile.name] = settings.publicText
-    }
+    let course = try readSettings()
+    if printSettings, let course { return try Screen.write(course.publicText, to: .output) }
     let file = URL(fileURLWithPath: output)
-    let progress = ProgressLine()
-    progress.begin("packing \(output)")
-    defer { progress.erase() }
-    let bytes = try StudentArchive(tree).write(to: file)
-    progress.erase()
+    let bytes = try packing(output) { try archive(with: course).write(to: file) }
     Screen.say("Wrote \(output) (\(String(format: "%.1f", Double(bytes) / 1e6)) MB) and \(output).sha256")
     Screen.say(
-      tree.additions.isEmpty
-        ? "There is no \(path) here, so students will see no due dates."
-        : "It has the points, due dates and late policy from \(path), for lab status.")
+      course == nil
+        ? "There is no \(settingsPath) here, so students will see no due dates."
+        : "It has the points, due dates and late policy from \(settingsPath), for lab status.")
     Screen.say("Students run: tar -xf \(file.lastPathComponent.asShellWord) && lab/bin/lab install")
+  }
+
+  /// Reads the course's settings and prints their warnings. Nil if there are none, and none are required.
+  func readSettings() throws -> CourseSettings? {
+    guard settings != nil || printSettings || FileManager.default.fileExists(atPath: settingsPath) else {
+      return nil
+    }
+    let settings = try SettingsFile(reading: settingsPath, weeks: Lab.suites.map(CourseWeek.init)).settings
+    for warning in settings.warnings { Screen.warn(Text(verbatim: warning)) }
+    return settings
+  }
+
+  /// The student archive, with the public part of the settings.
+  func archive(with settings: CourseSettings?) -> StudentArchive {
+    var tree = Lab.installTree
+    tree.additions[SettingsFile.name] = settings?.publicText
+    return StudentArchive(tree)
+  }
+
+  /// Shows progress while `write` runs.
+  func packing<Result>(_ name: String, _ write: () throws -> Result) rethrows -> Result {
+    let progress = ProgressLine()
+    progress.begin("packing \(name)")
+    defer { progress.erase() }
+    return try write()
   }
 }

@@ -64,7 +64,7 @@ struct ChartCommand: ParsableCommand {
     return chart
   }
 
-  /// Writes the page. Returns its path as seen from the current folder.
+  /// Writes the page. Returns its address, or its path as seen from the current folder.
   private static func keep(_ chart: Chart, _ stage: Stage, in course: Course) throws -> String {
     let folder = course.hidden.appendingPathComponent("charts")
     let name = "\(stage.id).html"
@@ -75,7 +75,7 @@ struct ChartCommand: ParsableCommand {
     } catch {
       throw LabError(translatable: "cannot write .lab/charts/\(name): \(error.localizedDescription)")
     }
-    return course.displayPath(".lab/charts/\(name)")
+    return BrowserAddress.current.of(path: course.displayPath(".lab/charts/\(name)"))
   }
 
   // MARK: The charts there are

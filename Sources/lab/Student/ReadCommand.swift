@@ -5,6 +5,7 @@ import Foundation
 import Languages
 import Platform
 import ReferenceSolutions
+import StudentCommands
 import TerminalOutput
 import WeekDiagrams
 import Weeks
@@ -50,7 +51,8 @@ struct ReadCommand: ParsableCommand {
     let isWeek = named == nil && essay == nil
     let text = try named.map(handout.part) ?? essay.map(handout.essay) ?? handout.week()
     if let course { try MistakePicture.draw(usual, into: course.hidden.appendingPathComponent("pictures")) }
-    let pictures = course?.displayPath(".lab/pictures") ?? ".lab/pictures"
+    let pictures =
+      course.map { BrowserAddress.current.of(path: $0.displayPath(".lab/pictures")) } ?? ".lab/pictures"
     var lines = lines(of: text.replacing("(../../.lab/pictures/", with: "(./\(pictures)/"))
     if isWeek { lines += footer(of: suite).map(\.localized) }
     try show(lines)

@@ -4,8 +4,10 @@ import Foundation
 import Glibc
 import HTTPSupport
 import LabKit
+import NIOCore
 import NIOHTTP1
 import NIOPosix
+import Synchronization
 import Testing
 
 @Suite("The cluster's HTTP", .serialized, .timeLimit(.minutes(30)))
@@ -40,6 +42,20 @@ struct WebServerTests {
     var buffer = [UInt8](repeating: 0, count: 4_096)
     while case let count = read(descriptor, &buffer, buffer.count), count > 0 { answer += buffer[..<count] }
     return String(decoding: answer, as: UTF8.self)
+  }
+
+  /// Only root may set `SO_DEBUG`, which has the same number as `TCP_NODELAY`.
+  @Test func `A connection sends without delay, and needs no option that only root may set`() throws {
+    let options = Mutex<[Bool]>([])
+    let listener = try WebListener(on: .port(host: "127.0.0.1", 0)) { channel in
+      let socket = try #require(channel.syncOptions)
+      let values = try [socket.getOption(.tcpOption(.tcp_nodelay)), socket.getOption(.socketOption(.init(rawValue: SO_DEBUG)))]
+      options.withLock { $0 = values.map { $0 != 0 } }
+      throw ChannelError.eof
+    }
+    defer { listener.close() }
+    _ = send([], to: try #require(listener.port))
+    #expect(options.withLock { $0 } == [true, false])
   }
 
   @Test("requests in one connection are answered in their order")
@@ -141,6 +157,20 @@ struct WebServerTests {
     let head = HTTPRequestHead(
       version: .http1_1, method: .PUT, uri: "/kv/x", headers: HTTPHeaders(headers.map { ($0.key, $0.value) }))
     #expect((Visitor(port: 8_080).objection(to: WebRequest(head, body: [])) == nil) == isWelcome)
+  }
+
+  @Test(
+    arguments: [
+      (["Host": "lab.example"], true), (["Host": "lab.example", "Origin": "https://lab.example"], true),
+      (["Host": "localhost:8080"], true), (["Host": "other.example"], false), (["Host": "example"], false),
+      (["Host": "lab.example", "Origin": "http://lab.example"], false),
+      (["Host": "lab.example", "Origin": "https://other.example"], false), ([:], false),
+    ] as [([String: String], Bool)])
+  func `A proxy's own pages are answered too`(headers: [String: String], isWelcome: Bool) {
+    let head = HTTPRequestHead(
+      version: .http1_1, method: .PUT, uri: "/kv/x", headers: HTTPHeaders(headers.map { ($0.key, $0.value) }))
+    let visitor = Visitor(port: 8_080, proxyOrigin: "https://lab.example")
+    #expect((visitor.objection(to: WebRequest(head, body: [])) == nil) == isWelcome)
   }
 
   @Test("a history is judged beside the event loops, which serve others meanwhile")

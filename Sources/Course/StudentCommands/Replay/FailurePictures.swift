@@ -31,7 +31,7 @@ struct FailurePictures {
 
   private func path(of name: String) -> String { course.displayPath(".lab/failures/\(name)") }
 
-  /// Writes a failure's page and the file beside it. Returns the page's path.
+  /// Writes a failure's page and the file beside it. Returns the page's path or address.
   func keep(
     _ picture: RunPicture, _ result: SuiteRunner.SeedResult, _ alterations: Alterations, failure: Int64
   ) throws -> String {
@@ -44,7 +44,7 @@ struct FailurePictures {
     try trace.json().write(to: folder.appendingPathComponent(name + ".json"), options: .atomic)
     try page.write(to: folder.appendingPathComponent(name + ".html"), atomically: true, encoding: .utf8)
     try clean()
-    return path(of: name + ".html")
+    return BrowserAddress.current.of(path: path(of: name + ".html"))
   }
 
   /// Writes down what the clients of a run did, for `lab check-history`. Returns the file's path, nil for a run whose clients leave no such history.

@@ -1,0 +1,34 @@
+"""JupyterHub's configuration. The class and the administrator's options are in data files."""
+
+import sys
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).parent))
+from lab_server import layout, service
+from lab_server.hub import JoinCodeAuthenticator, SandboxSpawner
+from lab_server.options import Options
+
+c = get_config()  # type: ignore[name-defined]  # noqa: F821
+
+c.JupyterHub.bind_url = Options.read().url
+c.JupyterHub.hub_bind_url = f"http://127.0.0.1:{layout.HUB_API_PORT}"
+c.ConfigurableHTTPProxy.api_url = f"http://127.0.0.1:{layout.PROXY_API_PORT}"
+c.JupyterHub.pid_file = str(service.PID_FILE)
+c.JupyterHub.upgrade_db = True
+
+c.JupyterHub.authenticator_class = JoinCodeAuthenticator
+# The authenticator accepts only the class.
+c.Authenticator.allow_all = True
+c.JupyterHub.template_vars = {
+    "announcement_login": "Your user name is your id, and your password is your join code."
+}
+
+c.JupyterHub.spawner_class = SandboxSpawner
+c.Spawner.env_keep = ["PATH"]
+c.Spawner.disable_user_config = True
+# A whole room logs in at once.
+c.Spawner.http_timeout = 300
+
+# setup logs out a participant whose code was replaced.
+c.JupyterHub.services = [{"name": "setup", "api_token": layout.TOKEN_FILE.read_text()}]
+c.JupyterHub.load_roles = [{"name": "setup", "scopes": ["delete:users"], "services": ["setup"]}]

@@ -1,0 +1,1 @@
+"""Sets up and runs JupyterHub for a class. Only `hub` needs more than the standard library."""

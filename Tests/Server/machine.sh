@@ -1,0 +1,121 @@
+# A throwaway Debian 13 machine for the scripts in this folder, which source this file with their arguments.
+#
+# FOLDER/root has the downloads, about 4 GB, and is kept for the next run. Everything else happens in an overlay of it,
+# in mount, network and process namespaces that end with the script. So no account, port or process is left on this machine.
+# shellcheck shell=bash
+here=$(cd "$(dirname "$0")" && pwd)
+repository=$(realpath "$here/../..")
+# shellcheck source=Labs/setup.sh
+. "$repository/Labs/setup.sh"
+
+[ $# = 1 ] || fail "usage: $0 FOLDER"
+[ "$(id -u)" = 0 ] || fail "run this as root"
+folder=$(realpath -m -- "$1")
+lab=$repository/.build/release/lab
+[ -x "$lab" ] || fail "build lab first: swift build -c release"
+
+# Runs a command in a root. After chroot, the kernel would refuse the participants' user namespaces.
+run_in() {
+  # shellcheck disable=SC2016
+  unshare --mount sh -ec '
+    mount --rbind "$1" "$1"
+    cd "$1"
+    shift
+    mount -t proc proc proc
+    mount -t sysfs sysfs sys
+    mount --rbind /dev dev
+    mount -t tmpfs tmpfs dev/net
+    mknod -m 666 dev/net/tun c 10 200
+    pivot_root . mnt
+    umount --lazy /mnt
+    exec env -i PATH=/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 "$@"' sh "$@"
+}
+
+download() {
+  mkdir -p "$folder"
+  if [ ! -d "$folder/root" ]; then
+    has debootstrap || install_packages debootstrap
+    rm -rf "$folder/draft"
+    debootstrap --variant=minbase trixie "$folder/draft"
+    mv "$folder/draft" "$folder/root"
+  fi
+  # pip must trust what this machine trusts.
+  cp /etc/ssl/certs/ca-certificates.crt "$folder/root/root/certificates.crt"
+  rm -rf "$folder/root/root/Server"
+  cp -R "$repository/Labs/Server" "$folder/root/root"
+  run_in "$folder/root" PIP_CERT=/root/certificates.crt DEBIAN_FRONTEND=noninteractive bash -ec '
+    command -v swiftc >/dev/null || { apt-get update -qq; apt-get install -y -qq --no-install-recommends swiftlang libc6-dev python3; }
+    cd /root/Server
+    python3 -B -c "
+import pathlib
+from lab_server import classroom, programs
+programs.install_packages()
+programs.install_jupyter(pathlib.Path(), classroom.Classroom(\"\", \"en\", {}, {}))"'
+}
+
+if [ $$ != 1 ]; then
+  download
+  rm -rf "$folder/run"
+  mkdir -p "$folder"/run/{changes,work,machine}
+  exec unshare --mount --net --pid --fork --kill-child --mount-proc "$0" "$folder"
+fi
+
+machine=$folder/run/machine
+mount -t overlay overlay -o "lowerdir=$folder/root,upperdir=$folder/run/changes,workdir=$folder/run/work" "$machine"
+ip link set lo up
+# A network card with a route, as a server has. Its cable leads nowhere.
+ip link add eth0 type veth peer name cable
+ip address add 192.0.2.2/24 dev eth0
+ip link set eth0 up
+ip link set cable up
+ip route add default via 192.0.2.1
+
+inside() { run_in "$machine" "$@"; }
+
+# The instructor's folder, which every account could read.
+mkdir -p "$machine/home/teacher"
+cd "$machine/home/teacher" || exit
+
+# Starts lab serve for the roster in class.csv.
+serve() {
+  "$lab" serve --roster class.csv >>"$folder/run/serve.log" 2>&1 &
+  for _ in $(seq 100); do
+    if curl --silent --output /dev/null http://127.0.0.1:8700/; then return; fi
+    sleep 0.2
+  done
+  fail "lab serve did not start: see $folder/run/serve.log"
+}
+
+hub=http://127.0.0.1:8000
+
+code_of() { awk -F, -v id="$1" '$1 == id { sub(/\r/, ""); print $NF }' join-codes.csv; }
+
+# Prints the HTTP status of a request with an id's cookies: request ID PATH [OPTION OF curl...]
+request() {
+  local cookies=$folder/run/$1.cookies
+  curl --silent --output "$folder/run/answer" --write-out '%{http_code}' --cookie "$cookies" --cookie-jar "$cookies" "$hub$2" "${@:3}"
+}
+
+# Prints 302 if the hub accepts the code: log_in ID CODE
+log_in() {
+  request "$1" /hub/login >/dev/null
+  request "$1" /hub/login --data-urlencode "username=$1" --data-urlencode "password=$2" \
+    --data-urlencode "_xsrf=$(awk '$3 == "/hub/" && $6 == "_xsrf" { print $7 }' "$folder/run/$1.cookies")"
+}
+
+account_of() {
+  PYTHONPATH=$repository/Labs/Server python3 -B -c 'import sys, lab_server.classroom as c; print(c.account_name(sys.argv[1]))' "$1"
+}
+
+# Starts the JupyterLab of an id that has logged in, and waits for it.
+start_jupyter() {
+  local status
+  status=/user/$(account_of "$1")/lab
+  request "$1" /hub/spawn --location >/dev/null
+  for _ in $(seq 300); do
+    request "$1" "$status" --location >/dev/null
+    if grep -q jupyter-config-data "$folder/run/answer"; then return; fi
+    sleep 0.5
+  done
+  fail "the JupyterLab of $1 did not start: see $folder/run/changes/var/lib/lab-server/hub.log"
+}
