@@ -13,7 +13,6 @@ package final class WebListener: Sendable {
     let bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
       .serverChannelOption(.backlog, value: 256)
       .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-      .childChannelOption(.socketOption(.tcp_nodelay), value: 1)
       // A client may close its direction after the request, and still wait for the response.
       .childChannelOption(.allowRemoteHalfClosure, value: true)
       .childChannelInitializer { [connections] channel in
@@ -26,8 +25,7 @@ package final class WebListener: Sendable {
       switch place {
       case .port(let host, let port): try bootstrap.bind(host: host, port: port).wait()
       case .socket(let path):
-        try bootstrap.childChannelOption(.socketOption(.tcp_nodelay), value: 0)
-          .bind(unixDomainSocketPath: path, cleanupExistingSocketFile: true).wait()
+        try bootstrap.bind(unixDomainSocketPath: path, cleanupExistingSocketFile: true).wait()
       }
   }
 
