@@ -183,7 +183,7 @@ let course: [Target] = [
     "Course/Distribution",
     [
       "CourseFiles", "CourseFolder", "Languages", "Localization", "Platform", "ProgressDatabase",
-      "ReferenceSolutions", "Rosters",
+      "ReferenceSolutions",
     ], settings: unoptimised),
 ]
 

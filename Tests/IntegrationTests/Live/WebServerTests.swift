@@ -49,7 +49,10 @@ struct WebServerTests {
     let options = Mutex<[Bool]>([])
     let listener = try WebListener(on: .port(host: "127.0.0.1", 0)) { channel in
       let socket = try #require(channel.syncOptions)
-      let values = try [socket.getOption(.tcpOption(.tcp_nodelay)), socket.getOption(.socketOption(.init(rawValue: SO_DEBUG)))]
+      let values = try [
+        socket.getOption(.tcpOption(.tcp_nodelay)),
+        socket.getOption(.socketOption(.init(rawValue: SO_DEBUG))),
+      ]
       options.withLock { $0 = values.map { $0 != 0 } }
       throw ChannelError.eof
     }
