@@ -77,6 +77,20 @@ export async function openParticipant(hub) {
       await click(".jp-LauncherCard", "Terminal");
       await until("the prompt", async () => (await printed()).includes("$ "));
     },
+    /// Prints an address in the terminal, clicks it, and returns the title of the tab that opens.
+    async clickLink(address) {
+      await participant.run(`clear; echo 'see:    ${address}, in a browser'`);
+      const { x, y } = await page.evaluate(`document.querySelector(".xterm-screen").getBoundingClientRect().toJSON()`);
+      for (const type of ["mouseMoved", "mousePressed", "mouseReleased"]) {
+        await page.call("Input.dispatchMouseEvent", { type, x: x + 200, y: y + 7, button: type === "mouseMoved" ? "none" : "left", clickCount: 1 });
+        await new Promise(done => setTimeout(done, 300));
+      }
+      const tab = await until("the link opens", async () => (await page.call("Target.getTargets")).targetInfos
+        .find(({ url, title }) => url === address && !address.includes(title)), 30);
+      await page.call("Target.closeTarget", { targetId: tab.targetId });
+      await page.call("Page.bringToFront");
+      return tab.title;
+    },
     /// Types a line in the terminal, and returns its output.
     async run(line, seconds) {
       await click(".jp-Terminal");

@@ -78,7 +78,7 @@ cd "$machine/home/teacher" || exit
 
 # Starts lab serve for the roster in class.csv.
 serve() {
-  "$lab" serve --roster class.csv >>"$folder/run/serve.log" 2>&1 &
+  "$lab" serve --roster class.csv --jobs 0 >>"$folder/run/serve.log" 2>&1 &
   for _ in $(seq 100); do
     if curl --silent --output /dev/null http://127.0.0.1:8700/; then return; fi
     sleep 0.2

@@ -36,6 +36,7 @@ try {
     assert.doesNotMatch(await who.run("find ~/course -name '*checkpoint*'"), /checkpoint/);
     await screenshot(who, "terminal");
     who.failurePage = output.match(/see: +(http\S+),/)[1];
+    assert.match(await who.clickLink(who.failurePage), /0B\.retry/);
     await who.open(who.failurePage);
     assert.ok(await who.page.evaluate("spaceTime.shown()"), "the page's script runs");
     await screenshot(who, "failure");

@@ -7,6 +7,7 @@ import re
 import unicodedata
 from dataclasses import dataclass, field
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from .errors import SetupError
 
@@ -42,6 +43,12 @@ class Classroom:
     weeks: dict[str, str]
     # By account name.
     participants: dict[str, Participant]
+
+    @property
+    def join_address(self) -> tuple[str, int]:
+        """The host and port of lab serve."""
+        parts = urlsplit(self.join_url)
+        return parts.hostname or "", parts.port or (443 if parts.scheme == "https" else 80)
 
     @staticmethod
     def read(path: Path) -> "Classroom":

@@ -10,7 +10,6 @@ import pwd
 import socket
 from dataclasses import dataclass
 from pathlib import Path
-from urllib.parse import urlsplit
 
 from . import layout
 from .classroom import Classroom
@@ -30,15 +29,11 @@ def visible_folders(options: Options) -> list[Path]:
     return folders
 
 
-def loopback_port(url: str) -> int | None:
-    """The port of an address on this machine's loopback interface, or None for any other."""
-    parts = urlsplit(url)
+def _is_loopback(host: str) -> bool:
     try:
-        if not ipaddress.ip_address(socket.gethostbyname(parts.hostname or "")).is_loopback:
-            return None
+        return ipaddress.ip_address(socket.gethostbyname(host)).is_loopback
     except OSError:
-        return None
-    return parts.port or (443 if parts.scheme == "https" else 80)
+        return False
 
 
 @dataclass(frozen=True)
@@ -85,7 +80,9 @@ class Sandbox:
         return [*scope, "--", *words, "--"]
 
     def _network(self, port: int | None) -> list[object]:
-        shared = {layout.HUB_API_PORT, loopback_port(self.classroom.join_url)} - {None}
+        # The only ports of this machine's loopback interface that the private one has too.
+        host, join_port = self.classroom.join_address
+        shared = {layout.HUB_API_PORT, join_port} if _is_loopback(host) else {layout.HUB_API_PORT}
         return [
             *("pasta", "--quiet", "--config-net", "--ipv4-only", "--no-map-gw"),
             *("--address", OWN_ADDRESS, "--netmask", 24, "--gateway", GATEWAY),

@@ -14,7 +14,6 @@ import socket
 import sys
 from collections.abc import Callable
 from pathlib import Path
-from urllib.parse import urlsplit
 
 from . import accounts, layout, programs, service, trial
 from .classroom import Classroom
@@ -75,24 +74,31 @@ def find_swift(named: str, classroom: Classroom) -> str:
     return str(folder)
 
 
-def require_free_ports(options: Options) -> None:
-    internal = [("127.0.0.1", port) for port in (layout.HUB_API_PORT, layout.PROXY_API_PORT)]
-    if options.port in [port for _, port in internal]:
+def require_free_ports(options: Options, previous: Options) -> None:
+    """Checks the new address while a running hub still serves the old one."""
+    internal = [layout.HUB_API_PORT, layout.PROXY_API_PORT]
+    if options.port in internal:
         raise SetupError(f"the hub needs port {options.port} internally. Choose another --port.")
-    for host, port in [(options.host, options.port), *internal]:
+    if service.is_running():
+        places = [(options.host, 0 if options.port == previous.port else options.port)]
+    else:
+        service.stop()
+        places = [(options.host, options.port), *(("127.0.0.1", port) for port in internal)]
+    for host, port in places:
         family = socket.AF_INET6 if ":" in host else socket.AF_INET
         try:
             socket.create_server((host, port), family=family).close()
         except OSError as error:
             raise SetupError(
-                f"cannot listen on {host}, port {port}: {os.strerror(error.errno or 0)}."
+                f"cannot listen on {host}, port {port or options.port}:"
+                f" {os.strerror(error.errno or 0)}."
                 " Stop what uses the port, or choose another --host or --port."
             ) from error
 
 
 def enrol(classroom: Classroom, options: Options) -> None:
     """Creates the accounts and their course folders, and then lets their owners log in."""
-    print(f"Preparing {len(classroom.participants)} accounts")
+    print("Preparing the accounts")
     for name, participant in classroom.participants.items():
         if (layout.HOMES / name / "course").exists() and name in accounts.existing():
             continue
@@ -122,6 +128,7 @@ def install(arguments: argparse.Namespace) -> None:
         folder.chmod(mode)
     if not layout.TOKEN_FILE.exists():
         layout.write_private(layout.TOKEN_FILE, secrets.token_hex(32))
+    require_free_ports(options, previous)
 
     programs.install_packages()
     is_new = programs.install_jupyter(SOURCE, classroom)
@@ -133,7 +140,6 @@ def install(arguments: argparse.Namespace) -> None:
     if is_new or is_changed or options.url != previous.url or not service.is_running():
         print("Starting the hub")
         service.stop()
-        require_free_ports(options)
         options.write()
         service.start(SOURCE)
     options.write()
@@ -155,10 +161,8 @@ def report(classroom: Classroom, options: Options) -> None:
     if not layout.has_systemd():
         print("There is no systemd here, so memory is limited per process, not per participant.")
         print("Run setup again after a reboot.")
-    parts = urlsplit(classroom.join_url)
-    port = parts.port or (443 if parts.scheme == "https" else 80)
     try:
-        socket.create_connection((parts.hostname, port), timeout=5).close()
+        socket.create_connection(classroom.join_address, timeout=5).close()
     except OSError:
         print(f"lab serve does not answer at {classroom.join_url}. Each login tries to join it.")
     print(f"The hub's log: {service.log_command()}")
