@@ -72,7 +72,7 @@ function stateCell(person) {
 function problemCell(person) {
   const cell = make("td", "", person.question ? make("q", "", make("bdi", "", person.question)) : "");
   if (!person.problem) {
-    if (person.problemSeconds !== undefined) cell.append(t("no test run yet"));
+    if (person.idleSeconds === undefined && person.state !== "notJoined") cell.append(t("no test run yet"));
     return cell;
   }
   cell.append(person.problem.title, " ", person.scenario ? make("code", "", person.scenario) : "");

@@ -79,6 +79,9 @@ package struct Agenda {
       ?? started.last { !isLeftOut($0) } ?? started.last
   }
 
+  /// The ids of the stages in which no work is left.
+  package var doneStages: [String] { weeks.flatMap(\.stages).filter(\.isDone).map(\.stage.id) }
+
   /// Whether the course has dropped every stage of a week.
   package func isLeftOut(_ week: String) -> Bool {
     weeks.first { $0.suite.week == week }?.stages.allSatisfy { $0.worth.points == 0 } ?? false

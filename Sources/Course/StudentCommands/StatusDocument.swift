@@ -45,6 +45,13 @@ package struct StatusDocument: Encodable {
     let isBonus, isStarted: Bool
   }
 
+  /// A part that a module above this one defines.
+  private struct Section: Encodable {
+    let value: any Encodable
+
+    func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }
+  }
+
   /// Rises when a key is renamed, removed or given another meaning; new keys do not raise it.
   private let schema: Int = 1
   private let labVersion: String = CourseVersion.lab
@@ -52,9 +59,13 @@ package struct StatusDocument: Encodable {
   private let projects: [String]
   @Explicit private var course: Total?
   @Explicit private var next: Next?
+  @Explicit private var workshop: Section?
 
   /// Creates the document of the started weeks' report.
-  package init(_ report: StatusReport, settings: StudentSettings, next: Agenda.Step?, projects: [String]) {
+  package init(
+    _ report: StatusReport, settings: StudentSettings, next: Agenda.Step?, projects: [String],
+    workshop: (any Encodable)?
+  ) {
     weeks = report.weeks.map { week in
       Week(
         week: week.suite.week, title: week.suite.title.english, programmingLanguage: week.suite.language.id,
@@ -63,6 +74,7 @@ package struct StatusDocument: Encodable {
         stages: week.stages.map(Self.entry))
     }
     self.projects = projects
+    self.workshop = workshop.map(Section.init)
     course = settings.exists ? Self.total(of: report, settings) : nil
     self.next = next.map {
       Next(

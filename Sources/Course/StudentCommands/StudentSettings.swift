@@ -21,10 +21,10 @@ package struct StudentSettings {
 
   private static let hasWarned: Atomic<Bool> = Atomic(false)
 
-  /// Reads `course.yaml` in the course folder, or else the one that came with the student archive.
+  /// Reads the `course.yaml` from the workshop's server, or else the course folder's, or else the student archive's.
   package init(in course: Course, suites: [Suite]) throws {
     let all = suites.map(CourseWeek.init)
-    let path = try [course.folder, CourseFiles.folder()].map {
+    let path = try [course.workshopFolder, course.folder, CourseFiles.folder()].map {
       $0.appendingPathComponent(CourseSettings.fileName).path
     }
     .first(where: FileManager.default.fileExists)

@@ -48,12 +48,10 @@ public struct CourseCalendar: Sendable {
     let header = ["Calendar", "Assignment", "Stages", "Hours"]
     let rows = all.flatMap { calendar in
       calendar.assignments.enumerated().map { index, assignment in
-        let titles = assignment.stages.map {
-          "\($0.id) \($0.title.english)" + (calendar.extras.contains($0.id) ? " (bonus)" : "")
-        }
+        let titles = assignment.stages.map { "\($0.id) \($0.title.english)" }
         return [
-          index == 0 ? "`\(calendar.name)` (\(calendar.hours(of: calendar.stages)) h)" : "", assignment.name,
-          titles.joined(separator: "; "), "\(calendar.hours(of: assignment.stages))",
+          index == 0 ? "`\(calendar.name)` (\(Self.hours(of: calendar.stages)) h)" : "", assignment.name,
+          titles.joined(separator: "; "), "\(Self.hours(of: assignment.stages))",
         ]
       }
     }
@@ -68,23 +66,22 @@ public struct CourseCalendar: Sendable {
   var period: Period = .week
   /// Whether the suites' bonus stages count. They are due with the last assignment.
   var hasBonus: Bool = false
-  /// The ids of stages that are a bonus in the last assignment, for participants who finish early.
-  public private(set) var extras: [String] = []
+  /// The ids of stages that are a bonus for participants who finish early. They are an assignment of their own, so
+  /// that the others can hand in without starting their week.
+  var extras: [String] = []
 
   private var length: String { "\(periods.count) \(period)\(periods.count == 1 ? "" : "s")" }
 
   private var stages: [Stage] { Suites.core.flatMap(\.stages).filter { periods.joined().contains($0.id) } }
 
   private var assignments: [(name: String, stages: [Stage])] {
-    zip(1..., periods).map { number, required in
-      let ids = required + (number == periods.count ? extras : [])
-      return ("\(period.rawValue)\(number)", Suites.core.flatMap(\.stages).filter { ids.contains($0.id) })
+    let required = zip(1..., periods).map { ("\(period.rawValue)\($0)", $1) }
+    return (required + (extras.isEmpty ? [] : [("bonus", extras)])).map { name, ids in
+      (name, Suites.core.flatMap(\.stages).filter { ids.contains($0.id) })
     }
   }
 
-  private func hours(of stages: [Stage]) -> Int {
-    stages.filter { !extras.contains($0.id) }.reduce(0) { $0 + $1.hours }
-  }
+  private static func hours(of stages: [Stage]) -> Int { stages.reduce(0) { $0 + $1.hours } }
 
   /// A complete `course.yaml`. Its dates are local times, so they stay right if the time zone is edited.
   ///
@@ -103,7 +100,8 @@ public struct CourseCalendar: Sendable {
         "    # \($0.id) \($0.title.english): \($0.maxPoints)\(extras.contains($0.id) ? " bonus" : "") points, about \($0.hours) h"
       }
       return ["  \(assignment.name):\(meeting)"] + comments + [
-        "    stages: [\(assignment.stages.map(\.id).joined(separator: ", "))]", due(number),
+        "    stages: [\(assignment.stages.map(\.id).joined(separator: ", "))]",
+        due(min(number, periods.count)),
       ]
     }
     let weeks = Suites.core.flatMap { suite in

@@ -60,8 +60,8 @@ package struct BoardRow: Encodable, Sendable {
     }
     (question, waitingSeconds) = (activity.hand?.question, activity.hand.map { seconds(since: $0.time) })
     let sinceJoining = seconds(since: activity.joined)
-    if idleSeconds == nil { problemSeconds = sinceJoining }
-    let isFinished = activity.report != nil && stage == nil
+    if idleSeconds == nil, sinceJoining < ProgressReport.breakSeconds { problemSeconds = sinceJoining }
+    let isFinished = stage == nil && problem == nil && !doneStages.isEmpty
     // Writing a stage's first version takes long, and is no sign of trouble.
     let isStuck = problemSeconds ?? 0 >= Self.stuckSeconds && problem?.isUnwritten != true
     let isAway = min(idleSeconds ?? .max, sinceJoining) >= ProgressReport.breakSeconds

@@ -1,6 +1,7 @@
 import Curriculum
 import Foundation
 import Platform
+import TerminalOutput
 
 /// Reports from a process of its own, so that a slow server never delays a command.
 extension Membership {
@@ -8,7 +9,12 @@ extension Membership {
   private static let pauses: [TimeInterval] = [1, 2, 4] + Array(repeating: 8, count: 14)
 
   /// Starts `lab report`, and returns at once. If that fails, the next command's report makes up for it.
+  ///
+  /// It also points out what earlier reports have brought back.
   package func reportInBackground() {
+    if hasUnseenUpdates {
+      Screen.note("Your instructor has published new deadlines or catch-up code. See: lab status")
+    }
     // It must not keep the command's output open, which a pipe's reader would wait for.
     guard let nowhere = FileHandle(forWritingAtPath: "/dev/null"), let setsid = Tool.find("setsid") else {
       return

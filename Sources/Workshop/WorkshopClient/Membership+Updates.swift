@@ -18,7 +18,7 @@ extension Membership {
   }
 
   /// Whether settings or catch-up code have arrived since `markUpdatesSeen()`.
-  package var hasUnseenUpdates: Bool { FileManager.default.fileExists(atPath: file(Self.unseenMarker).path) }
+  var hasUnseenUpdates: Bool { FileManager.default.fileExists(atPath: file(Self.unseenMarker).path) }
 
   /// Notes that the participant has been shown the current settings and catch-up code.
   package func markUpdatesSeen() { try? FileManager.default.removeItem(at: file(Self.unseenMarker)) }

@@ -45,8 +45,6 @@ package struct Membership {
     try course.create()
     if former?.admission.student != admission.student { try leave() }
     FileSystem.makePrivateFolder(course.workshopFolder.path)
-    // Also for a repository that has tracked `.lab` since before it held a secret.
-    try save(Data("*\n".utf8), as: ".gitignore")
     try save(JSONEncoder().encode(Saved(server: server, admission: admission)), as: Self.fileName)
   }
 

@@ -5,7 +5,6 @@ import Languages
 import ProgressDatabase
 import Runner
 import StudentCommands
-import TestReports
 import WorkshopAPI
 
 extension ProgressReport {
@@ -15,22 +14,26 @@ extension ProgressReport {
   /// Reads a course folder's progress. Projects are left out.
   package init(of course: Course, suites: [Suite], now: Date = Date()) throws {
     let store = try ProgressStore(file: course.database)
-    let started = suites.filter { course.programmingLanguage(of: $0) != nil }.map(course.asStarted)
     let settings = (try? StudentSettings(in: course, suites: suites)) ?? StudentSettings(defaultsFor: suites)
-    let status = try StatusReport(
-      store, suites: started, worth: settings.worth, provided: started.flatMap(course.providedStages))
+    let agenda = try Agenda(settings, suites: suites, in: course, now: now)
     let runs = try store.runFailures(in: suites.map(\.week), limit: Self.maxRuns)
-    let week = status.weeks.first { $0.suite.week == runs.first?.week } ?? status.weeks.first
-    let problem = Problem(latestOf: runs)
-    let failing = suites.flatMap(\.stages).first { $0.scenarios.contains { $0.id == problem?.scenario } }
+    let next = agenda.next(from: runs.first?.week ?? agenda.currentWeek)?.stage
+    var problem = Problem(latestOf: runs)
+    var failing = suites.flatMap(\.stages).first { $0.scenarios.contains { $0.id == problem?.scenario } }
+    // A run of a whole week also reaches stages whose turn has not come.
+    if problem?.outcome == Outcome.notImplemented.rawValue, failing?.id != next?.id {
+      (problem, failing) = (nil, nil)
+    }
 
-    self.init(stage: (failing ?? week?.next)?.id)
+    self.init(stage: (failing ?? next)?.id)
     self.problem = problem
-    doneStages = status.weeks.flatMap(\.stages).filter { $0.points == $0.stage.maxPoints || $0.isProvided }
-      .map(\.stage.id)
+    doneStages = agenda.doneStages
     idleSeconds = runs.first.map { Int(now.timeIntervalSince1970) - $0.startedMilliseconds / 1_000 }
-    programmingLanguage = week?.suite.language.id
-    if let stage, let week { hints = try store.hintsShown(week: week.suite.week, stage: stage) }
+    programmingLanguage = course.latestProgrammingLanguage(among: suites)?.id
+    if let week = suites.first(where: { $0.stages.contains { $0.id == stage } }), let stage {
+      hints = try store.hintsShown(week: week.week, stage: stage)
+      programmingLanguage = course.programmingLanguage(of: week)?.id ?? programmingLanguage
+    }
   }
 }
 

@@ -44,7 +44,7 @@ struct ServerConnection {
     if (200..<300).contains(status) { return content }
     let isTemporary = status >= 500 || status == 429
     guard let refusal = try? JSONDecoder().decode(Refusal.Body.self, from: content) else {
-      throw isTemporary ? unreachable("HTTP \(status)") : notAServer
+      throw isTemporary ? unreachable(String(status)) : notAServer
     }
     throw ServerProblem(
       text: Screen.harmless(refusal.message ?? Text(verbatim: refusal.error)), isTemporary: isTemporary)
@@ -73,7 +73,7 @@ struct ServerConnection {
       ("header", "Expect:"), ("max-time", "\(timeoutSeconds)"), ("max-filesize", "\(Self.maxResponseBytes)"),
       ("write-out", "%{http_code}"),
     ]
-    if let token { options.append(("header", "Authorization: Bearer " + token)) }
+    if let token { options.append(("header", ["Authorization:", "Bearer", token].joined(separator: " "))) }
     if address.isLoopback { options.append(("noproxy", "*")) }
     switch body {
     case .none: break

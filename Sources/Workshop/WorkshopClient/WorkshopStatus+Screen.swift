@@ -2,6 +2,7 @@ import Foundation
 import Localization
 import Platform
 import Settings
+import StudentCommands
 import TerminalOutput
 import WorkshopAPI
 
@@ -48,7 +49,7 @@ extension WorkshopStatus {
     if work.failures.count > Self.maxFailures {
       details.append("and \(work.failures.count - Self.maxFailures) more")
     }
-    if let page = pages[work.name] { details.append("Feedback: \(page)") }
+    if let page = pages[work.name] { details.append("Feedback: \(BrowserAddress.current.of(path: page))") }
     return [Text(verbatim: work.name + ": ") + state] + details.map { Text(verbatim: "  ") + $0 }
   }
 }

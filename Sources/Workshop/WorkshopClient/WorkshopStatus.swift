@@ -5,8 +5,8 @@ import Localization
 import Platform
 import WorkshopAPI
 
-/// What `lab status` shows about the workshop. It is the key `workshop` of its JSON document.
-package struct WorkshopStatus: Encodable {
+/// What `lab status` shows about the workshop.
+package struct WorkshopStatus {
   private static let resultsFile: String = "results.json"
 
   let server: String

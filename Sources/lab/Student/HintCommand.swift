@@ -3,6 +3,7 @@ import Curriculum
 import Foundation
 import StudentCommands
 import TerminalOutput
+import WorkshopClient
 
 struct HintCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -29,5 +30,6 @@ struct HintCommand: ParsableCommand {
       lines = try Hints.lines(on: step, of: agenda, suite, course, again: again)
     }
     for line in lines { Screen.say(line) }
+    Membership(of: course)?.reportInBackground()
   }
 }

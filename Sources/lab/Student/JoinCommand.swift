@@ -2,6 +2,7 @@ import ArgumentParser
 import CourseFolder
 import Localization
 import Platform
+import StudentCommands
 import TerminalOutput
 import WorkshopAPI
 import WorkshopClient
@@ -31,12 +32,15 @@ struct JoinCommand: ParsableCommand {
         "\(server.url) is not encrypted, so others on this network could read your token and what you hand in."
       )
     }
+    try Lab.restoreClone()
     let course = try Course.destination(from: Lab.currentFolder)
     let membership = try Membership(joining: server, JoinRequest(code: typed, name: name), in: course)
     describe(membership)
     do { try membership.synchronize(suites: Lab.suites) } catch { Screen.warn(Text(describing: error)) }
     membership.markUpdatesSeen()
-    if Lab.startedSuites(in: course).isEmpty { Screen.say("\nTo begin, type: lab start") }
+    guard Lab.startedSuites(in: course).isEmpty else { return }
+    Screen.say(
+      "\n" + ((try? Lab.agenda(of: course))?.next(from: nil)?.invitation ?? "To begin, type: lab start"))
   }
 
   private func showOrLeave() throws {

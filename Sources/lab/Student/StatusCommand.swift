@@ -9,6 +9,7 @@ import StudentCommands
 import TerminalOutput
 import TestReports
 import Weeks
+import WorkshopClient
 
 struct StatusCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -24,6 +25,8 @@ struct StatusCommand: ParsableCommand {
     let course = try Lab.openCourse()
     let started = Lab.startedSuites(in: course)
     let projects = ProjectFolder.all(in: course).map(\.week)
+    // First, because it may bring new settings.
+    let workshop = Membership(of: course).map { WorkshopStatus(asking: $0, suites: Lab.suites) }
     let settings = try StudentSettings(in: course, suites: Lab.suites)
     let store = try ProgressStore(file: course.database)
     // Without a toolchain there is no digest, and the records are shown as they are.
@@ -35,7 +38,8 @@ struct StatusCommand: ParsableCommand {
     let week = Lab.currentWeek(in: course)?.week ?? agenda.currentWeek
     let next = agenda.next(from: week) ?? started.lazy.compactMap { agenda.next(in: $0.week) }.first
     if json {
-      let document = StatusDocument(report, settings: settings, next: next, projects: projects)
+      let document = StatusDocument(
+        report, settings: settings, next: next, projects: projects, workshop: workshop?.document)
       return try Screen.write(document.json(), to: .output)
     }
     if !started.isEmpty || (settings.exists && projects.isEmpty) {
@@ -43,11 +47,17 @@ struct StatusCommand: ParsableCommand {
       for line in report.lines(course: settings.lines(for: report), next: advice) {
         Screen.say(verbatim: line)
       }
-    } else if projects.isEmpty {
+    } else if projects.isEmpty, workshop == nil {
       throw CourseError.notStarted(week: Suites.core[0].week, folder: course.folder.path)
     }
     if !projects.isEmpty {
       Screen.say("Your projects, which have no points: \(projects.joined(separator: ", "))")
     }
+    guard let workshop else { return }
+    let language = course.latestProgrammingLanguage(among: Lab.suites)?.id
+    for line in [""] + workshop.lines(in: settings.settings.timeZone, programmingLanguage: language) {
+      Screen.say(line)
+    }
+    Membership(of: course)?.markUpdatesSeen()
   }
 }

@@ -9,6 +9,7 @@ import Settings
 import StudentCommands
 import TerminalOutput
 import TestReports
+import WorkshopClient
 
 struct TestCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -61,7 +62,7 @@ struct TestCommand: ParsableCommand {
     let agenda = try Lab.agenda(of: course)
     let suite = try Lab.suite(in: course, named: named, following: agenda)
     if named == nil, names.isEmpty, !all, agenda.isLeftOut(suite.week) {
-      throw UsageError(agenda.advice(onLeftOut: suite.week))
+      Screen.warn("Your course assigns no stage of \(suite.week), so these results do not count.")
     }
     course.warnIfInCopy(of: suite, from: Lab.currentFolder)
     if named == nil { try Lab.announceChoice(of: suite, in: course) }
@@ -85,6 +86,7 @@ struct TestCommand: ParsableCommand {
     }
     var run = TestRun(course: course, suite: suite)
     run.agenda = agenda
+    run.didFinish = { Membership(of: course)?.reportInBackground() }
     run.names = names
     run.baseSeed = try Lab.parse(seed: seed)
     run.seeds = seeds

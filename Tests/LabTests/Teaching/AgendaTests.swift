@@ -57,8 +57,7 @@ struct AgendaTests {
     }
     try start(Suites.week2, Suites.week3, Suites.week4)
     #expect(try next() == ["2A"] && next(in: "week4") == ["4A"])
-    let leftOut = try LabProcess.run("test", in: term.folder.appendingPathComponent("week3"))
-    #expect(leftOut.status == 64 && leftOut.errors.contains("Next: 2A"), "\(leftOut.errors)")
+    #expect(try term.lab("start week3").contains(/assigns no stage of week3.*\nNext: 2A/))
     try record("4A")
     #expect(try output(of: "hint").contains("on 2A") && output(of: "read").contains("Stages: lab read 2A"))
     try record("2A")

@@ -20,7 +20,7 @@ struct CalendarTests {
     let grades = try term("\(calendar.name) --start 2027-03-02 --time-zone Seoul").open().grades()
     let required = grades.schedule.assignments.filter { $0.maxPoints > 0 }
     #expect(grades.settings.warnings == [])
-    #expect(required.map { $0.stages.filter { !calendar.extras.contains($0) } } == calendar.periods)
+    #expect(required.map(\.stages) == calendar.periods)
     #expect(grades.settings.results == (Int(calendar.name) == nil ? .atOnce : nil))
     #expect(grades.schedule.assignmentsWithPoints.allSatisfy { $0.rules.due != nil })
     let assigned = grades.schedule.assignmentsWithPoints.flatMap(\.stages)

@@ -31,7 +31,7 @@ struct BoardTests {
   @Test func `Those who need help come first, and the longest wait before a shorter one`() {
     let rows = BoardRow.byUrgency([
       BoardRow(id: "absent", name: "", activity: nil, catalog: catalog, now: now),
-      row("finished", stage: nil, outcome: nil), row("left", failing: 50, idle: 61),
+      row("finished", stage: nil, done: ["1A"], outcome: nil), row("left", failing: 50, idle: 61),
       row("passing", outcome: nil, idle: 20),
       row("writing", outcome: "notImplemented", failing: 40), row("new failure", failing: 9),
       row("silent", failing: 1, idle: 10), row("struggling", failing: 30),

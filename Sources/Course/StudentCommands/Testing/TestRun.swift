@@ -29,6 +29,8 @@ package struct TestRun {
   package var versionCheck: VersionCheck?
   /// What the course assigns, and in which order; nil to follow the week alone.
   package var agenda: Agenda?
+  /// Called when a run has been recorded and shown.
+  package var didFinish: () -> Void = {}
 
   /// What the student's optimised code may use per scenario.
   private static let processorBudget = Duration.seconds(60)
@@ -46,6 +48,7 @@ package struct TestRun {
     let recorder = try RunRecorder(
       course: course, suite: suite, names: names, seed: seed, isApart: isApart,
       sourceDigest: try WeekBuild(suite, in: course).sourceDigest())
+    defer { didFinish() }
     // First of all, so that nothing can lose it.
     Screen.note("seed \(Screen.seed(seed))")
 

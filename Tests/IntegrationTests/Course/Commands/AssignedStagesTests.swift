@@ -21,6 +21,14 @@ struct AssignedStagesTests {
     for extra in ["0B", "--all"] { #expect(try course.lab("test", extra, "--shrink-for", "0s").status == 1) }
   }
 
+  @Test func `A week that is left out is still tested in its folder, with a warning`() throws {
+    let result = try course(
+      settings: "weeks: {week0: {stages: {0A: {points: 0}, 0B: {points: 0}, 0C: {points: 0}}}}"
+    )
+    .lab("test", "--shrink-for", "0s")
+    #expect(result.errors.contains("do not count") && result.output.contains("0A.echo"), "\(result.errors)")
+  }
+
   @Test func `A mistake in the settings is reported once, and the week is tested`() throws {
     let result = try course(settings: "grase: 1 h").lab("test", "0A")
     #expect(result.status == 0 && result.errors.ranges(of: "\"grase\"").count == 1, "\(result.errors)")
