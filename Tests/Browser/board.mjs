@@ -21,13 +21,12 @@ async function waitFor(expression) {
   assert.fail("never true: " + expression);
 }
 
-async function open(path, width = 1280) {
-  await page.open("about:blank#://", { width, height: 800, scheme: "light" });
-  await page.open(address + path, { width, height: 800, scheme: "light" });
-}
+// With another fragment alone, the page would not load again.
+let loads = 0;
+const open = (path, token, width = 1280) => page.open(`${address}${path}?${++loads}#${token}`, { width, height: 800, scheme: "light" });
 
 try {
-  await open("/projector#" + projectorToken);
+  await open("/projector", projectorToken);
   await waitFor("!document.querySelector('main').hidden");
   assert.equal(await page.evaluate("location.hash"), "", "the room cannot read the token");
   assert.match((await texts("#counts"))[0], /2 joined · 1 waiting for help/);
@@ -35,21 +34,21 @@ try {
   assert.match((await texts("#problems li"))[0], /2 participants in 0A/);
   assert.doesNotMatch(await page.evaluate("document.querySelector('main').innerHTML"), /김보라|onerror|왜|=Cy/, "no names");
 
-  await open("/board#" + boardToken);
+  await open("/board", boardToken);
   await waitFor("document.querySelectorAll('#rows tr').length === 3");
   assert.deepEqual(await texts("#rows .name"), ["김보라", "<img src=x onerror=alert(1)>", "=Cy"], "the raised hand is first");
   assert.deepEqual(await texts("#rows q"), ['<b>왜</b> "안\\ 되죠?"']);
   assert.deepEqual(await texts("#rows img, #rows b"), [], "names and questions stay text");
-  assert.match((await texts("#rows tr"))[1], /^working.*ana · Swift0A Echo.+ 0A\.echo< 1 min/);
+  assert.match((await texts("#rows tr"))[1], /^working.*ana · Swift0AEcho.+ 0A\.echo< 1 min/);
 
   await page.evaluate("document.querySelector('#rows button').click()");
   await waitFor("document.querySelector('#counts').textContent.includes('0 waiting for help')");
-  await open("/board", 390);
+  await open("/board", "", 390);
   await waitFor("document.querySelectorAll('#rows tr').length === 3");
   assert.ok(await page.evaluate("document.documentElement.scrollWidth <= 390"), "it fits a phone");
   assert.deepEqual(page.errors, [], "the console has no errors");
 
-  await open("/board#" + projectorToken);
+  await open("/board", projectorToken);
   await waitFor("document.querySelector('#connection').textContent.includes('whole address')");
   assert.deepEqual(await texts("#rows tr"), [], "the projector's token does not open the board");
 } catch (error) {

@@ -55,7 +55,7 @@ package struct Refusal: Error, Sendable {
     400, "use at most \(WorkshopProtocol.maxTextLength) characters")
   /// The server cannot read or write its files, for example on a full disk.
   package static let cannotStore: Refusal = Refusal(
-    507, "the server has a problem with its disk, and stored nothing. Tell your instructor, and try again")
+    507, "the server cannot read or write its files, and stored nothing. Tell your instructor, and try again")
 
   /// The course has no such week or assignment with stages.
   package static func unknownWork(_ name: String) -> Refusal {

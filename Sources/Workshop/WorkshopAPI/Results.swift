@@ -1,3 +1,4 @@
+import Foundation
 import Localization
 
 /// What one participant may know about their own work now.
@@ -5,15 +6,20 @@ package struct ParticipantResults: Codable, Sendable, Equatable {
   /// The weeks and assignments that they have handed in.
   package let work: [WorkResult]
   /// Their own due dates where those differ from the class's, in milliseconds since 1970, by assignment.
-  package let extensions: [String: Int]
+  private let dueMilliseconds: [String: Int]
   /// Whether they are waiting for help.
   package let isHandRaised: Bool
 
   /// Creates the response.
-  package init(work: [WorkResult], extensions: [String: Int], isHandRaised: Bool) {
+  package init(work: [WorkResult], extensions: [String: Date], isHandRaised: Bool) {
     self.work = work
-    self.extensions = extensions
+    dueMilliseconds = extensions.mapValues { Int($0.timeIntervalSince1970 * 1_000) }
     self.isHandRaised = isHandRaised
+  }
+
+  /// Their own due dates, by assignment.
+  package var extensions: [String: Date] {
+    dueMilliseconds.mapValues { Date(timeIntervalSince1970: Double($0) / 1_000) }
   }
 }
 
@@ -34,11 +40,14 @@ package struct WorkResult: Codable, Sendable, Equatable {
     package let scenario: String
     /// What went wrong, as far as the settings tell it.
     package let reason: Text?
-    /// The command that repeats a released run.
+    /// Whether its failing run is released, so that the feedback page has it.
+    package let isReleased: Bool
+    /// The command that repeats that run, if one does.
     package let command: String?
 
     /// Creates the failure.
-    package init(scenario: String, reason: Text?, command: String?) {
+    package init(scenario: String, reason: Text?, isReleased: Bool, command: String?) {
+      self.isReleased = isReleased
       self.scenario = scenario
       self.reason = reason
       self.command = command

@@ -30,7 +30,7 @@ extension WorkshopStatus {
     Document(
       server: server, student: student, error: error, isHandRaised: isHandRaised,
       extensions: extensions.mapValues {
-        Date(timeIntervalSince1970: Double($0) / 1_000).formatted(.iso8601)
+        $0.formatted(.iso8601)
       },
       catchUp: catchUp,
       results: results.map { work in

@@ -18,7 +18,7 @@ extension WorkshopStatus {
     if let error { lines.append("! \(error). What follows may be out of date.") }
     if isHandRaised { lines.append("Your hand is raised. To lower it: lab ask --cancel") }
     for (assignment, due) in extensions.sorted(by: { $0.value < $1.value }) {
-      let time = TimeWords.text(Date(timeIntervalSince1970: Double(due) / 1_000), in: timeZone)
+      let time = TimeWords.text(due, in: timeZone)
       lines.append("Your own deadline for \(assignment) is \(time).")
     }
     for path in catchUp where programmingLanguage.map({ path.hasSuffix("-\($0).tar.gz") }) ?? true {

@@ -15,7 +15,7 @@ package struct WorkshopStatus {
   /// Why the server could not be asked just now. The rest is then what it said last.
   private(set) var error: Text?
   private(set) var results: [WorkResult] = []
-  private(set) var extensions: [String: Int] = [:]
+  private(set) var extensions: [String: Date] = [:]
   private(set) var isHandRaised: Bool = false
   /// The paths of the feedback pages, by week or assignment.
   private(set) var pages: [String: String] = [:]

@@ -59,9 +59,12 @@ final class Classroom: Sendable {
   /// Adds a person who came with the room's code to the class.
   func admitGuest(named name: String) throws -> Participant {
     try updating.withLock { _ in
-      let count = try store.participants().count
-      guard count < Self.maxGuests else { throw Refusal.roomIsFull }
-      let id = "guest-\(count + 1)"
+      let taken = Set(try store.participants().map(\.student))
+      guard
+        let id = (1...Self.maxGuests).dropFirst(taken.count).map({ "guest-\($0)" }).first(where: {
+          !taken.contains($0)
+        })
+      else { throw Refusal.roomIsFull }
       try store.add(students: [id], areGuests: true)
       try state.open.gradebook.enrol([Student(id: id, name: name)])
       try read()

@@ -65,7 +65,7 @@ struct JoinCommand: ParsableCommand {
         your stage and the stages that you have passed, and your programming language
         the scenario and the requirement that failed last, for how long and in how many runs
         the time since your last run, and how many hints you have read
-      None of that affects a grade. Your code is sent only when you type: lab submit --send
+      None of that affects a grade. Your source code is sent only when you type: lab submit --send
       To raise your hand: lab ask   To stop all of this: lab join --leave
       """)
   }

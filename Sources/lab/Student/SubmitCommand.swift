@@ -68,7 +68,7 @@ struct SubmitCommand: ParsableCommand {
     }
     if let item { Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))") }
     if let membership {
-      try membership.handIn(archive, for: name, timeZone: settings.settings.timeZone)
+      try membership.handIn(archive, for: name, in: settings.schedule)
     } else {
       Screen.say("\nHand in this file: \(archive.path)")
       if !isProject, Membership(of: course) != nil {

@@ -83,6 +83,7 @@ struct TestCommand: ParsableCommand {
     Interrupt.beforeEnding {
       screen.progress.erase()
       Screen.note("\ninterrupted; the results of finished scenarios are saved")
+      Membership(of: course)?.reportInBackground()
     }
     var run = TestRun(course: course, suite: suite)
     run.agenda = agenda

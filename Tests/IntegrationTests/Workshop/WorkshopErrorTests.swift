@@ -151,6 +151,19 @@ struct WorkshopErrorTests {
         .status == 200)
   }
 
+  @Test func `A late submission gets its receipt and a warning, unless it has an extension`() throws {
+    try term.write("time_zone: UTC\nweeks: {week0: {due: 2020-01-01}}\n", to: "course.yaml")
+    try workshop.restart()
+    let course = try joinedCourse()
+    let late = try workshop.lab("submit", "--send", in: course.folder)
+    #expect(late.contains("Receipt 1:") && late.contains("after your deadline, 2020-01-01 23:59"), "\(late)")
+    try term.lab("gradebook extend ana week0 2090-01-01 --reason ill")
+    #expect(
+      try LabProcess.waitUntil {
+        try !workshop.lab("submit", "--send", in: course.folder).contains("deadline")
+      })
+  }
+
   @Test func `A second server is refused, and a restart keeps the codes and addresses`() throws {
     #expect(try term.lab("serve --port 0 --jobs 0", status: 64).contains("already running"))
     #expect(try Term().lab("serve --port \(workshop.client.port) --jobs 0", status: 64).contains("--port"))

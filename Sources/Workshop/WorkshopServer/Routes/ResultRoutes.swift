@@ -47,7 +47,7 @@ final class ResultRoutes: Sendable {
         snapshot.course?.row(of: participant.student)?.pieces.filter { $0.grade.dueDate != $0.classDue } ?? []
       return ParticipantResults(
         work: work,
-        extensions: moved.reduce(into: [:]) { $0[$1.grade.name] = $1.grade.dueDate?.milliseconds },
+        extensions: moved.reduce(into: [:]) { $0[$1.grade.name] = $1.grade.dueDate },
         isHandRaised: isHandRaised)
     }
   }
@@ -124,7 +124,8 @@ final class ResultRoutes: Sendable {
       .map { Text(verbatim: Decimals.text(hundredths: $0.hundredths) + " ") + $0.words }
       + feedback.remarks + feedback.problems.map { $0.title + Text(verbatim: ":\n") + $0.message }
     result.failures = grade.stages.flatMap { feedback.scenarios[$0.id] ?? [] }.filter { !$0.isPassed }.map {
-      WorkResult.Failure(scenario: $0.id, reason: $0.words, command: $0.run?.command)
+      WorkResult.Failure(
+        scenario: $0.id, reason: $0.words, isReleased: $0.run != nil, command: $0.run?.command)
     }
     return result
   }
