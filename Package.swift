@@ -266,9 +266,10 @@ let workshop: [Target] = [
   module(
     "Workshop/WorkshopServer",
     [
-      "Board", "Curriculum", "Decisions", "Exports", "Feedback", "GradePolicy", "GradebookDatabase", "Grader",
-      "HTMLPages", "HTTPSupport", "Intake", "Localization", "NIOHTTP1", "Platform", "Settings",
-      "SharedRecords", "Submissions", "TerminalOutput", "WorkshopAPI", "WorkshopDatabase",
+      "Board", "CourseFolder", "Curriculum", "Decisions", "Exports", "Feedback", "GradePolicy",
+      "GradebookDatabase", "Grader", "HTMLPages", "HTTPSupport", "Intake", "Localization", "NIOHTTP1",
+      "Platform", "Settings", "SharedRecords", "Submissions", "TerminalOutput", "WorkshopAPI",
+      "WorkshopDatabase",
     ], settings: unoptimised),
 ]
 
@@ -353,8 +354,9 @@ let testTargets: [Target] = [
   tests(
     "Workshop/WorkshopTests",
     [
-      "Board", "Curriculum", "Localization", "Platform", "ProgressDatabase", "SharedRecords", "TestSupport",
-      "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopDatabase", "WorkshopServer",
+      "Board", "Curriculum", "Decisions", "Grader", "Intake", "Localization", "Platform", "ProgressDatabase",
+      "Runner", "SharedRecords", "TestSupport", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopDatabase",
+      "WorkshopServer",
     ]),
   tests("Support/SupportTests", ["Localization", "Platform", "Runner", "TerminalOutput", "TestReports"]),
   tests("ArchitectureTests", ["Curriculum", "Localization", "Platform", "TestSupport", "Weeks"]),

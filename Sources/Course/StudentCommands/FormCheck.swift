@@ -10,7 +10,7 @@ import TestReports
 /// Makes sure that a week's `SUBMISSION.md` is filled in before it is packed.
 package struct FormCheck {
   private let course: Course
-  /// The week or assignment that is packed.
+  /// What follows `lab submit`: the week or assignment that is packed, and `--send` if it was given.
   private let work: String
   private let asksForTeam: Bool
 

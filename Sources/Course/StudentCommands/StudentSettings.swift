@@ -110,11 +110,12 @@ package struct StudentSettings {
     return CourseTotal(schedule).hundredths { $0.stages.reduce(0) { $0 + (points[$1] ?? 0) } }
   }
 
-  /// The first assignment with stages that is not due yet, among those that have a week.
+  /// The first assignment with stages that is not due yet, among those that have a week. A mere bonus comes last.
   package func nextAssignment(with week: String? = nil, now: Date = Date()) -> GradeItem? {
-    schedule.assignmentsWithPoints.first {
+    let open = schedule.assignmentsWithPoints.filter {
       $0.kind != .marked && $0.rules.due ?? .distantPast > now && week.map($0.weeks.contains) ?? true
     }
+    return open.first { $0.maxPoints > 0 } ?? open.first
   }
 
   private func dueLines(for report: StatusReport, now: Date) -> [Text] {
@@ -124,7 +125,13 @@ package struct StudentSettings {
         item.kind == .marked
         ? "–" : Decimals.text(hundredths: report.requiredHundredths(of: item.stages))
       let work = [item.name] + (item.scope.stages ?? [])
-      return (due: item.rules.due, work: work.joined(separator: " "), points: "\(earned)/\(item.maxPoints)")
+      let bonus = report.weeks.flatMap(\.stages).filter { item.stages.contains($0.stage.id) }.map(
+        \.hundredths)
+      let points =
+        item.maxPoints > 0
+        ? "\(earned)/\(item.maxPoints)"
+        : "+\(Decimals.text(hundredths: bonus.reduce(0, +)))/\(item.maxBonusPoints)"
+      return (due: item.rules.due, work: work.joined(separator: " "), points: points)
     }
     guard let width = rows.map(\.work.count).max() else { return [] }
     let lines = rows.map { row -> Text in

@@ -37,7 +37,8 @@ package struct Refusal: Error, Sendable {
   /// The token is missing, unknown, or of another kind than the route needs.
   package static let notJoined: Refusal = Refusal(
     401,
-    "the server does not know you, or your code was replaced. Ask your instructor, and use lab join again")
+    "this folder's token is no longer valid, for example because your code was replaced. Ask your instructor, and use lab join again"
+  )
   /// The token is not the instructor's.
   package static let notInstructor: Refusal = Refusal(401, "open the whole address that lab serve printed")
   /// The client speaks an earlier version of the protocol.

@@ -22,7 +22,7 @@ extension Membership {
         "This came after your deadline, \(TimeWords.text(due, in: timeZone)). lab status shows what lateness costs."
       )
     }
-    Screen.say("To see what became of it: lab status")
+    Screen.say("To see the result: lab status")
   }
 
   /// The participant's last deadline in a week or an assignment; nil if any part has none, or the server does not say.

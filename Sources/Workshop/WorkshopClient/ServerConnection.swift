@@ -21,6 +21,8 @@ struct ServerConnection {
   }
 
   private static let maxResponseBytes: Int = 100_000_000
+  /// The exit code of curl.
+  private static let certificateFailure: Int32 = 60
 
   let address: ServerAddress
   var token: String?
@@ -44,7 +46,11 @@ struct ServerConnection {
     if (200..<300).contains(status) { return content }
     let isTemporary = status >= 500 || status == 429
     guard let refusal = try? JSONDecoder().decode(Refusal.Body.self, from: content) else {
-      throw isTemporary ? unreachable(String(status)) : notAServer
+      guard isTemporary else { throw notAServer }
+      throw ServerProblem(
+        text:
+          "the server behind \(address.url) is down (status \(status)). Tell your instructor, and try again",
+        isTemporary: true)
     }
     throw ServerProblem(
       text: Screen.harmless(refusal.message ?? Text(verbatim: refusal.error)), isTemporary: isTemporary)
@@ -52,7 +58,9 @@ struct ServerConnection {
 
   private var notAServer: ServerProblem {
     ServerProblem(
-      text: "\(address.url) does not answer like lab serve. Check the address", isTemporary: false)
+      text:
+        "\(address.url) does not answer like lab serve. Check the address, and whether it begins with https://",
+      isTemporary: false)
   }
 
   private func unreachable(_ reason: String) -> ServerProblem {
@@ -100,12 +108,18 @@ struct ServerConnection {
       FileHandle(fileDescriptor: try OpenFile(content: $0).descriptor, closeOnDealloc: true)
     }
     let ending = try Subprocess(
-      [curl.path, "--disable", "--silent", "--show-error", "--globoff", "--config", "-"],
+      [curl.path, "--disable", "--silent", "--show-error", "--globoff", "--http1.1", "--config", "-"],
       input: files[0].fileDescriptor, output: files[1].fileDescriptor, errors: files[2].fileDescriptor
     ).wait()
     let printed = try files.dropFirst().map { file in
       try file.seek(toOffset: 0)
       return try file.readToEnd() ?? Data()
+    }
+    guard ending != .exited(Self.certificateFailure) else {
+      throw ServerProblem(
+        text:
+          "the certificate of \(address.url) is not trusted. If your instructor gave you a certificate file, set CURL_CA_BUNDLE to its path",
+        isTemporary: false)
     }
     guard ending == .exited(0), let status = Int(String(decoding: printed[0].suffix(3), as: UTF8.self)) else {
       let line = String(decoding: printed[1], as: UTF8.self).prefix { !$0.isNewline }

@@ -8,7 +8,7 @@ import WorkshopAPI
 
 extension WorkshopStatus {
   /// The page has all of them.
-  private static let maxFailures: Int = 5
+  private static let maxReasons: Int = 3
 
   /// The section of `lab status`.
   ///
@@ -25,7 +25,9 @@ extension WorkshopStatus {
       lines.append(
         "If you need the catch-up code from your instructor: lab start --catch-up \(path.asShellWord)")
     }
-    if results.isEmpty { lines.append("You have handed in nothing yet. To hand in: lab submit --send") }
+    if results.isEmpty, error == nil {
+      lines.append("You have handed in nothing yet. To hand in: lab submit --send")
+    }
     lines += results.flatMap { self.lines(of: $0, in: timeZone) }
     let heading: Text = "Workshop at \(server), as \(name.isEmpty ? student : name)"
     return [Screen.paint(Screen.harmless(heading), .bold)]
@@ -41,14 +43,17 @@ extension WorkshopStatus {
       }
     var details = work.receipt.map { [$0.text(in: timeZone)] } ?? []
     details += work.notes.flatMap { $0.localized.split(separator: "\n").map(Text.init(verbatim:)) }
-    for failure in work.failures.prefix(Self.maxFailures) {
-      let reason = Screen.harmlessLine(failure.reason?.localized ?? "", columns: 300)
-      details.append(Text(verbatim: "✘ \(failure.scenario)  \(reason)"))
-      if let command = failure.command { details.append(Text(verbatim: "  " + command)) }
+    let reasons = work.failures.map(\.reason).reduce(into: [Text?]()) {
+      if !$0.contains($1) { $0.append($1) }
     }
-    if work.failures.count > Self.maxFailures {
-      details.append("and \(work.failures.count - Self.maxFailures) more")
+    for reason in reasons.prefix(Self.maxReasons) {
+      let failures = work.failures.filter { $0.reason == reason }
+      let words = Screen.harmless(reason ?? "")
+      let wrapped = StoryLine.wrapped(words, columns: Screen.storyColumns() - 6, atMost: 4).map(\.text)
+      details.append(Text(verbatim: "✘ " + failures.map(\.scenario).joined(separator: ", ")))
+      details += (wrapped + failures.compactMap(\.command).prefix(1)).map { Text(verbatim: "  " + $0) }
     }
+    if reasons.count > Self.maxReasons { details.append("and \(reasons.count - Self.maxReasons) more") }
     if let page = pages[work.name] { details.append("Feedback: \(BrowserAddress.current.of(path: page))") }
     return [Text(verbatim: work.name + ": ") + state] + details.map { Text(verbatim: "  ") + $0 }
   }

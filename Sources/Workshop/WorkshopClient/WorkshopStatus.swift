@@ -30,7 +30,8 @@ package struct WorkshopStatus {
     }
     do {
       try membership.synchronize(suites: suites)
-      let new = try membership.connection(timeoutSeconds: 15).response(ParticipantResults.self, to: .results)
+      let new = try membership.connection(timeoutSeconds: 15).response(
+        ParticipantResults.self, to: .results, ["language": membership.course.language.rawValue])
       defer { known = new }
       for work in new.work where work.state == .shown && known?.work.contains(work) != true {
         try membership.saveFeedback(on: work.name)

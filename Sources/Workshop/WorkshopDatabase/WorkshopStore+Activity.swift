@@ -31,16 +31,17 @@ extension WorkshopStore {
     }
   }
 
-  /// Raises a hand. One that is already raised keeps its place in the queue.
+  /// Raises a hand. One that is already raised keeps its place in the queue, and its question unless there is a new one.
   package func raiseHand(of participant: Participant, question: String, at time: Date) throws {
     try write(isDurable: false) { database in
       try database.execute(
         sql: """
-          UPDATE participant SET question = ?, askedMilliseconds = COALESCE(askedMilliseconds, ?),
+          UPDATE participant SET question = IIF(:question = '' AND askedMilliseconds IS NOT NULL, question, :question),
+            askedMilliseconds = COALESCE(askedMilliseconds, :time),
             askedInStage = (SELECT stage FROM (SELECT json_extract(report, '$.stage') AS stage)
               WHERE stage NOT IN (SELECT value FROM json_each(report, '$.doneStages')))
-          WHERE id = ?
-          """, arguments: [question, Self.milliseconds(time), participant.id])
+          WHERE id = :id
+          """, arguments: ["question": question, "time": Self.milliseconds(time), "id": participant.id])
     }
   }
 

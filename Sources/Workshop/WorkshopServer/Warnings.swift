@@ -5,7 +5,7 @@ import TerminalOutput
 /// What is wrong with the server now. Each problem is printed once, and stays on the board until its step succeeds.
 final class Warnings: Sendable {
   enum Topic: Hashable {
-    case settings, classFiles
+    case settings, privateScenarios, classFiles
     /// Answering the requests of one route.
     case request(String)
     /// Recording or grading the upload with this receipt.
@@ -19,18 +19,14 @@ final class Warnings: Sendable {
 
   func has(_ topic: Topic) -> Bool { messages.withLock { $0[topic] != nil } }
 
-  /// Runs a step, and returns whether it succeeded.
+  /// Runs a step. Its error becomes the topic's warning, and its success ends that.
   ///
   /// - Parameter consequence: What follows the error's message.
-  @discardableResult func attempt(_ topic: Topic, _ consequence: String = "", _ body: () throws -> Void)
-    -> Bool
-  {
-    do { try body() } catch {
-      add(topic, error, consequence)
-      return false
-    }
-    remove(topic)
-    return true
+  func attempt(_ topic: Topic, _ consequence: String = "", _ body: () throws -> Void) {
+    do {
+      try body()
+      remove(topic)
+    } catch { add(topic, error, consequence) }
   }
 
   func add(_ topic: Topic, _ error: any Error, _ consequence: String) {

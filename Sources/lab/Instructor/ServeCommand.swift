@@ -44,6 +44,7 @@ struct ServeCommand: ParsableCommand {
   @Option(
     help: ArgumentHelp("Send everyone the catch-up code up to this stage, and exit.", valueName: "stage"))
   var handOut: String?
+  @Flag(help: "With --hand-out: even if these stages are not due yet.") var early: Bool = false
   @Option(
     help: ArgumentHelp("Replace a student's code, which ends their access, and exit.", valueName: "student"))
   var newCode: String?
@@ -64,7 +65,7 @@ struct ServeCommand: ParsableCommand {
     let rosters = try roster.map(RosterFile.init)
     let isChange = handOut != nil || newCode != nil || newAddresses
     if isChange, !FileManager.default.fileExists(atPath: options.file) {
-      throw GradebookError.missing(file: options.file)
+      throw UsageError("there is no \(options.file) here. Run this in the folder in which lab serve runs")
     }
     if !isChange, !unsandboxed, jobs != 0 { try GradingRun.requireSandbox() }
     let open = try OpenGradebook(Gradebook(file: options.file))
@@ -131,12 +132,22 @@ struct ServeCommand: ParsableCommand {
 
   private func handOutCatchUp(through stage: String, _ open: OpenGradebook, _ folder: WorkshopFolder) throws {
     let first = try CatchUpCode(through: stage) { $0 }
-    for warning in try open.grades().openDeadlineWarnings(for: first.stages) { Screen.warn(warning) }
+    // In a workshop, the deadline is the end of the day, and the code is for those who fall behind before then.
+    if open.settings.settings.results != .atOnce {
+      let isDue = first.stages.allSatisfy {
+        open.schedule.due(ofStage: $0, in: first.suite.week) ?? .distantPast < Date()
+      }
+      let warnings = try open.grades().openDeadlineWarnings(for: first.stages)
+      guard isDue || early else {
+        throw UsageError(warnings.joined(by: "\n") + "\nNothing was handed out. To do it anyway, add --early")
+      }
+      for warning in warnings where isDue { Screen.warn(warning) }
+    }
     for language in open.settings.settings.languages(of: first.suite) {
       let code = try CatchUpCode(through: stage) { $0.written(in: language) }
       Screen.say(
         "Handed out \(code.stages.joined(separator: ", ")) in \(language.name): \(try folder.handOut(code))")
     }
-    Screen.say("Participants find it in lab status. To stop offering a file, delete it.")
+    Screen.say("Participants find it in lab status. It earns no points. To stop offering a file, delete it.")
   }
 }

@@ -25,7 +25,16 @@ struct JoinCommand: ParsableCommand {
     guard let address else { return try showOrLeave() }
     guard !leave else { throw UsageError("--leave takes no address or code") }
     let typed = code == ["-"] ? readLine() ?? "" : code.joined()
-    guard !typed.isEmpty else { throw UsageError("the code is missing. Type: lab join ADDRESS CODE") }
+    guard !typed.isEmpty else {
+      throw UsageError("lab join needs the address and your code. Type: lab join ADDRESS CODE")
+    }
+    // A code must not be looked up as a host's name.
+    guard !Self.isCode(address), !typed.contains(":") else {
+      throw UsageError("the address comes first, and then the code: lab join ADDRESS CODE")
+    }
+    guard code.count == 1 || !Self.isCode(code[0]) else {
+      throw UsageError("there are words after the code. Put a name in quotes: --name \"Your Name\"")
+    }
     let server = try ServerAddress(address)
     if server.isUnencrypted {
       Screen.warn(
@@ -42,6 +51,8 @@ struct JoinCommand: ParsableCommand {
     Screen.say(
       "\n" + ((try? Lab.agenda(of: course))?.next(from: nil)?.invitation ?? "To begin, type: lab start"))
   }
+
+  private static func isCode(_ word: String) -> Bool { word.wholeMatch(of: /[0-9A-Z]{5}-[0-9A-Z]{5}/) != nil }
 
   private func showOrLeave() throws {
     let membership = try Membership(requiredOf: Lab.openCourse())

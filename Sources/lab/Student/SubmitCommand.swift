@@ -46,7 +46,8 @@ struct SubmitCommand: ParsableCommand {
       try item?.weeks.map { try Lab.suite(in: course, named: $0) } ?? [Lab.suite(in: course, named: week)]
     let name = item?.name ?? suites[0].week
     let form = FormCheck(
-      course: course, work: name, asksForTeam: (item?.rules ?? settings.settings.rules(of: name)).allowsTeams)
+      course: course, work: name + (send ? " --send" : ""),
+      asksForTeam: (item?.rules ?? settings.settings.rules(of: name)).allowsTeams)
     // Every week is tried, so that the student sees all that is missing at once.
     let results = suites.map { suite in Result { try pack(suite, for: item, in: course, form) } }
     let problems = results.compactMap {
@@ -104,7 +105,7 @@ struct SubmitCommand: ParsableCommand {
   private func chosenAssignment(_ schedule: Schedule) throws -> GradeItem? {
     guard assignment == nil || week == nil else { throw UsageError("give either a week or --assignment") }
     guard let word = assignment ?? week else { return nil }
-    let names = schedule.assignments.filter { $0.kind != .marked }.map(\.name)
+    let names = schedule.assignmentsWithPoints.filter { $0.kind != .marked }.map(\.name)
     guard let item = schedule.assignment(named: word) else {
       let isWeek =
         (try? Lab.suite(word)) != nil || schedule.assignments.allSatisfy { $0.scope.assignment == nil }

@@ -72,6 +72,7 @@ struct WorkshopDayTests {
       receipt.contains(/Receipt 2: the server received day1 at 2\d{3}-[-\d]+ [:\d]{8} \(Asia\/Seoul\)/),
       "\(receipt)")
     let failed = try status(in: python.folder, with: "✘ 0A.echo", workshop)
+    #expect(failed.contains(/✘ 0A.echo.*\n.*[가-힣]/), "\(failed)")
     #expect(failed.contains("피드백: .lab/workshop/day1.html"), "\(failed)")
     #expect(try python.shell("grep -q 'lang=\"ko\"' ../.lab/workshop/day1.html").status == 0)
     _ = try status(in: swift, with: "day1: 5 of 5 points", workshop)
@@ -103,6 +104,8 @@ struct WorkshopDayTests {
     try workshop.lab("join", workshop.url, workshop.code(of: "bo"), in: course.folder)
     try workshop.lab("submit", "day1", "--send", in: course.folder)
     #expect(LabProcess.waitUntil { workshop.process.errorsSoFar.contains("received") })
+    #expect(try term.lab("gradebook").contains("run: lab grade --assignment day1"))
+    #expect(try term.lab("grade --release --assignment day1 --early test").contains("no grade yet"))
     #expect(try term.lab("grade --assignment day1").contains(/bo +\d\/5/))
 
     let (token, other) = try (workshop.token(of: "bo"), workshop.token(of: "ana"))
@@ -116,7 +119,9 @@ struct WorkshopDayTests {
 
     try term.write(settings.replacing("2090-01-01", with: "2091-02-03"), to: "course.yaml")
     try term.lab("gradebook extend bo day1 '2 days' --reason ill")
-    #expect(try term.lab("serve --hand-out 0b").contains("the deadline is 2091-02-03"))
+    #expect(try term.lab("serve --hand-out 0b", status: 64).contains("the deadline is 2091-02-03"))
+    #expect(!FileManager.default.fileExists(atPath: term.path("workshop/catch-up")))
+    try term.lab("serve --hand-out 0b --early")
     #expect(
       try LabProcess.waitUntil {
         try workshop.client.send(.catchUp, "?name=catch-up-0B-python.tar.gz", token: token).status == 200

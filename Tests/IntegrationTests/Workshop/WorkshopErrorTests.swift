@@ -51,7 +51,13 @@ struct WorkshopErrorTests {
     for folder in [empty, course.folder] {
       #expect(
         try workshop.lab("join", workshop.url, "AAAAA-BBBBB", in: folder, status: 64).contains("not valid"))
-      #expect(try workshop.lab("join", workshop.url, in: folder, status: 64).contains("code is missing"))
+      #expect(try workshop.lab("join", workshop.url, in: folder, status: 64).contains("and your code"))
+      #expect(
+        try workshop.lab("join", workshop.url, "AAAAA-BBBBB", "--name", "Ana", "Lee", in: folder, status: 64)
+          .contains("quotes"))
+      // Swapped, with a code that would stay on this machine if it were taken for the address.
+      #expect(
+        try workshop.lab("join", "localhost", workshop.url, in: folder, status: 64).contains("comes first"))
       try workshop.lab("join", workshop.url + "/elsewhere", workshop.code(of: "bo"), in: folder, status: 64)
     }
     #expect(try FileManager.default.contentsOfDirectory(atPath: empty.path) == [])

@@ -69,6 +69,7 @@ struct WorkshopStoreTests {
     try store.record(report, of: ana, at: start)
     try store.raiseHand(of: ana, question: "first", at: start)
     try store.raiseHand(of: ana, question: "second", at: start + 60)
+    try store.raiseHand(of: ana, question: "", at: start + 70)
     try store.record(report, of: ana, at: start)
     let hand = try store.activities()["ana"]?.hand
     #expect(hand?.question == "second" && hand?.time == start)

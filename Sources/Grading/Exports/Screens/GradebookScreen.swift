@@ -66,9 +66,14 @@ package struct GradebookScreen {
           waiting > 0 ? "\(waiting) to be graded" : nil,
           errors > 0 ? "\(errors) ended with an error in lab" : nil,
         ].compactMap { $0 }
+        let areSent = grades.rows.map { $0.grade(in: item) }.filter {
+          [.waiting, .labError].contains($0.state)
+        }
+        .allSatisfy { $0.submission?.timeSource == .server }
+        let advice =
+          areSent ? "Unless lab serve is grading them, run: lab grade" : "Run: lab grade submissions/"
         lines.append(
-          "\(item.name): \(words.joined(separator: ", ")). Run: lab grade submissions/ "
-            + "\(item.scope.option)\(option)")
+          "\(item.name): \(words.joined(separator: ", ")). \(advice) \(item.scope.option)\(option)")
       }
     }
     for rejudging in try open.gradebook.openRejudgings() {

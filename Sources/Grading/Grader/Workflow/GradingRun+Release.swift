@@ -46,6 +46,13 @@ extension GradingRun {
       if !failing.isEmpty { try make(failing, suite) }
       count += failing.count
     }
+    let ungraded = grades.rows.filter { row in ended.contains { row.grade(in: $0).isPending } }.map(
+      \.student.id)
+    if !ungraded.isEmpty {
+      Screen.warn(
+        "These students have no grade yet, so repeat this command when they do: \(ungraded.abbreviated(to: 20))"
+      )
+    }
     let later = all.filter { !ended.contains($0) }.map(\.name)
     if !later.isEmpty { Screen.note("Not over yet, and not released: \(later.joined(separator: ", "))") }
     guard count > 0 else {

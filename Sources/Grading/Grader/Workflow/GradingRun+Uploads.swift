@@ -29,11 +29,14 @@ extension GradingRun {
     return (digests, remarks)
   }
 
-  /// The terms of each week. Throws if a private scenario has gone missing.
+  /// The terms of each week, for the stages that give points. Throws if a private scenario has gone missing.
   package func uploadTerms() throws -> [GradingTerms] {
     let scenarios = try open.privateScenarios()
     return try suites.map { suite in
-      let terms = try terms(for: scenarios.added(to: suite))
+      var terms = try terms(for: scenarios.added(to: suite))
+      // A week's dropped stages would keep the whole room waiting.
+      let graded = suite.stages.map(\.id).filter(item.stages.contains)
+      if (1..<suite.stages.count).contains(graded.count) { terms.onlyStages = graded }
       try PrivateScenarios.requireAllThatWereUsed(in: terms.stages, of: terms.suite, open.gradebook)
       return terms
     }

@@ -8,7 +8,6 @@ import Platform
 import Settings
 import SharedRecords
 import Synchronization
-import TerminalOutput
 import WorkshopAPI
 import WorkshopDatabase
 
@@ -53,20 +52,16 @@ final class ResultRoutes: Sendable {
   }
 
   /// The feedback page and its diagrams, by file name.
-  func pages(of participant: Participant, for work: String, in language: String) throws -> [String: String] {
+  func pages(of participant: Participant, for work: String) throws -> [String: String] {
     let state = classroom.state
-    guard let item = state.item(named: work), language.wholeMatch(of: /[a-z]{2}/) != nil else {
-      throw Refusal.notFound
-    }
+    guard let item = state.item(named: work) else { throw Refusal.notFound }
     let pages = try withSnapshot(state) { try Self.pages(for: item, state, &$0) }
-    return try Language.using(Language.translator(for: language)) {
-      guard let row = pages.grades.row(of: participant.student),
-        let page = try pages.page(for: row, showing: pages.shownPieces(of: row), diagramsNamed: item.name)
-      else { throw Refusal.notFound }
-      var files = page.diagrams.mapValues { String(decoding: $0, as: UTF8.self) }
-      files[item.name + ".html"] = try page.feedback.page()
-      return files
-    }
+    guard let row = pages.grades.row(of: participant.student),
+      let page = try pages.page(for: row, showing: pages.shownPieces(of: row), diagramsNamed: item.name)
+    else { throw Refusal.notFound }
+    var files = page.diagrams.mapValues { String(decoding: $0, as: UTF8.self) }
+    files[item.name + ".html"] = try page.feedback.page()
+    return files
   }
 
   private func withSnapshot<Value: Sendable>(

@@ -81,11 +81,13 @@ struct Router: Sendable {
       return .json(
         try classroom.receive(Data(request.body), from: participant, for: request.parameter("work"), at: time)
       )
-    case .results: return .json(try results.results(of: participant(of: request)), texts: .templates)
-    case .feedback:
+    case .results:
       let participant = try participant(of: request)
       return .json(
-        try results.pages(of: participant, for: request.parameter("work"), in: request.parameter("language")))
+        try Language.using(request.translator) { try results.results(of: participant) }, texts: .templates)
+    case .feedback:
+      let (participant, work) = try (participant(of: request), request.parameter("work"))
+      return .json(try Language.using(request.translator) { try results.pages(of: participant, for: work) })
     case .catchUp:
       _ = try participant(of: request)
       guard let file = classroom.state.catchUp[try request.parameter("name")] else { throw Refusal.notFound }

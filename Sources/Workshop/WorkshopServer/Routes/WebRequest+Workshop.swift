@@ -1,3 +1,4 @@
+import CourseFolder
 import Foundation
 import HTTPSupport
 import Localization
@@ -8,6 +9,8 @@ import WorkshopAPI
 extension WebRequest {
   /// No message but an archive is longer.
   private static let maxMessageBytes: Int = 16_384
+  private static let translators: [String: Translator] = CourseLanguage.allCases.map(\.rawValue)
+    .reduce(into: [:]) { $0[$1] = Language.translator(for: $1) }
 
   /// Tokens travel in a header, because URLs are logged, and a browser would send a cookie to other ports too.
   var token: String? {
@@ -19,6 +22,9 @@ extension WebRequest {
     guard let peer, peer.hasPrefix("127.") || peer == "::1" else { return peer ?? "" }
     return headers[canonicalForm: "X-Forwarded-For"].last.map(String.init) ?? peer
   }
+
+  /// The translator of the language that the query names; nil for English.
+  var translator: Translator? { query["language"].flatMap { Self.translators[$0] } }
 
   func requireSameProtocol() throws(Refusal) {
     let version = headers[WorkshopProtocol.header].first.flatMap { Int($0) } ?? 0

@@ -59,9 +59,7 @@ final class GradingQueue: Sendable {
     return work(onFirstOf: candidates.filter { state.students[$0.student] != nil }) { upload in
       guard let student = state.students[upload.student],
         let archive = try classroom.store.archive(of: upload)
-      else {
-        return
-      }
+      else { return true }
       let file = classroom.folder.file(of: upload)
       try NotWritable.writing(file) {
         try FileManager.default.createDirectory(
@@ -76,6 +74,7 @@ final class GradingQueue: Sendable {
       try classroom.store.markRecorded(upload, digests: digests, at: Date())
       log(upload, "received")
       for remark in remarks { Screen.warn(Text(verbatim: remark)) }
+      return true
     }
   }
 
@@ -86,6 +85,23 @@ final class GradingQueue: Sendable {
     return work(onFirstOf: Upload.inGradingOrder(uploads)) { upload in
       let state = classroom.state
       let run = try run(for: upload, state)
+      guard let terms = checkedTerms(of: run, state) else { return false }
+      for terms in terms {
+        guard let digest = upload.digests[terms.suite.week] else { continue }
+        try run.grade(upload: digest, terms: terms, processor: processor)
+      }
+      try classroom.store.markGraded(upload)
+      log(upload, upload.digests.isEmpty ? "held. See: lab gradebook" : "graded")
+      return true
+    }
+  }
+
+  /// Nil if the private scenarios have a mistake. That warning is not about one upload, so any success ends it.
+  private func checkedTerms(of run: GradingRun, _ state: Classroom.State) -> [GradingTerms]? {
+    var checked: [GradingTerms]?
+    classroom.warnings.attempt(
+      .privateScenarios, "The submissions are safe, and are graded once this is fixed."
+    ) {
       let terms = try run.uploadTerms()
       let key = [try state.open.privateScenarios().text] + terms.flatMap(\.stages).map(\.id)
       try checks.withLock { checks in
@@ -95,17 +111,15 @@ final class GradingQueue: Sendable {
         checks[key] = result
         try result.get()
       }
-      for terms in terms {
-        guard let digest = upload.digests[terms.suite.week] else { continue }
-        try run.grade(upload: digest, terms: terms, processor: processor)
-      }
-      try classroom.store.markGraded(upload)
-      log(upload, upload.digests.isEmpty ? "held. See: lab gradebook" : "graded")
+      checked = terms
     }
+    return checked
   }
 
   /// Runs a step on the first upload that is free, and returns whether there was one.
-  private func work(onFirstOf uploads: [Upload], _ step: (Upload) throws -> Void) -> Bool {
+  ///
+  /// - Parameter step: Returns false if it must be tried again later.
+  private func work(onFirstOf uploads: [Upload], _ step: (Upload) throws -> Bool) -> Bool {
     let chosen = blockedUntil.withLock { blocked in
       let upload = uploads.first { blocked[$0.receipt.number] ?? .distantPast < Date() }
       if let upload { blocked[upload.receipt.number] = .distantFuture }
@@ -113,10 +127,10 @@ final class GradingQueue: Sendable {
     }
     guard let chosen else { return false }
     let number = chosen.receipt.number
-    let succeeded = classroom.warnings.attempt(.upload(number), "The submission is safe, and is tried again.")
-    {
+    var succeeded = false
+    classroom.warnings.attempt(.upload(number), "The submission is safe, and is tried again.") {
       // Another thread may have finished this step since the list was read.
-      if try classroom.store.ungradedUploads().contains(chosen) { try step(chosen) }
+      succeeded = try !classroom.store.ungradedUploads().contains(chosen) || step(chosen)
     }
     blockedUntil.withLock { $0[number] = succeeded ? nil : Date(timeIntervalSinceNow: Self.retrySeconds) }
     return true
