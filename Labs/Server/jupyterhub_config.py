@@ -5,6 +5,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parent))
 from lab_server import layout, service
+from lab_server.classroom import Classroom
 from lab_server.hub import JoinCodeAuthenticator, SandboxSpawner
 from lab_server.options import Options
 
@@ -19,9 +20,11 @@ c.JupyterHub.upgrade_db = True
 c.JupyterHub.authenticator_class = JoinCodeAuthenticator
 # The authenticator accepts only the class.
 c.Authenticator.allow_all = True
-c.JupyterHub.template_vars = {
-    "announcement_login": "Your user name is your id, and your password is your join code."
-}
+announcement = {
+    "en": "Your user name is your id, and your password is your join code.",
+    "ko": "Username에는 학번(ID)을, Password에는 참가 코드를 입력하세요.",
+}[Classroom.read(layout.CLASS_FILE).language]
+c.JupyterHub.template_vars = {"announcement_login": announcement}
 
 c.JupyterHub.spawner_class = SandboxSpawner
 c.Spawner.env_keep = ["PATH"]

@@ -2,6 +2,7 @@
 
 import grp
 import pwd
+import subprocess
 
 from . import layout
 from .errors import SetupError, run
@@ -43,6 +44,8 @@ def ensure(name: str) -> pwd.struct_passwd:
 
 def remove(name: str) -> None:
     """Removes an account. Its home goes to root, because another account may get its uid."""
+    # A hub that crashed has left the account's server running.
+    subprocess.run(["pkill", "--signal", "KILL", "--uid", name])
     run("userdel", "--force", name, failure=f"cannot remove the account {name}:")
     home = layout.HOMES / name
     if home.exists():

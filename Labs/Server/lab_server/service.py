@@ -62,13 +62,10 @@ def stop() -> None:
     """Stops the hub, which stops the participants' servers."""
     if layout.has_systemd() and UNIT.exists():
         run("systemctl", "stop", UNIT.name, SLICE, failure="cannot stop the hub:")
-    elif pid := _background_pid():
-        os.kill(pid, signal.SIGTERM)
-        deadline = time.monotonic() + 60
-        while _background_pid():
-            if time.monotonic() > deadline:
-                raise SetupError(f"the hub does not stop. End it with: kill -9 {pid}")
-            time.sleep(0.2)
+    else:
+        _end_process(PID_FILE, bytes(CONFIG))
+        # A hub that failed leaves its proxy running.
+        _end_process(layout.STATE / "jupyterhub-proxy.pid", b"configurable-http-proxy")
 
 
 def remove() -> None:
@@ -88,13 +85,18 @@ def log_out(account: str) -> None:
             raise SetupError(f"cannot log out {account}: {error}. Run setup again.") from error
 
 
-def _background_pid() -> int | None:
-    with contextlib.suppress(OSError, ValueError):
-        pid = int(PID_FILE.read_text())
+def _end_process(pid_file: Path, name: bytes) -> None:
+    with contextlib.suppress(FileNotFoundError, ProcessLookupError, ValueError):
+        pid = int(pid_file.read_text())
+        command = Path(f"/proc/{pid}/cmdline")
         # After a reboot, another process may have the number.
-        if bytes(CONFIG) in Path(f"/proc/{pid}/cmdline").read_bytes():
-            return pid
-    return None
+        if name in command.read_bytes():
+            os.kill(pid, signal.SIGTERM)
+        deadline = time.monotonic() + 60
+        while name in command.read_bytes():
+            if time.monotonic() > deadline:
+                raise SetupError(f"the hub does not stop. End it with: kill -9 {pid}")
+            time.sleep(0.2)
 
 
 def _request(method: str, path: str) -> None:

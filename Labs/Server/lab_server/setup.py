@@ -96,6 +96,18 @@ def require_free_ports(options: Options, previous: Options) -> None:
             ) from error
 
 
+def require_host_name(options: Options) -> None:
+    """JupyterHub connects to this machine by name if it listens on all addresses."""
+    name = socket.gethostname()
+    try:
+        if ipaddress.ip_address(options.host).is_unspecified:
+            socket.getaddrinfo(name, None)
+    except OSError as error:
+        raise SetupError(
+            f"this machine cannot resolve its own name. Add to /etc/hosts: 127.0.1.1 {name}"
+        ) from error
+
+
 def enrol(classroom: Classroom, options: Options) -> None:
     """Creates the accounts and their course folders, and then lets their owners log in."""
     print("Preparing the accounts")
@@ -128,6 +140,7 @@ def install(arguments: argparse.Namespace) -> None:
         folder.chmod(mode)
     if not layout.TOKEN_FILE.exists():
         layout.write_private(layout.TOKEN_FILE, secrets.token_hex(32))
+    require_host_name(options)
     require_free_ports(options, previous)
 
     programs.install_packages()
