@@ -2,6 +2,7 @@ import Foundation
 import Localization
 import Platform
 import Settings
+import StudentCommands
 import TerminalOutput
 import WorkshopAPI
 
@@ -17,7 +18,7 @@ extension WorkshopStatus {
     if let error { lines.append("! \(error). What follows may be out of date.") }
     if isHandRaised { lines.append("Your hand is raised. To lower it: lab ask --cancel") }
     for (assignment, due) in extensions.sorted(by: { $0.value < $1.value }) {
-      let time = TimeWords.text(Date(timeIntervalSince1970: Double(due) / 1_000), in: timeZone)
+      let time = TimeWords.text(due, in: timeZone)
       lines.append("Your own deadline for \(assignment) is \(time).")
     }
     for path in catchUp where programmingLanguage.map({ path.hasSuffix("-\($0).tar.gz") }) ?? true {
@@ -48,7 +49,7 @@ extension WorkshopStatus {
     if work.failures.count > Self.maxFailures {
       details.append("and \(work.failures.count - Self.maxFailures) more")
     }
-    if let page = pages[work.name] { details.append("Feedback: \(page)") }
+    if let page = pages[work.name] { details.append("Feedback: \(BrowserAddress.current.of(path: page))") }
     return [Text(verbatim: work.name + ": ") + state] + details.map { Text(verbatim: "  ") + $0 }
   }
 }

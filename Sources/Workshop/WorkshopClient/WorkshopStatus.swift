@@ -5,8 +5,8 @@ import Localization
 import Platform
 import WorkshopAPI
 
-/// What `lab status` shows about the workshop. It is the key `workshop` of its JSON document.
-package struct WorkshopStatus: Encodable {
+/// What `lab status` shows about the workshop.
+package struct WorkshopStatus {
   private static let resultsFile: String = "results.json"
 
   let server: String
@@ -15,7 +15,7 @@ package struct WorkshopStatus: Encodable {
   /// Why the server could not be asked just now. The rest is then what it said last.
   private(set) var error: Text?
   private(set) var results: [WorkResult] = []
-  private(set) var extensions: [String: Int] = [:]
+  private(set) var extensions: [String: Date] = [:]
   private(set) var isHandRaised: Bool = false
   /// The paths of the feedback pages, by week or assignment.
   private(set) var pages: [String: String] = [:]

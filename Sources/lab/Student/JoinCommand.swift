@@ -2,6 +2,7 @@ import ArgumentParser
 import CourseFolder
 import Localization
 import Platform
+import StudentCommands
 import TerminalOutput
 import WorkshopAPI
 import WorkshopClient
@@ -31,12 +32,15 @@ struct JoinCommand: ParsableCommand {
         "\(server.url) is not encrypted, so others on this network could read your token and what you hand in."
       )
     }
+    try Lab.restoreClone()
     let course = try Course.destination(from: Lab.currentFolder)
     let membership = try Membership(joining: server, JoinRequest(code: typed, name: name), in: course)
     describe(membership)
     do { try membership.synchronize(suites: Lab.suites) } catch { Screen.warn(Text(describing: error)) }
     membership.markUpdatesSeen()
-    if Lab.startedSuites(in: course).isEmpty { Screen.say("\nTo begin, type: lab start") }
+    guard Lab.startedSuites(in: course).isEmpty else { return }
+    Screen.say(
+      "\n" + ((try? Lab.agenda(of: course))?.next(from: nil)?.invitation ?? "To begin, type: lab start"))
   }
 
   private func showOrLeave() throws {
@@ -61,7 +65,7 @@ struct JoinCommand: ParsableCommand {
         your stage and the stages that you have passed, and your programming language
         the scenario and the requirement that failed last, for how long and in how many runs
         the time since your last run, and how many hints you have read
-      None of that affects a grade. Your code is sent only when you type: lab submit --send
+      None of that affects a grade. Your source code is sent only when you type: lab submit --send
       To raise your hand: lab ask   To stop all of this: lab join --leave
       """)
   }
