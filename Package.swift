@@ -268,7 +268,7 @@ let workshop: [Target] = [
     [
       "Board", "CourseFolder", "Curriculum", "Decisions", "Exports", "Feedback", "GradePolicy",
       "GradebookDatabase", "Grader", "HTMLPages", "HTTPSupport", "Intake", "Localization", "NIOHTTP1",
-      "Platform", "Settings", "SharedRecords", "Submissions", "TerminalOutput", "WorkshopAPI",
+      "Platform", "Rosters", "Settings", "SharedRecords", "Submissions", "TerminalOutput", "WorkshopAPI",
       "WorkshopDatabase",
     ], settings: unoptimised),
 ]

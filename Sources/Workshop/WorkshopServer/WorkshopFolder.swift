@@ -3,6 +3,7 @@ import Foundation
 import GradebookDatabase
 import Intake
 import Platform
+import Rosters
 import Submissions
 import WorkshopDatabase
 
@@ -16,7 +17,7 @@ package struct WorkshopFolder: Sendable {
 
   /// Opens the folder, and creates it with its secrets if it is missing. Only its owner can enter it.
   package init(beside gradebook: Gradebook) throws {
-    (path, codesFile) = (gradebook.pathBeside("workshop"), gradebook.pathBeside("join-codes.csv"))
+    (path, codesFile) = (gradebook.pathBeside("workshop"), gradebook.pathBeside(IssuedCode.fileName))
     try NotWritable.writing(URL(fileURLWithPath: path)) { [path] in
       try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
       try FileManager.default.setAttributes([.posixPermissions: 0o700], ofItemAtPath: path)

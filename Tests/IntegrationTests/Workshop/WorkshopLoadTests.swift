@@ -166,13 +166,13 @@ struct WorkshopLoadTests {
     frozen.process.signal(SIGSTOP)
     let line =
       "start=$(date +%s%N); \(LabProcess.executable.path) test --seed 1 2>&1 | cat >/dev/null; echo $(($(date +%s%N) - start))"
-    let runs = try (1...21).map { _ in
-      try courses.map { course in
-        Thread.sleep(forTimeInterval: 0.3)
-        return Double(try course.shell(line).output.dropLast()) ?? 0
-      }
+    var seconds: [[Double]] = courses.map { _ in [] }
+    // In a random order, because one folder's report in the background may slow the next folder's run.
+    for index in (1...31).flatMap({ _ in courses.indices.shuffled() }) {
+      Thread.sleep(forTimeInterval: 0.3)
+      seconds[index].append(try #require(Double(try courses[index].shell(line).output.dropLast())) / 1e9)
     }
-    let medians = courses.indices.map { index in runs.map { $0[index] / 1e9 }.sorted()[10] }
+    let medians = seconds.map { $0.sorted()[15] }
     print(
       "lab test, not joined: \(medians[0]) s; up, down and frozen: \(medians.dropFirst().map { $0 / medians[0] }) times that"
     )
