@@ -95,7 +95,7 @@ struct WorkshopErrorTests {
     let marker = course.folder.path + "/finished"
     let curl = try Scratch.script(
       named: "curl",
-      "for i in $(seq 300); do [ -e \(marker) ] && exit 7; sleep 0.1; done; touch \(marker)-late")
+      "for i in $(seq 300); do ls \(marker)* && exit 7; sleep 0.1; done; touch \(marker)-late")
     let line =
       "PATH=\(curl.deletingLastPathComponent().path):$PATH \(LabProcess.executable.path) test 0A 2>&1 | cat; touch \(marker)"
     #expect(try course.shell(line).output.contains("0A.echo"))
