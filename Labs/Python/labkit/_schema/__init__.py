@@ -19,7 +19,6 @@ from labkit._schema.codec import Codec
 from labkit._schema.declarations import (
     FRAMED,
     TERMINATED,
-    Milliseconds,
     NodeOrZero,
     UInt64,
     Via,
@@ -31,7 +30,6 @@ __all__ = [
     "FRAMED",
     "TERMINATED",
     "Codec",
-    "Milliseconds",
     "NodeOrZero",
     "UInt64",
     "Via",

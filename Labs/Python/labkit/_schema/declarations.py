@@ -31,10 +31,6 @@ class Via(NamedTuple):
 
 UInt64: TypeAlias = Annotated[int, Marker.UNSIGNED]
 """An integer from 0 to 2**64 - 1."""
-Milliseconds: TypeAlias = Annotated[
-    float, Via(int, lambda ms: round(ms * 1000), lambda microseconds: microseconds / 1000)
-]
-"""A duration, which is written in microseconds."""
 NodeOrZero: TypeAlias = Annotated[
     NodeId | None,
     Via(int, NODE_NUMBERS.__getitem__, (None, *NODE_NAMES[1:]).__getitem__, "NodeId | None"),
