@@ -62,7 +62,7 @@ package struct BoardRow: Encodable, Sendable {
     let sinceJoining = seconds(since: activity.joined)
     if idleSeconds == nil, sinceJoining < ProgressReport.breakSeconds { problemSeconds = sinceJoining }
     let isFinished = stage == nil && problem == nil && !doneStages.isEmpty
-    // Writing a stage's first version takes long, and is no sign of trouble.
+    // A stage's first version takes a long time to write, so unwritten code does not count as stuck.
     let isStuck = problemSeconds ?? 0 >= Self.stuckSeconds && problem?.isUnwritten != true
     let isAway = min(idleSeconds ?? .max, sinceJoining) >= ProgressReport.breakSeconds
     state = activity.hand != nil ? .asking : isFinished ? .done : isAway ? .away : isStuck ? .stuck : .working

@@ -24,7 +24,7 @@ struct ReadCommand: ParsableCommand {
   @OptionGroup var programming: LanguageOption
 
   func run() throws {
-    // Pages can be read anywhere, so a folder that cannot be set up is no obstacle.
+    // Pages can be read anywhere, even if the folder cannot be set up.
     try? Lab.restoreClone()
     let course = try? Course.containing(Lab.currentFolder)
     // A scenario is read of in its stage's part.
