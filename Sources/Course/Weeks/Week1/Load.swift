@@ -7,7 +7,7 @@ extension Suites {
   public static let raftLoad = Scenario(
     "load", "five nodes, 20 commands per second", points: 0, program: "raft", clusterSizes: [5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
     let commands = (1...raftLoadCommands).map { cluster.propose(to: leader, afterMilliseconds: $0 * 50) }

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 /// What whoever runs a cluster does to it.
 extension RaftCluster {
@@ -33,6 +34,22 @@ extension RaftCluster {
     case .transfer: trial.note(operation: "transfer-leadership")
     }
     return trial.request(RaftRequest.administer(request), to: node, isStep: isStep)
+  }
+
+  /// Asks every leader for a transfer or a membership change, of the kinds that a swarm enables.
+  func administerAtRandom(_ swarm: Swarm) {
+    let changes = swarm.subset("changes", of: ["transfer", "add", "add", "remove", "remove"])
+    for node in trial.nodes where isLeader(node) {
+      let other = trial.choices.next(in: trial.nodes)
+      let members = members(node)
+      switch trial.choices.element(of: changes) {
+      case "transfer": administer(.transfer(to: NodeID(other)), at: node)
+      case "add" where !members.contains(other): administer(.add(NodeID(other)), at: node)
+      case "remove" where members.contains(other) && members.count > 2:
+        administer(.remove(NodeID(other)), at: node)
+      default: break
+      }
+    }
   }
 
   /// Starts a leadership transfer, then sends requests that the leader and a follower must turn down.

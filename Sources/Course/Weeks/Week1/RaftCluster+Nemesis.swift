@@ -4,13 +4,13 @@ import Workloads
 
 extension RaftCluster {
   /// A nemesis that aims at the leader, and follows up on elections, snapshots and membership changes.
-  func nemesis(_ swarm: Swarm, crashes: Bool = true) -> Nemesis {
+  func nemesis(_ swarm: Swarm) -> Nemesis {
     let nodes = Array(trial.nodes)
-    let nemesis = Nemesis(swarm, FaultTargets(crashable: crashes ? nodes : [], connected: nodes))
+    let nemesis = Nemesis(swarm, FaultTargets(crashable: stage.isDurable ? nodes : [], connected: nodes))
     nemesis.preferredVictim = { self.leader(among: nodes) }
     nemesis.lasting.maxOutageSeconds = 60
     // Where the members change, a cluster may shrink until it needs every one of them.
-    if trial.firstMembers == trial.nodeCount, trial.nodeCount > 2 { nemesis.lasting.expendable = nodes }
+    if stage != .administration, trial.nodeCount > 2 { nemesis.lasting.expendable = nodes }
     nemesis.followUps.add("election", Self.election)
     for (name, field) in [("snapshot", RaftStatus.Field.snapshotIndex), ("membership-change", .members)] {
       nemesis.followUps.add(
@@ -52,15 +52,13 @@ extension RaftCluster {
     try trial.advance(milliseconds: delay + 20)
   }
 
-  /// Proposes commands to every leader while the nemesis runs. `beforeEachRound` may add other requests.
-  func endureFaults(
-    rounds: Int, crashes: Bool = true, maxProposals: Int, beforeEachRound: () -> Void = {}
-  ) throws {
-    let swarm = Swarm(trial)
-    let limit = swarm.setting("proposals", maxProposals, or: min(1, maxProposals), 2 * maxProposals)
-    try nemesis(swarm, crashes: crashes).run(rounds: rounds, milliseconds: 5...400) { milliseconds in
+  /// Proposes commands to every leader while the nemesis runs. In 1F, it also asks for transfers and membership changes.
+  func endureFaults(rounds: Int) throws {
+    let (swarm, usual) = (Swarm(trial), stage.maxProposals)
+    let limit = swarm.setting("proposals", usual, or: min(1, usual), 2 * usual)
+    try nemesis(swarm).run(rounds: rounds, milliseconds: 5...400) { milliseconds in
       proposeToLeaders(trial.choices.next(in: 0...limit))
-      beforeEachRound()
+      if stage == .administration { administerAtRandom(swarm) }
       try trial.advance(milliseconds: milliseconds)
     }
   }

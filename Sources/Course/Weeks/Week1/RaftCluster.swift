@@ -5,6 +5,7 @@ import Runner
 /// A cluster under test, with Raft's five safety properties judged after every step.
 final class RaftCluster {
   let trial: Trial
+  let stage: RaftStage
   /// The last index that each node's state machine has come to in this boot, entry by entry or by a snapshot.
   private(set) var appliedTo: [Int]
   private(set) var safety: RaftSafety
@@ -32,12 +33,17 @@ final class RaftCluster {
   private let replicatesLedger: Bool
   /// Whether somebody asked for other members, or for another leader.
   var isAdministered = false
+  /// Whether a follower lacks so many entries that the handout sets no time for catching up.
+  var hasLongBacklog: Bool = false
+  /// By node, what it must report after its next restart.
+  private var restartedStates: [Int: RestartedState] = [:]
   /// How often a node put a snapshot in the place of its state machine while it ran.
   private(set) var installations = 0
 
   /// `replicatesLedger`: the nodes are replicas of LabKit's ledger, so that their snapshots can be judged.
-  init(_ trial: Trial, replicatesLedger: Bool = false) {
+  init(_ trial: Trial, in stage: RaftStage, replicatesLedger: Bool = false) {
     self.trial = trial
+    self.stage = stage
     self.replicatesLedger = replicatesLedger
     restoredTo = Array(repeating: 0, count: trial.nodeCount + 1)
     snapshotsAtBoot = restoredTo
@@ -46,6 +52,8 @@ final class RaftCluster {
     appliedTo = restoredTo
     trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in try judge(record) }
+    // In 1E, the clients drive the run.
+    if stage != .keyValueService { trial.register(self) }
   }
 
   // MARK: Judging
@@ -63,6 +71,8 @@ final class RaftCluster {
     switch record {
     case .crashed(let node, let isCutShort):
       try judgeOutputs()
+      restartedStates[node] =
+        stage.isDurable && !isCutShort ? RestartedState(of: NodeID(node), in: safety) : nil
       safety.crashed(NodeID(node), cuttingShort: isCutShort)
     case .started(let node, _):
       try judgeOutputs()
@@ -81,6 +91,7 @@ final class RaftCluster {
       claims[node] = fields
       try claimChanged(node, before, fields)
       try safety.statusChanged(NodeID(node), to: RaftState(fields, of: node))
+      if !restartedStates.isEmpty { try restartedStates.removeValue(forKey: node)?.check(in: safety) }
     case .output(let node, let body): pendingOutputs.append((node, try RaftOutput(wireBytes: body)))
     case .sent, .timerSet, .timerCancelled, .persisted, .replied, .paused, .resumed, .lost, .faultChanged,
       .continued, .weighed, .diskWeighed, .source:
@@ -294,6 +305,7 @@ final class RaftCluster {
     throws
   {
     let nodes = nodes ?? survivors
+    try trial.offerHandOver()
     try awaitingProgress(of: nodes, withinMilliseconds: limit) {
       try proposeAndAwait(count, among: nodes, withinMilliseconds: limit)
     }
@@ -310,7 +322,10 @@ final class RaftCluster {
         }
         if let leader = leader(among: nodes) { mine.append(propose(to: leader)) }
         isDone = try trial.advance(
-          until: { mine.contains { command in nodes.allSatisfy { self.hasApplied($0, command) } } },
+          until: {
+            try trial.handOverIfSituationIsReached()
+            return mine.contains { command in nodes.allSatisfy { self.hasApplied($0, command) } }
+          },
           withinMilliseconds: mine.isEmpty ? 50 : 2_000)
       }
     }

@@ -7,14 +7,16 @@ extension Stage {
   /// 1A: leader election (Raft, 5.2).
   static let leaderElection = Stage(
     "1A", "Leader election", needs: [], hours: 5,
-    scenarios: [elect, reelect, majority, seven, tie, heard, idle], exploration: .leaderElection)
+    scenarios: [
+      elect, reelect.composed(), majority.composed(), seven, tie.composed(), heard.composed(), idle,
+    ], exploration: .leaderElection)
 
   private static let elect = Scenario(
     "1A.elect", "a cluster elects one leader and keeps it", points: 3,
     bound: "the same leader for at least \(RaftBounds.stableSeconds) s", program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .leaderElection)
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
     let term = cluster.term(leader)
@@ -35,7 +37,7 @@ extension Stage {
     "1A.reelect", "re-election after the leader crashes or is isolated", points: 3, program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .leaderElection)
     trial.boot(trial.nodes)
     for _ in 0..<3 {
       let old = try cluster.awaitLeader()
@@ -56,7 +58,7 @@ extension Stage {
           nodes: [NodeID(old), NodeID(new)])
       }
     }
-    try cluster.endureFaults(rounds: 15, crashes: false, maxProposals: 0)
+    try cluster.endureFaults(rounds: 15)
     try trial.always {
       try cluster.endFaults()
       try cluster.awaitLeader()
@@ -69,7 +71,7 @@ extension Stage {
     bound: "no leader in a minority partition",
     program: "raft", clusterSizes: [3, 4, 5, 7]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .leaderElection)
     if trial.isExtended {
       try cluster.deliverVotesInLaterTerm()
       return try cluster.electAfterLongQuorumLoss()
@@ -101,7 +103,7 @@ extension Stage {
     "1A.seven", "three of seven nodes are repeatedly isolated", points: 2, program: "raft",
     clusterSizes: [7]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .leaderElection)
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     for _ in 0..<6 {
@@ -117,7 +119,7 @@ extension Stage {
   private static let tie = Scenario(
     "1A.tie", "split votes are resolved", points: 2, program: "raft", clusterSizes: [3, 4, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .leaderElection)
     cluster.claimChanged = { [unowned cluster, unowned trial] node, _, _ in
       let candidates = trial.nodes.count { cluster.isCandidate($0) && cluster.term($0) == cluster.term(node) }
       if candidates > 1 { trial.reachSituation() }
@@ -133,7 +135,7 @@ extension Stage {
     "1A.heard", "a leader learns of a higher term from a reply", points: 1, program: "raft",
     clusterSizes: [3, 4, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .leaderElection)
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
     let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
@@ -162,7 +164,7 @@ extension Stage {
     bound: "\(idleMessages.lowerBound) to \(idleMessages.upperBound) messages per second", program: "raft",
     clusterSizes: [3]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .leaderElection)
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
     let before = trial.messagesSent.values.reduce(0, +)

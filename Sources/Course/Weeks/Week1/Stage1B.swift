@@ -8,14 +8,15 @@ extension Stage {
   package static let logReplication = Stage(
     "1B", "Log replication", needs: ["1A"], hours: 9,
     scenarios: [
-      agree, followers, leaders, minority, rejoin, concurrent, deaf, behind, budget, copies,
+      agree, followers.composed(), leaders.composed(), minority.composed(), rejoin.composed(), concurrent,
+      deaf.composed(), behind.composed(), budget, copies,
     ], exploration: .logReplication)
 
   private static let agree = Scenario(
     "1B.agree", "all nodes apply the proposed commands in the same order", points: 3, program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     try cluster.agree(on: 10)
@@ -26,7 +27,7 @@ extension Stage {
     "1B.followers", "followers are isolated and then reconnect", points: 3, program: "raft",
     clusterSizes: [3, 5, 7]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     for _ in 0..<3 {
@@ -44,7 +45,7 @@ extension Stage {
     "1B.leaders", "leaders are isolated, one after another", points: 3, program: "raft",
     clusterSizes: [3, 5, 7]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     for _ in 0..<3 {
       if trial.isExtended {
@@ -69,7 +70,7 @@ extension Stage {
     bound: "no commit in a minority partition", program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
     try cluster.agree(on: 2)
@@ -102,7 +103,7 @@ extension Stage {
     "1B.rejoin", "rejoining nodes discard conflicting entries and catch up", points: 3, program: "raft",
     clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     for _ in 0..<4 {
       let leader = try cluster.awaitLeader()
@@ -115,7 +116,7 @@ extension Stage {
       trial.heal()
       try cluster.agree(on: 1)
     }
-    try cluster.endureFaults(rounds: 15, crashes: false, maxProposals: 3)
+    try cluster.endureFaults(rounds: 15)
     try cluster.calm()
   }
   .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
@@ -124,7 +125,7 @@ extension Stage {
     "1B.concurrent", "many concurrent proposals", points: 1,
     bound: "all applied within \(RaftBounds.concurrentSeconds) s", program: "raft", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
     let term = cluster.term(leader)
@@ -152,7 +153,7 @@ extension Stage {
     bound: "at least \(RaftBounds.leastCommandsBesideDeafNode) commands in \(RaftBounds.deafSeconds) s",
     program: "raft", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
     let deaf = trial.choices.element(of: trial.nodes.filter { $0 != leader })
@@ -183,7 +184,7 @@ extension Stage {
     "1B.behind", "a node with 50 conflicting entries from 5 terms catches up", points: 1,
     bound: "at most \(RaftBounds.mostRoundTripsToCatchUp) round trips", program: "raft", clusterSizes: [5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     let laggard = try cluster.awaitLeader()
     try cluster.agree(on: 2)
@@ -283,7 +284,7 @@ extension Stage {
     program: "raft",
     clusterSizes: [3]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     try cluster.agree(on: 1)
@@ -306,7 +307,7 @@ extension Stage {
     program: "raft",
     clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .logReplication)
     // Where no message overtakes another, nothing looks lost.
     trial.setAllLinks(LinkProfile(delayMicroseconds: 5_000...5_000))
     trial.boot(trial.nodes)

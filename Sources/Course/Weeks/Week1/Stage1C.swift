@@ -8,14 +8,14 @@ extension Stage {
   /// 1C: persistence (Raft, Figure 2 and 5.4.2).
   static let persistence = Stage(
     "1C", "Persistence", needs: ["1B"], hours: 4,
-    scenarios: [restart, between, votes, figure8, falling, answers, unreliable, churn],
+    scenarios: [restart, between, votes, figure8, falling, answers, unreliable, churn].map { $0.composed() },
     exploration: .persistence)
 
   private static let restart = Scenario(
     "1C.restart", "one node, a majority, then all nodes crash and restart", points: 3, program: "raft",
     clusterSizes: [3, 4, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .persistence)
     trial.boot(trial.nodes)
     for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
       try cluster.awaitLeader()
@@ -32,7 +32,7 @@ extension Stage {
     "1C.between", "nodes crash between two effects of one handler", points: 3, seeds: 200, program: "raft",
     clusterSizes: [3, 4, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .persistence)
     // A handler that changes term, vote or log may be the node's last, with some of its effects or all of them.
     let strikes = cluster.strike(whenChanged: [.term, .vote, .lastIndex], partsPerMillion: 120_000)
     trial.boot(trial.nodes)
@@ -49,7 +49,7 @@ extension Stage {
     "1C.votes", "nodes crash right after granting a vote", points: 2, seeds: 150, program: "raft",
     clusterSizes: [3]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .persistence)
     if trial.isExtended { return try cluster.requestVotesAcrossRestarts() }
     // Delays of the length of a timeout: several candidates ask in one term.
     trial.setAllLinks(LinkProfile(delayMicroseconds: 1_000...120_000))
@@ -72,7 +72,7 @@ extension Stage {
   private static let figure8 = Scenario(
     "1C.figure8", "Figure 8 of the paper, step by step", points: 2, program: "raft", clusterSizes: [5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .persistence)
     trial.boot(trial.nodes)
     if trial.isExtended { return try cluster.playFigure8WithBacklog() }
     // (a) The leader's entry reaches one follower.
@@ -111,7 +111,7 @@ extension Stage {
     "1C.falling", "leaders crash right after appending an entry", points: 2, program: "raft",
     clusterSizes: [5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .persistence)
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     for _ in 0..<40 {
@@ -138,7 +138,7 @@ extension Stage {
     "1C.unreliable", "message loss, duplicates, long delays and reordering", points: 3, program: "raft",
     clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .persistence)
     trial.setAllLinks(.harsh)
     trial.boot(trial.nodes)
     for _ in 0..<40 {
@@ -153,9 +153,9 @@ extension Stage {
     program: "raft",
     clusterSizes: [3, 4, 5, 7]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .persistence)
     trial.boot(trial.nodes)
-    try cluster.endureFaults(rounds: 36, maxProposals: 3)
+    try cluster.endureFaults(rounds: 36)
     try cluster.calm()
     try cluster.requireAnswers()
   }
@@ -165,7 +165,7 @@ extension Stage {
     "1C.answers", "AppendEntries replies from an earlier term arrive late", points: 2, program: "raft",
     clusterSizes: [5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .persistence)
     let delay = 8_000
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
@@ -309,6 +309,7 @@ extension RaftCluster {
 
   /// The faults end; progress is demanded once the last late message has arrived.
   func calm() throws {
+    try trial.handOverIfPlanned()
     try trial.always {
       try endFaults()
       try agree(on: 2)

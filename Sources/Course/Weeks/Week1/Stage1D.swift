@@ -7,14 +7,16 @@ extension Stage {
   /// 1D: log compaction (Raft, 7).
   static let logCompaction = Stage(
     "1D", "Log compaction", needs: ["1C"], hours: 7,
-    scenarios: [compact, laggard, restart, late, inside, overhang, candidate, between, churn])
+    scenarios: [compact, laggard, restart, late, inside, overhang, candidate, between, churn].map {
+      $0.composed()
+    })
 
   private static let compact = Scenario(
     "1D.compact", "the log is compacted as it grows", points: 2,
     bound: "at most \(RaftBounds.mostAppliedEntries) applied entries in the log", program: "replica",
     clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
     trial.boot(trial.nodes)
     for _ in 0..<8 {
       try cluster.burst(trial.choices.next(in: 10...40))
@@ -27,7 +29,7 @@ extension Stage {
     "1D.laggard", "a returning follower needs entries that were compacted", points: 2, program: "replica",
     clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
     trial.boot(trial.nodes)
     for _ in 0..<2 {
       let leader = try cluster.awaitLeader()
@@ -57,7 +59,7 @@ extension Stage {
     "1D.restart", "nodes restart from their snapshots", points: 2, program: "replica",
     clusterSizes: [3, 4, 5]
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
     trial.boot(trial.nodes)
     for count in [1, trial.majority, trial.nodeCount, trial.nodeCount] {
       try cluster.burst(trial.choices.next(in: 20...60))
@@ -86,7 +88,7 @@ extension Stage {
     "1D.late", "late and duplicate snapshots overlap a newer log", points: 2, seeds: 200,
     program: "replica", clusterSizes: [3]
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
     trial.boot(trial.nodes)
     try cluster.letSnapshotMeetLeader()
     for _ in 0..<6 {
@@ -126,7 +128,7 @@ extension Stage {
     "1D.inside", "a leader resends entries that a follower has compacted", points: 1,
     program: "replica", clusterSizes: [3]
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
     trial.boot(trial.nodes)
     if trial.isExtended { return try cluster.resendCompactedEntries() }
     for _ in 0..<4 {
@@ -153,7 +155,7 @@ extension Stage {
     program: "replica",
     clusterSizes: [3]
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
     trial.boot(trial.nodes)
     cluster.observeSnapshotBeforeConflict()
     if trial.isExtended {
@@ -186,7 +188,7 @@ extension Stage {
     "1D.candidate", "a leader's first message to a candidate is a snapshot", points: 1, program: "replica",
     clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
     trial.boot(trial.nodes)
     // With pre-vote a laggard is nobody's rival: it catches up, and there is no more to see.
     let canBeRival = try cluster.campaignsAlone()
@@ -237,7 +239,7 @@ extension Stage {
     "1D.between", "crashes between effects while taking or installing snapshots", points: 2,
     seeds: 200, program: "replica", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
     // Whoever's snapshot moves may fall before, between or after the effects of that handler.
     let strikes = cluster.strike(whenChanged: [.snapshotIndex], partsPerMillion: 500_000)
     trial.boot(trial.nodes)
@@ -256,9 +258,9 @@ extension Stage {
     "1D.churn", "snapshots under crashes, partitions and message loss", points: 2, seeds: 150,
     program: "replica", clusterSizes: [3, 4, 5, 7]
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .logCompaction, replicatesLedger: true)
     trial.boot(trial.nodes)
-    try cluster.endureFaults(rounds: 36, maxProposals: 25)
+    try cluster.endureFaults(rounds: 36)
     try cluster.calm()
     try cluster.requireCompactLogs()
   }

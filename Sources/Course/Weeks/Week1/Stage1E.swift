@@ -8,13 +8,14 @@ extension Stage {
   /// 1E: a linearizable key-value service (Raft, 8; thesis, 6).
   static let keyValueService = Stage(
     "1E", "A linearizable key-value service", needs: ["1C"], hours: 9,
-    scenarios: [serve, concurrent, speed, once, refused, fresh, stale, deposed, snapshots, chaos])
+    scenarios: [serve, concurrent, speed]
+      + [once, refused, fresh, stale, deposed, snapshots, chaos].map { $0.composed() })
 
   private static let serve = Scenario(
     "1E.serve", "one client, one operation after another", points: 3, program: "key-value",
     clusterSizes: [3, 4, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     let clients = KeyValueClients(cluster, ClientBehaviour(clients: 1, keys: 2))
@@ -25,7 +26,7 @@ extension Stage {
   private static let concurrent = Scenario(
     "1E.concurrent", "many concurrent clients", points: 3, program: "key-value", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     let clients = KeyValueClients(cluster, ClientBehaviour(clients: 8, keys: 3))
@@ -42,7 +43,7 @@ extension Stage {
       """,
     program: "key-value", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.setAllLinks(LinkProfile(delayMicroseconds: 10_000...10_000))
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
@@ -71,7 +72,7 @@ extension Stage {
     "1E.once", "replies are lost and requests are duplicated", points: 3, seeds: 150, program: "key-value",
     clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     let clients = KeyValueClients(
@@ -95,7 +96,7 @@ extension Stage {
     "1E.refused", "a node rejects a request, then gets a duplicate as leader", points: 1,
     program: "key-value", clusterSizes: [3]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.boot(trial.nodes)
     let clients = KeyValueClients(cluster, ClientBehaviour(clients: 6, keys: 4))
     let old = try cluster.awaitLeader()
@@ -124,7 +125,7 @@ extension Stage {
     "1E.fresh", "a new leader gets a read before it knows what is committed", points: 4, seeds: 200,
     program: "key-value", clusterSizes: [3]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.boot(trial.nodes)
     let clients = KeyValueClients(cluster, ClientBehaviour(clients: 2, keys: 1))
     clients.isClosing = true
@@ -169,7 +170,7 @@ extension Stage {
     seeds: 150,
     program: "key-value", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.boot(trial.nodes)
     let clients = KeyValueClients(cluster, ClientBehaviour(clients: 2, keys: 1, patienceMilliseconds: 5_000))
     clients.isClosing = true
@@ -233,7 +234,7 @@ extension Stage {
     bound: "within \(RaftBounds.stepDownMilliseconds) ms",
     program: "key-value", clusterSizes: [3, 4, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.boot(trial.nodes)
     let clients = KeyValueClients(cluster, ClientBehaviour(clients: 4, keys: 2, patienceMilliseconds: 30_000))
     try cluster.awaitLeader()
@@ -280,7 +281,7 @@ extension Stage {
     program: "key-value",
     clusterSizes: [3]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     let clients = KeyValueClients(
@@ -305,7 +306,7 @@ extension Stage {
     "1E.chaos", "long histories under all kinds of faults", points: 4, seeds: 100, program: "key-value",
     clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .keyValueService)
     trial.boot(trial.nodes)
     let swarm = Swarm(trial)
     let clients = KeyValueClients(cluster, ClientBehaviour(swarm))

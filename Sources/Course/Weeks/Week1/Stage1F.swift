@@ -11,7 +11,7 @@ extension Stage {
     "1F", "Raft extensions", needs: ["1C"], hours: 8, isBonus: true,
     scenarios: [
       transfer, abandoned, preVote, oneWay, members, removed, early, rollback, snapshot, churn,
-    ])
+    ].map { $0.composed() })
 
   // MARK: The lead
 
@@ -20,7 +20,7 @@ extension Stage {
     bound: "within \(RaftBounds.transferMilliseconds) ms, in the next term", program: "elastic",
     clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
     var count = 0
     for _ in 0..<4 {
@@ -74,7 +74,7 @@ extension Stage {
     "1F.abandoned", "a leader aborts a transfer to an unreachable node", points: 1,
     bound: "within \(RaftBounds.abandonMilliseconds) ms", program: "elastic", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
     for _ in 0..<2 {
       let leader = try cluster.awaitLeader()
@@ -122,7 +122,7 @@ extension Stage {
     "1F.prevote", "an isolated node rejoins without disrupting the leader", points: 2,
     bound: "the term does not increase", program: "elastic", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
     try cluster.requireQuietLaggard()
     for _ in 0..<2 {
@@ -175,7 +175,7 @@ extension Stage {
     "1F.oneway", "a node that misses heartbeats does not disrupt the leader", points: 1,
     bound: "the term does not increase", program: "elastic", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
     let leader = try cluster.awaitLeader()
     try cluster.agree(on: 2)
@@ -195,7 +195,7 @@ extension Stage {
     "1F.members", "nodes join and leave, one at a time", points: 2, program: "elastic", clusterSizes: [3],
     spareNodes: 2
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
     var members = cluster.firstMembers
     try cluster.awaitLeader(among: members)
@@ -236,7 +236,7 @@ extension Stage {
     "1F.removed", "a leader removes itself and does not disrupt the cluster", points: 1,
     program: "elastic", clusterSizes: [3, 5]
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
     let old = try cluster.awaitLeader()
     try cluster.requireMembersShown()
@@ -281,7 +281,7 @@ extension Stage {
     "1F.early", "a membership change reaches a leader before its first commit", points: 2,
     program: "elastic", clusterSizes: [3, 4, 5], spareNodes: 1
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
     var members = cluster.firstMembers
     let spare = trial.nodeCount
@@ -318,7 +318,7 @@ extension Stage {
     "1F.rollback", "an uncommitted membership change is rolled back", points: 1, program: "elastic",
     clusterSizes: [3, 5], spareNodes: 1
   ) { trial in
-    let cluster = RaftCluster(trial)
+    let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
     let members = cluster.firstMembers
     let spare = trial.nodeCount
@@ -362,7 +362,7 @@ extension Stage {
     clusterSizes: [3],
     spareNodes: 1
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .administration, replicatesLedger: true)
     trial.boot(trial.nodes)
     var members = cluster.firstMembers
     let leader = try cluster.awaitLeader(among: members)
@@ -397,24 +397,11 @@ extension Stage {
     "1F.churn", "membership changes under all kinds of faults", points: 2, program: "elastic-replica",
     clusterSizes: [3, 5], spareNodes: 2
   ) { trial in
-    let cluster = RaftCluster(trial, replicatesLedger: true)
+    let cluster = RaftCluster(trial, in: .administration, replicatesLedger: true)
     trial.boot(trial.nodes)
     try trial.advance(milliseconds: 1)
     try cluster.requireMembersShown()
-    let changes = Swarm(trial).subset("changes", of: ["transfer", "add", "add", "remove", "remove"])
-    try cluster.endureFaults(rounds: 36, maxProposals: 12) {
-      for node in trial.nodes where cluster.isLeader(node) {
-        let other = trial.choices.next(in: trial.nodes)
-        let members = cluster.members(node)
-        switch trial.choices.element(of: changes) {
-        case "transfer": cluster.administer(.transfer(to: NodeID(other)), at: node)
-        case "add" where !members.contains(other): cluster.administer(.add(NodeID(other)), at: node)
-        case "remove" where members.contains(other) && members.count > 2:
-          cluster.administer(.remove(NodeID(other)), at: node)
-        default: break
-        }
-      }
-    }
+    try cluster.endureFaults(rounds: 36)
     try cluster.endFaults()
     try cluster.agreeAmongMembers()
   }

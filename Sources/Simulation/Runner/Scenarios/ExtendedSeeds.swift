@@ -7,13 +7,6 @@ public struct ExtendedSeeds: Sendable {
   let period: Int
   /// The sizes that an extended seed chooses from.
   let clusterSizes: [Int]
-
-  private static let prefix: UInt64 = 0xeeee_ee00_0000_0000
-  private static let mask: UInt64 = 0xffff_ff00_0000_0000
-
-  static func contains(_ seed: UInt64) -> Bool { seed & mask == prefix }
-
-  static func marking(_ seed: UInt64) -> UInt64 { seed & ~mask | prefix }
 }
 
 extension Scenario {
@@ -27,7 +20,7 @@ extension Scenario {
     var scenario = self
     scenario.extendedSeeds = ExtendedSeeds(period: period, clusterSizes: clusterSizes ?? self.clusterSizes)
     scenario.run = { trial in
-      trial.isExtended = ExtendedSeeds.contains(trial.seed)
+      trial.isExtended = SeedKind(of: trial.seed).isExtended
       try run(trial)
     }
     return scenario
@@ -40,18 +33,27 @@ extension Scenario {
 
   /// The seed at a position. The first is the base itself.
   public func seed(_ number: Int, base: UInt64) -> UInt64 {
-    guard let period = extendedSeeds?.period else { return SuiteRunner.seed(number, base: base) }
-    guard number % period != 1 else { return ExtendedSeeds.marking(SuiteRunner.seed(number, base: base)) }
-    return SuiteRunner.seed(number - (number + period - 2) / period, base: base)
+    var ordinary = number
+    if let period = extendedSeeds?.period {
+      guard number % period != 1 else {
+        return SeedKind.extended.marking(SuiteRunner.seed(number, base: base))
+      }
+      ordinary -= (number + period - 2) / period
+    }
+    var kind = SeedKind.ordinary
+    if let composedSeeds, composedSeeds.includes(position: number) {
+      kind =
+        extendedSeeds != nil && composedSeeds.isExtended(position: number) ? .composedAndExtended : .composed
+    }
+    return kind.marking(SuiteRunner.seed(ordinary, base: base))
   }
 
-  /// Another seed that is extended if the given one is, for finding the same failure again.
+  /// Another seed of the same kind as the given one, for finding the same failure again.
   public func seed(_ number: Int, like seed: UInt64) -> UInt64 {
-    let other = SuiteRunner.seed(number, base: seed)
-    return ExtendedSeeds.contains(seed) ? ExtendedSeeds.marking(other) : other
+    SeedKind(of: seed).marking(SuiteRunner.seed(number, base: seed))
   }
 
   func clusterSizes(for seed: UInt64) -> [Int] {
-    (ExtendedSeeds.contains(seed) ? extendedSeeds?.clusterSizes : nil) ?? clusterSizes
+    (SeedKind(of: seed).isExtended ? extendedSeeds?.clusterSizes : nil) ?? clusterSizes
   }
 }

@@ -12,6 +12,8 @@ public struct Scenario: Sendable {
   public let ordinarySeeds: Int
   /// Nil if it has no extended seeds.
   var extendedSeeds: ExtendedSeeds?
+  /// Nil if it has no composed seeds.
+  var composedSeeds: ComposedSeeds?
   /// What its script aims at; nil if it has no script, or if no design can avoid what the script does.
   public internal(set) var situation: Text?
   /// Which of the program's nodes runs in the world.
@@ -52,7 +54,7 @@ public struct Scenario: Sendable {
     self.isScattered = isScattered
     self.isShrunk = isShrunk
     self.pool = pool
-    self.run = run
+    self.run = { try $0.perform(run) }
   }
 }
 

@@ -77,6 +77,10 @@ public final class Trial {
   public var hasFollowedFaultScript = false
   /// Whether this is one of the scenario's extended seeds.
   public internal(set) var isExtended: Bool = false
+  /// Whether this is one of the scenario's composed seeds.
+  public internal(set) var isComposed: Bool = false
+  /// Nil until the script has handed over to the driver.
+  public internal(set) var handOver: HandOver?
   /// Whether the trace has shown the scenario's situation.
   public internal(set) var hasReachedSituation: Bool = false
   /// The nodes that never restart.
@@ -85,6 +89,14 @@ public final class Trial {
   var coverageRecorder: CoverageRecorder?
   /// Whether the program trapped in a feature that it need not have.
   var hasEndedProgram = false
+  var driver: (any StageDriver)?
+  /// Whether a scenario is running, which lets go of the driver at its end.
+  var isPerforming: Bool = false
+  /// Nil unless the script is still going to hand over.
+  var handOverPlan: HandOverPlan?
+  var involvedNodes: [Int] = []
+  /// How many calls of `withoutHandOver` are in progress.
+  var uninterruptibleDepth: Int = 0
 
   let world: any SimulatedWorld
   private var reader = TraceReader()
@@ -139,6 +151,7 @@ public final class Trial {
   // MARK: Time
 
   public func advance(milliseconds: Int) throws {
+    try offerHandOver(beforeWaiting: milliseconds)
     try run(until: nowMicroseconds + waiting(milliseconds) * 1_000)
   }
 
@@ -266,6 +279,19 @@ public final class Trial {
   /// In a reaction: lets the first `count` of the effects that remain take place.
   public func applyFirst(_ count: Int) { command(.applyFirst(count: count)) }
 
+  /// Ends the script's watches, and the faults that no nemesis repairs: pauses and wrong clocks.
+  public func endScript() throws {
+    isUnconditional = false
+    for watch in reactions.indices { unwatch(watch) }
+    try pass(milliseconds: 0)
+    for node in nodes {
+      if isUp[node], !wholeness.isRunning(node) { command(.resume(node: node)) }
+      if wholeness.hasWrongClock(node) {
+        command(.setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: 0))
+      }
+    }
+  }
+
   private func react(to hit: WatchHit) throws {
     isReacting = true
     defer { isReacting = false }
@@ -364,7 +390,7 @@ public final class Trial {
     let before = isKeepingEverything
     isKeepingEverything = true
     defer { isKeepingEverything = before }
-    do { return try body() } catch {
+    do { return try withoutHandOver(body) } catch {
       // Progress and budgets may be measured on the work that was skipped.
       isUnconditional = !hasSkippedFinalWork || (error as? Violation)?.kind == .safety
       throw error
@@ -422,7 +448,7 @@ public final class Trial {
 
   public func boot(_ nodes: some Sequence<Int>) { for node in nodes { boot(node) } }
   public func boot(_ node: Int) { command(.boot(node: node)) }
-  public func crash(_ node: Int) { if takes(.fault) { commands.append(.crash(node: node)) } }
+  public func crash(_ node: Int) { command(.crash(node: node)) }
 
   /// Crashes a node, and ignores every later command to boot it.
   public func crashForever(_ node: Int) {
@@ -432,7 +458,10 @@ public final class Trial {
   }
 
   /// Lets links between the groups lose everything; links within a group work.
-  public func partition(_ groups: [[Int]]) { if takes(.fault) { connect(groups) } }
+  public func partition(_ groups: [[Int]]) {
+    involve(groups.filter { !$0.isEmpty }.reversed().min { $0.count < $1.count } ?? [])
+    if takes(.fault) { connect(groups) }
+  }
 
   private func connect(_ groups: [[Int]]) {
     for from in nodes {
@@ -474,6 +503,7 @@ public final class Trial {
   }
 
   public func command(_ command: WorldCommand) {
+    if handOverPlan != nil, command.step == .fault { involve(command.faultyNodes) }
     if let step = command.step, !takes(step) { return }
     commandAlways(command)
   }
@@ -503,6 +533,17 @@ public final class Trial {
 }
 
 extension WorldCommand {
+  /// The nodes that a crash, a pause or a fault of one link is about.
+  fileprivate var faultyNodes: [Int] {
+    switch self {
+    case .crash(let node), .pause(let node): [node]
+    case .cut(let from, let to, _), .setLink(let from, let to, _): [to, from]
+    case .boot, .crashBetweenEffects, .setClock, .request, .resume, .watch, .unwatch, .applyFirst,
+      .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn:
+      []
+    }
+  }
+
   /// What the command is to a smaller run; nil for the end of a fault and for what the judge needs.
   fileprivate var step: Step? {
     switch self {

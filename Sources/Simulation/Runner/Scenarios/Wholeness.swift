@@ -42,6 +42,10 @@ struct Wholeness {
     changedMicroseconds = microseconds
   }
 
+  func isRunning(_ node: Int) -> Bool { !broken.contains(.node(node)) }
+
+  func hasWrongClock(_ node: Int) -> Bool { broken.contains(.clock(node)) }
+
   /// Whether nothing was broken from this time until now.
   func lasts(since microseconds: Int) -> Bool { broken.isEmpty && changedMicroseconds <= microseconds }
 }

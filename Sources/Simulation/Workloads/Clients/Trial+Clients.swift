@@ -9,19 +9,25 @@ extension Trial {
   ///   - step: Issues the requests that are due and lets some time pass. It gets the time at which the work ends.
   package func driveClients(
     milliseconds: Int, while condition: () -> Bool = { true }, step: (_ end: Int) throws -> Void
-  ) rethrows {
+  ) throws {
+    try offerHandOver(beforeWaiting: milliseconds)
     let end = nowMilliseconds + working(milliseconds)
-    while nowMilliseconds < end, condition() { try step(end) }
+    while nowMilliseconds < end, condition() {
+      try withoutHandOver { try step(end) }
+      try handOverIfSituationIsReached()
+    }
   }
 
   /// Drives clients until a condition holds, and returns false if it does not within the time.
   package func driveClients(
     until condition: () throws -> Bool, withinMilliseconds limit: Int, step: (_ end: Int) throws -> Void
-  ) rethrows -> Bool {
+  ) throws -> Bool {
+    try offerHandOver()
     let end = nowMilliseconds + limit
     while try !condition() {
       guard nowMilliseconds < end else { return false }
-      try step(end)
+      try withoutHandOver { try step(end) }
+      try handOverIfSituationIsReached()
     }
     return true
   }
@@ -33,6 +39,18 @@ extension Trial {
 
   /// Restarts the nodes that are down.
   package func restartCrashedNodes() { boot(nodes.filter { !isUp[$0] }) }
+
+  /// Starts an audit: ends the network's faults, and crashes and restarts the nodes together, so that none can learn from
+  /// another what it has lost.
+  package func restartForAudit(_ nodes: some Collection<Int>) throws {
+    try endScript()
+    heal()
+    setAllLinks(LinkProfile())
+    for node in nodes { crash(node) }
+    try pass(milliseconds: 1)
+    boot(nodes)
+    try pass(milliseconds: 1)
+  }
 
   /// Cancels the planned crashes, and restarts the nodes that are down, also one whose crash was just due.
   package func endCrashes(planned strikes: [Int]) throws {

@@ -76,7 +76,7 @@ extension Nemesis {
     try work(Self.workMilliseconds)
     // Heartbeats cost processor time, so most outages are well below the limit.
     let length = lasting.maxOutageSeconds * 1_000 / trial.choices.element(of: [1, 3, 6, 12])
-    if let idle = lasting.idle { try idle(length) } else { try trial.advance(milliseconds: length) }
+    try hold(milliseconds: length, work: work)
     trial.note(situation: "long-outage")
     try work(Self.workMilliseconds)
     try repairAll(work: work)

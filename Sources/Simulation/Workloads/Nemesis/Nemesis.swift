@@ -34,6 +34,7 @@ package final class Nemesis {
   /// How many steps of the trial's fault script were taken.
   var scriptedSteps: Int = 0
   private var isRepeatingVictim: Bool = false
+  private var victimCount: Int = 0
 
   /// Creates a nemesis. It does nothing until `run` or `step`.
   package init(_ swarm: Swarm, _ targets: FaultTargets) {
@@ -67,6 +68,7 @@ package final class Nemesis {
   {
     let pace = swarm.setting("pace", 1, or: 3)
     begin()
+    if let handOver = trial.handOver { try continueScript(after: handOver, work: work) }
     let lastingRound = trial.isExtended ? trial.choices.next(in: 0...max(0, rounds * pace - 1)) : nil
     for round in 0..<max(rounds * pace, trial.faultScript.count) {
       if round == lastingRound { try injectLastingFaults(work: work) }
@@ -80,6 +82,7 @@ package final class Nemesis {
 
   /// Makes the links unreliable, if this seed has them so, and starts watching for rare operations.
   package func begin() {
+    trial.cancelHandOver()
     if usualLink != LinkProfile() { setLinks(to: usualLink) }
     followUps.begin()
   }
@@ -113,6 +116,12 @@ package final class Nemesis {
 
   func nextVictim() -> Int {
     let candidates = crashesNodes ? targets.restartable : targets.connected
+    victimCount += 1
+    if victimCount <= Self.aimedFaults, let involved = trial.handOver?.nodes.filter(candidates.contains),
+      !involved.isEmpty
+    {
+      return trial.choices.element(of: involved)
+    }
     let (random, prefers) = (
       trial.choices.element(of: candidates), trial.choices.chance(partsPerMillion: 500_000)
     )
@@ -129,7 +138,8 @@ package final class Nemesis {
   }
 
   func healNetwork() {
-    if disturbsNetwork {
+    // A script may have left faults of its own.
+    if disturbsNetwork || trial.handOver != nil {
       trial.heal()
       for (from, to) in targets.links { trial.commandAlways(.setLink(from: from, to: to, LinkProfile())) }
       if usualLink != LinkProfile() { setLinks(to: usualLink) }

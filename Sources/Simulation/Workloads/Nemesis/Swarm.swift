@@ -19,7 +19,7 @@ package struct Swarm {
   /// One seed in four has every feature with its usual setting, for bugs that need many at once.
   private var usesEverything: Bool { draw("everything", in: 0...3) == 0 }
 
-  private func draw(_ name: String, in range: ClosedRange<Int>) -> Int {
+  func draw(_ name: String, in range: ClosedRange<Int>) -> Int {
     Mixing.reduce(Mixing.combine(seed, stableHash(name)), to: range)
   }
 

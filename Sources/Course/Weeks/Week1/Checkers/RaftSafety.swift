@@ -159,7 +159,9 @@ public struct RaftSafety: Hashable, Sendable {
       try checkCommit(node, from: before, to: state, changedFrom: changedFrom)
       members[node].changedFrom = .max
     }
-    if state.snapshotIndex > before.snapshotIndex { try checkSuffixAfterSnapshot(node, state) }
+    if state.snapshotIndex > (isFresh ? 0 : before.snapshotIndex) {
+      try checkSuffixAfterSnapshot(node, state)
+    }
     if state.role == .leader, before.role != .leader || before.term != state.term {
       try checkLeaderCompleteness(node, state)
     }

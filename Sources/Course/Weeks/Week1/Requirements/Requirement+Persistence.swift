@@ -3,8 +3,16 @@ import Checkers
 extension Requirement {
   /// The requirements that stage 1C adds.
   static let persistence: [Requirement] = [
-    .entriesSurviveRestarts, .noCommitByCountingOlderEntries, .olderEntriesMayBeOverwritten,
+    .logSurvivesRestarts, .entriesSurviveRestarts, .noCommitByCountingOlderEntries,
+    .olderEntriesMayBeOverwritten,
   ]
+
+  static let logSurvivesRestarts: Requirement = Requirement(
+    "the-log-survives-a-restart", stage: "1C", title: "The log survives a restart", source: "Raft, Figure 2",
+    sentence: """
+      After a restart, a node has the log that it reported before the crash. Persist every change to the \
+      log, also one that replaces or removes entries.
+      """)
 
   static let entriesSurviveRestarts: Requirement = Requirement(
     "entries-survive-restarts", stage: "1C", title: "Leader completeness", source: "Raft, Figure 2",

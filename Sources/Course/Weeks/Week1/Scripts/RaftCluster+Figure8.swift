@@ -8,9 +8,10 @@ extension RaftCluster {
   /// and each follower is cut off from the leader after its first batch.
   func playFigure8WithBacklog() throws {
     let backlog = trial.choices.element(of: [1, 5, 20, 20, 70, 140, 300, 1_030])
+    hasLongBacklog = backlog > 20
+    if hasLongBacklog { trial.cancelHandOver() }
     try overwriteReplicatedEntry(backlog: backlog)
-    // The handout sets no rate at which a follower must receive a long backlog.
-    if backlog <= 20 { try endScript() }
+    if !hasLongBacklog { try endScript() }
   }
 
   private func overwriteReplicatedEntry(backlog: Int) throws {

@@ -1,0 +1,48 @@
+import LabKit
+import Runner
+import Workloads
+
+/// A stage of week 1, which decides the faults that a cluster must tolerate.
+enum RaftStage {
+  case leaderElection, logReplication, persistence, logCompaction, keyValueService, administration
+
+  /// Whether nodes must persist their state.
+  var isDurable: Bool { self != .leaderElection && self != .logReplication }
+
+  /// The most proposals that each leader usually gets between two faults.
+  var maxProposals: Int {
+    switch self {
+    case .leaderElection: 0
+    case .logReplication, .persistence, .keyValueService: 3
+    case .logCompaction: 25
+    case .administration: 12
+    }
+  }
+}
+
+extension RaftCluster: StageDriver {
+  func takeOver() throws {
+    try endureFaults(rounds: 8)
+    try trial.always {
+      try endFaults()
+      try requireProgress(commands: 2)
+      if stage != .leaderElection { try requireAnswers() }
+      if stage == .logCompaction { try requireCompactLogs() }
+    }
+  }
+
+  /// Each node's state is checked when it restarts, and it must apply every entry again before it can apply a new one.
+  func audit() throws {
+    guard stage.isDurable else { return }
+    try trial.restartForAudit(survivors)
+    if !hasLongBacklog { try requireProgress(commands: 1) }
+  }
+
+  private func requireProgress(commands: Int) throws {
+    switch stage {
+    case .leaderElection: try awaitLeader()
+    case .administration: try agreeAmongMembers()
+    case .logReplication, .persistence, .logCompaction, .keyValueService: try agree(on: commands)
+    }
+  }
+}

@@ -1,0 +1,32 @@
+/// A stage's clients and checkers, which continue a script and end its run.
+public protocol StageDriver: AnyObject {
+  /// Continues from wherever a script stopped: runs the stage's workload under its nemesis, ends the faults, and runs every
+  /// checker. The script's network faults and crashes are still in effect, and requests may be in flight.
+  func takeOver() throws
+  /// Restarts every node and reads back everything that was acknowledged. It does nothing in a stage without durability.
+  func audit() throws
+}
+
+extension Trial {
+  /// Sets the driver of this run. A later one replaces an earlier one.
+  public func register(_ driver: any StageDriver) {
+    // The driver refers to the trial, and only `perform` ends that cycle.
+    if isPerforming { self.driver = driver }
+  }
+
+  /// Runs a script, then the driver's part if the script hands over, and then the audit.
+  func perform(_ script: (Trial) throws -> Void) throws {
+    isPerforming = true
+    defer { (driver, isPerforming) = (nil, false) }
+    do {
+      try script(self)
+      try handOverIfPlanned()
+    } catch let handOver as HandOver {
+      try endScript()
+      self.handOver = handOver
+      try driver?.takeOver()
+    }
+    guard !hasEndedProgram else { return }
+    try always { try driver?.audit() }
+  }
+}

@@ -1,0 +1,74 @@
+import LabKit
+
+/// The point at which a script stopped for its stage's driver. It is thrown to leave the script.
+public struct HandOver: Error, Sendable {
+  /// The nodes that the script's situation or its latest faults were about, the latest first.
+  public let nodes: [Int]
+  /// How long the script was about to wait, if that is long; otherwise 0.
+  public let waitMilliseconds: Int
+}
+
+/// When a composed seed's script hands over.
+enum HandOverPlan {
+  case atSituation
+  /// After the script's first fault, one offer in so many is taken.
+  case atRandom(oneIn: Int)
+}
+
+extension Trial {
+  private static let longWaitMilliseconds: Int = 2_000
+  private static let maxInvolvedNodes: Int = 2
+
+  func compose(hasSituation: Bool) {
+    isComposed = true
+    var stream = RandomStream(seed: Mixing.combine(seed, stableHash("hand-over")))
+    handOverPlan =
+      hasSituation && stream.chance(partsPerMillion: 600_000)
+      ? .atSituation : .atRandom(oneIn: stream.element(of: [3, 8, 24]))
+  }
+
+  /// Marks a point between two steps of a script at which the driver could take over.
+  ///
+  /// `advance(milliseconds:)` and the clients' work do that. A driver adds its other safe points.
+  public func offerHandOver(beforeWaiting milliseconds: Int = 0) throws {
+    try handOverIfSituationIsReached()
+    guard case .atRandom(let oneIn) = handOverPlan, !involvedNodes.isEmpty else { return }
+    let isLong = milliseconds >= Self.longWaitMilliseconds
+    // A step keeps its number when shrinking leaves out others, so a smaller run hands over at the same one.
+    guard Mixing.reduce(Mixing.combine(seed, UInt64(steps.count)), to: 1...(isLong ? 2 : oneIn)) == 1 else {
+      return
+    }
+    try handOverIfPlanned(waitMilliseconds: isLong ? milliseconds : 0)
+  }
+
+  /// Marks a point within a wait at which the driver could take over, so that it starts soon after the situation.
+  public func handOverIfSituationIsReached() throws {
+    if hasReachedSituation, case .atSituation = handOverPlan { try handOverIfPlanned() }
+  }
+
+  /// Marks the last point at which the driver could take over, such as before final checks that cannot be repeated.
+  public func handOverIfPlanned() throws { try handOverIfPlanned(waitMilliseconds: 0) }
+
+  /// Lets the script run to its end.
+  public func cancelHandOver() { handOverPlan = nil }
+
+  /// Runs a part of a script that must not be left halfway, such as a request that the driver does not know about.
+  public func withoutHandOver<Result>(_ body: () throws -> Result) rethrows -> Result {
+    uninterruptibleDepth += 1
+    defer { uninterruptibleDepth -= 1 }
+    return try body()
+  }
+
+  /// Names nodes for the nemesis to aim at after a hand-over. Crashes and partitions name theirs by themselves.
+  public func involve(_ nodes: [Int]) {
+    guard handOverPlan != nil else { return }
+    involvedNodes = Array(
+      (nodes + involvedNodes.filter { !nodes.contains($0) }).prefix(Self.maxInvolvedNodes))
+  }
+
+  private func handOverIfPlanned(waitMilliseconds: Int) throws {
+    guard handOverPlan != nil, driver != nil, uninterruptibleDepth == 0 else { return }
+    handOverPlan = nil
+    throw HandOver(nodes: involvedNodes, waitMilliseconds: waitMilliseconds)
+  }
+}
