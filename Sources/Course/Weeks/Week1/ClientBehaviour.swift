@@ -23,6 +23,10 @@ struct ClientBehaviour {
   var startsAnywhere: Bool = false
   /// How many of the clients are replaced by a new one, with a new session, after each operation.
   var oneShotClients: Int = 0
+  /// Further keys that get one operation in five together, so that damage to them is not soon overwritten.
+  var coldKeys: [String] = []
+  /// Whether values may be empty, or contain separators and other scripts.
+  var hasOddValues: Bool = false
 }
 
 extension ClientBehaviour {
@@ -35,6 +39,8 @@ extension ClientBehaviour {
     repeatedRequestsPartsPerMillion = swarm.rate("repeated-requests", 100_000, or: 500_000)
     startsAnywhere = swarm.setting("starts-anywhere", false, or: true)
     if swarm.trial.isExtended { oneShotClients = swarm.setting("one-shot-clients", 1, or: 3) }
+    if swarm.shapeHas("cold-keys") { coldKeys = swarm.names("cold-keys", ["a", "b", "c", "d", "e", "f"]) }
+    hasOddValues = swarm.shapeHas("odd-values")
     // Without reads, nothing would show a wrong value.
     mix =
       Array(repeating: .get, count: swarm.setting("reads", 4, or: 1, 16))

@@ -54,7 +54,7 @@ final class KeyValueClients {
     _read { yield trial.clientOperations }
     _modify { yield &trial.clientOperations }
   }
-  private let behaviour: ClientBehaviour
+  private var behaviour: ClientBehaviour
   private var clients: [Client] = []
   private var attempts: [Int: Attempt] = [:]
   /// When each copy was last answered.
@@ -63,7 +63,13 @@ final class KeyValueClients {
   /// The writes that a node has said it did not take in, and that were not asked for again.
   private var refusals: [(copy: Copy, command: UInt64)] = []
   private var responders: [KeyValueResponder] = []
-  private var boots: [Int]
+  private var boots: [Int] { trial.boots }
+  /// By operation, how often it was sent.
+  private var sendCounts: [Int: Int] = [:]
+  /// The writes that were acknowledged, oldest first.
+  private var completedWrites: [(request: KeyValueRequest, place: Int)] = []
+  /// The read that a node answered soonest, of those that were sent only once.
+  private var fastestRead: (microseconds: Int, place: Int, node: Int)?
   private var nextSession: UInt64 = 1
   /// No new operations are begun.
   var isClosing = false
@@ -74,8 +80,7 @@ final class KeyValueClients {
   init(_ cluster: RaftCluster, _ behaviour: ClientBehaviour = ClientBehaviour()) {
     self.cluster = cluster
     self.behaviour = behaviour
-    boots = Array(repeating: 0, count: cluster.trial.nodeCount + 1)
-    cluster.started = { [unowned self] node in boots[node] += 1 }
+    cluster.trial.register(self)
     for _ in 0..<behaviour.clients {
       clients.append(Client(session: newSession(), node: cluster.trial.choices.next(in: cluster.trial.nodes)))
     }
@@ -87,6 +92,21 @@ final class KeyValueClients {
   }
 
   // MARK: Running
+
+  /// Lets the clients of a script continue with another behaviour.
+  func resume(with behaviour: ClientBehaviour) {
+    (self.behaviour, isClosing) = (behaviour, false)
+    while clients.count < behaviour.clients {
+      clients.append(Client(session: newSession(), node: trial.choices.next(in: trial.nodes)))
+    }
+    limitPatience(of: clients.indices, toMilliseconds: behaviour.patienceMilliseconds)
+  }
+
+  private func limitPatience(of numbers: some Collection<Int>, toMilliseconds limit: Int) {
+    for number in numbers where clients[number].open?.retryMilliseconds ?? 0 > trial.nowMilliseconds + limit {
+      clients[number].open?.retryMilliseconds = trial.nowMilliseconds + limit
+    }
+  }
 
   /// Lets the clients work for a time.
   func work(milliseconds: Int) throws {
@@ -128,6 +148,7 @@ final class KeyValueClients {
 
   /// Ends every operation that is open, reads every key, and judges the history.
   func close() throws {
+    try trial.handOverIfPlanned()
     isClosing = true
     try finish(clients.indices)
     for key in 0..<behaviour.keys { try perform(.get(Self.key(key)), by: key % clients.count) }
@@ -152,7 +173,28 @@ final class KeyValueClients {
       subjects: subjects(of: first.id), nodes: cluster.leaderFirst(trial.nodes), witnesses: [first.witness])
   }
 
+  /// Begins no new operations, and requires the open ones to complete. Their clients do not give up.
+  func finishAll() throws {
+    isClosing = true
+    for number in clients.indices { clients[number].open?.deadlineMilliseconds = .max }
+    try finish(clients.indices)
+  }
+
+  /// Sends the oldest acknowledged write again, the latest compare-and-set, and the latest few of any kind.
+  func repeatCompletedWrites(at node: Int) throws {
+    let swaps = completedWrites.filter {
+      if case .compareAndSet = $0.request.operation { true } else { false }
+    }
+    let sent = (completedWrites.prefix(1) + swaps.suffix(1) + completedWrites.suffix(4)).map {
+      send($0.request, to: node, place: $0.place)
+    }
+    _ = try trial.advance(until: { sent.allSatisfy { trial.replies[$0] != nil } }, withinMilliseconds: 1_000)
+    try hearAnswers()
+  }
+
   private func finish(_ numbers: some Collection<Int>) throws {
+    // Only an operation that its client retries has to complete.
+    limitPatience(of: numbers, toMilliseconds: RaftBounds.progressSeconds * 1_000 / 3)
     var awaited: Int? { numbers.lazy.compactMap { self.clients[$0].open?.place }.first }
     let end = trial.nowMilliseconds + RaftBounds.progressSeconds * 1_000
     while awaited != nil, trial.nowMilliseconds < end { try step(within: 50) }
@@ -245,8 +287,14 @@ final class KeyValueClients {
   }
 
   private func draw(_ number: Int) -> KeyValueOperation {
-    let key = Self.key(trial.choices.next(in: 0...(behaviour.keys - 1)))
-    let word = "\(operations.count)"
+    var key = Self.key(trial.choices.next(in: 0...(behaviour.keys - 1)))
+    if !behaviour.coldKeys.isEmpty, trial.choices.chance(partsPerMillion: 200_000) {
+      key = trial.choices.element(of: behaviour.coldKeys)
+    }
+    var word = "\(operations.count)"
+    if behaviour.hasOddValues {
+      word = trial.choices.element(of: [word, word, "", word + "=;: |", word + "é값"])
+    }
     return switch trial.choices.element(of: behaviour.mix) {
     case .get: .get(key)
     case .put: .put(key, word)
@@ -290,6 +338,7 @@ final class KeyValueClients {
     // What may be left out is an operation as a whole.
     let attempt = trial.request(
       request, to: node, client: Int(request.session), afterMicroseconds: 1, isStep: false)
+    sendCounts[place, default: 0] += 1
     var isRead = false
     if case .get = request.operation { isRead = true }
     attempts[attempt] = Attempt(
@@ -340,9 +389,7 @@ final class KeyValueClients {
     case .notLeader(let hint):
       guard current.newest == attempt else { return }
       let hinted = hint.flatMap { trial.nodes.contains($0.number) ? $0.number : nil }
-      let isOnlyCopy =
-        current.requests == 1 && !repeats.contains { $0.place == known.place }
-        && !attempts.values.contains { $0.place == known.place }
+      let isOnlyCopy = sendCounts[known.place] == 1 && !repeats.contains { $0.place == known.place }
       if current.isDispensable, isOnlyCopy, trial.choices.chance(partsPerMillion: 600_000) {
         // The client takes the node at its word, and wants something else.
         giveUp(number)
@@ -388,8 +435,11 @@ final class KeyValueClients {
             leaderTerm: cluster.isLeader(known.node) ? cluster.term(known.node) : nil,
             commitIndex: cluster.commitIndex(known.node), restoredIndex: cluster.restoredTo[known.node]))
       }
-      if current.requests == 1, !known.isRead {
-        writeMicroseconds.append(time - operations[known.place].call)
+      let latency = time - operations[known.place].call
+      if current.requests == 1, !known.isRead { writeMicroseconds.append(latency) }
+      if !known.isRead { completedWrites.append((current.request, known.place)) }
+      if known.isRead, sendCounts[known.place] == 1, latency < fastestRead?.microseconds ?? .max {
+        fastestRead = (latency, known.place, known.node)
       }
       if trial.judgesEarly { try judge() }
       if case .value(let value) = output { lastSeen[operations[known.place].input.key] = value }
@@ -418,14 +468,42 @@ final class KeyValueClients {
     }
   }
 
+  private static let maxWaitMilliseconds: Int = 2 * RaftBounds.longestElectionTimeoutMilliseconds + 1_000
+
+  /// The requests that a leader received and has not answered, although it has not crashed since.
+  private var waitingAtLeaders: [Attempt] {
+    attempts.sorted { $0.key < $1.key }.map(\.value).filter {
+      $0.isToLeader && answersMilliseconds[$0.copy] ?? -1 < $0.sentMilliseconds && boots[$0.node] == $0.boot
+        && trial.isUp[$0.node]
+    }
+  }
+
+  /// Gives the last requests of a run their time, and requires their replies too.
+  func awaitOverdueReplies() throws {
+    _ = try trial.advance(
+      until: {
+        try hearAnswers()
+        return waitingAtLeaders.isEmpty
+      }, withinMilliseconds: Self.maxWaitMilliseconds + 1)
+    try judgeWaiting()
+  }
+
+  /// Requires every read so far to have taken at least one round trip.
+  func requireReadsToTake(milliseconds: Int) throws {
+    guard let (microseconds, place, node) = fastestRead, microseconds < milliseconds * 1_000 else { return }
+    throw Violation(
+      .readsConfirmLeadership,
+      seen: """
+        A round trip takes \(milliseconds) ms here, but n\(node) answered \(describe(place)) after \
+        \(microseconds / 1_000) ms. No majority can have confirmed the leader after that read arrived.
+        """,
+      subjects: subjects(of: place), nodes: [NodeID(node)], witnesses: [operations[place].witness])
+  }
+
   /// Whoever led and lives through the calm owes an answer to everyone whom it has let wait.
   private func judgeWaiting() throws {
     let now = trial.nowMilliseconds
-    for (_, attempt) in attempts.sorted(by: { $0.key < $1.key })
-    where attempt.isToLeader && answersMilliseconds[attempt.copy] ?? -1 < attempt.sentMilliseconds
-      && boots[attempt.node] == attempt.boot && attempt.boot > 0 && trial.isUp[attempt.node]
-      && now - attempt.sentMilliseconds > 2 * RaftBounds.longestElectionTimeoutMilliseconds + 1_000
-    {
+    for attempt in waitingAtLeaders where now - attempt.sentMilliseconds > Self.maxWaitMilliseconds {
       throw Violation(
         .everyClientGetsReply,
         seen:
@@ -490,7 +568,7 @@ final class KeyValueClients {
       throw LabError("the client history is not valid: \(error)")
     }
     switch Linearizability(KeyValueModel()).check(history) {
-    case .holds: return
+    case .holds: if let brokenRefusal { try trial.always { throw brokenRefusal } }
     case .violated(let violation): try trial.always { throw brokenRefusal ?? explained(violation) }
     case .undecided(let reason): throw Undecided(reason)
     }

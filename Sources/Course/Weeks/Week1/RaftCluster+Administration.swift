@@ -39,13 +39,16 @@ extension RaftCluster {
   /// Asks every leader for a transfer or a membership change, of the kinds that a swarm enables.
   func administerAtRandom(_ swarm: Swarm) {
     let changes = swarm.subset("changes", of: ["transfer", "add", "add", "remove", "remove"])
+    let isRedundant = swarm.shapeHas("redundant-changes")
+    // With compaction, a single member's change could disappear into a snapshot before the checker has seen it.
+    let minMembers = !replicatesLedger && swarm.shapeHas("single-member") ? 1 : 2
     for node in trial.nodes where isLeader(node) {
       let other = trial.choices.next(in: trial.nodes)
       let members = members(node)
       switch trial.choices.element(of: changes) {
       case "transfer": administer(.transfer(to: NodeID(other)), at: node)
-      case "add" where !members.contains(other): administer(.add(NodeID(other)), at: node)
-      case "remove" where members.contains(other) && members.count > 2:
+      case "add" where !members.contains(other) || isRedundant: administer(.add(NodeID(other)), at: node)
+      case "remove" where (members.contains(other) || isRedundant) && members.count > minMembers:
         administer(.remove(NodeID(other)), at: node)
       default: break
       }

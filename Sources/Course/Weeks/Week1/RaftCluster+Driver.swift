@@ -18,6 +18,15 @@ enum RaftStage {
     case .administration: 12
     }
   }
+
+  /// How often a leader may get up to 100 proposals at once. Without snapshots, a follower needs every one of them.
+  var maxBursts: Int {
+    switch self {
+    case .leaderElection, .keyValueService: 0
+    case .logReplication, .persistence, .administration: 1
+    case .logCompaction: 4
+    }
+  }
 }
 
 extension RaftCluster: StageDriver {
@@ -25,6 +34,7 @@ extension RaftCluster: StageDriver {
     try endureFaults(rounds: 8)
     try trial.always {
       try endFaults()
+      try requireSettling()
       try requireProgress(commands: 2)
       if stage != .leaderElection { try requireAnswers() }
       if stage == .logCompaction { try requireCompactLogs() }

@@ -19,7 +19,34 @@ extension RaftCluster {
     nemesis.didRestartWithDelayedMessages = { node in
       if self.leader(among: nodes) == node { self.favourInNextElection(node) }
     }
+    if trial.isComposed, nemesis.disturbsNetwork {
+      nemesis.add("partial-partition") { [unowned self] _ in cutRandomLinks() }
+    }
     return nemesis
+  }
+
+  /// Cuts links so that two nodes may both reach a third one but not each other.
+  private func cutRandomLinks() {
+    guard trial.takes(.fault) else { return }
+    for first in trial.nodes {
+      for second in trial.nodes where first < second {
+        let isCut = trial.choices.chance(partsPerMillion: 400_000)
+        trial.commandAlways(.cut(from: first, to: second, isCut))
+        trial.commandAlways(.cut(from: second, to: first, isCut))
+      }
+    }
+  }
+
+  /// Isolates a leader, whose next entries will conflict. If it must persist its log, it restarts as soon as it commits again.
+  private func isolateUntilRepaired(_ leader: Int) {
+    trial.isolate([leader])
+    guard stage.isDurable, trial.takes(.fault) else { return }
+    let commits = StatusCondition(field: RaftStatus.Field.commitIndex.rawValue, .roseTo, commitIndex(leader) + 1)
+    trial.watch(Watch(.statusChanged, on: leader, where: [commits])) { [unowned trial] hit, _ in
+      trial.applyFirst(hit.effects.count)
+      trial.commandAlways(.crash(node: leader))
+      trial.commandAlways(.boot(node: leader))
+    }
   }
 
   static var election: Watch {
@@ -56,10 +83,21 @@ extension RaftCluster {
   func endureFaults(rounds: Int) throws {
     let (swarm, usual) = (Swarm(trial), stage.maxProposals)
     let limit = swarm.setting("proposals", usual, or: min(1, usual), 2 * usual)
-    try nemesis(swarm).run(rounds: rounds, milliseconds: 5...400) { milliseconds in
+    let nemesis = nemesis(swarm)
+    var bursts = swarm.shapeHas("bursts") ? stage.maxBursts : 0
+    let asksAnyNode = stage != .leaderElection && swarm.shapeHas("proposals-to-any-node")
+    try nemesis.run(rounds: rounds, milliseconds: 5...400) { milliseconds in
       proposeToLeaders(trial.choices.next(in: 0...limit))
+      if bursts > 0, let leader = leader(among: survivors), trial.choices.chance(partsPerMillion: 300_000) {
+        bursts -= 1
+        if nemesis.disturbsNetwork, trial.choices.chance(partsPerMillion: 700_000) {
+          isolateUntilRepaired(leader)
+        }
+        for _ in 0..<trial.choices.next(in: 30...100) { propose(to: leader) }
+      }
       if stage == .administration { administerAtRandom(swarm) }
-      try trial.advance(milliseconds: milliseconds)
+      if asksAnyNode { try requireAnswer(from: trial.choices.next(in: trial.nodes)) }
+      try trial.advance(milliseconds: milliseconds * slowness)
     }
   }
 }

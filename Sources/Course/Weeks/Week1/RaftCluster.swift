@@ -12,7 +12,9 @@ final class RaftCluster {
   /// What was put out last. It is judged when the next handler begins, or a node falls or starts.
   private var pendingOutputs: [(node: Int, output: RaftOutput)] = []
   private var nextCommand: UInt64 = 1
-  private var proposed: Set<UInt64> = []
+  private var proposals: Proposals = Proposals()
+  /// When the first election started.
+  private var firstElectionMilliseconds: Int?
   /// The ledger after each index, as the commands applied first lead to it; only where they were applied in order.
   private var ledgers: [Ledger] = [Ledger()]
   /// Judges how a node's claims change, beside what must always hold.
@@ -23,14 +25,12 @@ final class RaftCluster {
   private var startingNode: Int?
   /// The nodes that have output an applied entry or a restored snapshot.
   private var nodesWithOutputs: Set<Int> = []
-  /// Told whenever a node starts.
-  var started: (Int) -> Void = { _ in }
   /// Where commands stand in the log, as far as any node has applied them.
   private(set) var indices: [UInt64: Int] = [:]
   /// The last index of the snapshot that a node restored in this boot, or 0.
   private(set) var restoredTo: [Int]
   private var snapshotsAtBoot: [Int]
-  private let replicatesLedger: Bool
+  let replicatesLedger: Bool
   /// Whether somebody asked for other members, or for another leader.
   var isAdministered = false
   /// Whether a follower lacks so many entries that the handout sets no time for catching up.
@@ -51,7 +51,12 @@ final class RaftCluster {
     safety = RaftSafety(nodes: trial.nodeCount, firstMembers: trial.firstMembers)
     appliedTo = restoredTo
     trial.observesOnlyNews = true
-    trial.observe = { [unowned self] _, record in try judge(record) }
+    trial.observe = { [unowned self] time, record in
+      if firstElectionMilliseconds == nil, case .status(let node, _) = record, term(node) > 0 {
+        firstElectionMilliseconds = time / 1_000
+      }
+      try judge(record)
+    }
     // In 1E, the clients drive the run.
     if stage != .keyValueService { trial.register(self) }
   }
@@ -81,7 +86,6 @@ final class RaftCluster {
       restoredTo[node] = 0
       snapshotsAtBoot[node] = snapshotIndex(node)
       startingNode = node
-      started(node)
     case .delivered, .timerFired, .requested: try judgeOutputs()
     case .log(let node, let first, let marks):
       try safety.logChanged(
@@ -89,10 +93,15 @@ final class RaftCluster {
     case .status(let node, let fields):
       let before = claims[node]
       claims[node] = fields
+      if before[0] == RaftState.Role.leader.rawValue, fields[0] != before[0] {
+        proposals.noteStepDown(of: node)
+      }
       try claimChanged(node, before, fields)
       try safety.statusChanged(NodeID(node), to: RaftState(fields, of: node))
       if !restartedStates.isEmpty { try restartedStates.removeValue(forKey: node)?.check(in: safety) }
     case .output(let node, let body): pendingOutputs.append((node, try RaftOutput(wireBytes: body)))
+    case .replied(let node, _, let request, true, let body):
+      try proposals.check(reply: body, to: request, isLeader: isLeader(node))
     case .sent, .timerSet, .timerCancelled, .persisted, .replied, .paused, .resumed, .lost, .faultChanged,
       .continued, .weighed, .diskWeighed, .source:
       break
@@ -115,9 +124,7 @@ final class RaftCluster {
           ledger.apply(command)
           ledgers.append(ledger)
         }
-        if let identity, !proposed.contains(identity) {
-          throw Violation(unproposed: identity, appliedAt: index, by: node)
-        }
+        if let identity { try proposals.check(applied: identity, at: index, by: node) }
       case .restored(let index, let snapshot):
         try safety.restored(NodeID(node), index: index)
         if index > snapshotsAtBoot[node] {
@@ -165,6 +172,11 @@ final class RaftCluster {
   func snapshotIndex(_ node: Int) -> Int { Int(trial.statuses[node][6]) }
   func isCandidate(_ node: Int) -> Bool { trial.isUp[node] && trial.statuses[node][0] == 1 }
   func isLeader(_ node: Int) -> Bool { trial.isUp[node] && trial.statuses[node][0] == 2 }
+
+  /// By how much a composed seed stretches the time between faults, so that a design with long timeouts gets elections too.
+  var slowness: Int {
+    trial.isComposed ? min(4, max(1, (firstElectionMilliseconds ?? trial.nowMilliseconds) / 300)) : 1
+  }
 
   /// All nodes except those that never restart.
   var survivors: [Int] { trial.nodes.filter { !trial.lostNodes.contains($0) } }
@@ -236,38 +248,41 @@ final class RaftCluster {
   func propose(to node: Int, payload: [UInt8] = [], afterMilliseconds delay: Int = 0) -> UInt64 {
     defer { nextCommand += 1 }
     trial.note(operation: "propose")
-    proposed.insert(nextCommand)
-    _ = trial.request(
-      RaftRequest.propose(Command(id: nextCommand, payload: payload)), to: node,
-      afterMicroseconds: delay * 1_000)
+    let command = Command(id: nextCommand, payload: payload)
+    let request = trial.request(RaftRequest.propose(command), to: node, afterMicroseconds: delay * 1_000)
+    proposals.add(nextCommand, to: node, request: request)
     return nextCommand
   }
 
   /// Proposes a command that shrinking keeps, and returns the number under which the reply appears.
   func proposeForReply(to node: Int) -> Int {
     defer { nextCommand += 1 }
-    proposed.insert(nextCommand)
-    return trial.request(RaftRequest.propose(Command(id: nextCommand, payload: [])), to: node, isStep: false)
+    let command = Command(id: nextCommand, payload: [])
+    let request = trial.request(RaftRequest.propose(command), to: node, isStep: false)
+    proposals.add(nextCommand, to: node, request: request)
+    return request
   }
 
   /// Whoever is asked to take a command in answers, if only that it does not lead.
   func requireAnswers() throws {
-    try trial.always {
-      for node in survivors {
-        let request = proposeForReply(to: node)
-        guard try !trial.advance(until: { trial.replies[request] != nil }, withinMilliseconds: 1_000) else {
-          continue
-        }
-        throw Violation(
-          .everyProposalGetsReply,
-          seen:
-            """
-            n\(node) did not reply to a proposal within 1000 ms. A node that is not the leader must reply \
-            `.notLeader`.
-            """,
-          nodes: [NodeID(node)])
-      }
-    }
+    try trial.always { for node in survivors { try requireAnswer(from: node) } }
+  }
+
+  /// Proposes a command to a running node, which must reply unless it crashes.
+  func requireAnswer(from node: Int) throws {
+    let (request, boot) = (proposeForReply(to: node), trial.boots[node])
+    let hasEnded = try trial.advance(
+      until: { trial.replies[request] != nil || !trial.isUp[node] || trial.boots[node] != boot },
+      withinMilliseconds: 1_000)
+    guard !hasEnded else { return }
+    throw Violation(
+      .everyProposalGetsReply,
+      seen:
+        """
+        n\(node) did not reply to a proposal within 1000 ms. A node that is not the leader must reply \
+        `.notLeader`.
+        """,
+      nodes: [NodeID(node)])
   }
 
   /// A service must pass on its Raft's outputs, or the checkers cannot see what it applies.
@@ -288,7 +303,7 @@ final class RaftCluster {
   }
 
   /// A command that clients may have brought in by themselves.
-  func expect(_ command: UInt64) { proposed.insert(command) }
+  func expect(_ command: UInt64) { proposals.expect(command) }
 
   /// Whether a node's state machine holds a command: it applied it, or restored a snapshot of what others had applied.
   func hasApplied(_ node: Int, _ command: UInt64) -> Bool {

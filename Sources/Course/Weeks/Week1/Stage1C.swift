@@ -312,6 +312,7 @@ extension RaftCluster {
     try trial.handOverIfPlanned()
     try trial.always {
       try endFaults()
+      if trial.isComposed { try requireSettling() }
       try agree(on: 2)
     }
   }

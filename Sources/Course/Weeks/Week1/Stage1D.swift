@@ -41,6 +41,7 @@ extension Stage {
       // More than any node may keep, so that only a snapshot brings the laggard up to date.
       for _ in 0..<5 { try cluster.burst(40, among: others) }
       if crashes { trial.boot(away) } else { trial.heal() }
+      if trial.isComposed { try cluster.loseReplies(of: away, to: leader) }
       try cluster.agree(on: 2)
       guard cluster.installations > before else {
         throw Violation(

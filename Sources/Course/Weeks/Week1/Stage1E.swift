@@ -65,6 +65,7 @@ extension Stage {
     try trial.measure(
       "operations per second with four clients", count * 1_000 / max(1, elapsed),
       .atLeast(KeyValueBounds.leastOperationsASecond), requirement: .throughput)
+    try clients.requireReadsToTake(milliseconds: 20)
     try clients.close()
   }
 
@@ -243,7 +244,7 @@ extension Stage {
     for number in 0..<4 { clients.turn(number, to: old) }
     try clients.work(milliseconds: 20)
     guard cluster.isLeader(old) else { throw NotExercised("the leader changed unexpectedly") }
-    trial.isolate([old])
+    cluster.separateFromMajority(old)
     for number in 0..<4 where clients.isResting(number) {
       clients.open(number.isMultiple(of: 2) ? .append("k0", "+\(number)") : .get("k1"), by: number)
     }
@@ -261,11 +262,11 @@ extension Stage {
         cluster.isLeader(old) ? .leaderWithoutMajorityStepsDown : .deposedLeaderReplies,
         seen: cluster.isLeader(old)
           ? """
-          n\(old) has been isolated for \(limit) ms, but is still leader of term \(cluster.term(old)). \
+          n\(old) has not heard from a majority for \(limit) ms, but is still leader of term \(cluster.term(old)). \
           Requests still waiting for a reply: \(waiting()).
           """
           : """
-          n\(old) has been isolated for \(limit) ms. It stepped down, but did not reply to \
+          n\(old) has not heard from a majority for \(limit) ms. It stepped down, but did not reply to \
           \(list(unanswered.map(\.requestText))).
           """,
         subjects: cluster.isLeader(old) ? [] : unanswered.prefix(1).map { Subject(.key, $0.input.key) },
@@ -310,12 +311,21 @@ extension Stage {
     trial.boot(trial.nodes)
     let swarm = Swarm(trial)
     let clients = KeyValueClients(cluster, ClientBehaviour(swarm))
-    try cluster.nemesis(swarm).run(rounds: 20, milliseconds: 20...600, work: clients.work(milliseconds:))
-    try trial.always {
-      try cluster.endFaults()
-      try clients.work(untilAnswered: 20)
-      try clients.close()
-    }
+    try clients.endureFaults(swarm, rounds: 20)
   }
   .extended(oneIn: 6, clusterSizes: [3, 4, 5, 6])
+}
+
+extension RaftCluster {
+  /// Isolates a leader. In a composed seed it may instead keep a minority, and its own messages may still get through.
+  fileprivate func separateFromMajority(_ leader: Int) {
+    guard trial.isComposed else { return trial.isolate([leader]) }
+    let others = trial.choices.shuffled(trial.nodes.filter { $0 != leader })
+    let lost = Array(others.dropFirst(trial.choices.next(in: 0...trial.majority - 2)))
+    if trial.choices.chance(partsPerMillion: 500_000) {
+      trial.partition([lost, trial.nodes.filter { !lost.contains($0) }])
+    } else {
+      for node in lost { trial.command(.cut(from: node, to: leader, true)) }
+    }
+  }
 }

@@ -124,6 +124,7 @@ extension Stage {
   ) { trial in
     let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
+    if trial.isComposed { try cluster.requireQuietMinority() }
     try cluster.requireQuietLaggard()
     for _ in 0..<2 {
       let leader = try cluster.awaitLeader()

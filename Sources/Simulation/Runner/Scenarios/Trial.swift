@@ -43,7 +43,7 @@ public final class Trial {
   /// Sees every record, or only news, in order, before anything else happens.
   public var observe: ((_ timeMicroseconds: Int, _ record: TraceRecord) throws -> Void)?
   /// Whether `observe` is spared three quarters of all records: the messages, timers and values to persist that nodes ask for,
-  /// and the messages, timers and requests that they handle, but for the first of these after an output.
+  /// and the messages, timers and requests that they handle, but for the first of these after an output or a start.
   public var observesOnlyNews = false
   /// What the scenario measured against its bounds.
   public internal(set) var measurements: [BoundedQuantity] = []
@@ -114,8 +114,8 @@ public final class Trial {
   private var isKeepingEverything = false
   private var hasSkippedFinalWork = false
   private var knownSubjects: Set<String> = []
-  /// Whether something was put out, and no message, timer or request was handled since.
-  private var hasFreshOutput = false
+  /// Whether a node started or output something, and no message, timer or request was handled since.
+  private var showsNextCall = false
   private var wholeness: Wholeness
   private var storm = MessageStorm()
 
@@ -317,7 +317,7 @@ public final class Trial {
         if tag == .persisted { persistCount += 1 }
         continue
       }
-      if seesOnlyNews, !hasFreshOutput, try reader.passCall(tag, &wire) {
+      if seesOnlyNews, !showsNextCall, try reader.passCall(tag, &wire) {
         recordsSeen += 1
         noteEvent(at: reader.timeMicroseconds)
         continue
@@ -339,6 +339,7 @@ public final class Trial {
       case .started(let node, _) where isUp.indices.contains(node):
         isUp[node] = true
         boots[node] += 1
+        showsNextCall = true
       case .crashed(let node, _) where isUp.indices.contains(node): isUp[node] = false
       case .status(let node, let fields) where statuses.indices.contains(node): statuses[node] = fields
       case .sent(_, let kind, _): countSent(kind)
@@ -346,8 +347,8 @@ public final class Trial {
       case .diskWeighed(let node, let bytes) where bytesOnDisk.indices.contains(node):
         bytesOnDisk[node] = bytes
       case .persisted: persistCount += 1
-      case .output: hasFreshOutput = true
-      case .delivered, .timerFired, .requested: hasFreshOutput = false
+      case .output: showsNextCall = true
+      case .delivered, .timerFired, .requested: showsNextCall = false
       case .replied(_, _, let operation, true, let body): replies[operation] = (time, body)
       case .started, .timerSet, .timerCancelled, .replied, .status, .log, .crashed, .paused, .resumed, .lost,
         .faultChanged, .continued, .weighed, .diskWeighed, .source:

@@ -1,0 +1,58 @@
+import Checkers
+import LabKit
+
+/// The commands that clients proposed, and what the nodes replied to them.
+struct Proposals {
+  private struct Pending {
+    let command: UInt64
+    let node: Int
+    /// How often the node had stopped being the leader when the proposal was sent.
+    let stepDowns: Int
+  }
+
+  private var proposed: Set<UInt64> = []
+  /// By request number.
+  private var pending: [Int: Pending] = [:]
+  /// The node that rejected each rejected command.
+  private var rejections: [UInt64: Int] = [:]
+  private var stepDowns: [Int: Int] = [:]
+
+  mutating func add(_ command: UInt64, to node: Int, request: Int) {
+    proposed.insert(command)
+    pending[request] = Pending(command: command, node: node, stepDowns: stepDowns[node] ?? 0)
+  }
+
+  /// Allows a command that a service's client has brought in.
+  mutating func expect(_ command: UInt64) { proposed.insert(command) }
+
+  mutating func noteStepDown(of node: Int) { stepDowns[node, default: 0] += 1 }
+
+  /// Checks a node's first reply to a request, if that is a proposal.
+  mutating func check(reply body: [UInt8], to request: Int, isLeader: Bool) throws {
+    guard let proposal = pending.removeValue(forKey: request) else { return }
+    guard case .accepted = try RaftReply(wireBytes: body) else {
+      rejections[proposal.command] = proposal.node
+      return
+    }
+    guard !isLeader, proposal.stepDowns == stepDowns[proposal.node] ?? 0 else { return }
+    throw Violation(
+      .everyProposalGetsReply,
+      seen: """
+        Only a leader may reply `.accepted`. n\(proposal.node) did so, although it has not been the leader \
+        since the proposal arrived.
+        """,
+      nodes: [NodeID(proposal.node)])
+  }
+
+  func check(applied command: UInt64, at index: Int, by node: Int) throws(Violation) {
+    guard proposed.contains(command) else { throw Violation(unproposed: command, appliedAt: index, by: node) }
+    guard let rejecting = rejections[command] else { return }
+    throw Violation(
+      .everyProposalGetsReply,
+      seen: """
+        A rejected command must not be appended. n\(rejecting) rejected a proposal, but n\(node) applied its \
+        command at index \(index).
+        """,
+      subjects: [Subject(.entry, index)], nodes: [NodeID(rejecting)])
+  }
+}

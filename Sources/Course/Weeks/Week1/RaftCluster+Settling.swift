@@ -1,0 +1,71 @@
+import Checkers
+import LabKit
+import Runner
+import Workloads
+
+/// What a cluster must do after its faults without any proposal, which would hide a missing retry or a restless election.
+extension RaftCluster {
+  /// Longer than any election timeout.
+  private static let stableMilliseconds: Int = RaftBounds.longestElectionTimeoutMilliseconds + 300
+
+  /// Requires the nodes to catch up with a leader, and that leader to stay, in some seeds with a bare majority.
+  func requireSettling() throws {
+    let leader = stage == .administration ? try agreeAmongMembers() : try awaitLeader()
+    var nodes = stage == .administration ? members(leader) : survivors
+    if stage != .leaderElection { try requireCatchingUp(nodes, to: commitIndex(leader)) }
+    if stage != .administration, Swarm(trial).shapeHas("bare-majority") {
+      nodes = [leader] + trial.choices.shuffled(nodes.filter { $0 != leader }).prefix(trial.majority - 1)
+      trial.isolate(trial.nodes.filter { !nodes.contains($0) })
+    }
+    try requireLastingLeader(among: nodes)
+    trial.heal()
+  }
+
+  private func requireCatchingUp(_ nodes: [Int], to index: Int) throws {
+    // A later leader without a no-op may not know that the entry is committed.
+    var goal: Int? { leader(among: nodes).map { min(index, commitIndex($0)) } }
+    var laggard: Int? { goal.flatMap { goal in nodes.first { appliedTo[$0] < goal } } }
+    _ = try trial.advance(until: { laggard == nil }, withinMilliseconds: RaftBounds.progressSeconds * 1_000)
+    guard let laggard, let goal else { return }
+    throw Violation(
+      safety.firstMissingIndex(on: NodeID(laggard)) == nil
+        ? .committedEntriesAreApplied : .followersApplyCommands,
+      seen: """
+        A node must catch up even if no new command is proposed. After \(RaftBounds.progressSeconds) s without \
+        faults, n\(laggard) has applied up to index \(appliedTo[laggard]), but the leader has committed up to \
+        \(goal).
+        """,
+      subjects: stalledEntry(among: [laggard]), nodes: stalledNodes(among: nodes))
+  }
+
+  /// Delayed messages and returning nodes may still cause elections, so any long enough stretch will do.
+  private func requireLastingLeader(among nodes: [Int]) throws {
+    let end = trial.nowMilliseconds + RaftBounds.progressSeconds * 1_000
+    var leader = try awaitLeader(among: nodes)
+    while true {
+      let term = term(leader)
+      let hasChanged = try trial.advance(
+        until: { !isLeader(leader) || nodes.contains { self.term($0) != term } },
+        withinMilliseconds: Self.stableMilliseconds)
+      guard hasChanged else { break }
+      guard trial.nowMilliseconds < end else {
+        throw Violation(
+          .healthyLeaderStaysLeader,
+          seen: """
+            A majority has been connected for \(RaftBounds.progressSeconds) s, but no leader has lasted for \
+            \(Self.stableMilliseconds) ms. The latest was n\(leader) in term \(term). Nodes: \(describe(nodes))
+            """,
+          nodes: [NodeID(leader)])
+      }
+      leader = try awaitLeader(among: nodes)
+    }
+    guard let candidate = nodes.first(where: isCandidate) else { return }
+    throw Violation(
+      .healthyLeaderStaysLeader,
+      seen: """
+        A candidate must become a follower when it hears from the leader of its term. n\(candidate) is still a \
+        candidate in term \(term(leader)), which n\(leader) has led for \(Self.stableMilliseconds) ms.
+        """,
+      nodes: [NodeID(candidate), NodeID(leader)])
+  }
+}
