@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 /// Broadcasts by correct and faulty origins, with the checks on what the correct nodes deliver.
 final class BroadcastRun {
@@ -55,12 +56,27 @@ final class BroadcastRun {
     let origin = trial.choices.element(
       of: index == 0 || lies.isEmpty || trial.choices.chance(percent: 25) ? nodes.correct : nodes.faulty)
     counts[origin, default: 0] += 1
-    let id = BroadcastID(origin: origin, number: trial.isExtended ? counts[origin, default: 0] : index + 1)
-    let request = BroadcastValue(id, value: BroadcastLie.values[0])
+    let swarm = Swarm(trial)
+    let countsByOrigin = trial.isExtended || swarm.shapeHas("equal-numbers")
+    let id = BroadcastID(origin: origin, number: countsByOrigin ? counts[origin, default: 0] : index + 1)
+    var values = swarm.shape(
+      "values", BroadcastLie.values, or: ["", "attack"], ["attack", "Attack"], ["1", "1:1"])
+    if swarm.shapeHas("alternating-values"), index.isMultiple(of: 2) { values.reverse() }
+    if !lies.isEmpty, nodes.correct.contains(origin), swarm.shapeHas("early-lies") {
+      // The origin uses this id later, or never.
+      let unused = BroadcastID(origin: origin, number: id.number + 1)
+      BroadcastLie.contradict.tell(about: unused, values: values, through: nodes)
+    }
+    let request = BroadcastValue(id, value: values[0])
     if nodes.correct.contains(origin), nodes.ask(request, at: origin) != nil {
       rules.requested.append(request)
     }
-    if !lies.isEmpty { trial.choices.element(of: lies).tell(about: id, through: nodes) }
+    if !lies.isEmpty {
+      trial.choices.element(of: lies).tell(about: id, values: values, through: nodes)
+      if swarm.shapeHas("late-lies") {
+        BroadcastLie.supportLate(BroadcastValue(id, value: values[1]), through: nodes)
+      }
+    }
     try trial.advance(milliseconds: trial.choices.next(in: 1...60))
   }
 

@@ -17,8 +17,8 @@ extension Stage {
       broadcast(
         "BA.sizes", "clusters whose size is not 3f + 1", points: 3, sizes: [5, 6],
         lies: [.equivocate, .withhold]),
-      broadcast("BA.chaos", "f nodes use every lie on a slow network", points: 4, isSlow: true)
-        .extended(clusterSizes: extendedSizes),
+      broadcast("BA.chaos", "f nodes use every lie on a slow network", points: 4, seeds: 150, isSlow: true)
+        .extended(clusterSizes: extendedSizes).composed(oneIn: 2),
     ], exploration: .broadcast(isReliable: false))
 
   /// BB: Bracha's reliable broadcast.
@@ -35,7 +35,7 @@ extension Stage {
         lies: [.equivocate, .contradict]
       ).extended(oneIn: 8, clusterSizes: extendedSizes),
       broadcast("BB.chaos", "f nodes use every lie on a slow network", points: 6, isSlow: true)
-        .extended(clusterSizes: extendedSizes),
+        .extended(clusterSizes: extendedSizes).composed(oneIn: 2),
     ], exploration: .broadcast(isReliable: true))
 
   private static func broadcast(
@@ -49,7 +49,8 @@ extension Stage {
       let run = try BroadcastRun(trial, liars: liars ?? trial.maxFaulty)
       if isSlow { run.nodes.slowDown(Swarm(trial)) }
       try run.run(
-        broadcasts: 5, lies: isSlow ? Swarm(trial).subset("lies", of: lies) : lies,
+        broadcasts: Swarm(trial).shape("broadcasts", 5, or: 5, 12),
+        lies: isSlow ? Swarm(trial).subset("lies", of: lies) : lies,
         hasSlowNode: isSlow && trial.isExtended, requiresTotality: isReliable)
     }
   }

@@ -31,14 +31,12 @@ extension Adversary {
     viewChanges[view, default: []].append(vote)
     let votes = viewChanges[view] ?? []
     var random = nodes.trial.stream(for: "view-\(view)-\(votes.count)")
-    if votes.count == 1 {
-      for liar in nodes.faulty where random.chance(percent: 75) {
-        let own = PBFT.ViewChange(view: view, certificates: certificates(before: view, &random))
-        send(.viewChange(signed(own, by: liar)), from: liar, to: nodes.correct)
-      }
-    }
+    if votes.count == 1 { answer(vote, &random) }
     guard votes.count == group.quorum - nodes.faulty.count, !nodes.faulty.isEmpty else { return }
     let quorum = votes + nodes.faulty.map { signed(PBFT.ViewChange(view: view, certificates: []), by: $0) }
+    if forgesNearMisses, nodes.faulty.contains(group.primary(of: view)), random.chance(percent: 85) {
+      return sendNearMissNewViews(view, quorum, &random)
+    }
     if tricks.contains(.forgeViews), random.chance(percent: 60) { return forgeNewView(view, quorum, &random) }
     guard nodes.faulty.contains(group.primary(of: view)) else { return }
     let carried = group.carriedOver(by: quorum)
@@ -54,6 +52,37 @@ extension Adversary {
     lead(view: view, from: carried.count + 1)
   }
 
+  /// Each proposal of an earlier view with all the prepares that the adversary can show for it, which may be too few.
+  func bestCertificates(before view: Int) -> [PBFT.Certificate] {
+    proposals.filter { $0.assignment.content.view < view }.map { proposal in
+      let assignment = proposal.assignment.content
+      let own = nodes.faulty.filter { $0 != proposal.assignment.signer }.map { signed(assignment, by: $0) }
+      return PBFT.Certificate(proposal, prepares: prepares[assignment, default: []] + own)
+    }
+  }
+
+  func newView(_ view: Int, votes: [Signed<PBFT.ViewChange>], requests: [Signed<PBFT.Request>?])
+    -> PBFT.NewView
+  {
+    let proposals = requests.enumerated().map { proposal($1, view: view, sequence: $0 + 1) }
+    return PBFT.NewView(view: view, viewChanges: votes, prePrepares: proposals)
+  }
+
+  private var forgesNearMisses: Bool { shape.usesNearMisses && tricks.contains(.forgeViews) }
+
+  /// Sends the faulty replicas' own view changes, once a correct replica has asked for a view.
+  private func answer(_ first: Signed<PBFT.ViewChange>, _ random: inout RandomStream) {
+    let view = first.content.view
+    if forgesNearMisses, nodes.correct.contains(group.primary(of: view)), let liar = nodes.faulty.first {
+      return sendNearMissCertificates(for: view, from: liar, &random)
+    }
+    forward(.viewChange(first))
+    for liar in nodes.faulty where !shape.withholdsViewChanges && random.chance(percent: 75) {
+      let own = PBFT.ViewChange(view: view, certificates: certificates(before: view, &random))
+      send(.viewChange(signed(own, by: liar)), from: liar, to: nodes.correct)
+    }
+  }
+
   /// What a faulty replica claims to have prepared: nothing, old certificates that only it can complete, or a forgery.
   private func certificates(before view: Int, _ random: inout RandomStream) -> [PBFT.Certificate] {
     if tricks.contains(.forgeViews), random.chance(percent: 40),
@@ -63,11 +92,9 @@ extension Adversary {
     }
     guard random.chance(percent: 70) else { return [] }
     var sequences: Set<Int> = []
-    return proposals.filter { $0.assignment.content.view < view }.map { proposal in
-      let assignment = proposal.assignment.content
-      let own = nodes.faulty.filter { $0 != proposal.assignment.signer }.map { signed(assignment, by: $0) }
-      return PBFT.Certificate(proposal, prepares: prepares[assignment, default: []] + own)
-    }.filter { group.isValid($0) && sequences.insert($0.prePrepare.assignment.content.sequence).inserted }
+    return bestCertificates(before: view).filter {
+      group.isValid($0) && sequences.insert($0.assignment.sequence).inserted
+    }
   }
 
   /// A certificate for a request that was never prepared with that sequence number.
@@ -114,11 +141,9 @@ extension Adversary {
   private func announce(_ view: Int, votes: [Signed<PBFT.ViewChange>], requests: [Signed<PBFT.Request>?])
     -> [PBFT.PrePrepare]
   {
-    let proposals = requests.enumerated().map { proposal($1, view: view, sequence: $0 + 1) }
+    let message = newView(view, votes: votes, requests: requests)
     let sender = nodes.faulty.first { $0 == group.primary(of: view) } ?? nodes.faulty[0]
-    send(
-      .newView(PBFT.NewView(view: view, viewChanges: votes, prePrepares: proposals)), from: sender,
-      to: nodes.correct)
-    return proposals
+    send(.newView(message), from: sender, to: nodes.correct)
+    return message.prePrepares
   }
 }

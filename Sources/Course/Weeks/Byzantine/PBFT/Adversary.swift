@@ -23,7 +23,8 @@ final class Adversary {
 
   let nodes: FaultyNodes<PBFTNumber, PBFTMessage>
   let group: ReplicaGroup
-  let tricks: Set<Trick>
+  var tricks: Set<Trick>
+  let shape: AdversaryShape
   /// Told about each lie.
   var didSend: (PBFTMessage, _ sender: NodeID, _ receivers: [NodeID]) -> Void = { _, _, _ in }
 
@@ -34,12 +35,15 @@ final class Adversary {
   /// The correct replicas' prepares and view changes.
   var prepares: [PBFT.Assignment: [Signed<PBFT.Assignment>]] = [:]
   var viewChanges: [Int: [Signed<PBFT.ViewChange>]] = [:]
+  /// How many correct replicas have sent a commit for each assignment.
+  private(set) var commitCounts: [PBFT.Assignment: Int] = [:]
   /// The view that a faulty primary has started, its next sequence number, and how many more it will use.
   var leadership: (view: Int, next: Int, remaining: Int)?
   private var lastTotals: [NodeID: (timestamp: Int, total: Int)] = [:]
 
-  init(_ nodes: FaultyNodes<PBFTNumber, PBFTMessage>, tricks: Set<Trick>) {
+  init(_ nodes: FaultyNodes<PBFTNumber, PBFTMessage>, tricks: Set<Trick>, shape: AdversaryShape) {
     self.nodes = nodes
+    self.shape = shape
     self.tricks = tricks
     group = ReplicaGroup(size: nodes.trial.firstMembers)
     if nodes.faulty.contains(group.primary(of: 0)) { lead(view: 0, from: 1) }
@@ -56,10 +60,12 @@ final class Adversary {
     case .newView(let news): for proposal in news.prePrepares { vote(on: proposal) }
     case .prepare(let vote):
       if !prepares[vote.content, default: []].contains(vote) {
+        if prepares[vote.content] == nil { forward(message) }
         prepares[vote.content, default: []].append(vote)
       }
     case .viewChange(let vote): react(to: vote)
-    case .commit, .reply: break
+    case .commit(let assignment): commitCounts[assignment, default: 0] += 1
+    case .reply: break
     }
   }
 
@@ -68,8 +74,12 @@ final class Adversary {
     lastTotals[client] = requests.last { $0.signer == client }.map { ($0.content.timestamp, total) }
   }
 
-  func send(_ message: PBFTMessage, from sender: NodeID, to receivers: [NodeID]) {
-    if nodes.send(message, from: sender, to: receivers) { didSend(message, sender, receivers) }
+  /// Returns false if shrinking has removed this lie.
+  @discardableResult
+  func send(_ message: PBFTMessage, from sender: NodeID, to receivers: [NodeID]) -> Bool {
+    guard nodes.send(message, from: sender, to: receivers) else { return false }
+    didSend(message, sender, receivers)
+    return true
   }
 
   /// A pre-prepare in a replica's name. Its signature is valid only if that replica is faulty.
@@ -98,7 +108,9 @@ final class Adversary {
     let (client, timestamp) = (request.content.client, request.content.timestamp)
     if tricks.contains(.misinform) {
       let old = lastTotals[client].flatMap { random.chance(percent: 40) ? $0 : nil }
-      let reply = PBFTMessage.reply(view: 0, timestamp: old?.timestamp ?? timestamp, total: old?.total ?? 666)
+      // The near miss is the previous total with the current timestamp.
+      let answered = shape.usesNearMisses ? timestamp : old?.timestamp ?? timestamp
+      let reply = PBFTMessage.reply(view: 0, timestamp: answered, total: old?.total ?? 666)
       for liar in nodes.faulty { send(reply, from: liar, to: [client, client]) }
     }
     if tricks.contains(.cheat), random.chance(percent: 40) {

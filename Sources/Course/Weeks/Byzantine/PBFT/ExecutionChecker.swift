@@ -6,6 +6,8 @@ package struct ExecutionChecker {
   /// The longest history of any correct replica, with the replica that executed each request first.
   private var order: [(execution: PBFTExecution, replica: NodeID)] = []
   private var lengths: [NodeID: Int] = [:]
+  /// The amounts that each client was asked to add, in order.
+  private var amounts: [NodeID: [Int]] = [:]
 
   /// Creates a checker that has seen no execution.
   package init() {}
@@ -13,6 +15,11 @@ package struct ExecutionChecker {
   /// What a replica has executed, in order.
   func executed(by replica: NodeID) -> [PBFTExecution] {
     order.prefix(lengths[replica] ?? 0).map(\.execution)
+  }
+
+  /// Notes that a client was asked to add an amount.
+  package mutating func note(amount: Int, askedOf client: NodeID) {
+    amounts[client, default: []].append(amount)
   }
 
   /// Checks and notes an execution by a correct replica.
@@ -34,7 +41,10 @@ package struct ExecutionChecker {
         seen: "\(replica) executed s\(execution.sequence) after s\(last.sequence).",
         subjects: execution.subjects, at: [replica])
     }
-    guard index < order.count else { return order.append((execution, replica)) }
+    guard index < order.count else {
+      order.append((execution, replica))
+      return try checkWasAsked(execution, by: replica)
+    }
     let first = order[index]
     guard first.execution.request != request else { return }
     throw Violation(
@@ -45,22 +55,73 @@ package struct ExecutionChecker {
       at: [replica, first.replica])
   }
 
-  /// Checks the result that a client accepted for adding `amount`. No two requests of a run have the same amount.
-  func check(total: Int, of amount: Int, at client: NodeID) throws {
-    let amounts = order.map(\.execution.request.amount)
-    guard let index = amounts.firstIndex(of: amount) else {
+  /// Checks a correct replica's reply, whose receiver is not known.
+  ///
+  /// It may answer an outdated request with the stored total of a later one, because the client ignores that.
+  package func checkReply(timestamp: Int, total: Int, from replica: NodeID) throws {
+    var sum = 0
+    for (execution, _) in order.prefix(lengths[replica] ?? 0) {
+      sum &+= execution.request.amount
+      if sum == total, execution.request.timestamp >= timestamp { return }
+    }
+    throw Violation(
+      .reply,
+      seen: """
+        \(replica) replied with the total \(total) for timestamp \(timestamp), but it has executed no request with \
+        that timestamp that gave this total.
+        """, subjects: [Subject(.value, total)], at: [replica])
+  }
+
+  /// Checks that every correct replica has executed as much as any other.
+  package func checkAllExecuted(by replicas: [NodeID]) throws {
+    for replica in replicas {
+      guard let (execution, first) = order.dropFirst(lengths[replica] ?? 0).first else { continue }
+      throw Violation(
+        .everyReplicaExecutes,
+        seen: "\(first) executed \(execution.request) as s\(execution.sequence), but \(replica) never did.",
+        subjects: execution.subjects, at: [replica, first])
+    }
+  }
+
+  /// Checks the result that a client accepted for its latest request, which adds `amount`.
+  package func check(total: Int, of amount: Int, at client: NodeID) throws {
+    let earlier = amounts[client, default: []].dropLast().count { $0 == amount }
+    guard let index = indices(adding: amount, for: client).dropFirst(earlier).first else {
       throw Violation(
         .result,
         seen:
           "The client \(client) accepted the total \(total) for adding \(amount), which no correct replica has executed.",
         subjects: [Subject(.value, total)], at: [client])
     }
-    let expected = amounts[...index].reduce(0, &+)
+    let expected = order[...index].reduce(0) { $0 &+ $1.execution.request.amount }
     guard total != expected else { return }
     throw Violation(
       .result,
       seen:
         "The client \(client) accepted the total \(total) for adding \(amount), but the correct total is \(expected).",
       subjects: [Subject(.value, total), Subject(.request, order[index].execution.request)], at: [client])
+  }
+
+  /// A client that retries with a new timestamp has one amount added twice.
+  private func checkWasAsked(_ execution: PBFTExecution, by replica: NodeID) throws {
+    let (client, amount) = (execution.request.client, execution.request.amount)
+    let executed = indices(adding: amount, for: client)
+    guard let asked = amounts[client]?.count(where: { $0 == amount }), asked > 0, executed.count > asked
+    else {
+      return
+    }
+    let earlier = order[executed[asked - 1]].execution.request
+    throw Violation(
+      .once,
+      seen: """
+        \(replica) executed \(earlier) and \(execution.request), which the client \(client) sent for the same \
+        operation. A retry must keep its timestamp.
+        """, subjects: execution.subjects + [Subject(.request, earlier)], at: [client, replica])
+  }
+
+  private func indices(adding amount: Int, for client: NodeID) -> [Int] {
+    order.indices.filter {
+      order[$0].execution.request.client == client && order[$0].execution.request.amount == amount
+    }
   }
 }

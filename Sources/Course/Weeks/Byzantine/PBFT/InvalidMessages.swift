@@ -4,7 +4,7 @@ import LabKit
 /// The pre-prepares and new-view messages that a correct replica must reject, kept to explain a vote that follows one.
 struct InvalidMessages {
   var prePrepares: [(message: PBFT.PrePrepare, sender: NodeID)] = []
-  var newViews: [(message: PBFT.NewView, sender: NodeID)] = []
+  var newViews: [(message: PBFT.NewView, sender: NodeID, receivers: [NodeID]?)] = []
 
   /// The violation of a replica that prepared an assignment without a valid pre-prepare.
   func unproposed(_ assignment: PBFT.Assignment, preparedBy replica: NodeID, in group: ReplicaGroup)
@@ -31,7 +31,8 @@ struct InvalidMessages {
     var seen: Text =
       "\(replica) voted for (\(assignment)), but no valid new-view message has started that view."
     var nodes = [replica]
-    if let (message, sender) = newViews.last(where: { $0.message.view == assignment.view }) {
+    let sent = newViews.filter { $0.message.view == assignment.view }
+    if let (message, sender, _) = sent.last(where: { $0.receivers?.contains(replica) ?? true }) ?? sent.last {
       let flaw = group.flaw(in: message, from: sender)
       seen += " \(sender) sent an invalid new-view message for view \(message.view): \(flaw.text)."
       nodes += [sender] + flaw.signers

@@ -63,7 +63,7 @@ package struct MessageChecker {
     case .commit(let assignment): commits.add(assignment, by: sender, to: receivers)
     case .newView(let news):
       guard sender == group.primary(of: news.view), group.isValid(news) else {
-        return invalid.newViews.append((news, sender))
+        return invalid.newViews.append((news, sender, receivers))
       }
       starts[news.view, default: []].append(news.prePrepares.map(\.assignment.content))
       proposed.formUnion(news.prePrepares.map(\.assignment.content))
@@ -71,7 +71,13 @@ package struct MessageChecker {
       if request.isValid, request.signer == sender, request.content.client == sender {
         requests[sender] = request.content
       }
-    case .reply, .viewChange: break
+    case .viewChange(let vote):
+      // A replica that is still in the old view may use the messages in a certificate.
+      for certificate in vote.content.certificates {
+        if group.isValid(certificate.prePrepare) { proposed.insert(certificate.assignment) }
+        for prepare in certificate.prepares { note(.prepare(prepare), from: sender, to: receivers) }
+      }
+    case .reply: break
     }
   }
 

@@ -3,9 +3,10 @@ import Checkers
 extension Requirement {
   /// What stages BC and BD require.
   static let pbft: [Requirement] = [
-    oneAssignment, validProposal, prepared, committed, order, once, result, progress, leftView, certificates,
+    oneAssignment, validProposal, prepared, committed, order, once, reply, result, progress,
+    everyReplicaExecutes, leftView, certificates,
     validCertificates, newView, invalidCertificateIgnored, verifiedNewView, carriedAssignments, stable,
-    noRunningAhead,
+    noRunningAhead, joining,
   ]
 
   static let oneAssignment: Requirement = Requirement(
@@ -34,16 +35,16 @@ extension Requirement {
     "execution-needs-a-quorum-of-commits", stage: "BC", title: "Execution needs a quorum of commits",
     source: "PBFT, 4.2",
     sentence: """
-      A replica executes a request only after 2f + 1 different replicas have committed it with the same \
-      view and sequence number.
+      A replica executes a request only after 2f + 1 different replicas have sent a commit for it with \
+      the same view and sequence number.
       """)
 
   static let order: Requirement = Requirement(
     "replicas-execute-in-the-same-order", stage: "BC", title: "Replicas execute in the same order",
     source: "PBFT, 4.5",
     sentence: """
-      All correct replicas execute the same requests in the order of their sequence numbers, also across \
-      view changes.
+      Replicas execute in the order of sequence numbers, also across view changes. Of any two correct \
+      replicas, one has executed a prefix of what the other has.
       """)
 
   static let once: Requirement = Requirement(
@@ -51,6 +52,14 @@ extension Requirement {
     sentence: """
       A replica skips a request unless its timestamp is greater than the last that it executed for that \
       client.
+      """)
+
+  static let reply: Requirement = Requirement(
+    "a-reply-has-the-total-after-its-request", stage: "BC", title: "A client accepts only a correct result",
+    source: "PBFT, 4.1",
+    sentence: """
+      A replica replies only after executing the request, and with the total right after it, also when it \
+      repeats a reply.
       """)
 
   static let result: Requirement = Requirement(
@@ -65,6 +74,14 @@ extension Requirement {
     "no-progress-a-client-gets-no-result", stage: "BC", kind: .progress,
     title: "No progress: a client gets no result", source: "PBFT, 4.5",
     sentence: "Once the network is fast, every client gets its results, whatever the faulty replicas do.")
+
+  static let everyReplicaExecutes: Requirement = Requirement(
+    "no-progress-a-replica-does-not-execute", stage: "BC", kind: .progress,
+    title: "No progress: a replica does not execute", source: "PBFT, 4.2",
+    sentence: """
+      If the primary of view 0 is correct and the network is always fast, every correct replica executes \
+      every request, the primary too.
+      """)
 
   static let leftView: Requirement = Requirement(
     "no-votes-in-an-abandoned-view", stage: "BD", title: "No votes in an abandoned view", source: "PBFT, 4.4",
@@ -133,5 +150,13 @@ extension Requirement {
     sentence: """
       A replica gives up on the view that it waits for only after 2f + 1 replicas have asked for that view \
       or a later one, or to join f + 1 replicas in a later one.
+      """)
+
+  static let joining: Requirement = Requirement(
+    "a-replica-skips-views-only-to-join", stage: "BD", title: "Faulty replicas cannot force a view change",
+    source: "PBFT, 4.5.2",
+    sentence: """
+      A replica asks for a view beyond the next one only if f + 1 replicas have asked for that view or a \
+      later one.
       """)
 }

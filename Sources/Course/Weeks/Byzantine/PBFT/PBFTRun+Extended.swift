@@ -7,14 +7,14 @@ extension PBFTRun {
 
   /// Requests keep arriving while one correct replica falls behind.
   static func checkSlowReplica(
-    _ trial: Trial, faulty: [Int], tricks: [Adversary.Trick], forbidsRunningAhead: Bool = false
+    _ trial: Trial, _ stage: PBFTStage, faulty: [Int], tricks: [Adversary.Trick]
   ) throws {
     // With fewer than f faulty replicas, the others have a quorum without the slow one.
     let spared = trial.choices.chance(percent: 60) ? 1 : 0
     let run = try PBFTRun(
-      trial, faulty: faulty.dropLast(spared), tricks: Swarm(trial).subset("tricks", of: tricks),
+      trial, stage, faulty: faulty.dropLast(spared), tricks: Swarm(trial).subset("tricks", of: tricks),
       workload: .spread(trial, maxPauseMilliseconds: 1_500))
-    run.forbidsRunningAhead = forbidsRunningAhead
+    run.isNetworkFast = false
     let rounds = 40
     try SlowNode(trial, among: run.nodes.correct).slowDown(rounds: rounds) { _ in
       try run.work(milliseconds: faultMilliseconds / rounds)
@@ -26,9 +26,8 @@ extension PBFTRun {
   static func checkStableView(_ trial: Trial, faulty: [Int], tricks: [Adversary.Trick]) throws {
     let isBusy = trial.choices.chance(percent: 75)
     let run = try PBFTRun(
-      trial, faulty: faulty, tricks: isBusy ? [] : tricks,
+      trial, .viewChange, faulty: faulty, tricks: isBusy ? [] : tricks,
       workload: isBusy ? .steady(trial) : .spread(trial, maxPauseMilliseconds: maxIdleMilliseconds))
-    run.requiresStableView = true
     if isBusy {
       // Both are delays of a fast network. A client's next request arrives while the other client's still waits.
       let links = trial.nodes.flatMap { from in trial.nodes.filter { $0 != from }.map { (from: from, to: $0) }

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Runner
+import Workloads
 
 /// A run of PBFT: two clients with a few requests each, the adversary, and the checkers.
 final class PBFTRun {
@@ -23,40 +24,62 @@ final class PBFTRun {
   }
 
   let nodes: FaultyNodes<PBFTNumber, PBFTMessage>
-  /// Whether a correct replica that asks for another view is wrong.
-  var requiresStableView: Bool = false
-  /// Whether a correct replica that gives up on a new view too early is wrong.
-  var forbidsRunningAhead: Bool = false
+  /// Whether the network has been fast since the start. A script that delays messages clears it.
+  var isNetworkFast: Bool = true
   var situation: PBFTSituation?
   let adversary: Adversary
   private(set) var messages: MessageChecker
   private(set) var executions: ExecutionChecker = ExecutionChecker()
   private var runAhead: RunAheadChecker
+  private var stableView: StableViewChecker
+  private let stage: PBFTStage
   private let workload: PBFTWorkload
   private var clients: [Client]
   /// What the adversary has not reacted to yet.
   private var unseen: [PBFTMessage] = []
+  /// The receivers of the messages that the current handler has sent.
+  private var receivers: Set<Int> = []
+  private var nextDistractionMilliseconds: Int = Adversary.distractionMilliseconds
   private var trial: Trial { nodes.trial }
 
-  init(_ trial: Trial, faulty: [Int], tricks: some Sequence<Adversary.Trick>, workload: PBFTWorkload = .burst)
-    throws
-  {
+  init(
+    _ trial: Trial, _ stage: PBFTStage, faulty: [Int], tricks: some Sequence<Adversary.Trick>,
+    workload: PBFTWorkload? = nil
+  ) throws {
+    let workload = workload ?? .drawn(trial)
     nodes = try FaultyNodes(trial, faulty: faulty)
-    adversary = Adversary(nodes, tricks: Set(tricks))
+    adversary = Adversary(
+      nodes, tricks: Set(tricks), shape: AdversaryShape(trial, requestCount: workload.requestCount))
     messages = MessageChecker(adversary.group)
     runAhead = RunAheadChecker(adversary.group)
+    stableView = StableViewChecker(adversary.group, faulty: nodes.faulty)
+    self.stage = stage
     self.workload = workload
     clients = zip(1..., workload.pauses).map { Client(id: NodeID(trial.firstMembers + $0), pauses: $1) }
     adversary.didSend = { [unowned self] in
       messages.note($0, from: $1, to: $2)
-      runAhead.note($0)
+      runAhead.note($0, fromFaulty: $1)
     }
-    trial.observesOnlyNews = true
+    // Only the check of a later stable view needs the receivers of a request.
+    trial.observesOnlyNews = stage == .normalCase || stableView.view == 0
     trial.observe = { [unowned self] time, record in try observe(record, atMicroseconds: time) }
   }
 
   /// Whether a correct replica has sent a prepare.
   var hasSeenPrepare: Bool { !adversary.prepares.isEmpty }
+
+  /// Delays, reorders and duplicates messages.
+  func slowDown(_ swarm: Swarm) {
+    isNetworkFast = false
+    nodes.slowDown(swarm)
+  }
+
+  func addRequestPerClient() { for index in clients.indices { clients[index].pauses.append(0) } }
+
+  func workAndFinish() throws {
+    try work(milliseconds: Self.faultMilliseconds)
+    try finish()
+  }
 
   /// Lets the clients and the adversary work for a time, or until the clients have all their results or `stop` holds.
   func work(milliseconds: Int, stop: () -> Bool = { false }) throws {
@@ -65,17 +88,43 @@ final class PBFTRun {
 
   /// Makes the network fast, and requires that the clients get all their results.
   func finish() throws {
+    try trial.handOverIfPlanned()
     trial.setAllLinks(LinkProfile())
     for index in clients.indices { clients[index].pauses = clients[index].pauses.map { _ in 0 } }
     try trial.always {
-      try work(until: trial.nowMilliseconds + 1_000 * ByzantineBounds.progressSeconds)
+      try awaitResults()
       if let client = clients.first(where: { $0.pending != nil }), let amount = client.pending?.amount {
         throw StallDiagnosis(messages, executions, correct: nodes.correct).violation(
-          client: client.id, amount: amount)
+          client: client.id, amount: amount, isDistracted: adversary.distracts)
       }
+      adversary.replayToIdleReplicas()
       // Slower replicas are checked too, and so is a timer that should have stopped.
       try trial.advance(milliseconds: 2 * ByzantineBounds.timeoutMilliseconds.upperBound)
+      if isNetworkFast, stableView.view == 0, messages.requestedViews.isEmpty {
+        try executions.checkAllExecuted(by: nodes.correct)
+      }
     }
+  }
+
+  private var isClientWaiting: Bool { clients.contains { $0.pending != nil } }
+
+  private func awaitResults() throws {
+    let limit = 1_000 * ByzantineBounds.progressSeconds
+    try work(until: trial.nowMilliseconds + limit)
+    guard isClientWaiting, let view = viewThatLacksOnlyThePrimary else { return }
+    adversary.ask(forView: view)
+    try work(until: trial.nowMilliseconds + limit)
+  }
+
+  /// In the paper only backups run the timer, so f of them can wait for a view that the primary never asks for.
+  private var viewThatLacksOnlyThePrimary: Int? {
+    let view = messages.starts.keys.max() ?? 0
+    let primary = adversary.group.primary(of: view)
+    let asking = nodes.correct.filter { messages.requestedViews[$0] ?? 0 > view }
+    guard !isNetworkFast, nodes.correct.contains(primary), !asking.contains(primary),
+      asking.count == adversary.group.maxFaulty
+    else { return nil }
+    return view + 1
   }
 
   private func work(until end: Int, stop: () -> Bool = { false }) throws {
@@ -87,17 +136,31 @@ final class PBFTRun {
         clients[index].pauses.removeFirst()
         let amount = workload.amount(client: index + 1, request: clients[index].started)
         clients[index].pending = nodes.ask(PBFTNumber(amount), at: clients[index].id).map { ($0, amount) }
+        if clients[index].pending != nil { executions.note(amount: amount, askedOf: clients[index].id) }
       }
       for message in unseen { adversary.see(message) }
       unseen = []
-      let due = nextDue()
+      try trial.handOverIfSituationIsReached()
+      let (due, distraction) = (nextDue(), distractIfDue())
       _ = try trial.advance(
         until: { !unseen.isEmpty || nextDue() < due || isDone() },
-        withinMilliseconds: max(0, min(end, due) - trial.nowMilliseconds), stepMilliseconds: 2)
+        withinMilliseconds: max(0, min(end, due, distraction) - trial.nowMilliseconds), stepMilliseconds: 2)
     }
   }
 
+  /// Returns when the next distraction is due.
+  private func distractIfDue() -> Int {
+    guard adversary.distracts, isClientWaiting else { return .max }
+    if trial.nowMilliseconds >= nextDistractionMilliseconds {
+      adversary.distract()
+      nextDistractionMilliseconds = trial.nowMilliseconds + Adversary.distractionMilliseconds
+    }
+    return nextDistractionMilliseconds
+  }
+
   private func observe(_ record: TraceRecord, atMicroseconds time: Int) throws {
+    if record.isEvent { receivers.removeAll(keepingCapacity: true) }
+    if case .sent(let receiver, _, _) = record { receivers.insert(receiver) }
     if case .replied(_, _, let request, true, let body) = record,
       let index = clients.firstIndex(where: { $0.pending?.request == request }),
       let amount = clients[index].pending?.amount
@@ -114,17 +177,24 @@ final class PBFTRun {
     case .output(let execution):
       try messages.check(execution, by: node)
       try executions.check(execution, by: node)
+      stableView.noteExecution(by: node, atMilliseconds: time / 1_000)
     case .sent(let message):
       try messages.check(message, from: node)
-      if requiresStableView, let view = messages.requestedViews[node] {
-        throw Violation(
-          .stable,
-          seen: "\(node) asked for view \(view), although the primary is correct and the network is fast.",
-          subjects: [Subject(.view, view)], at: [node])
+      if case .reply(_, let timestamp, let total) = message {
+        try executions.checkReply(timestamp: timestamp, total: total, from: node)
       }
-      if forbidsRunningAhead { try runAhead.check(message, from: node) }
+      if stage == .viewChange { try checkViews(message, from: node, atMilliseconds: time / 1_000) }
       if situation?.isShown(by: message, in: self) == true { trial.reachSituation() }
       if !nodes.faulty.isEmpty { unseen.append(message) }
     }
+  }
+
+  private func checkViews(_ message: PBFTMessage, from node: NodeID, atMilliseconds time: Int) throws {
+    if case .request(let request) = message, request.signer == node {
+      stableView.note(
+        request.content, isSentToAll: receivers.count >= trial.firstMembers, atMilliseconds: time)
+    }
+    if isNetworkFast { try stableView.check(message, from: node, atMilliseconds: time) }
+    try runAhead.check(message, from: node)
   }
 }

@@ -1,5 +1,6 @@
 import LabKit
 import Runner
+import Workloads
 
 /// For each client, how many milliseconds it pauses before each of its requests.
 struct PBFTWorkload {
@@ -8,6 +9,28 @@ struct PBFTWorkload {
   static let singleRequest: PBFTWorkload = PBFTWorkload(pauses: [[0], []])
 
   let pauses: [[Int]]
+  /// The amounts that the requests take in turn; nil for a different positive amount in each.
+  private var amounts: [Int]?
+
+  var requestCount: Int { pauses.reduce(0) { $0 + $1.count } }
+
+  init(pauses: [[Int]]) { self.pauses = pauses }
+
+  /// `burst`, except that a composed seed draws the number of requests, their pauses and their amounts.
+  static func drawn(_ trial: Trial, allowsPauses: Bool = true) -> PBFTWorkload {
+    guard trial.isComposed else { return burst }
+    let swarm = Swarm(trial)
+    var random = trial.stream(for: "pauses")
+    // With more than nine requests, sequence numbers that are sorted as text are out of order.
+    let counts =
+      swarm.isRare("long-log")
+      ? [11, 1] : swarm.shape("requests", [3, 3], or: [1, 0], [0, 2], [2, 2], [3, 1])
+    let maxPause = allowsPauses ? swarm.shape("pause", 0, or: 0, 30, 1_200) : 0
+    var workload = PBFTWorkload(
+      pauses: counts.map { (0..<$0).map { $0 == 0 ? 0 : random.next(in: 0...maxPause) } })
+    workload.amounts = swarm.shape("amounts", nil, or: nil, [7], [0, 5, -5], [-3, 1 << 40, 0, 0])
+    return workload
+  }
 
   /// Lasts longer than any first timeout. The second client starts later, so that the two do not share a batch.
   static func steady(_ trial: Trial) -> PBFTWorkload {
@@ -23,8 +46,9 @@ struct PBFTWorkload {
       pauses: counts.map { [0] + (1..<$0).map { _ in random.next(in: 0...maxPauseMilliseconds) } })
   }
 
-  /// An amount that no other request has. Clients and requests are counted from 1.
+  /// The amount of a request. Clients and requests are counted from 1.
   func amount(client: Int, request: Int) -> Int {
-    max(10, pauses.map(\.count).max() ?? 0) * client + request
+    if let amounts { return amounts[(client + request) % amounts.count] }
+    return max(10, pauses.map(\.count).max() ?? 0) * client + request
   }
 }

@@ -13,8 +13,9 @@ struct PrimaryRotation {
 
   init(_ trial: Trial) throws {
     self.trial = trial
-    run = try PBFTRun(trial, faulty: [Self.clusterSize], tricks: [], workload: .singleRequest)
-    run.forbidsRunningAhead = true
+    run = try PBFTRun(trial, .viewChange, faulty: [Self.clusterSize], tricks: [], workload: .singleRequest)
+    run.isNetworkFast = false
+    run.allowHandOver()
     run.situation = .primaryProposesAgain
   }
 

@@ -31,8 +31,18 @@ package struct StallDiagnosis {
   }
 
   /// The violation for a client that has no result for adding an amount.
-  package func violation(client: NodeID, amount: Int) -> Violation {
-    let stalls = stalls(client: client, amount: amount)
+  ///
+  /// - Parameter isDistracted: Whether the faulty replicas kept sending messages during the wait.
+  package func violation(client: NodeID, amount: Int, isDistracted: Bool = false) -> Violation {
+    var stalls = stalls(client: client, amount: amount)
+    let lastView = max(view, messages.requestedViews.values.max() ?? 0)
+    if isDistracted, !correct.contains(group.primary(of: lastView)) {
+      let text: Text = """
+        Check that a repeated message, or a pre-prepare that executes no waiting request, does not restart the \
+        timer.
+        """
+      stalls.append(Stall(text: text, subjects: [], nodes: []))
+    }
     let symptom: Text = """
       The client \(client) has no result for adding \(amount) after \(ByzantineBounds.progressSeconds) s on a \
       fast network.
