@@ -21,6 +21,24 @@ struct RunAheadTests {
     try ask(after: [change(2, view: 1), change(3, view: 5)])
   }
 
+  @Test func `A replica skips views only as far as f + 1 others have asked`() throws {
+    let others = [change(2, view: 3), change(3, view: 5)]
+    try ask(forView: 3, after: others)
+    let found = #expect(throws: Violation.self) { try ask(forView: 5, after: others) }
+    #expect(found?.requirement.id == "a-replica-skips-views-only-to-join")
+  }
+
+  @Test func `Only its primary's invalid new-view message ends the wait for a view`() throws {
+    func ask(afterInvalidMessageFrom sender: NodeID) throws {
+      var checker = RunAheadChecker(ReplicaGroup(size: 4))
+      try checker.check(change(1, view: 1), from: NodeID(1))
+      checker.note(.newView(PBFT.NewView(view: 1, viewChanges: [], prePrepares: [])), fromFaulty: sender)
+      try checker.check(change(1, view: 2), from: NodeID(1))
+    }
+    try ask(afterInvalidMessageFrom: 2)
+    #expect(throws: Violation.self) { try ask(afterInvalidMessageFrom: 3) }
+  }
+
   @Test func `A lone replica may repeat its view change`() throws { try ask(forView: 1, after: []) }
 
   @Test func `Repeated and forged view changes make no quorum`() {

@@ -20,7 +20,7 @@ extension Requirement {
     source: "PBFT, 4.2",
     sentence: """
       A pre-prepare needs the signature of its view's primary, and a request that matches its digest and \
-      has its client's signature.
+      has its client's signature, or no request and the null digest.
       """)
 
   static let prepared: Requirement = Requirement(
@@ -95,7 +95,7 @@ extension Requirement {
     source: "PBFT, 4.4",
     sentence: """
       A view-change message is signed, and has the newest valid certificate for each sequence number \
-      that its sender has committed to.
+      that its sender has sent a commit for.
       """)
 
   static let validCertificates: Requirement = Requirement(

@@ -121,7 +121,7 @@ final class PBFTRun {
     let view = messages.starts.keys.max() ?? 0
     let primary = adversary.group.primary(of: view)
     let asking = nodes.correct.filter { messages.requestedViews[$0] ?? 0 > view }
-    guard !isNetworkFast, nodes.correct.contains(primary), !asking.contains(primary),
+    guard nodes.correct.contains(primary), !asking.contains(primary),
       asking.count == adversary.group.maxFaulty
     else { return nil }
     return view + 1
