@@ -6,9 +6,11 @@ import Weeks
 /// Four replicas, of which n1 is faulty. The client asks at 0 ms, n2 starts view 1 at 500 ms, and n3 asks for a view at 1,500 ms.
 @Suite("When a PBFT replica may leave a correct primary")
 struct StableViewTests {
-  private func ask(forView view: Int = 2, executedAtMilliseconds time: Int?, isSentToAll: Bool = true) throws {
+  private func ask(forView view: Int = 2, executedAtMilliseconds time: Int?, isSentToAll: Bool = true) throws
+  {
     var checker = StableViewChecker(ReplicaGroup(size: 4), faulty: [1])
-    checker.note(PBFT.Request(client: 5, timestamp: 1, amount: 11), isSentToAll: isSentToAll, atMilliseconds: 0)
+    checker.note(
+      PBFT.Request(client: 5, timestamp: 1, amount: 11), isSentToAll: isSentToAll, atMilliseconds: 0)
     try checker.check(
       .newView(PBFT.NewView(view: 1, viewChanges: [], prePrepares: [])), from: 2, atMilliseconds: 500)
     if let time { checker.noteExecution(by: 3, atMilliseconds: time) }

@@ -100,7 +100,7 @@ final class PBFTRun {
       adversary.replayToIdleReplicas()
       // Slower replicas are checked too, and so is a timer that should have stopped.
       try trial.advance(milliseconds: 2 * ByzantineBounds.timeoutMilliseconds.upperBound)
-      if isNetworkFast, stableView.view == 0, messages.requestedViews.isEmpty {
+      if isNetworkFast, stableView.view == 0 {
         try executions.checkAllExecuted(by: nodes.correct)
       }
     }
