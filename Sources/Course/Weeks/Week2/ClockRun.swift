@@ -2,6 +2,7 @@ import Checkers
 import LabKit
 import Platform
 import Runner
+import Workloads
 
 /// Clocks under test, each held by a probe, and what may have caused what, as the simulator knows it.
 final class ClockRun {
@@ -98,10 +99,12 @@ final class ClockRun {
   /// Lets every node take steps and send messages for a while. At the end all are up, all has arrived, and
   /// enough has happened to judge by.
   func live(_ weather: Weather = Weather(), rounds: Int = 30) throws {
-    for _ in 0..<rounds {
+    let burstRound = Swarm(trial).shapeHas("burst") ? trial.choices.next(in: 0...rounds - 1) : nil
+    for round in 0..<rounds {
       trial.boot(crashedNodes)
       crashedNodes = []
       for _ in 0..<2 { act() }
+      if round == burstRound { try burst() }
       let victim = trial.choices.element(of: Array(trial.nodes))
       let offset = trial.choices.next(in: -ClockBounds.jumpMilliseconds...ClockBounds.jumpMilliseconds)
       if weather.hasCrashes, trial.choices.chance(partsPerMillion: 150_000) {
@@ -118,6 +121,14 @@ final class ClockRun {
     guard events.count >= 20, arrivals >= 5 else {
       throw NotExercised("the run had only \(events.count) events, of which \(arrivals) were receive events")
     }
+  }
+
+  /// Gives one node more events in one millisecond than a byte can count.
+  private func burst() throws {
+    let node = trial.choices.next(in: trial.nodes)
+    guard trial.takes(.request) else { return }
+    for _ in 0..<260 { _ = trial.request(ClockRequest.step, to: node, isStep: false) }
+    try trial.pass(milliseconds: 1)
   }
 
   private func act() {

@@ -10,16 +10,21 @@ final class ManyKeys {
   private let trial: Trial
   /// What the keys are called, if it matters.
   private let names: [String]?
-  private var writes: [Int: WriteID] = [:]
+  private let client: Int
+  private let valueBytes: Int
+  private var writes: [Int: StoreVersion] = [:]
   private var count = 0
 
-  init(_ trial: Trial, named names: [String]? = nil) {
+  init(
+    _ trial: Trial, named names: [String]? = nil, client: Int = 9, valueBytes: Int = StoreBounds.valueBytes
+  ) {
+    (self.client, self.valueBytes) = (client, valueBytes)
     self.trial = trial
     self.names = names
   }
 
   /// Requires keys that are empty or contain common separators to survive a restart of all nodes.
-  static func requireUnusualKeysAfterRestart(_ trial: Trial) throws {
+  static func requireUnusualKeysAfterRestart(_ trial: Trial) throws -> ManyKeys {
     let names = ["", "/", "cart/1/2", "cart:1|2", "cart-1_2.3", "장바구니 #1"]
     let store = ManyKeys(trial, named: names)
     try trial.always {
@@ -29,9 +34,10 @@ final class ManyKeys {
       try trial.advance(milliseconds: 1)
       try store.requireNewest(names.indices, through: 1, quorum: 2, citing: .acknowledgedWritesVisible)
     }
+    return store
   }
 
-  private func key(_ number: Int) -> String { names?[number] ?? KeyRange.key(10_000 + number) }
+  func key(_ number: Int) -> String { names?[number] ?? KeyRange.key(10_000 + number) }
 
   /// Writes each key once, through one node after the other, and waits until all are stored.
   func write(_ keys: Range<Int>, quorum: Int, isSloppy: Bool = false, through nodes: [Int]? = nil) throws {
@@ -39,14 +45,15 @@ final class ManyKeys {
     var open: [Int] = []
     for number in keys {
       count += 1
-      let write = WriteID(client: 9, number: count)
-      writes[number] = write
-      let value = String(repeating: "v", count: StoreBounds.valueBytes - 8) + "\(10_000_000 + count)"
+      let value = String(repeating: "v", count: valueBytes - 8) + "\(10_000_000 + count)"
+      let version = StoreVersion(WriteID(client: client, number: count), value)
+      writes[number] = version
       open.append(
         trial.request(
           StoreRequest.put(
-            key(number), StoreVersion(write, value), .none, isSloppy ? .sloppy(quorum) : .strict(quorum)),
-          to: nodes[number % nodes.count], client: 9, afterMicroseconds: open.count * 200, isStep: false))
+            key(number), version, .none, isSloppy ? .sloppy(quorum) : .strict(quorum)),
+          to: nodes[number % nodes.count], client: client, afterMicroseconds: open.count * 200, isStep: false)
+      )
     }
     let limit = keys.count / 5 + StoreBounds.answerMilliseconds
     let isDone = try trial.advance(
@@ -75,29 +82,47 @@ final class ManyKeys {
     }
   }
 
+  /// Reads some of the keys that were written.
+  func requireSample(through node: Int, quorum: Int, citing requirement: Requirement) throws {
+    let sample = trial.choices.shuffled(writes.keys.sorted()).prefix(20)
+    try requireNewest(sample, through: node, quorum: quorum, citing: requirement)
+  }
+
   /// Demands that a node, asked for so many replicas' word, knows the newest version of each of these keys.
-  func requireNewest(_ keys: Range<Int>, through node: Int, quorum: Int = 1, citing requirement: Requirement)
+  func requireNewest(
+    _ keys: some Sequence<Int>, through node: Int, quorum: Int = 1, citing requirement: Requirement
+  )
     throws
   {
     for number in keys {
       let call = trial.nowMicroseconds
       let request = trial.request(
-        StoreRequest.get(key(number), .strict(quorum)), to: node, client: 9, isStep: false)
+        StoreRequest.get(key(number), .strict(quorum)), to: node, client: client, isStep: false)
       _ = try trial.advance(
         until: { self.trial.replies[request] != nil }, withinMilliseconds: StoreBounds.answerMilliseconds)
       let reply = try trial.replies[request].map { try StoreReply(wireBytes: $0.body) }
-      let write = writes[number]
-      if case .found(let versions, _) = reply, versions.contains(where: { $0.write == write }) { continue }
+      let write = writes[number]?.write
+      let witness = Violation.Witness.operation(
+        client: client, callMicroseconds: call, returnMicroseconds: nil)
+      if case .found(let versions, _) = reply, let found = versions.first(where: { $0.write == write }) {
+        guard found != writes[number] else { continue }
+        throw Violation(
+          .nothingInvented,
+          seen:
+            "A read of \(StoreWords.key(key(number))) through n\(node) must return \(found.write) with the value that was written, but it returned a different value.",
+          subjects: [Subject(.value, found.write), Subject(.key, key(number))], nodes: [NodeID(node)],
+          witnesses: [witness])
+      }
       let outcome: Text = reply.map(StoreWords.words) ?? "no answer"
       throw Violation(
         requirement, expected: write.map { "a result that includes \($0)" },
         seen: """
-          A read of \(key(number)) through n\(node) with R = \(quorum) must return the latest \
+          A read of \(StoreWords.key(key(number))) through n\(node) with R = \(quorum) must return the latest \
           acknowledged write, but its outcome was: \(outcome).
           """,
         subjects: [write.map { Subject(.value, $0) }, Subject(.key, key(number))].compactMap(\.self),
         nodes: [NodeID(node)],
-        witnesses: [.operation(client: 9, callMicroseconds: call, returnMicroseconds: nil)])
+        witnesses: [witness])
     }
   }
 }

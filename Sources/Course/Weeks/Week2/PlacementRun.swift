@@ -2,6 +2,7 @@ import Checkers
 import LabKit
 import Platform
 import Runner
+import Workloads
 
 /// Placements under test, each held by a probe, and who is a member of them.
 final class PlacementRun {
@@ -45,8 +46,14 @@ final class PlacementRun {
     _ = try ask(.add(NodeID(server), weight: weight), at: node)
   }
 
+  /// Adds servers with weight 1. In a composed seed, each has a weight of its own, which it may get by a second `add`.
   func add(_ servers: [Int], at node: Int = 1) throws {
-    for server in servers { try add(server, at: node) }
+    for server in servers {
+      if trial.isComposed, trial.choices.chance(partsPerMillion: 300_000) {
+        try add(server, weight: trial.choices.next(in: 1...4), at: node)
+      }
+      try add(server, weight: Swarm(trial).shape("weight-\(server)", 1, in: 1...4), at: node)
+    }
   }
 
   func remove(_ server: Int, at node: Int = 1) throws {

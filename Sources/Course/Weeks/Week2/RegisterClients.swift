@@ -20,8 +20,20 @@ final class RegisterClients: Workload {
   /// What a client asked for last.
   private var latest: Violation.Witness?
 
+  /// What the keys are called. Scripts use both, even if random requests use only the first.
+  let names: [String]
+  private let values: StoreValues
+  private let deletionsPartsPerMillion: Int
+  /// By client and key, the context of the last get; nil if puts pass none.
+  private var contexts: [[String: CausalContext]]?
+
   init(_ trial: Trial, clients: Int, keys: Int) {
+    let swarm = Swarm(trial)
     self.keys = keys
+    names = swarm.storeKeys(count: 2)
+    values = StoreValues(swarm)
+    deletionsPartsPerMillion = swarm.shape("deletions", 0, or: 200_000, 500_000)
+    contexts = swarm.shapeHas("contexts") ? Array(repeating: [:], count: clients) : nil
     pool = ClientPool(trial, clients: clients, timeoutMilliseconds: StoreBounds.answerMilliseconds)
     writeCounts = Array(repeating: 0, count: clients)
   }
@@ -61,8 +73,11 @@ final class RegisterClients: Workload {
 
   // MARK: Demands
 
-  /// Demands that an operation succeeds in time.
-  func demand(_ kind: Kind, _ key: Int, through node: Int, _ why: @autoclosure () -> Text) throws {
+  /// Demands that an operation succeeds in time, also while other clients' puts of the key are pending on the same node.
+  func demand(
+    _ kind: Kind, _ key: Int, through node: Int, besidePuts count: Int = 0, _ why: @autoclosure () -> Text
+  ) throws {
+    for client in 0..<count { send(.put, key, by: client + 1, through: node) }
     let start = trial.nowMilliseconds
     let succeeded = try perform(kind, key, through: node)
     let elapsed = trial.nowMilliseconds - start
@@ -72,10 +87,10 @@ final class RegisterClients: Workload {
       .majorityAvailable,
       seen:
         """
-        A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) must succeed within \
+        A linearizable \(kind) of \(StoreWords.key(names[key])) through n\(node) must succeed within \
         \(StoreBounds.successMilliseconds) ms when \(why()), but \(outcome).
         """,
-      subjects: [Subject(.key, StoreClients.key(key))], nodes: [NodeID(node)],
+      subjects: [Subject(.key, names[key])], nodes: [NodeID(node)],
       witnesses: [latest].compactMap(\.self))
   }
 
@@ -85,10 +100,10 @@ final class RegisterClients: Workload {
     throw Violation(
       .majorityRequired,
       seen: """
-        A linearizable \(kind) of \(StoreClients.key(key)) through n\(node) must not succeed when \(why()), \
+        A linearizable \(kind) of \(StoreWords.key(names[key])) through n\(node) must not succeed when \(why()), \
         but it did.
         """,
-      subjects: [Subject(.key, StoreClients.key(key))], nodes: [NodeID(node)],
+      subjects: [Subject(.key, names[key])], nodes: [NodeID(node)],
       witnesses: [latest].compactMap(\.self))
   }
 
@@ -111,6 +126,9 @@ final class RegisterClients: Workload {
       trial.isolate(trial.nodes.filter { !pair.contains($0) })
       try demand(.get, key, through: holders[1], "two of the key's three replicas are reachable")
       if isInterrupted, trial.clientOperations.last?.output == .value("v\(writes)") { trial.reachSituation() }
+      if Swarm(trial).shapeHas("restart-after-write-back") {
+        try trial.always { try trial.restartForAudit(holders) }
+      }
       trial.heal()
     }
   }
@@ -149,7 +167,7 @@ final class RegisterClients: Workload {
   /// The nodes that hold a key's replicas.
   func locate(_ key: Int) throws -> [Int] {
     let number = trial.request(
-      StoreRequest.locate(StoreClients.key(key)), to: 1, client: writeCounts.count + 1, isStep: false)
+      StoreRequest.locate(names[key]), to: 1, client: writeCounts.count + 1, isStep: false)
     guard try trial.advance(until: { trial.replies[number] != nil }, withinMilliseconds: 10),
       let reply = trial.replies[number],
       case .replicas(let nodes) = try StoreReply(wireBytes: reply.body),
@@ -161,7 +179,7 @@ final class RegisterClients: Workload {
   // MARK: Asking and hearing
 
   private func send(_ kind: Kind, _ key: Int, by number: Int, through node: Int) {
-    let name = StoreClients.key(key)
+    let name = names[key]
     let body: StoreRequest
     let input: KeyValueInput
     switch kind {
@@ -172,10 +190,12 @@ final class RegisterClients: Workload {
       writes += 1
       writeCounts[number] += 1
       // Numbers that increase across all clients would happen to work as timestamps.
-      let writeNumber = trial.isExtended ? writeCounts[number] : writes
-      let version = StoreVersion(WriteID(client: number + 1, number: writeNumber), "v\(writes)")
-      body = .put(name, version, .none, .linearizable)
-      input = .put(name, version.value ?? "")
+      let writeNumber = trial.isExtended || trial.isComposed ? writeCounts[number] : writes
+      let deletes = trial.isComposed && trial.choices.chance(partsPerMillion: deletionsPartsPerMillion)
+      let value = deletes ? nil : values.value("v\(writes)", &trial.choices)
+      let version = StoreVersion(WriteID(client: number + 1, number: writeNumber), value)
+      body = .put(name, version, contexts?[number][name] ?? .none, .linearizable)
+      input = value.map { .put(name, $0) } ?? .delete(name)
     }
     let open = pool.send(body, to: node, by: number, trial.clientOperations.count)
     latest = open.witness
@@ -203,12 +223,13 @@ final class RegisterClients: Workload {
 
   func take(_ reply: StoreReply, at time: Int, to open: Open) throws {
     switch (reply, trial.clientOperations[open.details].input) {
-    case (.found(let versions, _), .get) where versions.count <= 1:
+    case (.found(let versions, let context), .get(let key)) where versions.count <= 1:
+      contexts?[open.client - 1][key] = context
       end(open, .ok(.value(versions.first?.value)), at: time)
       if trial.judgesEarly { try judge() }
-    case (.stored, .put): end(open, .ok(.done), at: time)
+    case (.stored, .put), (.stored, .delete): end(open, .ok(.done), at: time)
     case (.failed, _): end(open, .failed, at: time)
-    case (.unknown, .put): end(open, .unknown, at: time)
+    case (.unknown, .put), (.unknown, .delete): end(open, .unknown, at: time)
     case (.found(let versions, _), .get(let key)):
       throw violation(
         .singleVersion, in: open,

@@ -34,6 +34,7 @@ extension Stage {
     trial.boot(trial.nodes)
     try run.live(.init(hasCrashes: true))
   }
+  .composed(oneIn: 8)
 
   /// Messages are lost, doubled, and overtake each other.
   private static let stormyLinks = LinkProfile(
@@ -64,8 +65,10 @@ extension Stage {
       throw NotExercised("no node had an event after a restart")
     }
     try run.judgeOrders()
+    if trial.isComposed { try run.judgeMerging() }
   }
   .extended(oneIn: 8, clusterSizes: [2, 6, 12])
+  .composed(oneIn: 8)
 
   private static let merge = Scenario(
     "2A.merge", "a merged vector clock covers the events of both inputs", points: 1,
@@ -120,8 +123,10 @@ extension Stage {
   ) { trial in
     let run = ClockRun(trial)
     run.judgeHybridStamps()
+    let isStormy = Swarm(trial).shapeHas("stormy")
+    if isStormy { trial.setAllLinks(stormyLinks) }
     trial.boot(trial.nodes)
-    try run.live(.init(hasJumps: true))
+    try run.live(.init(hasCrashes: isStormy, hasJumps: true))
     let hasGoneBack = run.events.indices.contains { event in
       run.history.directCauses(of: event).contains { cause in
         run.events[cause].process == run.events[event].process
@@ -133,6 +138,7 @@ extension Stage {
     }
     try run.judgeHybridComparison()
   }
+  .composed(oneIn: 8)
 }
 
 // MARK: Vector clocks are exact

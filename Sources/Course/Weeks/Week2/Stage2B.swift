@@ -26,8 +26,14 @@ extension Stage {
       if isThere, run.members().count > 1 { try run.remove(servers[0]) } else { try run.add(servers[0]) }
       try run.requireOwnerFirst()
     }
+    guard trial.isComposed else { return }
+    for server in run.members() { try run.remove(server) }
+    _ = (try run.owners(), try run.lists(1))
+    try run.add(Array(servers.prefix(2)))
+    try run.requireOwnerFirst()
   }
   .extended(oneIn: 10)
+  .composed()
 
   // MARK: Balance
 
@@ -146,6 +152,7 @@ extension Stage {
       """
     }
   }
+  .composed()
 
   // MARK: Replicas
 
@@ -183,6 +190,7 @@ extension Stage {
     let run = try PlacementRun(trial, keys: 150)
     try run.buildAlike(run.servers(5))
   }
+  .composed()
 
   private static let processes = Scenario(
     "2B.processes", "every process computes the same placement", points: 1,
@@ -192,6 +200,7 @@ extension Stage {
     let run = try PlacementRun(trial, keys: 150)
     try run.buildAlike(run.servers(5))
   }
+  .composed()
 
   private static let collisions = Scenario(
     "2B.collisions", "virtual nodes collide under a small hash range", points: 1,
@@ -218,7 +227,7 @@ extension Stage {
     // The lists come from the hash function that was given.
     try run.begin(PlacementHash(seed: trial.choices.next(), bits: bits))
     try run.add(servers)
-    guard try run.lists(servers.count) != lists else {
+    guard try run.lists(servers.count) != lists || run.followsWiderHash(servers) else {
       throw run.broken(
         .providedHashFunction,
         """
@@ -228,6 +237,7 @@ extension Stage {
     }
   }
   .extended(oneIn: 5)
+  .composed()
 
   /// How many keys each server owns.
   private static func counts(_ owners: [Int]) -> [Int: Int] {
@@ -245,6 +255,17 @@ extension PlacementRun {
       \(actual).
       """
     }
+  }
+
+  /// Whether the lists depend on the key and on a 16-bit hash function. With thousands of virtual nodes, every server is at
+  /// every 8-bit position, so that all lists are the same under any such function.
+  fileprivate func followsWiderHash(_ servers: [Int]) throws -> Bool {
+    let placements = try (0..<2).map { _ in
+      try begin(PlacementHash(seed: trial.choices.next(), bits: 16))
+      try add(servers)
+      return try lists(servers.count)
+    }
+    return placements[0] != placements[1] && placements.allSatisfy { Set($0).count > 1 }
   }
 
   /// Lets every probe add the same servers, each in an order of its own, and one more that goes again. Returns the whole

@@ -17,7 +17,12 @@ extension Stage {
   ) { trial in
     let clients = StoreClients(trial)
     try clients.start()
-    if trial.isExtended { return try ManyKeys.requireUnusualKeysAfterRestart(trial) }
+    // Students pass this scenario before their requests have timeouts.
+    trial.cancelHandOver()
+    if trial.isExtended, !trial.isComposed {
+      clients.manyKeys = try ManyKeys.requireUnusualKeysAfterRestart(trial)
+      return
+    }
     try clients.requireOnePlacement()
     for round in 0..<6 {
       let key = round % 3
@@ -31,6 +36,7 @@ extension Stage {
     try clients.close()
   }
   .extended(oneIn: 26, clusterSizes: [3, 4])
+  .composed()
 
   private static let lag = Scenario(
     "2C.lag", "requests do not wait for a replica that lags by seconds", points: 3,
@@ -56,6 +62,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .composed()
 
   private static let quorum = Scenario(
     "2C.quorum", "each request sets its own R or W, counted in replicas", points: 4,
@@ -66,7 +73,7 @@ extension Stage {
     if trial.isExtended { return try clients.requireTimeoutUnderLoad() }
     for round in 0..<4 {
       let key = round % 2
-      let holders = try clients.locate(StoreClients.key(key), askingNode: 1)
+      let holders = try clients.locate(clients.name(of: key), askingNode: 1)
       let reached = trial.choices.next(in: 1...(holders.count - 1))
       let others = trial.choices.shuffled(holders).suffix(holders.count - reached)
       trial.isolate(Array(others))
@@ -88,6 +95,7 @@ extension Stage {
     try clients.close()
   }
   .extended(oneIn: 16, clusterSizes: [3, 4, 6])
+  .composed()
 
   private static let overlap = Scenario(
     "2C.overlap", "R + W > N: reads see the latest write despite loss and delay", points: 3,
@@ -107,6 +115,7 @@ extension Stage {
     }
     try clients.closeInCalm()
   }
+  .composed()
 
   private static let crash = Scenario(
     "2C.crash", "nodes crash between two effects and restart", points: 3, program: "store",
@@ -117,7 +126,7 @@ extension Stage {
     if trial.isExtended { return try clients.writeWhileSecondReplicaCrashes() }
     for round in 0..<8 {
       let (key, client) = (round % 2, trial.choices.next(in: 0...3))
-      let holders = trial.choices.shuffled(try clients.locate(StoreClients.key(key), askingNode: 1))
+      let holders = trial.choices.shuffled(try clients.locate(clients.name(of: key), askingNode: 1))
       trial.setAllLinks(.lossy)
       if trial.choices.chance(partsPerMillion: 500_000) {
         // Its next life knows nothing of what it asks now.
@@ -152,6 +161,7 @@ extension Stage {
   }
   .extended(oneIn: 16, clusterSizes: [3, 4, 6])
   .reaching("a coordinator restarts during a write, and delayed messages reach it during its next write")
+  .composed()
 
   private static let lost = Scenario(
     "2C.lost", "acknowledged writes survive permanent loss of W - 1 replicas", points: 3,
@@ -170,7 +180,12 @@ extension Stage {
       trial.crash(hit.node)
     }
     try clients.work(milliseconds: 3_000)
-    guard trial.hits(of: strike) > 0 else { throw NotExercised("n\(first) did not reply to any client") }
+    if trial.hits(of: strike) > 0 {
+      trial.reachSituation()
+    } else {
+      trial.unwatch(strike)
+      trial.crash(first)
+    }
     clients.reachable.removeAll { $0 == first }
     try clients.work(milliseconds: 2_000)
     trial.setAllLinks(LinkProfile())
@@ -183,8 +198,11 @@ extension Stage {
     trial.crash(second)
     clients.reachable.removeAll { $0 == second }
     for node in clients.reachable { try clients.demandRead(1, by: 1, through: node, nodes: 1) }
+    if trial.isComposed { try clients.demandWrite(1, by: 1, quorum: 1, nodes: 1) }
     try clients.judge()
   }
+  .reaching("a node stops permanently right after it replies to a client")
+  .composed()
 
   private static let partition = Scenario(
     "2C.partition", "in a partition, only the side with a quorum serves requests", points: 3,
@@ -201,7 +219,7 @@ extension Stage {
       let sides = [Array(shuffled[..<cut]), Array(shuffled[cut...])]
       trial.partition(sides)
       for key in 0...1 {
-        let holders = try clients.locate(StoreClients.key(key), askingNode: 1)
+        let holders = try clients.locate(clients.name(of: key), askingNode: 1)
         for side in sides {
           let reached = holders.count { side.contains($0) }
           let node = side[trial.choices.next(in: 0...(side.count - 1))]
@@ -218,6 +236,7 @@ extension Stage {
     }
     try trial.always { try clients.close() }
   }
+  .composed()
 
   private static let chaos = Scenario(
     "2C.chaos", "all faults combined", points: 3, program: "store", clusterSizes: [3, 5]
@@ -226,10 +245,10 @@ extension Stage {
     let clients = StoreClients(
       trial, StoreBehaviour(swarm, concurrency: .lastWriterWins).toleratingLostNode(in: swarm))
     try clients.start()
-    try clients.endureFaults(swarm, expendable: Array(trial.nodes))
-    try clients.closeInCalm()
+    try clients.endureFaults(rounds: 11, expendable: Array(trial.nodes))
   }
   .extended(oneIn: 7, clusterSizes: [3, 4, 6])
+  .composed(oneIn: 2)
 }
 
 extension Trial {
@@ -255,7 +274,7 @@ extension StoreClients {
   /// A node falls when it has asked others to write something, and is back before they answer. What it is asked to write then
   /// it can tell nobody: if it calls that stored, it has counted the answers to its earlier life.
   fileprivate func writeBeforeLateAnswers() throws {
-    let holders = try [0, 1].map { try locate(Self.key($0), askingNode: 1) }
+    let holders = try [0, 1].map { try locate(name(of: $0), askingNode: 1) }
     let node = holders[0].first(where: holders[1].contains) ?? holders[0][0]
     let others = trial.nodes.filter { $0 != node }
     // The write is to supersede what is there.
@@ -281,18 +300,18 @@ extension StoreClients {
   /// Every node says the same of where keys lie.
   fileprivate func requireOnePlacement() throws {
     for key in 0..<3 {
-      let first = try locate(Self.key(key), askingNode: 1)
+      let first = try locate(name(of: key), askingNode: 1)
       for node in trial.nodes.dropFirst() {
-        let other = try locate(Self.key(key), askingNode: node)
+        let other = try locate(name(of: key), askingNode: node)
         guard Set(other) == Set(first) else {
           throw Violation(
             .deterministicPlacement,
             seen:
               """
-              All nodes must report the same replicas for \(Self.key(key)), but n1 reports \
+              All nodes must report the same replicas for \(name(of: key)), but n1 reports \
               \(first.map { "n\($0)" }) and n\(node) reports \(other.map { "n\($0)" }).
               """,
-            subjects: [Subject(.key, Self.key(key))], nodes: [NodeID(node), NodeID(1)])
+            subjects: [Subject(.key, name(of: key))], nodes: [NodeID(node), NodeID(1)])
         }
       }
     }

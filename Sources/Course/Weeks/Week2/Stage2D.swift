@@ -31,6 +31,7 @@ extension Stage {
     try clients.close()
   }
   .extended(oneIn: 16, clusterSizes: [4, 6])
+  .composed()
 
   private static let coordinator = Scenario(
     "2D.coordinator", "concurrent writes through the same coordinator", points: 3,
@@ -50,6 +51,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .composed()
 
   private static let merge = Scenario(
     "2D.merge", "siblings with crashes and message loss", points: 4, program: "store",
@@ -69,6 +71,7 @@ extension Stage {
     }
     try clients.closeInCalm()
   }
+  .composed()
 
   private static let repair = Scenario(
     "2D.repair", "a read repairs a stale replica", points: 5,
@@ -76,13 +79,13 @@ extension Stage {
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: trial.isExtended ? 4 : 1, concurrency: .siblings))
+      trial, StoreBehaviour(keys: trial.isExtended ? 4 : 1, concurrency: .siblings), level: .readRepair)
     try clients.start()
     if trial.isExtended { return try clients.requireRepairOfMissingKeys() }
     try clients.demandRead(0, by: 0)
     try clients.demandWrite(0, by: 0)
     for round in 0..<3 {
-      let holders = try clients.locate(StoreClients.key(0), askingNode: 1)
+      let holders = try clients.locate(clients.name(of: 0), askingNode: 1)
       let away = trial.choices.element(of: holders)
       trial.isolate([away])
       clients.reachable = trial.nodes.filter { $0 != away }
@@ -106,18 +109,19 @@ extension Stage {
     try clients.close()
   }
   .extended(oneIn: 6, clusterSizes: [3, 4])
+  .composed()
 
   private static let delete = Scenario(
     "2D.delete", "deleted values stay deleted after a long replica outage", points: 4,
     bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", program: "store",
     clusterSizes: [3, 5]
   ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings))
+    let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings), level: .readRepair)
     try clients.start()
     for _ in 0..<2 {
       try clients.demandRead(0, by: 0)
       try clients.demandWrite(0, by: 0, quorum: clients.replicas)
-      let holders = try clients.locate(StoreClients.key(0), askingNode: 1)
+      let holders = try clients.locate(clients.name(of: 0), askingNode: 1)
       let away = trial.choices.element(of: holders)
       let falls = trial.choices.chance(partsPerMillion: 500_000)
       if falls { trial.crash(away) } else { trial.isolate([away]) }
@@ -125,7 +129,7 @@ extension Stage {
       try clients.demandRead(0, by: 1, nodes: 2)
       try clients.demandWrite(0, by: 1, deletes: true, nodes: 2)
       if trial.choices.chance(partsPerMillion: 300_000) { try clients.demandRead(0, by: 2, nodes: 2) }
-      try trial.advance(milliseconds: trial.choices.next(in: 5_000...120_000))
+      try clients.waitDuringOutage(milliseconds: trial.choices.next(in: 5_000...120_000))
       if falls { trial.boot(away) } else { trial.heal() }
       try trial.advance(milliseconds: 1)
       clients.reachable = Array(trial.nodes)
@@ -139,6 +143,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .composed()
 
   private static let cart = Scenario(
     "2D.cart", "merging carts loses no items", points: 3, bound: "the same result in any merge order",
@@ -163,26 +168,19 @@ extension Stage {
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(
-      trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm))
+      trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm), level: .readRepair)
     try clients.start()
-    try clients.endureFaults(swarm, expendable: Array(trial.nodes))
-    try clients.closeInCalm()
-    try trial.always {
-      let surviving = clients.replicas - trial.lostNodes.count
-      try clients.demandRead(0, by: 0, quorum: surviving, nodes: surviving)
-      try clients.awaitRepair()
-      let holders = try clients.locate(StoreClients.key(0), askingNode: clients.reachable[0])
-      try clients.requireKnowing(0, holders.filter(clients.reachable.contains))
-    }
+    try clients.endureFaults(rounds: 11, expendable: Array(trial.nodes))
   }
   .extended(oneIn: 7, clusterSizes: [3, 4, 6])
+  .composed(oneIn: 2)
 }
 
 extension StoreClients {
   /// Requires a read to repair a replica that missed every write to the key.
   fileprivate func requireRepairOfMissingKeys() throws {
     for key in 0..<behaviour.keys {
-      let holders = trial.choices.shuffled(try locate(Self.key(key), askingNode: 1))
+      let holders = trial.choices.shuffled(try locate(name(of: key), askingNode: 1))
       trial.isolate([holders[0]])
       try demandWrite(key, by: 0, through: holders[1], nodes: 2)
       try trial.advance(milliseconds: trial.choices.next(in: 4_000...6_000))
@@ -196,21 +194,5 @@ extension StoreClients {
       try awaitRepair()
       try requireKnowing(key, [holders[0]])
     }
-  }
-
-  /// Lets as much time pass as a repair may take, and a little more: who looks at the time twice a second only sends it at the
-  /// very end. A smaller run waits as long: sooner, nobody promises it.
-  fileprivate func awaitRepair() throws {
-    try trial.always { try trial.advance(milliseconds: StoreBounds.repairMilliseconds + 100) }
-  }
-
-  /// Demands that each of a key's replicas, asked alone, knows of every write that was acknowledged.
-  fileprivate func requireKnowing(_ key: Int, _ holders: [Int]) throws {
-    repairingRead = histories[key].reads.indices.last
-    defer { repairingRead = nil }
-    for holder in trial.choices.shuffled(holders).prefix(2) {
-      _ = try demandKnowledge(of: key, at: holder)
-    }
-    try judge()
   }
 }

@@ -15,7 +15,8 @@ extension Stage {
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms if enough nodes are reachable",
     program: "store", clusterSizes: [3, 4, 5, 6]
   ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings))
+    let clients = StoreClients(
+      trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings), level: .hintedHandoff)
     try clients.start()
     if trial.isExtended {
       return try trial.nodeCount > 6
@@ -33,6 +34,9 @@ extension Stage {
           try clients.demandRead(key, by: client, through: node, quorum: count, nodes: side.count)
         } else {
           try clients.forbidWrite(key, by: client, through: node, quorum: count, nodes: side.count)
+          if trial.isComposed {
+            try clients.forbidRead(key, by: client, through: node, quorum: count, nodes: side.count)
+          }
         }
       }
       trial.heal()
@@ -41,15 +45,16 @@ extension Stage {
     try clients.requireAgreement()
   }
   .extended(oneIn: 4, clusterSizes: [6, 6, 12])
+  .composed()
 
   private static let strict = Scenario(
     "2E.strict", "a strict quorum counts only replicas, not other nodes", points: 2,
     bound: "no request succeeds with too few replicas", program: "store", clusterSizes: [5, 6]
   ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2, concurrency: .siblings))
+    let clients = StoreClients(trial, StoreBehaviour(keys: 2, concurrency: .siblings), level: .readRepair)
     try clients.start()
     for key in 0...1 {
-      let holders = try clients.locate(StoreClients.key(key), askingNode: 1)
+      let holders = try clients.locate(clients.name(of: key), askingNode: 1)
       let away = trial.choices.shuffled(holders).prefix(2)
       trial.isolate(Array(away))
       let node = trial.choices.element(of: trial.nodes.filter { !away.contains($0) })
@@ -58,6 +63,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .composed()
 
   private static let handoff = Scenario(
     "2E.handoff", "hints reach their replica even if fallback replicas crash", points: 5,
@@ -65,16 +71,17 @@ extension Stage {
     program: "store",
     clusterSizes: [5, 6, 7]
   ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings))
+    let clients = StoreClients(
+      trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings), level: .hintedHandoff)
     try clients.start()
     if trial.isExtended { return try clients.requireBacklogHandoff() }
     for key in 0...1 {
-      let holders = try clients.locate(StoreClients.key(key), askingNode: 1)
+      let holders = try clients.locate(clients.name(of: key), askingNode: 1)
       let inside = Array(
         trial.choices.shuffled(trial.nodes.filter { !holders.contains($0) })
           + holders.prefix(trial.choices.next(in: 0...1)))
       trial.partition([inside, trial.nodes.filter { !inside.contains($0) }])
-      if key == 0 {
+      if key == 0, !trial.isComposed {
         // The empty text is a key as well: whoever keeps something of it for others finds that again when it starts.
         let version = StoreVersion(WriteID(client: 9, number: 1), "v")
         _ = trial.request(StoreRequest.put("", version, .none, .sloppy(1)), to: inside[0], client: 9)
@@ -115,6 +122,7 @@ extension Stage {
   }
   .extended(oneIn: 51, clusterSizes: [4])
   .reaching("a fallback replica stores a second write, and then receives delayed messages from before it")
+  .composed()
 
   private static let entropy = Scenario(
     "2E.entropy", "replicas converge without client reads or writes", points: 4,
@@ -123,7 +131,7 @@ extension Stage {
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 3, quorums: [(2, 2), (1, 2)], concurrency: .siblings))
+      trial, StoreBehaviour(keys: 3, quorums: [(2, 2), (1, 2)], concurrency: .siblings), level: .antiEntropy)
     try clients.start()
     if Swarm(trial).setting("empty-replica", false, or: true) {
       return try clients.requireEmptyReplicaToCatchUp()
@@ -132,7 +140,7 @@ extension Stage {
       for key in 0..<3 {
         try clients.demandRead(key, by: key)
         // Whoever takes the write in falls at some moment after it is on disk there.
-        let holder = trial.choices.element(of: try clients.locate(StoreClients.key(key), askingNode: 1))
+        let holder = trial.choices.element(of: try clients.locate(clients.name(of: key), askingNode: 1))
         let isStruck = trial.choices.chance(partsPerMillion: 600_000)
         if isStruck { clients.strikeAfterPersisting(holder) }
         if try clients.write(key, by: key, through: holder) == .none { trial.reachSituation() }
@@ -154,6 +162,7 @@ extension Stage {
     try clients.requireAgreement()
   }
   .reaching("a coordinator crashes after persisting and before replying to a write")
+  .composed()
 
   private static let delete = Scenario(
     "2E.delete", "deleted values stay deleted after a long partition", points: 3,
@@ -162,23 +171,25 @@ extension Stage {
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 1, isSloppy: trial.nodeCount > 3, concurrency: .siblings))
+      trial, StoreBehaviour(keys: 1, isSloppy: trial.nodeCount > 3, concurrency: .siblings),
+      level: .antiEntropy)
     try clients.start()
     for _ in 0..<2 {
       try clients.demandRead(0, by: 0)
       try clients.demandWrite(0, by: 0, quorum: clients.replicas)
-      let holders = try clients.locate(StoreClients.key(0), askingNode: 1)
+      let holders = try clients.locate(clients.name(of: 0), askingNode: 1)
       let away = trial.choices.element(of: holders)
       trial.isolate([away])
       clients.reachable = trial.nodes.filter { $0 != away }
       try clients.demandRead(0, by: 1, nodes: 2)
       try clients.demandWrite(0, by: 1, deletes: true, nodes: 2)
-      try trial.advance(milliseconds: trial.choices.next(in: 5_000...120_000))
+      try clients.waitDuringOutage(milliseconds: trial.choices.next(in: 5_000...120_000))
       trial.heal()
       clients.reachable = Array(trial.nodes)
       try clients.requireAgreement()
     }
   }
+  .composed()
 
   private static let payload = Scenario(
     "2E.payload",
@@ -191,9 +202,11 @@ extension Stage {
     seeds: 2, program: "store",
     clusterSizes: [3], isShrunk: false
   ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(clients: 1, keys: 1, concurrency: .siblings))
+    let clients = StoreClients(
+      trial, StoreBehaviour(clients: 1, keys: 1, concurrency: .siblings), level: .antiEntropy)
     try clients.start()
     let store = ManyKeys(trial)
+    clients.manyKeys = store
     // The keys that differ all have the same history: digests that leave out the key cancel each other out.
     try store.write(0..<StoreBounds.manyKeys, quorum: 3, through: [1])
     let away = trial.choices.element(of: Array(trial.nodes))
@@ -206,11 +219,15 @@ extension Stage {
       try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
     }
     trial.heal()
+    if trial.isExtended { try clients.restart([others[0]]) }
     try store.requireNewest(repaired, through: others[0], quorum: 3, citing: .acknowledgedWritesVisible)
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
     trial.isolate([away])
-    let first = trial.choices.next(
-      in: repaired.upperBound...(StoreBounds.manyKeys - StoreBounds.differingKeys))
+    // In an extended seed, the replica lacks the keys altogether.
+    let first =
+      trial.isExtended
+      ? StoreBounds.manyKeys
+      : trial.choices.next(in: repaired.upperBound...(StoreBounds.manyKeys - StoreBounds.differingKeys))
     let changed = first..<(first + StoreBounds.differingKeys)
     try store.write(changed, quorum: 2, through: [others[0]])
     try trial.advance(milliseconds: 5_000)
@@ -220,13 +237,20 @@ extension Stage {
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
     let bytes = trial.bytesSent.reduce(0, +) - before
     trial.isolateToProbe(away)
-    try store.requireNewest(changed, through: away, citing: .eventualConvergence)
+    let missed = try changed.filter {
+      try !trial.isExtended || clients.locate(store.key($0), askingNode: away).contains(away)
+    }
+    try store.requireNewest(missed, through: away, citing: .eventualConvergence)
     try trial.measure(
       "% of a whole copy sent in \(StoreBounds.agreementMilliseconds / 1_000) s",
       bytes * 100 / ManyKeys.fullCopyBytes,
-      .atMost(StoreBounds.exchangedPercent),
+      .atMost(trial.isExtended ? fourNodeExchangedPercent : StoreBounds.exchangedPercent),
       requirement: .antiEntropyTraffic)
   }
+  .extended(oneIn: 3, clusterSizes: [4])
+
+  /// Four nodes form twice as many pairs as three, and the bound has a margin of three times.
+  private static let fourNodeExchangedPercent: Int = 6 * StoreBounds.exchangedPercent
 
   private static let chaos = Scenario(
     "2E.chaos", "all faults combined, with sloppy quorums", points: 4,
@@ -236,26 +260,22 @@ extension Stage {
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(
-      trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm))
+      trial, StoreBehaviour(swarm, concurrency: .siblings).toleratingLostNode(in: swarm),
+      level: .hintedHandoff)
     clients.behaviour.isSloppy = swarm.enables("sloppy")
     try clients.start()
     // A hint for a lost replica need not reach the other replicas, so only a fallback replica may be lost.
-    let holders = swarm.losesNode ? try clients.locate(StoreClients.key(0), askingNode: 1) : []
-    try clients.endureFaults(swarm, expendable: trial.nodes.filter { !holders.contains($0) })
-    try trial.always {
-      try clients.endFaults()
-      // Before anybody reads: a read repairs.
-      try clients.requireAgreement()
-      try clients.work(untilSucceeded: 20)
-    }
+    let holders = swarm.losesNode ? try clients.locate(clients.name(of: 0), askingNode: 1) : []
+    try clients.endureFaults(rounds: 11, expendable: trial.nodes.filter { !holders.contains($0) })
   }
   .extended(oneIn: 7, clusterSizes: [4, 6])
+  .composed(oneIn: 2)
 }
 
 extension StoreClients {
   /// One replica misses every write from the start, so it has no records to compare.
   fileprivate func requireEmptyReplicaToCatchUp() throws {
-    let away = trial.choices.element(of: try locate(Self.key(0), askingNode: 1))
+    let away = trial.choices.element(of: try locate(name(of: 0), askingNode: 1))
     trial.isolate([away])
     reachable = trial.nodes.filter { $0 != away }
     try demandWrite(0, by: 0, nodes: 2)
@@ -282,7 +302,7 @@ extension StoreClients {
   /// Lets a node that holds no replica of a key keep a write for the replicas, and take in another one while the
   /// news that they have the first is still on its way.
   fileprivate func keepMoreBeforeTheFirstIsConfirmed() throws {
-    let holders = try locate(Self.key(0), askingNode: reachable[0])
+    let holders = try locate(name(of: 0), askingNode: reachable[0])
     let keeper = trial.choices.element(of: reachable.filter { !holders.contains($0) })
     let others = trial.nodes.filter { $0 != keeper }
     trial.isolate([keeper])

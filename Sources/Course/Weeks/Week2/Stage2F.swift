@@ -19,9 +19,10 @@ extension Stage {
     clusterSizes: [3, 4, 5], spareNodes: 2
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150))
+      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
+      level: .membership)
     try clients.begin()
-    let service = ViewService(trial)
+    let service = clients.viewService
     for node in [trial.nodeCount - 1, trial.nodeCount] {
       try clients.work(milliseconds: 300)
       let members = trial.choices.shuffled(service.members)
@@ -57,6 +58,7 @@ extension Stage {
     try clients.close()
   }
   .reaching("a read on a stale member is still pending when the change closes")
+  .composed()
 
   private static let leave = Scenario(
     "2F.leave", "a node leaves without losing data", points: 3, bound: settling, seeds: 30,
@@ -67,9 +69,10 @@ extension Stage {
       return try StoreClients.moveOneKey(trial, writeQuorum: 2) { try $0.removeWithRepeatedView($1) }
     }
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(1, 3), (2, 2)], restMilliseconds: 0...150))
+      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(1, 3), (2, 2)], restMilliseconds: 0...150),
+      level: .membership)
     try clients.begin()
-    let service = ViewService(trial)
+    let service = clients.viewService
     let leavers = trial.choices.shuffled(service.members).prefix(2)
     for node in leavers {
       try clients.work(milliseconds: 200)
@@ -105,26 +108,26 @@ extension Stage {
   }
   .extended(oneIn: 6, clusterSizes: [4, 6])
   .reaching("a sloppy write is stored after the leaving node has transferred its records")
+  .composed()
 
   private static let lost = Scenario(
     "2F.lost", "a node is lost permanently, and its keys are re-replicated", points: 3, bound: settling,
     seeds: 40, program: "store", clusterSizes: [5, 6], spareNodes: 1
   ) { trial in
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150))
+      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
+      level: .membership)
     try clients.begin()
-    let service = ViewService(trial)
+    let service = clients.viewService
+    if Swarm(trial).shapeHas("lost-joining-node") { try clients.loseJoiningNode(trial.nodeCount, service) }
     for node in trial.choices.shuffled(service.members).prefix(2) {
       trial.setAllLinks(.lossy)
       try clients.work(milliseconds: 800)
       // It may be lost while another node joins: then the change is opened again, without it.
-      if !service.members.contains(trial.nodeCount), trial.choices.chance(partsPerMillion: 500_000) {
-        service.open(service.members + [trial.nodeCount])
-        _ = try clients.work(
-          until: {
-            try service.serve()
-            return service.isSettled
-          }, withinMilliseconds: trial.choices.next(in: 100...600))
+      if !service.members.contains(trial.nodeCount), !service.gone.contains(trial.nodeCount),
+        trial.choices.chance(partsPerMillion: 500_000)
+      {
+        try clients.beginJoin(of: trial.nodeCount, service)
       }
       trial.crash(node)
       clients.reachable.removeAll { $0 == node }
@@ -137,6 +140,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .composed()
 
   private static let stale = Scenario(
     "2F.stale", "requests continue while views reach nodes seconds apart", points: 4,
@@ -152,9 +156,10 @@ extension Stage {
       }
     }
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2)], restMilliseconds: 0...250))
+      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2)], restMilliseconds: 0...250),
+      level: .membership)
     try clients.begin()
-    let service = ViewService(trial)
+    let service = clients.viewService
     service.delayMilliseconds = 0...4_000
     service.repeatsOldViews = Swarm(trial).enables("old-views")
     for members in service.joinThenLeave() {
@@ -182,6 +187,7 @@ extension Stage {
   }
   .extended(oneIn: 2, clusterSizes: [4, 6, 6])
   .reaching("the two sides of a partition serve a key under different views")
+  .composed()
 
   private static let crash = Scenario(
     "2F.crash", "nodes crash during handoff and restart", points: 2, bound: settling,
@@ -195,11 +201,11 @@ extension Stage {
       }
     }
     let clients = StoreClients(
-      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150))
-    var places: Set<String> = []
-    trial.observe = { _, record in if case .persisted(let place) = record { places.insert(place) } }
+      trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
+      level: .membership)
+    clients.recordDiskKeys()
     try clients.begin()
-    let service = ViewService(trial)
+    let service = clients.viewService
     for members in service.joinThenLeave() {
       try clients.work(milliseconds: 200)
       var fallen = 0
@@ -237,8 +243,9 @@ extension Stage {
       try clients.requireKnowledge(service)
     }
     // A client may call its keys what the nodes call the places of other things on their disks.
-    let names = Array(places.filter { !$0.contains("cart") }.sorted().prefix(50))
+    let names = Array(clients.unusedDiskKeys.filter { !$0.contains("cart") }.prefix(50))
     let store = ManyKeys(trial, named: names)
+    clients.manyKeys = store
     try store.write(names.indices, quorum: 2, through: service.members)
     for node in service.members {
       trial.crash(node)
@@ -251,6 +258,7 @@ extension Stage {
   }
   .extended(oneIn: 3, clusterSizes: [4, 6])
   .reaching("a member restarts before it has settled the view that opens a change")
+  .composed()
 
   private static let balance = Scenario(
     "2F.balance",
@@ -264,13 +272,16 @@ extension Stage {
     seeds: 1, program: "store",
     clusterSizes: [StoreBounds.manyNodes], spareNodes: 1, isShrunk: false
   ) { trial in
-    let clients = StoreClients(trial, StoreBehaviour(clients: 1, keys: 1, restMilliseconds: 20...40))
+    let clients = StoreClients(
+      trial, StoreBehaviour(clients: 1, keys: 1, restMilliseconds: 20...40), level: .membership)
     try clients.begin()
+    if trial.isExtended { return try clients.requireExactTransfer(to: trial.nodeCount) }
     let store = ManyKeys(trial)
+    clients.manyKeys = store
     let (early, writers) = (StoreBounds.manyKeys * 97 / 100, Array(1...trial.firstMembers))
     try store.write(0..<early, quorum: 3, through: writers)
     let traffic = try IdleTraffic(trial)
-    let service = ViewService(trial)
+    let service = clients.viewService
     let leaver = trial.choices.element(of: service.members)
     try clients.change(
       service, to: service.members + [trial.nodeCount],
@@ -291,6 +302,7 @@ extension Stage {
     try traffic?.requireUnchanged()
     try clients.judge()
   }
+  .extended(oneIn: 2, clusterSizes: [3])
 
   private static let churn = Scenario(
     "2F.churn", "membership changes with all faults combined", points: 2, bound: settling,
@@ -301,23 +313,12 @@ extension Stage {
     (behaviour.busyKeys, behaviour.keys, behaviour.restMilliseconds) = (
       behaviour.keys, behaviour.keys + 6, 0...150
     )
-    let clients = StoreClients(trial, behaviour)
+    let clients = StoreClients(trial, behaviour, level: .membership)
     try clients.begin()
-    let service = ViewService(trial)
-    for phase in 0..<2 {
-      try clients.changeUnderFaults(service, Swarm(trial, phase: phase))
-      try clients.requireKnowledge(service)
-    }
-    try trial.always {
-      try clients.work(untilSucceeded: 20)
-      try clients.close()
-    }
-    try clients.requireSiblings()
-    guard swarm.enables("sloppy"), try clients.trySloppyQuorums() else { return }
-    try clients.changeUnderFaults(service, Swarm(trial, phase: 2))
-    try clients.requireAgreement()
+    try clients.churn(changes: 2, endsWithSloppyChange: swarm.enables("sloppy"))
   }
   .extended(oneIn: 8, clusterSizes: [4, 6])
+  .composed(oneIn: 2)
 }
 
 extension StoreClients {
@@ -326,9 +327,10 @@ extension StoreClients {
     _ trial: Trial, writeQuorum: Int, script: (StoreClients, ViewService) throws -> Void
   ) throws {
     let quorums = (write: writeQuorum, read: StoreBounds.replicas + 1 - writeQuorum)
-    let clients = StoreClients(trial, StoreBehaviour(keys: 1, busyKeys: 0, quorums: [quorums]))
+    let clients = StoreClients(
+      trial, StoreBehaviour(keys: 1, busyKeys: 0, quorums: [quorums]), level: .membership)
     try clients.begin()
-    let service = ViewService(trial)
+    let service = clients.viewService
     service.delayMilliseconds = 0...0
     try script(clients, service)
   }
@@ -381,14 +383,34 @@ extension StoreClients {
 
   /// Demands of a store that shows concurrent writes side by side that it loses none of them: what was done for 2D
   /// stays. One that lets the last writer win may lose them.
-  fileprivate func requireSiblings() throws {
+  func requireSiblings() throws {
     guard histories.contains(where: { $0.reads.contains { $0.found.count > 1 } }) else { return }
-    for key in restingKeys {
+    for key in histories.indices {
       guard case .violated(var violation) = checker(.siblings).check(histories[key]) else { continue }
       // The history is valid if the last writer wins, so what is missing is a sibling.
       (violation.requirement, violation.expected) = (.siblingsSurviveChanges, nil)
       try trial.demand(.violated(violation))
     }
+  }
+
+  /// Opens a change that adds a node, and leaves it open after a moment.
+  fileprivate func beginJoin(of node: Int, _ service: ViewService) throws {
+    service.open(service.members + [node])
+    _ = try work(
+      until: {
+        try service.serve()
+        return service.isSettled
+      }, withinMilliseconds: trial.choices.next(in: 100...600))
+  }
+
+  /// Loses a node before its transfers are complete, so that the change is opened again with the members unchanged.
+  fileprivate func loseJoiningNode(_ node: Int, _ service: ViewService) throws {
+    trial.isolate([node])
+    try beginJoin(of: node, service)
+    trial.crash(node)
+    trial.heal()
+    try change(service, to: service.members, lost: [node])
+    try requireKnowledge(service)
   }
 
   /// Demands that a key that all clients use is read and written in time, by a client that has nothing open.
@@ -405,11 +427,11 @@ extension StoreClients {
 
   /// Demands that keys lie on members, by the word of each, and that a quorum of their replicas knows what was acknowledged:
   /// they are asked with everybody else out of reach.
-  fileprivate func requireKnowledge(_ service: ViewService) throws {
+  func requireKnowledge(_ service: ViewService) throws {
     try settle()
     try requirePlacement(service)
     for key in trial.choices.shuffled(Array(0..<restingKeys.lowerBound)).prefix(2) + Array(restingKeys) {
-      let holders = trial.choices.shuffled(try locate(Self.key(key), askingNode: reachable[0]))
+      let holders = trial.choices.shuffled(try locate(name(of: key), askingNode: reachable[0]))
       let quorum = quorums(of: key).read
       // Where one replica is enough, each is asked: an heir is among them.
       for inside in quorum == 1 ? holders.map({ [$0] }) : [Array(holders.prefix(quorum))] {
@@ -421,9 +443,9 @@ extension StoreClients {
     try judge()
   }
 
-  private func requirePlacement(_ service: ViewService) throws {
+  func requirePlacement(_ service: ViewService) throws {
     let members = service.members
-    let keys = (0..<Self.placedKeys).map(Self.key)
+    let keys = (0..<Self.placedKeys).map(name(of:))
     let lists = try locate(keys, askingNodes: members)
     let firsts = lists[members[0], default: []]
     for node in members {

@@ -20,7 +20,7 @@ extension Stage {
     try clients.start()
     for round in 0..<4 {
       let key = round % 2
-      let holders = trial.choices.shuffled(try clients.locate(StoreClients.key(key), askingNode: 1))
+      let holders = trial.choices.shuffled(try clients.locate(clients.name(of: key), askingNode: 1))
       for slow in holders.prefix(2) { trial.slow(slow) }
       let others = trial.nodes.filter { !holders.prefix(2).contains($0) }
       for client in 0...1 {
@@ -31,6 +31,7 @@ extension Stage {
     }
     try clients.close()
   }
+  .composed()
 
   private static let linearizable = Scenario(
     "2G.linearizable", "linearizable gets and puts under faults",
@@ -60,6 +61,7 @@ extension Stage {
   }
   .extended(oneIn: 5, clusterSizes: [3, 4, 6])
   .reaching("a get returns a put whose coordinator crashed before replying")
+  .composed(oneIn: 3)
 
   private static let minority = Scenario(
     "2G.minority", "linearizable requests succeed only on the majority side", points: 2,
@@ -85,16 +87,9 @@ extension Stage {
       trial.heal()
       try clients.requireGet(key, through: holders[1], despiteCrashOf: holders[0])
     }
-    let nemesis = Nemesis(Swarm(trial), FaultTargets(allOf: trial))
-    nemesis.lasting.expendable = Array(trial.nodes)
-    try nemesis.run(rounds: 6, milliseconds: 100...500, work: clients.work(milliseconds:))
-    try trial.always {
-      trial.endFaults(restart: trial.restartCrashedNodes)
-      try trial.advance(milliseconds: 1)
-      try clients.drain()
-    }
-    try clients.judge()
+    try clients.endureFaults(rounds: 6, expendable: Array(trial.nodes))
   }
   .extended(oneIn: 8, clusterSizes: [3, 4, 6])
   .reaching("a replica crashes right after sending to the coordinator of a pending get")
+  .composed(oneIn: 3)
 }

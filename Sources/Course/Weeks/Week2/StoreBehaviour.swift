@@ -19,10 +19,16 @@ struct StoreBehaviour {
   var deletionsPartsPerMillion: Int = 0
   /// How many in a million pass no context, as if their client had read nothing.
   var blindPartsPerMillion: Int = 0
-  /// How many in a million of those whose outcome is unknown are sent again, to another node.
+  /// How many in a million of those whose outcome is unknown are sent again.
   var repeatsPartsPerMillion: Int = 0
   /// How long a client rests between two operations.
   var restMilliseconds: ClosedRange<Int> = 0...60
+  /// Whether each random request draws its own R or W.
+  var drawsQuorumSizes: Bool = false
+  /// Whether each random request draws whether it is strict or sloppy.
+  var drawsQuorumKinds: Bool = false
+  /// Whether all random requests go through the same node while it is up.
+  var usesOneCoordinator: Bool = false
 }
 
 extension StoreBehaviour {
@@ -33,14 +39,20 @@ extension StoreBehaviour {
     quorums = swarm.subset("quorums", of: [(2, 2), (1, 3), (3, 1)])
     deletionsPartsPerMillion = swarm.rate("deletes", 200_000, or: 600_000)
     blindPartsPerMillion = swarm.rate("blind-writes", 80_000, or: 300_000)
-    if concurrency == .siblings { repeatsPartsPerMillion = swarm.rate("retries", 200_000, or: 900_000) }
+    if concurrency == .siblings || swarm.shapeHas("retries-without-siblings") {
+      repeatsPartsPerMillion = swarm.rate("retries", 200_000, or: 900_000)
+    }
+    drawsQuorumSizes = swarm.shapeHas("quorum-sizes")
+    usesOneCoordinator = swarm.shape("one-coordinator", false, or: false, false, true)
     if swarm.trial.isExtended, swarm.enables("one-time-clients") { oneTimeClients = 24 }
   }
 
   /// These clients with one key and quorums that tolerate a lost node, if the seed loses one.
   func toleratingLostNode(in swarm: Swarm) -> StoreBehaviour {
     var behaviour = self
-    if swarm.losesNode { (behaviour.keys, behaviour.quorums) = (1, [(2, 2)]) }
+    if swarm.losesNode {
+      (behaviour.keys, behaviour.quorums, behaviour.drawsQuorumSizes) = (1, [(2, 2)], false)
+    }
     return behaviour
   }
 }

@@ -4,11 +4,29 @@ import Workloads
 
 /// Membership changes with random faults before and during them.
 extension StoreClients {
-  /// Adds a node, removes one, or both. All faults have ended when it returns.
-  func changeUnderFaults(_ service: ViewService, _ swarm: Swarm) throws {
-    let members = drawMembers(after: service.members)
-    let leaver = service.members.first { !members.contains($0) }
-    let nemesis = Nemesis(swarm, FaultTargets(allOf: trial))
+  /// Changes the members several times under faults, and runs every check of 2F.
+  func churn(changes: Int, endsWithSloppyChange: Bool) throws {
+    for phase in 0..<changes {
+      try changeUnderFaults(viewService, Swarm(trial, phase: phase))
+      try requireKnowledge(viewService)
+    }
+    try trial.always {
+      if behaviour.busyKeys != 0 { try work(untilSucceeded: 20) }
+      try close()
+    }
+    try requireSiblings()
+    guard endsWithSloppyChange, try trySloppyQuorums() else { return }
+    try changeUnderFaults(viewService, Swarm(trial, phase: changes))
+    try requireAgreement()
+  }
+
+  /// Finishes a script's change, or else adds nodes, removes some, or both. All faults have ended when it returns.
+  private func changeUnderFaults(_ service: ViewService, _ swarm: Swarm) throws {
+    let isResumed = service.isChanging
+    let members = isResumed ? service.next ?? service.members : drawMembers(after: service.members, swarm)
+    let leavers = (isResumed ? service.concerned : service.members).filter { !members.contains($0) }
+    let leaver = leavers.first
+    let nemesis = swarm.storeNemesis()
     nemesis.preferredVictim = { leaver }
     try nemesis.run(rounds: 2, milliseconds: 50...300, work: work(milliseconds:))
     try overwriteRestingKeys(through: leaver ?? trial.choices.element(of: reachable))
@@ -17,7 +35,14 @@ extension StoreClients {
     let (total, interval) = (steps, 300)
     var isRepaired = false
     nemesis.begin()
-    try change(service, to: members) { milliseconds in
+    if !isResumed { service.open(members) }
+    try finishChange(service) { milliseconds in
+      // A joining node can coordinate once it has the view.
+      if trial.isComposed, service.next != nil {
+        reachable = service.concerned.filter {
+          service.members.contains($0) || !service.unsettled.contains($0)
+        }
+      }
       if steps > 0, milliseconds >= (total - steps + 1) * interval {
         steps -= 1
         try nemesis.step()
@@ -30,12 +55,18 @@ extension StoreClients {
     }
     nemesis.end()
     try trial.always { try endFaults() }
-    if let leaver { trial.crash(leaver) }
+    for node in leavers { trial.crash(node) }
   }
 
-  private func drawMembers(after current: [Int]) -> [Int] {
+  private func drawMembers(after current: [Int], _ swarm: Swarm) -> [Int] {
     var members = current
-    let outside = trial.nodes.filter { !members.contains($0) }
+    let outside = trial.nodes.filter { !members.contains($0) && !trial.lostNodes.contains($0) }
+    if swarm.shapeHas("large-change") {
+      let joiners = trial.choices.shuffled(outside).prefix(2)
+      let maxLeavers = min(2, current.count + joiners.count - replicas)
+      let leavers = trial.choices.next(in: (joiners.isEmpty ? min(1, maxLeavers) : 0)...maxLeavers)
+      return Array(trial.choices.shuffled(current).dropFirst(leavers) + joiners)
+    }
     if members.count > 3, outside.isEmpty || trial.choices.chance(partsPerMillion: 600_000) {
       members.remove(at: trial.choices.next(in: 0...(members.count - 1)))
     }
@@ -52,7 +83,7 @@ extension StoreClients {
     try settle()
     for key in restingKeys {
       let deletes = trial.choices.chance(partsPerMillion: behaviour.deletionsPartsPerMillion)
-      guard trial.takesRequest(about: [Self.key(key)]) else { continue }
+      guard trial.takesRequest(about: [name(of: key)]) else { continue }
       try read(key, through: node)
       guard try write(key, through: node, deletes: deletes) == .stored else { continue }
       trial.note(situation: deletes ? "last-delete-before-handoff" : "last-put-before-handoff")
@@ -70,7 +101,7 @@ extension StoreClients {
       for key in restingKeys {
         try read(key, through: late)
         let replica = trial.choices.element(
-          of: try locate(Self.key(key), askingNode: late).filter { $0 != late })
+          of: try locate(name(of: key), askingNode: late).filter { $0 != late })
         trial.command(.cut(from: late, to: replica, true))
         if try write(key, through: late) == .stored { trial.note(situation: "put-through-old-view") }
         trial.heal()
@@ -93,7 +124,7 @@ extension StoreClients {
       }
     }
     try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
-    let before = try restingKeys.map { try locate(Self.key($0), askingNode: coordinator) }
+    let before = try restingKeys.map { try locate(name(of: $0), askingNode: coordinator) }
     (service.withheld, service.delayMilliseconds) = (stale, 0...0)
     try change(service, to: members) { milliseconds in
       guard service.withheld != nil, milliseconds > 100 else { return false }
@@ -103,7 +134,7 @@ extension StoreClients {
     }
     try settle()
     for (key, oldReplicas) in zip(restingKeys, before) {
-      let pair = try locate(Self.key(key), askingNode: stale).filter {
+      let pair = try locate(name(of: key), askingNode: stale).filter {
         $0 == stale || !oldReplicas.contains($0)
       }
       guard pair.count == 2, oldReplicas.contains(stale) else { continue }
@@ -116,7 +147,7 @@ extension StoreClients {
 
   /// Removes a member that has the only copies of some sloppy writes, and switches it off as soon as it has settled.
   func removeFallbackReplica(_ service: ViewService) throws {
-    let holders = try locate(Self.key(restingKeys.upperBound - 1), askingNode: reachable[0])
+    let holders = try locate(name(of: restingKeys.upperBound - 1), askingNode: reachable[0])
     guard let leaver = trial.choices.shuffled(service.members).first(where: { !holders.contains($0) }) else {
       return
     }
@@ -129,11 +160,13 @@ extension StoreClients {
 
   /// Switches the clients to sloppy quorums, and returns whether the store has them. Stage 2F does not require 2E.
   func trySloppyQuorums() throws -> Bool {
-    try trial.always {
+    // The driver starts with strict quorums, and the program may end here.
+    trial.cancelHandOver()
+    return try trial.always {
       try settle()
       behaviour.isSloppy = true
       let key = restingKeys.lowerBound
-      let holders = try locate(Self.key(key), askingNode: reachable[0])
+      let holders = try locate(name(of: key), askingNode: reachable[0])
       guard let fallback = reachable.first(where: { !holders.contains($0) }) else { return false }
       return try trial.hasOptionalFeature {
         trial.isolateToProbe(fallback)

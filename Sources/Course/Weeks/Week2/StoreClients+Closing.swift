@@ -64,7 +64,7 @@ extension StoreClients {
 
   /// Removes a replica that gets the only copies of sloppy writes after it has transferred its records.
   func removeWithWritesAfterTransfer(_ service: ViewService) throws {
-    let key = Self.key(restingKeys.lowerBound)
+    let key = name(of: restingKeys.lowerBound)
     let holders = try locate(key, askingNode: reachable[0])
     let (leaver, outsiders) = (holders[0], service.members.filter { !holders.contains($0) })
     service.delayMilliseconds = 0...0
@@ -91,7 +91,7 @@ extension StoreClients {
     guard try trySloppyQuorums() else { return }
     // The hint of that first write must be gone, or it could hide the loss of the next one.
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
-    let leaver = trial.choices.element(of: try locate(Self.key(0), askingNode: reachable[0]))
+    let leaver = trial.choices.element(of: try locate(name(of: 0), askingNode: reachable[0]))
     try change(
       service, to: service.members.filter { $0 != leaver },
       whenClosing: {

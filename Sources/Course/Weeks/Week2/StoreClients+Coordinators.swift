@@ -6,7 +6,7 @@ import Workloads
 extension StoreClients {
   /// Keeps a coordinator busy while one request there cannot reach its quorum. That request must still get its reply.
   func requireTimeoutUnderLoad() throws {
-    let holders = trial.choices.shuffled(try locate(Self.key(0), askingNode: 1))
+    let holders = trial.choices.shuffled(try locate(name(of: 0), askingNode: 1))
     trial.isolate([holders[1]])
     (reachable, behaviour.busyKeys, behaviour.restMilliseconds) = ([holders[0]], 1, 0...20)
     if trial.choices.chance(partsPerMillion: 500_000) {
@@ -22,7 +22,7 @@ extension StoreClients {
 
   /// Crashes the only other reachable replica before it persists a write, and then reads without the coordinator.
   func writeWhileSecondReplicaCrashes() throws {
-    let holders = trial.choices.shuffled(try locate(Self.key(0), askingNode: 1))
+    let holders = trial.choices.shuffled(try locate(name(of: 0), askingNode: 1))
     trial.isolate([holders[2]])
     strikeHalfway([holders[1]])
     try write(0, through: holders[0], quorum: 2)
@@ -36,7 +36,7 @@ extension StoreClients {
 
   /// Crashes the only replica that a non-replica coordinator can reach during a write, and then reads from all replicas.
   private func writeThroughNonReplicaWhileReplicaCrashes() throws {
-    let holders = trial.choices.shuffled(try locate(Self.key(1), askingNode: 1))
+    let holders = trial.choices.shuffled(try locate(name(of: 1), askingNode: 1))
     guard let coordinator = trial.nodes.first(where: { !holders.contains($0) }) else { return }
     trial.partition([
       [coordinator, holders[0]], trial.nodes.filter { $0 != coordinator && $0 != holders[0] },
@@ -53,13 +53,16 @@ extension StoreClients {
   /// Requires every node to accept a sloppy write with W = 1 while it reaches no other node.
   func requireWritesOnIsolatedNodes() throws {
     trial.isolate(Array(trial.nodes))
-    for node in trial.nodes { try demandWrite(0, by: 0, through: node, quorum: 1, nodes: 1) }
+    for node in trial.nodes {
+      try demandWrite(
+        0, by: trial.isComposed ? node % behaviour.clients : 0, through: node, quorum: 1, nodes: 1)
+    }
   }
 
   /// Restarts a fallback replica right after it acknowledges the only copy of a write, and keeps it isolated for long.
   func requireLoneHintsToSurvive() throws {
     let fallbacks = try (0..<behaviour.keys).map { key in
-      let holders = try locate(Self.key(key), askingNode: 1)
+      let holders = try locate(name(of: key), askingNode: 1)
       return trial.choices.element(of: trial.nodes.filter { !holders.contains($0) })
     }
     trial.isolate(fallbacks)
@@ -68,7 +71,7 @@ extension StoreClients {
       try write(key, through: fallback, quorum: 1)
       try raiseTheFallen()
     }
-    try trial.advance(milliseconds: trial.choices.element(of: [5_000, 120_000]))
+    try waitDuringOutage(milliseconds: trial.choices.element(of: [5_000, 120_000]))
     trial.heal()
     try requireAgreement()
   }
@@ -81,6 +84,9 @@ extension StoreClients {
     let fallback = trial.choices.element(of: trial.nodes.filter { !holders.contains($0) })
     let keys = zip(candidates, lists).filter { Set($1) == holders }.prefix(Self.backlog).map(\.0)
     let store = ManyKeys(trial, named: keys)
+    manyKeys = store
+    // Random faults and requests would cost too much processor time with so many keys.
+    trial.cancelHandOver()
     try trial.always {
       trial.isolate([fallback])
       try store.write(keys.indices, quorum: 1, isSloppy: true, through: [fallback])

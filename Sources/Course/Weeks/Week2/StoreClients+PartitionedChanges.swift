@@ -24,7 +24,7 @@ extension StoreClients {
       trial.partition([behind, ahead])
       try deliverView(of: service, to: ahead)
       let nodes = trial.choices.shuffled([behind, ahead]).map { trial.choices.element(of: $0) }
-      let lists = try nodes.map { Set(try locate(Self.key(0), askingNode: $0)) }
+      let lists = try nodes.map { Set(try locate(name(of: 0), askingNode: $0)) }
       if lists[0] != lists[1] { trial.reachSituation() }
       try write(0, through: nodes[0])
       try read(0, by: 1, through: nodes[1])
@@ -101,7 +101,7 @@ extension StoreClients {
   }
 
   private func shuffledReplicas() throws -> [Int] {
-    trial.choices.shuffled(try locate(Self.key(0), askingNode: reachable[0]))
+    trial.choices.shuffled(try locate(name(of: 0), askingNode: reachable[0]))
   }
 
   private func deliverView(of service: ViewService, to nodes: [Int]) throws {

@@ -11,6 +11,16 @@ enum StoreAnswer: Equatable {
   case unknown
   /// The node fell before it answered.
   case none
+
+  /// How a request that had to succeed in time went wrong; nil if it did not.
+  func failure(afterMilliseconds elapsed: Int) -> Text? {
+    switch self {
+    case .found, .stored: elapsed <= StoreBounds.successMilliseconds ? nil : "it took \(elapsed) ms"
+    case .failed: "the reply was \"failed\""
+    case .unknown: "the reply was \"unknown\""
+    case .none: "the node crashed before replying"
+    }
+  }
 }
 
 /// Clients of a store without a leader. They read, and pass on with what they write what they have read; they leave a history
@@ -52,17 +62,36 @@ final class StoreClients: Workload {
   private var latest: Open?
   /// While replicas are probed for read repair, the read that had to repair them.
   var repairingRead: Int?
-  /// The view service, once it has changed the members.
-  var viewService: ViewService?
+  /// Knows the members, which change only in 2F.
+  let viewService: ViewService
+  /// What the driver may require of the store.
+  let level: StoreLevel
+  /// Keys outside the histories, which the audit reads too.
+  var manyKeys: ManyKeys?
+  /// The keys under which nodes have persisted something since `recordDiskKeys`.
+  var diskKeys: Set<String> = []
+  /// How many writes `writeBackgroundKeys` has sent.
+  var backgroundWrites: Int = 0
+  private let values: StoreValues
 
-  init(_ trial: Trial, _ behaviour: StoreBehaviour = StoreBehaviour()) {
+  init(_ trial: Trial, _ behaviour: StoreBehaviour = StoreBehaviour(), level: StoreLevel = .quorums) {
+    self.level = level
+    viewService = ViewService(trial)
+    values = StoreValues(Swarm(trial))
     let count = behaviour.clients + behaviour.oneTimeClients
     pool = ClientPool(trial, clients: count, timeoutMilliseconds: StoreBounds.answerMilliseconds)
     for index in 0..<behaviour.oneTimeClients { pool.restsUntil[behaviour.clients + index] = 100 * index }
     self.behaviour = behaviour
-    histories = (0..<behaviour.keys).map { VersionHistory(key: Self.key($0)) }
+    histories = Swarm(trial).storeKeys(count: behaviour.keys).map(VersionHistory.init)
     clients = Array(repeating: Client(), count: count)
     reachable = Array(trial.nodes)
+  }
+
+  /// Boots all nodes, and makes these clients the run's driver.
+  func start() throws {
+    trial.register(self)
+    if Swarm(trial).shape("disk-keys", false, or: false, true) { recordDiskKeys() }
+    try trial.start()
   }
 
   /// The keys that clients do not choose at random.
@@ -70,11 +99,20 @@ final class StoreClients: Workload {
 
   static func key(_ number: Int) -> String { "cart\(number)" }
 
+  /// What a key is called in this seed.
+  func name(of key: Int) -> String { key < histories.count ? histories[key].key : Self.key(key) }
+
+  private func shown(_ key: Int) -> String { StoreWords.key(name(of: key)) }
+
   /// How many replicas a key has.
   var replicas: Int { min(StoreBounds.replicas, trial.nodeCount) }
 
+  /// How many replicas of every key can still run. In 2F, a lost node is replaced.
+  var survivingReplicas: Int { level == .membership ? replicas : replicas - trial.lostNodes.count }
+
   func quorums(of key: Int) -> (write: Int, read: Int) {
-    behaviour.quorums[key % behaviour.quorums.count]
+    let (write, read) = behaviour.quorums[key % behaviour.quorums.count]
+    return (min(write, replicas), min(read, replicas))
   }
 
   // MARK: At random
@@ -107,18 +145,20 @@ final class StoreClients: Workload {
     let up = reachable.filter { trial.isUp[$0] }
     guard !up.isEmpty, behaviour.busyKeys != 0 else { return }
     pool.rest(number, milliseconds: behaviour.restMilliseconds)
-    let node = up[trial.choices.next(in: 0...(up.count - 1))]
+    let node = behaviour.usesOneCoordinator ? up[0] : up[trial.choices.next(in: 0...(up.count - 1))]
     let key = trial.choices.next(in: 0...((behaviour.busyKeys ?? behaviour.keys) - 1))
     let writes = trial.choices.chance(partsPerMillion: 500_000)
     let isBlind = trial.choices.chance(partsPerMillion: behaviour.blindPartsPerMillion)
     let isDeletion = trial.choices.chance(partsPerMillion: behaviour.deletionsPartsPerMillion)
-    guard trial.takesRequest(about: ["client \(number)", Self.key(key)]) else { return }
+    let quorum = behaviour.drawsQuorumSizes ? trial.choices.next(in: 1...replicas) : nil
+    if behaviour.drawsQuorumKinds { behaviour.isSloppy = trial.choices.chance(partsPerMillion: 500_000) }
+    guard trial.takesRequest(about: ["client \(number)", name(of: key)]) else { return }
     // Who has never read a key reads it first.
     if writes, isBlind || clients[number].contexts[key] != nil {
-      openWrite(key, by: number, through: node, deletes: isDeletion, passesContext: !isBlind)
+      openWrite(key, by: number, through: node, quorum: quorum, deletes: isDeletion, passesContext: !isBlind)
       if number >= behaviour.clients { pool.restsUntil[number] = .max }
     } else {
-      openRead(key, by: number, through: node, quorum: quorums(of: key).read)
+      openRead(key, by: number, through: node, quorum: quorum ?? quorums(of: key).read)
     }
   }
 
@@ -160,16 +200,7 @@ final class StoreClients: Workload {
   {
     let start = trial.nowMilliseconds
     let answer = try operation()
-    let elapsed = trial.nowMilliseconds - start
-    let outcome: Text
-    switch answer {
-    case .found, .stored:
-      if elapsed <= StoreBounds.successMilliseconds { return }
-      outcome = "it took \(elapsed) ms"
-    case .failed: outcome = "the reply was \"failed\""
-    case .unknown: outcome = "the reply was \"unknown\""
-    case .none: outcome = "the node crashed before replying"
-    }
+    guard let outcome = answer.failure(afterMilliseconds: trial.nowMilliseconds - start) else { return }
     throw violation(
       isLatestSloppy ? .sloppyQuorumAvailable : .quorumAvailable, in: latest,
       seen: """
@@ -228,12 +259,37 @@ final class StoreClients: Workload {
     }
   }
 
-  /// Demands that a node, asked alone and strictly, answers and knows of all that was acknowledged.
-  func demandKnowledge(of key: Int, at node: Int) throws -> [StoreVersion] {
+  /// Requires three writes and a read of a key to succeed although they are pending on one node together.
+  func requireConcurrentRequests(_ key: Int, through node: Int) throws {
+    for client in clients.indices.prefix(4) {
+      if client == 1 {
+        openRead(key, by: client, through: node, quorum: min(quorums(of: key).read, survivingReplicas))
+      } else {
+        openWrite(key, by: client, through: node, quorum: min(quorums(of: key).write, survivingReplicas))
+      }
+    }
+    let requests = pool.inFlight
+    try settle()
+    for request in requests {
+      let end = trial.replies[request.number]?.timeMicroseconds ?? trial.nowMicroseconds
+      let elapsed = (end - request.callMicroseconds) / 1_000
+      guard let outcome = clients[request.sender].answer.failure(afterMilliseconds: elapsed) else { continue }
+      throw violation(
+        .requestsSucceed, in: request,
+        seen: """
+          \(requests.count) requests for \(shown(key)) reached n\(node) together, and a quorum was reachable. \
+          The request \"\(StoreWords.words(request.body))\" must succeed within \
+          \(StoreBounds.successMilliseconds) ms, but \(outcome).
+          """)
+    }
+  }
+
+  /// Demands that a node, asked alone and strictly, answers, and by default that it knows of all that was acknowledged.
+  func demandKnowledge(of key: Int, at node: Int, knowsEverything: Bool = true) throws -> [StoreVersion] {
     var found: [StoreVersion] = []
     trial.isolateToProbe(node)
-    try demand("A read of \(Self.key(key)) with R = 1 through its replica n\(node)", nodes: 1) {
-      let answer = try read(key, through: node, quorum: 1, knowsEverything: true)
+    try demand("A read of \(shown(key)) with R = 1 through its replica n\(node)", nodes: 1) {
+      let answer = try read(key, through: node, quorum: 1, knowsEverything: knowsEverything)
       if case .found(let versions) = answer { found = versions }
       return answer
     }
@@ -255,14 +311,14 @@ final class StoreClients: Workload {
 
   private func reading(_ key: Int, _ node: Int, _ quorum: Int) -> Text {
     behaviour.isSloppy
-      ? "A sloppy-quorum read of \(Self.key(key)) through n\(node) with R = \(quorum)"
-      : "A strict-quorum read of \(Self.key(key)) through n\(node) with R = \(quorum)"
+      ? "A sloppy-quorum read of \(shown(key)) through n\(node) with R = \(quorum)"
+      : "A strict-quorum read of \(shown(key)) through n\(node) with R = \(quorum)"
   }
 
   private func writing(_ key: Int, _ node: Int, _ quorum: Int) -> Text {
     behaviour.isSloppy
-      ? "A sloppy-quorum write of \(Self.key(key)) through n\(node) with W = \(quorum)"
-      : "A strict-quorum write of \(Self.key(key)) through n\(node) with W = \(quorum)"
+      ? "A sloppy-quorum write of \(shown(key)) through n\(node) with W = \(quorum)"
+      : "A strict-quorum write of \(shown(key)) through n\(node) with W = \(quorum)"
   }
 
   // MARK: Asking
@@ -273,7 +329,7 @@ final class StoreClients: Workload {
   ) {
     let isSloppy = behaviour.isSloppy && !knowsEverything
     trial.note(operation: isSloppy ? "sloppy-get" : "get")
-    let body = StoreRequest.get(Self.key(key), isSloppy ? .sloppy(quorum) : .strict(quorum))
+    let body = StoreRequest.get(name(of: key), isSloppy ? .sloppy(quorum) : .strict(quorum))
     let overlaps = knowsEverything ? nil : isSloppy ? 0 : quorum
     send(Details(kind: .read(overlaps: overlaps), key: key, body: body, sender: client), through: node)
   }
@@ -289,7 +345,7 @@ final class StoreClients: Workload {
     trial.note(operation: (behaviour.isSloppy ? "sloppy-" : "") + (deletes ? "delete" : "put"))
     clients[client].writes += 1
     let write = WriteID(client: client + 1, number: clients[client].writes)
-    let version = StoreVersion(write, deletes ? nil : "v\(write)")
+    let version = StoreVersion(write, deletes ? nil : values.value("v\(write)", &trial.choices))
     let known = passesContext ? clients[client].contexts[key] : nil
     let quorum = quorum ?? quorums(of: key).write
     let place = histories[key].writes.count
@@ -299,7 +355,7 @@ final class StoreClients: Workload {
         callMicroseconds: trial.nextInstant))
     histories[key].writes[place].isSloppy = behaviour.isSloppy
     let body = StoreRequest.put(
-      Self.key(key), version, known?.context ?? .none, behaviour.isSloppy ? .sloppy(quorum) : .strict(quorum))
+      name(of: key), version, known?.context ?? .none, behaviour.isSloppy ? .sloppy(quorum) : .strict(quorum))
     send(Details(kind: .write(place), key: key, body: body, sender: client), through: node)
   }
 
@@ -323,7 +379,7 @@ final class StoreClients: Workload {
       throw violation(
         .requestAnswered, in: open,
         seen: """
-          n\(open.node) must reply to a request for \(Self.key(open.key)) within \
+          n\(open.node) must reply to a request for \(shown(open.key)) within \
           \(StoreBounds.answerMilliseconds) ms, even if only to report a failure. It did not crash and has \
           not replied.
           """)
@@ -370,8 +426,11 @@ final class StoreClients: Workload {
   func lose(_ open: Open) {
     clients[open.sender].answer = .none
     guard case .write(let place) = open.kind, !isClosing,
-      trial.choices.chance(partsPerMillion: behaviour.repeatsPartsPerMillion),
-      let node = reachable.filter({ trial.isUp[$0] && $0 != open.node }).first
+      trial.choices.chance(partsPerMillion: behaviour.repeatsPartsPerMillion)
+    else { return }
+    let up = reachable.filter { trial.isUp[$0] }
+    guard
+      let node = trial.isComposed ? trial.choices.shuffled(up).first : up.first(where: { $0 != open.node })
     else { return }
     histories[open.key].writes[place].isRepeated = true
     send(open.details, through: node)
@@ -392,7 +451,7 @@ final class StoreClients: Workload {
     try settle()
     for key in 0..<behaviour.keys {
       for node in reachable where trial.isUp[node] {
-        try demandRead(key, by: 0, through: node, nodes: replicas - trial.lostNodes.count)
+        try demandRead(key, by: 0, through: node, nodes: survivingReplicas)
       }
     }
     try judge()
@@ -415,10 +474,22 @@ final class StoreClients: Workload {
     }
   }
 
+  /// Stops requiring the sloppy writes that may have been stored only on nodes that had already left.
+  func excuseSloppyWrites(acknowledgedSince microseconds: Int, maxQuorum: Int) {
+    for key in histories.indices {
+      for (index, write) in histories[key].writes.enumerated()
+      where write.isSloppy && write.quorum <= maxQuorum
+        && write.acknowledgedMicroseconds ?? .max >= microseconds
+      {
+        histories[key].writes[index].mayBeLost = true
+      }
+    }
+  }
+
   /// A checker that knows the membership changes so far.
   func checker(_ concurrency: VersionedStore.Concurrency) -> VersionedStore {
     var checker = VersionedStore(concurrency, replicas: replicas)
-    checker.changes = viewService?.changes ?? []
+    checker.changes = viewService.changes
     return checker
   }
 
@@ -448,7 +519,7 @@ final class StoreClients: Workload {
   /// Lets each of some nodes fall where it has said or written something and has more to write.
   func strikeHalfway(_ nodes: some Sequence<Int>) { strikes += nodes.map(trial.strikeHalfway) }
 
-  private func endStrikes() {
+  func endStrikes() {
     for strike in strikes { trial.unwatch(strike) }
     strikes = []
   }
@@ -467,42 +538,8 @@ final class StoreClients: Workload {
   }
 
   /// In a smaller run a boot may be left out, or a node may have been told to fall just before the fallen were raised.
-  private func keepAllUp() {
+  func keepAllUp() {
     for node in reachable where !trial.isUp[node] { trial.commandAlways(.boot(node: node)) }
-  }
-
-  /// Lets the clients work while the swarm's faults come and go. An extended seed may lose one of the `expendable` nodes.
-  func endureFaults(_ swarm: Swarm, expendable: [Int]) throws {
-    let nemesis = Nemesis(swarm, FaultTargets(allOf: trial))
-    if swarm.losesNode { nemesis.lasting.expendable = expendable }
-    try nemesis.run(rounds: 11, milliseconds: 50...600, work: work(milliseconds:))
-    reachable.removeAll(where: trial.lostNodes.contains)
-  }
-
-  // MARK: Agreement
-
-  /// Lets as much time pass as replicas have to agree, and demands that they do: each of them, asked alone, knows of every
-  /// write that was acknowledged, and all say the same.
-  func requireAgreement() throws {
-    endStrikes()
-    try settle()
-    keepAllUp()
-    // A smaller run waits as long: sooner, nobody promises to agree.
-    try trial.always { try trial.advance(milliseconds: StoreBounds.agreementMilliseconds) }
-    for key in 0..<behaviour.keys {
-      let holders = try locate(Self.key(key), askingNode: reachable[0])
-      var replicas: [Convergence.Replica] = []
-      for holder in holders where reachable.contains(holder) {
-        let words = try demandKnowledge(of: key, at: holder).filter { $0.value != nil }
-          .map { "\($0.write)" }.sorted().joined(separator: " ")
-        replicas.append(
-          Convergence.Replica(node: NodeID(holder), values: words.isEmpty ? [:] : [Self.key(key): words]))
-      }
-      if case .violated(let violation) = Convergence().check(replicas) {
-        try trial.always { throw histories[key].explaining(divergence: violation, probes: replicas.count) }
-      }
-    }
-    try judge()
   }
 
   // MARK: Where keys are

@@ -74,12 +74,15 @@ enum StoreWords {
     }
   }
 
+  /// A key, in quotation marks if a sentence would hide where it ends.
+  static func key(_ key: String) -> String { key.isEmpty || key.contains(" ") ? "\"\(key)\"" : key }
+
   static func words(_ request: StoreRequest) -> Text {
     switch request {
-    case .get(let key, let quorum): "get \(key), \(words(quorum, "R"))"
+    case .get(let key, let quorum): "get \(Self.key(key)), \(words(quorum, "R"))"
     case .put(let key, let version, let context, let quorum):
       [words(key, version, quorum), words(context)].joined(by: ", ")
-    case .locate(let key): "locate the replicas of \(key)"
+    case .locate(let key): "locate the replicas of \(Self.key(key))"
     case .view(let view):
       view.next.map { "view \(view.number): members \(names(view.members)), next members \(names($0))" }
         ?? "view \(view.number): members \(names(view.members))"
@@ -88,8 +91,8 @@ enum StoreWords {
 
   private static func words(_ key: String, _ version: StoreVersion, _ quorum: Quorum) -> Text {
     version.value == nil
-      ? "delete \(key) as \(version.write), \(words(quorum, "W"))"
-      : "put \(key) as \(version.write), \(words(quorum, "W"))"
+      ? "delete \(Self.key(key)) as \(version.write), \(words(quorum, "W"))"
+      : "put \(Self.key(key)) as \(version.write), \(words(quorum, "W"))"
   }
 
   /// Only the student's code can decode a context, but a client always passes the one from its last read of the key.

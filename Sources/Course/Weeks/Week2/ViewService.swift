@@ -37,6 +37,8 @@ final class ViewService {
   private var settled: Set<Int> = []
   /// The boot in which each node last settled a view.
   private var settledBoots: [Int: Int] = [:]
+  /// When each node last settled a view.
+  private(set) var settledMicroseconds: [Int: Int] = [:]
   /// Every change so far, to explain a violation.
   private(set) var changes: [MembershipChange] = []
 
@@ -51,6 +53,12 @@ final class ViewService {
 
   var isSettled: Bool { settled.isSuperset(of: concerned) }
   var unsettled: [Int] { concerned.filter { !settled.contains($0) } }
+
+  /// Whether a change is open, or its closing view is not settled yet.
+  var isChanging: Bool { next != nil || number > 0 && !isSettled }
+
+  /// Makes the current view due at every node.
+  func releaseViews() { (first, withheld, dueMilliseconds) = (nil, nil, [:]) }
 
   /// Two changes one after the other: the spare node joins; then a member of now leaves.
   func joinThenLeave() -> [[Int]] {
@@ -124,7 +132,7 @@ final class ViewService {
         // It may answer any of the times that it was asked.
         if let reply = delivery.requests.lazy.compactMap({ self.trial.replies[$0] }).first {
           try take(StoreReply(wireBytes: reply.body), from: node)
-          settledBoots[node] = delivery.boot
+          (settledBoots[node], settledMicroseconds[node]) = (delivery.boot, reply.timeMicroseconds)
           if next != nil { updateChange { $0.settledMicroseconds[NodeID(node)] = reply.timeMicroseconds } }
           continue
         }
@@ -173,14 +181,28 @@ extension StoreClients {
     _ service: ViewService, to members: [Int], lost: [Int] = [],
     during: (_ milliseconds: Int) throws -> Bool = { _ in false }, whenClosing: () throws -> Void = {}
   ) throws {
-    viewService = service
     service.open(members, lost: lost)
-    try settle(service, during)
-    service.close()
-    reachable = service.concerned
-    try whenClosing()
+    try finishChange(service, during: during, whenClosing: whenClosing)
+  }
+
+  /// Continues a change until its closing view is settled.
+  func finishChange(
+    _ service: ViewService, during: (_ milliseconds: Int) throws -> Bool, whenClosing: () throws -> Void = {}
+  ) throws {
+    if service.next != nil {
+      try settle(service, during)
+      service.close()
+      reachable = service.concerned
+      try whenClosing()
+    }
     try settle(service, during)
     reachable = service.members
+    let departures = service.concerned.filter { !reachable.contains($0) }.compactMap {
+      service.settledMicroseconds[$0]
+    }
+    if let first = departures.min() {
+      excuseSloppyWrites(acknowledgedSince: first, maxQuorum: departures.count)
+    }
   }
 
   private func settle(_ service: ViewService, _ during: (_ milliseconds: Int) throws -> Bool) throws {

@@ -26,6 +26,8 @@ public struct VersionHistory: Sendable {
     public var isRepeated = false
     /// Whether fallback replicas counted towards its quorum.
     public var isSloppy: Bool = false
+    /// Whether all of its copies may have been on nodes that were switched off after they had settled their last view.
+    package var mayBeLost: Bool = false
     /// The node that it was last sent to, if known.
     public var node: NodeID?
 

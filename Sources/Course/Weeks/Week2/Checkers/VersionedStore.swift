@@ -27,28 +27,19 @@ public struct VersionedStore: Sendable {
 
   /// Whether the reads of a history are what the store promises. Linear in the reads times the writes.
   public func check(_ history: VersionHistory) -> Verdict {
-    let key = KeyHistory(history)
+    let key = KeyHistory(history, replicas: replicas)
     for read in history.reads {
       if let violation = key.invention(in: read) ?? key.repetition(in: read)
         ?? key.impossibleSiblings(in: read)
       {
         return .violated(violation)
       }
-      let due = key.writes.indices.filter { isDue($0, at: read, in: history) }
+      let due = key.writes.indices.filter { key.isDue($0, at: read) }
       if let missed = key.return(of: due, in: read) ?? key.loss(of: due, in: read, concurrency) {
         return .violated(missed.explained(in: history, changes: changes))
       }
     }
     return .holds
-  }
-
-  /// Whether a read must know of a write: it was acknowledged before, and the two have a replica in common.
-  private func isDue(_ write: Int, at read: VersionHistory.Read, in history: VersionHistory) -> Bool {
-    let write = history.writes[write]
-    guard let acknowledged = write.acknowledgedMicroseconds, acknowledged < read.callMicroseconds else {
-      return false
-    }
-    return read.quorum.map { $0 + write.quorum > replicas } ?? true
   }
 }
 
@@ -74,6 +65,7 @@ private struct WriteSet {
 /// A key's history, with what each write supersedes.
 private struct KeyHistory {
   let history: VersionHistory
+  private let replicas: Int
   /// By each write, the writes that its client had read, and all that those supersede.
   private var superseded: [WriteSet] = []
   /// By each write, those in whose place it may stand: what it supersedes, and earlier writes of the same client, and those in
@@ -84,8 +76,9 @@ private struct KeyHistory {
 
   var writes: [VersionHistory.Write] { history.writes }
 
-  init(_ history: VersionHistory) {
+  init(_ history: VersionHistory, replicas: Int) {
     self.history = history
+    self.replicas = replicas
     places = Dictionary(
       history.writes.enumerated().map { ($1.name, $0) }, uniquingKeysWith: { first, _ in first })
     for (place, write) in history.writes.enumerated() {
@@ -106,6 +99,24 @@ private struct KeyHistory {
       passed.formUnion(known)
       replaceable.append(passed)
     }
+  }
+
+  /// Whether a read must know of a write: it was acknowledged before, and the two have a replica in common.
+  func isDue(_ index: Int, at read: VersionHistory.Read) -> Bool {
+    guard let acknowledged = writes[index].acknowledgedMicroseconds, acknowledged < read.callMicroseconds,
+      !writes[index].mayBeLost
+    else { return false }
+    return read.quorum.map { !writes[index].isSloppy && $0 + writes[index].quorum > replicas } ?? true
+  }
+
+  /// Whether one write may have a greater timestamp than another, if the last writer wins.
+  private func mayWin(_ rival: Int, over write: Int) -> Bool {
+    if writes[rival].isRepeated { return true }
+    // A read need not list a deletion, but its context covers it.
+    if writes[rival].value == nil, let read = writes[write].context, isDue(rival, at: history.reads[read]) {
+      return false
+    }
+    return !superseded[write].contains(rival)
   }
 
   private func found(in read: VersionHistory.Read) -> [Int] { read.found.compactMap { places[$0.name] } }
@@ -199,16 +210,15 @@ private struct KeyHistory {
     let found = found(in: read)
     // A deletion may have been left out of what was returned.
     let deletions = writes.indices.filter {
-      writes[$0].value == nil && writes[$0].callMicroseconds <= read.returnMicroseconds
+      writes[$0].value == nil && !writes[$0].hasFailed
+        && writes[$0].callMicroseconds <= read.returnMicroseconds
     }
     let heirs = found + deletions
     for write in due where writes[write].value != nil && !found.contains(write) {
       let isExcused =
         switch concurrency {
         case .siblings: heirs.contains { replaceable[$0].contains(write) }
-        case .lastWriterWins:
-          found.contains { !superseded[write].contains($0) }
-            || found.isEmpty && deletions.contains { !superseded[write].contains($0) }
+        case .lastWriterWins: (found.isEmpty ? deletions : found).contains { mayWin($0, over: write) }
         }
       if isExcused { continue }
       let missing = acknowledgement(write, read)
@@ -262,7 +272,7 @@ private struct KeyHistory {
     return Violation(
       requirement,
       seen:
-        "Client \(read.client) read \(history.key) through \(read.node) and got \(result). \(reason)",
+        "Client \(read.client) read \(StoreWords.key(history.key)) through \(read.node) and got \(result). \(reason)",
       subjects: concerned.reversed().map { Subject(.value, writes[$0].name) } + [Subject(.key, history.key)],
       nodes: [read.node], witnesses: concerned.map { writes[$0].witness } + [read.witness])
   }

@@ -1,0 +1,100 @@
+import Checkers
+import LabKit
+import Runner
+import Workloads
+
+/// The end of every run: all members restart, and must still have every acknowledged write and accept new ones.
+extension StoreClients {
+  func audit() throws {
+    reachable = survivors
+    behaviour.isSloppy = false
+    try settle()
+    if manyKeys == nil, !diskKeys.isEmpty { try writeKeysNamedAfterDiskKeys() }
+    try trial.restartForAudit(reachable)
+    if level == .membership { try requirePlacement(viewService) }
+    for key in histories.indices { try readBack(key) }
+
+    let key = trial.choices.next(in: 0...histories.count - 1)
+    try requireConcurrentRequests(key, through: trial.choices.element(of: reachable))
+    try readBack(key)
+    if trial.isComposed { try deleteAndWriteAgain(key) }
+    if level == .hintedHandoff {
+      try useFallbackReplica(of: key)
+      try requireAgreement()
+    } else {
+      try judge()
+    }
+    if level == .membership { try requireSiblings() }
+    try manyKeys?.requireSample(
+      through: trial.choices.element(of: reachable), quorum: survivingReplicas,
+      citing: level == .membership ? .restartAfterChanges : .acknowledgedWritesVisible)
+  }
+
+  private func readBack(_ key: Int) throws {
+    try demandRead(
+      key, by: 0, quorum: min(quorums(of: key).read, survivingReplicas), nodes: survivingReplicas)
+  }
+
+  private func deleteAndWriteAgain(_ key: Int) throws {
+    for deletes in [true, false] {
+      let quorum = min(quorums(of: key).write, survivingReplicas)
+      try demandWrite(key, by: 0, quorum: quorum, deletes: deletes, nodes: survivingReplicas)
+      try readBack(key)
+    }
+  }
+
+  /// Reads through a fallback replica that reaches one replica, and then leaves it with the only copy of a write.
+  private func useFallbackReplica(of key: Int) throws {
+    let holders = try locate(name(of: key), askingNode: reachable[0])
+    guard let fallback = trial.choices.shuffled(reachable).first(where: { !holders.contains($0) }) else {
+      return
+    }
+    try demandWrite(key, by: 0, quorum: replicas)
+    let replica = trial.choices.element(of: holders)
+    behaviour.isSloppy = true
+    trial.isolate(trial.nodes.filter { $0 != fallback && $0 != replica })
+    try read(key, by: 1, through: fallback, quorum: 2)
+    try requireLastWrite(of: key, inSloppyReadThrough: fallback, reaching: replica)
+    trial.isolate([fallback])
+    try write(key, by: 2, through: fallback, quorum: 1)
+    trial.heal()
+  }
+
+  private func requireLastWrite(of key: Int, inSloppyReadThrough node: Int, reaching replica: Int) throws {
+    guard let write = histories[key].writes.last, let read = histories[key].reads.last,
+      read.callMicroseconds > write.callMicroseconds, !read.found.contains(where: { $0.name == write.name })
+    else { return }
+    throw Violation(
+      .sloppyQuorumRequired,
+      seen: """
+        A sloppy-quorum read of \(StoreWords.key(name(of: key))) through n\(node) with R = 2 must merge the \
+        reply of n\(replica), the only other reachable node. That replica has \(write.name), but the read \
+        returned \(read.result).
+        """,
+      subjects: [Subject(.value, write.name), Subject(.key, name(of: key))],
+      nodes: [NodeID(node), NodeID(replica)], witnesses: [write.witness, read.witness])
+  }
+
+  // MARK: Keys named after disk keys
+
+  /// Collects `diskKeys` from now on.
+  func recordDiskKeys() {
+    trial.observe = { [weak self] _, record in
+      if case .persisted(let key) = record { self?.diskKeys.insert(key) }
+    }
+  }
+
+  /// The disk keys that no client has used as a key.
+  var unusedDiskKeys: [String] {
+    diskKeys.subtracting(histories.map(\.key)).filter { !$0.isEmpty && !$0.hasPrefix(Self.backgroundPrefix) }
+      .sorted()
+  }
+
+  private func writeKeysNamedAfterDiskKeys() throws {
+    let names = Array(trial.choices.shuffled(unusedDiskKeys).prefix(12))
+    try endFaults()
+    try trial.pass(milliseconds: 1)
+    manyKeys = ManyKeys(trial, named: names, client: 90)
+    try manyKeys?.write(names.indices, quorum: 2, through: reachable)
+  }
+}
