@@ -61,6 +61,52 @@ struct VersionedStoreTests {
     }
   }
 
+  @Test("an omitted deletion explains an empty read only if it may have won", arguments: [1, 2])
+  func omittedDeletion(quorum: Int) {
+    var teller = Teller()
+    teller.write(nil)
+    let read = teller.read([], quorum: quorum)
+    teller.write("tea", client: 2, knowing: read)
+    teller.read([])
+    #expect(teller.broken(.lastWriterWins) == (quorum == 1 ? nil : "Reads see acknowledged writes"))
+  }
+
+  @Test("a failed deletion does not explain a missing write", arguments: [false, true])
+  func failedDeletion(hasFailed: Bool) {
+    var teller = Teller()
+    let tea = teller.write("tea")
+    let read = teller.read(tea)
+    teller.write(nil, client: 2, knowing: read, isAcknowledged: false)
+    teller.history.writes[1].hasFailed = hasFailed
+    teller.read([])
+    #expect((teller.broken() != nil) == hasFailed)
+    #expect((teller.broken(.lastWriterWins) != nil) == hasFailed)
+  }
+
+  @Test("a retried write may win again over the write that replaced it", arguments: [false, true])
+  func retriedWriteWins(isRepeated: Bool) {
+    var teller = Teller()
+    let tea = teller.write("tea")
+    teller.history.writes[0].isRepeated = isRepeated
+    let read = teller.read(tea)
+    teller.write("cup", client: 2, knowing: read)
+    teller.read(tea)
+    #expect((teller.broken(.lastWriterWins) == nil) == isRepeated)
+  }
+
+  @Test("a sloppy write is due only after convergence, unless it may be lost")
+  func sloppyWrite() {
+    var teller = Teller()
+    teller.write("tea")
+    teller.history.writes[0].isSloppy = true
+    teller.read([], quorum: 3)
+    #expect(teller.broken() == nil)
+    teller.read([], quorum: nil)
+    #expect(teller.broken() == "Reads see acknowledged writes")
+    teller.history.writes[0].mayBeLost = true
+    #expect(teller.broken() == nil)
+  }
+
   @Test("a lost write is told with the write and the read, for a report to point at")
   func witnesses() throws {
     var teller = Teller()

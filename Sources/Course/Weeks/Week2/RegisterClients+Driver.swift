@@ -25,7 +25,11 @@ extension RegisterClients: StageDriver {
       try drain()
     }
     try judge()
-    // A restart would clear whatever an interrupted request has left in memory.
+    try requirePutsThroughEachNode()
+  }
+
+  /// This comes before the audit, whose restart would clear whatever an interrupted request has left in memory.
+  func requirePutsThroughEachNode() throws {
     try trial.always {
       try trial.endCrashes(planned: [])
       for node in survivors { try requireRequests([.put], through: node) }

@@ -119,7 +119,8 @@ extension Stage {
 
   private static let leave = Scenario(
     "2B.leave", "when a node leaves, only its keys move", points: 2,
-    bound: "adding the node back restores the same placement", program: "placement", clusterSizes: [1]
+    bound: "adding the node back restores the same placement", seeds: 60, program: "placement",
+    clusterSizes: [1]
   ) { trial in
     let run = try PlacementRun(trial, keys: 300)
     let servers = run.servers(trial.choices.next(in: 5...9))
@@ -185,7 +186,7 @@ extension Stage {
   private static let order = Scenario(
     "2B.order", "placement does not depend on the order nodes were added in", points: 1,
     bound: "all preference lists are identical",
-    program: "placement", clusterSizes: [2]
+    seeds: 60, program: "placement", clusterSizes: [2]
   ) { trial in
     let run = try PlacementRun(trial, keys: 150)
     try run.buildAlike(run.servers(5))
@@ -194,7 +195,7 @@ extension Stage {
 
   private static let processes = Scenario(
     "2B.processes", "every process computes the same placement", points: 1,
-    bound: "all preference lists are identical", program: "placement",
+    bound: "all preference lists are identical", seeds: 60, program: "placement",
     clusterSizes: [2, 3], isScattered: true
   ) { trial in
     let run = try PlacementRun(trial, keys: 150)
@@ -204,7 +205,8 @@ extension Stage {
 
   private static let collisions = Scenario(
     "2B.collisions", "virtual nodes collide under a small hash range", points: 1,
-    bound: "hashes have only \(PlacementBounds.collidingBits) bits", program: "placement", clusterSizes: [2]
+    bound: "hashes have only \(PlacementBounds.collidingBits) bits", seeds: 60, program: "placement",
+    clusterSizes: [2]
   ) { trial in
     let bits = PlacementBounds.collidingBits
     let run = try PlacementRun(

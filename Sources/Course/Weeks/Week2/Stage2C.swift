@@ -12,7 +12,7 @@ extension Stage {
 
   private static let calm = Scenario(
     "2C.calm", "any node can read and write any key", points: 3,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 40, program: "store",
     clusterSizes: [3, 5, 7]
   ) { trial in
     let clients = StoreClients(trial)
@@ -40,7 +40,7 @@ extension Stage {
 
   private static let lag = Scenario(
     "2C.lag", "requests do not wait for a replica that lags by seconds", points: 3,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 32, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 1)]))
@@ -66,7 +66,7 @@ extension Stage {
 
   private static let quorum = Scenario(
     "2C.quorum", "each request sets its own R or W, counted in replicas", points: 4,
-    bound: "no request succeeds with too few replicas", program: "store", clusterSizes: [2, 3, 5]
+    bound: "no request succeeds with too few replicas", seeds: 48, program: "store", clusterSizes: [2, 3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2))
     try clients.start()
@@ -99,7 +99,7 @@ extension Stage {
 
   private static let overlap = Scenario(
     "2C.overlap", "R + W > N: reads see the latest write despite loss and delay", points: 3,
-    program: "store", clusterSizes: [3, 5]
+    seeds: 56, program: "store", clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(quorums: [(1, 3), (2, 2), (3, 1)], restMilliseconds: 0...20))
@@ -118,7 +118,7 @@ extension Stage {
   .composed()
 
   private static let crash = Scenario(
-    "2C.crash", "nodes crash between two effects and restart", points: 3, program: "store",
+    "2C.crash", "nodes crash between two effects and restart", points: 3, seeds: 80, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (1, 3)]))
@@ -165,7 +165,7 @@ extension Stage {
 
   private static let lost = Scenario(
     "2C.lost", "acknowledged writes survive permanent loss of W - 1 replicas", points: 3,
-    bound: "each read succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    bound: "each read succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 48, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(2, 2), (3, 1)]))
@@ -206,7 +206,7 @@ extension Stage {
 
   private static let partition = Scenario(
     "2C.partition", "in a partition, only the side with a quorum serves requests", points: 3,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 40, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2))
@@ -239,7 +239,7 @@ extension Stage {
   .composed()
 
   private static let chaos = Scenario(
-    "2C.chaos", "all faults combined", points: 3, program: "store", clusterSizes: [3, 5]
+    "2C.chaos", "all faults combined", points: 3, seeds: 84, program: "store", clusterSizes: [3, 5]
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(

@@ -12,7 +12,7 @@ extension Stage {
 
   private static let siblings = Scenario(
     "2D.siblings", "concurrent writes stay siblings until a write merges them", points: 3,
-    bound: "a read returns all siblings and nothing else", program: "store", clusterSizes: [3, 5]
+    bound: "a read returns all siblings and nothing else", seeds: 40, program: "store", clusterSizes: [3, 5]
   ) { trial in
     let count = trial.isExtended ? 24 : 4
     let clients = StoreClients(trial, StoreBehaviour(clients: count, keys: 1, concurrency: .siblings))
@@ -36,7 +36,7 @@ extension Stage {
   private static let coordinator = Scenario(
     "2D.coordinator", "concurrent writes through the same coordinator", points: 3,
     bound: "a read returns all siblings and nothing else",
-    program: "store", clusterSizes: [3]
+    seeds: 40, program: "store", clusterSizes: [3]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings))
     try clients.start()
@@ -54,7 +54,7 @@ extension Stage {
   .composed()
 
   private static let merge = Scenario(
-    "2D.merge", "siblings with crashes and message loss", points: 4, program: "store",
+    "2D.merge", "siblings with crashes and message loss", points: 4, seeds: 64, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
@@ -75,7 +75,7 @@ extension Stage {
 
   private static let repair = Scenario(
     "2D.repair", "a read repairs a stale replica", points: 5,
-    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", program: "store",
+    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", seeds: 60, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
@@ -113,7 +113,7 @@ extension Stage {
 
   private static let delete = Scenario(
     "2D.delete", "deleted values stay deleted after a long replica outage", points: 4,
-    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", program: "store",
+    bound: "repaired within \(StoreBounds.repairMilliseconds) ms of the read", seeds: 48, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 1, concurrency: .siblings), level: .readRepair)
@@ -164,7 +164,8 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "2D.chaos", "all faults combined, with deletions", points: 3, program: "store", clusterSizes: [3, 5]
+    "2D.chaos", "all faults combined, with deletions", points: 3, seeds: 84, program: "store",
+    clusterSizes: [3, 5]
   ) { trial in
     let swarm = Swarm(trial)
     let clients = StoreClients(

@@ -13,7 +13,7 @@ extension Stage {
   private static let available = Scenario(
     "2E.available", "a sloppy quorum counts each reachable node once", points: 4,
     bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms if enough nodes are reachable",
-    program: "store", clusterSizes: [3, 4, 5, 6]
+    seeds: 72, program: "store", clusterSizes: [3, 4, 5, 6]
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 2, isSloppy: true, concurrency: .siblings), level: .hintedHandoff)
@@ -49,7 +49,7 @@ extension Stage {
 
   private static let strict = Scenario(
     "2E.strict", "a strict quorum counts only replicas, not other nodes", points: 2,
-    bound: "no request succeeds with too few replicas", program: "store", clusterSizes: [5, 6]
+    bound: "no request succeeds with too few replicas", seeds: 24, program: "store", clusterSizes: [5, 6]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, concurrency: .siblings), level: .readRepair)
     try clients.start()
@@ -68,7 +68,7 @@ extension Stage {
   private static let handoff = Scenario(
     "2E.handoff", "hints reach their replica even if fallback replicas crash", points: 5,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
-    program: "store",
+    seeds: 64, program: "store",
     clusterSizes: [5, 6, 7]
   ) { trial in
     let clients = StoreClients(
@@ -127,7 +127,7 @@ extension Stage {
   private static let entropy = Scenario(
     "2E.entropy", "replicas converge without client reads or writes", points: 4,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
-    program: "store",
+    seeds: 64, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
@@ -167,7 +167,7 @@ extension Stage {
   private static let delete = Scenario(
     "2E.delete", "deleted values stay deleted after a long partition", points: 3,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
-    program: "store",
+    seeds: 40, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(
@@ -255,7 +255,7 @@ extension Stage {
   private static let chaos = Scenario(
     "2E.chaos", "all faults combined, with sloppy quorums", points: 4,
     bound: "replicas converge within \(StoreBounds.agreementMilliseconds / 1_000) s of the last fault",
-    program: "store",
+    seeds: 84, program: "store",
     clusterSizes: [3, 5, 6]
   ) { trial in
     let swarm = Swarm(trial)

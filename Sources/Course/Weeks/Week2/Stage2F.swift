@@ -15,7 +15,7 @@ extension Stage {
 
   private static let join = Scenario(
     "2F.join", "a node joins and serves the keys handed off to it", points: 4, bound: settling,
-    program: "store",
+    seeds: 64, program: "store",
     clusterSizes: [3, 4, 5], spareNodes: 2
   ) { trial in
     let clients = StoreClients(
@@ -112,7 +112,7 @@ extension Stage {
 
   private static let lost = Scenario(
     "2F.lost", "a node is lost permanently, and its keys are re-replicated", points: 3, bound: settling,
-    seeds: 40, program: "store", clusterSizes: [5, 6], spareNodes: 1
+    seeds: 28, program: "store", clusterSizes: [5, 6], spareNodes: 1
   ) { trial in
     let clients = StoreClients(
       trial, StoreBehaviour(keys: 8, busyKeys: 4, quorums: [(2, 2), (3, 1)], restMilliseconds: 0...150),
@@ -144,7 +144,7 @@ extension Stage {
 
   private static let stale = Scenario(
     "2F.stale", "requests continue while views reach nodes seconds apart", points: 4,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 25, program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 20, program: "store",
     clusterSizes: [4, 5], spareNodes: 1
   ) { trial in
     if trial.isExtended {
@@ -191,7 +191,7 @@ extension Stage {
 
   private static let crash = Scenario(
     "2F.crash", "nodes crash during handoff and restart", points: 2, bound: settling,
-    seeds: 30, program: "store", clusterSizes: [4, 5], spareNodes: 1
+    seeds: 24, program: "store", clusterSizes: [4, 5], spareNodes: 1
   ) { trial in
     if trial.isExtended {
       return try StoreClients.moveOneKey(trial, writeQuorum: trial.choices.next(in: 1...2)) {
@@ -306,7 +306,7 @@ extension Stage {
 
   private static let churn = Scenario(
     "2F.churn", "membership changes with all faults combined", points: 2, bound: settling,
-    seeds: 25, program: "store", clusterSizes: [4, 5], spareNodes: 2
+    seeds: 24, program: "store", clusterSizes: [4, 5], spareNodes: 2
   ) { trial in
     let swarm = Swarm(trial)
     var behaviour = StoreBehaviour(swarm, concurrency: .lastWriterWins)

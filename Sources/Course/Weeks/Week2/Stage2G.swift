@@ -13,7 +13,7 @@ extension Stage {
 
   private static let fast = Scenario(
     "2G.fast", "R = 1 and W = 1 while two of three replicas lag by seconds", points: 3,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 24, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(1, 1)]))
@@ -35,8 +35,8 @@ extension Stage {
 
   private static let linearizable = Scenario(
     "2G.linearizable", "linearizable gets and puts under faults",
-    points: 5,
-    program: "store", clusterSizes: [3, 5]
+    points: 5, bound: "after the faults, each request succeeds within \(StoreBounds.successMilliseconds) ms",
+    seeds: 80, program: "store", clusterSizes: [3, 5]
   ) { trial in
     let clients = RegisterClients(trial, clients: trial.isExtended ? 6 : 4, keys: trial.isExtended ? 1 : 2)
     try clients.start()
@@ -58,6 +58,8 @@ extension Stage {
       }
       try clients.judge()
     }
+    try trial.handOverIfPlanned()
+    try clients.requirePutsThroughEachNode()
   }
   .extended(oneIn: 5, clusterSizes: [3, 4, 6])
   .reaching("a get returns a put whose coordinator crashed before replying")
@@ -65,7 +67,7 @@ extension Stage {
 
   private static let minority = Scenario(
     "2G.minority", "linearizable requests succeed only on the majority side", points: 2,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 48, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = RegisterClients(trial, clients: 3, keys: 2)

@@ -9,6 +9,7 @@ extension StoreClients {
     reachable = survivors
     behaviour.isSloppy = false
     try settle()
+    if Swarm(trial).shapeHas("writes-before-restart") { try requireWritesThroughEachNode() }
     if manyKeys == nil, !diskKeys.isEmpty { try writeKeysNamedAfterDiskKeys() }
     try trial.restartForAudit(reachable)
     if level == .membership { try requirePlacement(viewService) }
@@ -28,6 +29,18 @@ extension StoreClients {
     try manyKeys?.requireSample(
       through: trial.choices.element(of: reachable), quorum: survivingReplicas,
       citing: level == .membership ? .restartAfterChanges : .acknowledgedWritesVisible)
+  }
+
+  /// The restart would clear whatever an interrupted request has left in memory.
+  private func requireWritesThroughEachNode() throws {
+    try endFaultsAndRequests()
+    for key in histories.indices.prefix(2) {
+      let quorum = min(quorums(of: key).write, survivingReplicas)
+      try readBack(key)
+      for node in reachable {
+        try demandWrite(key, by: 0, through: node, quorum: quorum, nodes: survivingReplicas)
+      }
+    }
   }
 
   private func readBack(_ key: Int) throws {
@@ -92,8 +105,7 @@ extension StoreClients {
 
   private func writeKeysNamedAfterDiskKeys() throws {
     let names = Array(trial.choices.shuffled(unusedDiskKeys).prefix(12))
-    try endFaults()
-    try trial.pass(milliseconds: 1)
+    try endFaultsAndRequests()
     manyKeys = ManyKeys(trial, named: names, client: 90)
     try manyKeys?.write(names.indices, quorum: 2, through: reachable)
   }

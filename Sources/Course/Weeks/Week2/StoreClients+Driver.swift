@@ -55,7 +55,8 @@ extension StoreClients: StageDriver {
     }
   }
 
-  private func endFaultsAndRequests() throws {
+  /// Returns when every node runs and no request is pending.
+  func endFaultsAndRequests() throws {
     try endFaults()
     try trial.pass(milliseconds: 1)
     try settle()

@@ -49,7 +49,7 @@ public struct Convergence: Sendable {
       let words = groups.map { group -> Text in "\(names(group.nodes)): \(shown(group.value))" }.joined(
         by: "; ")
       return violation(
-        "The replicas must agree on key \(key), but they differ (\(words)).", key,
+        "The replicas must agree on key \(StoreWords.key(key)), but they differ (\(words)).", key,
         groups.sorted { $0.nodes.count < $1.nodes.count }.flatMap(\.nodes))
     }
     return .holds

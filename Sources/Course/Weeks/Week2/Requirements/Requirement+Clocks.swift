@@ -56,8 +56,8 @@ extension Requirement {
     "hybrid-clock-counter", stage: "2A", title: "The counter stays small",
     source: "Kulkarni and others, 2014",
     sentence: """
-      The counter must restart at 0 with each new physical part and grow by at most 1 per event, \
-      because it only orders events that share a physical part.
+      The counter must be at most the number of events that happened before this one and have the same \
+      physical part, because it only orders those.
       """)
 
   static let hybridTimestampOrder: Requirement = Requirement(

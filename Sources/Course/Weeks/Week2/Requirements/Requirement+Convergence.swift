@@ -11,8 +11,8 @@ extension Requirement {
     "sloppy-quorum-required", stage: "2E", title: "A request succeeds only with its quorum",
     source: "Dynamo, 4.6",
     sentence: """
-      A sloppy write may succeed only after W distinct nodes have persisted it. A node counts once, \
-      even if it keeps the write for several replicas.
+      A sloppy write may succeed only after W distinct nodes have persisted it, and a sloppy read must \
+      merge the replies of R. A node counts once, even if it has hints for several replicas.
       """)
 
   static let sloppyQuorumAvailable: Requirement = Requirement(

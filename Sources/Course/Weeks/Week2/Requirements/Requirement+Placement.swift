@@ -11,7 +11,7 @@ extension Requirement {
   static let keyHasOwner: Requirement = Requirement(
     "key-has-owner", stage: "2B", title: "Every key has an owner", source: "Dynamo, 4.2",
     sentence: """
-      Every key must belong to a current node: the one with the next virtual node on the ring, \
+      Every key must belong to a current node. On a ring, that is the node with the next virtual node, \
       wrapping around from the last to the first.
       """)
 
@@ -26,15 +26,15 @@ extension Requirement {
     "keys-follow-weights", stage: "2B", title: "Key counts are proportional to weights",
     source: "Dynamo, 4.2",
     sentence: """
-      A node's share of keys must be proportional to its weight, so its number of virtual nodes must \
-      be proportional too.
+      A node's share of keys must be proportional to its weight. On a ring, so must its number of virtual \
+      nodes.
       """)
 
   static let ownerFirst: Requirement = Requirement(
     "owner-first", stage: "2B", title: "The owner is first in the preference list", source: "Dynamo, 4.2",
     sentence: """
-      A key's preference list must start with the key's owner, because both come from the same \
-      position on the ring.
+      A key's preference list must start with the key's owner. On a ring, both come from the same \
+      position.
       """)
 
   static let distinctReplicas: Requirement = Requirement(
