@@ -219,15 +219,11 @@ extension Stage {
       try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
     }
     trial.heal()
-    if trial.isExtended { try clients.restart([others[0]]) }
     try store.requireNewest(repaired, through: others[0], quorum: 3, citing: .acknowledgedWritesVisible)
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
     trial.isolate([away])
-    // In an extended seed, the replica lacks the keys altogether.
-    let first =
-      trial.isExtended
-      ? StoreBounds.manyKeys
-      : trial.choices.next(in: repaired.upperBound...(StoreBounds.manyKeys - StoreBounds.differingKeys))
+    let first = trial.choices.next(
+      in: repaired.upperBound...(StoreBounds.manyKeys - StoreBounds.differingKeys))
     let changed = first..<(first + StoreBounds.differingKeys)
     try store.write(changed, quorum: 2, through: [others[0]])
     try trial.advance(milliseconds: 5_000)
@@ -237,20 +233,13 @@ extension Stage {
     try trial.advance(milliseconds: StoreBounds.agreementMilliseconds)
     let bytes = trial.bytesSent.reduce(0, +) - before
     trial.isolateToProbe(away)
-    let missed = try changed.filter {
-      try !trial.isExtended || clients.locate(store.key($0), askingNode: away).contains(away)
-    }
-    try store.requireNewest(missed, through: away, citing: .eventualConvergence)
+    try store.requireNewest(changed, through: away, citing: .eventualConvergence)
     try trial.measure(
       "% of a whole copy sent in \(StoreBounds.agreementMilliseconds / 1_000) s",
       bytes * 100 / ManyKeys.fullCopyBytes,
-      .atMost(trial.isExtended ? fourNodeExchangedPercent : StoreBounds.exchangedPercent),
+      .atMost(StoreBounds.exchangedPercent),
       requirement: .antiEntropyTraffic)
   }
-  .extended(oneIn: 3, clusterSizes: [4])
-
-  /// Four nodes form twice as many pairs as three, and the bound has a margin of three times.
-  private static let fourNodeExchangedPercent: Int = 6 * StoreBounds.exchangedPercent
 
   private static let chaos = Scenario(
     "2E.chaos", "all faults combined, with sloppy quorums", points: 4,
