@@ -118,7 +118,15 @@ final class RegisterClients: Workload {
   /// that everybody after him will.
   func demandHalfWritten(_ key: Int) throws {
     let holders = trial.choices.shuffled(try locate(key))
-    let strike = trial.strike(holders[0], occurrence: 1)
+    // A deletion shows only over an earlier value, and a crash right after the first write leaves the fewest copies.
+    let overwrites = trial.isComposed
+    if overwrites {
+      _ = try perform(.put, key, through: holders[0])
+      try trial.pass(milliseconds: 100)
+    }
+    let strike = trial.strike(holders[0], occurrence: 1) { hit, _ in
+      overwrites ? hit.afterFirstWrite : 0...hit.effects.count
+    }
     let isInterrupted = try !perform(.put, key, through: holders[0]) && trial.hits(of: strike) > 0
     trial.unwatch(strike)
     trial.boot(trial.nodes.filter { !trial.isUp[$0] })
