@@ -13,14 +13,14 @@ extension Stage {
 
   private static let fast = Scenario(
     "2G.fast", "R = 1 and W = 1 while two of three replicas lag by seconds", points: 3,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 24, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = StoreClients(trial, StoreBehaviour(keys: 2, quorums: [(1, 1)]))
     try clients.start()
     for round in 0..<4 {
       let key = round % 2
-      let holders = trial.choices.shuffled(try clients.locate(StoreClients.key(key), askingNode: 1))
+      let holders = trial.choices.shuffled(try clients.locate(clients.name(of: key), askingNode: 1))
       for slow in holders.prefix(2) { trial.slow(slow) }
       let others = trial.nodes.filter { !holders.prefix(2).contains($0) }
       for client in 0...1 {
@@ -31,11 +31,12 @@ extension Stage {
     }
     try clients.close()
   }
+  .composed()
 
   private static let linearizable = Scenario(
     "2G.linearizable", "linearizable gets and puts under faults",
-    points: 5,
-    program: "store", clusterSizes: [3, 5]
+    points: 5, bound: "after the faults, each request succeeds within \(StoreBounds.successMilliseconds) ms",
+    seeds: 80, program: "store", clusterSizes: [3, 5]
   ) { trial in
     let clients = RegisterClients(trial, clients: trial.isExtended ? 6 : 4, keys: trial.isExtended ? 1 : 2)
     try clients.start()
@@ -57,13 +58,16 @@ extension Stage {
       }
       try clients.judge()
     }
+    try trial.handOverIfPlanned()
+    try clients.requirePutsThroughEachNode()
   }
   .extended(oneIn: 5, clusterSizes: [3, 4, 6])
   .reaching("a get returns a put whose coordinator crashed before replying")
+  .composed(oneIn: 3)
 
   private static let minority = Scenario(
     "2G.minority", "linearizable requests succeed only on the majority side", points: 2,
-    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", program: "store",
+    bound: "each request succeeds within \(StoreBounds.successMilliseconds) ms", seeds: 48, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let clients = RegisterClients(trial, clients: 3, keys: 2)
@@ -85,16 +89,9 @@ extension Stage {
       trial.heal()
       try clients.requireGet(key, through: holders[1], despiteCrashOf: holders[0])
     }
-    let nemesis = Nemesis(Swarm(trial), FaultTargets(allOf: trial))
-    nemesis.lasting.expendable = Array(trial.nodes)
-    try nemesis.run(rounds: 6, milliseconds: 100...500, work: clients.work(milliseconds:))
-    try trial.always {
-      trial.endFaults(restart: trial.restartCrashedNodes)
-      try trial.advance(milliseconds: 1)
-      try clients.drain()
-    }
-    try clients.judge()
+    try clients.endureFaults(rounds: 6, expendable: Array(trial.nodes))
   }
   .extended(oneIn: 8, clusterSizes: [3, 4, 6])
   .reaching("a replica crashes right after sending to the coordinator of a pending get")
+  .composed(oneIn: 3)
 }
