@@ -92,4 +92,14 @@ struct ConsumedEventsTests {
     #expect(
       judge([charge, other("r1", "o1", "ana", -500)], isComplete: false) == "Every transfer matches an order")
   }
+
+  @Test("an order that was refunded must not be charged again")
+  func chargedAfterRefund() {
+    let order = OrderPayments.Order(id: "o1", user: "ana", cents: 5, isOver: true)
+    let transfers = [5, -5, 5, -5].enumerated().map {
+      OrderPayments.Transfer(id: "t\($0)", order: "o1", user: "ana", cents: $1)
+    }
+    #expect(OrderPayments().check([order], Array(transfers.prefix(2)), isComplete: true) == .holds)
+    #expect(property(OrderPayments().check([order], transfers, isComplete: true)) == "One charge per order")
+  }
 }

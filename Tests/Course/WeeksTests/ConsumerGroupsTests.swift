@@ -99,4 +99,24 @@ struct ConsumerGroupsTests {
       #expect(judge(history) == expected, "\(offsets)")
     }
   }
+
+  @Test("a member's partitions may be listed in any order")
+  func anyOrder() {
+    var history = GroupHistory()
+    history.joins = [join("a", 1, [1, 0], at: 0), join("a", 1, [0, 1], at: 10)]
+    #expect(judge(history) == nil)
+  }
+
+  @Test(
+    "a refused commit may take effect only if an attempt can have been valid",
+    arguments: [(5, 0, true), (30, 0, false), (5, 1, false)])
+  func refusedCommit(call: Int, partition: Int, isAllowed: Bool) {
+    var history = GroupHistory()
+    history.joins = [join("a", 1, [0], at: 0), join("b", 2, [1], at: 6)]
+    var refused = commit("a", 1, [partition: 7], at: call, .refused(generation: 2))
+    refused.time = 40
+    history.commits = [refused]
+    history.fetches = [GroupHistory.Fetch(call: 50, time: 55, offsets: [partition: 7])]
+    #expect(judge(history) == (isAllowed ? nil : "Committed offsets are durable"))
+  }
 }

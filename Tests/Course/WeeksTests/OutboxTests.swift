@@ -95,4 +95,18 @@ struct OutboxTests {
     #expect(violation?.requirement.id == requirement)
     #expect(violation?.subjects == [Subject(.order, "o1"), Subject(.key, "k")])
   }
+
+  @Test("a conflict does not use up the key for the order that has it")
+  func conflictOfTheFirstOrder() {
+    let effects = [Effect(id: "1", name: key(of: "a"), body: "tea")]
+    let retried = [
+      request("a", "tea", .done(id: "1"), at: 0), request("a", "book", .conflict, at: 10),
+      request("a", "tea", .conflict, at: 20),
+    ]
+    #expect(property(IdempotentRequests().check(retried, effects: effects)) == "A retry returns the same order")
+    var concurrent = [request("a", "tea", .conflict, at: 0), request("a", "book", .conflict, at: 1)]
+    #expect(property(IdempotentRequests().check(concurrent, effects: [])) == "A retry returns the same order")
+    concurrent[0].answer = nil
+    #expect(IdempotentRequests().check(concurrent, effects: []) == .holds)
+  }
 }

@@ -1,5 +1,6 @@
 import CheckerSupport
 import Checkers
+import LabKit
 import Testing
 import Weeks
 
@@ -193,5 +194,45 @@ struct PartitionedLogTests {
       lies += 1
     }
     #expect(lies > 900)
+  }
+
+  @Test("no poll that starts after a retention's reply returns a deleted record", arguments: [102, 200])
+  func deletedRecords(call: Int) {
+    var history = history([0, 1])
+    var retention = TopicHistory.Retention(partition: 0, last: 1, call: 100)
+    retention.answered = (1, 105)
+    history.retentions = [retention]
+    history.polls = [poll([(0, "v0"), (1, "v1")], next: 2, at: call)]
+    #expect((RetentionRules().check(history, named: "orders", groups: [:]) == .holds) == (call < 105))
+  }
+
+  @Test("a retention keeps its number of records even without a group", arguments: [1, 2])
+  func keepsLast(last: Int) {
+    var history = history([0, 1, 2])
+    history.retentions = [TopicHistory.Retention(partition: 0, last: last, call: 100)]
+    history.polls = [poll([(2, "v2")], next: 3)]
+    #expect(judge(history) == (last == 1 ? nil : "No record is skipped"))
+  }
+
+  @Test("a group that joins after a retention keeps the records appended after its join", arguments: [8, 18])
+  func lateGroup(joined: Int) {
+    var history = history([0, 1, 2])
+    history.retentions = [TopicHistory.Retention(partition: 0, last: 0, call: 1)]
+    history.polls = [poll([(2, "v2")], next: 3)]
+    var group = GroupHistory()
+    group.joins = [GroupHistory.Join(member: "a", call: 2, time: joined, generation: 1, partitions: [0])]
+    #expect(judge(history, groups: [group]) == (joined == 18 ? nil : "No record is skipped"))
+  }
+
+  @Test("each partition has one owner, and some topic has several")
+  func spread() {
+    func holds(_ unavailable: [Int: [Int]]) -> Bool {
+      var spread = PartitionSpread()
+      spread.unavailable = unavailable.mapValues { $0.map { Partition("orders", $0) } }
+      return spread.check(topics: ["orders"]) == .holds
+    }
+    #expect(holds([1: [0, 3], 2: [1], 3: [2]]))
+    #expect(!holds([1: [0, 3], 2: [1, 3], 3: [2]]))
+    #expect(!holds([1: [0, 1, 2, 3], 2: [], 3: []]))
   }
 }

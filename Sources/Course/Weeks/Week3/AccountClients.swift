@@ -29,6 +29,8 @@ final class AccountClients {
   static let services = 3...4
   private static let clientCount = 6
   private static let largeStoreEvents = 6_000
+  /// Longer than a message takes without faults.
+  private static let deliveryMilliseconds: Int = 11
 
   /// Something that a client wants, until it is told.
   private struct Wish {
@@ -52,7 +54,8 @@ final class AccountClients {
     /// How many events there were then.
     let position: Int
     /// How many the node has read since, from the first.
-    var read = 0
+    var read: Int { progress.position }
+    var progress: RebuildProgress
   }
 
   let trial: Trial
@@ -64,7 +67,7 @@ final class AccountClients {
   private(set) var hasQueryDuringRebuild: Bool = false
   private var operatorRequests: OperatorRequests = OperatorRequests()
   /// Whether no message is lost or late and nobody falls but where the judge waits for it.
-  private let isCalm: Bool
+  let isCalm: Bool
   private var rules = AccountRules(leastLetterCents: Letter.leastCents)
   private var wishes: [Int: Wish] = [:]
   private var nextAtMilliseconds: [Int: Int] = [:]
@@ -79,15 +82,30 @@ final class AccountClients {
   private var staleAnswer: Violation?
   /// When nodes asked the post for letters first, in a life.
   private var lettersAskedFor: [String: Int] = [:]
+  /// By node, the pages of all events that the store has just served.
+  private var recentPages: [Int: [(page: Range<Int>, milliseconds: Int)]] = [:]
+  /// The attempts of commands that another attempt's reply has ended, by their numbers.
+  private var superseded: [Int: (body: AccountRequest, asked: Asked)] = [:]
+  /// The commands that were acknowledged as done, oldest first.
+  private var doneCommands: [AccountRequest] = []
+  /// Whether queries must be fresh, which they need not be during faults.
+  var checksFreshness: Bool
+  /// Whether the run ends with an audit. The first scenarios have none, because they come before snapshots.
+  var isAudited: Bool
+  private let accountNames: [String]
 
   init(_ trial: Trial, isCalm: Bool) {
     self.trial = trial
     self.isCalm = isCalm
+    (checksFreshness, isAudited) = (isCalm, !isCalm)
+    accountNames = Swarm(trial).similarNames("accounts", (1...6).map { "a\($0)" })
     run = ServiceRun(
       trial, service: Self.services.lowerBound, client: Self.clientCount + 1,
       answerMilliseconds: AccountBounds.answerMilliseconds, answered: .serviceAnswersInTime)
     trial.observesOnlyNews = true
     trial.observe = { [unowned self] microseconds, record in try observe(record, microseconds / 1_000) }
+    trial.register(self)
+    if isCalm { trial.cancelHandOver() }
   }
 
   // MARK: Watching
@@ -126,7 +144,7 @@ final class AccountClients {
       try reads.judge(account, after: version, by: node.number, boot: boot, isJudged: isCalm)
       reads.note(account, upTo: version + count, by: node.number, boot: boot)
     case .readAll(let position, let count, let node):
-      noteRebuilt(node.number, from: position, count)
+      noteRebuilt(node.number, position..<position + count, at: milliseconds)
       try reads.judge(nil, after: position, by: node.number, boot: boot, isJudged: isCalm)
       reads.note(nil, upTo: position + count, by: node.number, boot: boot)
     }
@@ -151,11 +169,13 @@ final class AccountClients {
 
   // MARK: Clients
 
+  private var anyAccount: String { accountNames[trial.choices.next(in: 1...habits.accounts) - 1] }
+
   /// The store holds so many events of schema 1 already, of the accounts that clients share.
   func fill(events: Int) {
     var entries: [EventStoreRequest.Entry] = []
     for _ in 0..<events {
-      let account = "a\(trial.choices.next(in: 1...habits.accounts))"
+      let account = anyAccount
       var dollars = trial.choices.next(in: 1...300)
       if trial.choices.chance(partsPerMillion: 400_000) {
         dollars = -min(dollars, rules.balance(of: account) / 100)
@@ -221,25 +241,70 @@ final class AccountClients {
 
   private func begin(_ client: Int) {
     nextAtMilliseconds[client] = trial.nowMilliseconds + trial.choices.next(in: habits.restMilliseconds)
-    let account = "a\(trial.choices.next(in: 1...habits.accounts))"
+    let account = anyAccount
     let (choice, kind) = (trial.choices.next(in: 0...99), trial.choices.next(in: 0...99))
     let amount = amount(of: account, isWithdrawal: kind < habits.withdrawsPercent)
     guard trial.takesRequest(about: ["client \(client)", account]) else { return }
+    let swarm = Swarm(trial)
+    let repeats = !isCalm && swarm.shapeHas("repeated-commands") && kind % 5 == 0
     let body: AccountRequest
     if choice < habits.asksPercent {
-      body =
-        kind < 70
-        ? .balance(account: account, atLeastVersion: known[client]?[account] ?? 0) : .total
+      let version =
+        swarm.shapeHas("latest-versions") ? rules.version(of: account) : known[client]?[account] ?? 0
+      body = kind < 70 ? .balance(account: account, atLeastVersion: version) : .total
+    } else if repeats, choice % 2 == 0, !doneCommands.isEmpty {
+      body = trial.choices.element(of: doneCommands)
     } else {
-      commandCount += 1
-      let id = "c\(commandCount)"
-      body = .command(
-        amount < 0 ? .withdraw(cents: -amount) : .deposit(cents: amount), account: account, id: id)
-      rules.expect(.init(id: id, account: account, cents: amount))
+      body = newCommand(changing: account, by: amount)
     }
     trial.note(operation: choice < habits.asksPercent ? "query" : amount < 0 ? "withdraw" : "deposit")
     wishes[client] = Wish(body: body)
     ask(client, trial.choices.element(of: Array(Self.services)))
+    // An impatient client sends the same request to both nodes.
+    if repeats { askAnother(client, than: wishes[client]?.requests.last) }
+  }
+
+  private func newCommand(changing account: String, by cents: Int) -> AccountRequest {
+    commandCount += 1
+    let id = "c\(commandCount)"
+    rules.expect(.init(id: id, account: account, cents: cents))
+    return .command(cents < 0 ? .withdraw(cents: -cents) : .deposit(cents: cents), account: account, id: id)
+  }
+
+  /// Sends requests to a node, as many at a time as there are clients, and waits for the replies.
+  private func perform(_ bodies: [AccountRequest], at node: Int) throws {
+    let limit = isCalm ? AccountBounds.answerMilliseconds : AccountBounds.settleMilliseconds
+    for (index, body) in bodies.enumerated() {
+      let client = index % Self.clientCount + 1
+      wishes[client] = Wish(body: body)
+      ask(client, node)
+      if client == Self.clientCount || index == bodies.count - 1 { try rest(withinMilliseconds: limit) }
+    }
+  }
+
+  /// Retries acknowledged commands at each node, which must reply with their original versions.
+  func retryDoneCommands() throws {
+    let old = trial.sample(doneCommands, each: 2)
+    for node in Self.services { try perform(old, at: node) }
+  }
+
+  /// Tests each node's idea of a balance to the cent, with a withdrawal of one cent too much and one of everything.
+  func withdrawEverything() throws {
+    for node in trial.choices.shuffled(Array(Self.services)) {
+      let account = anyAccount
+      try perform([newCommand(changing: account, by: Letter.leastCents)], at: node)
+      for excess in [1, 0] {
+        try perform(
+          [newCommand(changing: account, by: -max(1, rules.balance(of: account) + excess))], at: node)
+      }
+    }
+  }
+
+  /// Writes an event, and asks for the totals after a pause. Only a projection that advances by itself has the event then.
+  func requireFreshTotalsAfterPause() throws {
+    try perform([newCommand(changing: anyAccount, by: 1)], at: trial.choices.next(in: Self.services))
+    try step(milliseconds: AccountBounds.freshMilliseconds + 10)
+    for node in Self.services { try perform([.total], at: node) }
   }
 
   /// By how many cents a command is to change the balance.
@@ -278,10 +343,14 @@ final class AccountClients {
 
   /// The first answer to a wish is judged where it stands in the trace, by the events that were written until then.
   private func hear(_ reply: [UInt8], to request: Int, _ client: Int) throws {
+    if let (body, asked) = superseded.removeValue(forKey: request) {
+      return try judgeCommand(AccountReply(wireBytes: reply), to: body, asked)
+    }
     guard let wish = wishes[client], let asked = wish.requests.first(where: { $0.number == request }) else {
       return
     }
     wishes[client] = nil
+    for other in wish.requests where other !== asked { superseded[other.number] = (wish.body, other) }
     try judge(AccountReply(wireBytes: reply), to: wish, asked, client)
   }
 
@@ -322,12 +391,12 @@ final class AccountClients {
   // MARK: Judging
 
   private func judge(_ reply: AccountReply, to wish: Wish, _ asked: Asked, _ client: Int) throws {
+    try judgeCommand(reply, to: wish.body, asked)
     switch (wish.body, reply) {
-    case (.command(_, let account, let id), .done(let version)):
-      try demand(rules.checkDone(id, version: version), asked.node)
+    case (.command(_, let account, _), .done(let version)):
       known[client, default: [:]][account] = version
-    case (.command(.withdraw, _, let id), .insufficient):
-      try demand(rules.checkInsufficient(id, sinceVersion: asked.version), asked.node)
+      doneCommands.append(wish.body)
+    case (.command(.withdraw, _, _), .insufficient): return
     case (.balance(let account, let wanted), .balance(let cents, let version)):
       try demand(
         rules.checkBalance(account, cents: cents, version: version, wanted: wanted, known: asked.known),
@@ -352,6 +421,16 @@ final class AccountClients {
     }
   }
 
+  private func judgeCommand(_ reply: AccountReply, to body: AccountRequest, _ asked: Asked) throws {
+    switch (body, reply) {
+    case (.command(_, _, let id), .done(let version)):
+      try demand(rules.checkDone(id, version: version), asked.node)
+    case (.command(.withdraw, _, let id), .insufficient):
+      try demand(rules.checkInsufficient(id, sinceVersion: asked.version), asked.node)
+    default: return
+    }
+  }
+
   /// Keeps what a node has told, if it still lives.
   private func note(_ asked: Asked, _ change: (inout Told) -> Void) {
     guard var told = told[asked.node], told.boot == asked.boot else { return }
@@ -370,7 +449,9 @@ final class AccountClients {
   ) {
     // Who has just started may still read what it has missed.
     let start = startedAtMilliseconds[asked.node] ?? 0
-    guard isCalm, staleAnswer == nil, number < least, start <= freshMilliseconds(asked) else { return }
+    guard checksFreshness, staleAnswer == nil, number < least, start <= freshMilliseconds(asked) else {
+      return
+    }
     staleAnswer = Violation(
       .queryResultsAreFresh,
       seen: account.map {
@@ -399,14 +480,21 @@ final class AccountClients {
     // Elsewhere a fall may take it.
     guard isCalm else { return }
     operatorRequests.add(request)
-    rebuilds.append(Rebuild(request: request, position: rules.position))
+    let inFlight = (recentPages[node] ?? []).filter {
+      trial.nowMilliseconds - $0.milliseconds <= Self.deliveryMilliseconds
+    }
+    rebuilds.append(
+      Rebuild(
+        request: request, position: rules.position, progress: RebuildProgress(inFlight: inFlight.map(\.page)))
+    )
   }
 
   /// A node has read events of all accounts.
-  private func noteRebuilt(_ node: Int, from position: Int, _ count: Int) {
-    for place in rebuilds.indices
-    where rebuilds[place].request.node == node && position <= rebuilds[place].read {
-      rebuilds[place].read = max(rebuilds[place].read, position + count)
+  private func noteRebuilt(_ node: Int, _ page: Range<Int>, at milliseconds: Int) {
+    recentPages[node]?.removeAll { milliseconds - $0.milliseconds > Self.deliveryMilliseconds }
+    recentPages[node, default: []].append((page, milliseconds))
+    for place in rebuilds.indices where rebuilds[place].request.node == node {
+      rebuilds[place].progress.add(page)
     }
     rebuilds.removeAll { $0.request.node == node && $0.read >= $0.position }
   }
@@ -432,6 +520,7 @@ final class AccountClients {
   func closeInCalm() throws {
     let limit = isCalm ? AccountBounds.answerMilliseconds : AccountBounds.settleMilliseconds
     let letterLimit = isCalm ? AccountBounds.letterMilliseconds : AccountBounds.settleMilliseconds
+    try trial.handOverIfPlanned()
     try trial.always {
       try run.endFaults()
       let end = trial.nowMilliseconds + letterLimit
@@ -441,7 +530,8 @@ final class AccountClients {
       if trial.isExtended { try trial.pass(milliseconds: max(0, end - trial.nowMilliseconds)) }
       // A fall would excuse them.
       while rebuilds.contains(where: { $0.read < $0.position }) { try step(milliseconds: 100) }
-      try lookAtAll()
+      if isCalm, trial.isComposed { try requireFreshTotalsAfterPause() }
+      try lookAtAll(untilMilliseconds: isCalm ? 0 : end)
       for node in Self.services { trial.crash(node) }
       try run.raiseTheFallen()
       try lookAtAll()
@@ -451,7 +541,7 @@ final class AccountClients {
   }
 
   /// Demands that all is done in time that events ask for.
-  private func demandEnd(before end: Int) throws {
+  func demandEnd(before end: Int) throws {
     while trial.nowMilliseconds < end {
       if case .holds = rules.checkEnd() { return }
       try trial.advance(milliseconds: 50)
@@ -459,18 +549,19 @@ final class AccountClients {
     try run.demand(rules.checkEnd(), nodes: Array(Self.services))
   }
 
-  private func lookAtAll() throws {
+  /// - Parameter deadline: Until then, a node may still be backing off from the store.
+  func lookAtAll(untilMilliseconds deadline: Int = 0) throws {
     for node in Self.services {
-      for number in 1...habits.accounts {
-        let account = "a\(number)"
+      for account in accountNames.prefix(habits.accounts) {
         let version = rules.version(of: account)
         let reply: AccountReply = try run.ask(
-          AccountRequest.balance(account: account, atLeastVersion: version), node)
+          AccountRequest.balance(account: account, atLeastVersion: version), node, untilMilliseconds: deadline
+        )
         guard case .balance(let cents, let told) = reply else { throw misfit(node, reply) }
         try demand(
           rules.checkBalance(account, cents: cents, version: told, wanted: version, known: 0), node)
       }
-      let reply: AccountReply = try run.ask(AccountRequest.total, node)
+      let reply: AccountReply = try run.ask(AccountRequest.total, node, untilMilliseconds: deadline)
       guard case .total(let cents, let position) = reply else { throw misfit(node, reply) }
       try demand(rules.checkTotal(cents: cents, position: position, known: 0), node)
     }
@@ -482,53 +573,6 @@ final class AccountClients {
       seen:
         "n\(node) answered a balance query with \(ServiceWords.quoted(reply)), which is not a valid reply to it.",
       nodes: [NodeID(node)])
-  }
-}
-
-/// What nodes were given before they fell, and whether they ask for it again.
-private struct ReadAgain {
-  private struct Reader: Hashable {
-    let node: Int
-    /// Nil for all accounts.
-    let account: String?
-  }
-
-  private struct Given {
-    var boot: Int
-    var now = 0
-    /// In earlier lives.
-    var before = 0
-  }
-
-  private var given: [Reader: Given] = [:]
-  private var free: Set<Int> = []
-
-  /// A node may read all events again.
-  mutating func allowAll(_ node: Int) { free.insert(node) }
-
-  mutating func note(_ account: String?, upTo number: Int, by node: Int, boot: Int) {
-    let reader = Reader(node: node, account: account)
-    var given = given[reader] ?? Given(boot: boot)
-    if given.boot != boot { given = Given(boot: boot, before: max(given.before, given.now)) }
-    given.now = max(given.now, number)
-    self.given[reader] = given
-  }
-
-  func judge(_ account: String?, after number: Int, by node: Int, boot: Int, isJudged: Bool) throws {
-    guard isJudged, !(account == nil && free.contains(node)),
-      let given = given[Reader(node: node, account: account)]
-    else { return }
-    let before = given.boot == boot ? given.before : max(given.before, given.now)
-    guard before - number > AccountBounds.mostReadAgain else { return }
-    let stream: Text = account.map { Text(verbatim: $0) } ?? "all accounts"
-    throw Violation(
-      .restartRereadsFewEvents,
-      seen: """
-        After a restart, a node may reread at most \(AccountBounds.mostReadAgain) events. n\(node) \
-        requested the events of \(stream) after number \(number), but before its crash \
-        it had already read up to number \(before).
-        """,
-      subjects: account.map { [Subject(.account, $0)] } ?? [], nodes: [NodeID(node)])
   }
 }
 

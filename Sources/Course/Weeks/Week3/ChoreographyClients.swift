@@ -72,12 +72,14 @@ final class ChoreographyClients {
     run = ServiceRun(
       trial, service: Self.services.lowerBound, client: 2,
       answerMilliseconds: SagaBounds.answerMilliseconds, answered: .serviceAnswersInTime)
-    trial.observe = { [unowned self] _, record in try observe(record) }
+    trial.observe = { [unowned self] time, record in try observe(record, at: time / 1_000) }
+    trial.register(self)
+    if isCalm { trial.cancelHandOver() }
   }
 
   // MARK: Watching
 
-  private func observe(_ record: TraceRecord) throws {
+  private func observe(_ record: TraceRecord, at milliseconds: Int) throws {
     switch record {
     case .delivered(let node, let sender, _, _) where Self.services.contains(sender):
       // The participant of n5 is n2, and so on.
@@ -91,7 +93,7 @@ final class ChoreographyClients {
         nodes: [NodeID(sender), NodeID(node)])
     case .output(_, let body):
       if let effect = try? SagaEffect(wireBytes: body) {
-        try note(effect)
+        try note(effect, at: milliseconds)
       } else if case .appended(let record, _)? = try? LogNews(wireBytes: body),
         let event = StepEvent(record)
       {
@@ -104,7 +106,7 @@ final class ChoreographyClients {
     }
   }
 
-  private func note(_ effect: SagaEffect) throws {
+  private func note(_ effect: SagaEffect, at milliseconds: Int) throws {
     let action = effect.action
     do {
       try rules.note(
@@ -114,17 +116,16 @@ final class ChoreographyClients {
       throw blaming(action.step, error)
     }
     guard isCalm, action.step == .shipping, effect.kind == .begun,
-      let order = orders.first(where: { $0.id == action.order }), order.isCancellationTold,
-      let cancelledAt = order.cancelledAtMilliseconds
+      let cancelledAt = feed.appendedAtMilliseconds[StepEvent.cancelled(.order, order: action.order).value]
     else { return }
-    let passed = trial.nowMilliseconds - cancelledAt
+    let passed = milliseconds - cancelledAt
     guard passed > ChoreographyBounds.cancelMilliseconds else { return }
     throw blaming(
       .shipping,
       Violation(
         .orderCancelledInTimeIsNotShipped,
-        seen: "The shipping step of \(order.id) started \(passed) ms after the user cancelled the order.",
-        subjects: [Subject(.order, order.id)])
+        seen: "The shipping step of \(action.order) started \(passed) ms after the user cancelled the order.",
+        subjects: [Subject(.order, action.order)])
     )
   }
 
@@ -178,7 +179,7 @@ final class ChoreographyClients {
     let long = slow == .shipping ? short + ChoreographyBounds.patienceMilliseconds : Self.neverMilliseconds
     let isLong = trial.choices.chance(partsPerMillion: 400_000)
     if trial.choices.next(in: 0...99) < trouble.slowPercent { order.slow = (slow, isLong ? long : short) }
-    let delay = trial.choices.next(in: 0...2_000)
+    let delay = trial.choices.next(in: 0...Swarm(trial).shape("cancellation-delay", 2_000, or: 0, 400))
     if trial.choices.next(in: 0...99) < trouble.cancelledPercent {
       order.cancelledAtMilliseconds = trial.nowMilliseconds + delay
     }
@@ -186,6 +187,9 @@ final class ChoreographyClients {
     let (choice, place) = (trial.choices.next(in: 0...99), trial.choices.next(in: 0...999_999))
     guard trial.takes(.request) else { return }
     if choice < trouble.repeatsPercent, !feed.told.isEmpty { feed.add(feed.told[place % feed.told.count]) }
+    if trial.isComposed, choice < 2 * trouble.repeatsPercent, !published.isEmpty {
+      tell(published[place % published.count])
+    }
     self.place(order, timesPutOff: timesPutOff)
   }
 
@@ -241,21 +245,41 @@ final class ChoreographyClients {
 
   /// Lets faults end, and all orders with them; judges all.
   func closeInCalm(withinMilliseconds limit: Int = ChoreographyBounds.settleMilliseconds) throws {
+    try trial.handOverIfPlanned()
     try trial.always {
       try run.endFaults()
       try settle(withinMilliseconds: limit)
       // Whoever orders now meets no trouble, whatever was before.
-      let last = orders.count
-      for number in 1...2 { place(Order(id: "o\(last + number)")) }
-      try settle(withinMilliseconds: limit)
+      let last = try placeTwoOrders(withinMilliseconds: limit)
       // What comes late changes nothing, and neither does what is read again.
       try trial.advance(milliseconds: 500)
       for service in Self.services { trial.crash(service) }
       try run.raiseTheFallen()
       try trial.advance(milliseconds: 1_000)
-      for order in orders { try run.demand(rules.checkEnd(of: order.id), nodes: Array(Self.services)) }
       try judgeOutcomes(from: isCalm ? 0 : last)
     }
+  }
+
+  /// Repeats events of old orders, which must change nothing, and places new orders, which must complete.
+  func requireOldAndNewOrders() throws {
+    let old = trial.sample(orders, each: 1) + orders.filter { $0.end == .cancelled }.suffix(2)
+    for order in old {
+      tell(.done(.order, order: order.id))
+      // A cancellation that is repeated first would restore a lost tombstone.
+      for step in Self.steps where published.contains(.done(step, order: order.id)) {
+        tell(.done(step, order: order.id))
+      }
+      if trouble.cancelledPercent > 0, order.end == .completed { tell(.cancelled(.order, order: order.id)) }
+    }
+    try judgeOutcomes(from: placeTwoOrders(withinMilliseconds: ChoreographyBounds.settleMilliseconds))
+  }
+
+  /// Places two orders and waits for their end. Returns the index of the first.
+  private func placeTwoOrders(withinMilliseconds limit: Int) throws -> Int {
+    let first = orders.count
+    for number in 1...2 { place(Order(id: "o\(first + number)")) }
+    try settle(withinMilliseconds: limit)
+    return first
   }
 
   /// Waits until the log tells of an end of each order.
@@ -269,6 +293,7 @@ final class ChoreographyClients {
   }
 
   private func judgeOutcomes(from first: Int) throws {
+    for order in orders { try run.demand(rules.checkEnd(of: order.id), nodes: Array(Self.services)) }
     for order in orders[first...] where order.end == .cancelled && order.isWithoutTrouble {
       let firstCancellation = published.first { $0 == .cancelled($0.step, order: order.id) }
       throw Violation(

@@ -25,8 +25,6 @@ final class ConsumerClients {
   }
 
   static let provider = NodeID.provider.number
-  private static let users = ["ana", "ben", "eve"]
-  private static let items = ["book", "lamp", "tea"]
 
   let trial: Trial
   let run: ServiceRun
@@ -43,14 +41,25 @@ final class ConsumerClients {
   /// Another member of the groups, which takes partitions and does nothing with them.
   private var idler: String?
   private var idlerJoinsAtMilliseconds = 0
+  private let swarm: Swarm
+  private let users: [String]
+  private let items: [String]
+  /// Orders that were returned, and whose *placed* event is held back until much later.
+  private var withheld: [PlacedOrder] = []
+  private var totalsRequests: OperatorRequests = OperatorRequests()
+  private var truth: Truth = Truth()
 
   init(_ trial: Trial, _ service: Service) {
+    swarm = Swarm(trial)
+    users = swarm.similarNames("users", ["ana", "ben", "eve"])
+    items = swarm.similarNames("items", ["book", "lamp", "tea"])
     self.trial = trial
     self.service = service
     feed = LogFeed(trial)
     run = ServiceRun(
       trial, service: service.node, client: 3, answerMilliseconds: ConsumerBounds.answerMilliseconds,
       answered: .serviceAnswersInTime)
+    trial.register(self)
     guard service == .payments else { return }
     trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in
@@ -87,6 +96,7 @@ final class ConsumerClients {
       if trial.nowMilliseconds >= nextAtMilliseconds { happen() }
       let wake = untilServiceFalls ? 0 : nextAtMilliseconds
       try feed.step(milliseconds: trial.moment(before: end, wake: wake), also: idle)
+      try totalsRequests.requireAnswers(withinMilliseconds: ConsumerBounds.answerMilliseconds, in: trial)
     }
   }
 
@@ -95,12 +105,17 @@ final class ConsumerClients {
     nextAtMilliseconds = trial.nowMilliseconds + trial.choices.next(in: habits.restMilliseconds)
     let (choice, place) = (trial.choices.next(in: 0...99), trial.choices.next(in: 0...999_999))
     let order = PlacedOrder(
-      id: "o\(orders.count + 1)", user: trial.choices.element(of: Self.users), key: "",
+      id: "o\(orders.count + 1)", user: trial.choices.element(of: users), key: "",
       order: Order(
-        item: trial.choices.element(of: Self.items), quantity: trial.choices.next(in: 1...3)),
-      cents: 100 * trial.choices.next(in: 1...3))
+        item: trial.choices.element(of: items),
+        quantity: trial.choices.next(in: 1...swarm.shape("quantity", 3, or: 1, 300))),
+      cents: swarm.shapeHas("odd-prices")
+        ? trial.choices.next(in: 1...99_999) : 100 * trial.choices.next(in: 1...3))
     let isOvertaken = trial.choices.next(in: 0...99) < habits.overtakenPercent
     guard trial.takesRequest(about: [order.user, order.order.item]) else { return }
+    if trial.isComposed, place % 10 == 0, trial.isUp[service.node] {
+      totalsRequests.add(trial.send(TotalsRequest(), to: service.node, client: 3, "get the totals"))
+    }
     switch choice {
     case 0..<habits.repeatsPercent where !feed.told.isEmpty:
       feed.add(feed.told[place % feed.told.count])
@@ -113,6 +128,7 @@ final class ConsumerClients {
       orders.append(order)
       if isOvertaken {
         tell(.returned(id: order.id))
+        if trial.isComposed, place % 2 == 0 { return withheld.append(order) }
       } else {
         notOver.append(order)
       }
@@ -136,6 +152,22 @@ final class ConsumerClients {
     guard trial.takes(.request) else { return }
     for order in notOver { tell(.returned(id: order.id)) }
     notOver = []
+  }
+
+  /// Appends the *placed* events that were held back.
+  func placeWithheldOrders() {
+    for order in withheld { tell(.placed(order)) }
+    withheld = []
+  }
+
+  /// Appends events that a service handles correctly only if it remembers the old orders: duplicates, late *placed* events
+  /// and returns.
+  func revisitOldOrders() {
+    if habits.repeatsPercent > 0 { trial.sample(feed.told, each: 3).forEach(feed.add) }
+    placeWithheldOrders()
+    for order in notOver.prefix(2) { tell(.returned(id: order.id)) }
+    notOver = Array(notOver.dropFirst(2))
+    happen()
   }
 
   /// Tells once more, in any order, what was told so far: so many events of it.
@@ -181,18 +213,24 @@ final class ConsumerClients {
 
   /// Faults end; all events come to their effects and are committed, in time; and the service keeps them through a fall.
   func closeInCalm(withinMilliseconds limit: Int = ConsumerBounds.settleMilliseconds) throws {
+    try trial.handOverIfPlanned()
     try trial.always {
       try run.endFaults()
       idlerGoes(leaving: false)
-      try feed.finish(withinMilliseconds: limit, also: idle)
-      let truth = try Truth(run)
-      try settle(truth, withinMilliseconds: limit)
+      try requireAllProcessed(withinMilliseconds: limit)
       try letGo()
       trial.crash(service.node)
       try run.raiseTheFallen()
       try trial.advance(milliseconds: 1_000)
       try settle(truth, withinMilliseconds: limit)
     }
+  }
+
+  /// Appends the remaining events, and waits until the service has applied and committed all of them.
+  func requireAllProcessed(withinMilliseconds limit: Int) throws {
+    try feed.finish(withinMilliseconds: limit, also: idle)
+    try truth.read(run)
+    try settle(truth, withinMilliseconds: limit)
   }
 
   /// The log lets all records go: they are committed. What the service has not written down now is lost.
@@ -213,7 +251,9 @@ final class ConsumerClients {
     /// The records of each partition, by topic.
     var records: [String: [[LogRecord]]] = [:]
 
-    init(_ run: ServiceRun) throws {
+    /// Adds what the log holds now to the orders whose records are deleted.
+    mutating func read(_ run: ServiceRun) throws {
+      records = [:]
       for topic in [OrderEvent.topic, OrderEvent.returnsTopic] {
         for records in try run.records(of: topic) {
           self.records[topic, default: []].append(records)
@@ -250,6 +290,20 @@ final class ConsumerClients {
       let reply: LogReply = try run.ask(LogRequest.committed(group), ServiceRun.log)
       guard case .offsets(let offsets) = reply else {
         throw LabError("the log sent an unexpected reply: \(reply)")
+      }
+      for (number, records) in (truth.records[group.topic] ?? []).enumerated() {
+        guard let last = records.last, let committed = offsets[number], committed > last.offset + 1 else {
+          continue
+        }
+        let partition = Partition(group.topic, number)
+        throw Violation(
+          .consumerCatchesUp,
+          expected: "a commit of offset \(last.offset + 1) for \(partition)",
+          seen: """
+            The last record of \(partition) has offset \(last.offset), but group \(group.name) has committed offset \
+            \(committed). The next member to get the partition would skip a record.
+            """,
+          subjects: [Subject(.partition, partition), Subject(.group, group)], nodes: [NodeID(service.node)])
       }
       state.lags += (truth.records[group.topic] ?? []).enumerated().compactMap { number, records in
         ConsumerLag(group, partition: number, records: records, committed: offsets[number])

@@ -4,24 +4,6 @@ import Platform
 import Runner
 import Workloads
 
-/// How the clients of a log behave.
-struct LogBehaviour {
-  var topics = ["orders"]
-  var producers = 3
-  /// Members of one group for each topic.
-  var members = 0
-  var keys = 5
-  /// How many in a million of the commits are for a partition that is another member's.
-  var foreignPartsPerMillion = 0
-  /// How many in a million of a member's steps are its leave, or a long silence.
-  var absencePartsPerMillion = 0
-  /// How many in a million of the producers' steps are an operator's wish that few records be kept.
-  var retentionsPartsPerMillion = 0
-  var restMilliseconds = 0...40
-  /// The largest number of records that an operator asks a partition to keep.
-  var maxRetained = 20
-}
-
 /// Producers and consumers of a log. They leave a history of each topic and each group, and judge it by the Checkers.
 final class LogClients: Workload {
   enum Kind {
@@ -65,6 +47,8 @@ final class LogClients: Workload {
   let behaviour: LogBehaviour
   private(set) var topics: [String: TopicHistory] = [:]
   private(set) var groups: [ConsumerGroup: GroupHistory] = [:]
+  /// The members that have sent a join, answered or not.
+  private(set) var applicants: [ConsumerGroup: Set<String>] = [:]
   private var actors: [Actor] = []
   /// The latest request that a scenario made directly.
   private var lastSent: Open?
@@ -77,15 +61,18 @@ final class LogClients: Workload {
   private(set) var acknowledged = 0
 
   init(_ trial: Trial, _ behaviour: LogBehaviour = LogBehaviour()) {
+    let behaviour = behaviour.shaped(by: Swarm(trial))
     self.behaviour = behaviour
-    for topic in behaviour.topics {
+    for (index, topic) in behaviour.topics.enumerated() {
+      let firstMember = behaviour.namesMembersByTopic ? 10 * index + 1 : 1
       topics[topic] = TopicHistory()
       actors += (0..<behaviour.producers).map { _ in Actor(topic: topic, member: nil) }
-      actors += (0..<behaviour.members).map { Actor(topic: topic, member: "m\($0 + 1)") }
+      actors += (0..<behaviour.members).map { Actor(topic: topic, member: "m\($0 + firstMember)") }
     }
     pool = ClientPool(trial, clients: actors.count, timeoutMilliseconds: LogBounds.answerMilliseconds)
     // Histories hold answers in the order in which they were given.
     pool.ordersByReplyTime = true
+    trial.register(self)
   }
 
   static func group(of topic: String) -> ConsumerGroup { ConsumerGroup("billing", of: topic) }
@@ -93,6 +80,9 @@ final class LogClients: Workload {
   func anyPartition(of topic: String) -> Partition {
     Partition(topic, trial.choices.next(in: 0...LogBounds.partitions - 1))
   }
+
+  /// A random broker, which may be down.
+  var anyBroker: Int { trial.choices.next(in: trial.nodes) }
 
   private var anyNode: Int? {
     let up = trial.nodes.filter { trial.isUp[$0] }
@@ -142,6 +132,9 @@ final class LogClients: Workload {
       openRetention(partition, last: last, node, number)
     } else if choice < 800_000 {
       openAppend(topic, key: "customer\(key)", node, number)
+    } else if behaviour.pollsAnywhere {
+      let limit = trial.choices.element(of: [1, 2, 7, 1_000])
+      openPoll(partition, from: trial.choices.next(in: 0...30), limit: limit, node, number)
     } else {
       openPoll(partition, from: 0, limit: 1_000, node, number)
     }
@@ -221,8 +214,10 @@ final class LogClients: Workload {
   }
 
   @discardableResult
-  func append(_ topic: String, key: String, through node: Int) throws -> (Partition, offset: Int) {
-    let reply = try demand("append through n\(node)") { openAppend(topic, key: key, node, nil) }
+  func append(_ topic: String, key: String, value: String? = nil, through node: Int) throws -> (
+    Partition, offset: Int
+  ) {
+    let reply = try demand("append through n\(node)") { openAppend(topic, key: key, value: value, node, nil) }
     guard case .appended(let partition, let offset) = reply else {
       throw LabError("unexpected reply: \(reply)")
     }
@@ -301,11 +296,13 @@ final class LogClients: Workload {
   // MARK: Asking
 
   @discardableResult
-  func openAppend(_ topic: String, key: String, _ node: Int, _ actor: Int? = nil) -> Int {
+  func openAppend(_ topic: String, key: String, value: String? = nil, _ node: Int, _ actor: Int? = nil) -> Int
+  {
     values += 1
+    let value = value ?? "v\(values)"
     let place = topics[topic, default: TopicHistory()].appends.count
-    topics[topic]?.appends.append(TopicHistory.Append(key: key, value: "v\(values)", call: trial.nextInstant))
-    return send(.append(topic: topic, key: key, value: "v\(values)"), .append(place), topic, node, actor)
+    topics[topic]?.appends.append(TopicHistory.Append(key: key, value: value, call: trial.nextInstant))
+    return send(.append(topic: topic, key: key, value: value), .append(place), topic, node, actor)
   }
 
   @discardableResult
@@ -342,6 +339,7 @@ final class LogClients: Workload {
     _ body: LogRequest, _ kind: Kind, _ topic: String, _ node: Int, _ actor: Int?
   ) -> Int {
     trial.note(operation: kind.name)
+    if case .join(let group, let member) = kind { applicants[group, default: []].insert(member) }
     let request = pool.send(body, to: node, by: actor, (kind, body, topic, actor))
     if actor == nil { lastSent = request }
     return request.number
@@ -425,6 +423,7 @@ final class LogClients: Workload {
 
   /// Faults end; requests succeed again; all that there is is read through every node, and the histories are judged.
   func closeInCalm(mostRepeatsPercent: Int = 100) throws {
+    try trial.handOverIfPlanned()
     try trial.always {
       try endFaults()
       try work(untilAcknowledged: 10)
@@ -443,14 +442,16 @@ final class LogClients: Workload {
 
   /// Judges what the clients were told so far.
   func judge(mostRepeatsPercent: Int = 100) throws {
-    for (name, history) in topics.sorted(by: { $0.key < $1.key }) {
+    for name in Set(topics.keys).union(groups.keys.map(\.topic)).sorted() {
+      let history = topics[name] ?? TopicHistory()
       let consumers = groups.filter { $0.key.topic == name }
       // A cut that should not have been is the cause of what is missed after it: it is told first.
-      let pasts = Dictionary(uniqueKeysWithValues: consumers.map { ($0.key.name, $0.value) })
+      let pasts = Dictionary(
+        uniqueKeysWithValues: consumers.map { ($0.key.name, $0.value.withoutFencedCommits) })
       try trial.demand(RetentionRules().check(history, named: name, groups: pasts))
       try trial.demand(
         PartitionedLog(mostRepeatsPercent: mostRepeatsPercent)
-          .check(history, named: name, groups: Array(consumers.values)))
+          .check(history, named: name, groups: Array(pasts.values)))
       for (group, past) in consumers.sorted(by: { $0.key.name < $1.key.name }) {
         try trial.demand(ConsumerGroups(partitions: LogBounds.partitions).check(past, named: group.name))
       }

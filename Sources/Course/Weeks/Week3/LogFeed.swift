@@ -20,6 +20,9 @@ final class LogFeed {
   /// What the log has.
   private(set) var told: [Entry] = []
 
+  /// When the log first acknowledged each value.
+  private(set) var appendedAtMilliseconds: [String: Int] = [:]
+
   init(_ trial: Trial) { self.trial = trial }
 
   var isEmpty: Bool { waiting.isEmpty }
@@ -47,8 +50,12 @@ final class LogFeed {
 
   private func hear() {
     guard let request = open else { return }
-    if trial.replies[request.number] != nil {
-      told.append(waiting.removeFirst())
+    if let reply = trial.replies[request.number] {
+      let entry = waiting.removeFirst()
+      told.append(entry)
+      if appendedAtMilliseconds[entry.value] == nil {
+        appendedAtMilliseconds[entry.value] = reply.timeMicroseconds / 1_000
+      }
       open = nil
     } else if trial.isInterrupted(request) {
       // It fell before it answered: the record may lie there twice.

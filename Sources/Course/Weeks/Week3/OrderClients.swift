@@ -12,12 +12,10 @@ final class OrderClients: Workload {
     case cancel(String)
   }
 
-  typealias Details = (kind: Kind, body: OrderRequest, sender: Int)
+  typealias Details = (kind: Kind, body: OrderRequest, sender: Int?)
   typealias Open = SentRequest<Details>
 
   static let (log, catalogue, service) = (NodeID.log.number, NodeID.catalogue.number, 3)
-  private static let users = ["ana", "ben", "eve"]
-  private static let items = ["book", "lamp", "tea"]
 
   let pool: ClientPool<Details>
   let run: ServiceRun
@@ -25,8 +23,14 @@ final class OrderClients: Workload {
   private var unanswered: [Int: OrderRequest] = [:]
   private var requests: [IdempotentRequests.Request] = []
   private var costs: [String: Int] = [:]
-  private var asked: [(user: String, key: String, order: Order)] = []
-  private var ids: [String] = []
+  private(set) var asked: [(user: String, key: String, order: Order)] = []
+  private(set) var ids: [String] = []
+  /// The orders for which a cancellation was sent, answered or not.
+  private var cancelRequests: Set<String> = []
+  private var prices: [String: Int] = [:]
+  private let swarm: Swarm
+  private let users: [String]
+  private let items: [String]
   private var cancelled: Set<String> = []
   private var isClosing = false
   var restMilliseconds = 0...80
@@ -48,6 +52,10 @@ final class OrderClients: Workload {
     run = ServiceRun(
       trial, service: Self.service, client: clients + 1, answerMilliseconds: OrderBounds.answerMilliseconds,
       answered: .serviceAnswersInTime)
+    swarm = Swarm(trial)
+    users = swarm.similarNames("users", ["ana", "ben", "eve"])
+    items = swarm.similarNames("items", ["book", "lamp", "tea"])
+    trial.register(self)
   }
 
   // MARK: At random
@@ -66,9 +74,10 @@ final class OrderClients: Workload {
     guard !isClosing else { return }
     pool.rest(number, milliseconds: restMilliseconds)
     let choice = trial.choices.next(in: 0...99)
-    let (user, key) = (trial.choices.element(of: Self.users), trial.choices.next(in: 1...2))
+    let (user, key) = (trial.choices.element(of: users), trial.choices.next(in: 1...2))
     let order = Order(
-      item: trial.choices.element(of: Self.items), quantity: trial.choices.next(in: 1...4))
+      item: trial.choices.element(of: items),
+      quantity: trial.choices.next(in: 1...swarm.shape("quantity", 4, or: 1, 300)))
     let place = trial.choices.next(in: 0...999_999)
     guard trial.takesRequest(about: ["client \(number)", user]) else { return }
     switch choice {
@@ -77,17 +86,21 @@ final class OrderClients: Workload {
       ask(.cancel(id: id), by: number)
     case 15..<45 where !asked.isEmpty:
       // Somebody asks once more for what was asked lately, or for something else under its key.
-      let lately = Array(asked.suffix(3))
+      let lately = Array(asked.suffix(swarm.shape("retry-window", 3, or: 1, .max)))
       let again = lately[place % lately.count]
       openPlace(user: again.user, key: again.key, choice < 35 ? again.order : order, by: number)
-    default: openPlace(user: user, key: "\(asked.count / 6).\(key)", order, by: number)
+    default:
+      // With similar users, "ana" with the key "17" and "ana1" with "7" look alike when joined.
+      let batch = asked.count / 6
+      let name = trial.isComposed ? String(repeating: "1", count: key - 1) + "\(batch)" : "\(batch).\(key)"
+      openPlace(user: user, key: name, order, by: number)
     }
   }
 
   /// Retries some requests after a long pause and some new orders, either of which may evict a cached key.
   func retryOldKeysMuchLater() throws {
     let sample = asked.prefix(3) + asked.suffix(3) + trial.choices.shuffled(asked)
-    try trial.advanceLong()
+    try trial.waitLong(work: work(milliseconds:))
     try work(milliseconds: 100)
     try settle()
     for (client, old) in zip(pool.restsUntil.indices, sample) where trial.takes(.request) {
@@ -95,13 +108,14 @@ final class OrderClients: Workload {
     }
   }
 
-  func openPlace(user: String, key: String, _ order: Order, by number: Int) {
+  func openPlace(user: String, key: String, _ order: Order, by number: Int?) {
     asked.append((user, key, order))
     ask(.place(user: user, key: key, order), by: number)
   }
 
-  private func ask(_ body: OrderRequest, by number: Int) {
-    unanswered[number] = nil
+  /// Sends a client's request, or one that no client waits for or retries.
+  func ask(_ body: OrderRequest, by number: Int?) {
+    if let number { unanswered[number] = nil }
     let kind: Kind
     switch body {
     case .place(let user, let key, let order):
@@ -112,6 +126,7 @@ final class OrderClients: Workload {
           name: Self.name(user, key), body: Self.words(order), call: trial.nextInstant))
     case .cancel(let id):
       trial.note(operation: "cancel")
+      cancelRequests.insert(id)
       kind = .cancel(id)
     case .orders: return
     }
@@ -135,7 +150,9 @@ final class OrderClients: Workload {
     outOfReachUntil = trial.nowMicroseconds
   }
 
-  func lose(_ open: Open) { if !abandonsRequests { unanswered[open.sender] = open.body } }
+  func lose(_ open: Open) {
+    if !abandonsRequests, let sender = open.sender { unanswered[sender] = open.body }
+  }
 
   func timeOut(_ open: Open) throws {
     guard isCatalogueInReach, trial.nowMicroseconds - outOfReachUntil > OrderBounds.answerMilliseconds * 1_000
@@ -214,29 +231,48 @@ final class OrderClients: Workload {
 
   /// Faults end; requests are answered again; all events come into the log, in time; and everything is judged.
   func closeInCalm(publishingWithinMilliseconds limit: Int = OrderBounds.publishMilliseconds) throws {
+    try trial.handOverIfPlanned()
     try trial.always {
       try endFaults()
       try work(milliseconds: 500)
       try settle()
-      let orders = try orders()
-      try run.demand(
-        IdempotentRequests().check(
-          requests,
-          effects: orders.map {
-            IdempotentRequests.Effect(
-              id: $0.id, name: Self.name($0.user, $0.key), body: Self.words($0.order))
-          }))
-      let prices: [PriceReply] = try run.ask(
-        each: orders.map { PriceRequest(item: $0.order.item) }, Self.catalogue)
-      for (order, price) in zip(orders, prices) { try judge(order, price: price.cents) }
-      let end = trial.nowMilliseconds + limit
-      var published = try verdict(orders, readLog())
-      while isMissing(published), trial.nowMilliseconds < end {
-        try trial.advance(milliseconds: min(500, end - trial.nowMilliseconds))
-        published = try verdict(orders, readLog())
-      }
-      try run.demand(published, nodes: [Self.service, Self.log])
+      try requirePublished(checkedOrders(), withinMilliseconds: limit)
     }
+  }
+
+  /// The service's orders, checked against the users' replies and the catalogue's prices.
+  func checkedOrders() throws -> [PlacedOrder] {
+    let orders = try orders()
+    try run.demand(
+      IdempotentRequests().check(
+        requests,
+        effects: orders.map {
+          IdempotentRequests.Effect(id: $0.id, name: Self.name($0.user, $0.key), body: Self.words($0.order))
+        }))
+    let unpriced = orders.map(\.order.item).filter { prices[$0] == nil }
+    let replies: [PriceReply] = try run.ask(each: unpriced.map(PriceRequest.init(item:)), Self.catalogue)
+    for (item, reply) in zip(unpriced, replies) { prices[item] = reply.cents }
+    for order in orders { try judge(order, price: prices[order.order.item] ?? 0) }
+    return orders
+  }
+
+  func requirePublished(_ orders: [PlacedOrder], withinMilliseconds limit: Int) throws {
+    let end = trial.nowMilliseconds + limit
+    var orders = orders
+    func check() throws -> Verdict {
+      let log = try readLog()
+      let published = verdict(orders, log)
+      guard abandonsRequests, case .violated = published, !isMissing(published) else { return published }
+      // A service may persist a request, and complete it long after its user has given up.
+      orders = try checkedOrders()
+      return verdict(orders, log)
+    }
+    var published = try check()
+    while isMissing(published), trial.nowMilliseconds < end {
+      try trial.advance(milliseconds: min(500, end - trial.nowMilliseconds))
+      published = try check()
+    }
+    try run.demand(published, nodes: [Self.service, Self.log])
   }
 
   /// Demands that the relay comes to rest: without a fault few events lie in the log twice, when all are there nothing is
@@ -286,6 +322,12 @@ final class OrderClients: Workload {
           catalogue price, and \(order.cents) cents on disk.
           """
             + (costs[order.id].map { " The reply to the user said \($0) cents." } ?? ""),
+        subjects: [Subject(.order, order.id), Subject(.key, order.key)], nodes: [NodeID(Self.service)])
+    }
+    if order.isCancelled, !cancelRequests.contains(order.id) {
+      throw Violation(
+        .everyCancellationWasRequested,
+        seen: "Order \(order.id) is cancelled on disk, but no user sent a request to cancel it.",
         subjects: [Subject(.order, order.id), Subject(.key, order.key)], nodes: [NodeID(Self.service)])
     }
     guard cancelled.contains(order.id), !order.isCancelled else { return }

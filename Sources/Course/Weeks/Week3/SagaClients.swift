@@ -34,6 +34,9 @@ final class SagaClients {
   static let service = 5
   /// An order that nobody starts.
   private static let unknown = "nothing"
+  /// Step durations that, with the round trip, end just before a timeout of exactly the required wait.
+  private static let nearLimit: ClosedRange<Int> =
+    SagaBounds.patienceMilliseconds - 80...SagaBounds.patienceMilliseconds - 30
 
   let trial: Trial
   let run: ServiceRun
@@ -57,6 +60,8 @@ final class SagaClients {
       answered: .serviceAnswersInTime)
     trial.observesOnlyNews = true
     trial.observe = { [unowned self] _, record in try observe(record) }
+    trial.register(self)
+    if isCalm { trial.cancelHandOver() }
   }
 
   // MARK: Watching
@@ -92,13 +97,17 @@ final class SagaClients {
     let isRefused = trial.choices.next(in: 0...99) < trouble.refusedPercent
     let refusing = trial.choices.element(of: SagaStep.allCases.dropLast())
     let isSlow = trial.choices.next(in: 0...99) < trouble.slowPercent
-    let slow = trial.choices.element(of: SagaStep.allCases.dropLast())
+    let swarm = Swarm(trial)
+    let slow = trial.choices.element(
+      of: SagaStep.allCases.dropLast(swarm.shapeHas("slow-confirmation") ? 0 : 1))
     // Well within what is waited for, or far beyond; a parcel that leaves late must be waited for in any case.
     let isLong = trial.choices.chance(partsPerMillion: 600_000)
     let milliseconds =
       isLong
-      ? trial.choices.next(in: slow == .shipping ? 1_500...3_000 : 1_500...20_000)
-      : trial.choices.next(in: 50...SagaBounds.patienceMilliseconds - 200)
+      ? trial.choices.next(in: slow.isCompensable ? 1_500...20_000 : 1_500...3_000)
+      : trial.choices.next(
+        in: swarm.shapeHas("steps-at-the-limit") ? Self.nearLimit : 50...SagaBounds.patienceMilliseconds - 200
+      )
     // Each of them is within what is waited for, all together are not.
     let areAllSlow = trial.choices.chance(partsPerMillion: 300_000)
     let putOff = trial.choices.next(in: 0...trouble.mostTimesPutOff)
@@ -204,8 +213,8 @@ final class SagaClients {
   }
 
   /// In a calm, whoever was not refused is completed, unless somebody was too slow.
-  private func judgeOutcomes() throws {
-    for order in orders where order.outcome == .cancelled && order.refused == nil {
+  private func judgeOutcomes(from first: Int = 0) throws {
+    for order in orders[first...] where order.outcome == .cancelled && order.refused == nil {
       guard order.slow.allSatisfy({ $0.key == .shipping || $0.value <= SagaBounds.patienceMilliseconds })
       else { continue }
       throw Violation(
@@ -220,15 +229,10 @@ final class SagaClients {
 
   /// Lets faults end, and all orders with them; judges all.
   func closeInCalm(withinMilliseconds limit: Int = SagaBounds.settleMilliseconds) throws {
+    try trial.handOverIfPlanned()
     try trial.always {
       try run.endFaults()
-      let end = trial.nowMilliseconds + limit
-      while true {
-        for order in orders where !order.hasEnded { ask(.outcome(order: order.id)) }
-        try step(milliseconds: 100)
-        guard let running = orders.first(where: { !$0.hasEnded }) else { break }
-        guard trial.nowMilliseconds < end else { throw endless(running, limit) }
-      }
+      try awaitOutcomes(withinMilliseconds: limit)
       // What comes late changes nothing.
       try trial.advance(milliseconds: 500)
       try judgeTheEnd()
@@ -238,6 +242,38 @@ final class SagaClients {
       for order in orders { ask(.outcome(order: order.id)) }
       try step(milliseconds: 500)
       try judgeTheEnd()
+    }
+  }
+
+  /// Starts old orders again, which must change nothing, and new ones, which must complete.
+  func requireOldAndNewOrders() throws {
+    let old = trial.sample(orders, each: 2).map(\.id)
+    let first = orders.count
+    for id in old { ask(.start(order: id)) }
+    askForUnknown()
+    // A query must not create the saga.
+    ask(.outcome(order: "o\(first + 1)"))
+    try awaitReplies()
+    start()
+    start(slow: [.payment: 300])
+    try awaitOutcomes(withinMilliseconds: SagaBounds.settleMilliseconds)
+    for id in old { ask(.outcome(order: id)) }
+    try awaitReplies()
+    try judgeTheEnd()
+    try judgeOutcomes(from: first)
+  }
+
+  func awaitReplies() throws {
+    while !questions.inFlight.isEmpty { try step(milliseconds: 10) }
+  }
+
+  private func awaitOutcomes(withinMilliseconds limit: Int) throws {
+    let end = trial.nowMilliseconds + limit
+    while true {
+      for order in orders where !order.hasEnded { ask(.outcome(order: order.id)) }
+      try step(milliseconds: 100)
+      guard let running = orders.first(where: { !$0.hasEnded }) else { return }
+      guard trial.nowMilliseconds < end else { throw endless(running, limit) }
     }
   }
 

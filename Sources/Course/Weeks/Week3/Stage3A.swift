@@ -1,4 +1,3 @@
-import Checkers
 import Curriculum
 import LabKit
 import Runner
@@ -17,7 +16,7 @@ extension Stage {
     program: "log",
     clusterSizes: [3]
   ) { trial in
-    let clients = LogClients(trial, LogBehaviour(topics: ["orders", "payments"]))
+    let clients = LogClients(trial, LogBehaviour(topics: ["orders", "payments"], isAudited: false))
     try clients.start()
     for round in 0..<12 {
       let topic = clients.behaviour.topics[round % 2]
@@ -48,7 +47,8 @@ extension Stage {
     "3A.poll", "polling from the next offset skips no record", points: 1, program: "log",
     clusterSizes: [3]
   ) { trial in
-    let clients = LogClients(trial, LogBehaviour(producers: 2, keys: 3))
+    let clients = LogClients(trial, LogBehaviour(producers: 2, keys: 3, isAudited: false))
+    trial.cancelHandOver()
     try clients.start()
     var positions = Array(repeating: 0, count: LogBounds.partitions)
     for _ in 0..<15 {
@@ -62,6 +62,7 @@ extension Stage {
     }
     try clients.closeInCalm(mostRepeatsPercent: 10)
   }
+  .composed()
 
   private static let spread = Scenario(
     "3A.spread", "one node is down; the other partitions stay available", points: 1,
@@ -72,14 +73,19 @@ extension Stage {
     try clients.start()
     try clients.work(milliseconds: 200)
     try clients.drain()
+    var spread = PartitionSpread()
     for node in trial.choices.shuffled(Array(trial.nodes)) {
       trial.crash(node)
       try trial.advance(milliseconds: 1)
-      try clients.requireSomePartitions(through: trial.choices.element(of: trial.nodes.filter { $0 != node }))
+      let others = trial.nodes.filter { $0 != node }
+      let unavailable = try clients.requireSomePartitions(through: trial.choices.element(of: others))
+      // A smaller run may have left out a restart.
+      if others.allSatisfy({ trial.isUp[$0] }) { spread.unavailable[node] = unavailable }
       trial.boot(node)
       try trial.advance(milliseconds: 1)
     }
     try clients.closeInCalm()
+    try trial.demand(spread.check(topics: clients.behaviour.topics))
   }
   .reaching("a broker serves some partitions while others are unavailable")
 
@@ -107,6 +113,7 @@ extension Stage {
     try clients.closeInCalm()
   }
   .reaching("a node crashes between two effects of a handler")
+  .composed()
 
   private static let groups = Scenario(
     "3A.groups", "members join, leave and time out; the group rebalances", points: 3,
@@ -116,8 +123,9 @@ extension Stage {
     let clients = LogClients(trial)
     try clients.start()
     let group = LogClients.group(of: "orders")
-    var members = GroupMembers(clients, group)
-    if trial.isExtended { try members.requireSlowMembersToStay() }
+    var members = GroupMembers(clients, group, testsLimits: trial.isComposed)
+    trial.cancelHandOver()
+    if trial.isExtended || trial.isComposed { try members.requireSlowMembersToStay() }
     for round in 0..<6 {
       switch trial.choices.next(in: 0...2) {
       case 0 where members.present.count > 1: try members.leave()
@@ -128,10 +136,12 @@ extension Stage {
       try members.requireCommits()
     }
     if trial.isExtended { try members.requireVanishedMembersToExpire() }
+    if members.hasReassignedAfterTimeout { trial.reachSituation() }
     try clients.closeInCalm()
   }
   .reaching("a member times out, and the others take over its partitions")
   .extended(oneIn: 4)
+  .composed()
 
   private static let offsets = Scenario(
     "3A.offsets", "commits are durable and monotonic; stale ones are rejected", points: 2,
@@ -152,6 +162,7 @@ extension Stage {
     if commits.contains(where: { $0.end != .committed && $0.end != .unknown }) { trial.reachSituation() }
   }
   .reaching("a broker refuses a commit")
+  .composed()
 
   private static let retain = Scenario(
     "3A.retain", "retention deletes old records but keeps unconsumed ones", points: 2, program: "log",
@@ -165,12 +176,15 @@ extension Stage {
     try clients.work(milliseconds: 3_000)
     try clients.drain()
     try clients.judge()
-    try clients.requireRetention()
+    for topic in clients.behaviour.topics where try clients.requireRetention(of: topic) {
+      trial.reachSituation()
+    }
     trial.crash(trial.choices.next(in: trial.nodes))
     try clients.closeInCalm()
     try clients.requireNewRecordsToStay()
   }
   .reaching("retention keeps old records because a group has not committed them")
+  .composed()
 
   private static let chaos = Scenario(
     "3A.chaos", "crashes and network partitions under load", points: 1, program: "log",
@@ -189,8 +203,7 @@ extension Stage {
         restMilliseconds: swarm.setting("think-time", 0...40, or: 0...300),
         maxRetained: swarm.setting("retained", 20, or: 0)))
     try clients.start()
-    try Nemesis(swarm, FaultTargets(allOf: trial))
-      .run(rounds: 12, milliseconds: 50...600, work: clients.work(milliseconds:))
+    try clients.endureFaults(rounds: 12)
     try clients.closeInCalm()
     guard trial.isExtended, !swarm.enables("no-lost-broker") else { return }
     // Partitions are not replicated, so from here on requests need a reply but may fail.
@@ -202,97 +215,5 @@ extension Stage {
     try clients.judge()
   }
   .extended(oneIn: 5)
-}
-
-extension LogClients {
-  /// While a node is down, the partitions of the others are read.
-  fileprivate func requireSomePartitions(through node: Int) throws {
-    let asked = behaviour.topics.flatMap { topic in
-      (0..<LogBounds.partitions).map { openPoll(Partition(topic, $0), from: 0, limit: 1_000, node, nil) }
-    }
-    let answers = try asked.map { request in try perform { request } }
-    let partitions = behaviour.topics.flatMap { topic in
-      (0..<LogBounds.partitions).map { Partition(topic, $0) }
-    }
-    let (read, resting) = (
-      zip(partitions, answers).filter { $1 != nil && $1 != .unknown }.map(\.0),
-      zip(partitions, answers).filter { $1 == nil || $1 == .unknown }.map(\.0)
-    )
-    if !read.isEmpty {
-      if !resting.isEmpty { trial.reachSituation() }
-      // Who asks for what rests is told so, however many ask for the rest meanwhile.
-      for partition in resting.prefix(1) { openPoll(partition, from: 0, limit: 1, node, nil) }
-      for _ in 0..<(LogBounds.answerMilliseconds / 50 + 2) where !resting.isEmpty {
-        for partition in read { openPoll(partition, from: 0, limit: 1, node, nil) }
-        try advance(milliseconds: 50)
-      }
-      return
-    }
-    throw Violation(
-      .partitionsAreSpreadAcrossNodes,
-      seen:
-        "Only one node is down, but n\(node) could not serve a poll of any of the \(asked.count) partitions.",
-      nodes: [NodeID(node)])
-  }
-
-  /// What a retention may take away, it takes away; what it may not stays.
-  fileprivate func requireRetention() throws {
-    for number in 0..<LogBounds.partitions {
-      let partition = Partition("orders", number)
-      let before = try poll(partition, from: 0, through: 1).records
-      let last = trial.choices.next(in: 0...3)
-      let from = try retain(partition, last: last, through: trial.choices.next(in: trial.nodes))
-      let after = try poll(partition, from: 0, through: trial.choices.next(in: trial.nodes)).records
-      let unread = groups.values.filter { !$0.joins.isEmpty }.map { group in
-        let read = group.commits.filter { $0.end == .committed }.compactMap { $0.offsets[number] }.max() ?? 0
-        return before.filter { $0.offset >= read }.count
-      }
-      let kept = max(last, unread.max() ?? 0)
-      if kept > last { trial.reachSituation() }
-      guard after != before.suffix(kept) || after.contains(where: { $0.offset < from }) else { continue }
-      throw Violation(
-        .retentionKeepsExactlyTheRequiredRecords,
-        expected: before.suffix(kept).first.map {
-          "the records from offset \($0.offset) on remain, and no others"
-        } ?? "no record remains",
-        seen: """
-          Retention had to keep the last \(last) records of \(partition) and the \(unread.max() ?? 0) that \
-          a group has not consumed. It kept \(after.count) of \(before.count) records.
-          """
-            + (after.first.map { " The first remaining offset is \($0.offset)." } ?? ""),
-        subjects: [Subject(.partition, partition)])
-    }
-  }
-
-  /// Nobody reads a topic when none of its records are to be kept, and messages are late. What comes late takes nothing from a group
-  /// that has joined since.
-  fileprivate func requireNewRecordsToStay() throws {
-    let topic = "returns"
-    try trial.always {
-      trial.setAllLinks(.harsh)
-      for number in 0..<LogBounds.partitions {
-        for node in trial.nodes { openRetention(Partition(topic, number), last: 0, node, nil) }
-      }
-      try advance(milliseconds: 50)
-      trial.setAllLinks(LinkProfile())
-      isPatient = true
-      _ = try join(Self.group(of: topic), "m1", through: 1)
-      let places = try (1...8).map { try append(topic, key: "customer\($0)", through: 1) }
-      isPatient = false
-      try drain()
-      try advance(milliseconds: 1_500)
-      for (partition, offset) in places {
-        let found = try poll(partition, from: offset, limit: 1, through: 1).records
-        guard found.first?.offset != offset else { continue }
-        throw Violation(
-          .retentionKeepsUnconsumedRecords,
-          seen: """
-            A record was appended at offset \(offset) of \(partition) after a group had joined. The group has \
-            committed nothing, but the record is gone. A delayed retention request from before the join \
-            deleted it.
-            """,
-          subjects: [Subject(.partition, partition), Subject(.group, Self.group(of: topic))])
-      }
-    }
-  }
+  .composed(oneIn: 3)
 }

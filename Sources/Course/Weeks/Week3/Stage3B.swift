@@ -21,11 +21,13 @@ extension Stage {
     program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
+    trial.cancelHandOver()
     try clients.start()
     try clients.work(milliseconds: 1_500)
     try clients.closeInCalm(publishingWithinMilliseconds: OrderBounds.calmPublishMilliseconds)
     try clients.requireRest()
   }
+  .composed()
 
   private static let again = Scenario(
     "3B.again", "keys are reused: in flight, after a crash, for another order", points: 4,
@@ -34,6 +36,7 @@ extension Stage {
     let writers = trial.isExtended ? 8 : 3
     let clients = OrderClients(trial, clients: writers + 1)
     clients.restMilliseconds = trial.isExtended ? 0...40 : 0...4
+    trial.cancelHandOver()
     try clients.start()
     for round in 0..<5 {
       let order = Order(item: "book", quantity: 1)
@@ -59,6 +62,7 @@ extension Stage {
   }
   .reaching("a retry arrives before the first request is answered")
   .extended(oneIn: 10)
+  .composed()
 
   private static let between = Scenario(
     "3B.between", "the service crashes between any two effects", points: 4,
@@ -78,6 +82,7 @@ extension Stage {
     try clients.closeInCalm()
   }
   .reaching("a node crashes between two effects of a handler")
+  .composed()
 
   private static let away = Scenario(
     "3B.away", "orders are accepted while the log is down or unreachable", points: 3,
@@ -106,6 +111,7 @@ extension Stage {
   }
   .reaching("an order is accepted while the log is unavailable")
   .extended(oneIn: 12)
+  .composed()
 
   private static let late = Scenario(
     "3B.late", "messages to and from the log are lost, duplicated, delayed", points: 3,
@@ -138,6 +144,7 @@ extension Stage {
     try clients.closeInCalm()
   }
   .reaching("an acknowledgement for the previous incarnation arrives after a restart")
+  .composed()
 
   private static let chaos = Scenario(
     "3B.chaos", "all faults combined", points: 3,
@@ -147,19 +154,9 @@ extension Stage {
     let swarm = Swarm(trial)
     let clients = OrderClients(trial, clients: swarm.setting("clients", 3, or: 1, 6))
     clients.restMilliseconds = swarm.setting("think-time", 0...80, or: 0...30, 0...1_000)
-    let nodes = [OrderClients.log, OrderClients.service]
-    let nemesis = Nemesis(swarm, FaultTargets(crashable: nodes, connected: nodes))
-    nemesis.preferredVictim = { OrderClients.service }
-    if nemesis.disturbsNetwork {
-      nemesis.add("catalogue-partition") { _ in
-        clients.isCatalogueInReach = false
-        trial.isolate([OrderClients.catalogue])
-      }
-      nemesis.didHeal = { if !clients.isCatalogueInReach { clients.catalogueIsBack() } }
-    }
     clients.abandonsRequests = trial.isExtended && swarm.enables("vanishing-clients")
     try clients.start()
-    try nemesis.run(rounds: 12, milliseconds: 50...700, work: clients.work(milliseconds:))
+    try clients.endureFaults(rounds: 12)
     if trial.isExtended, !swarm.enables("no-catalogue-outage") {
       clients.isCatalogueInReach = false
       try clients.run.holdOutage(ofOneOf: [OrderClients.catalogue], work: clients.work(milliseconds:))
@@ -167,4 +164,5 @@ extension Stage {
     try clients.closeInCalm()
   }
   .extended(oneIn: 6)
+  .composed(oneIn: 3)
 }

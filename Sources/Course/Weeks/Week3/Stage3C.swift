@@ -36,17 +36,20 @@ extension Stage {
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
     clients.habits = .init(restMilliseconds: 0...20, repeatsPercent: 30, overtakenPercent: 30)
+    trial.cancelHandOver()
     try trial.start()
     try clients.work(milliseconds: 1_500)
     if trial.isExtended {
-      try trial.advanceLong()
+      try trial.waitLong { try clients.work(milliseconds: $0) }
       try clients.work(milliseconds: 100)
     }
+    clients.placeWithheldOrders()
     clients.tellAgain(40)
     try clients.work(milliseconds: 200)
     try clients.closeInCalm(withinMilliseconds: ConsumerBounds.calmMilliseconds)
   }
   .extended(oneIn: 20)
+  .composed()
 
   private static let between = Scenario(
     "3C.between", "the inventory service crashes between any two effects", points: 3, bound: settleBound,
@@ -64,6 +67,7 @@ extension Stage {
     try clients.closeInCalm()
   }
   .reaching("a node crashes between two effects of a handler")
+  .composed()
 
   private static let members = Scenario(
     "3C.members", "an idle member takes partitions mid-batch, then disappears", points: 3,
@@ -84,6 +88,7 @@ extension Stage {
   }
   .reaching("the log refuses a commit after a rebalance")
   .extended(oneIn: 4)
+  .composed()
 
   private static let pay = Scenario(
     "3C.pay", "each order is charged once and refunded at most once", points: 3, bound: calmBound,
@@ -91,10 +96,12 @@ extension Stage {
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
     clients.habits = .init(restMilliseconds: 0...80, repeatsPercent: 25, overtakenPercent: 20)
+    trial.cancelHandOver()
     try trial.start()
     try clients.work(milliseconds: 1_500)
     try clients.closeInCalm(withinMilliseconds: ConsumerBounds.calmMilliseconds)
   }
+  .composed()
 
   private static let unsure = Scenario(
     "3C.unsure", "provider messages lost, duplicated or late; service crashes",
@@ -135,30 +142,24 @@ extension Stage {
   }
   .reaching("the provider receives a transfer that it has already executed")
   .extended(oneIn: 12)
+  .composed()
 
   private static let chaos = Scenario(
     "3C.chaos", "all faults combined", points: 2, bound: settleBound, program: "payments", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
-    let (log, provider, service) = (ServiceRun.log, ConsumerClients.provider, clients.service.node)
     let swarm = Swarm(trial)
     clients.habits = .init(
       restMilliseconds: swarm.setting("think-time", 0...60, or: 0...600),
       repeatsPercent: swarm.rate("redelivery", 20, or: 60),
       overtakenPercent: swarm.rate("reordering", 15, or: 80))
-    let nemesis = Nemesis(
-      swarm,
-      FaultTargets(
-        crashable: [service, log], crashableBetweenHandlers: [provider], connected: [log, provider, service]))
-    nemesis.preferredVictim = { service }
-    nemesis.add("rebalance") { _ in clients.idlerComes() }
-    nemesis.didHeal = { clients.idlerGoes(leaving: trial.choices.chance(partsPerMillion: 500_000)) }
     try trial.start()
-    try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
+    try clients.endureFaults(rounds: 12)
     // The last thing that was said may be lost.
-    clients.run.disturb(log, service)
+    clients.run.disturb(ServiceRun.log, clients.service.node)
     try clients.work(milliseconds: 300)
     try clients.closeInCalm()
   }
   .extended(oneIn: 6)
+  .composed(oneIn: 3)
 }

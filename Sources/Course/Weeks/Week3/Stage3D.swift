@@ -57,6 +57,7 @@ extension Stage {
     try clients.closeInCalm(withinMilliseconds: SagaBounds.decisionMilliseconds)
   }
   .reaching("a compensation blocks a step that is not done yet")
+  .composed(oneIn: 3)
 
   private static let between = Scenario(
     "3D.between", "the orchestrator crashes between effects; starts are retried", points: 3,
@@ -75,6 +76,7 @@ extension Stage {
     try clients.closeInCalm()
   }
   .reaching("a node crashes between two effects of a handler")
+  .composed()
 
   private static let late = Scenario(
     "3D.late", "messages sent before an orchestrator crash arrive late", points: 2,
@@ -109,6 +111,7 @@ extension Stage {
     try clients.closeInCalm()
   }
   .reaching("the orchestrator restarts while its messages are in flight")
+  .composed()
 
   private static let lost = Scenario(
     "3D.lost", "messages are lost, duplicated or late; participants crash", points: 1,
@@ -129,6 +132,7 @@ extension Stage {
     try clients.closeInCalm()
   }
   .extended(oneIn: 4)
+  .composed()
 
   private static let chaos = Scenario(
     "3D.chaos", "all faults combined", points: 3, bound: settleBound, program: "saga", clusterSizes: [1]
@@ -140,15 +144,10 @@ extension Stage {
       mostTimesPutOff: swarm.setting("retries", 3, or: 0),
       repeatsPercent: swarm.rate("repeated-starts", 15, or: 45),
       restMilliseconds: swarm.setting("think-time", 0...120, or: 0...1_000))
-    let nemesis = Nemesis(
-      swarm,
-      FaultTargets(
-        crashable: [SagaClients.service], crashableBetweenHandlers: Array(1...4),
-        connected: Array(trial.nodes)))
-    nemesis.preferredVictim = { SagaClients.service }
     try trial.start()
-    try nemesis.run(rounds: 12, milliseconds: 50...800) { try clients.work(milliseconds: $0) }
+    try clients.endureFaults(rounds: 12)
     try clients.closeInCalm()
   }
   .extended(oneIn: 6)
+  .composed(oneIn: 3)
 }

@@ -27,6 +27,7 @@ extension Stage {
     try clients.work(milliseconds: 1_500)
     try clients.closeInCalm()
   }
+  .composed()
 
   private static let conflict = Scenario(
     "3E.conflict", "all clients use the same account concurrently", points: 2, bound: calmBound,
@@ -53,6 +54,7 @@ extension Stage {
     try clients.work(milliseconds: 1_000)
     try clients.closeInCalm()
   }
+  .composed()
 
   private static let long = Scenario(
     "3E.long", "accounts have long histories, and nodes restart", points: 3,
@@ -66,6 +68,7 @@ extension Stage {
     let clients = AccountClients(trial, isCalm: true)
     if Swarm(trial).isRare("large-store") { return try clients.requireCommandsWithoutProjection() }
     clients.habits = .init(restMilliseconds: 0...20, accounts: 2)
+    clients.isAudited = true
     clients.fill(events: 400)
     try trial.start()
     for _ in 0..<3 {
@@ -78,6 +81,7 @@ extension Stage {
     try clients.work(milliseconds: 300)
     try clients.closeInCalm()
   }
+  .composed()
 
   private static let rebuild = Scenario(
     "3E.rebuild", "the projection is rebuilt while new events arrive", points: 2,
@@ -86,6 +90,7 @@ extension Stage {
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
     clients.habits = .init(restMilliseconds: 0...20, accounts: 4, withdrawsPercent: 60, asksPercent: 50)
+    clients.isAudited = true
     clients.fill(events: trial.choices.next(in: 0...150))
     try trial.start()
     for _ in 0..<4 {
@@ -97,6 +102,7 @@ extension Stage {
     if clients.hasQueryDuringRebuild { trial.reachSituation() }
   }
   .reaching("a node answers a query during a rebuild")
+  .composed()
 
   private static let between = Scenario(
     "3E.between", "nodes crash between any two effects", points: 2, bound: settleBound,
@@ -137,12 +143,12 @@ extension Stage {
   }
   .reaching("a node crashes between two effects of a handler")
   .extended(oneIn: 8)
+  .composed()
 
   private static let chaos = Scenario(
     "3E.chaos", "all faults combined", points: 2, bound: settleBound, program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: false)
-    let given = [AccountClients.store, AccountClients.post]
     let swarm = Swarm(trial)
     let usual = AccountClients.Habits(
       restMilliseconds: 0...40, accounts: swarm.setting("accounts", 3, or: 1), largePercent: 40)
@@ -150,14 +156,9 @@ extension Stage {
     clients.habits.withdrawsPercent = swarm.rate("withdrawals", 50, or: 80)
     clients.habits.asksPercent = swarm.rate("queries", 40, or: 85)
     clients.fill(events: trial.choices.next(in: 0...swarm.rate("old-events", 100, or: 300)))
-    let services = Array(AccountClients.services)
-    let nemesis = Nemesis(
-      swarm, FaultTargets(crashable: services, crashableBetweenHandlers: given, connected: given + services))
-    nemesis.preferredVictim = { trial.choices.element(of: services) }
-    nemesis.add("rebuild") { _ in clients.rebuild(trial.choices.element(of: services)) }
     clients.abandonsRequests = trial.isExtended && !swarm.enables("no-vanishing-clients")
     try trial.start()
-    try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
+    try clients.endureFaults(rounds: 12)
     clients.habits = usual
     // Letters pile up at both nodes. Then the post gets half of them, and acknowledges those twice.
     try clients.run.endFaults()
@@ -174,4 +175,5 @@ extension Stage {
     try clients.closeInCalm()
   }
   .extended(oneIn: 7)
+  .composed(oneIn: 3)
 }

@@ -23,6 +23,7 @@ extension Stage {
     try clients.work(milliseconds: 1_500)
     try clients.closeInCalm(withinMilliseconds: DispatchBounds.calmMilliseconds)
   }
+  .composed()
 
   private static let poison = Scenario(
     "3F.poison", "the carrier always rejects some parcels; the rest go out", points: 3,
@@ -43,6 +44,7 @@ extension Stage {
     try clients.closeInCalm(withinMilliseconds: DispatchBounds.calmMilliseconds)
   }
   .reaching("a parcel reaches the dead-letter queue")
+  .composed()
 
   private static let redrive = Scenario(
     "3F.redrive", "an operator redrives parcels that the carrier now accepts",
@@ -50,6 +52,7 @@ extension Stage {
     bound: calmBound, program: "dispatch", clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isCalm: true)
+    clients.auditsRedrives = true
     clients.refusedPercent = 15
     clients.rejectedPercent = 4
     try trial.start()
@@ -62,6 +65,7 @@ extension Stage {
     if clients.hasRedriven { trial.reachSituation() }
   }
   .reaching("an operator redrives parcels that are held back")
+  .composed()
 
   private static let flood = Scenario(
     "3F.flood", "parcels arrive faster than the carrier can accept them", points: 1,
@@ -92,6 +96,7 @@ extension Stage {
     try clients.closeInCalm()
   }
   .reaching("the consumer lag exceeds the limit on parcels in flight")
+  .composed()
 
   private static let chaos = Scenario(
     "3F.chaos", "all faults combined", points: 2,
@@ -107,19 +112,12 @@ extension Stage {
     let swarm = Swarm(trial)
     clients.refusedPercent = swarm.rate("poison", 8, or: 30)
     clients.rejectedPercent = swarm.rate("rejections", 10, or: 30)
-    clients.strikesRedrives = true
-    // The log crashes only between handlers, so that it holds each parcel once.
-    let nemesis = Nemesis(
-      swarm,
-      FaultTargets(crashable: [service], crashableBetweenHandlers: [log], connected: [log, carrier, service]))
-    nemesis.preferredVictim = { service }
-    nemesis.add("redrive") { _ in clients.redrive() }
+    trial.cancelHandOver()
     try trial.start()
+    if swarm.shapeHas("crash-loop") { try clients.restartAfterEachAttempt() }
     if swarm.hasLongOutage { try clients.crashBetweenWritesOfRejections() }
     if swarm.setting("flood", false, or: true) { clients.flood(parcels: 200, carrierMilliseconds: 20) }
-    clients.countsReceivedRejections = !nemesis.disturbsNetwork
-    try nemesis.run(rounds: 12, milliseconds: 50...600) { try clients.work(milliseconds: $0) }
-    clients.endFlood()
+    try clients.endureFaults(rounds: 12)
     // What it has written down and not committed comes again.
     for _ in 0..<3 {
       try clients.run.endFaults()
@@ -135,4 +133,5 @@ extension Stage {
     try clients.closeInCalm()
   }
   .extended(oneIn: 6)
+  .composed(oneIn: 3)
 }

@@ -50,6 +50,7 @@ extension Stage {
     try clients.closeInCalm(withinMilliseconds: ChoreographyBounds.decisionMilliseconds)
   }
   .reaching("a compensation blocks a step that is not done yet")
+  .composed()
 
   private static let between = Scenario(
     "3G.between", "services crash between any two effects while users cancel", points: 1,
@@ -75,6 +76,7 @@ extension Stage {
   }
   .reaching("a node crashes between two effects of a handler")
   .extended(oneIn: 20)
+  .composed()
 
   private static let chaos = Scenario(
     "3G.chaos", "all faults combined", points: 1, bound: settleBound, seeds: 30, program: "choreography",
@@ -87,17 +89,10 @@ extension Stage {
       cancelledPercent: swarm.rate("cancellations", 30, or: 90),
       mostTimesPutOff: swarm.setting("retries", 2, or: 0),
       repeatsPercent: swarm.rate("redelivery", 10, or: 50))
-    let services = Array(ChoreographyClients.services)
-    let provided = Array(ServiceRun.log...SagaStep.shipping.participant.number)
-    let nemesis = Nemesis(
-      swarm,
-      FaultTargets(crashable: services, crashableBetweenHandlers: provided, connected: Array(trial.nodes)))
-    nemesis.preferredVictim = { trial.choices.element(of: services) }
-    // Six polling consumers make idle time expensive.
-    nemesis.lasting.maxOutageSeconds = 60
     try trial.start()
-    try nemesis.run(rounds: 12, milliseconds: 50...800) { try clients.work(milliseconds: $0) }
+    try clients.endureFaults(rounds: 12)
     try clients.closeInCalm()
   }
   .extended(oneIn: 6)
+  .composed(oneIn: 3)
 }

@@ -29,24 +29,32 @@ package final class ServiceRun {
   // MARK: Asking
 
   /// Asks a node that is up, and waits for its answer.
-  package func ask<Reply: WireValue>(_ body: some WireValue, _ node: Int) throws -> Reply {
-    try answer(to: trial.request(body, to: node, client: client, isStep: false), of: node)
+  ///
+  /// - Parameter deadline: A time until which the node may take longer than usual, such as the end of a recovery period.
+  package func ask<Reply: WireValue>(_ body: some WireValue, _ node: Int, untilMilliseconds deadline: Int = 0)
+    throws -> Reply
+  {
+    try answer(
+      to: trial.request(body, to: node, client: client, isStep: false), of: node,
+      withinMilliseconds: max(answerMilliseconds, deadline - trial.nowMilliseconds))
   }
 
   /// Asks a node that is up many things at once, and waits for all answers.
   package func ask<Reply: WireValue>(each bodies: [some WireValue], _ node: Int) throws -> [Reply] {
     let requests = bodies.map { trial.request($0, to: node, client: client, isStep: false) }
-    return try requests.map { try answer(to: $0, of: node) }
+    return try requests.map { try answer(to: $0, of: node, withinMilliseconds: answerMilliseconds) }
   }
 
-  private func answer<Reply: WireValue>(to request: Int, of node: Int) throws -> Reply {
+  private func answer<Reply: WireValue>(to request: Int, of node: Int, withinMilliseconds limit: Int) throws
+    -> Reply
+  {
     _ = try trial.advance(
-      until: { trial.replies[request] != nil }, withinMilliseconds: answerMilliseconds, stepMilliseconds: 1)
+      until: { trial.replies[request] != nil }, withinMilliseconds: limit, stepMilliseconds: 1)
     guard let reply = trial.replies[request] else {
       throw Violation(
         answered,
         seen:
-          "n\(node) must answer within \(answerMilliseconds) ms when there are no faults, but it did not.",
+          "n\(node) must answer within \(limit) ms when there are no faults, but it did not.",
         nodes: [NodeID(node)])
     }
     return try Reply(wireBytes: reply.body)

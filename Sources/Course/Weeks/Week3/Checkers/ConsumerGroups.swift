@@ -30,7 +30,7 @@ public struct ConsumerGroups: Sendable {
     var assigned: Assignments = [:]
     var owners: [Int: [Int: String]] = [:]
     for join in joins {
-      if let before = assigned[join.generation]?[join.member], before != join.partitions {
+      if let before = assigned[join.generation]?[join.member], before.sorted() != join.partitions.sorted() {
         throw Violation(
           .oneAssignmentPerGeneration,
           seen: """
@@ -145,13 +145,14 @@ public struct ConsumerGroups: Sendable {
   /// An offset that was committed, or found, is found by everyone later, or one that is higher; and it is one that somebody
   /// asked for.
   private func requireOffsetsStay(_ history: GroupHistory, _ name: String) throws(Violation) {
+    let applicable = history.withoutFencedCommits.commits
     for partition in 0..<partitions {
       var said: [(time: Int, offset: Int)] = history.fetches.map { ($0.time, $0.offsets[partition] ?? 0) }
       for commit in history.commits where commit.end == .committed {
         if let offset = commit.offsets[partition], let time = commit.time { said.append((time, offset)) }
       }
       said.sort { $0.time < $1.time }
-      let asked = history.commits.compactMap { commit in
+      let asked = applicable.compactMap { commit in
         commit.offsets[partition].map { (call: commit.call, offset: $0) }
       }
       var highest = 0
@@ -171,6 +172,17 @@ public struct ConsumerGroups: Sendable {
             subjects: [Subject(.group, name)])
         }
         if found > 0, !asked.contains(where: { $0.offset == found && $0.call <= fetch.time }) {
+          if let refused = history.commits.last(where: {
+            $0.offsets[partition] == found && $0.call <= fetch.time
+          }) {
+            throw Violation(
+              .onlyCommittedOffsetsAreReported,
+              seen: """
+                A refused commit must change nothing. The log refused offset \(found) of partition \(partition) from \
+                \(refused.member) in generation \(refused.generation), but later reported it as committed by group \(name).
+                """,
+              subjects: [Subject(.member, refused.member), Subject(.group, name)])
+          }
           throw Violation(
             .onlyCommittedOffsetsAreReported,
             seen: """

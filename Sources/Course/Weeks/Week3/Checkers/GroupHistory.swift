@@ -59,6 +59,19 @@ public struct GroupHistory: Sendable {
 
   public init() {}
 
+  /// The history without the refused commits of which no attempt can have been valid: the generation was over before the
+  /// call, or the member did not have all of the partitions in it.
+  var withoutFencedCommits: GroupHistory {
+    var history = self
+    history.commits.removeAll { commit in
+      guard case .refused = commit.end else { return false }
+      let own = joins.first { $0.generation == commit.generation && $0.member == commit.member }?.partitions
+      return !commit.offsets.keys.allSatisfy((own ?? []).contains)
+        || joins.contains { $0.time < commit.call && $0.generation > commit.generation }
+    }
+    return history
+  }
+
   /// The highest offset of a partition that the group can have committed by a time: one whose outcome is unknown may have taken
   /// effect, and so may one that was refused when it was passed on for the second time.
   func mayHaveCommitted(_ partition: Int, by time: Int) -> Int {

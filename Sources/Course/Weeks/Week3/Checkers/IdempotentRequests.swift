@@ -138,10 +138,27 @@ public struct IdempotentRequests: Sendable {
   }
 
   private func judge(conflict request: Request, among requests: [Request]) throws(Violation) {
-    let others = requests.contains {
-      $0.name == request.name && $0.body != request.body && $0.call <= request.time ?? .max
+    let sameKey = requests.filter { $0.name == request.name }
+    for earlier in sameKey where earlier.body == request.body && earlier.time ?? .max < request.call {
+      guard case .done(let id) = earlier.answer else { continue }
+      throw Violation(
+        .retryReturnsTheSameOrder,
+        seen: """
+          The request with \(request.name) (\(request.body)) was acknowledged as order \(id), but a retry of it was \
+          rejected as a conflict.
+          """,
+        subjects: [Subject(.key, request.name.key), Subject(.order, id)])
     }
-    guard !others else { return }
+    if sameKey.contains(where: { $0.body != request.body && $0.call <= request.time ?? .max }) {
+      guard sameKey.allSatisfy({ $0.answer == .conflict }) else { return }
+      throw Violation(
+        .retryReturnsTheSameOrder,
+        seen: """
+          A conflict must change nothing, so the first request with a key must be placed. All \(sameKey.count) requests \
+          with \(request.name) were rejected as conflicts.
+          """,
+        subjects: [Subject(.key, request.name.key)])
+    }
     throw Violation(
       .retryReturnsTheSameOrder,
       seen: """

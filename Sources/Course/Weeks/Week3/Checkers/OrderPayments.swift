@@ -42,6 +42,7 @@ public struct OrderPayments: Sendable {
     var byID: [String: Order] = [:]
     for order in orders { byID[order.id] = order }
     var paid: [String: Int] = [:]
+    var charged: Set<String> = []
     for transfer in transfers {
       guard let order = byID[transfer.order] else {
         return .violated(
@@ -65,7 +66,7 @@ public struct OrderPayments: Sendable {
       var made: String {
         transfers.filter { $0.order == order.id }.map { "\"\($0.id)\" \($0.cents)" }.joined(separator: ", ")
       }
-      guard paid[order.id] != 2 * order.cents else {
+      guard transfer.cents < 0 || charged.insert(order.id).inserted else {
         return .violated(
           Violation(
             .oneChargePerOrder,

@@ -122,6 +122,11 @@ public struct ParcelRules: Sendable {
   /// How many of a customer's parcels have not gone out.
   public func waiting(of customer: String) -> Int { (parcels[customer] ?? []).count - (taken[customer] ?? 0) }
 
+  /// How many parcels a customer has from this one on.
+  func count(from id: String, of customer: String) -> Int {
+    (parcels[customer] ?? []).drop { $0 != id }.count
+  }
+
   /// Judges what has become of all parcels.
   ///
   /// - Parameters:

@@ -25,23 +25,22 @@ public struct PartitionedLog: Sendable {
       try places.requireOrder(of: history.appends)
       try places.requireFewRepeats(percent: mostRepeatsPercent)
       for poll in history.polls {
-        try places.requireNothingSkipped(
-          in: poll, removedBefore: Self.removable(history.retentions, groups, poll.partition, by: poll.time))
+        try places.requireNothingSkipped(in: poll, removedBefore: Self.removable(history, groups, for: poll))
       }
       return .holds
     } catch { return .violated(error) }
   }
 
-  /// Up to which offset records of a partition may be gone at a time. A retention that was asked for may take effect at any
-  /// time after, and more than once.
+  /// The offset before which a poll may find records gone. A retention may take effect at any time after its call, and more
+  /// than once.
   private static func removable(
-    _ retentions: [TopicHistory.Retention], _ groups: [GroupHistory], _ partition: Int, by time: Int
+    _ history: TopicHistory, _ groups: [GroupHistory], for poll: TopicHistory.Poll
   ) -> Int {
-    guard let first = retentions.filter({ $0.partition == partition }).map(\.call).min(), first <= time else {
-      return 0
-    }
-    return groups.filter { $0.joins.contains { $0.time < first } }
-      .map { $0.mayHaveCommitted(partition, by: time) }.min() ?? .max
+    let retentions = history.retentions.lazy.filter { $0.partition == poll.partition && $0.call <= poll.time }
+    // A poll that starts at a deleted record finds all that the retentions have kept.
+    guard let kept = retentions.map(\.last).min(), poll.found.count >= min(kept, poll.limit) else { return 0 }
+    return groups.map { history.firstProtectedOffset(of: poll.partition, for: $0, at: poll.time) }.min()
+      ?? .max
   }
 }
 

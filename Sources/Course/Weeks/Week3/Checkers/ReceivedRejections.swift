@@ -9,12 +9,22 @@ struct ReceivedRejections {
   private static let settleMicroseconds: Int = 15_000
   /// Attempts that were in flight when the service gave up.
   private static let tolerance: Int = 2
+  /// Within this time after a restart, the carrier may answer attempts from both before and after it.
+  private static let overlapMicroseconds: Int = 25_000
 
+  /// Whether a parcel's rejections right after a restart count as one. A service that counts one rejection per attempt takes
+  /// the second for a duplicate, which adds up only in a crash loop.
+  var mergesOverlappingAttempts: Bool = false
+  private var restartMicroseconds: Int = 0
+  private var rejectedSinceRestart: Set<Parcel> = []
   private var pending: [(parcel: Parcel, time: Int)] = []
   private var counts: [Parcel: Int] = [:]
 
   /// The carrier has rejected a parcel while the service was up.
-  mutating func add(_ parcel: Parcel, at time: Int) { pending.append((parcel, time)) }
+  mutating func add(_ parcel: Parcel, at time: Int) {
+    let isOverlapping = mergesOverlappingAttempts && time - restartMicroseconds <= Self.overlapMicroseconds
+    if !isOverlapping || rejectedSinceRestart.insert(parcel).inserted { pending.append((parcel, time)) }
+  }
 
   /// An operator redrives a customer's parcels, which resets their counts.
   mutating func reset(_ customer: String) {
@@ -36,5 +46,6 @@ struct ReceivedRejections {
         subjects: [Subject(.value, parcel.id), Subject(.key, parcel.customer)], nodes: [NodeID(service)])
     }
     if case .crashed(service, _) = record { pending = [] }
+    if case .started(service, _) = record { (restartMicroseconds, rejectedSinceRestart) = (time, []) }
   }
 }

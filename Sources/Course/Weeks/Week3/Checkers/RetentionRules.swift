@@ -1,6 +1,6 @@
 import Checkers
 
-/// Whether all stays that a group has yet to read.
+/// Checks that retention keeps what a group has yet to read, and that deleted records stay deleted.
 public struct RetentionRules: Sendable {
   public init() {}
 
@@ -10,19 +10,16 @@ public struct RetentionRules: Sendable {
   ///   - name: the topic's name, for the evidence.
   ///   - groups: those that consume the topic, by name.
   public func check(_ history: TopicHistory, named name: String, groups: [String: GroupHistory]) -> Verdict {
+    var knownOffsets: [Int: [Int]] = [:]
     for retention in history.retentions {
       guard let (from, time) = retention.answered, from > 0 else { continue }
       let place = "\(name)/\(retention.partition)"
-      let first = history.retentions.filter { $0.partition == retention.partition }.map(\.call).min() ?? 0
-      // What was let go before a group joined is gone.
-      for (group, past) in groups.sorted(by: { $0.key < $1.key })
-      where past.joins.contains(where: { $0.time < first }) {
+      let known = knownOffsets[retention.partition] ?? history.knownOffsets(of: retention.partition)
+      knownOffsets[retention.partition] = known
+      for (group, past) in groups.sorted(by: { $0.key < $1.key }) {
+        let protected = history.firstProtectedOffset(of: retention.partition, for: past, at: time)
+        guard let lost = known.first(where: { protected <= $0 && $0 < from }) else { continue }
         let read = past.mayHaveCommitted(retention.partition, by: time)
-        guard
-          let lost = history.knownOffsets(of: retention.partition).first(where: {
-            (read..<max(read, from)).contains($0)
-          })
-        else { continue }
         return .violated(
           Violation(
             .retentionKeepsUnconsumedRecords,
@@ -32,6 +29,17 @@ public struct RetentionRules: Sendable {
                 ? "The group's committed offset is \(read)."
                 : "The group has committed nothing in this partition."),
             subjects: [Subject(.partition, place), Subject(.group, group)]))
+      }
+      for poll in history.polls where poll.partition == retention.partition && poll.call > time {
+        guard let record = poll.found.first, record.offset < from else { continue }
+        return .violated(
+          Violation(
+            .deletedRecordsStayDeleted,
+            seen: """
+              The log acknowledged that the records of \(place) before offset \(from) are deleted, but a later poll \
+              returned \(record.value) at offset \(record.offset).
+              """,
+            subjects: [Subject(.partition, place), Subject(.value, record.value)]))
       }
     }
     return .holds

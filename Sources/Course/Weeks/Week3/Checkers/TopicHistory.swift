@@ -73,6 +73,20 @@ public struct TopicHistory: Sendable {
 
   public init() {}
 
+  /// The offset from which retention must keep a partition's records for a group at a time; `.max` if it need keep none.
+  ///
+  /// A retention may take effect long after its call. So a group that joins after one keeps only the records that are
+  /// appended after its join.
+  func firstProtectedOffset(of partition: Int, for group: GroupHistory, at time: Int) -> Int {
+    guard let joined = group.joins.map(\.time).min() else { return .max }
+    let committed = group.mayHaveCommitted(partition, by: time)
+    guard retentions.contains(where: { $0.partition == partition && $0.call <= joined }) else {
+      return committed
+    }
+    let later = appends.lazy.filter { $0.call > joined }.compactMap(\.acknowledged)
+    return max(committed, later.filter { $0.partition == partition }.map(\.offset).min() ?? .max)
+  }
+
   /// Where records of a partition lie, as far as it has been said, in order.
   func knownOffsets(of partition: Int) -> [Int] {
     let acknowledged = appends.compactMap(\.acknowledged).filter { $0.partition == partition }.map(\.offset)

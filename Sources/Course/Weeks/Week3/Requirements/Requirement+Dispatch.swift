@@ -33,7 +33,8 @@ extension Requirement {
   static let rejectionsAreCountedAcrossRestarts: Requirement = Requirement(
     "rejections-are-counted-across-restarts", stage: "3F", title: "Retries are bounded",
     sentence: """
-      The limit on a parcel's rejections also holds across restarts, so the count must be persisted.
+      The limit on a parcel's rejections also holds across restarts. Persist the count, and also count a \
+      rejection that answers an attempt from before the restart.
       """)
 
   static let deliverableParcelsAreDelivered: Requirement = Requirement(

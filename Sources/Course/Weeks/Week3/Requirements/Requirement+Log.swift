@@ -10,7 +10,8 @@ extension Requirement {
     .assignedPartitionsExist, .partitionsAreAssignedEvenly, .noUnnecessaryRebalance,
     .generationsNeverDecrease, .commitsFromOldGenerationsAreRejected, .memberCommitsOnlyItsOwnPartitions,
     .validCommitsAreAccepted, .committedOffsetsAreDurable, .onlyCommittedOffsetsAreReported,
-    .retentionKeepsUnconsumedRecords, .retentionKeepsExactlyTheRequiredRecords, .answerFitsTheRequest,
+    .retentionKeepsUnconsumedRecords, .retentionKeepsExactlyTheRequiredRecords, .deletedRecordsStayDeleted,
+    .answerFitsTheRequest,
     .requestSucceedsInTime, .appendsSucceed, .brokerAnswersInTime,
   ]
 
@@ -181,6 +182,13 @@ extension Requirement {
     sentence: """
       Retention keeps the requested number of newest records and all that a group has not consumed yet. It \
       deletes the rest.
+      """)
+
+  static let deletedRecordsStayDeleted: Requirement = Requirement(
+    "deleted-records-stay-deleted", stage: "3A", title: "Retention keeps exactly the required records",
+    sentence: """
+      After the reply `.retained(from)`, no poll returns a record before that offset, even after a restart. Persist the \
+      deletion before you reply.
       """)
 
   static let answerFitsTheRequest: Requirement = Requirement(

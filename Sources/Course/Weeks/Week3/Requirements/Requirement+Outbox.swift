@@ -6,7 +6,8 @@ extension Requirement {
     .onlyPersistedChangesArePublished, .everyChangeIsPublished, .eventsArePublishedInOrderPerKey,
     .relayPublishesFewDuplicates, .relayBecomesIdle, .relayRemembersItsProgress,
     .unknownOrdersCannotBeCancelled, .oneOrderPerIdempotencyKey, .orderIDsAreUnique, .eachOrderIsListedOnce,
-    .everyOrderWasRequested, .acknowledgedResultsAreDurable, .acknowledgedOrdersAreOnDisk,
+    .everyOrderWasRequested, .everyCancellationWasRequested, .acknowledgedResultsAreDurable,
+    .acknowledgedOrdersAreOnDisk,
     .idempotencyKeysAreScopedPerUser, .orderIDStaysWithItsKey, .keyReusedForAnotherRequestIsRejected,
     .retryReturnsTheSameOrder, .ordersUseTheCataloguePrice, .serviceAnswersInTime,
   ]
@@ -77,6 +78,10 @@ extension Requirement {
   static let everyOrderWasRequested: Requirement = Requirement(
     "every-order-was-requested", stage: "3B", title: "Every order was requested", source: "Idempotency-Key",
     sentence: "The service holds only orders that a user requested, with the requested item and quantity.")
+
+  static let everyCancellationWasRequested: Requirement = Requirement(
+    "every-cancellation-was-requested", stage: "3B", title: "Every order was requested",
+    sentence: "An order is cancelled only if a user has sent a request to cancel that order.")
 
   static let acknowledgedResultsAreDurable: Requirement = Requirement(
     "acknowledged-results-are-durable", stage: "3B", title: "Acknowledged results are durable",

@@ -13,12 +13,18 @@ struct GroupMembers {
   private var hasFormerTimedOut: Bool = false
   private var assigned: [String: (generation: Int, partitions: [Int])] = [:]
 
-  init(_ clients: LogClients, _ group: ConsumerGroup) {
+  /// Whether members go to the limits of the session timeout, and send every kind of invalid commit.
+  private let testsLimits: Bool
+  /// Whether the partitions of a member that timed out went to the others.
+  private(set) var hasReassignedAfterTimeout: Bool = false
+
+  init(_ clients: LogClients, _ group: ConsumerGroup, testsLimits: Bool) {
+    self.testsLimits = testsLimits
     self.clients = clients
     self.group = group
   }
 
-  private var anyNode: Int { clients.trial.choices.next(in: clients.trial.nodes) }
+  private var anyNode: Int { clients.anyBroker }
 
   mutating func come(_ member: String) throws {
     present.append(member)
@@ -32,11 +38,13 @@ struct GroupMembers {
   }
 
   /// One member is heard no more; the others join again as long as it takes.
-  mutating func fallSilent(_ member: String? = nil) throws {
+  mutating func fallSilent(_ member: String? = nil, meanwhile: () throws -> Void = {}) throws {
     _ = remove(member)
     hasFormerTimedOut = true
-    for _ in 0..<(LogBounds.expiryMilliseconds / 400 + 1) {
-      try clients.trial.advance(milliseconds: 400)
+    let (steps, milliseconds) = testsLimits ? (5, LogBounds.expiryMilliseconds / 5 + 10) : (6, 400)
+    for _ in 0..<steps {
+      try clients.trial.advance(milliseconds: milliseconds)
+      try meanwhile()
       try sendHeartbeats()
     }
   }
@@ -56,16 +64,11 @@ struct GroupMembers {
     let start = trial.nowMilliseconds
     try sendHeartbeats()
     let before = assigned
-    try trial.pass(milliseconds: LogBounds.sessionMilliseconds - 150)
+    try trial.pass(milliseconds: LogBounds.sessionMilliseconds - (testsLimits ? 70 : 150))
     try sendHeartbeats()
     // Slow replies may have stretched a gap beyond the limit.
     guard trial.nowMilliseconds - start <= LogBounds.sessionMilliseconds else { return try sendHeartbeats() }
-    for member in present {
-      guard let generation = before[member]?.generation, generation != assigned[member]?.generation else {
-        continue
-      }
-      throw unnecessaryRebalance(ending: generation, at: member)
-    }
+    try requireGenerations(of: before)
   }
 
   /// Members vanish after a single join, sometimes right before the brokers restart. Then the whole group is silent for
@@ -86,10 +89,26 @@ struct GroupMembers {
       try requireCommits()
     }
     while !present.isEmpty { _ = remove() }
-    try trial.advanceLong()
+    try trial.waitLong()
     try come("last")
     try requireSharing()
     _ = try clients.committed(group, through: anyNode)
+  }
+
+  /// Sends heartbeats, none of which may find a new generation.
+  mutating func requireSameGeneration() throws {
+    let before = assigned
+    try sendHeartbeats()
+    try requireGenerations(of: before)
+  }
+
+  private func requireGenerations(of before: [String: (generation: Int, partitions: [Int])]) throws {
+    for member in present {
+      guard let generation = before[member]?.generation, generation != assigned[member]?.generation else {
+        continue
+      }
+      throw unnecessaryRebalance(ending: generation, at: member)
+    }
   }
 
   private mutating func sendHeartbeats() throws {
@@ -133,7 +152,7 @@ struct GroupMembers {
           """,
         subjects: (departed.map { [Subject(.member, $0)] } ?? []) + [Subject(.group, group)])
     }
-    if hasFormerTimedOut, former?.partitions.isEmpty == false { clients.trial.reachSituation() }
+    if hasFormerTimedOut, former?.partitions.isEmpty == false { hasReassignedAfterTimeout = true }
     let counts = shares.map(\.count)
     if let most = counts.max(), let least = counts.min(), most > least + 1 {
       throw Violation(
@@ -149,20 +168,33 @@ struct GroupMembers {
       : "a new generation without \(member), which has left"
   }
 
+  /// Sends a commit that must be refused. A high offset shows in the next fetch if it takes effect anyway.
+  private func commitInvalid(_ partitions: [Int], by member: String, in generation: Int, through node: Int)
+    throws
+  {
+    let offsets = partitions.map { ($0, testsLimits ? 5_000 : 1) }
+    _ = try clients.commit(
+      group, member, generation: generation, Dictionary(offsets) { first, _ in first }, through: node)
+  }
+
   /// Who has a partition commits it; who had one does not.
   mutating func requireCommits() throws {
     let member = clients.trial.choices.element(of: present)
     guard let (generation, partitions) = assigned[member] else { return }
     if let former {
-      _ = try clients.commit(
-        group, former.member, generation: former.generation,
-        Dictionary(uniqueKeysWithValues: former.partitions.map { ($0, 1) }), through: anyNode)
+      try commitInvalid(former.partitions, by: former.member, in: former.generation, through: anyNode)
     }
     // Nor does who has it still, in the name of a generation that is over.
     if let former, former.generation != generation {
-      _ = try clients.commit(
-        group, member, generation: former.generation,
-        Dictionary(uniqueKeysWithValues: partitions.map { ($0, 1) }), through: 1)
+      try commitInvalid(partitions, by: member, in: former.generation, through: 1)
+    }
+    if testsLimits, !partitions.isEmpty {
+      switch clients.trial.choices.next(in: 0...2) {
+      case 0: try commitInvalid(partitions, by: member, in: generation + 1_000, through: anyNode)
+      case 1 where partitions.count < LogBounds.partitions:
+        try commitInvalid(Array(0..<LogBounds.partitions), by: member, in: generation, through: anyNode)
+      default: try commitInvalid(partitions, by: "stranger", in: generation, through: anyNode)
+      }
     }
     let offset = clients.trial.choices.next(in: 1...9)
     let reply = try clients.commit(

@@ -5,7 +5,9 @@ import Workloads
 
 extension Trial {
   /// Waits long enough that bounded retries give up, backoffs grow and caches expire.
-  func advanceLong() throws { try advance(milliseconds: 1_000 * choices.element(of: [20, 60, 120, 120])) }
+  func waitLong(work: Nemesis.Work = { _ in }) throws {
+    try wait(milliseconds: 1_000 * choices.element(of: [20, 60, 120, 120]), work: work)
+  }
 }
 
 extension ServiceRun {
@@ -17,7 +19,7 @@ extension ServiceRun {
     try work(300)
     trial.isolate([trial.choices.element(of: nodes)])
     try work(600)
-    try trial.advanceLong()
+    try trial.waitLong(work: work)
     trial.note(situation: "long-outage")
   }
 }
