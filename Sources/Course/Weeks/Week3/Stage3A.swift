@@ -145,7 +145,7 @@ extension Stage {
 
   private static let offsets = Scenario(
     "3A.offsets", "commits are durable and monotonic; stale ones are rejected", points: 2,
-    program: "log", clusterSizes: [3]
+    seeds: 60, program: "log", clusterSizes: [3]
   ) { trial in
     let clients = LogClients(
       trial,
@@ -165,7 +165,8 @@ extension Stage {
   .composed()
 
   private static let retain = Scenario(
-    "3A.retain", "retention deletes old records but keeps unconsumed ones", points: 2, program: "log",
+    "3A.retain", "retention deletes old records but keeps unconsumed ones", points: 2, seeds: 50,
+    program: "log",
     clusterSizes: [3]
   ) { trial in
     let clients = LogClients(trial, LogBehaviour(members: 1, retentionsPartsPerMillion: 100_000))

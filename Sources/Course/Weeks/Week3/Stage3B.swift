@@ -18,7 +18,7 @@ extension Stage {
       each reply within \(OrderBounds.answerMilliseconds) ms; each event published within \
       \(OrderBounds.calmPublishMilliseconds) ms
       """,
-    program: "orders", clusterSizes: [1]
+    seeds: 50, program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
     trial.cancelHandOver()
@@ -31,7 +31,8 @@ extension Stage {
 
   private static let again = Scenario(
     "3B.again", "keys are reused: in flight, after a crash, for another order", points: 4,
-    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", program: "orders", clusterSizes: [1]
+    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", seeds: 60, program: "orders",
+    clusterSizes: [1]
   ) { trial in
     let writers = trial.isExtended ? 8 : 3
     let clients = OrderClients(trial, clients: writers + 1)
@@ -86,7 +87,8 @@ extension Stage {
 
   private static let away = Scenario(
     "3B.away", "orders are accepted while the log is down or unreachable", points: 3,
-    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", program: "orders", clusterSizes: [1]
+    bound: "each reply within \(OrderBounds.answerMilliseconds) ms", seeds: 70, program: "orders",
+    clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
     clients.restMilliseconds = 0...150
@@ -116,7 +118,7 @@ extension Stage {
   private static let late = Scenario(
     "3B.late", "messages to and from the log are lost, duplicated, delayed", points: 3,
     bound: "all events published within \(OrderBounds.publishMilliseconds / 1_000) s of the last fault",
-    program: "orders", clusterSizes: [1]
+    seeds: 80, program: "orders", clusterSizes: [1]
   ) { trial in
     let clients = OrderClients(trial)
     try clients.start()

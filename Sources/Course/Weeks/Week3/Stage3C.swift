@@ -21,7 +21,7 @@ extension Stage {
 
   private static let calm = Scenario(
     "3C.calm", "inventory reserves ordered items and commits its offsets", points: 3,
-    bound: calmBound, program: "inventory", clusterSizes: [1]
+    bound: calmBound, seeds: 50, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
     clients.habits.repeatsPercent = 0
@@ -32,7 +32,7 @@ extension Stage {
 
   private static let twice = Scenario(
     "3C.twice", "events are redelivered much later and arrive out of order", points: 3,
-    bound: calmBound, program: "inventory", clusterSizes: [1]
+    bound: calmBound, seeds: 70, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
     clients.habits = .init(restMilliseconds: 0...20, repeatsPercent: 30, overtakenPercent: 30)
@@ -71,7 +71,7 @@ extension Stage {
 
   private static let members = Scenario(
     "3C.members", "an idle member takes partitions mid-batch, then disappears", points: 3,
-    bound: settleBound, program: "inventory", clusterSizes: [1]
+    bound: settleBound, seeds: 80, program: "inventory", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .inventory)
     clients.habits.restMilliseconds = trial.isExtended ? 0...50 : 0...15
@@ -92,7 +92,7 @@ extension Stage {
 
   private static let pay = Scenario(
     "3C.pay", "each order is charged once and refunded at most once", points: 3, bound: calmBound,
-    program: "payments", clusterSizes: [1]
+    seeds: 60, program: "payments", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
     clients.habits = .init(restMilliseconds: 0...80, repeatsPercent: 25, overtakenPercent: 20)
@@ -105,7 +105,7 @@ extension Stage {
 
   private static let unsure = Scenario(
     "3C.unsure", "provider messages lost, duplicated or late; service crashes",
-    points: 3, bound: settleBound, program: "payments", clusterSizes: [1]
+    points: 3, bound: settleBound, seeds: 80, program: "payments", clusterSizes: [1]
   ) { trial in
     let clients = ConsumerClients(trial, .payments)
     clients.habits = .init(restMilliseconds: 0...40, repeatsPercent: 10, overtakenPercent: 35)

@@ -18,7 +18,7 @@ extension Stage {
 
   private static let calm = Scenario(
     "3D.calm", "every order completes, one step at a time", points: 3,
-    bound: "each order completed within \(SagaBounds.calmMilliseconds) ms", program: "saga",
+    bound: "each order completed within \(SagaBounds.calmMilliseconds) ms", seeds: 50, program: "saga",
     clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: true)
@@ -30,7 +30,7 @@ extension Stage {
 
   private static let refused = Scenario(
     "3D.refused", "a participant refuses; some compensations need retries", points: 4,
-    bound: decisionBound, program: "saga", clusterSizes: [1]
+    bound: decisionBound, seeds: 70, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: true)
     clients.trouble.refusedPercent = 60
@@ -115,7 +115,7 @@ extension Stage {
 
   private static let lost = Scenario(
     "3D.lost", "messages are lost, duplicated or late; participants crash", points: 1,
-    bound: settleBound, program: "saga", clusterSizes: [1]
+    bound: settleBound, seeds: 80, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: false)
     clients.trouble = .init(

@@ -20,7 +20,7 @@ extension Stage {
 
   private static let calm = Scenario(
     "3E.calm", "clients deposit, withdraw and read their writes on two nodes", points: 2,
-    bound: calmBound, program: "accounts", clusterSizes: [2]
+    bound: calmBound, seeds: 60, program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
     try trial.start()
@@ -45,7 +45,7 @@ extension Stage {
 
   private static let old = Scenario(
     "3E.old", "the store holds events in an old schema", points: 2, bound: calmBound,
-    program: "accounts", clusterSizes: [2]
+    seeds: 50, program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
     clients.habits.accounts = 3
@@ -63,7 +63,7 @@ extension Stage {
       \(calmBound); after a restart, at most \(AccountBounds.mostReadAgain) events reread per account \
       or from the stream of all events
       """,
-    program: "accounts", clusterSizes: [2]
+    seeds: 60, program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
     if Swarm(trial).isRare("large-store") { return try clients.requireCommandsWithoutProjection() }
@@ -86,7 +86,7 @@ extension Stage {
   private static let rebuild = Scenario(
     "3E.rebuild", "the projection is rebuilt while new events arrive", points: 2,
     bound: "\(calmBound); all events reread within \(AccountBounds.rebuildMilliseconds) ms",
-    program: "accounts", clusterSizes: [2]
+    seeds: 60, program: "accounts", clusterSizes: [2]
   ) { trial in
     let clients = AccountClients(trial, isCalm: true)
     clients.habits = .init(restMilliseconds: 0...20, accounts: 4, withdrawsPercent: 60, asksPercent: 50)

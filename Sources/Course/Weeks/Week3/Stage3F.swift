@@ -69,7 +69,8 @@ extension Stage {
 
   private static let flood = Scenario(
     "3F.flood", "parcels arrive faster than the carrier can accept them", points: 1,
-    bound: "at most \(DispatchBounds.mostInHand) parcels in flight", program: "dispatch", clusterSizes: [1]
+    bound: "at most \(DispatchBounds.mostInHand) parcels in flight", seeds: 70, program: "dispatch",
+    clusterSizes: [1]
   ) { trial in
     let restarts = Swarm(trial).setting("restarts", 0, or: 6)
     let clients = DispatchClients(trial, isCalm: restarts == 0)

@@ -54,7 +54,7 @@ extension Stage {
 
   private static let between = Scenario(
     "3G.between", "services crash between any two effects while users cancel", points: 1,
-    bound: settleBound, program: "choreography", clusterSizes: [3]
+    bound: settleBound, seeds: 80, program: "choreography", clusterSizes: [3]
   ) { trial in
     let clients = ChoreographyClients(trial, isCalm: false)
     clients.trouble = .init(

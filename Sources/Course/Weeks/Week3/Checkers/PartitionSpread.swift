@@ -3,11 +3,15 @@ import LabKit
 
 /// Checks, from the partitions that are unavailable while each broker is down, that each has one owner and that topics are
 /// divided among the brokers.
-struct PartitionSpread {
+package struct PartitionSpread {
   /// By the broker that was down.
-  var unavailable: [Int: [Partition]] = [:]
+  package var unavailable: [Int: [Partition]] = [:]
 
-  func check(topics: [String]) -> Verdict {
+  /// Creates a checker that has seen no outage.
+  package init() {}
+
+  /// Checks the outages so far, in each of which all partitions of the topics were polled.
+  package func check(topics: [String]) -> Verdict {
     var owners: [Partition: Int] = [:]
     for (broker, partitions) in unavailable.sorted(by: { $0.key < $1.key }) {
       for partition in partitions {
