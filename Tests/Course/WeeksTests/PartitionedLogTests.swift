@@ -203,7 +203,7 @@ struct PartitionedLogTests {
     retention.answered = (1, 105)
     history.retentions = [retention]
     history.polls = [poll([(0, "v0"), (1, "v1")], next: 2, at: call)]
-    #expect((RetentionRules().check(history, named: "orders", groups: [:]) == .holds) == (call < 105))
+    #expect((RetentionRules().checkDeletions(history, named: "orders") == .holds) == (call < 105))
   }
 
   @Test("a retention keeps its number of records even without a group", arguments: [1, 2])

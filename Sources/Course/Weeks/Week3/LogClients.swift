@@ -452,6 +452,8 @@ final class LogClients: Workload {
       try trial.demand(
         PartitionedLog(mostRepeatsPercent: mostRepeatsPercent)
           .check(history, named: name, groups: Array(pasts.values)))
+      // A reused offset also looks like a deleted record, so this comes after the checks of offsets.
+      try trial.demand(RetentionRules().checkDeletions(history, named: name))
       for (group, past) in consumers.sorted(by: { $0.key.name < $1.key.name }) {
         try trial.demand(ConsumerGroups(partitions: LogBounds.partitions).check(past, named: group.name))
       }

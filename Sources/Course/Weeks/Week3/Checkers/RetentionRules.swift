@@ -30,6 +30,15 @@ public struct RetentionRules: Sendable {
                 : "The group has committed nothing in this partition."),
             subjects: [Subject(.partition, place), Subject(.group, group)]))
       }
+    }
+    return .holds
+  }
+
+  /// Checks that no poll returns a record whose deletion was acknowledged before the poll started.
+  public func checkDeletions(_ history: TopicHistory, named name: String) -> Verdict {
+    for retention in history.retentions {
+      guard let (from, time) = retention.answered else { continue }
+      let place = "\(name)/\(retention.partition)"
       for poll in history.polls where poll.partition == retention.partition && poll.call > time {
         guard let record = poll.found.first, record.offset < from else { continue }
         return .violated(
