@@ -21,7 +21,7 @@ struct FailureSignatureTests {
     let runner = SuiteRunner(program: try WeekBuild(suite, in: course, .debug).build(), baseSeed: 1)
     let found = FailureSignature(of: try suite.selection(["4E.practice"]).flatMap(\.scenarios), runner)
     let requirement = try #require(suite.selection(["4E.practice"]).first?.scenarios.first?.pool?.requirement)
-    #expect(requirement.title.english == "The known bugs are exposed")
+    #expect(requirement.title.english == "Some known bugs are not exposed")
     #expect(found.failures["4E.practice"]?.ways == [requirement.id])
   }
 }

@@ -7,22 +7,8 @@ import Workloads
 
 /// Clients of a bank, each with one request at a time under way, and a judge who knows what they were told.
 final class BankClients {
-  /// What clients ask for, and how.
-  struct Habits {
-    /// Of all requests so many times as many are of a kind as of another.
-    var transfers = 0
-    var readings = 0
-    var transactions = 0
-    /// The accounts that money comes from, and goes to.
-    var accounts = AccountID.all
-    var cents = 1...20
-    var restMilliseconds = 0...100
-    /// Of a hundred answers so many get lost, and of a hundred requests so many are made twice: their clients ask again.
-    var repeatsPercent = 0
-  }
-
   /// Something that a client wants done, and what came of it.
-  private struct Wish {
+  struct Wish {
     let client: Int
     /// The number of its request, by which its client counts.
     let number: Int
@@ -32,6 +18,8 @@ final class BankClients {
     var reply: BankReply?
     /// Whether it was sent to a healthy bank while no other client was active.
     var isAlone: Bool = false
+    /// The numbers under which it was sent.
+    var copies: [Int] = []
 
     var name: String { "c\(client).\(number)" }
   }
@@ -59,26 +47,29 @@ final class BankClients {
 
   let trial: Trial
   let run: ServiceRun
-  var habits = Habits()
-  private let isCalm: Bool
+  var habits: BankHabits = BankHabits()
+  let isCalm: Bool
+  let level: IsolationLevel
   private var clients: [Client]
-  private var wishes: [Wish] = []
-  private var ledger = BankLedger(
+  private(set) var wishes: [Wish] = []
+  private(set) var ledger = BankLedger(
     accounts: AccountID.all.map(\.description), initialBalance: BankBounds.initialCents)
   /// Money that was paid out.
   private var withdrawn = 0
   /// The notes that were added to each account, in the order in which their clients heard of it.
   private var notes: [AccountID: [Int]] = [:]
-  private var lastNote = 0
+  var lastNote = 0
 
   /// - Parameter isCalm: whether there are no faults, so that each request is answered in time.
-  init(_ trial: Trial, clients: Int = 8, isCalm: Bool = false) {
+  init(_ trial: Trial, clients: Int = 8, isCalm: Bool = false, level: IsolationLevel = .snapshotIsolation) {
+    self.level = level
     self.trial = trial
     self.isCalm = isCalm
     self.clients = Array(repeating: Client(), count: clients)
     run = ServiceRun(
       trial, service: 1, client: 99, answerMilliseconds: BankBounds.answerMilliseconds,
       answered: .bankRequestAnswered)
+    trial.register(self)
   }
 
   // MARK: Clients
@@ -89,7 +80,7 @@ final class BankClients {
       for number in clients.indices
       where clients[number].wish == nil && clients[number].restsUntilMilliseconds <= trial.nowMilliseconds {
         let operation = beginTurn(number)
-        let node = clients[number].choices.next(in: trial.nodes)
+        let node = clients[number].choices.next(in: habits.coordinators)
         rest(number)
         let turn = clients[number].turns
         if trial.takesRequest(about: ["client \(number)", "client \(number) turn \(turn)"]) {
@@ -99,7 +90,29 @@ final class BankClients {
       let wake = clients.filter { $0.wish == nil }.map(\.restsUntilMilliseconds).min() ?? .max
       try trial.idle(untilMilliseconds: wake, withinMilliseconds: end - trial.nowMilliseconds)
       try hear()
+      if trial.isComposed, habits.repeatsPercent > 0 { try retryPendingRequest() }
     }
+  }
+
+  /// Sometimes lets an impatient client retry while its node is still working on the request.
+  private func retryPendingRequest() throws {
+    let number = trial.choices.next(in: 0...clients.count - 1)
+    guard trial.chance(percent: 15), clients[number].copies.count == 1, clients[number].wish != nil else { return }
+    // The retry must not cross a reply: the handout does not say what follows an `.aborted`.
+    try trial.pass(milliseconds: 0)
+    try hear()
+    guard clients[number].wish != nil, clients[number].asksAgainAtMilliseconds == nil else { return }
+    handIn(number, afterMicroseconds: 0)
+    try trial.pass(milliseconds: 0)
+  }
+
+  /// Lets a client retry its latest request, if that changed something.
+  func retryLatestWrite(of number: Int) {
+    guard let wish = wishes.lastIndex(where: { $0.client == number + 1 }),
+      wishes[wish].reply?.isDone(of: wishes[wish].operation) == true
+    else { return }
+    (clients[number].wish, clients[number].copies) = (wish, [])
+    handIn(number)
   }
 
   /// What a client wants next.
@@ -108,20 +121,7 @@ final class BankClients {
     var choices = RandomStream(
       seed: Mixing.combine(Mixing.combine(trial.seed, UInt64(number)), UInt64(clients[number].turns)))
     defer { clients[number].choices = choices }
-    let kind = choices.next(in: 1...habits.transfers + habits.readings + habits.transactions)
-    if kind <= habits.transfers {
-      return .transfer(
-        cents: choices.next(in: habits.cents), from: choices.element(of: habits.accounts),
-        to: choices.element(of: habits.accounts))
-    }
-    if kind <= habits.transfers + habits.readings { return .readAll }
-    return .transaction(
-      (0..<choices.next(in: 1...4)).map { _ in
-        let account = choices.element(of: habits.accounts)
-        if choices.chance(partsPerMillion: 500_000) { return .read(account) }
-        lastNote += 1
-        return .append(lastNote, to: account)
-      })
+    return habits.operation(&choices, ledger: ledger, lastNote: &lastNote)
   }
 
   /// Adds clients that all send a request at once, and never another one.
@@ -289,7 +289,7 @@ final class BankClients {
   /// What a wish was answered; nil if nothing yet.
   func reply(to wish: Int) -> BankReply? { wishes[wish].reply }
 
-  private func handIn(_ number: Int) {
+  private func handIn(_ number: Int, afterMicroseconds delay: Int = 1) {
     let client = clients[number]
     guard let request = client.request, trial.isUp[client.node] else { return }
     switch request.operation {
@@ -300,8 +300,9 @@ final class BankClients {
     }
     clients[number].boot = trial.boots[client.node]
     clients[number].askedAtMilliseconds = trial.nowMilliseconds
-    clients[number].copies.append(
-      trial.request(request, to: client.node, client: number + 1, afterMicroseconds: 1, isStep: false))
+    let copy = trial.request(request, to: client.node, client: number + 1, afterMicroseconds: delay, isStep: false)
+    clients[number].copies.append(copy)
+    if let wish = client.wish { wishes[wish].copies.append(copy) }
   }
 
   /// Takes in what was answered. Who has lost its node asks again when that is back.
@@ -338,17 +339,7 @@ final class BankClients {
         """, number, accounts: wish.operation.accounts)
     }
     if let first = wish.reply {
-      if reply != first {
-        try trial.always {
-          throw broken(
-            .retriedRequestAppliesOnce,
-            """
-            \(name(number)) asked to \(wish.operation.message) and got \"\(first.message)\". It retried the same request and \
-            got a different reply, \"\(reply.message)\".
-            """,
-            number, accounts: wish.operation.accounts)
-        }
-      }
+      try requireSameReply(reply, as: first, to: wish)
     } else {
       wishes[place].reply = reply
       wishes[place].return = time
@@ -359,7 +350,7 @@ final class BankClients {
         // Meanwhile others may ask for much.
         guard clients[number].choices.chance(partsPerMillion: 300_000) else { return handIn(number) }
         clients[number].asksAgainAtMilliseconds =
-          trial.nowMilliseconds + clients[number].choices.next(in: 500...3_000)
+          trial.nowMilliseconds + clients[number].choices.next(in: 500...(trial.isComposed ? 8_000 : 3_000))
         return
       }
     }
@@ -377,7 +368,26 @@ final class BankClients {
     case (.withdrawLinked(let cents, let from, _), .done):
       ledger.add(-cents, to: "\(from)")
       withdrawn += cents
-    case (.transfer(let cents, let from, _), .refused): try requireShortage(of: cents, in: from, number)
+    case (.transfer(let cents, let from, _), .refused):
+      let least = minBalance(of: from, for: number)
+      guard least >= cents else { return }
+      throw broken(
+        .refusalNeedsInsufficientFunds,
+        """
+        \(name(number)) asked to transfer \(cents) cents from \(from) and was refused, although \
+        \(from) held at least \(least) cents throughout the request.
+        """,
+        number, accounts: [from])
+    case (.withdrawLinked(let cents, let from, let linked), .refused):
+      let least = minBalance(of: from, for: number) + minBalance(of: linked, for: number)
+      guard least >= cents else { return }
+      throw broken(
+        .refusalNeedsInsufficientFunds,
+        """
+        \(name(number)) asked to withdraw \(cents) cents and was refused, although \(from) and \(linked) \
+        together held at least \(least) cents throughout the request.
+        """,
+        number, accounts: [from, linked])
     case (.readAll, .balances(let balances)): try judge(reading(balances), number)
     case (.transaction(let steps), .notes):
       for case .append(let note, let account) in steps { notes[account, default: []].append(note) }
@@ -385,10 +395,10 @@ final class BankClients {
     }
   }
 
-  /// Whoever is refused wanted more than the account held at some time since, whatever others did meanwhile.
-  private func requireShortage(of cents: Int, in account: AccountID, _ number: Int) throws {
-    guard let place = clients[number].wish else { return }
+  /// The least that an account can have held during a client's request, whatever other clients did meanwhile.
+  private func minBalance(of account: AccountID, for number: Int) -> Int {
     var least = ledger.balance(of: "\(account)")
+    guard let place = clients[number].wish else { return least }
     for (other, wish) in wishes.enumerated()
     where other != place && wish.return ?? .max >= wishes[place].call {
       switch wish.operation {
@@ -400,14 +410,7 @@ final class BankClients {
       default: break
       }
     }
-    guard least >= cents else { return }
-    throw broken(
-      .refusalNeedsInsufficientFunds,
-      """
-      \(name(number)) asked to transfer \(cents) cents from \(account) and was refused, although \
-      \(account) held at least \(least) cents throughout the request.
-      """,
-      number, accounts: [account])
+    return least
   }
 
   /// What whoever is alone must be told, if all that was answered has happened in the order of the answers.
@@ -442,7 +445,11 @@ final class BankClients {
     guard let place = clients[number].wish else { return }
     let strays = ledger.check(reading, leavingOut: touched(since: wishes[place].call))
     // If the wrong accounts are known, the other balances are left out.
-    let verdict = invariant.check([reading], reader: wishes[place].name, listsBalances: strays == .holds)
+    let hasUnknownTotal = wishes.contains {
+      if case .withdrawLinked = $0.operation { $0.return ?? .max >= wishes[place].call } else { false }
+    }
+    let verdict =
+      hasUnknownTotal ? .holds : invariant.check([reading], reader: wishes[place].name, listsBalances: strays == .holds)
     switch (verdict, strays) {
     case (.violated(var violation), .violated(let strays)):
       violation.seen = [violation.seen, strays.seen].joined(by: " ")
@@ -516,20 +523,20 @@ final class BankClients {
     try trial.always { throw violation }
   }
 
-  private func name(_ number: Int) -> String { "c\(number + 1)" }
+  func name(_ number: Int) -> String { "c\(number + 1)" }
 
   /// The accounts whose balances differ; nil unless both replies are balances.
-  private func wrongAccounts(in reply: BankReply, expected: BankReply) -> [AccountID]? {
+  func wrongAccounts(in reply: BankReply, expected: BankReply) -> [AccountID]? {
     guard case .balances(let found) = reply, case .balances(let correct) = expected else { return nil }
     return AccountID.all.indices.filter { found[$0] != correct[$0] }.map { AccountID.all[$0] }
   }
 
   /// The home nodes of the accounts among the subjects.
-  private func nodes(storing subjects: [Subject]) -> [NodeID] {
+  func nodes(storing subjects: [Subject]) -> [NodeID] {
     Set(AccountID.all.filter { subjects.contains(Subject(.account, $0)) }.map(\.home)).sorted()
   }
 
-  private func broken(_ requirement: Requirement, _ seen: Text, _ number: Int, accounts: [AccountID])
+  func broken(_ requirement: Requirement, _ seen: Text, _ number: Int, accounts: [AccountID])
     -> Violation
   {
     let subjects = accounts.prefix(4).map { Subject(.account, $0) }
@@ -576,8 +583,12 @@ final class BankClients {
   /// Lets all who wait be answered.
   func settle() throws {
     try trial.always {
-      let end = trial.nowMilliseconds + BankBounds.settleMilliseconds
+      var end = trial.nowMilliseconds + BankBounds.settleMilliseconds
       while let waiting = clients.first(where: { $0.wish != nil })?.wish {
+        // The time that a client takes before its retry does not count against the bank.
+        if let again = clients.compactMap(\.asksAgainAtMilliseconds).max() {
+          end = max(end, again + BankBounds.answerMilliseconds)
+        }
         guard trial.nowMilliseconds < end else { throw unanswered(wishes[waiting]) }
         try trial.idle(withinMilliseconds: end - trial.nowMilliseconds)
         try hear()
@@ -588,31 +599,37 @@ final class BankClients {
   /// Lets faults end, and whoever waits be answered; then all that is in the accounts must be what clients were told, before and
   /// after everybody has fallen.
   func closeInCalm() throws {
+    try trial.handOverIfPlanned()
     try trial.always {
       try run.endFaults()
       try settle()
-      try audit()
-      for node in trial.nodes { trial.crash(node) }
-      try run.raiseTheFallen()
-      try audit()
+      try trial.advance(milliseconds: 1_000)
+      try readBack()
+      if isCalm || !trial.isComposed {
+        for node in trial.nodes { trial.crash(node) }
+        try run.raiseTheFallen()
+        try trial.advance(milliseconds: 1_000)
+        try readBack()
+      }
+      try checkHistory()
     }
   }
 
-  private func audit() throws {
-    try trial.advance(milliseconds: 1_000)
-    if case .balances(let cents) = try read(.readAll) { try demand(ledger.check(reading(cents)), 0) }
-    if case .notes(let found) = try read(.transaction(AccountID.all.map { .read($0) })) {
+  /// Reads all balances and notes, which must be what the clients were told.
+  func readBack() throws {
+    if case .balances(let cents) = try serve(.readAll) { try demand(ledger.check(reading(cents)), 0) }
+    if case .notes(let found) = try serve(.transaction(AccountID.all.map { .read($0) })) {
       try judgeNotes(found)
     }
   }
 
-  /// What a client reads while no other asks for anything. Whoever has just come back may yet have to learn how something
+  /// What a client is told while no other asks for anything. Whoever has just come back may yet have to learn how something
   /// ended, and aborts what waits for it: then the client asks again.
-  private func read(_ operation: BankOperation) throws -> BankReply? {
+  func serve(_ operation: BankOperation, at node: Int? = nil, by number: Int = 0) throws -> BankReply? {
     let end = trial.nowMilliseconds + BankBounds.settleMilliseconds
     var wish: Int
     repeat {
-      wish = ask(operation, trial.choices.next(in: trial.nodes), by: 0)
+      wish = ask(operation, node ?? trial.choices.next(in: trial.nodes), by: number)
       wishes[wish].isAlone = true
       try settle()
       guard reply(to: wish) == .aborted else { return reply(to: wish) }
@@ -621,7 +638,7 @@ final class BankClients {
     throw blocked(
       wishes[wish],
       """
-      With no other request in flight, a read must eventually succeed. \(wishes[wish].name) asked to \
+      With no other request in flight, a request must eventually succeed. \(wishes[wish].name) asked to \
       \(operation.message), but every attempt was aborted.
       """)
   }
@@ -668,7 +685,7 @@ extension BankReply {
   }
 
   /// Whether the operation has changed something: asked for again, it is answered the same.
-  fileprivate func isDone(of operation: BankOperation) -> Bool {
+  func isDone(of operation: BankOperation) -> Bool {
     switch (operation, self) {
     case (.transfer(_, let from, let to), .done): from != to
     case (_, .done): true

@@ -22,10 +22,14 @@ final class CallerClients {
     var longRestPercent = 30
     /// How long an answer takes that is not slow; nil for whatever is in time.
     var quickMilliseconds: ClosedRange<Int>? = 0...60
+    /// Whether the calls of a burst sometimes have the same question.
+    var repeatsQuestions: Bool = false
   }
 
   private struct Call {
     let service: Int
+    /// Unique, unlike its question.
+    let name: String
     let question: String
     let startedAt: Int
     /// The settings that hold for it.
@@ -48,7 +52,7 @@ final class CallerClients {
 
   let trial: Trial
   var load = Load()
-  private var settings: BreakerSettings
+  private(set) var settings: BreakerSettings
   /// Whether messages go over ordinary links only, so that what a service says is heard at once.
   var areLinksOrdinary = true
   private var rules: [BreakerRules]
@@ -62,6 +66,8 @@ final class CallerClients {
   private var inHand: Int?
   private var endings: [String: Manner.Outcome] = [:]
   private var rejected: Set<String> = []
+  /// The questions of several calls, which a service's outputs cannot tell apart.
+  private var repeatedQuestions: Set<String> = []
   /// The call that the handler in hand has rejected.
   private var justRejected: String?
   /// The request for other settings, and these.
@@ -121,7 +127,11 @@ final class CallerClients {
       if trial.takesRequest(about: ["service \(service)"]) {
         try keepClear(of: service)
         trial.note(operation: "call")
-        for plan in plans { call(service, plan) }
+        let isRepeated = load.repeatsQuestions && trial.chance(percent: 30)
+        let first = call(service, plans[0])
+        for plan in plans.dropFirst() {
+          if isRepeated { call(service, repeating: first) } else { call(service, plan) }
+        }
       }
       event()
       try rest(service)
@@ -191,17 +201,30 @@ final class CallerClients {
     }
   }
 
-  private func call(_ service: Int, _ plan: Plan) {
-    count += 1
-    let question = "c\(count)"
+  /// Returns the call's question.
+  @discardableResult
+  private func call(_ service: Int, _ plan: Plan) -> String {
+    let question = "c\(count + 1)"
     // Both at one instant, so that what the service is told is there first.
     trial.arrange(
       Manner(question: question, plan.outcome, milliseconds: plan.milliseconds), at: Self.services[service])
+    request(question, of: service)
+    return question
+  }
+
+  private func call(_ service: Int, repeating question: String) {
+    repeatedQuestions.insert(question)
+    request(question, of: service)
+  }
+
+  private func request(_ question: String, of service: Int) {
+    count += 1
+    let name = question == "c\(count)" ? question : "\(question) #\(count)"
     let request = trial.request(
       CallerRequest.call(service: NodeID(Self.services[service]), question: question), to: Self.caller,
       afterMicroseconds: 1, isStep: false)
     coming[request] = Call(
-      service: service, question: question, startedAt: 0, settings: settings, dueAt: 0)
+      service: service, name: name, question: question, startedAt: 0, settings: settings, dueAt: 0)
   }
 
   /// How a service deals with the next question. Whatever comes in time comes well before the timeout, and on one side of what
@@ -270,9 +293,9 @@ final class CallerClients {
         "n3 had to send \(call.question) to \(Self.names[call.service]), but sent it to \(Self.names[service]).",
         call: call.question)
     }
-    try demand(of: service) { () throws(Violation) in try rules[service].letThrough(call.question, at: time) }
+    try demand(of: service) { () throws(Violation) in try rules[service].letThrough(call.name, at: time) }
     calls[request] = Call(
-      service: service, question: call.question, startedAt: time, settings: settings,
+      service: service, name: call.name, question: call.question, startedAt: time, settings: settings,
       dueAt: time + settings.timeoutMilliseconds * 1_000)
   }
 
@@ -291,10 +314,10 @@ final class CallerClients {
           was: \(reply.message).
           """, call: call.question)
       }
-      rejected.insert(call.question)
+      if !repeatedQuestions.contains(call.question) { rejected.insert(call.question) }
       justRejected = call.question
       return try demand(of: call.service) { () throws(Violation) in
-        try rules[call.service].rejected(call.question, at: time)
+        try rules[call.service].rejected(call.name, at: time)
       }
     }
     guard let call = calls.removeValue(forKey: request) else { return }
@@ -302,7 +325,7 @@ final class CallerClients {
     let isSlow = time - call.startedAt > call.settings.slowMilliseconds * 1_000
     let hasFailed = reply == .failed || reply == .timedOut
     rules[call.service].ended(
-      call.question, isFailure: hasFailed || isSlow, isSlow: isSlow && !hasFailed, at: time)
+      call.name, isFailure: hasFailed || isSlow, isSlow: isSlow && !hasFailed, at: time)
   }
 
   private func note(_ news: ServiceNews, of node: Int, at time: Int) throws {
@@ -312,7 +335,7 @@ final class CallerClients {
     case .passed: return
     case .ended(let question, let outcome):
       endings[question] = endings[question] ?? outcome
-      guard areLinksOrdinary, outcome != .isSilent else { return }
+      guard areLinksOrdinary, outcome != .isSilent, !repeatedQuestions.contains(question) else { return }
       for (request, call) in calls where call.question == question {
         calls[request]?.dueAt = min(call.dueAt, time + Self.delayMicroseconds)
       }
@@ -389,6 +412,7 @@ final class CallerClients {
 
   /// Waits until every call has ended.
   func close() throws {
+    try trial.handOverIfPlanned()
     try trial.always {
       try trial.advance(milliseconds: settings.timeoutMilliseconds + 50)
       try requireDecision(at: trial.nowMicroseconds)

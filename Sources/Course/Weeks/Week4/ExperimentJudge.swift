@@ -152,8 +152,21 @@ struct ExperimentJudge: Sendable {
   }
 
   /// How many builds are exposed by some experiment.
-  func exposed(_ tally: Tally) -> Int {
-    (0..<count(tally)).reduce(into: Set<String>()) { $0.formUnion(exposed(by: $1, tally)) }.count
+  func exposed(_ tally: Tally) -> Int { exposedBuilds(tally).count }
+
+  private func exposedBuilds(_ tally: Tally) -> Set<String> {
+    (0..<count(tally)).reduce(into: Set<String>()) { $0.formUnion(exposed(by: $1, tally)) }
+  }
+
+  /// Says which systems still have bugs to find; empty if there is only one system or no such bug.
+  private func countsPerSystem(_ tally: Tally) -> [Text] {
+    let builds = exposedBuilds(tally)
+    guard targets.count > 1, builds.count < buggyBuilds else { return [] }
+    let counts = targets.map { target in
+      let exposed = target.buggy.indices.count { builds.contains("\(target.page.name) \($0)") }
+      return "\(target.page.name) \(exposed)/\(target.buggy.count)"
+    }
+    return ["exposed per system: \(counts.joined(separator: ", "))"]
   }
 
   /// The result in a line, and below it what there is to say of each experiment that is of no use.
@@ -164,7 +177,7 @@ struct ExperimentJudge: Sendable {
       exposed \(exposed(tally)) of \(buggyBuilds) buggy builds, false alarms \(alarms), cost \
       \(tally.percentile("cost", permille: 1_000) ?? 0)
       """
-    return [head]
+    return [head] + countsPerSystem(tally)
       + (0..<count(tally)).compactMap { number -> Text? in
         guard exposed(by: number, tally).isEmpty, let name = tally.words(Self.name(number)) else {
           return nil

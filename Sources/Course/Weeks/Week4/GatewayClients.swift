@@ -36,6 +36,13 @@ final class GatewayClients {
   private(set) var told: [Int: Told] = [:]
   /// How often the gateway has asked each instance.
   private var askCounts: [Int: Int] = [:]
+  private(set) var lastAskedMicroseconds: [Int: Int] = [:]
+  /// The first users' names.
+  private let names: [String]
+  /// In composed seeds, the intact text of each message that an instance has sent, if it has one.
+  private var sentTexts: [Int: [String?]] = [:]
+  /// The instance whose handler is running, and the text that it is about to send.
+  private var sender: (node: Int, text: String?) = (0, nil)
 
   /// How often the gateway has asked an instance.
   var asks: Int { askCounts.values.reduce(0, +) }
@@ -44,6 +51,7 @@ final class GatewayClients {
 
   init(_ trial: Trial) {
     self.trial = trial
+    names = Swarm(trial).names("users", (1...9).map { "u\($0)" })
     trial.observe = { [unowned self] time, record in try observe(time, record) }
   }
 
@@ -51,18 +59,22 @@ final class GatewayClients {
 
   func start() throws { try trial.start() }
 
+  /// Checks the cache on every page from now on. A gateway that keeps the last answer to arrive may count a piece's age from an
+  /// older request that was delayed, so this leaves a few seconds of slack.
+  func checkCacheOnEveryPage() { rules.minCacheLifetime = (GatewayBounds.keptSeconds - 8) * 1_000_000 }
+
   /// Asks for a page, now. Returns the request.
   @discardableResult
   func ask(for user: Int) -> Int {
     trial.note(operation: "page")
     count += 1
     let request = trial.request(
-      PageRequest(user: Self.name(of: user)), to: Self.gateway, afterMicroseconds: 1)
-    asked[request] = (name: "p\(count)", user: Self.name(of: user), at: trial.nowMicroseconds + 1)
+      PageRequest(user: name(of: user)), to: Self.gateway, afterMicroseconds: 1)
+    asked[request] = (name: "p\(count)", user: name(of: user), at: trial.nowMicroseconds + 1)
     return request
   }
 
-  static func name(of user: Int) -> String { "u\(user)" }
+  func name(of user: Int) -> String { names.indices.contains(user - 1) ? names[user - 1] : "u\(user)" }
 
   /// Tells some instances how they are from now on.
   func setMood(of instances: [Int], _ mood: InstanceMood) {
@@ -80,6 +92,7 @@ final class GatewayClients {
   // MARK: Watching
 
   private func observe(_ time: Int, _ record: TraceRecord) throws {
+    if trial.isComposed { trackPieces(time, record) }
     switch record {
     case .requested(_, _, let request):
       guard let (name, user, _) = asked[request] else { return }
@@ -97,11 +110,26 @@ final class GatewayClients {
       let served = try ServedPiece(wireBytes: body)
       rules.answered(
         served.text, GatewayRules.Answer(part: "\(served.part)", user: served.user, at: time))
-    case .sent(let receiver, _, _) where receiver != Self.gateway: askCounts[receiver, default: 0] += 1
+      sender.text = served.text
+    case .sent(let receiver, _, _) where receiver != Self.gateway:
+      askCounts[receiver, default: 0] += 1
+      lastAskedMicroseconds[receiver] = time
     case .started, .delivered, .timerFired, .sent, .timerSet, .timerCancelled, .persisted, .replied, .output,
       .status, .log, .crashed, .paused, .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed,
       .source:
       return
+    }
+  }
+
+  /// Finds when each piece reaches the gateway, which a faulty link may delay for seconds.
+  private func trackPieces(_ time: Int, _ record: TraceRecord) {
+    switch record {
+    case .delivered(Self.gateway, let instance, _, let number):
+      if let text = sentTexts[instance]?.dropFirst(number - 1).first ?? nil { rules.received(text, at: time) }
+      sender = (Self.gateway, nil)
+    case .delivered(let node, _, _, _), .timerFired(let node, _): sender = (node, nil)
+    case .sent(Self.gateway, _, _): sentTexts[sender.node, default: []].append(sender.text)
+    default: return
     }
   }
 

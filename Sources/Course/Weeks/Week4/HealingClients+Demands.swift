@@ -56,6 +56,13 @@ extension HealingClients {
     }
   }
 
+  /// The violation for an instance that sends heartbeats and is suspected all the time.
+  func neverTrusted(_ node: Int, seconds: Int) -> Violation {
+    broken(
+      .recoveredInstanceTrusted,
+      "n\(node) has been sending heartbeats for \(seconds) s, but the supervisor suspected it the whole time.", node)
+  }
+
   /// Lets clients come until another instance is the primary, and a supervisor that has fallen come back.
   func workUntilAnotherLeads(than primary: Int) throws {
     func isOver() -> Bool { leaders.last.map { $0 != primary } ?? false }
@@ -74,8 +81,12 @@ extension HealingClients {
     let falls = trial.choices.chance(partsPerMillion: 500_000)
     var isDone = false
     for instance in Self.instances where instance != primary {
-      trial.watch(Watch(.sent, on: Self.supervisor, peer: instance)) { [unowned trial] _, effect in
-        guard !isDone else { return }
+      let watch = Watch(.sent, on: Self.supervisor, peer: instance, maximumHits: trial.isComposed ? 200 : 1)
+      trial.watch(watch) { [unowned trial] hit, effect in
+        // A supervisor that pings sends other messages first.
+        guard !isDone, case .send(_, let kind) = hit.effects[effect ?? 0],
+          !trial.isComposed || TraceRecord.label(ofMessage: kind) == "lead"
+        else { return }
         isDone = true
         if falls {
           trial.applyFirst((effect ?? 0) + 1)
@@ -91,33 +102,6 @@ extension HealingClients {
     trial.crash(Self.supervisor)
     try work(milliseconds: 100)
     trial.boot(Self.supervisor)
-  }
-
-  /// Asks for an upgrade, and lets clients come until it is done.
-  func upgrade(to version: Int) throws {
-    try trial.always {
-      let request = trial.request(UpgradeRequest(to: version), to: Self.supervisor, client: 99, isStep: false)
-      let isDone = try work(
-        until: { trial.replies[request] != nil }, withinMilliseconds: HealingBounds.upgradeSeconds * 1_000)
-      let old = Self.instances.filter { status(of: $0).version < version }
-      guard isDone else {
-        throw broken(
-          .upgradeFinishes,
-          "The upgrade to version \(version) must finish within \(HealingBounds.upgradeSeconds) s. "
-            + (old.isEmpty
-              ? "All instances run that version, but the supervisor has not replied to the operator."
-              : "n\(old[0]) does not run that version yet."),
-          old.first)
-      }
-      guard let node = old.first else { return }
-      throw broken(
-        .acknowledgedUpgradeComplete,
-        """
-        The supervisor told the operator that the upgrade was complete, but n\(node) does not run the new \
-        version.
-        """,
-        node)
-    }
   }
 }
 

@@ -27,6 +27,7 @@ final class HealingClients {
   static let store = 1
   static let supervisor = HealingBounds.instances.count + 2
   static let instances = HealingBounds.instances.map(\.number)
+  static let restartable: [Int] = instances + [supervisor]
   /// Whoever hears nothing for so long asks another instance.
   private static let timeoutMicroseconds = 1_000_000
   private static let stepMilliseconds = 50
@@ -39,6 +40,20 @@ final class HealingClients {
   var isPlanned = false
   /// No client waits for longer.
   var patienceMilliseconds = HealingBounds.failoverMilliseconds
+  /// How soon after its faults the scenario requires numbers again.
+  var recoveryMilliseconds: Int = HealingBounds.failoverMilliseconds
+  /// A client's wait counts from this time at the earliest.
+  var lastFaultMicroseconds: Int = 0
+  /// Whether the driver asks for upgrades, which come last in the stage.
+  var testsUpgrades: Bool = false
+  /// The version that the operator asked for last.
+  var version: Int = 1
+  /// The operator's request in flight, and how often the supervisor had started when it was sent.
+  var upgradeRequest: (number: Int, boot: Int)?
+  private(set) var highestVersions: [Int: Int] = [:]
+  /// Reported when the upgrade ends, because a lost request explains more.
+  private(set) var overlappingUpgrades: Violation?
+  private var epochs: PrimaryEpochs = PrimaryEpochs()
   private(set) var suspicions = SuspicionHistory()
   private var numbers = GivenNumbers()
   private var wishes: [Wish] = []
@@ -69,6 +84,7 @@ final class HealingClients {
 
   private func observe(_ time: Int, _ record: TraceRecord) throws {
     switch record {
+    case .started(Self.supervisor, _): suspicions.restarted(at: time)
     case .started(let node, _): suspicions.rose(node, at: time)
     case .crashed(let node, _):
       suspicions.fell(node, at: time)
@@ -77,10 +93,14 @@ final class HealingClients {
     case .status(let node, let fields) where Self.instances.contains(node):
       let status = InstanceStatus(fields: fields)
       if isPlanned, status.epoch == 0, status.open > 0 { trial.reachSituation() }
+      highestVersions[node] = max(status.version, highestVersions[node, default: 0])
+      if status.epoch > 0 { epochs.add(node, in: status.epoch, at: time) }
+      if trial.handOver != nil { try requireDistinctEpochs() }
       let isAway = status.version == 0
       if isAway, away.insert(node).inserted {
         suspicions.fell(node, at: time)
         try breakOff(at: node, isCrash: false)
+        if isPlanned, away.count > 1 { overlappingUpgrades = overlappingUpgrades ?? overlap(of: away.sorted(), at: time) }
       } else if !isAway, away.remove(node) != nil {
         suspicions.rose(node, at: time)
       }
@@ -91,6 +111,7 @@ final class HealingClients {
       }
     case .requested(_, _, let request): questions[request]?.isTaken = true
     case .replied(_, _, let request, true, let body):
+      if request == upgradeRequest?.number { try requireUpgradedInstances() }
       guard let question = questions[request] else { return }
       questions[request]?.isAnswered = true
       let place = wishes.firstIndex { $0.request == request }
@@ -112,6 +133,13 @@ final class HealingClients {
       .log, .paused, .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed, .source:
       return
     }
+  }
+
+  /// A shared epoch is wrong even if no number has been issued twice yet.
+  func requireDistinctEpochs() throws {
+    guard var violation = epochs.violation else { return }
+    violation.nodes.insert(NodeID(Self.supervisor), at: 0)
+    throw violation
   }
 
   /// An instance has gone down: nobody who waits there is answered any more.
@@ -146,11 +174,13 @@ final class HealingClients {
   }
 
   private func step() throws {
-    for _ in 0..<newcomers where trial.takes(.request) {
-      clients += 1
-      wishes.append(Wish(name: "c\(clients)", since: trial.nowMicroseconds))
-    }
+    for _ in 0..<newcomers where trial.takes(.request) { addClient() }
     try serve()
+  }
+
+  func addClient() {
+    clients += 1
+    wishes.append(Wish(name: "c\(clients)", since: trial.nowMicroseconds))
   }
 
   /// Lets all who wait have their numbers, and nobody come.
@@ -159,6 +189,7 @@ final class HealingClients {
   }
 
   private func serve() throws {
+    retryUpgrade()
     let leaders = leaders
     for place in wishes.indices {
       let wish = wishes[place]
@@ -167,7 +198,7 @@ final class HealingClients {
       ask(trial.choices.element(of: leaders), for: place)
     }
     try trial.advance(milliseconds: Self.stepMilliseconds)
-    guard let first = wishes.first, trial.nowMicroseconds - first.since > patienceMilliseconds * 1_000 else {
+    guard let first = wishes.first, trial.nowMicroseconds - max(first.since, lastFaultMicroseconds) > patienceMilliseconds * 1_000 else {
       return
     }
     try trial.always { throw kept(first) }
@@ -186,8 +217,7 @@ final class HealingClients {
   /// Lets some clients ask one instance, and wait there.
   func ask(_ node: Int, clients count: Int) {
     for _ in 0..<count where trial.takes(.request) {
-      clients += 1
-      wishes.append(Wish(name: "c\(clients)", since: trial.nowMicroseconds))
+      addClient()
       ask(node, for: wishes.count - 1)
     }
   }

@@ -10,13 +10,17 @@ final class ProxyClients {
   /// The proxy in front, and the one behind it.
   static let front = 3
   static let back = 4
+  static let chain: [Int] = [front, back]
   /// A message on an ordinary link takes no longer.
   static let delayMicroseconds = 10_000
 
   let trial: Trial
   private(set) var rules: ProxyRules
-  private let settings: ProxySettings
-  private var count = 0
+  let settings: ProxySettings
+  private(set) var count = 0
+  private var responses: ProxyResponses = ProxyResponses()
+  /// Nil unless one proxy is tested against the model.
+  private var trace: ProxyTrace?
   /// What clients have asked, by request.
   private var calls: [Int: ProxyRules.Call] = [:]
 
@@ -34,19 +38,48 @@ final class ProxyClients {
   /// Whether messages go over ordinary links only.
   var areLinksOrdinary: Bool {
     get { rules.areLinksOrdinary }
-    set { rules.areLinksOrdinary = newValue }
+    set {
+      rules.areLinksOrdinary = newValue
+      if let trace { trace.model = newValue ? ProxyModel(proxy: trace.proxy, settings, isNew: false) : nil }
+    }
   }
+
+  /// The route through only the tested proxy.
+  var directRoute: [Int] { [trace?.proxy ?? Self.front] }
+
+  /// A route that ends at the tested proxy. The back proxy gets these calls from the front proxy.
+  var testedRoute: [Int] { trace?.proxy == Self.back ? Self.chain : directRoute }
 
   // MARK: Clients
 
   /// Boots all nodes, and tells both proxies their settings. The one in front may wait longer for an attempt, and the one behind
   /// it may have settings of its own, which differ in nothing but the waits before retries.
   func start(frontAttemptMilliseconds: Int? = nil, back: ProxySettings? = nil) throws {
-    try trial.start()
     var front = settings
     front.attemptMilliseconds = frontAttemptMilliseconds ?? settings.attemptMilliseconds
+    try start(front: front, back: back ?? settings)
+  }
+
+  /// Starts a composed seed, in which one proxy is checked against the model and the other only forwards.
+  func start(testing proxy: Int) throws {
+    let unlimited = ProxySettings(attemptMilliseconds: 1_000_000, retryReserve: 0, permits: 1_000)
+    trace = ProxyTrace(proxy: proxy, settings)
+    rules.hasModel = true
+    trial.register(self)
+    try start(
+      front: proxy == Self.front ? settings : unlimited, back: proxy == Self.back ? settings : unlimited)
+  }
+
+  /// Starts a seed of any kind. A composed one draws the proxy to test.
+  func startWithModelIfComposed() throws {
+    guard trial.isComposed else { return try start() }
+    try start(testing: Swarm(trial).shape("tested-proxy", Self.front, or: Self.back))
+  }
+
+  private func start(front: ProxySettings, back: ProxySettings) throws {
+    try trial.start()
     try trial.always {
-      for (proxy, settings) in [(Self.front, front), (Self.back, back ?? settings)] {
+      for (proxy, settings) in [(Self.front, front), (Self.back, back)] {
         let request = trial.request(ProxyRequest.use(settings), to: proxy, isStep: false)
         try trial.advance(milliseconds: 1)
         guard let reply = trial.replies[request] else {
@@ -113,11 +146,13 @@ final class ProxyClients {
     try trial.always {
       try trial.advance(milliseconds: milliseconds + ProxyBounds.marginMilliseconds + 1)
       try demand { () throws(Violation) in try rules.requireEndings(at: trial.nowMicroseconds) }
+      try trace?.check(before: trial.nowMicroseconds)
     }
   }
 
   /// Both services are well: as many calls at once as there are permits and places are answered, all of them.
   func closeInCalm() throws {
+    try trial.handOverIfPlanned()
     try trial.always {
       trial.heal()
       trial.setAllLinks(LinkProfile())
@@ -147,10 +182,13 @@ final class ProxyClients {
 
   private func observe(_ time: Int, _ record: TraceRecord) throws {
     try demand { () throws(Violation) in try rules.requireEndings(at: time) }
+    try responses.see(record, at: time)
+    try trace?.see(record, at: time)
     switch record {
     case .requested(_, _, let request):
       guard let call = calls[request] else { return }
       try demand { () throws(Violation) in try rules.asked(call) }
+      trace?.asked(call)
     case .replied(let node, _, let request, true, let body):
       guard let call = calls[request] else { return }
       try note(ProxyReply(wireBytes: body), of: call, node, at: time)
@@ -179,8 +217,9 @@ final class ProxyClients {
           call.question, at: time, timeLeft: Int(call.timeLeft / .microseconds(1)),
           ProxyRules.Call.Repetition(call.repetition))
       }
+      if let trace, let call = rules.call(named: call.question) { trace.arrived(call) }
     case .ended(let question, let outcome):
-      rules.said(ProxyRules.Saying(outcome), to: question, at: time)
+      rules.said(ProxyRules.Saying(outcome), to: question, attempt: trace?.attemptIndex, at: time)
     case .asked(let question):
       throw broken(
         .callForwardedWithPass,
@@ -210,6 +249,7 @@ final class ProxyClients {
       }
     }
     try demand { () throws(Violation) in try rules.told(ending, of: call.name, at: time) }
+    trace?.told(ending, of: call, at: time)
   }
 
   func demand(_ body: () throws(Violation) -> Void) throws {

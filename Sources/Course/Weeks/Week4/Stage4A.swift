@@ -60,12 +60,22 @@ extension Stage {
     "4A.share", "a failure rate opens the breaker; slow calls are failures", points: 2,
     bound: "follow the configured thresholds and timeouts", program: "breaker", clusterSizes: [1]
   ) { trial in
+    if trial.isComposed { return try shareWithDrawnSettings(trial) }
     let clients = CallerClients(trial, settings(isShare: true, trial))
     clients.load = .init(failsPercent: (sick: 60, well: 15), slowPercent: 15, burst: 1...6)
     try clients.start()
     try clients.work(rounds: 100)
     try clients.close()
     try clients.requireOpenings()
+  }.composed(oneIn: 2)
+
+  private static func shareWithDrawnSettings(_ trial: Trial) throws {
+    let settings = BreakerSettings(Swarm(trial), isShare: true)
+    let clients = CallerClients(trial, settings)
+    clients.load = .init(Swarm(trial), for: settings)
+    try clients.start()
+    try clients.work(rounds: 120)
+    try clients.close()
   }
 
   private static let clock = Scenario(
@@ -74,6 +84,7 @@ extension Stage {
     program: "breaker", clusterSizes: [1]
   ) { trial in
     let clients = CallerClients(trial, BreakerSettings(slowMilliseconds: 200))
+    trial.register(clients)
     clients.load.longRestPercent = 10
     clients.load.slowPercent = 10
     try clients.start()
@@ -86,7 +97,7 @@ extension Stage {
     }
     try clients.close()
     try clients.requireOpenings()
-  }
+  }.composed()
 
   private static let chaos = Scenario(
     "4A.chaos", "new settings and restarts; messages lost, duplicated or late", points: 1,
@@ -94,6 +105,8 @@ extension Stage {
   ) { trial in
     let isShare = trial.choices.chance(partsPerMillion: 500_000)
     let clients = CallerClients(trial, settings(isShare: isShare, trial))
+    trial.register(clients)
+    if trial.isComposed { return try clients.start() }
     let swarm = Swarm(trial)
     clients.load = .init(
       failsPercent: (sick: swarm.setting("failures", 70, or: 100), well: 15),
@@ -112,7 +125,7 @@ extension Stage {
     if trial.isExtended { try clients.endureLastingFaults(swarm) }
     try clients.work(rounds: 10)
     try clients.close()
-  }.extended()
+  }.extended().composed(oneIn: 2)
 
   /// Any settings of a kind.
   private static func settings(isShare: Bool, _ trial: Trial) -> BreakerSettings {

@@ -12,7 +12,7 @@ extension Stage {
     scenarios: [deadline, retry, jitter, budget, bulkhead, chaos])
 
   private static let direct = [ProxyClients.front]
-  private static let chain = [ProxyClients.front, ProxyClients.back]
+  private static let chain = ProxyClients.chain
 
   private static let deadline = Scenario(
     "4B.deadline", "each call has a deadline that is propagated to the service",
@@ -24,10 +24,12 @@ extension Stage {
     settings.permits = trial.choices.next(in: 1...3)
     settings.places = trial.choices.next(in: 0...6)
     let clients = ProxyClients(trial, settings)
-    try clients.start()
+    try clients.startWithModelIfComposed()
+    // The driver needs retries, which come later in the stage.
+    trial.cancelHandOver()
     for _ in 0..<60 {
       let service = trial.choices.next(in: 0...1)
-      let route = trial.choices.chance(partsPerMillion: 500_000) ? direct : chain
+      let route = trial.choices.chance(partsPerMillion: 500_000) ? clients.directRoute : chain
       let (limit, takes) = (trial.choices.next(in: 40...1_500), trial.choices.next(in: 0...800))
       let outcome = trial.choices.element(
         of: [.isSilent, .refuses] + Array(repeating: Manner.Outcome.answers, count: 6))
@@ -41,10 +43,13 @@ extension Stage {
             service, through: route, within: limit, repetition, manners: [(outcome, milliseconds: takes)])
         }
       }
+      if trial.isComposed, trial.chance(percent: 20) { trial.jumpWallClock(of: clients.directRoute[0]) }
       try trial.advance(milliseconds: rest)
     }
-    try clients.closeInCalm()
-  }
+    guard trial.isComposed else { return try clients.closeInCalm() }
+    try clients.settle(milliseconds: 2_000)
+    try clients.requireCapacity()
+  }.composed()
 
   private static let retry = Scenario(
     "4B.retry", "one attempt in ten fails; not every call is safe to retry",
@@ -54,7 +59,7 @@ extension Stage {
   ) { trial in
     let settings = ProxySettings()
     let clients = ProxyClients(trial, settings)
-    try clients.start()
+    try clients.startWithModelIfComposed()
     // Two attempts that come to nothing, and the waits for them, take no longer than this.
     var allowance = RetryAllowance(
       reserve: settings.retryReserve, percent: settings.retryPercent, delay: 1_500_000)
@@ -73,7 +78,7 @@ extension Stage {
       let good = (kind >= 90 ? Manner.Outcome.refuses : .answers, milliseconds: takes)
       let bad = (trouble, milliseconds: trouble == .isSilent ? 0 : takes)
       let name = clients.ask(
-        service, through: direct, within: 5_000, repetition,
+        service, through: clients.testedRoute, within: 5_000, repetition,
         manners: kind < 2 ? [bad, bad, good] : kind < 10 ? [bad, good] : [good])
       let isRepeated = kind < 10 && (repetition != .never || trouble == .isBusy)
       allowance.asked(name, retries: isRepeated ? kind < 2 ? 2 : 1 : 0, at: trial.nowMicroseconds)
@@ -92,15 +97,16 @@ extension Stage {
         \(attainable.count) calls could have succeeded, with retries where needed, but only \(answered) \
         did. Unanswered calls include \(names.prefix(3).joined(separator: ", ")).
         """,
-        ProxyClients.front, calls: names)
+        clients.directRoute[0], calls: names)
     }
-  }
+  }.composed()
 
   private static let jitter = Scenario(
     "4B.jitter", "fifty calls fail at the same instant, then fail again", points: 2,
     bound: "at most \(ProxyBounds.busiestPercent)% of first retries in any 100 ms window",
     program: "proxy", clusterSizes: [2], isShrunk: false
   ) { trial in
+    if trial.isComposed { return try ProxyClients.requireFullJitter(trial) }
     let settings = ProxySettings(
       backoffMilliseconds: 2_000, longestBackoffMilliseconds: 3_000, retryReserve: 400, permits: 15,
       places: 50)
@@ -199,7 +205,7 @@ extension Stage {
         """,
         ProxyClients.back, calls: [name])
     }
-  }
+  }.composed(oneIn: 3)
 
   /// Later retries are spread out too, although their backoff no longer grows.
   private static func requireJitterAtLongestBackoff(_ clients: ProxyClients, _ settings: ProxySettings) throws
@@ -232,7 +238,11 @@ extension Stage {
     clusterSizes: [2]
   ) { trial in
     let clients = ProxyClients(trial, ProxySettings())
-    try clients.start(frontAttemptMilliseconds: 5_000)
+    if trial.isComposed {
+      try clients.start(testing: ProxyClients.back)
+    } else {
+      try clients.start(frontAttemptMilliseconds: 5_000)
+    }
     let outage = trial.choices.element(of: [Manner.Outcome.fails, .isSilent, .isBusy])
     try trial.always {
       // Good times save nothing beyond the reserve.
@@ -256,7 +266,7 @@ extension Stage {
           """
           During an outage, 200 calls through two proxies may cause at most \
           \(200 * ProxyBounds.attemptsPercent / 100) attempts, but users received \(attempts). \
-          \(words(outage)).
+          \(outage.outageDescription).
           """,
           ProxyClients.back)
       }
@@ -276,15 +286,7 @@ extension Stage {
         "The users service has recovered, but \(name) was not answered.",
         ProxyClients.front, calls: [name])
     }
-  }.reaching("the retry budget runs out during an outage")
-
-  private static func words(_ outage: Manner.Outcome) -> Text {
-    switch outage {
-    case .isSilent: "The service ignored every attempt"
-    case .isBusy: "The service replied busy to every attempt"
-    default: "The service failed every attempt"
-    }
-  }
+  }.reaching("the retry budget runs out during an outage").composed(oneIn: 8)
 
   private static let bulkhead = Scenario(
     "4B.bulkhead", "one service hangs while the other stays fast", points: 3,
@@ -295,7 +297,8 @@ extension Stage {
     program: "proxy", clusterSizes: [2]
   ) { trial in
     let clients = ProxyClients(trial, ProxySettings(attemptMilliseconds: 1_000))
-    try clients.start()
+    try clients.startWithModelIfComposed()
+    let direct = clients.directRoute
     for _ in 0..<6 {
       let sick = trial.choices.next(in: 0...1)
       let mood = trial.choices.element(of: [Manner.Outcome.isSilent, .answers, .fails])
@@ -323,18 +326,20 @@ extension Stage {
             within 60 ms. Check whether it waited behind calls to the faulty service, \
             \(ProxyClients.names[sick]).
             """,
-            ProxyClients.front, calls: [well])
+            direct[0], calls: [well])
         }
+        try trial.offerHandOver()
       }
       try clients.settle(milliseconds: 3_000)
     }
     try clients.closeInCalm()
-  }.reaching("a call arrives while the other service's bulkhead is full")
+  }.reaching("a call arrives while the other service's bulkhead is full").composed()
 
   private static let chaos = Scenario(
     "4B.chaos", "all faults combined, with lost and delayed messages", points: 1,
-    bound: "every permit is released by the end of the run", program: "proxy", clusterSizes: [2]
+    bound: "every permit is released by the end of the run", seeds: 150, program: "proxy", clusterSizes: [2]
   ) { trial in
+    if trial.isComposed { return try ProxyClients(trial, ProxySettings(Swarm(trial))).startWithModelIfComposed() }
     var settings = ProxySettings(
       attemptMilliseconds: trial.choices.next(in: 50...600),
       backoffMilliseconds: trial.choices.next(in: 10...300),
@@ -347,8 +352,6 @@ extension Stage {
     let swarm = Swarm(trial)
     let kinds = swarm.subset(
       "outcomes", of: [Manner.Outcome.answers, .answers, .refuses, .fails, .isSilent, .isBusy])
-    let nemesis = Nemesis(
-      swarm, FaultTargets(crashable: [], connected: Array(trial.nodes), allowsDuplicates: false))
     func ask(andWait milliseconds: Int?) throws {
       let service = trial.choices.next(in: 0...swarm.setting("services", 1, or: 0))
       let route = trial.choices.chance(partsPerMillion: 600_000) ? direct : chain
@@ -364,9 +367,7 @@ extension Stage {
       }
       try trial.advance(milliseconds: milliseconds ?? rest)
     }
-    nemesis.lasting.maxDelayMilliseconds = settings.attemptMilliseconds
-    nemesis.lasting.expendable = ProxyClients.services
-    nemesis.lasting.spreadOverOutages(ask)
+    let nemesis = clients.nemesis(work: ask)
     nemesis.begin()
     for call in 0..<100 {
       if call == 50 { try nemesis.injectLastingFaults(work: ask) }
@@ -375,5 +376,5 @@ extension Stage {
     }
     nemesis.end()
     try clients.closeInCalm()
-  }.extended()
+  }.extended().composed(oneIn: 2)
 }

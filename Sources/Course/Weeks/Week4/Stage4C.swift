@@ -17,8 +17,9 @@ extension Stage {
   ) { trial in
     let clients = GatewayClients(trial)
     try clients.start()
-    for _ in 0..<40 {
-      let users = (0..<trial.choices.next(in: 1...3)).map { _ in trial.choices.next(in: 1...9) }
+    let (rounds, maxBurst) = Swarm(trial).shape("burst", (40, 3), or: (4, 70))
+    for _ in 0..<rounds {
+      let users = (0..<trial.choices.next(in: 1...maxBurst)).map { _ in trial.choices.next(in: 1...9) }
       let times = PagePart.allCases.map { _ in trial.choices.next(in: 1...GatewayBounds.wellMilliseconds) }
       try trial.always {
         for (part, time) in zip(PagePart.allCases, times) {
@@ -32,12 +33,7 @@ extension Stage {
       try trial.always {
         for request in requests {
           guard let told = clients.told[request] else { continue }
-          if let part = PagePart.allCases.first(where: { !told.page[$0].isFresh }) {
-            throw clients.broken(
-              .healthySectionsFresh,
-              "All services are healthy, but the \(part) section of a page is not fresh: \(told.page[part].message).",
-              subjects: told.subjects(of: part))
-          }
+          try clients.requireFresh(told)
           // A gateway may look at its clock once a millisecond.
           let longest = (times.max() ?? 0) * 1_000 + GatewayClients.wayMicroseconds + 1_000
           guard told.at - told.askedAt > longest else { continue }
@@ -51,7 +47,7 @@ extension Stage {
         }
       }
     }
-  }
+  }.composed()
 
   private static let other = Scenario(
     "4C.other", "one instance of each service is down, slow or faulty",
@@ -62,6 +58,10 @@ extension Stage {
     let clients = GatewayClients(trial)
     try clients.start()
     var sections: [(section: Section, part: PagePart, sick: Int)] = []
+    // A failure that comes late meets the hedged request in flight.
+    let troubles = Swarm(trial).shape(
+      "troubles", GatewayClients.troubles, or: [InstanceMood(.fails, takesMilliseconds: 60...110)],
+      [InstanceMood(.damages, takesMilliseconds: 60...110)], [InstanceMood(.damages, takesMilliseconds: 1...5)])
     for _ in 0..<6 {
       let sick = PagePart.allCases.map { trial.choices.element(of: $0.instances).number }
       let moods = sick.map { _ in trial.choices.element(of: troubles) }
@@ -84,7 +84,7 @@ extension Stage {
         for (part, sick) in zip(PagePart.allCases, sick) { sections.append((told.page[part], part, sick)) }
       }
       try trial.always {
-        try healAll(clients)
+        try clients.healInstances()
         // Whoever was left alone is asked again.
         try trial.advance(milliseconds: GatewayBounds.restMilliseconds)
         for user in 0..<20 {
@@ -97,7 +97,12 @@ extension Stage {
     let fresh = sections.count(where: \.section.isFresh)
     guard fresh * 100 < sections.count * GatewayBounds.freshPercent,
       let (section, part, sick) = sections.first(where: { !$0.section.isFresh })
-    else { return try endureFaults(clients) }
+    else {
+      try clients.endureFaults()
+      if trial.isComposed { return try clients.requireEveryInstanceUsed() }
+      if trial.isExtended { try trial.always { try requireCompletePage(clients) } }
+      return
+    }
     let well = part.instances.filter { $0.number != sick }
     throw clients.broken(
       .instanceFailover,
@@ -106,31 +111,7 @@ extension Stage {
       fresh. For example, while n\(sick) was faulty and \(names(well)) was healthy, the \(part) section \
       of a page showed: \(section.message).
       """, subjects: (well + [NodeID(sick)]).map { Subject(.member, $0) })
-  }.reaching("the gateway calls a faulty instance").extended(oneIn: 5)
-
-  /// Whatever happens to the instances and the network, every page is on time and shows only what it may.
-  private static func endureFaults(_ clients: GatewayClients) throws {
-    let (trial, swarm) = (clients.trial, Swarm(clients.trial))
-    let (users, instances) = (swarm.setting("users", 9, or: 1), GatewayClients.instances)
-    let nemesis = Nemesis(swarm, FaultTargets(crashable: [], connected: Array(trial.nodes)))
-    nemesis.preferredVictim = { GatewayClients.gateway }
-    nemesis.add("faulty-instance") { _ in
-      clients.setMood(of: [trial.choices.element(of: instances)], trial.choices.element(of: troubles))
-    }
-    nemesis.didHeal = { clients.setMood(of: instances, InstanceMood()) }
-    func work(milliseconds: Int) throws {
-      for _ in 0..<2 { clients.ask(for: trial.choices.next(in: 1...users)) }
-      try trial.advance(milliseconds: milliseconds)
-    }
-    nemesis.lasting.maxDelayMilliseconds = GatewayBounds.limitMilliseconds
-    // No outage lasts until the cache expires, because a gateway cannot know the exact age of a delayed piece.
-    nemesis.lasting.maxOutageSeconds = 36
-    nemesis.lasting.expendable = instances
-    nemesis.lasting.spreadOverOutages(work)
-    try nemesis.run(rounds: 12, milliseconds: 20...300, work: work)
-    try clients.settle()
-    if trial.isExtended { try trial.always { try requireCompletePage(clients) } }
-  }
+  }.reaching("the gateway calls a faulty instance").extended(oneIn: 5).composed()
 
   /// Each of these users asks only once, so the cache cannot complete their pages.
   private static func requireCompletePage(_ clients: GatewayClients) throws {
@@ -157,19 +138,6 @@ extension Stage {
       """, subjects: gaps.last ?? [])
   }
 
-  private static let troubles = [
-    InstanceMood(.isSilent), InstanceMood(.fails), InstanceMood(.damages), InstanceMood(.damages),
-    InstanceMood(takesMilliseconds: 90...200), InstanceMood(takesMilliseconds: 400...1_000),
-  ]
-
-  private static func healAll(_ clients: GatewayClients) throws {
-    for instance in GatewayClients.instances where !clients.trial.isUp[instance] {
-      clients.trial.boot(instance)
-    }
-    try clients.trial.advance(milliseconds: 1)
-    clients.setMood(of: GatewayClients.instances, InstanceMood())
-  }
-
   private static let kept = Scenario(
     "4C.kept", "both instances of a service go down and recover", points: 3,
     bound:
@@ -180,6 +148,8 @@ extension Stage {
     program: "gateway", clusterSizes: [1]
   ) { trial in
     let clients = GatewayClients(trial)
+    trial.register(clients)
+    if trial.isComposed { clients.checkCacheOnEveryPage() }
     try clients.start()
     for _ in 0..<5 {
       // What is known of some users, and not of others.
@@ -220,7 +190,7 @@ extension Stage {
               node: GatewayClients.gateway, driftPartsPerMillion: 0,
               wallOffsetMicroseconds: hours * 3_600_000_000))
         }
-        let shown = clients.rules.shown("\(down)", of: GatewayClients.name(of: user))
+        let shown = clients.rules.shown("\(down)", of: clients.name(of: user))
         let request = clients.ask(for: user)
         try clients.settle()
         try trial.always {
@@ -230,7 +200,7 @@ extension Stage {
         try trial.advance(milliseconds: rest)
       }
       try trial.always {
-        try healAll(clients)
+        try clients.healInstances()
         // A request from before the recovery may still time out, and only then open a breaker.
         try trial.advance(milliseconds: lateTimeoutMilliseconds + GatewayBounds.restMilliseconds)
         // Whoever has left an instance alone may try it with the first of these.
@@ -252,7 +222,7 @@ extension Stage {
       }
     }
     try trial.always { try requireFewRequestsDuringOutage(clients) }
-  }.reaching("a page shows a cached piece while its service is down").extended(oneIn: 8)
+  }.reaching("a page shows a cached piece while its service is down").extended(oneIn: 8).composed(oneIn: 2)
 
   /// A gateway without circuit breakers asks both failing instances for every page.
   private static func requireFewRequestsDuringOutage(_ clients: GatewayClients) throws {
@@ -273,7 +243,7 @@ extension Stage {
       nodes: [NodeID(GatewayClients.gateway)])
   }
 
-  private static let lateTimeoutMilliseconds = 1_000
+  private static let lateTimeoutMilliseconds = GatewayClients.lateTimeoutMilliseconds
   private static let downs = [InstanceMood(.isSilent), InstanceMood(.fails), InstanceMood(.damages)]
 
   private static func requireKept(

@@ -22,10 +22,15 @@ extension Stage {
   ) { trial in
     let clients = BankClients(trial, isCalm: true)
     clients.habits = .init(transfers: 4, readings: 1, transactions: 2, cents: 1...150)
+    if trial.isComposed {
+      trial.cancelHandOver()
+      clients.habits = BankHabits(Swarm(trial))
+      (clients.habits.repeatsPercent, clients.habits.repeatsNotes) = (0, true)
+    }
     try trial.start()
     for _ in 0..<25 { try clients.askAlone() }
     try clients.closeInCalm()
-  }
+  }.composed(oneIn: 2)
 
   private static let transfers = Scenario(
     "4D.transfers", "concurrent transfers and reads of all balances", points: 5,
@@ -55,20 +60,20 @@ extension Stage {
       try clients.work(milliseconds: 500)
     }
     try clients.closeInCalm()
-  }
+  }.composed()
 
   private static let linked = Scenario(
     "4D.linked", "two concurrent withdrawals from two linked accounts", points: 3, bound: answerBound,
     program: "bank", clusterSizes: [BankBounds.nodes]
   ) { trial in
-    let clients = BankClients(trial, isCalm: true)
+    let clients = BankClients(trial, isCalm: true, level: .serializable)
     try trial.start()
+    let accounts = trial.isComposed ? trial.choices.shuffled(AccountID.all) : AccountID.all
     for number in stride(from: 1, to: BankBounds.accounts, by: 2) {
-      let pair = [AccountID(number), AccountID(number + 1)]
-      try clients.withdraw(from: pair)
+      try clients.withdraw(from: [accounts[number - 1], accounts[number]])
     }
     try clients.closeInCalm()
-  }.reaching("two withdrawals from linked accounts overlap")
+  }.reaching("two withdrawals from linked accounts overlap").composed(oneIn: 2)
 
   private static let between = Scenario(
     "4D.between", "nodes crash between any two effects", points: 4, bound: settleBound, program: "bank",
@@ -91,7 +96,7 @@ extension Stage {
     }
     if trial.takes(.fault) { try trial.always { try clients.transferInTwoLives() } }
     try clients.closeInCalm()
-  }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 8)
+  }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 8).composed(oneIn: 3)
 
   private static let gone = Scenario(
     "4D.gone", "a node crashes while replying and stays down for long", points: 3, bound: settleBound,
@@ -102,7 +107,7 @@ extension Stage {
     try trial.start()
     if trial.isExtended {
       try clients.interruptTransfer()
-      try trial.advance(milliseconds: 180_000)
+      try trial.wait(milliseconds: 180_000, work: clients.work(milliseconds:))
       try clients.work(milliseconds: 1_000)
       if clients.hasInterruptedRequest { trial.reachSituation() }
       return try clients.closeInCalm()
@@ -113,7 +118,7 @@ extension Stage {
     if waitsAMinute {
       clients.run.strikeAfterWrite(trial.choices.next(in: trial.nodes), at: .replied)
       try clients.work(milliseconds: 500)
-      try trial.advance(milliseconds: 60_000)
+      try trial.wait(milliseconds: 60_000, work: clients.work(milliseconds:))
       try clients.work(milliseconds: 5_000)
       try clients.run.raiseTheFallen()
       try clients.work(milliseconds: 500)
@@ -132,22 +137,26 @@ extension Stage {
       try clients.work(milliseconds: trial.choices.next(in: 500...2_000))
     }
     try clients.closeInCalm()
-  }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 5)
+  }.reaching("a coordinator crashes between a request and its reply").extended(oneIn: 5).composed(oneIn: 3)
 
   private static let snapshot = Scenario(
     "4D.snapshot", "reads and appends under faults: snapshot isolation", points: 3,
     bound: settleBound, program: "bank", clusterSizes: [BankBounds.nodes]
-  ) { trial in try transact(.snapshotIsolation, trial) }
+  ) { trial in try transact(.snapshotIsolation, trial) }.composed()
 
   private static let serial = Scenario(
     "4D.serial", "reads and appends under faults: serializability", points: 3, bound: settleBound,
     program: "bank", clusterSizes: [BankBounds.nodes]
-  ) { trial in try transact(.serializable, trial) }
+  ) { trial in try transact(.serializable, trial) }.composed(oneIn: 2)
 
   private static func transact(_ level: IsolationLevel, _ trial: Trial) throws {
-    let clients = BankClients(trial)
+    let clients = BankClients(trial, level: level)
     clients.habits = .init(
       transactions: 1, accounts: Array(AccountID.all.prefix(4)), restMilliseconds: 0...40)
+    if trial.isComposed {
+      let drawn = BankHabits(Swarm(trial, phase: 1))
+      (clients.habits.accounts, clients.habits.maxSteps) = (drawn.accounts, drawn.maxSteps)
+    }
     try trial.start()
     for _ in 0..<2 {
       try clients.work(milliseconds: 500)
@@ -160,7 +169,6 @@ extension Stage {
       try clients.run.raiseTheFallen()
     }
     try clients.closeInCalm()
-    try clients.judgeTransactions(level)
   }
 
   private static let long = Scenario(

@@ -43,8 +43,10 @@ extension Stage {
     try trial.start()
     try trial.advance(milliseconds: trial.choices.next(in: 4_000...8_000))
     let node = trial.choices.element(of: HealingClients.instances)
+    if trial.isComposed { try interruptAndRelearn(node, clients) }
     if trial.isExtended { try crashRepeatedly(node, clients) }
     for _ in 0..<2 {
+      if trial.isComposed { trial.jumpWallClock(of: HealingClients.supervisor) }
       try clients.letFall(node, suspectedWithinMilliseconds: HealingBounds.detectionMilliseconds)
       try trial.advance(milliseconds: trial.choices.next(in: 15_000...25_000))
       trial.boot(node)
@@ -52,7 +54,33 @@ extension Stage {
       try clients.requireTrust(in: node)
       try trial.advance(milliseconds: trial.choices.next(in: 0...2_000))
     }
-  }.extended()
+  }.extended().composed()
+
+  /// Restarts the supervisor or pauses an instance. Two minutes later, the detector must be as quick and accurate as before.
+  private static func interruptAndRelearn(_ node: Int, _ clients: HealingClients) throws {
+    let trial = clients.trial
+    try trial.always {
+      if trial.chance(percent: 30) {
+        trial.crash(HealingClients.supervisor)
+        trial.boot(HealingClients.supervisor)
+      } else {
+        trial.command(.pause(node: node))
+        try trial.advance(milliseconds: trial.choices.next(in: 4_000...9_000))
+        trial.command(.resume(node: node))
+      }
+      try trial.advance(milliseconds: HealingBounds.learningSeconds * 1_000)
+      let start = trial.nowMicroseconds
+      for _ in 0..<6 {
+        trial.jumpWallClock(of: HealingClients.supervisor)
+        try trial.advance(milliseconds: 10_000)
+      }
+      if clients.suspicions.suspectedSince(node) ?? .max < start { throw clients.neverTrusted(node, seconds: 60) }
+      try trial.measure(
+        "false suspicions per minute", clients.suspicions.falselySuspected(since: start).count,
+        .atMost(HealingBounds.falseSuspicions), requirement: .detectorAccuracy,
+        nodes: [NodeID(HealingClients.supervisor)])
+    }
+  }
 
   /// Long outages with only a few heartbeats between them, so that even a short history of intervals spans a restart.
   private static func crashRepeatedly(_ node: Int, _ clients: HealingClients) throws {
@@ -70,6 +98,12 @@ extension Stage {
     seeds: 50, program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
+    trial.register(clients)
+    if trial.isComposed {
+      try clients.startUnevenly()
+      for _ in 0..<3 { try clients.failOver() }
+      return
+    }
     try trial.start()
     try clients.begin()
     for _ in 0..<2 {
@@ -85,13 +119,14 @@ extension Stage {
       try trial.advance(milliseconds: trial.choices.next(in: 1_000...3_000))
     }
     try clients.settle()
-  }.extended()
+  }.extended().composed(oneIn: 2)
 
   private static let still = Scenario(
     "4F.still", "a paused or partitioned primary returns after failover", points: 3,
     bound: failoverBound, program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
+    trial.register(clients)
     try trial.start()
     try clients.begin()
     guard let primary = clients.leaders.last else { return }
@@ -109,11 +144,11 @@ extension Stage {
     try clients.workUntilAnotherLeads(than: primary)
     try clients.work(milliseconds: 300)
     if clients.leaders.count > 1 { trial.reachSituation() }
-    for instance in HealingClients.instances { trial.command(.resume(node: instance)) }
+    clients.resumeInstances()
     trial.heal()
     try clients.work(milliseconds: trial.choices.next(in: 200...1_000))
     try clients.settle()
-  }.reaching("an old primary returns while its successor is the primary")
+  }.reaching("an old primary returns while its successor is the primary").composed(oneIn: 3)
 
   private static let upgrade = Scenario(
     "4F.upgrade", "a rolling upgrade of all instances under client load", points: 3,
@@ -125,37 +160,31 @@ extension Stage {
     program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
+    trial.register(clients)
+    clients.testsUpgrades = true
     try trial.start()
     try clients.begin()
-    clients.isPlanned = true
-    clients.patienceMilliseconds = HealingBounds.patienceMilliseconds
-    clients.newcomers = 3
-    // A number takes long enough to be written for a primary to be told meanwhile that it is to retire.
-    for instance in HealingClients.instances {
-      for (from, to) in [(HealingClients.store, instance), (instance, HealingClients.store)] {
-        trial.command(.setLink(from: from, to: to, LinkProfile(delayMicroseconds: 10_000...100_000)))
-      }
-    }
-    try clients.upgrade(to: 2)
-    try clients.work(milliseconds: 500)
-    try clients.upgrade(to: 3)
+    clients.planUpgrades()
+    let swarm = Swarm(trial)
+    clients.newcomers = swarm.shape("script-newcomers", clients.newcomers, or: 0, 1)
+    try clients.upgrade(to: swarm.shape("first-version", 2, or: 5))
+    try clients.work(milliseconds: swarm.shape("pause", 500, or: 0))
+    try clients.upgrade(to: clients.version + 1)
     try clients.settle()
-  }.reaching("a primary steps down with requests in flight")
+  }.reaching("a primary steps down with requests in flight").composed()
 
   private static let chaos = Scenario(
     "4F.chaos", "supervisor and instances crash, and messages are lost", points: 1,
-    bound: "recover fully within \(HealingBounds.upgradeSeconds) s after the last fault", seeds: 30,
+    bound: "recover fully within \(HealingBounds.upgradeSeconds) s after the last fault", seeds: 50,
     program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
-    clients.patienceMilliseconds = .max / 1_000
+    trial.register(clients)
+    clients.testsUpgrades = true
     try trial.start()
-    // The provided instances rely on a store that never fails and whose replies do not outlive their restart.
-    let nodes = HealingClients.instances + [HealingClients.supervisor]
+    if trial.isComposed { return try clients.begin() }
     for phase in 0..<2 {
-      let nemesis = Nemesis(Swarm(trial, phase: phase), FaultTargets(crashable: nodes, connected: nodes))
-      nemesis.preferredVictim = { HealingClients.supervisor }
-      try nemesis.run(rounds: 5, milliseconds: 200...1_500) { try clients.work(milliseconds: $0) }
+      try clients.endureFaults(Swarm(trial, phase: phase), rounds: 5)
       try clients.run.endFaults()
       try clients.work(milliseconds: trial.choices.next(in: 200...1_000))
     }
@@ -174,7 +203,7 @@ extension Stage {
         trial.choices.element(of: HealingClients.instances),
         suspectedWithinMilliseconds: HealingBounds.slowDetectionSeconds * 1_000)
     }
-  }.extended(oneIn: 3)
+  }.extended(oneIn: 3).composed(oneIn: 2)
 
   private static let failoverBound: Text =
     "every client gets a number within \(HealingBounds.failoverMilliseconds / 1_000) s"

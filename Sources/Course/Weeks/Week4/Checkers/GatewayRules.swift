@@ -15,6 +15,8 @@ public struct GatewayRules: Sendable {
     public let part: String
     public let user: String
     public let at: Int
+    /// When it last reached the gateway, if that is known.
+    var receivedAt: Int?
 
     public init(part: String, user: String, at time: Int) {
       self.part = part
@@ -29,16 +31,12 @@ public struct GatewayRules: Sendable {
     public let askedAt: Int
   }
 
-  /// What a section is about.
-  private struct SectionKey: Hashable {
-    let part: String
-    let user: String
-  }
-
   private struct Request: Sendable {
     let name: String
     let user: String
     let at: Int
+    /// By part, what earlier pages of the user had shown as fresh.
+    let cached: [String: Shown]
 
     var title: Text { "\(name) (page of \(user))" }
   }
@@ -47,12 +45,14 @@ public struct GatewayRules: Sendable {
   private let limit: Int
   /// So late the client may be told.
   private let margin: Int
-  /// What is kept may be as old as this when it is shown.
+  /// What is kept may be as old as this when its page is requested.
   private let oldest: Int
   private var answers: [String: Answer] = [:]
   private var open: [Int: Request] = [:]
-  /// Of the newest page that showed it fresh.
-  private var shown: [SectionKey: Shown] = [:]
+  /// By user and part, what the newest page showed as fresh.
+  private var shown: [String: [String: Shown]] = [:]
+  /// If set, a page must fall back to what a page showed that was requested at most so long ago.
+  package var minCacheLifetime: Int?
 
   public init(limit: Int, margin: Int, oldest: Int) {
     self.limit = limit
@@ -63,7 +63,7 @@ public struct GatewayRules: Sendable {
   // MARK: As it happens
 
   public mutating func asked(_ request: Int, _ name: String, for user: String, at time: Int) {
-    open[request] = Request(name: name, user: user, at: time)
+    open[request] = Request(name: name, user: user, at: time, cached: minCacheLifetime == nil ? [:] : shown[user] ?? [:])
   }
 
   /// An instance answers this text, which is like no other.
@@ -71,12 +71,15 @@ public struct GatewayRules: Sendable {
     answers[text] = answer
   }
 
+  /// A text reaches the gateway.
+  package mutating func received(_ text: String, at time: Int) { answers[text]?.receivedAt = time }
+
   /// When an instance has answered this; nil if none has.
   public func time(of text: String) -> Int? { answers[text]?.at }
 
   /// What the newest page of a user that showed a part fresh has shown; nil if there is none.
   public func shown(_ part: String, of user: String) -> Shown? {
-    shown[SectionKey(part: part, user: user)]
+    shown[user]?[part]
   }
 
   /// A client is told its page, as sections by the parts' names.
@@ -98,12 +101,13 @@ public struct GatewayRules: Sendable {
             \(milliseconds(request.at - answer.at)) before the page was requested.
             """, request, piece: text)
         }
-        let subject = SectionKey(part: part, user: request.user)
-        if let newer = shown[subject], newer.askedAt > request.at { continue }
-        shown[subject] = Shown(text: text, askedAt: request.at)
+        if let newer = shown(part, of: request.user), newer.askedAt > request.at { continue }
+        shown[request.user, default: [:]][part] = Shown(text: text, askedAt: request.at)
       case .kept(let text):
         let answer = try answer(text, part, request)
-        guard time - answer.at <= oldest + margin else {
+        // A gateway may look at its cache at any time while the page is pending.
+        let receivedAt = answer.receivedAt ?? answer.at
+        guard request.at - receivedAt <= oldest + margin else {
           throw broken(
             .cachedDataExpires,
             """
@@ -111,7 +115,22 @@ public struct GatewayRules: Sendable {
             the maximum age is \(milliseconds(oldest)): \"\(text)\".
             """, request, piece: text)
         }
-      case .missing: continue
+        guard let newer = request.cached[part], receivedAt < newer.askedAt else { continue }
+        throw broken(
+          .cacheHoldsNewest,
+          """
+          \(request.title) shows the cached \(part) section \"\(text)\", but an earlier page already showed a \
+          newer piece, \"\(newer.text)\".
+          """, request, piece: newer.text)
+      case .missing:
+        guard let cached = request.cached[part], time - cached.askedAt < minCacheLifetime ?? 0 else { continue }
+        throw broken(
+          .cacheFallback,
+          """
+          \(request.title) has no \(part) section, although a page requested \
+          \(milliseconds(time - cached.askedAt)) earlier showed \"\(cached.text)\". That piece should be in the \
+          cache.
+          """, request, piece: cached.text)
       }
     }
   }

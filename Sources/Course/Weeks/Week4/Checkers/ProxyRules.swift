@@ -102,6 +102,12 @@ public struct ProxyRules: Sendable {
   private let margin: Int
   /// Whether messages go over ordinary links only.
   public var areLinksOrdinary = true
+  /// Whether a `ProxyModel` counts the permits instead, because the proxies' limits differ.
+  var hasModel: Bool = false
+  /// Calls that a late answer may have ended, while another attempt still holds a permit.
+  private var lingering: [(call: Call, until: Int)] = []
+  /// The proxies that get calls from another proxy, which take room that cannot be seen here.
+  private var innerProxies: Set<Int> = []
   private var entries: [String: Entry] = [:]
   /// The calls whose clients have not been told.
   private var open: Set<String> = []
@@ -128,7 +134,8 @@ public struct ProxyRules: Sendable {
     entries[call.name] = Entry(call: call)
     open.insert(call.name)
     firstDue = min(firstDue, due(call))
-    if let proxy = call.proxies.first { callCounts[proxy, default: 0] += 1 }
+    for proxy in call.proxies { callCounts[proxy, default: 0] += 1 }
+    innerProxies.formUnion(call.proxies.dropFirst())
   }
 
   /// Takes note of an attempt that reaches its service. `timeLeft` and `repetition` are what it says.
@@ -170,9 +177,9 @@ public struct ProxyRules: Sendable {
     try requirePermits(of: call, at: time)
   }
 
-  /// Takes note of what a service says to the earliest attempt at a call of which it is not known yet.
-  public mutating func said(_ saying: Saying, to name: String, at time: Int) {
-    guard let place = entries[name]?.attempts.firstIndex(where: { $0.said == nil }) else { return }
+  /// Takes note of what a service says to an attempt, counted from 0. By default, that is the earliest without a response.
+  public mutating func said(_ saying: Saying, to name: String, attempt: Int? = nil, at time: Int) {
+    guard let place = attempt ?? entries[name]?.attempts.firstIndex(where: { $0.said == nil }) else { return }
     entries[name]?.attempts[place].said = (saying, time)
   }
 
@@ -188,6 +195,9 @@ public struct ProxyRules: Sendable {
     entries[name] = entry
     switch ending {
     case .answered, .refused:
+      if time - call.askedAt >= limits.attempt - margin {
+        lingering = lingering.filter { $0.until >= time } + [(call, min(due(call), time + limits.attempt + margin))]
+      }
       let saying = ending == .answered ? Saying.answer : .refusal
       guard !entry.attempts.contains(where: { $0.said?.saying == saying }) else { return }
       throw violation(
@@ -197,9 +207,10 @@ public struct ProxyRules: Sendable {
     case .givenUp:
       let isOver = time >= call.askedAt + call.limit
       let way = call.proxies.count * delay
-      // Only when the time is over may what the service said be still on its way.
+      // What the service said may still be in flight if the time is over, or if an earlier attempt was given up late.
+      let mayBeInFlight = isOver || call.proxies.count > 1 && entry.attempts.count > 1
       if areLinksOrdinary, let (saying, at) = entry.attempts.first(where: { $0.isHeard(limits, way) })?.said,
-        at + (isOver ? way : 0) < time
+        at + (mayBeInFlight ? way : 0) < time
       {
         throw violation(
           .serviceReplyPassedOn,
@@ -254,6 +265,8 @@ public struct ProxyRules: Sendable {
       return entry.attempts[retry].arrivedAt - said.at
     }
   }
+
+  func call(named name: String) -> Call? { entries[name]?.call }
 
   public func ending(of name: String) -> Ending? { entries[name]?.told?.ending }
 
@@ -329,7 +342,7 @@ public struct ProxyRules: Sendable {
   private func due(_ call: Call) -> Int { call.askedAt + call.limit + margin }
 
   private func requirePermits(of call: Call, at time: Int) throws(Violation) {
-    guard areLinksOrdinary, open.count > limits.permits else { return }
+    guard areLinksOrdinary, open.count > limits.permits, !hasModel else { return }
     let underWay = open.filter { name in
       guard let entry = entries[name], entry.call.service == call.service,
         entry.call.proxies.last == call.proxies.last
@@ -367,8 +380,10 @@ public struct ProxyRules: Sendable {
         \(entry.attempts.count) of its attempts.
         """, call)
     }
-    guard call.proxies.count == 1 else { return }
-    let held = held(call.proxies.first, call.service, before: time).count
+    guard call.proxies.count == 1, innerProxies.isDisjoint(with: call.proxies) else { return }
+    let held =
+      held(call.proxies.first, call.service, before: time).count
+      + lingering.count { $0.until >= time && $0.call.proxies == call.proxies && $0.call.service == call.service }
     guard held < limits.permits + limits.places else { return }
     throw violation(
       .shedOnlyWhenFull,

@@ -9,7 +9,19 @@ public struct SuspicionHistory: Sendable {
   /// The suspicions of nodes that lived.
   private var mistakes: [(node: Int, at: Int, until: Int?)] = []
 
+  /// The nodes whose suspicion is from before the detector's restart, which it need not remember.
+  private var inherited: Set<Int> = []
+
   public init() {}
+
+  /// The detector restarts.
+  package mutating func restarted(at time: Int) {
+    inherited = Set(suspectedAt.keys)
+    for node in inherited { endMistake(of: node, at: time) }
+  }
+
+  /// Since when the running detector has suspected a node; nil if it does not.
+  package func suspectedSince(_ node: Int) -> Int? { inherited.contains(node) ? nil : suspectedAt[node] }
 
   public mutating func fell(_ node: Int, at time: Int) {
     fallenAt[node] = time
@@ -19,13 +31,14 @@ public struct SuspicionHistory: Sendable {
   public mutating func rose(_ node: Int, at time: Int) { fallenAt[node] = nil }
 
   public mutating func suspected(_ node: Int, at time: Int) {
-    guard suspectedAt[node] == nil else { return }
+    guard inherited.remove(node) != nil || suspectedAt[node] == nil else { return }
     suspectedAt[node] = time
     if fallenAt[node] == nil { mistakes.append((node, time, nil)) }
   }
 
   public mutating func trusted(_ node: Int, at time: Int) {
     suspectedAt[node] = nil
+    inherited.remove(node)
     endMistake(of: node, at: time)
   }
 

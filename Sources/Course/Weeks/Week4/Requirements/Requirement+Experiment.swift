@@ -44,14 +44,14 @@ extension Requirement {
       """)
 
   static let knownBugsExposed: Requirement = Requirement(
-    "known-bugs-exposed", stage: "4E", kind: .budget, title: "The known bugs are exposed",
+    "known-bugs-exposed", stage: "4E", kind: .budget, title: "Some known bugs are not exposed",
     sentence: """
       Each of the counter's bugs must be exposed by an experiment that raises no false alarm on the \
       correct build.
       """)
 
   static let hiddenBugsExposed: Requirement = Requirement(
-    "hidden-bugs-exposed", stage: "4E", kind: .budget, title: "The hidden bugs are exposed",
+    "hidden-bugs-exposed", stage: "4E", kind: .budget, title: "Some hidden bugs are not exposed",
     sentence: """
       Each buggy build must be exposed by an experiment that raises no false alarm on the correct build \
       of the same system.

@@ -7,7 +7,7 @@ extension Requirement {
     .replyByDeadline, .serviceReplyPassedOn, .finishedCallNotRetried, .nonIdempotentAtMostOnce, .retryBudget,
     .noRetryAmplification, .retryJitter, .fullJitter, .exponentialBackoff, .retryableFailuresRetried,
     .healthyCallsSucceed, .recoveredServiceAnswers, .permitLimit, .boundedWaitQueue, .shedOnlyWhenFull,
-    .acceptedCallNotShed, .backoffHoldsNoPermit, .permitsReleased, .bulkheadIsolation,
+    .acceptedCallNotShed, .backoffHoldsNoPermit, .permitsReleased, .bulkheadIsolation, .attemptLastsUntilTimeout,
   ]
 
   static let callForwardedUnchanged: Requirement = Requirement(
@@ -64,6 +64,13 @@ extension Requirement {
     sentence: """
       Retry a non-repeatable call only after a busy reply. After a failure or a timeout, the service may \
       already have executed it.
+      """)
+
+  static let attemptLastsUntilTimeout: Requirement = Requirement(
+    "attempt-lasts-until-timeout", stage: "4B", title: "An attempt lasts until its response or timeout",
+    sentence: """
+      A proxy may retry or give up early only after the call's latest attempt has failed or timed out. The \
+      failure or timer of an earlier attempt does not end it.
       """)
 
   static let retryBudget: Requirement = Requirement(

@@ -5,7 +5,7 @@ extension Requirement {
   static let ofSupervisor: [Requirement] = [
     .detectorAccuracy, .detectorCompleteness, .detectionTime, .recoveredInstanceTrusted, .uniqueNumbers,
     .clientGetsNumber, .upgradeKeepsPrimary, .upgradeDropsNoRequests, .upgradeFinishes,
-    .acknowledgedUpgradeComplete,
+    .acknowledgedUpgradeComplete, .oneUpgradeAtATime,
   ]
 
   static let detectorAccuracy: Requirement = Requirement(
@@ -59,6 +59,13 @@ extension Requirement {
     sentence: """
       Before you upgrade an instance, retire it and wait until it has no requests in flight, because the \
       restart discards them.
+      """)
+
+  static let oneUpgradeAtATime: Requirement = Requirement(
+    "one-upgrade-at-a-time", stage: "4F", title: "Instances are upgraded one at a time",
+    sentence: """
+      During an upgrade without faults, at most one instance may be down at a time, so that the primary \
+      always has a standby.
       """)
 
   static let upgradeFinishes: Requirement = Requirement(

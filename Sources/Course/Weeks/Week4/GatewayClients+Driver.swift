@@ -1,0 +1,115 @@
+import Checkers
+import LabKit
+import Runner
+import Workloads
+
+extension GatewayClients: StageDriver {
+  /// How long a request from before a recovery may still take to time out.
+  static let lateTimeoutMilliseconds: Int = 1_000
+  static let troubles: [InstanceMood] = [
+    InstanceMood(.isSilent), InstanceMood(.fails), InstanceMood(.damages), InstanceMood(.damages),
+    InstanceMood(takesMilliseconds: 90...200), InstanceMood(takesMilliseconds: 400...1_000),
+  ]
+
+  func takeOver() throws {
+    try endureFaults()
+    try requireEveryInstanceUsed()
+    try requireFreshPages()
+    let swarm = Swarm(trial)
+    if swarm.shapeHas("breakers") { try requireSkipsAndProbes(swarm) } else { try endureOutage(swarm) }
+    try requireFreshPages()
+  }
+
+  /// A gateway has no durable state.
+  func audit() {}
+
+  /// Whatever happens to the instances and the network, every page is on time and shows only what it may.
+  func endureFaults() throws {
+    let swarm = Swarm(trial)
+    let (users, instances) = (swarm.setting("users", 9, or: 1), Self.instances)
+    let nemesis = Nemesis(swarm, FaultTargets(crashable: [], connected: Array(trial.nodes)))
+    nemesis.preferredVictim = { Self.gateway }
+    nemesis.add("faulty-instance") { [unowned self] _ in
+      setMood(of: [trial.choices.element(of: instances)], trial.choices.element(of: Self.troubles))
+    }
+    nemesis.didHeal = { [unowned self] in setMood(of: instances, InstanceMood()) }
+    func work(milliseconds: Int) throws {
+      for _ in 0..<2 { ask(for: trial.choices.next(in: 1...users)) }
+      if trial.isComposed, trial.chance(percent: 10) { trial.jumpWallClock(of: Self.gateway) }
+      try trial.advance(milliseconds: milliseconds)
+    }
+    nemesis.lasting.maxDelayMilliseconds = GatewayBounds.limitMilliseconds
+    // No outage lasts until the cache expires, because a gateway cannot know the exact age of a delayed piece.
+    nemesis.lasting.maxOutageSeconds = 36
+    // A composed seed goes on to test every instance.
+    nemesis.lasting.expendable = trial.isComposed ? [] : instances
+    nemesis.lasting.spreadOverOutages(work)
+    try nemesis.run(rounds: 12, milliseconds: 20...300, work: work)
+    try settle()
+  }
+
+  /// Restarts the instances that are down, and makes all of them healthy.
+  func healInstances() throws {
+    for instance in Self.instances where !trial.isUp[instance] { trial.boot(instance) }
+    try trial.advance(milliseconds: 1)
+    setMood(of: Self.instances, InstanceMood())
+  }
+
+  /// Lets each instance's twin fail. A breaker that earlier faults left stuck shows only then.
+  func requireEveryInstanceUsed() throws {
+    try trial.always {
+      for side in 0...1 {
+        try endFaults()
+        setMood(of: PagePart.allCases.map { $0.instances[1 - side].number }, InstanceMood(.fails))
+        var stale = PagePart.allCases
+        let (pages, rest) = (40, 200)
+        for _ in 0..<pages where !stale.isEmpty {
+          let request = ask(for: 1)
+          try trial.advance(milliseconds: rest)
+          _ = try trial.advance(
+            until: { told[request] != nil }, withinMilliseconds: GatewayBounds.limitMilliseconds)
+          stale.removeAll { told[request]?.page[$0].isFresh == true }
+        }
+        try settle()
+        guard let part = stale.first else { continue }
+        let (healthy, failing) = (part.instances[side], part.instances[1 - side])
+        throw broken(
+          .recoveredInstanceUsed,
+          """
+          \(healthy) has recovered and \(failing) fails, but none of \(pages) pages in \(pages * rest / 1_000) s \
+          had a fresh \(part) section. Check whether the breaker of \(healthy) still waits for a probe.
+          """, subjects: [Subject(.member, healthy), Subject(.member, failing)])
+      }
+    }
+  }
+
+  /// After a recovery and enough pages to close every breaker, a burst of pages must be entirely fresh.
+  func requireFreshPages() throws {
+    try trial.always {
+      try endFaults()
+      for page in 0..<16 {
+        ask(for: page % 9 + 1)
+        try trial.advance(milliseconds: 350)
+      }
+      let requests = (0..<trial.choices.element(of: [1, 4, 30])).map { _ in
+        ask(for: trial.choices.next(in: 1...9))
+      }
+      try settle()
+      for page in requests.compactMap({ told[$0] }) { try requireFresh(page) }
+    }
+  }
+
+  /// Requires that a page is entirely fresh, because all services are healthy.
+  func requireFresh(_ told: Told) throws {
+    guard let part = PagePart.allCases.first(where: { !told.page[$0].isFresh }) else { return }
+    throw broken(
+      .healthySectionsFresh,
+      "All services are healthy, but the \(part) section of a page is not fresh: \(told.page[part].message).",
+      subjects: told.subjects(of: part))
+  }
+
+  private func endFaults() throws {
+    try trial.endFaults(restart: healInstances)
+    try trial.advance(milliseconds: Self.lateTimeoutMilliseconds + GatewayBounds.restMilliseconds)
+  }
+}

@@ -1,0 +1,100 @@
+import Checkers
+import LabKit
+import Runner
+import Workloads
+
+/// Outages of whole services, which begin with closed breakers.
+extension GatewayClients {
+  /// The open period, a failed request to each instance, and a few pages.
+  private static let maxProbeGapMilliseconds: Int = GatewayBounds.restMilliseconds + 300
+
+  /// Caches pages of many users, and requests them again while each instance of some services has a fault of its own.
+  func endureOutage(_ swarm: Swarm) throws {
+    let users = swarm.shape("cached-users", 9, or: 9, 9, 30, 120)
+    let burst = max(users / 15, swarm.shape("burst", 1, or: 5))
+    func askAll() throws -> [Int] {
+      try (1...users).map { user in
+        if user.isMultiple(of: burst) { try trial.advance(milliseconds: trial.choices.next(in: 10...150)) }
+        return ask(for: user)
+      }
+    }
+    _ = try askAll()
+    try settle()
+    let cachedAt = trial.nowMilliseconds
+    let down = trial.choices.shuffled(PagePart.allCases).prefix(swarm.shape("services-down", 1, or: 1, 2, 3))
+    for instance in down.flatMap(\.instances) { disable(instance.number) }
+    try trial.advance(milliseconds: 1)
+    var requests = try askAll()
+    // Showing a piece must not renew it.
+    for seconds in swarm.shapeHas("expiry") ? [20, 35, 45, 50, 57, 59, 60, 61, 64] : [] {
+      try trial.advance(milliseconds: max(0, cachedAt + seconds * 1_000 - trial.nowMilliseconds))
+      requests += [ask(for: 1), ask(for: users)]
+    }
+    try settle()
+    for page in requests.compactMap({ told[$0] }) {
+      guard let part = PagePart.allCases.first(where: { !down.contains($0) && !page.page[$0].isFresh }) else {
+        continue
+      }
+      throw broken(
+        .partIsolation,
+        """
+        Both instances of the \(part) service are healthy, but its section is not fresh while another service \
+        is down: \(page.page[part].message).
+        """, subjects: page.subjects(of: part))
+    }
+  }
+
+  /// Requests pages steadily while both instances of a service fail. The gateway must skip them, but not for too long.
+  func requireSkipsAndProbes(_ swarm: Swarm) throws {
+    try trial.always {
+      let outcome = swarm.shape("outage", InstanceMood.Outcome.fails, or: .fails, .damages, .isSilent)
+      let part = trial.choices.element(of: PagePart.allCases)
+      let instances = part.instances.map(\.number)
+      setMood(of: instances, InstanceMood(outcome))
+      let (start, pages) = (trial.nowMilliseconds, 130)
+      var hasSkipped = false
+      for page in 0..<pages where outcome == .fails || !hasSkipped {
+        let before = asks(to: instances)
+        ask(for: page % 9 + 1)
+        try trial.advance(milliseconds: 10)
+        hasSkipped = hasSkipped || asks(to: instances) == before
+        try trial.advance(milliseconds: 40)
+        // Only an error reply shows when the gateway has noticed the failure.
+        if outcome == .fails { try requireProbes(of: part, since: start) }
+      }
+      try settle()
+      guard !hasSkipped else { return }
+      throw broken(
+        .failingInstancesAreSkipped,
+        """
+        Neither instance of the \(part) service returned an intact piece for \(pages) pages in a row, but the \
+        gateway called the service for every page. Errors, corrupted pieces and timeouts must all open a breaker.
+        """, subjects: part.instances.map { Subject(.member, $0) })
+    }
+  }
+
+  private func requireProbes(of part: PagePart, since start: Int) throws {
+    for instance in part.instances {
+      let gap = trial.nowMilliseconds - max(start, lastAskedMicroseconds[instance.number, default: 0] / 1_000)
+      guard gap > Self.maxProbeGapMilliseconds else { continue }
+      throw broken(
+        .recoveredInstanceUsed,
+        """
+        The gateway may skip an instance for at most \(GatewayBounds.restMilliseconds) ms. It has not called \
+        \(instance) for \(gap) ms, although the other instance fails too and pages keep arriving.
+        """, subjects: [Subject(.member, instance)])
+    }
+  }
+
+  private func disable(_ instance: Int) {
+    switch trial.choices.next(in: 0...5) {
+    case 0: trial.crash(instance)
+    case 1: trial.separate(instance, Self.gateway)
+    case 2: setMood(of: [instance], InstanceMood(takesMilliseconds: 520...1_000))
+    case 3: setMood(of: [instance], InstanceMood(.isSilent))
+    default:
+      setMood(
+        of: [instance], InstanceMood(trial.choices.element(of: [.fails, .damages]), takesMilliseconds: 1...150))
+    }
+  }
+}

@@ -1,0 +1,54 @@
+import LabKit
+import Runner
+import WeekSupport
+import Workloads
+
+/// The failovers of composed seeds. None delays a heartbeat, so a detector has no reason to slow down.
+extension HealingClients {
+  /// Starts the cluster. One instance may start only after the first client has its number.
+  func startUnevenly() throws {
+    let late = Swarm(trial).shapeHas("late-instance") ? trial.choices.element(of: Self.instances) : nil
+    try trial.always {
+      trial.boot(trial.nodes.filter { $0 != late })
+      try requireNumber(withinMilliseconds: HealingBounds.failoverMilliseconds)
+    }
+  }
+
+  /// Crashes the primary together with a drawn second fault, and requires a number in time.
+  func failOver() throws {
+    try trial.always {
+      try run.raiseTheFallen()
+      try trial.advance(milliseconds: trial.choices.next(in: 2_500...4_000))
+    }
+    guard let primary = leaders.last else { return }
+    let standby = trial.choices.element(of: Self.instances.filter { $0 != primary })
+    try trial.withoutHandOver {
+      if trial.chance(percent: 30) { trial.jumpWallClock(of: Self.supervisor) }
+      trial.crash(primary)
+      switch trial.choices.next(in: 0...4) {
+      case 0:
+        // It is back before any detector can suspect it, but is no longer the primary.
+        try trial.advance(milliseconds: trial.choices.next(in: 1...250))
+        trial.boot(primary)
+      case 1: trial.crash(standby)
+      case 2:
+        trial.crash(Self.supervisor)
+        try trial.advance(milliseconds: trial.choices.next(in: 1...1_500))
+        trial.boot(Self.supervisor)
+      case 3:
+        for instance in Self.instances { trial.command(.cut(from: Self.supervisor, to: instance, true)) }
+        try trial.advance(milliseconds: trial.choices.next(in: 500...3_000))
+        trial.heal()
+      default:
+        // The successor restarts at once, and so forgets its appointment.
+        _ = try trial.advance(until: { leaders.contains { $0 != primary } }, withinMilliseconds: 6_000)
+        if let successor = leaders.last {
+          trial.crash(successor)
+          trial.boot(successor)
+        }
+      }
+      try requireNumber(withinMilliseconds: HealingBounds.failoverMilliseconds)
+    }
+    try work(milliseconds: 200)
+  }
+}
