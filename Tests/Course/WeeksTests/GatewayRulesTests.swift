@@ -1,5 +1,6 @@
 import Checkers
 import Testing
+import Week4
 import Weeks
 
 @Suite("What pages promise")
@@ -51,8 +52,32 @@ struct GatewayRulesTests {
 
   @Test("what is kept grows too old")
   func age() {
-    #expect(broken(.kept("a"), at: 1_120) == nil)
-    #expect(broken(.kept("a"), at: 1_121) == "Cached data expires")
+    #expect(broken(.kept("a"), inPageRequestedAt: 1_120) == nil)
+    #expect(broken(.kept("a"), inPageRequestedAt: 1_121) == "Cached data expires")
+  }
+
+  /// The first page has shown "b" as fresh before this one is requested.
+  private func broken(_ section: GatewayRules.Section, inPageRequestedAt time: Int, cacheLifetime: Int? = nil)
+    -> String?
+  {
+    var rules = rules()
+    rules.minCacheLifetime = cacheLifetime
+    do {
+      try rules.told(1, [(part: "orders", .fresh("b"))], at: 300)
+      rules.asked(2, "p2", for: "u1", at: time)
+      try rules.told(2, [(part: "orders", section)], at: time + 100)
+    } catch { return error.property }
+    return nil
+  }
+
+  @Test("where the cache is checked, a page falls back to the newest piece until that expires")
+  func cache() {
+    #expect(broken(.kept("b"), inPageRequestedAt: 400, cacheLifetime: 900) == nil)
+    #expect(
+      broken(.kept("a"), inPageRequestedAt: 400, cacheLifetime: 900) == "The cache holds the newest piece")
+    #expect(
+      broken(.missing, inPageRequestedAt: 400, cacheLifetime: 900) == "Unavailable parts come from the cache")
+    #expect(broken(.missing, inPageRequestedAt: 1_000, cacheLifetime: 900) == nil)
   }
 
   @Test("a page comes in time, and is waited for until it is told")

@@ -109,6 +109,22 @@ struct ProxyRulesTests {
         == "An accepted call is never shed")
   }
 
+  @Test("after a late answer, the call's next attempt may keep its permit until it times out")
+  func permitAfterLateAnswer() throws {
+    var rules = try rules()
+    try rules.arrived("c1", at: 5, timeLeft: 999, .freely)
+    rules.said(.answer, to: "c1", at: 110)
+    try rules.told(.answered, of: "c1", at: 115)
+    func sheds(at time: Int) -> String? {
+      broken(rules) {
+        try $0.asked(call("c3", at: time))
+        try $0.told(.overloaded, of: "c3", at: time)
+      }
+    }
+    #expect(sheds(at: 200) == nil)
+    #expect(sheds(at: 300) == "Calls are shed only when the queue is full")
+  }
+
   @Test("a client is told what the service said, in time, and given up early only in trouble")
   func told() throws {
     var rules = try rules()

@@ -1,6 +1,7 @@
 import Checkers
 import LabKit
 import Testing
+import Week4
 import Weeks
 
 @Suite("What a failure detector says, and what is true")
@@ -38,6 +39,25 @@ struct SuspicionHistoryTests {
     history.fell(2, at: 200)
     #expect(history.detectionTime(of: 2) == 0)
     #expect(history.falselySuspected(since: 300) == [])
+  }
+
+  @Test("a restarted detector need not take back its earlier suspicions")
+  func restart() {
+    var history = SuspicionHistory()
+    history.suspected(2, at: 100)
+    history.restarted(at: 200)
+    #expect(history.suspectedSince(2) == nil && history.falselySuspected(since: 200) == [])
+    history.suspected(2, at: 300)
+    #expect(history.suspectedSince(2) == 300)
+  }
+
+  @Test("an epoch may return to its primary, but not go to another instance")
+  func epochs() {
+    var epochs = PrimaryEpochs()
+    for (node, epoch) in [(2, 1), (3, 2), (2, 1)] { epochs.add(node, in: epoch, at: 0) }
+    #expect(epochs.violation == nil)
+    epochs.add(4, in: 2, at: 0)
+    #expect(epochs.violation?.nodes == [3, 4])
   }
 
   @Test("a number that two clients have is found, and both who gave it are named")

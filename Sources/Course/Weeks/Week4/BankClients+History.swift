@@ -40,7 +40,9 @@ extension BankClients {
     let entries = completed.map {
       MoneyHistory.Entry($0.operation, $0.reply ?? .done, call: $0.call, return: $0.return ?? .max)
     }
-    guard let conflict = MoneyHistory(entries, allowsWriteSkew: level != .serializable).conflict() else { return }
+    guard let conflict = MoneyHistory(entries, allowsWriteSkew: level != .serializable).conflict() else {
+      return
+    }
     let wish = completed[conflict.index]
     let accounts =
       wish.reply.flatMap { wrongAccounts(in: $0, expected: .balances(conflict.balances)) }
@@ -65,7 +67,9 @@ extension BankClients {
     var appends: [AccountID: [(note: Int, wish: Wish)]] = [:]
     var reads: [(account: AccountID, notes: [Int], wish: Wish)] = []
     for wish in wishes {
-      guard case .transaction(let steps) = wish.operation, case .notes(var found) = wish.reply else { continue }
+      guard case .transaction(let steps) = wish.operation, case .notes(var found) = wish.reply else {
+        continue
+      }
       for step in steps {
         switch step {
         case .append(let note, let account): appends[account, default: []].append((note, wish))
@@ -86,7 +90,9 @@ extension BankClients {
     }
   }
 
-  private func violation(_ requirement: Requirement, _ seen: Text, about accounts: [AccountID], _ wishes: [Wish])
+  private func violation(
+    _ requirement: Requirement, _ seen: Text, about accounts: [AccountID], _ wishes: [Wish]
+  )
     -> Violation
   {
     let subjects = accounts.prefix(4).map { Subject(.account, $0) }

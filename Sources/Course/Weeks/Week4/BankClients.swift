@@ -97,7 +97,9 @@ final class BankClients {
   /// Sometimes lets an impatient client retry while its node is still working on the request.
   private func retryPendingRequest() throws {
     let number = trial.choices.next(in: 0...clients.count - 1)
-    guard trial.chance(percent: 15), clients[number].copies.count == 1, clients[number].wish != nil else { return }
+    guard trial.chance(percent: 15), clients[number].copies.count == 1, clients[number].wish != nil else {
+      return
+    }
     // The retry must not cross a reply: the handout does not say what follows an `.aborted`.
     try trial.pass(milliseconds: 0)
     try hear()
@@ -300,7 +302,8 @@ final class BankClients {
     }
     clients[number].boot = trial.boots[client.node]
     clients[number].askedAtMilliseconds = trial.nowMilliseconds
-    let copy = trial.request(request, to: client.node, client: number + 1, afterMicroseconds: delay, isStep: false)
+    let copy = trial.request(
+      request, to: client.node, client: number + 1, afterMicroseconds: delay, isStep: false)
     clients[number].copies.append(copy)
     if let wish = client.wish { wishes[wish].copies.append(copy) }
   }
@@ -449,7 +452,8 @@ final class BankClients {
       if case .withdrawLinked = $0.operation { $0.return ?? .max >= wishes[place].call } else { false }
     }
     let verdict =
-      hasUnknownTotal ? .holds : invariant.check([reading], reader: wishes[place].name, listsBalances: strays == .holds)
+      hasUnknownTotal
+      ? .holds : invariant.check([reading], reader: wishes[place].name, listsBalances: strays == .holds)
     switch (verdict, strays) {
     case (.violated(var violation), .violated(let strays)):
       violation.seen = [violation.seen, strays.seen].joined(by: " ")

@@ -39,7 +39,9 @@ struct BankHabits {
   }
 
   private func transfer(_ choices: inout RandomStream, ledger: BankLedger) -> BankOperation {
-    let (cents, from, to) = (choices.next(in: cents), choices.element(of: accounts), choices.element(of: accounts))
+    let (cents, from, to) = (
+      choices.next(in: cents), choices.element(of: accounts), choices.element(of: accounts)
+    )
     // Withdrawals empty the accounts, so the others refill them.
     if withdrawals > 0, choices.chance(partsPerMillion: 600_000) {
       return .transfer(cents: min(cents, 20), from: choices.element(of: AccountID.all), to: to)
@@ -47,7 +49,8 @@ struct BankHabits {
     guard aimsAtBalances, choices.chance(partsPerMillion: 500_000) else {
       return .transfer(cents: cents, from: from, to: to)
     }
-    return .transfer(cents: max(1, ledger.balance(of: "\(from)") + choices.next(in: -1...1)), from: from, to: to)
+    return .transfer(
+      cents: max(1, ledger.balance(of: "\(from)") + choices.next(in: -1...1)), from: from, to: to)
   }
 
   private func withdrawal(_ choices: inout RandomStream, ledger: BankLedger) -> BankOperation {
@@ -75,6 +78,7 @@ extension BankHabits {
       restMilliseconds: swarm.shape("rest", 0...200, or: 0...40, 0...600),
       repeatsPercent: swarm.shape("retries", 20, or: 0, 50), aimsAtBalances: swarm.shapeHas("exact-amounts"),
       maxSteps: swarm.shape("steps", 4, or: 1, 9),
-      coordinators: swarm.shape("coordinators", swarm.trial.nodes, or: swarm.trial.nodes, coordinator...coordinator))
+      coordinators: swarm.shape(
+        "coordinators", swarm.trial.nodes, or: swarm.trial.nodes, coordinator...coordinator))
   }
 }

@@ -94,7 +94,8 @@ extension GatewayClients {
     case 3: setMood(of: [instance], InstanceMood(.isSilent))
     default:
       setMood(
-        of: [instance], InstanceMood(trial.choices.element(of: [.fails, .damages]), takesMilliseconds: 1...150))
+        of: [instance],
+        InstanceMood(trial.choices.element(of: [.fails, .damages]), takesMilliseconds: 1...150))
     }
   }
 }

@@ -60,7 +60,8 @@ extension HealingClients {
   func neverTrusted(_ node: Int, seconds: Int) -> Violation {
     broken(
       .recoveredInstanceTrusted,
-      "n\(node) has been sending heartbeats for \(seconds) s, but the supervisor suspected it the whole time.", node)
+      "n\(node) has been sending heartbeats for \(seconds) s, but the supervisor suspected it the whole time.",
+      node)
   }
 
   /// Lets clients come until another instance is the primary, and a supervisor that has fallen come back.

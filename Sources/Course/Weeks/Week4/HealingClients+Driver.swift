@@ -44,7 +44,8 @@ extension HealingClients: StageDriver {
     let nemesis = Nemesis(swarm, FaultTargets(crashable: Self.restartable, connected: Self.restartable))
     nemesis.preferredVictim = { Self.supervisor }
     if trial.isComposed {
-      nemesis.preferredVictim = { [unowned self] in trial.chance(percent: 50) ? leaders.last : Self.supervisor }
+      nemesis.preferredVictim = { [unowned self] in trial.chance(percent: 50) ? leaders.last : Self.supervisor
+      }
       nemesis.add("pause") { [unowned self] in if $0 != Self.supervisor { trial.command(.pause(node: $0)) } }
       nemesis.add("clock") { [unowned self] _ in trial.jumpWallClock(of: Self.supervisor) }
       nemesis.didHeal = { [unowned self] in resumeInstances() }

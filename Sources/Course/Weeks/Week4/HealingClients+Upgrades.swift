@@ -48,7 +48,9 @@ extension HealingClients {
 
   /// Checks the supervisor's reply to the operator.
   func requireUpgradedInstances() throws {
-    guard let node = Self.instances.first(where: { highestVersions[$0, default: 0] < version }) else { return }
+    guard let node = Self.instances.first(where: { highestVersions[$0, default: 0] < version }) else {
+      return
+    }
     throw broken(
       .acknowledgedUpgradeComplete,
       """

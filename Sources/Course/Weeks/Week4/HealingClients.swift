@@ -100,7 +100,9 @@ final class HealingClients {
       if isAway, away.insert(node).inserted {
         suspicions.fell(node, at: time)
         try breakOff(at: node, isCrash: false)
-        if isPlanned, away.count > 1 { overlappingUpgrades = overlappingUpgrades ?? overlap(of: away.sorted(), at: time) }
+        if isPlanned, away.count > 1 {
+          overlappingUpgrades = overlappingUpgrades ?? overlap(of: away.sorted(), at: time)
+        }
       } else if !isAway, away.remove(node) != nil {
         suspicions.rose(node, at: time)
       }
@@ -198,7 +200,9 @@ final class HealingClients {
       ask(trial.choices.element(of: leaders), for: place)
     }
     try trial.advance(milliseconds: Self.stepMilliseconds)
-    guard let first = wishes.first, trial.nowMicroseconds - max(first.since, lastFaultMicroseconds) > patienceMilliseconds * 1_000 else {
+    guard let first = wishes.first,
+      trial.nowMicroseconds - max(first.since, lastFaultMicroseconds) > patienceMilliseconds * 1_000
+    else {
       return
     }
     try trial.always { throw kept(first) }

@@ -13,7 +13,8 @@ extension ProxyClients {
     let backoff = swarm.shape("backoff", 500, in: 400...700)
     let settings = ProxySettings(
       backoffMilliseconds: backoff,
-      longestBackoffMilliseconds: swarm.shape("max-backoff", 32 * backoff, or: 11 * backoff + 1, 3 * backoff, 390),
+      longestBackoffMilliseconds: swarm.shape(
+        "max-backoff", 32 * backoff, or: 11 * backoff + 1, 3 * backoff, 390),
       retryReserve: 400, permits: sampleSize)
     let clients = ProxyClients(trial, settings)
     try clients.start(testing: swarm.shape("tested-proxy", front, or: back))

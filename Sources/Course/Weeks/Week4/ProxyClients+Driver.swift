@@ -50,7 +50,9 @@ extension ProxyClients: StageDriver {
 
   /// Makes some calls at one instant, and returns how many.
   private func askBurst(_ load: ProxyLoad) -> Int {
-    let (burst, service) = (trial.choices.next(in: 1...load.maxBurst), trial.choices.element(of: load.services))
+    let (burst, service) = (
+      trial.choices.next(in: 1...load.maxBurst), trial.choices.element(of: load.services)
+    )
     let route = trial.chance(percent: 50) ? directRoute : Self.chain
     let (sharedLimit, sharesLimit) = (trial.choices.next(in: load.timeLeft), trial.chance(percent: 30))
     for _ in 0..<burst {

@@ -22,7 +22,8 @@ struct ProxyLoad {
     services = swarm.shape("services", [0, 1], or: [0], [1])
     failurePercent = swarm.shape("failure-rate", 30, or: 0, 10, 50, 70, 100)
     failures = swarm.shape("failures", [.fails, .isSilent, .isBusy], or: [.fails], [.isSilent], [.isBusy])
-    latency = swarm.shape("latency", 0...0, or: 0...timeout / 4, timeout / 2...timeout * 3 / 4, 0...2 * timeout)
+    latency = swarm.shape(
+      "latency", 0...0, or: 0...timeout / 4, timeout / 2...timeout * 3 / 4, 0...2 * timeout)
     timeLeft = swarm.shape("time-left", ample, or: ample, 0...timeout, 0...min(6 * timeout, Self.maxTimeLeft))
     maxBurst = swarm.shape("burst", 1, or: 3, settings.permits + settings.places + 3)
     maxRest = timeout * swarm.shape("rest", 4, or: 1, 2, 16) / (4 * settings.permits) + 2

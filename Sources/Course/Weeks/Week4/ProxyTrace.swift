@@ -63,8 +63,10 @@ final class ProxyTrace {
     }
     switch record {
     case .requested(let node, _, _): self.node = node
-    case .timerFired(let node, let timer): (self.node, handled) = (node, work[node]?.removeValue(forKey: timer))
-    case .timerSet(let timer, _) where ProxyClients.services.contains(node): work[node, default: [:]][timer] = handled
+    case .timerFired(let node, let timer):
+      (self.node, handled) = (node, work[node]?.removeValue(forKey: timer))
+    case .timerSet(let timer, _) where ProxyClients.services.contains(node):
+      work[node, default: [:]][timer] = handled
     case .delivered(let node, let sender, _, let number):
       (self.node, handled) = (node, links[[sender, node]]?.dropFirst(number - 1).first)
       if node == proxy, let handled { add(.received(handled), at: time) }
@@ -128,7 +130,8 @@ final class ProxyTrace {
     return .arrived(
       ProxyModel.Call(
         name: call.name, arrivedAt: time, timeLeft: call.limit,
-        next: call.proxies.last == proxy ? service : ProxyClients.back, isRepeatable: call.repetition != .never))
+        next: call.proxies.last == proxy ? service : ProxyClients.back,
+        isRepeatable: call.repetition != .never))
   }
 
   private func event(for step: Step, at time: Int) -> ProxyModel.Event? {
@@ -136,9 +139,12 @@ final class ProxyTrace {
     case .known(let event): return event
     case .sent(let message):
       // Only a response that arrives after the front proxy's deadline may stay unidentified.
-      guard let name = message.call?.name else { return ["pass", "busy"].contains(message.kind) ? stop() : nil }
+      guard let name = message.call?.name else {
+        return ["pass", "busy"].contains(message.kind) ? stop() : nil
+      }
       if message.kind == "pass" { return .sent(call: name) }
-      return .ended(message.kind == "busy" ? .shed : message.kind == "givenUp" ? .givenUp : .result, call: name)
+      return .ended(
+        message.kind == "busy" ? .shed : message.kind == "givenUp" ? .givenUp : .result, call: name)
     case .received(let message):
       guard !message.isAmbiguous else { return stop() }
       if message.kind == "pass" { return message.call.map { arrival(of: $0, at: time) } ?? stop() }

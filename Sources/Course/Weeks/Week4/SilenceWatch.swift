@@ -61,7 +61,9 @@ final class SilenceWatch {
   /// Demands that hardly any of them was suspected.
   func requireTrust(_ suspected: [Int]) throws {
     // A suspicion that never ends counts only once.
-    if let node = suspected.first(where: { clients.suspicions.suspectedSince($0) ?? .max < start + 20_000_000 }) {
+    if let node = suspected.first(where: {
+      clients.suspicions.suspectedSince($0) ?? .max < start + 20_000_000
+    }) {
       throw clients.neverTrusted(node, seconds: 40)
     }
     if suspected.count > HealingBounds.falseSuspicions {

@@ -339,7 +339,9 @@ extension Stage {
     "4B.chaos", "all faults combined, with lost and delayed messages", points: 1,
     bound: "every permit is released by the end of the run", seeds: 150, program: "proxy", clusterSizes: [2]
   ) { trial in
-    if trial.isComposed { return try ProxyClients(trial, ProxySettings(Swarm(trial))).startWithModelIfComposed() }
+    if trial.isComposed {
+      return try ProxyClients(trial, ProxySettings(Swarm(trial))).startWithModelIfComposed()
+    }
     var settings = ProxySettings(
       attemptMilliseconds: trial.choices.next(in: 50...600),
       backoffMilliseconds: trial.choices.next(in: 10...300),

@@ -61,7 +61,8 @@ extension Stage {
     // A failure that comes late meets the hedged request in flight.
     let troubles = Swarm(trial).shape(
       "troubles", GatewayClients.troubles, or: [InstanceMood(.fails, takesMilliseconds: 60...110)],
-      [InstanceMood(.damages, takesMilliseconds: 60...110)], [InstanceMood(.damages, takesMilliseconds: 1...5)])
+      [InstanceMood(.damages, takesMilliseconds: 60...110)],
+      [InstanceMood(.damages, takesMilliseconds: 1...5)])
     for _ in 0..<6 {
       let sick = PagePart.allCases.map { trial.choices.element(of: $0.instances).number }
       let moods = sick.map { _ in trial.choices.element(of: troubles) }

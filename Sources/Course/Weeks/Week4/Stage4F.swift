@@ -74,7 +74,9 @@ extension Stage {
         trial.jumpWallClock(of: HealingClients.supervisor)
         try trial.advance(milliseconds: 10_000)
       }
-      if clients.suspicions.suspectedSince(node) ?? .max < start { throw clients.neverTrusted(node, seconds: 60) }
+      if clients.suspicions.suspectedSince(node) ?? .max < start {
+        throw clients.neverTrusted(node, seconds: 60)
+      }
       try trial.measure(
         "false suspicions per minute", clients.suspicions.falselySuspected(since: start).count,
         .atMost(HealingBounds.falseSuspicions), requirement: .detectorAccuracy,

@@ -6,7 +6,8 @@ extension Trial {
   func jumpWallClock(of node: Int) {
     let scale = choices.element(of: [100_000, 10_000_000, 7_200_000_000])
     command(
-      .setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: choices.next(in: -scale...scale)))
+      .setClock(node: node, driftPartsPerMillion: 0, wallOffsetMicroseconds: choices.next(in: -scale...scale))
+    )
   }
 
   /// True in so many of 100 draws.

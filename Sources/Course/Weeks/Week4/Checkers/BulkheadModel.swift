@@ -30,7 +30,9 @@ final class BulkheadModel {
 
   func remove(_ call: ProxyCallState) { calls.removeAll { $0 === call } }
 
-  func permitsPossiblyHeld(at time: Int) -> Int { permits.count { $0.call.permitEnd(of: $0.attempt) >= time } }
+  func permitsPossiblyHeld(at time: Int) -> Int {
+    permits.count { $0.call.permitEnd(of: $0.attempt) >= time }
+  }
 
   /// Checks the time between two events of the proxy.
   func pass(from last: Int, to time: Int) throws(Violation) {

@@ -63,7 +63,8 @@ public struct GatewayRules: Sendable {
   // MARK: As it happens
 
   public mutating func asked(_ request: Int, _ name: String, for user: String, at time: Int) {
-    open[request] = Request(name: name, user: user, at: time, cached: minCacheLifetime == nil ? [:] : shown[user] ?? [:])
+    open[request] = Request(
+      name: name, user: user, at: time, cached: minCacheLifetime == nil ? [:] : shown[user] ?? [:])
   }
 
   /// An instance answers this text, which is like no other.
@@ -123,7 +124,9 @@ public struct GatewayRules: Sendable {
           newer piece, \"\(newer.text)\".
           """, request, piece: newer.text)
       case .missing:
-        guard let cached = request.cached[part], time - cached.askedAt < minCacheLifetime ?? 0 else { continue }
+        guard let cached = request.cached[part], time - cached.askedAt < minCacheLifetime ?? 0 else {
+          continue
+        }
         throw broken(
           .cacheFallback,
           """

@@ -12,7 +12,10 @@ package struct PrimaryEpochs {
 
   /// Records that an instance is the primary, at a time in microseconds.
   package mutating func add(_ node: Int, in epoch: Int, at time: Int) {
-    guard let first = primaries[epoch] else { return primaries[epoch] = (node, time) }
+    guard let first = primaries[epoch] else {
+      primaries[epoch] = (node, time)
+      return
+    }
     guard first.node != node, violation == nil else { return }
     let nodes = [NodeID(first.node), NodeID(node)]
     violation = Violation(

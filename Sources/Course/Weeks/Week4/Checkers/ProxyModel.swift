@@ -161,7 +161,8 @@ package final class ProxyModel {
     states[state.call.name] = nil
     bulkhead(of: state).remove(state)
     // An attempt's timer may end at the deadline, and the proxy may pay before it looks at the time.
-    let isCutOff = ending == .givenUp && state.call.isRepeatable && !state.attempts.isEmpty && !state.hasResult
+    let isCutOff =
+      ending == .givenUp && state.call.isRepeatable && !state.attempts.isEmpty && !state.hasResult
     if isCutOff || state.failure(at: time)?.isPossiblySafe == true { budget.charge() }
     switch ending {
     case .result: return

@@ -196,7 +196,8 @@ public struct ProxyRules: Sendable {
     switch ending {
     case .answered, .refused:
       if time - call.askedAt >= limits.attempt - margin {
-        lingering = lingering.filter { $0.until >= time } + [(call, min(due(call), time + limits.attempt + margin))]
+        lingering =
+          lingering.filter { $0.until >= time } + [(call, min(due(call), time + limits.attempt + margin))]
       }
       let saying = ending == .answered ? Saying.answer : .refusal
       guard !entry.attempts.contains(where: { $0.said?.saying == saying }) else { return }
@@ -383,7 +384,9 @@ public struct ProxyRules: Sendable {
     guard call.proxies.count == 1, innerProxies.isDisjoint(with: call.proxies) else { return }
     let held =
       held(call.proxies.first, call.service, before: time).count
-      + lingering.count { $0.until >= time && $0.call.proxies == call.proxies && $0.call.service == call.service }
+      + lingering.count {
+        $0.until >= time && $0.call.proxies == call.proxies && $0.call.service == call.service
+      }
     guard held < limits.permits + limits.places else { return }
     throw violation(
       .shedOnlyWhenFull,

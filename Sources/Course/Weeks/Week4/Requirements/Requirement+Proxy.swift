@@ -7,7 +7,8 @@ extension Requirement {
     .replyByDeadline, .serviceReplyPassedOn, .finishedCallNotRetried, .nonIdempotentAtMostOnce, .retryBudget,
     .noRetryAmplification, .retryJitter, .fullJitter, .exponentialBackoff, .retryableFailuresRetried,
     .healthyCallsSucceed, .recoveredServiceAnswers, .permitLimit, .boundedWaitQueue, .shedOnlyWhenFull,
-    .acceptedCallNotShed, .backoffHoldsNoPermit, .permitsReleased, .bulkheadIsolation, .attemptLastsUntilTimeout,
+    .acceptedCallNotShed, .backoffHoldsNoPermit, .permitsReleased, .bulkheadIsolation,
+    .attemptLastsUntilTimeout,
   ]
 
   static let callForwardedUnchanged: Requirement = Requirement(
