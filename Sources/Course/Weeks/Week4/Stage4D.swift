@@ -158,6 +158,7 @@ extension Stage {
       (clients.habits.accounts, clients.habits.maxSteps) = (drawn.accounts, drawn.maxSteps)
     }
     try trial.start()
+    if trial.isComposed, level == .serializable { try clients.restartUnderReadLock() }
     for _ in 0..<2 {
       try clients.work(milliseconds: 500)
       if trial.choices.chance(partsPerMillion: 500_000) { trial.setAllLinks(.harsh) }
