@@ -103,7 +103,8 @@ struct OutboxTests {
       request("a", "tea", .done(id: "1"), at: 0), request("a", "book", .conflict, at: 10),
       request("a", "tea", .conflict, at: 20),
     ]
-    #expect(property(IdempotentRequests().check(retried, effects: effects)) == "A retry returns the same order")
+    #expect(
+      property(IdempotentRequests().check(retried, effects: effects)) == "A retry returns the same order")
     var concurrent = [request("a", "tea", .conflict, at: 0), request("a", "book", .conflict, at: 1)]
     #expect(property(IdempotentRequests().check(concurrent, effects: [])) == "A retry returns the same order")
     concurrent[0].answer = nil

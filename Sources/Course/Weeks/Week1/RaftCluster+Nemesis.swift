@@ -41,7 +41,8 @@ extension RaftCluster {
   private func isolateUntilRepaired(_ leader: Int) {
     trial.isolate([leader])
     guard stage.isDurable, trial.takes(.fault) else { return }
-    let commits = StatusCondition(field: RaftStatus.Field.commitIndex.rawValue, .roseTo, commitIndex(leader) + 1)
+    let commits = StatusCondition(
+      field: RaftStatus.Field.commitIndex.rawValue, .roseTo, commitIndex(leader) + 1)
     trial.watch(Watch(.statusChanged, on: leader, where: [commits])) { [unowned trial] hit, _ in
       trial.applyFirst(hit.effects.count)
       trial.commandAlways(.crash(node: leader))

@@ -18,7 +18,8 @@ extension Scenario {
   ///
   /// - Parameter period: One seed in so many is composed; at least 2.
   public func composed(oneIn period: Int = 4) -> Scenario {
-    precondition(period >= 2 && pool == nil, "A pool needs every seed's script to run to its end.")
+    // A pool needs every seed to run its script to the end.
+    precondition(period >= 2 && pool == nil)
     var scenario = self
     scenario.composedSeeds = ComposedSeeds(period: period)
     scenario.run = { trial in
