@@ -60,8 +60,8 @@ struct ProxyModelTests {
 
   @Test("calls before an outage add nothing to a full budget")
   func budgetWindow() {
-    let healthy = (0..<9).flatMap { number in
-      arrives("h", at: number * 10) + sent("h", at: number * 10) + answered("h", at: number * 10 + 5)
+    let healthy = stride(from: 0, to: 90, by: 10).flatMap { (time: Int) -> [Step] in
+      arrives("h", at: time) + sent("h", at: time) + answered("h", at: time + 5)
     }
     let retry = arrives("a", at: 100) + sent("a", at: 100) + fails("a", at: 110) + sent("a", at: 120)
     #expect(broken(percent: 50, healthy, retry) == nil)

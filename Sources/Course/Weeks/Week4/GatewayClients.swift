@@ -129,7 +129,9 @@ final class GatewayClients {
       sender = (Self.gateway, nil)
     case .delivered(let node, _, _, _), .timerFired(let node, _): sender = (node, nil)
     case .sent(Self.gateway, _, _): sentTexts[sender.node, default: []].append(sender.text)
-    default: return
+    case .started, .requested, .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status,
+      .log, .crashed, .paused, .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed, .source:
+      return
     }
   }
 

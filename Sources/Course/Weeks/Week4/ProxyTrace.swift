@@ -71,7 +71,9 @@ final class ProxyTrace {
       (self.node, handled) = (node, links[[sender, node]]?.dropFirst(number - 1).first)
       if node == proxy, let handled { add(.received(handled), at: time) }
     case .sent(let receiver, let kind, _): send(TraceRecord.label(ofMessage: kind), to: receiver, at: time)
-    default: return
+    case .started, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed,
+      .paused, .resumed, .lost, .faultChanged, .continued, .weighed, .diskWeighed, .source:
+      return
     }
   }
 

@@ -35,7 +35,9 @@ struct ProxyResponses {
           """)
       default: return
       }
-    default: return
+    case .started, .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed,
+      .paused, .resumed, .lost, .faultChanged, .weighed, .diskWeighed, .source:
+      return
     }
   }
 
