@@ -41,7 +41,7 @@ extension StudentCase {
       mistake: "students/week2-rendezvous/CartWithCounters.swift"),
     StudentCase(
       name: "byzantine-early-pre-prepare-dropped", scenarioID: "BD.silent", seed: 0x77,
-      cause: ["n2 kept the prePrepare of 33609 ms", "server.early"],
+      cause: ["n3 kept the prePrepare", "server.early"],
       mistake: "students/byzantine/early-pre-prepare-dropped.patch"),
     StudentCase(
       name: "byzantine-view-changes-of-another-view", scenarioID: "BD.forged", seed: 0x1f5c_9acc_c8ac_1522,

@@ -6,7 +6,7 @@ extension Requirement {
     oneAssignment, validProposal, prepared, committed, order, once, reply, result, progress,
     everyReplicaExecutes, leftView, certificates,
     validCertificates, newView, invalidCertificateIgnored, verifiedNewView, carriedAssignments, stable,
-    noRunningAhead, joining,
+    viewProgress, noRunningAhead, joining,
   ]
 
   static let oneAssignment: Requirement = Requirement(
@@ -143,6 +143,11 @@ extension Requirement {
     title: "Faulty replicas cannot force a view change", source: "PBFT, 4.5",
     sentence:
       "While the primary is correct and the network is fast, no correct replica asks for another view.")
+
+  static let viewProgress: Requirement = Requirement(
+    "no-progress-a-correct-primarys-view-stalls", stage: "BD", kind: .progress,
+    title: "No progress: a correct primary's view stalls", source: "PBFT, 4.5",
+    sentence: "While the primary is correct and the network is fast, its view executes the waiting requests.")
 
   static let noRunningAhead: Requirement = Requirement(
     "a-lone-replica-does-not-run-ahead", stage: "BD", title: "A lone replica does not run ahead",

@@ -41,6 +41,7 @@ final class PBFTRun {
   private var receivers: Set<Int> = []
   private var nextDistractionMilliseconds: Int = Adversary.distractionMilliseconds
   private var trial: Trial { nodes.trial }
+  private var diagnosis: StallDiagnosis { StallDiagnosis(messages, executions, correct: nodes.correct) }
 
   init(
     _ trial: Trial, _ stage: PBFTStage, faulty: [Int], tricks: some Sequence<Adversary.Trick>,
@@ -94,7 +95,7 @@ final class PBFTRun {
     try trial.always {
       try awaitResults()
       if let client = clients.first(where: { $0.pending != nil }), let amount = client.pending?.amount {
-        throw StallDiagnosis(messages, executions, correct: nodes.correct).violation(
+        throw diagnosis.violation(
           client: client.id, amount: amount, isDistracted: adversary.distracts)
       }
       adversary.replayToIdleReplicas()
@@ -194,7 +195,9 @@ final class PBFTRun {
       stableView.note(
         request.content, isSentToAll: receivers.count >= trial.firstMembers, atMilliseconds: time)
     }
-    if isNetworkFast { try stableView.check(message, from: node, atMilliseconds: time) }
+    if isNetworkFast {
+      try stableView.check(message, from: node, atMilliseconds: time) { diagnosis.stall(of: node) }
+    }
     try runAhead.check(message, from: node)
   }
 }

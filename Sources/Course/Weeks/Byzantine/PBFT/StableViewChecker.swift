@@ -35,7 +35,12 @@ package struct StableViewChecker {
   }
 
   /// Checks and notes a message of a correct node.
-  package mutating func check(_ message: PBFTMessage, from sender: NodeID, atMilliseconds time: Int) throws {
+  ///
+  /// - Parameter findStall: Finds why the sender has not executed a request.
+  package mutating func check(
+    _ message: PBFTMessage, from sender: NodeID, atMilliseconds time: Int,
+    findStall: () -> StallDiagnosis.Stall? = { nil }
+  ) throws {
     if case .newView(let announcement) = message, announcement.view == view, startMilliseconds == nil {
       startMilliseconds = time
     }
@@ -55,6 +60,11 @@ package struct StableViewChecker {
       seen += " \(primary), the primary of view \(view), has sent no new-view message."
     } else if isBehind(sender, atMilliseconds: time) {
       seen += " \(primary) has started view \(view), but \(sender) has not executed every request in it."
+      if let stall = findStall() {
+        throw Violation(
+          .viewProgress, seen: [seen, stall.text].joined(by: " "), subjects: stall.subjects,
+          at: stall.nodes + [sender])
+      }
     } else {
       seen +=
         " \(primary) has started view \(view), and no request is overdue at \(sender), so check its timers."

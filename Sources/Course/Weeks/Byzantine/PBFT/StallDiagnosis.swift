@@ -3,7 +3,8 @@ import LabKit
 
 /// Finds the step of the protocol at which a request is stuck, and the replicas that have not taken it.
 package struct StallDiagnosis {
-  private struct Stall {
+  /// A step that is missing, with the replicas that should have taken it first.
+  package struct Stall {
     let text: Text
     let subjects: [Subject]
     let nodes: [NodeID]
@@ -52,6 +53,18 @@ package struct StallDiagnosis {
       subjects: stalls.first?.subjects ?? [], at: stalls.flatMap(\.nodes) + [client])
   }
 
+  /// The step of the current view that keeps a replica from executing the clients' requests; nil if there is none.
+  package func stall(of replica: NodeID) -> Stall? {
+    messages.requests.sorted { $0.key < $1.key }.lazy.compactMap { _, request in
+      let behind = replicas(without: request)
+      return behind.contains(replica) ? normalCase(of: request, behind: behind) : nil
+    }.first
+  }
+
+  private func replicas(without request: PBFT.Request) -> [NodeID] {
+    correct.filter { !executions.executed(by: $0).map(\.request).contains(request) }
+  }
+
   private func stalls(client: NodeID, amount: Int) -> [Stall] {
     guard let request = messages.requests[client], request.amount == amount else {
       return [
@@ -60,7 +73,7 @@ package struct StallDiagnosis {
           nodes: [])
       ]
     }
-    let behind = correct.filter { !executions.executed(by: $0).map(\.request).contains(request) }
+    let behind = replicas(without: request)
     let done = correct.filter { !behind.contains($0) }
     if done.count > group.maxFaulty,
       let execution = executions.executed(by: done[0]).first(where: { $0.request == request })
