@@ -85,6 +85,14 @@ struct ExperimentTests {
     }
   }
 
+  @Test func `The queue clears its backlog in time after 10 s of faults on the broker`() throws {
+    let page = try #require(SystemPage.hidden.first { $0.name == "queue" })
+    for kind in [Fault.Kind.delay, .loss] {
+      let verdict = try judge([experiment(on: page, Fault(kind, "broker", atSecond: 5, forSeconds: 10))])
+      #expect(verdict.values.last == 0, "\(verdict.remarks)")
+    }
+  }
+
   @Test("without a fault nothing is exposed: every bug needs one")
   func withoutFault() throws {
     let verdict = try judge(
