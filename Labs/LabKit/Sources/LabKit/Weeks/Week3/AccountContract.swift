@@ -239,7 +239,7 @@ public enum AccountRequest: WireValue {
   case balance(account: String, atLeastVersion: Int)
   /// How much is in all accounts together?
   case total
-  /// Throw what the queries are answered from away, and make it anew from all events.
+  /// Build a new projection from all events. The old one answers queries until the new one has caught up.
   case rebuild
 
   public func write(to writer: inout WireWriter) {

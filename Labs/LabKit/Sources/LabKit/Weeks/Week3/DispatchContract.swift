@@ -37,7 +37,7 @@ extension ConsumerGroup {
 
 /// What an operator asks of dispatch.
 public enum DispatchRequest: WireValue {
-  /// The carrier will take this customer's parcels now: hand over all that were held back, in their order, and go on as ever.
+  /// Offer the carrier this customer's held-back parcels again, in their order. It may still reject them.
   case redrive(customer: String)
   /// How many parcels of this customer are held back?
   case heldBack(customer: String)

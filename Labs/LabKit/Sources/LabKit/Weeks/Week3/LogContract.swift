@@ -154,7 +154,7 @@ public enum LogReply: WireValue, Codable {
   case appended(Partition, offset: Int)
   /// To a poll: the records in order, and the offset to go on from.
   case records([LogRecord], next: Int)
-  /// To a join: the member's partitions by number, sorted, and the generation of the assignment. Whenever the assignment changes, a
+  /// To a join: the member's partitions by number, in any order, and the generation of the assignment. Whenever the assignment changes, a
   /// generation ends and the next begins.
   case assigned(generation: Int, partitions: [Int])
   /// To a leave.
