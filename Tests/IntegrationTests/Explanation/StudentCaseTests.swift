@@ -106,7 +106,10 @@ struct StudentCaseTests {
     let folder = student.course.folder(of: student.suite)
     _ = try LabProcess.run("test", "1E.fresh", "--seed", "77", in: folder)
     let output = try LabProcess.run("replay", "--compare", in: folder).output
-    #expect(output.contains(/values\[k0\]: – +│ machine.store.values\[k0\]: \d/), "\(output)")
+    #expect(
+      output.contains(
+        /Where n\d differs.*\n +machine.store.values\[k0\]: \S+ +│ machine.store.values\[k0\]: \d/),
+      "\(output)")
   }
 
   @Test(.needs(mistakes))

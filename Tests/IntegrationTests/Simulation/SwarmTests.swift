@@ -30,7 +30,8 @@ struct SwarmTests {
 
   @Test func `The report names the pairs of operation and fault that never met`() throws {
     let (student, runner) = try runner()
-    let results = try ["1B.leaders", "1C.restart"].map { runner.run(try student.scenario($0), seeds: 3) }
+    // The third seed is composed, and has the swarm's faults.
+    let results = try ["1B.leaders", "1C.restart"].map { runner.run(try student.scenario($0), seeds: 2) }
     let lines = CoverageReport(Suites.week1, results).lines
     #expect(lines.contains("  1B  any operation: crash"))
     #expect(lines.contains("  1C  any operation: partition"))

@@ -27,6 +27,9 @@ extension Trial {
       try driver?.takeOver()
     }
     guard !hasEndedProgram else { return }
+    // Every run has the audit's crashes, so they say nothing about what the scenario covers.
+    let recorder = coverageRecorder.take()
+    defer { coverageRecorder = recorder }
     try always { try driver?.audit() }
   }
 }

@@ -34,7 +34,7 @@ extension Trial {
     try handOverIfSituationIsReached()
     guard case .atRandom(let oneIn) = handOverPlan, !involvedNodes.isEmpty else { return }
     let isLong = milliseconds >= Self.longWaitMilliseconds
-    // A step keeps its number when shrinking leaves out others, so a smaller run hands over at the same one.
+    // A step keeps its number when shrinking leaves out others, so a shrunk run hands over at the same one.
     guard Mixing.reduce(Mixing.combine(seed, UInt64(steps.count)), to: 1...(isLong ? 2 : oneIn)) == 1 else {
       return
     }
