@@ -70,6 +70,19 @@ struct RaftSafetyTests {
     #expect(cluster.safety.committed(at: 0) == nil)
   }
 
+  @Test(arguments: [false, true])
+  func `A single member's election does not count if a crash interrupted it`(isCutShort: Bool) throws {
+    var cluster = Cluster(2, firstMembers: 1)
+    try cluster.write(0, from: 1, terms: [1]) { ($0.role, $0.term, $0.vote, $0.leader) = (.leader, 1, 0, 0) }
+    let found = violation(in: cluster) { cluster throws(Violation) in
+      cluster.restart(0, cuttingShort: isCutShort)
+      try cluster.write(0, from: 1, terms: []) { ($0.term, $0.vote) = (0, -1) }
+      try cluster.elect(1, term: 1, voters: [0])
+      try cluster.write(1, from: 1, marks: [EntryMark(term: 1, digest: 7)])
+    }
+    #expect(found?.requirement.id == (isCutShort ? nil : "term-never-decreases"))
+  }
+
   @Test("sees two leaders in one term")
   func electionSafety() throws {
     var cluster = Cluster(5)

@@ -43,6 +43,16 @@ struct EntryTable: Hashable, Sendable {
     for index in spilled.indices { spilled[index].node = 0 }
   }
 
+  /// Forgets the entries of a term. Their records stay, because they link to others of the same index.
+  mutating func forget(term: Int) {
+    for index in firsts.indices where firsts[index].term == term {
+      firsts[index].term = EntryMark.unseen.term
+    }
+    for index in spilled.indices where spilled[index].term == term {
+      spilled[index].term = EntryMark.unseen.term
+    }
+  }
+
   /// Where the entry of that index and term is recorded, or nil after recording it as new.
   mutating func find(_ index: Int, orAdd record: Record) -> Place? {
     while firsts.count < index {

@@ -73,6 +73,7 @@ public struct RaftSafety: Hashable, Sendable {
       if voteTerm >= 0, let vote = terms[voteTerm]?.votes[node] {
         terms[voteTerm]!.votes[node] = -1
         terms[voteTerm]!.doubtfulVotes.append(DoubtfulVote(node: node, vote: vote))
+        forgetElection(of: node, inTerm: voteTerm)
       }
       members[node].promisedTerm = members[node].earlierPromisedTerm
       members[node].snapshotOnDisk = members[node].earlierSnapshotOnDisk
@@ -285,6 +286,14 @@ public struct RaftSafety: Hashable, Sendable {
           """,
         subjects: [Subject(.entry, first)], nodeIndices: [node])
     }
+  }
+
+  /// A single member votes and becomes leader in one step. If that step never reaches the disk, the term may get another
+  /// leader, with other entries.
+  private mutating func forgetElection(of node: Int, inTerm term: Int) {
+    guard terms[term]?.leader == node else { return }
+    terms[term]?.leader = -1
+    entries.forget(term: term)
   }
 
   /// Takes back what only the latest status showed as committed: a cluster of one commits what it writes in one step,
