@@ -41,13 +41,16 @@ extension RaftCluster {
   /// Delayed messages and returning nodes may still cause elections, so any long enough stretch will do.
   private func requireLastingLeader(among nodes: [Int]) throws {
     let end = trial.nowMilliseconds + RaftBounds.progressSeconds * 1_000
-    var leader = try awaitLeader(among: nodes)
+    var nodes = nodes
     while true {
+      // A removed node may win an election, and leads until a proposal lets it commit its removal again.
+      let leader = stage == .administration ? try agreeAmongMembers() : try awaitLeader(among: nodes)
+      if stage == .administration { nodes = members(leader) }
       let term = term(leader)
       let hasChanged = try trial.advance(
         until: { !isLeader(leader) || nodes.contains { self.term($0) != term } },
         withinMilliseconds: Self.stableMilliseconds)
-      guard hasChanged else { break }
+      guard hasChanged else { return try requireNoCandidate(among: nodes, under: leader) }
       guard trial.nowMilliseconds < end else {
         throw Violation(
           .healthyLeaderStaysLeader,
@@ -57,8 +60,10 @@ extension RaftCluster {
             """,
           nodes: [NodeID(leader)])
       }
-      leader = try awaitLeader(among: nodes)
     }
+  }
+
+  private func requireNoCandidate(among nodes: [Int], under leader: Int) throws {
     guard let candidate = nodes.first(where: isCandidate) else { return }
     throw Violation(
       .healthyLeaderStaysLeader,
