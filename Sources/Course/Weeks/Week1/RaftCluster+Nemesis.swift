@@ -38,16 +38,17 @@ extension RaftCluster {
   }
 
   /// Isolates a leader, whose next entries will conflict. If it must persist its log, it restarts as soon as it commits again.
-  private func isolateUntilRepaired(_ leader: Int) {
+  private func isolateUntilRepaired(_ leader: Int, by nemesis: Nemesis) {
     trial.isolate([leader])
     guard stage.isDurable, trial.takes(.fault) else { return }
     let commits = StatusCondition(
       field: RaftStatus.Field.commitIndex.rawValue, .roseTo, commitIndex(leader) + 1)
-    trial.watch(Watch(.statusChanged, on: leader, where: [commits])) { [unowned trial] hit, _ in
+    let restart = trial.watch(Watch(.statusChanged, on: leader, where: [commits])) { [unowned trial] hit, _ in
       trial.applyFirst(hit.effects.count)
       trial.commandAlways(.crash(node: leader))
       trial.commandAlways(.boot(node: leader))
     }
+    nemesis.followUps.keep(restart)
   }
 
   static var election: Watch {
@@ -92,7 +93,7 @@ extension RaftCluster {
       if bursts > 0, let leader = leader(among: survivors), trial.choices.chance(partsPerMillion: 300_000) {
         bursts -= 1
         if nemesis.disturbsNetwork, trial.choices.chance(partsPerMillion: 700_000) {
-          isolateUntilRepaired(leader)
+          isolateUntilRepaired(leader, by: nemesis)
         }
         for _ in 0..<trial.choices.next(in: 30...100) { propose(to: leader) }
       }

@@ -3,15 +3,15 @@ import LabKit
 import Runner
 import Workloads
 
-/// What a cluster must do after its faults without any proposal, which would hide a missing retry or a restless election.
+/// What a cluster must do after its faults while nothing is proposed. Proposals would hide a missing retry or needless elections.
 extension RaftCluster {
   /// Longer than any election timeout.
   private static let stableMilliseconds: Int = RaftBounds.longestElectionTimeoutMilliseconds + 300
 
   /// Requires the nodes to catch up with a leader, and that leader to stay, in some seeds with a bare majority.
   func requireSettling() throws {
-    let leader = stage == .administration ? try agreeAmongMembers() : try awaitLeader()
-    var nodes = stage == .administration ? members(leader) : survivors
+    let (leader, members) = try awaitGroup(among: survivors)
+    var nodes = members
     if stage != .leaderElection { try requireCatchingUp(nodes, to: commitIndex(leader)) }
     if stage != .administration, Swarm(trial).shapeHas("bare-majority") {
       nodes = [leader] + trial.choices.shuffled(nodes.filter { $0 != leader }).prefix(trial.majority - 1)
@@ -19,6 +19,16 @@ extension RaftCluster {
     }
     try requireLastingLeader(among: nodes)
     trial.heal()
+  }
+
+  /// Waits for a leader, and returns it with the nodes that must follow it.
+  ///
+  /// In 1F these are its members, and finding them takes a proposal: a removed node may win an election, and leads until a new
+  /// entry lets it commit its removal.
+  private func awaitGroup(among nodes: [Int]) throws -> (leader: Int, nodes: [Int]) {
+    guard stage == .administration else { return (try awaitLeader(among: nodes), nodes) }
+    let leader = try agreeAmongMembers()
+    return (leader, members(leader))
   }
 
   private func requireCatchingUp(_ nodes: [Int], to index: Int) throws {
@@ -41,11 +51,8 @@ extension RaftCluster {
   /// Delayed messages and returning nodes may still cause elections, so any long enough stretch will do.
   private func requireLastingLeader(among nodes: [Int]) throws {
     let end = trial.nowMilliseconds + RaftBounds.progressSeconds * 1_000
-    var nodes = nodes
     while true {
-      // A removed node may win an election, and leads until a proposal lets it commit its removal again.
-      let leader = stage == .administration ? try agreeAmongMembers() : try awaitLeader(among: nodes)
-      if stage == .administration { nodes = members(leader) }
+      let (leader, nodes) = try awaitGroup(among: nodes)
       let term = term(leader)
       let hasChanged = try trial.advance(
         until: { !isLeader(leader) || nodes.contains { self.term($0) != term } },
