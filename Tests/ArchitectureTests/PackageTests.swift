@@ -12,7 +12,7 @@ struct PackageTests {
     ["GradePolicy", "TestReports"],
     ["Settings", "Submissions", "Builds", "ReferenceSolutions"], ["CourseFolder", "WeekDiagrams"],
     ["Curriculum", "Stepper"], ["Languages", "Charts", "Stories", "Diagrams"],
-    ["Diagnosis", "ModelChecker", "Workloads"],
+    ["Diagnosis", "ModelChecker", "Shrinking", "Workloads"],
     ["Runner", "Histories", "Kafka", "ProgressDatabase", "GradebookDatabase", "TerminalOutput", "HTMLPages"],
     ["Checkers", "CourseFiles", "SQLiteSupport", "HTTPSupport"], ["Platform", "SharedRecords"],
     ["LabKit", "CZlib", "LinuxCalls", "Localization"],

@@ -5,6 +5,18 @@ extension SuiteSession {
   /// A scenario with at most so many seeds has long runs, and waits for its turn.
   private static let maxSeedsOfSlowScenario: Int = 10
 
+  private static let seedsOfSample: Int = 4
+
+  /// Runs a scenario's first seeds, and postpones the rest unless one of those fails.
+  func sample(_ scenario: Scenario, _ runs: ScenarioRuns) -> ScenarioResult {
+    let isSlow = scenario.ordinarySeeds <= Self.maxSeedsOfSlowScenario
+    let result = runs.run(scenario, seeds: nil, below: isSlow ? 0 : Self.seedsOfSample)
+    guard result.failingSeed == nil else { return result }
+    var postponed = ScenarioResult(scenario: scenario, outcome: .skipped)
+    postponed.isPostponed = true
+    return postponed
+  }
+
   /// Runs the seeds that failed last time, then a few seeds of every scenario, up to the first failure, which it returns.
   func preview(_ selection: [Suite.Selection], _ runs: ScenarioRuns) throws -> ScenarioResult? {
     for limit in [0, max(2, runner.workers)] {

@@ -18,6 +18,8 @@ public struct SuiteSession {
   public var previews = false
   /// By scenario, the seed that failed last time. It runs before all others.
   public var earlierFailures: [String: UInt64] = [:]
+  /// The scenarios that passed last time. Once another has failed, they run only their first seeds.
+  public var postponable: Set<String> = []
   /// The outcomes of scenarios that an interrupted session finished, by id. They do not run again.
   public var finished: [String: Outcome] = [:]
   /// Whether the session ends after a result.
@@ -56,7 +58,7 @@ public struct SuiteSession {
     for selected in selection {
       let stage = selected.stage
       let missing = stage.needs.first { need in
-        results.contains { $0.stage.id == need && $0.outcome != .passed }
+        results.contains { $0.stage.id == need && $0.outcome != .passed && !$0.isPostponed }
       }
       if let missing, !runsAll, only.isEmpty {
         try tell(.stageSkipped(stage, missing: missing))
@@ -75,10 +77,12 @@ public struct SuiteSession {
         if ended.last?.outcome == .notImplemented, !stage.isBonus { break }
         let seeds = seeds(of: scenario, in: selected)
         try tell(.scenarioBegan(scenario, seeds: seeds ?? scenario.seeds))
+        let earlier = results.flatMap(\.scenarios) + ended
+        let mayWait = postponable.contains(scenario.id) && (early != nil || earlier.contains { $0.failingSeed != nil })
         var result =
-          early.flatMap { $0.scenario.id == scenario.id ? $0 : nil } ?? known(
-            scenario, after: results.flatMap(\.scenarios) + ended) ?? runs.run(scenario, seeds: seeds)
-        if checksIsolation, scenario.id != early?.scenario.id {
+          early.flatMap { $0.scenario.id == scenario.id ? $0 : nil } ?? known(scenario, after: earlier)
+          ?? (mayWait ? sample(scenario, runs) : runs.run(scenario, seeds: seeds))
+        if checksIsolation, scenario.id != early?.scenario.id, !result.isPostponed {
           result = doubted(result, checksIsolation: checked.contains(scenario.id))
         }
         ended.append(result)
@@ -149,6 +153,8 @@ public struct StageResult: Sendable {
   }
 
   public var outcome: Outcome { Outcome.combined(scenarios.map(\.outcome)) }
+  /// Whether all that did not pass was postponed.
+  var isPostponed: Bool { scenarios.allSatisfy { $0.outcome == .passed || $0.isPostponed } }
   public var points: Int { scenarios.reduce(0) { $0 + $1.points } }
   public var maxPoints: Int { scenarios.reduce(0) { $0 + $1.scenario.points } }
 }

@@ -7,14 +7,6 @@ public struct UnifiedPatch {
     var firstLine: Int
     var before: [String] = []
     var after: [String] = []
-    /// The lines of `after` at which a change begins.
-    var changes: [Int] = []
-    var isInChange = false
-
-    mutating func note(isChange: Bool) {
-      if isChange, !isInChange { changes.append(after.count) }
-      isInChange = isChange
-    }
   }
 
   public let file: URL
@@ -56,7 +48,6 @@ public struct UnifiedPatch {
         guard let number = Int(first) else { throw LabError("\(file.path): unreadable hunk header: \(line)") }
         hunk = Hunk(firstLine: number)
       } else if hunk != nil {
-        hunk?.note(isChange: line.first == "-" || line.first == "+")
         switch line.first {
         case "-": hunk?.before.append(String(line.dropFirst()))
         case "+": hunk?.after.append(String(line.dropFirst()))
@@ -71,13 +62,6 @@ public struct UnifiedPatch {
     }
     close()
     guard !hunks.isEmpty else { throw LabError("\(file.path) holds no change in the unified format") }
-  }
-
-  /// Where each run of changed lines begins in a patched file, counted from 0.
-  public func changedLines(of path: String, patched lines: [String]) -> [Int] {
-    hunks.filter { $0.path == path }.flatMap { _, hunk in
-      lines.firstRange(of: hunk.after).map { range in hunk.changes.map { range.lowerBound + $0 } } ?? []
-    }
   }
 
   /// The files that it changes.

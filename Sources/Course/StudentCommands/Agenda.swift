@@ -39,13 +39,17 @@ package struct Agenda {
   /// The started weeks.
   private let weeks: [StatusReport.Week]
   private let weekOfLatestRun: String?
+  /// The scenario that failed first in the latest run with a failure.
+  private let latestFailure: String?
 
   /// Reads the student's results in those of the `suites` that are started.
   package init(_ settings: StudentSettings, suites: [Suite], in course: Course, now: Date = Date()) throws {
     (self.settings, self.suites, self.course, self.now) = (settings, suites, course, now)
     let started = course.started(among: suites)
+    let store = try ProgressStore(file: course.database)
+    latestFailure = try store.latestFailure()?.scenario
     let report = try StatusReport(
-      ProgressStore(file: course.database), suites: started, worth: settings.worth,
+      store, suites: started, worth: settings.worth,
       provided: started.flatMap(course.providedStages)
     )
     (weeks, weekOfLatestRun) = (report.weeks, report.recent.first?.week)
@@ -63,12 +67,16 @@ package struct Agenda {
   /// The next stage of one week; nil if nothing is left there.
   package func next(in week: String) -> Step? { steps(from: week).first { $0.suite.week == week } }
 
-  /// The stage that a student in a week wants a hint on: that week's next one if it fails, or else the next of all.
+  /// The stage that a student in a week wants a hint on: the one that failed last, if it still fails, or else the next.
   package func nextForHint(from week: String) -> Step? {
-    guard let own = next(in: week), let outcome = status(of: own.stage)?.latest,
-      ![.passed, .notImplemented].contains(outcome)
-    else { return next(from: week) }
-    return own
+    let failed = weeks.first { $0.suite.week == week }.flatMap { week in
+      week.stages.first { $0.stage.scenarios.contains { $0.id == latestFailure } }.map {
+        Step(suite: week.suite, stage: $0.stage, isBonus: $0.worth.isBonus, isStarted: true)
+      }
+    }
+    return [failed, next(in: week)].compactMap(\.self).first { step in
+      status(of: step.stage)?.latest.map { ![.passed, .notImplemented].contains($0) } == true
+    } ?? next(from: week)
   }
 
   /// The started week that a command means outside the weeks' folders.

@@ -1,6 +1,7 @@
 import Curriculum
 import Foundation
 import Runner
+import Shrinking
 import TerminalOutput
 
 /// The document that `lab test --json` prints; test-json.md in the manual describes each key.
@@ -100,12 +101,14 @@ private struct BandsReport: Encodable {
   }
 }
 
-/// A smaller run of the first failure.
+/// A smaller run of the failure that the screen explains.
 private struct ShrunkReport: Encodable {
+  let scenario: String
   let nodes, events, eventsBefore, faults, requests: Int
   let violation: Text
 
   init(_ run: ShrunkRun) {
+    scenario = run.scenario
     nodes = run.after.nodes
     events = run.after.events
     eventsBefore = run.before.events

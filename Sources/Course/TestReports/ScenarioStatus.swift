@@ -3,7 +3,7 @@ import Runner
 
 /// What the records prove about one scenario.
 package struct ScenarioStatus {
-  let outcome: Outcome
+  package let outcome: Outcome
   let points: Int
   /// The sources that it was decided with.
   let sourceDigest: String

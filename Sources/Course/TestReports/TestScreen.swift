@@ -12,8 +12,6 @@ public struct TestScreen: Sendable {
   /// Makes the paths of source files work from the current folder.
   public var sources = SourceLocator()
 
-  /// The lines of more scenarios than this push a failure's screen out of sight.
-  private static let scenariosInSight = 10
   private let isSilent: Bool
 
   public init(on stream: Screen.Stream = .output, isSilent: Bool = false) {
@@ -78,8 +76,8 @@ public struct TestScreen: Sendable {
       }
     let rate: Text =
       "\(result.seedsRun) seeds, \(result.virtualMilliseconds / 1_000) virtual s in \(Screen.seconds(result.wallMilliseconds))"
-    let end = result.outcome == .passed ? rate : result.outcome.words + share
-    let points = "\(result.points)/\(result.scenario.points)"
+    let end = result.outcome == .passed ? rate : result.isPostponed ? "passed before" : result.outcome.words + share
+    let points = (result.isPostponed ? "–" : "\(result.points)") + "/\(result.scenario.points)"
     let before: Text =
       result.scenario.isSelfChecked
       ? "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 20)) "
@@ -104,23 +102,21 @@ public struct TestScreen: Sendable {
           "A passing run hides what your code prints. To see it: lab test \(scenario.id) --prints", .grey))
   }
 
-  /// The end: the failures once more, then the points and the next step.
+  /// The end: the other failures, one failure's screen, the points and the next step.
   ///
-  /// - Parameter explained: The failure whose screen was shown during the run. A terminal gets it again if it may have scrolled away.
+  /// - Parameter explained: The screen; nil to describe the first failure without a run.
   public func finish(_ report: RunReport, explained: FailureStory? = nil, next: Text) {
     let main = report.mainFailure(explained: explained)
     var story = main.map { FailureStory($0.result) }
     story?.failure = main?.failure
     story?.sources = sources
-    let count = report.stages.flatMap(\.scenarios).count { $0.result.outcome != .skipped }
-    if let explained, explained.scenario == story?.scenario {
-      story = Screen.isTerminal(stream) && count > Self.scenariosInSight ? explained : nil
+    story = explained ?? story
+    let others = report.failures.filter { $0.result.scenario.id != main?.result.scenario.id }
+    if report.stages.flatMap(\.scenarios).contains(where: \.result.isPostponed) {
+      let text: Text = "What passed before keeps its points, and runs in full once the failure is fixed, or with --all."
+      say("\n" + paint(text, .grey))
     }
-    let listsMain = story == nil && count > 1
-    let others = report.failures.filter { listsMain || $0.result.scenario.id != main?.result.scenario.id }
-    if !others.isEmpty {
-      say("\n" + paint(others.count == report.failures.count ? "Failures" : "Other failures", .bold))
-    }
+    if !others.isEmpty { say("\n" + paint("Other failures", .bold)) }
     for failure in others {
       let result = failure.result
       let what =
@@ -133,7 +129,8 @@ public struct TestScreen: Sendable {
     }
     if let story { show(story) }
     let colour: Screen.Colour = report.outcome == .passed ? .green : .red
-    let points = paint(report.pointsInWords, colour)
+    let kept = report.stages.flatMap(\.scenarios).filter(\.result.isPostponed).reduce(0) { $0 + $1.result.scenario.points }
+    let points = paint(report.pointsInWords, colour) + (kept > 0 ? " (and \(kept) from before)" : "")
     say("\n\(points) in \(Screen.seconds(report.wallMilliseconds)), seed \(Screen.seed(report.seed))")
     say(next)
   }

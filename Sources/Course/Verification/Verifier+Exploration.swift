@@ -5,6 +5,7 @@ import Languages
 import ModelChecker
 import Platform
 import Runner
+import Shrinking
 import StudentCommands
 import TerminalOutput
 

@@ -6,6 +6,7 @@ import Foundation
 import Languages
 import ReferenceSolutions
 import Runner
+import Shrinking
 import TerminalOutput
 import WeekDiagrams
 
@@ -93,7 +94,8 @@ extension Verifier {
     let facts = RunFacts(
       suite: suite, scenario: scenario, seed: seed, alterations: alterations, result: result)
     // A run without end is shown by its end alone.
-    var picture = try RunPicture(trace: result.trace, about: facts, mostEvents: 400)
+    let experiments = Experiments(on: result, of: scenario, seed: seed, alterations, runner: runner)
+    var picture = try RunPicture(trace: result.trace, about: facts, mostEvents: 400, experiments: experiments)
     for event in picture.events.indices {
       for effect in picture.events[event].effects.indices {
         picture.events[event].effects[effect].source = nil

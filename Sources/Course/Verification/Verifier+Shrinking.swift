@@ -1,9 +1,9 @@
 import Builds
 import Curriculum
 import Diagnosis
-import Foundation
 import Languages
 import Runner
+import Shrinking
 import TerminalOutput
 import WeekDiagrams
 
@@ -14,9 +14,8 @@ extension Verifier {
       "\(Screen.pad(verbatim: "mutant", 34)) by              events           since a fault    drawn  nodes  faults     requests   time   what broke"
     )
     var shares: [Share] = []
-    // Builds and searches go on beside it, but two would take each other's time.
-    let shrinking = NSLock()
-    try PatchBench.forEach(patches("Mutants", suite), of: suite) { patch, course in
+    try PatchBench.forEach(mutants(of: suite), of: suite) { mutant, course in
+      guard let patch = mutant.patch else { return .unshrunk("is not a mutant") }
       let program = try WeekBuild(suite, in: course).build()
       let runner = SuiteRunner(program: program, baseSeed: base)
       let scenarios = try ordered(scenarios(for: patch, suite), for: patch)
@@ -28,9 +27,9 @@ extension Verifier {
           "\(Screen.pad(verbatim: caught.scenario.id, 15)) fails on the total over all seeds: no single run to "
             + "shrink")
       }
-      return try shrinking.withLock { try shrink(caught, seed, runner, suite) }
-    } tell: { (patch, found: Shrinking) in
-      let name = Screen.pad(verbatim: patch.deletingPathExtension().lastPathComponent, 34)
+      return try shrink(caught, seed, runner, suite)
+    } tell: { (mutant, found: Result) in
+      let name = Screen.pad(verbatim: mutant.name, 34)
       switch found {
       case .unshrunk(let reason): Screen.say("\(name) \(reason)")
       case .shrunk(let share):
@@ -46,7 +45,7 @@ extension Verifier {
   }
 
   private func shrink(_ caught: ScenarioResult, _ seed: UInt64, _ runner: SuiteRunner, _ suite: Suite) throws
-    -> Shrinking
+    -> Result
   {
     let scenario = caught.scenario
     let started = ContinuousClock.now
@@ -61,7 +60,7 @@ extension Verifier {
     return .shrunk(Share(scenario: scenario.id, run: run, drawn: drawn, milliseconds: milliseconds))
   }
 
-  private enum Shrinking: Sendable {
+  private enum Result: Sendable {
     case shrunk(Share)
     case unshrunk(_ reason: String)
   }
@@ -78,6 +77,7 @@ extension Verifier {
         Screen.pad(verbatim: scenario, 15), change(\.events, 16), change(\.eventsSinceFault, 16),
         Screen.pad(verbatim: "\(drawn)", 6), change(\.nodes, 6), change(\.faults, 10), change(\.requests, 10),
         Screen.pad(verbatim: Screen.seconds(milliseconds), 6), run.result.property ?? "",
+        run.result.isUnconditional ? "U" : "C", "w\(run.work / 1000)", "skip\(run.alterations.earlyStop?.skippedEvents ?? 0)",
       ].joined(separator: " ")
     }
 

@@ -56,5 +56,7 @@ extension Alterations {
     if stream.chance(partsPerMillion: 500_000) { extraordinary = [] }
     judgesEarly = stream.chance(partsPerMillion: 200_000)
     skipsFinalWork = stream.chance(partsPerMillion: 500_000)
+    leftOutFaults = Set(FaultKind.allCases.filter { _ in stream.chance(partsPerMillion: 200_000) })
+    waitDivisor = stream.element(of: [1, 1, 2, 8])
   }
 }

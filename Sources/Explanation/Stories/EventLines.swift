@@ -3,12 +3,25 @@ import TerminalOutput
 
 /// One event in a story: a line for it, and indented lines for what its handler printed, changed and sent.
 package struct EventLines {
+  /// How much of an event is shown.
+  enum Detail {
+    /// Without the message's fields, if they do not fit one line.
+    case brief
+    /// Its message or request and its reply in full, and its main changes.
+    case cited
+    /// Also its changes and its effects.
+    case usual
+    /// The same, with room for more changes.
+    case full
+  }
+
   let picture: RunPicture
   let columns: Int
 
   private static let indent: String = String(repeating: " ", count: 15)
   private static let maxPrints: Int = 2
-  private static let maxContentsLength: Int = 125
+  private static let maxContentsLength: Int = 170
+  private static let maxLines: Int = 6
 
   /// A time, right-aligned, as a story's lines begin.
   package static func time(_ microseconds: Int) -> String {
@@ -16,31 +29,28 @@ package struct EventLines {
     return String(repeating: " ", count: max(0, 11 - text.count)) + text + "  "
   }
 
-  /// The lines of an event. A detailed one also has its message in full, its changes and its effects.
-  func lines(of event: RunPicture.Event, isViolation: Bool, isDetailed: Bool) -> [StoryLine] {
+  func lines(of event: RunPicture.Event, _ detail: Detail, isFailing: Bool = false) -> [StoryLine] {
     let time = Self.time(event.timeMicroseconds)
-    let effect = event.effects.first { $0.note != nil } ?? (isDetailed ? mainEffect(of: event) : nil)
-    let place = effect?.place == nil ? event.place : nil
-    let (colour, mark): (Screen.Colour?, String) = isViolation ? (.red, " ✘") : (nil, "")
-    let end: Text = effect == nil && !isViolation ? outcome(of: event) : ""
-    let story = story(of: event, isDetailed: isDetailed) + end
-    var lines: [StoryLine]
-    if isDetailed {
-      lines = wrapped("\(time)\(story)\(mark)", place: place, atMost: isViolation ? 3 : 2, colour)
-    } else {
-      lines = [
-        .row(
-          "\(time)\(story)", place, columns: columns, colour, brief: "\(time)\(event.briefStory)\(end)",
-          mark: mark)
-      ]
+    let isFailing = isFailing || event.id == picture.violation.failingEvent
+    let mark = isFailing ? " ✘" : event.id == picture.violation.wrongStep ? " ◀" : ""
+    let colour: Screen.Colour? = mark.isEmpty ? nil : .red
+    let effects = EffectList(of: event, in: picture)
+    guard detail != .brief else {
+      let (end, room) = (outcome(of: event, effects), columns - (event.place?.displayColumns ?? 0) - 2)
+      let whole: Text = "\(time)\(event.story.mappingValues(FieldSummary.abbreviated))\(end)\(mark)"
+      let text: Text = whole.localized.displayColumns <= room ? whole : "\(time)\(event.briefStory)\(end)\(mark)"
+      return wrapped(text, place: text.localized.displayColumns <= room ? event.place : nil, colour)
     }
-    lines += prints(of: event) + changes(of: event, isDetailed: isDetailed)
-    if let effect {
-      let text = effect.words.mappingValues(FieldSummary.abbreviated) + otherEffects(than: effect, in: event)
-      lines += wrapped("\(Self.indent)\(text)", place: effect.place, atMost: isDetailed ? 2 : 1, nil)
-      if let note = effect.note { lines.append(.row("\(Self.indent)↑ \(note)", nil, columns: columns, .red)) }
+    let listsEffects = detail != .cited && !effects.isEmpty
+    let end: Text = listsEffects || isFailing && event.isInspected != true ? "" : outcome(of: event, effects)
+    var lines = wrapped("\(time)\(story(of: event))\(end)\(mark)", place: listsEffects ? nil : event.place, colour)
+    guard detail != .cited else { return lines + changes(of: event, atMost: 1) }
+    lines += prints(of: event) + changes(of: event, atMost: detail == .full ? 3 : 2)
+    if listsEffects {
+      lines += wrapped("\(Self.indent)\(effects.text(contents: contents))", place: effects.place, nil)
     }
-    return lines + event.notes.flatMap { wrapped("\(Self.indent)! \($0)", place: nil, atMost: 2, .red) }
+    let notes = event.effects.compactMap(\.note).prefix(1) + event.notes
+    return lines + notes.flatMap { wrapped("\(Self.indent)! \($0)", place: nil, .red) }
   }
 
   /// The handler's last prints, with repetitions folded.
@@ -54,28 +64,22 @@ package struct EventLines {
     }
   }
 
-  /// A text with its source line at the end. If both do not fit, the text gets another line or is cut.
-  private func wrapped(_ text: Text, place: String?, atMost limit: Int, _ colour: Screen.Colour?)
-    -> [StoryLine]
-  {
-    var lines = StoryLine.wrapped(text, columns: columns, indent: Self.indent + "  ", atMost: limit, colour)
+  /// A text with its source line at the end. If both do not fit, the text gets another line.
+  private func wrapped(_ text: Text, place: String?, _ colour: Screen.Colour?) -> [StoryLine] {
+    let indent = Self.indent + "  "
+    var lines = StoryLine.wrapped(text, columns: columns, indent: indent, atMost: Self.maxLines, colour)
     guard let place, let last = lines.last else { return lines }
-    let room = columns - place.displayColumns - 2
-    if last.text.displayColumns > room, room > columns / 2 {
-      lines = StoryLine.wrapped(text, columns: room, indent: Self.indent + "  ", atMost: .max, colour)
-      if lines.count > limit {
-        lines = StoryLine.wrapped(text, columns: columns, indent: Self.indent + "  ", atMost: limit, colour)
-      }
-    }
-    lines[lines.count - 1] = .row(
-      Text(verbatim: lines[lines.count - 1].text), place, columns: columns, colour)
+    if last.text.displayColumns + place.displayColumns + 2 > columns { lines.append(StoryLine()) }
+    let rest = lines[lines.count - 1].text
+    let gap = String(repeating: " ", count: max(0, columns - rest.displayColumns - place.displayColumns))
+    lines[lines.count - 1] = .verbatim(rest + gap + place, columns: columns, colour)
     return lines
   }
 
   /// The trace abbreviates a long message, so an inspected one is shown instead if it is short enough.
-  private func story(of event: RunPicture.Event, isDetailed: Bool) -> Text {
+  private func story(of event: RunPicture.Event) -> Text {
     var event = event
-    if isDetailed, event.kind == .receive, let message = event.message.map({ picture.messages[$0] }),
+    if event.kind == .receive, let message = event.message.map({ picture.messages[$0] }),
       event.content?.contains(where: { $0 == "×" || $0 == "…" }) == true,
       let contents = contents(of: message)
     {
@@ -95,56 +99,26 @@ package struct EventLines {
   }
 
   /// What a handler did in a few words, where nothing else on its line says so.
-  private func outcome(of event: RunPicture.Event) -> Text {
-    guard event.meaning?.consequences.isEmpty != false, event.runsHandler, event.kind != .start,
-      event.isInterrupted != true, picture.facts.faultyNodes?.contains(event.node) != true
+  private func outcome(of event: RunPicture.Event, _ effects: EffectList) -> Text {
+    guard event.runsHandler, event.kind != .start, event.isInterrupted != true,
+      picture.facts.faultyNodes?.contains(event.node) != true
     else { return "" }
-    let effects = picture.effects(ofHandler: event)
-    if let reply = effects.first(where: { $0.kind == .reply })?.briefWords { return " → \(reply)" }
-    let sent = effects.filter { $0.kind == .send }.compactMap(\.label).grouped(by: \.self).map { $0[0] }
-    if !sent.isEmpty { return " → sends \(sent.joined(separator: ", "))" }
+    if let reply = effects.reply { return " → \(reply)" }
+    guard event.meaning?.consequences.isEmpty != false else { return "" }
+    if !effects.sentKinds.isEmpty { return " → sends \(effects.sentKinds.joined(separator: ", "))" }
     let isIgnored = effects.isEmpty && event.isInspected == true && event.fieldChanges.isEmpty
     return isIgnored ? " → does nothing" : ""
   }
 
-  private func changes(of event: RunPicture.Event, isDetailed: Bool) -> [StoryLine] {
-    let ofSubject = picture.subjectChanges(of: event).filter { picture.noise?.contains($0) != true }
-    var changes = isDetailed ? picture.rankedChanges(of: event) : ofSubject
+  private func changes(of event: RunPicture.Event, atMost count: Int) -> [StoryLine] {
+    var changes = picture.rankedChanges(of: event)
     // In a ring or a clock, hashes and times are all the data that a request changes.
     if event.kind != .start, event.kind != .request || !picture.substantialChanges(of: event).isEmpty {
       changes.removeAll { picture.noise?.contains($0) == true }
     }
     guard !changes.isEmpty else { return [] }
-    let room = columns - Self.indent.count
-    let count = isDetailed && FieldSummary.text(of: ofSubject, columns: 2 * room).count > room ? 2 : 1
-    let text = FieldSummary.text(of: changes, columns: count == 1 ? room : 2 * room - 12)
+    let text = FieldSummary.text(of: changes, columns: count * (columns - Self.indent.count - 8))
     return StoryLine.wrapped(
-      Text(verbatim: Self.indent + text), columns: columns, indent: Self.indent + "  ", atMost: count, .grey)
-  }
-
-  /// The rest of a broadcast, and the other kinds of message. One receiver alone would look like an omission.
-  private func otherEffects(than effect: RunPicture.Effect, in event: RunPicture.Event) -> Text {
-    let receiver = effect.message.map { picture.messages[$0].to }
-    let all = event.sends.compactMap(\.message).map { picture.messages[$0] }
-    let others =
-      all.filter { $0.label == effect.label && $0.to != receiver } + all.filter { $0.label != effect.label }
-    return others.grouped(by: \.label).prefix(2).map { alike -> Text in
-      let receivers = Set(alike.map(\.to)).sorted().map { "n\($0)" }.joined(separator: ", ")
-      return alike[0].label == effect.label
-        ? "; also to \(receivers)" : "; send \(alike[0].label) to \(receivers)"
-    }.joined(by: "")
-  }
-
-  /// The effect that mentions a subject or was lost, or else the first that another node or a client can see.
-  private func mainEffect(of event: RunPicture.Event) -> RunPicture.Effect? {
-    let visible = event.effects.filter { [.send, .reply, .output].contains($0.kind) }
-    let lost = visible.first {
-      $0.message.map { picture.messages[$0].arrivals.isEmpty && picture.messages[$0].inFlight == 0 } ?? false
-    }
-    let toSuspect = visible.first {
-      $0.message.map { picture.messages[$0].to == picture.facts.blamedNodes?.first } ?? false
-    }
-    let aboutSubject = visible.first { picture.mentionsSubject(picture.output(of: $0)) }
-    return visible.first { $0.kind == .reply } ?? aboutSubject ?? toSuspect ?? lost ?? visible.first
+      Text(verbatim: Self.indent + text), columns: columns, indent: Self.indent + "  ", atMost: Self.maxLines, .grey)
   }
 }

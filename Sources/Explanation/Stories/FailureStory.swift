@@ -9,9 +9,10 @@ import TerminalOutput
 /// there as well), code that does not repeat itself (where two runs part), and a program that ended (the line, and what it was
 /// handling).
 public struct FailureStory: Sendable {
-  /// No screen has more lines.
-  public static let mostLines = 40
-  private static let maxFindingLines: Int = 8
+  /// A screen has more lines only for the events that its violation and its notes refer to.
+  public static let mostLines = 48
+  private static let maxWaitingLines: Int = 5
+  private static let maxLinesOfNote: Int = 5
 
   public var scenario: String
   public var outcome: Outcome
@@ -88,7 +89,7 @@ public struct FailureStory: Sendable {
     var lines: [StoryLine] = [
       .row("\(scenario) \(outcome.words): \(facts.property)\(section)", nil, columns: columns, .red)
     ]
-    lines += StoryLine.wrapped(facts.evidence, columns: columns, atMost: 6)
+    lines += StoryLine.wrapped(facts.evidence, columns: columns, atMost: 10)
     if let expected = facts.expected {
       lines += StoryLine.wrapped("Expected: \(expected)", columns: columns, indent: "  ", atMost: 2)
     }
@@ -98,7 +99,7 @@ public struct FailureStory: Sendable {
     }
     if let given = facts.givenNodes {
       let names = given.enumerated().map { "n\($0 + 1) \($1)" }.joined(separator: ", ")
-      let own = (1...facts.nodeCount).dropFirst(given.count).map { "n\($0)" }.joined(separator: " ")
+      let own = (1...facts.nodeCount).dropFirst(given.count).map { "n\($0)" }.joined(separator: ", ")
       lines += StoryLine.wrapped(
         "Provided: \(names). Yours: \(own)", columns: columns, indent: "  ", atMost: 2, .grey)
     }
@@ -120,30 +121,27 @@ public struct FailureStory: Sendable {
       let last = picture.flatMap(LastHandler.init)?.lines(columns: columns, atMost: limit - said.count) ?? []
       return Array((said + last).prefix(limit))
     }
+    let round = picture.facts.earlyStop.map { RepeatedRound(stop: $0, facts: picture.facts).lines(columns: columns) } ?? []
+    let found =
+      section("State at the end:", picture.violation.state, columns: columns)
+      + section("Worth checking:", picture.violation.findings, columns: columns)
     switch outcome == .notExercised ? .progress : picture.facts.kind {
     case .progress:
-      let found = findings(columns: columns, atMost: limit / 3)
-      return WaitingNodes(picture: picture, columns: columns).lines(
-        atMost: max(
-          3, found.isEmpty ? limit / 2 : min(picture.roles.isEmpty ? 4 : 6, limit / 2 - found.count)))
-        + found
+      return round + WaitingNodes(picture: picture, columns: columns).lines(atMost: Self.maxWaitingLines) + found
     case .budget, .endless: return MessageLedger(picture: picture, columns: columns).lines(atMost: 6)
     default:
-      let found = findings(columns: columns, atMost: limit / 3)
-      guard picture.violation.index != nil else { return found }
-      return picture.facts.explainer.table(of: picture, after: picture.lastRelevantEvent, columns: columns)
-        + found
+      guard picture.violation.index != nil else { return round + found }
+      let table = picture.facts.explainer.table(of: picture, after: picture.lastRelevantEvent, columns: columns)
+      return round + table + found
     }
   }
 
-  /// The most telling findings that fit.
-  private func findings(columns: Int, atMost limit: Int) -> [StoryLine] {
-    var lines: [StoryLine] = []
-    for finding in picture?.violation.findings ?? [] {
-      let more = StoryLine.wrapped("  \(finding)", columns: columns, indent: "      ", atMost: 2)
-      if lines.count + more.count < min(limit, Self.maxFindingLines) { lines += more }
-    }
-    return lines.isEmpty ? [] : [StoryLine("Worth checking:", .bold)] + lines
+  private func section(_ title: Text, _ items: [Text]?, columns: Int) -> [StoryLine] {
+    guard let items else { return [] }
+    return [StoryLine(title, .bold)]
+      + items.flatMap {
+        StoryLine.wrapped("  \($0)", columns: columns, indent: "      ", atMost: Self.maxLinesOfNote)
+      }
   }
 
   // MARK: What next
@@ -165,8 +163,8 @@ public struct FailureStory: Sendable {
     } else if nodeCount > 0 {
       parts.append(nodeCount == 1 ? "1 node" : "\(nodeCount) nodes")
     }
-    if let idle = (sizes?.after ?? size)?.idleEvents, idle >= 50 {
-      parts.append("the last \(idle) change nothing")
+    if let skipped = picture?.facts.earlyStop?.skippedEvents {
+      parts.append("stopped \(skipped) events before the deadline")
     }
     if !parts.isEmpty {
       lines += StoryLine.wrapped(

@@ -29,13 +29,13 @@ struct LastHandler {
   func lines(columns: Int, atMost limit: Int) -> [StoryLine] {
     let writer = EventLines(picture: picture, columns: columns)
     let state = "n\(last.node) at that moment: " + NodeStates(picture).words(last.node, isInHandler: true)
-    let head = [StoryLine(), .row(state, nil, columns: columns, .bold)]
+    let head = [StoryLine()] + StoryLine.wrapped(state, columns: columns, indent: "  ", atMost: 2, .bold)
     let foot = last.kind == .start ? persists(columns: columns) : fields(columns: columns)
     var rows = events.map {
-      writer.lines(of: $0, isViolation: $0.id == last.id, isDetailed: $0.id == last.id)
+      writer.lines(of: $0, $0.id == last.id ? .full : .brief, isFailing: $0.id == last.id)
     }
     for index in events.indices.dropLast().reversed() {
-      let detailed = writer.lines(of: events[index], isViolation: false, isDetailed: true)
+      let detailed = writer.lines(of: events[index], .usual)
       let total = head.count + foot.count + rows.joined().count
       if total + detailed.count - rows[index].count <= limit { rows[index] = detailed }
     }

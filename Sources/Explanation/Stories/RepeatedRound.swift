@@ -1,87 +1,39 @@
 import Diagnosis
+import Runner
 import TerminalOutput
 
-/// What goes round and round at the end of a run: from one ringing of a timer to the next, the same events.
+/// What goes round and round while a checker waits for its deadline.
 struct RepeatedRound {
-  let count: Int
-  private let milliseconds: Int
-  private let timer: RunPicture.Event
-  private let events: ArraySlice<RunPicture.Event>
+  let stop: EarlyStop
+  let facts: RunFacts
 
-  /// The timer whose rounds are alike most often, weighed by what happens in them; nil if none comes round three times.
-  init?(_ picture: RunPicture) {
-    let lastFault = picture.faults.compactMap(\.endEvent).max() ?? 0
-    let events = picture.events[min(lastFault, picture.events.count)...]
-    struct Timer: Hashable {
-      let node: Int
-      let label: String
+  private static let maxSteps: Int = 6
+
+  func lines(columns: Int) -> [StoryLine] {
+    let deadline = stop.deadlineMilliseconds
+    let own = stop.round.filter { !$0.nodes.allSatisfy(facts.isGiven) && $0.trigger != .request }
+    // Idle ticks say nothing, and neither do the answers of provided nodes.
+    let telling = own.filter { step in
+      guard step.sends.isEmpty else { return true }
+      let isAnsweredElsewhere = own.contains { $0.label == step.label && !$0.sends.isEmpty && $0.nodes.isDisjoint(with: step.nodes) }
+      return step.trigger == .message && facts.givenNodes == nil
+        && (step.nodes.contains(facts.blamedNodes?.first ?? 0) || isAnsweredElsewhere)
     }
-    var rings: [Timer: [Int]] = [:]
-    for event in events where event.kind == .timer {
-      rings[Timer(node: event.node, label: event.label ?? ""), default: []].append(event.id)
+    let steps = (telling.isEmpty ? own : telling).grouped { "\($0.trigger) \($0.label) \($0.sends)" }.map(Self.text)
+    guard !steps.isEmpty else {
+      return [.row("Your nodes do nothing more until the deadline at \(deadline) ms.", nil, columns: columns, .bold)]
     }
-    var best: (weight: Int, count: Int, first: Int, end: Int, last: Int)?
-    for (_, places) in rings.sorted(by: { ($0.value[0]) < ($1.value[0]) }) where places.count > 3 {
-      var rounds: [Set<String>: (count: Int, first: Int, end: Int, last: Int)] = [:]
-      for (start, end) in zip(places, places.dropFirst()) {
-        let key = Set(events[start..<end].map(Self.token))
-        rounds[key, default: (0, start, end, start)].count += 1
-        rounds[key]?.last = start
-      }
-      guard let round = rounds.values.max(by: { ($0.count, $1.first) < ($1.count, $0.first) }),
-        round.count >= 3
-      else { continue }
-      // A round of many things tells more; one that never comes again tells nothing.
-      let weight = round.count * min(8, round.end - round.first)
-      if weight > best?.weight ?? 0 { best = (weight, round.count, round.first, round.end, round.last) }
-    }
-    guard let best else { return nil }
-    count = best.count
-    timer = picture.events[best.first]
-    self.events = picture.events[best.first..<best.end]
-    milliseconds = (picture.events[best.last].timeMicroseconds - timer.timeMicroseconds) / 1_000
+    let rest: [Text] = steps.count > Self.maxSteps ? ["… and \(steps.count - Self.maxSteps) more"] : []
+    return [.row("This repeats until the deadline at \(deadline) ms:", nil, columns: columns, .bold)]
+      + StoryLine.wrapped(
+        "  " + (steps.prefix(Self.maxSteps) + rest).joined(by: "; "), columns: columns, indent: "  ", atMost: .max)
   }
 
-  private static func token(_ event: RunPicture.Event) -> String {
-    "\(event.node) \(event.kind) \(event.request?.values.joined() ?? event.label ?? "") \(event.from ?? 0)"
-  }
-
-  func lines(columns: Int, atMost limit: Int) -> [StoryLine] {
-    var lines = [
-      StoryLine("Repeated \(count) times in \(Screen.seconds(milliseconds)):", .bold),
-      StoryLine.row("  " + timer.words, timer.place, columns: columns),
-    ]
-    let steps = received(isLost: false) + received(isLost: true)
-    if !steps.isEmpty {
-      lines += StoryLine.wrapped(
-        "  " + steps.joined(by: "; "), columns: columns, indent: "  ", atMost: max(1, limit - 2))
-    }
-    return Array(lines.prefix(limit))
-  }
-
-  /// Who receives what, or what is lost: one sender's to several nodes together, then several senders' to one.
-  private func received(isLost: Bool) -> [Text] {
-    struct Step: Hashable {
-      let label: String
-      let from: [Int]
-      let to: [Int]
-    }
-    var steps: [Step] = []
-    for event in events where event.kind == (isLost ? .lost : .receive) {
-      let step = Step(label: event.label ?? "", from: [event.from ?? 0], to: [event.node])
-      if let place = steps.firstIndex(where: { $0.label == step.label && $0.from == step.from }) {
-        steps[place] = Step(label: step.label, from: step.from, to: Set(steps[place].to + step.to).sorted())
-      } else if let place = steps.firstIndex(where: { $0.label == step.label && $0.to == step.to }) {
-        steps[place] = Step(label: step.label, from: Set(steps[place].from + step.from).sorted(), to: step.to)
-      } else {
-        steps.append(step)
-      }
-    }
-    func names(_ nodes: [Int]) -> String { nodes.map { "n\($0)" }.joined(separator: " ") }
-    return steps.map { step in
-      isLost
-        ? "\(step.label) from \(names(step.from)) to \(names(step.to)) is lost"
-        : "\(names(step.to)) ← \(step.label) from \(names(step.from))"
-    }
+  private static func text(of alike: [EarlyStop.Repetition]) -> Text {
+    func names(_ nodes: [Int]) -> String { Set(nodes).sorted().map { "n\($0)" }.joined(separator: ", ") }
+    let input: Text = alike[0].trigger == .timer ? "timer \(alike[0].label)" : Text(verbatim: alike[0].label)
+    let handler: Text = "\(input) on \(names(alike.flatMap(\.nodes)))"
+    let sends = alike[0].sends.joined(separator: ", ")
+    return sends.isEmpty ? "\(handler) → sends nothing" : "\(handler) → \(sends) to \(names(alike.flatMap(\.receivers)))"
   }
 }

@@ -11,67 +11,72 @@ struct Timeline {
   /// False if the run has more faults than fit.
   private(set) var showsAllFaults: Bool = true
 
-  /// The top events get their details before others get a line.
-  private static let detailedEvents: Int = 4
-  private static let minRoomForDetails: Int = 5
+  /// Of the events that must be shown, so many get their details whatever room there is, and so many get a line.
+  private static let maxDetailedRequired: Int = 3
+  private static let maxRequired: Int = 20
+  /// Of the ranked events, so many get their details before so many get a line.
+  private static let detailedRanked: Int = 4
+  private static let maxRanked: Int = 12
+  /// A timeline gets so many lines even on a screen that is full.
+  private static let minLines: Int = 12
   private static let maxFaultLines: Int = 4
   private static let maxSummaryLines: Int = 2
 
   private let picture: RunPicture
   private let columns: Int
 
-  /// Fills at most `limit` lines: faults first, then events by rank, then their details.
+  /// Fills `limit` lines: the faults and the required events first, then the others by rank.
   init(_ picture: RunPicture, columns: Int, atMost limit: Int) {
     self.picture = picture
     self.columns = columns
-    guard limit > 0 else {
-      showsAllFaults = picture.injectedFaults.isEmpty
-      return
-    }
-    let violation = markedViolation
-    let ending = self.ending(hasViolation: violation != nil)
-    let (summary, faults) = faultLines(atMost: max(1, min(Self.maxFaultLines, limit / 4)))
-    let chosen = choose(violation: violation, room: limit - summary.count - faults.count - ending.count)
+    let limit = max(Self.minLines, limit)
+    let (summary, faults) = faultLines(atMost: min(Self.maxFaultLines, limit / 4))
+    let chosen = choose(room: limit - summary.count - faults.count - ending.count)
     events = Set(chosen.keys)
     let moments =
       faults.map { (place: $0.place, lines: [$0.line]) } + chosen.map { (place: 3 * $0 + 1, lines: $1) }
-    lines = Array((summary + moments.sorted { $0.place < $1.place }.flatMap(\.lines) + ending).suffix(limit))
+    lines = summary + moments.sorted { $0.place < $1.place }.flatMap(\.lines) + ending
   }
 
-  /// The event at which the property was violated; nil if time ran out instead.
-  private var markedViolation: Int? {
-    guard picture.facts.kind != .progress, picture.facts.kind != .budget, let event = picture.violation.event
-    else { return nil }
-    let isWitness = !picture.facts.witnesses.isEmpty || picture.violation.named?.last == event
-    return isWitness || picture.endMicroseconds - picture.events[event].timeMicroseconds <= 20_000
-      ? event : nil
+  /// The check that failed, if that was at no event, and what the marks mean.
+  private var ending: [StoryLine] {
+    var lines: [StoryLine] = []
+    let time = Text(verbatim: EventLines.time(picture.endMicroseconds))
+    if picture.violation.failingEvent == nil, picture.facts.kind == .safety {
+      lines.append(StoryLine(time + "the check fails ✘", .red))
+    }
+    guard let wrong = picture.violation.wrongStep else { return lines }
+    let isOnlySender = !picture.diagnosedWrongSteps.contains(wrong)
+    var legend: Text =
+      isOnlySender ? "◀ sends what the check rejects, perhaps after an earlier mistake" : "◀ the first step that is known to be wrong"
+    if picture.facts.kind == .safety { legend += "; " + "✘ where the check failed" }
+    return lines + StoryLine.wrapped("  " + legend, columns: columns, indent: "  ", atMost: 3, .grey)
   }
 
-  private func ending(hasViolation: Bool) -> [StoryLine] {
-    guard !hasViolation, picture.facts.kind != .progress, picture.facts.kind != .budget else { return [] }
-    return [
-      StoryLine(Text(verbatim: EventLines.time(picture.endMicroseconds)) + "violated by this time ✘", .red)
-    ]
-  }
-
-  private func choose(violation: Int?, room: Int) -> [Int: [StoryLine]] {
+  private func choose(room: Int) -> [Int: [StoryLine]] {
     let writer = EventLines(picture: picture, columns: columns)
-    let order =
-      [violation].compactMap(\.self) + (picture.ranking ?? []).filter { $0 != violation }.prefix(60)
     var chosen: [Int: [StoryLine]] = [:]
     var room = room
-    func show(_ id: Int, isDetailed: Bool) {
-      let lines = writer.lines(of: picture.events[id], isViolation: id == violation, isDetailed: isDetailed)
+    func show(_ id: Int, _ detail: EventLines.Detail, isForced: Bool = false) -> Bool {
+      let lines = writer.lines(of: picture.events[id], detail)
       let cost = lines.count - (chosen[id]?.count ?? 0)
-      guard cost <= room else { return }
+      guard isForced || cost <= room else { return false }
       room -= cost
       chosen[id] = lines
+      return true
     }
-    for (rank, id) in order.enumerated() where room > 0 {
-      show(id, isDetailed: false)
-      if rank < Self.detailedEvents, room >= Self.minRoomForDetails { show(id, isDetailed: true) }
+    let required = picture.requiredEvents.prefix(Self.maxRequired)
+    // Of many events that a violation counts, none matters more than the others.
+    let detailed = required.count > 2 * Self.maxDetailedRequired ? 1 : Self.maxDetailedRequired
+    for (rank, id) in required.enumerated() {
+      _ = show(id, rank < detailed ? .full : .cited, isForced: true)
     }
-    for id in order where chosen[id] != nil { show(id, isDetailed: true) }
+    let ranked = (picture.ranking ?? []).filter { !required.prefix(detailed).contains($0) }.prefix(Self.maxRanked)
+    for (rank, id) in ranked.enumerated() where room > 0 {
+      if rank < Self.detailedRanked, show(id, .usual) { continue }
+      if chosen[id] == nil { _ = show(id, .brief) }
+    }
+    for id in required.dropFirst(detailed) + ranked where chosen[id] != nil { _ = show(id, .usual) }
     return chosen
   }
 

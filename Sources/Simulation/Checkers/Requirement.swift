@@ -8,6 +8,8 @@ public struct Requirement: Sendable, Hashable, Identifiable {
   public let title: Text
   /// What is required, and why.
   public let sentence: Text
+  /// How to avoid one way of breaking it. Only the handout shows that, because a failure may have another cause.
+  public let advice: Text?
   /// Where the literature states it, such as "Raft, Figure 3".
   public let source: Text
   /// Whether it is about safety, progress or a budget.
@@ -16,7 +18,7 @@ public struct Requirement: Sendable, Hashable, Identifiable {
   /// Creates a requirement.
   public init(
     _ id: String, stage: String?, kind: Violation.Kind = .safety, title: Text, source: Text = "contract",
-    sentence: Text
+    sentence: Text, advice: Text? = nil
   ) {
     self.id = id
     self.stage = stage
@@ -24,5 +26,6 @@ public struct Requirement: Sendable, Hashable, Identifiable {
     self.title = title
     self.source = source
     self.sentence = sentence
+    self.advice = advice
   }
 }

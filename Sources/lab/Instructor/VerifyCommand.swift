@@ -32,8 +32,12 @@ struct VerifyCommand: ParsableCommand {
   var program: String?
   @Flag(help: "Shrink a failing run of each mutant and print the sizes before and after.") var shrinking =
     false
-  @Flag(help: "Count the mutants whose failure screen shows the patched code at work, and every fault.")
+  @Flag(help: "Count the mutants whose failure screen shows the cause, and what each clue adds to that.")
   var screens = false
+  @Option(
+    help: ArgumentHelp("With --screens: save the screens here, and reuse the runs saved there.", valueName: "folder"),
+    completion: .directory)
+  var output: String?
   @Flag(help: "Check that the solution passes shrunk runs, in which random steps are left out.")
   var smallerRuns = false
   @Flag(help: "Check that the diagrams of the handouts' common mistakes still match the mutants' runs.")
@@ -127,9 +131,9 @@ struct VerifyCommand: ParsableCommand {
         "--scenarios needs --soak, --digests, --smaller-runs, --variants or --gaps --write, or no check at all"
       )
     }
+    if output != nil, !screens { throw ValidationError("--output needs --screens") }
     if mistakes, !mutants { throw ValidationError("--mistakes needs --mutants") }
-    if design != nil, digests || determinism || shrinking || screens || smallerRuns || pictures || signatures
-    {
+    if design != nil, digests || determinism || smallerRuns || pictures || signatures {
       throw ValidationError("this check uses only the reference solution, so leave out --design")
     }
     if let language = code.language, language.id != ProgrammingLanguages.standard.id,
@@ -165,7 +169,7 @@ struct VerifyCommand: ParsableCommand {
     if determinism { try Verifier.verifyDeterminism(suite, base, runs: runs > 1 ? runs : 1_000) }
     if margins { try verifier.verifyMargins(suite, base) }
     if shrinking { try verifier.verifyShrinking(suite, base) }
-    if screens { try verifier.verifyScreens(suite, base) }
+    if screens { try verifier.verifyScreens(suite, base, savingTo: output.map { URL(fileURLWithPath: $0) }) }
     if smallerRuns { try verifier.verifySmallerRuns(suite, base) }
     if pictures { try verifier.verifyPictures(suite, base) }
     if signatures { try verifier.verifySignatures(suite, base) }

@@ -6,6 +6,7 @@ import Platform
 import Projects
 import Runner
 import Settings
+import Shrinking
 import StudentCommands
 import TerminalOutput
 import TestReports
@@ -14,7 +15,7 @@ import WorkshopClient
 struct TestCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "test",
-    abstract: "Build your code, run it under injected faults, and show the first failure.")
+    abstract: "Build your code, run it under injected faults, and explain a failure.")
 
   @Argument(help: "Stages or scenarios, such as 1A or 1A.elect. By default, all that your course assigns.")
   var names: [String] = []
@@ -29,7 +30,7 @@ struct TestCommand: ParsableCommand {
   var soak: SoakTime?
   @Option(
     help: ArgumentHelp(
-      "How much to shrink the first failure. The time is converted to a fixed number of tries, regardless of CPU speed; 0s skips it.",
+      "How much to shrink the failure that is explained. The time is converted to a fixed amount of work, regardless of CPU speed; 0s skips it.",
       valueName: "time"))
   var shrinkFor: SoakTime = SoakTime(duration: .seconds(5))
   @Flag(help: "Run again whenever a source file changes.") var watch = false
@@ -95,6 +96,7 @@ struct TestCommand: ParsableCommand {
     run.isApart = apart
     run.showsPrints = prints
     run.soakDuration = soak?.duration
+    run.isForDocument = json || junit != nil
     run.shrinkEffort = Shrinker.Effort(nominal: shrinkFor.duration)
     let settings = StudentSettings.orDefaults(in: course, suites: Lab.suites).settings
     if suite.kind != .project,

@@ -47,12 +47,12 @@ struct ParcelRulesTests {
   @Test("a parcel is rejected so often and no more, and so often again after a redrive")
   func attempts() throws {
     var rules = rules()
-    for _ in 0..<3 { try rules.noteRejected("p1") }
+    for _ in 0..<3 { try rules.noteRejected("p1", atMicroseconds: 0) }
     rules.redrive("ana")
-    for _ in 0..<3 { try rules.noteRejected("p1") }
-    #expect(broken { try rules.noteRejected("p1") } == "Retries are bounded")
+    for _ in 0..<3 { try rules.noteRejected("p1", atMicroseconds: 0) }
+    #expect(broken { try rules.noteRejected("p1", atMicroseconds: 0) } == "Retries are bounded")
     var patient = self.rules(mostAttempts: nil)
-    for _ in 0..<100 { try patient.noteRejected("p1") }
+    for _ in 0..<100 { try patient.noteRejected("p1", atMicroseconds: 0) }
   }
 
   @Test("what is refused and all behind it are dead letters, and may lie there twice")
@@ -88,10 +88,10 @@ struct ParcelRulesTests {
   func letters() throws {
     var rules = rules()
     try rules.noteTaken("p1", of: "ana")
-    try rules.noteRejected("p3")
+    try rules.noteRejected("p3", atMicroseconds: 0)
     #expect(broken { try rules.noteLetter("p3", of: "ana") } == "Deliverable parcels are not dead-lettered")
     rules = self.rules()
-    for _ in 0..<2 { try rules.noteRejected("p1") }
+    for _ in 0..<2 { try rules.noteRejected("p1", atMicroseconds: 0) }
     try rules.noteLetter("p1", of: "ana")
     try rules.noteLetter("p1", of: "ana")
     #expect(broken { try rules.noteLetter("p4", of: "ana") } == "Dead letters are in order per customer")
@@ -101,7 +101,7 @@ struct ParcelRulesTests {
   @Test("after a redrive letters of before may come late, and those that went out are missing")
   func lateLetters() throws {
     var rules = rules()
-    for _ in 0..<2 { try rules.noteRejected("p1") }
+    for _ in 0..<2 { try rules.noteRejected("p1", atMicroseconds: 0) }
     rules.redrive("ana")
     try rules.noteLetter("p1", of: "ana")
     try rules.noteTaken("p1", of: "ana")

@@ -61,7 +61,7 @@ struct FailureStoryTests {
     try expect(story(trace, facts), looksLike: "safety")
   }
 
-  @Test("without progress, the screen says what each node waits for and what goes round")
+  @Test("without progress, the screen says what each node waits for")
   func progress() throws {
     let facts = facts("No progress: no leader", kind: .progress, evidence: "Nothing happens.")
     try expect(story(PictureWorld.busyTrace(events: 300), facts), looksLike: "no-progress")
@@ -164,6 +164,13 @@ struct FailureStoryTests {
     #expect(lines.count < 40 && PrintListing.lines(of: picture).count > 500)
     #expect(lines.count { $0.contains("similar lines until") } == 3)
     #expect(lines.contains { $0.hasSuffix("surprise") })
+  }
+
+  @Test func `A node that never started is not shown as down`() throws {
+    var facts = facts("No progress", kind: .progress, evidence: "")
+    facts.nodeCount = 4
+    let text = try story(PictureWorld.trace([(50, .crash(node: 3))]), facts).lines(columns: 90).map(\.text)
+    #expect(text.contains("  n3  is down") && !text.contains { $0.contains("n4") }, "\(text)")
   }
 
   // MARK: Whatever the run

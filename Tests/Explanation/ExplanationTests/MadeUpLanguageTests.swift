@@ -30,7 +30,8 @@ struct MadeUpLanguageTests {
 
   @Test(arguments: StudentCase.all.filter(\.hasStoredTrace))
   func `A stored failure's screen and page are translated`(failure: StudentCase) throws {
-    let story = try failure.story(of: StoredTrace(contentsOf: failure.file("trace.gz")).replay(failure))
+    let stored = try StoredTrace(contentsOf: failure.file("trace.gz"))
+    let story = try failure.story(of: stored.replay(failure), stored.experiments)
     let picture = try #require(story.picture)
     let lines = try untranslated(story) {
       try (story.lines(columns: 100).map(\.text) + [page(of: picture)]).joined(separator: "\n")

@@ -13,8 +13,9 @@ struct RewordingTests {
 
   @Test(arguments: StudentCase.all.filter(\.hasStoredTrace))
   func `Rewording every message selects the same events`(failure: StudentCase) throws {
-    var run = try StoredTrace(contentsOf: failure.file("trace.gz")).replay(failure)
-    let original = try #require(failure.story(of: run).picture)
+    let stored = try StoredTrace(contentsOf: failure.file("trace.gz"))
+    var run = try stored.replay(failure)
+    let original = try #require(failure.story(of: run, stored.experiments).picture)
     var violation = try #require(run.violation)
     let rule = violation.requirement
     violation.requirement = Requirement(
@@ -22,7 +23,7 @@ struct RewordingTests {
       sentence: reworded(rule.sentence))
     (violation.seen, violation.expected) = (reworded(violation.seen), violation.expected.map(reworded))
     (run.violation, run.message) = (violation, violation.text)
-    var picture = try #require(failure.story(of: run).picture)
+    var picture = try #require(failure.story(of: run, stored.experiments).picture)
     for var event in picture.events {
       (event.words, event.notes) = (reworded(event.words), event.notes.map(reworded))
       (event.logChange, event.request) = (event.logChange.map(reworded), event.request.map(reworded))
@@ -33,9 +34,9 @@ struct RewordingTests {
     for index in picture.operations.indices {
       picture.operations[index].words = reworded(picture.operations[index].words)
     }
-    picture.findCauses()
+    picture.findCauses(testingWith: stored.experiments)
     #expect(original.ranking?.isEmpty == false)
     #expect(picture.ranking == original.ranking)
-    #expect(picture.violation == original.violation)
+    #expect(picture.violation == original.violation && picture.requiredEvents == original.requiredEvents)
   }
 }

@@ -46,7 +46,7 @@ struct RunPictureTests {
     #expect(words(picture, picture.violation.past) == led)
     #expect(picture.violation.event.map { picture.events[$0].words } == "n1 receives answer from n2")
     let turns = led.filter { !$0.english.hasSuffix("starts") }
-    #expect(words(picture, picture.violation.decisive) == turns)
+    #expect(words(picture, picture.violation.decisive) == turns.union(["n3 receives ask from n1"]))
   }
 
   @Test("another node's past is another one")
@@ -77,9 +77,12 @@ struct RunPictureTests {
 
   @Test("what leaves a node before its new term is saved has a note, what leaves it after has none")
   func missing() throws {
-    let effects = try #require(try picture().events.first { $0.kind == .timer }).effects
+    // Without a restart that loses it, the term need not be on the disk.
+    #expect(try picture().events.flatMap(\.effects).allSatisfy { $0.note == nil })
+    let restarted = try picture([(50, .crash(node: 1)), (50, .crash(node: 2)), (99, .boot(node: 1)), (99, .boot(node: 2))])
+    let effects = try #require(restarted.events.first { $0.kind == .timer }).effects
     #expect(effects.map(\.note) == ["nothing persisted before this send, though term changed", nil, nil])
-    let answer = try #require(try picture().events.first { $0.node == 2 && $0.kind == .receive }).effects
+    let answer = try #require(restarted.events.first { $0.node == 2 && $0.kind == .receive }).effects
     #expect(answer.map(\.kind) == [.persist, .send])
     #expect(answer.allSatisfy { $0.note == nil })
   }

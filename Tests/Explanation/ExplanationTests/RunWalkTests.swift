@@ -41,7 +41,7 @@ struct RunWalkTests {
 
   @Test("an event is shown with what it changed, what it asked for and what is missing")
   func event() throws {
-    var walk = try walk()
+    var walk = try walk([(50, .crash(node: 1)), (99, .boot(node: 1))])
     let shown = try type("g 1", "/go fires", in: &walk)
     #expect(shown.contains("n1: timer go fires"))
     #expect(shown.contains("term      0 → 1"))

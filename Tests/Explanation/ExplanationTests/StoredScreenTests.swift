@@ -4,6 +4,7 @@ import Testing
 struct StoredScreenTests {
   @Test(arguments: StudentCase.all.filter(\.hasStoredTrace))
   func `The screen of a stored trace shows the cause`(failure: StudentCase) throws {
-    try failure.expectScreen(of: StoredTrace(contentsOf: failure.file("trace.gz")).replay(failure))
+    let stored = try StoredTrace(contentsOf: failure.file("trace.gz"))
+    try failure.expectScreen(of: stored.replay(failure), stored.experiments)
   }
 }

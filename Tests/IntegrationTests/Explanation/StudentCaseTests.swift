@@ -1,9 +1,11 @@
 import Curriculum
+import Diagnosis
 import Foundation
 import Languages
 import Platform
 import ReferenceSolutions
 import Runner
+import Shrinking
 import StudentCommands
 import TestSupport
 import Testing
@@ -17,13 +19,15 @@ struct StudentCaseTests {
 
   private static let mistakes = OutsideFiles("cases/800d5aa")
 
+  private static let misleading = OutsideFiles("cases/1873d537")
+
   private func course(of name: String, in suite: Curriculum.Suite) throws -> StudentCourse {
     try course(with: Self.solutions.location().appendingPathComponent("\(name)/Sources"), in: suite)
   }
 
   private func course(with solution: URL, in suite: Curriculum.Suite) throws -> StudentCourse {
     let student = try StudentCourse.starter(of: suite)
-    let sources = student.course.folder(of: suite).appendingPathComponent("Sources")
+    let sources = student.course.folder(of: suite).appendingPathComponent(suite.language.layout.sourceFolder)
     try FileManager.default.removeItem(at: sources)
     try FileManager.default.copyItem(at: solution, to: sources)
     try Tool.output(of: ["chmod", "-R", "u+w", sources.path])
@@ -34,11 +38,11 @@ struct StudentCaseTests {
   private func course(of failure: StudentCase) throws -> StudentCourse {
     let suite = try failure.suite()
     guard let mistake = failure.mistake else { return try course(of: failure.name, in: suite) }
-    let file = try Self.mistakes.location().appendingPathComponent(mistake)
-    let solution = file.deletingLastPathComponent().appendingPathComponent("Sources")
-    let student =
-      try FileManager.default.fileExists(atPath: solution.path)
-      ? course(with: solution, in: suite) : StudentCourse(of: suite)
+    let file = try OutsideFiles("cases/\(failure.release)").location().appendingPathComponent(mistake)
+    let folder = URL(fileURLWithPath: file.deletingLastPathComponent().path.replacing("/patches", with: ""))
+    let solution = ProgrammingLanguages.all.lazy.map { ($0, folder.appendingPathComponent($0.layout.sourceFolder)) }
+      .first { FileManager.default.fileExists(atPath: $1.path) }
+    let student = try solution.map { try course(with: $1, in: suite.written(in: $0)) } ?? StudentCourse(of: suite)
     if file.pathExtension == "patch" {
       let folder = student.course.folder(of: suite)
       var contents: [String: Data] = [:]
@@ -68,11 +72,12 @@ struct StudentCaseTests {
     let alterations = try failure.alterations()
     let replayed = runner.replay(scenario, seed: seed, recorded: failure.outcome, alterations: alterations)
     let run = runner.inspected(replayed, of: scenario, seed: seed, alterations: alterations)
+    let experiments = Experiments(on: run, of: scenario, seed: seed, alterations, runner: runner)
     if StudentCase.rewritesFiles, failure.hasStoredTrace {
-      try StoredTrace(of: failure, program: runner.program, inspection: run.inspection)
+      try StoredTrace(of: failure, program: runner.program, run: run, experiments)
         .write(to: failure.file("trace.gz"))
     }
-    try failure.expectScreen(of: run)
+    try failure.expectScreen(of: run, experiments)
     return (NearestPass(runner, scenario, seed: seed, alterations), run)
   }
 
@@ -85,10 +90,10 @@ struct StudentCaseTests {
 
   /// `StoredScreenTests` checks the other cases' screens without a build.
   private static let liveCases = StudentCase.all.dropFirst().filter {
-    StudentCase.rewritesFiles || !$0.hasStoredTrace || $0.name == "week2-empty-replica"
+    StudentCase.rewritesFiles || !$0.hasStoredTrace || ["week2-empty-replica", "week1-deposed-leader-no-timer"].contains($0.name)
   }
 
-  @Test(.needs(solutions), .needs(mistakes), arguments: liveCases)
+  @Test(.needs(solutions), .needs(mistakes), .needs(misleading), arguments: liveCases)
   func `The screen shows the cause`(failure: StudentCase) throws {
     let (comparison, run) = try expectScreen(of: failure, in: course(of: failure))
     guard failure.name == "week2-empty-replica" else { return }
@@ -121,6 +126,19 @@ struct StudentCaseTests {
     ).output
     #expect(output.contains("✘ 1B.leaders") && output.contains("Next: lab replay 2 "), "\(output)")
     #expect(output.matches(of: /(1B\.\w+) failed:/).map(\.1) == ["1B.rejoin"])
+  }
+
+  @Test(.needs(misleading))
+  func `An endless loop is not called slow`() throws {
+    var failure = try #require(StudentCase.all.first { $0.name == "week1-shared-progress" })
+    failure.mistake = "students/week1-python/patches/endless-apply-loop.patch"
+    let student = try course(of: failure)
+    let runner = SuiteRunner(program: try student.build(), baseSeed: 0x77)
+    let result = runner.run(try student.scenario("1B.agree"), seeds: 1)
+    let explanation = withAbortUnblocked { Explanation(result, runner: runner, effort: .none) }
+    // The message has a measured time, so there is no snapshot.
+    let message = try #require(explanation?.run.message?.english)
+    #expect(message.contains("probably an endless loop") && !message.contains("slow"), "\(message)")
   }
 
   @Test(.needs(solutions))

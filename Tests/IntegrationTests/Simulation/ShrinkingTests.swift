@@ -3,6 +3,7 @@ import LabKit
 import Languages
 import Localization
 import Runner
+import Shrinking
 import Testing
 
 @Suite("Shrinking", .courseFolder)
@@ -19,6 +20,8 @@ struct ShrinkingTests {
     if random.chance(partsPerMillion: 300_000) { alterations.nodes = scenario.clusterSizes.min() }
     if random.chance(partsPerMillion: 500_000) { alterations.extraordinary = [] }
     alterations.judgesEarly = random.chance(partsPerMillion: 500_000)
+    alterations.leftOutFaults = Set(FaultKind.allCases.filter { _ in random.chance(partsPerMillion: 300_000) })
+    alterations.waitDivisor = random.element(of: [1, 1, 2, 8])
     return alterations
   }
 
@@ -54,16 +57,16 @@ struct ShrinkingTests {
     let run = try #require(Shrinker(runner, scenario, seed: seed, effort: .thorough).shrink())
     #expect(run.result.property == "Leader completeness")
     #expect(run.after.events < run.before.events)
-    #expect(run.tries > 10)
+    #expect(run.work > 10 * run.after.events)
     // The search is the same on any number of cores, and can be continued.
     let brief = try [1, 3].map { workers in
       let runner = SuiteRunner(program: runner.program, baseSeed: 7, workers: workers)
-      return try #require(Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(tries: 15)).shrink())
+      return try #require(Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(events: 6_000)).shrink())
     }
-    #expect(brief[0].alterations == brief[1].alterations && brief[0].tries == brief[1].tries)
+    #expect(brief[0].alterations == brief[1].alterations && brief[0].work == brief[1].work)
     #expect(brief[0].isUnfinished)
     let continued = try #require(
-      Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(tries: 300)).shrink(
+      Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(events: 100_000)).shrink(
         from: brief[0].alterations))
     #expect(continued.before == brief[0].after && continued.after.events < continued.before.events)
     let record = try ShrunkRecord(text: ShrunkRecord(run).text())
@@ -101,6 +104,29 @@ struct ShrinkingTests {
     #expect(run.result.isUnconditional)
     // An old leader that is cut off, and comes back.
     #expect(run.after.faults == 1)
+    // It stops long before the deadline, at which it fails in the same way.
+    let stop = try #require(run.alterations.earlyStop)
+    let full = runner.replay(scenario, seed: seed, recorded: .failed, alterations: run.alterations.withFullWait)
+    #expect(full.property == run.result.property && full.virtualMilliseconds == stop.deadlineMilliseconds)
+    #expect(full.eventsSeen == run.after.events + stop.skippedEvents && stop.skippedEvents > 5 * run.after.events)
+    #expect(stop.round.contains { $0.trigger == .timer && $0.label == "heartbeat" })
+  }
+
+  @Test func `A kind of fault is left out as a whole, and a try ends at its limit`() throws {
+    let (student, runner) = try solution()
+    let (scenario, pool) = (try student.scenario("1C.churn"), runner.makePool())
+    var altered = Alterations()
+    let whole = runner.runSeed(scenario, 3, pool)
+    try #require(whole.faultKinds.contains(.crash))
+    altered.leftOutFaults = [.crash]
+    let rest = runner.runSeed(scenario, 3, pool, alterations: altered)
+    #expect(!rest.faultKinds.contains(.crash) && rest.digest != whole.digest)
+    altered = Alterations()
+    altered.eventLimit = EventLimit(whole.eventsSeen)
+    #expect(runner.runSeed(scenario, 3, pool, alterations: altered).digest == whole.digest)
+    altered.eventLimit = EventLimit(20)
+    let cut = runner.runSeed(scenario, 3, pool, alterations: altered)
+    #expect(cut.outcome == .notExercised && cut.eventsSeen < whole.eventsSeen / 2)
   }
 
   @Test("what passes is not shrunk")

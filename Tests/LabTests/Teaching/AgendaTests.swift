@@ -34,6 +34,11 @@ struct AgendaTests {
           var result = ScenarioResult(scenario: scenario, outcome: outcome)
           (result.seedsRun, result.failingSeed) = (scenario.seeds, outcome == .failed ? 7 : nil)
           try store.record(ScenarioRecord(result, in: stage), run: run)
+          guard outcome == .failed else { continue }
+          _ = try store.recordFailure(
+            FailureRecord(
+              id: nil, run: run, week: suite.week, scenario: scenario.id, seed: 7, nodeCount: 3, outcome: outcome.rawValue,
+              message: "", requirementID: nil, sourceDigest: "a", createdMilliseconds: 0))
         }
       }
     }
@@ -75,6 +80,14 @@ struct AgendaTests {
     #expect(try next(in: "week1") == ["2A"] && output(of: "hint", in: "week1").contains("on 2A"))
     try record("1B", as: .failed)
     #expect(try output(of: "hint", in: "week1").contains("on 1B"))
+  }
+
+  @Test func `A hint is about the stage that failed last, even if an earlier one is open`() throws {
+    try start(Suites.week3)
+    try record("3D", as: .failed)
+    #expect(try output(of: "hint", in: "week3").contains("on 3D"))
+    try record("3D")
+    #expect(try !output(of: "hint", in: "week3").contains("on 3D"))
   }
 
   @Test func `Work past its hard stop waits, unless open work needs it`() throws {

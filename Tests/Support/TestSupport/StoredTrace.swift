@@ -1,9 +1,11 @@
 import Checkers
+import Diagnosis
 import Foundation
 import LabKit
 import Languages
 import Platform
 import Runner
+import Testing
 
 /// All that a student's program answered in a failing run. The scenario and its checkers can run on it without the program.
 package struct StoredTrace: Codable {
@@ -68,14 +70,39 @@ package struct StoredTrace: Codable {
 
   private let steps: [Step]
   private let inspection: Inspection?
+  /// The results of the experiments that its screen needs.
+  private var preventing: [Intervention] = []
+  private var notPreventing: [Intervention] = []
+  private var volatileFields: [String]?
 
-  /// Records a case from its built program, and keeps an inspection of the same run with it.
-  package init(of failure: StudentCase, program: String, inspection: Inspection?) throws {
+  /// Records a case from its built program, and keeps the inspection and the experiments of the same run with it.
+  package init(of failure: StudentCase, program: String, run: SuiteRunner.SeedResult, _ live: Experiments) throws {
     let process = try HostedProcess(
       program: program, runtime: ProgrammingLanguages.of(program: program), scrutiny: .recording)
     let tape = Tape(live: try TogetherWorld(process, Self.configuration(of: failure)), steps: [])
     _ = try Self.run(failure, in: tape)
-    (steps, self.inspection) = (Array(tape.steps), inspection)
+    (steps, inspection) = (Array(tape.steps), run.inspection)
+    var (tried, volatile) = ([Intervention](), Set<String>?.none)
+    let recording = Experiments { intervention in
+      tried.append(intervention)
+      return live.prevents(intervention)
+    } volatileFields: {
+      volatile = live.volatileFields()
+      return volatile
+    }
+    _ = try failure.story(of: run, recording)
+    (preventing, notPreventing) = (tried.filter(live.prevents), tried.filter { !live.prevents($0) })
+    volatileFields = volatile?.sorted()
+  }
+
+  /// The experiments with their recorded results.
+  package var experiments: Experiments {
+    Experiments { intervention in
+      if !(preventing + notPreventing).contains(intervention) { Issue.record(Outdated()) }
+      return preventing.contains(intervention)
+    } volatileFields: {
+      volatileFields.map(Set.init)
+    }
   }
 
   /// Reads a compressed file.

@@ -17,6 +17,10 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
   package let seed: UInt64
   /// What the screen must say, whatever else changes in it.
   let cause: [String]
+  /// What would point the wrong way.
+  var absent: [String] = []
+  /// The outside folder of the mistake.
+  package var release: String = "800d5aa"
   /// The outside file with the mistake: a patch, or a replacement for the cart. Nil if the solution itself has the mistake.
   package var mistake: String?
   /// How the run ends.
@@ -64,7 +68,7 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
       StudentCase(
         name: "week4-commit-twice", scenarioID: "4D.transfers", seed: 0x46ca_bf3f_f590_eff6,
         cause: ["1404.0 ms", "1414.8 ms", "accounts[a4].cents: 46 → 41"]),
-    ] + mistakes
+    ] + mistakes + misleading
 
   /// The suite of the solution's week.
   package func suite() throws -> Curriculum.Suite {
@@ -88,23 +92,26 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
   }
 
   /// The failure screen of the case's run.
-  package func story(of run: SuiteRunner.SeedResult) throws -> FailureStory {
+  package func story(of run: SuiteRunner.SeedResult, _ experiments: Experiments) throws -> FailureStory {
     let alterations = try alterations()
     let facts = try RunFacts(
       suite: suite(), scenario: scenario(), seed: seed, alterations: alterations, result: run)
     var story = FailureStory(scenario: scenarioID, outcome: run.outcome, message: run.message ?? "")
-    story.picture = try RunPicture(trace: run.trace, about: facts, inspection: run.inspection)
+    story.picture = try RunPicture(trace: run.trace, about: facts, inspection: run.inspection, experiments: experiments)
     story.size = RunSize(run, alterations, nodes: facts.nodeCount)
     (story.again, story.failure, story.pictureFile) = ("lab test \(scenarioID)", 1, "page.html")
     return story
   }
 
   /// Expects a run's screen to show the cause and to equal the stored one, which `LAB_WRITE_SCREENS=1` rewrites.
-  package func expectScreen(of run: SuiteRunner.SeedResult) throws {
-    let screen = try story(of: run).lines(columns: 100).map(\.text).joined(separator: "\n") + "\n"
+  package func expectScreen(of run: SuiteRunner.SeedResult, _ experiments: Experiments) throws {
+    let screen = try story(of: run, experiments).lines(columns: 100).map(\.text).joined(separator: "\n") + "\n"
     if Self.rewritesFiles { try Data(screen.utf8).write(to: file("txt")) }
-    for text in cause { #expect(screen.contains(text), "\(screen)") }
-    #expect(!screen.contains("Optional(") && screen.count { $0 == "\n" } <= 40)
+    // A sentence may be broken anywhere.
+    let unwrapped = screen.replacing(/\n +/, with: " ")
+    for text in cause { #expect(screen.contains(text) || unwrapped.contains(text), "\(text)\n\(screen)") }
+    for text in absent { #expect(!unwrapped.contains(text), "\(text)\n\(screen)") }
+    #expect(!screen.contains("Optional(") && screen.count { $0 == "\n" } <= FailureStory.mostLines + 12)
     #expect(try String(contentsOf: file("txt"), encoding: .utf8) == screen)
   }
 

@@ -106,7 +106,7 @@ final class ProjectClients {
 
   private func wait(_ milliseconds: Int) throws {
     try trial.advance(milliseconds: milliseconds)
-    if trial.judgesEarly { try checkHistory() }
+    if trial.judgesAfterAnswer() { try checkHistory() }
   }
 
   private func openRequest(of client: Int) -> Int? {

@@ -65,7 +65,7 @@ final class ProjectFaults {
 
   private func pause() {
     let node = trial.choices.element(of: victims)
-    guard trial.takes(.fault), trial.isUp[node], paused.insert(node).inserted else { return }
+    guard trial.takesFault(.pause), trial.isUp[node], paused.insert(node).inserted else { return }
     trial.commandAlways(.pause(node: node))
   }
 

@@ -21,12 +21,12 @@ struct FailurePictures {
   /// The picture of a run; nil for a run that is too long.
   static func picture(
     of result: SuiteRunner.SeedResult, _ scenario: Scenario, in suite: Suite, seed: UInt64,
-    _ alterations: Alterations
+    _ alterations: Alterations, _ experiments: Experiments = .none
   ) throws -> RunPicture? {
     guard result.calls <= SuiteRunner.maxDrawnHandlers else { return nil }
     let facts = RunFacts(
       suite: suite, scenario: scenario, seed: seed, alterations: alterations, result: result)
-    return try RunPicture(trace: result.trace, about: facts, inspection: result.inspection)
+    return try RunPicture(trace: result.trace, about: facts, inspection: result.inspection, experiments: experiments)
   }
 
   private func path(of name: String) -> String { course.displayPath(".lab/failures/\(name)") }

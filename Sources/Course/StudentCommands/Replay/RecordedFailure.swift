@@ -3,6 +3,7 @@ import LabKit
 import Platform
 import ProgressDatabase
 import Runner
+import Shrinking
 import TerminalOutput
 
 /// A failure from the records, with what it takes to run it again.

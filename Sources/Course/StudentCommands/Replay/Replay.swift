@@ -5,6 +5,7 @@ import Languages
 import Platform
 import ProgressDatabase
 import Runner
+import Shrinking
 import Stepper
 import Stories
 import TerminalOutput
@@ -36,6 +37,9 @@ package struct Replay {
     let program = try WeekBuild(failure.suite, in: course, isTimed ? .release : .debug).build()
     let runner = SuiteRunner(program: program, baseSeed: failure.seed)
     var failure = failure
+    // The code may have changed, and then it is due its full time.
+    let recorded = failure.alterations
+    failure.alterations = failure.alterations.withFullWait
     var replayed = runner.replay(
       failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: failure.alterations)
     // Shrinking may have removed a node's start or the end of a fault, and no code can make progress without those.
@@ -46,16 +50,21 @@ package struct Replay {
     }
     // The other views refer to the events of the last screen, so they keep its run.
     if !step, !debug, !compare, failure.isShrinkingUnfinished, failure.isRepeated(by: replayed),
-      let smaller = try shrinkFurther(failure, in: course)
+      let smaller = try shrinkFurther(failure, from: recorded, in: course)
     {
       (failure.alterations, replayed) = (smaller.alterations, smaller.result)
+    } else if recorded.earlyStop != nil, failure.isRepeated(by: replayed),
+      let stopped = runner.stoppedEarly(replayed, of: failure.scenario, seed: failure.seed, failure.alterations)
+    {
+      (failure.alterations, replayed) = stopped
     }
     let result = runner.inspected(
       replayed, of: failure.scenario, seed: failure.seed, alterations: failure.alterations)
     Screen.say(failure.verdict(result))
     let pictures = FailurePictures(course: course)
     let picture = try FailurePictures.picture(
-      of: result, failure.scenario, in: failure.suite, seed: failure.seed, failure.alterations)
+      of: result, failure.scenario, in: failure.suite, seed: failure.seed, failure.alterations,
+      Experiments(on: result, of: failure.scenario, seed: failure.seed, failure.alterations, runner: runner))
     let page =
       try result.outcome == .passed
       ? nil : picture.map { try pictures.keep($0, result, failure.alterations, failure: failure.number) }
@@ -81,7 +90,7 @@ package struct Replay {
     return result
   }
 
-  private func shrinkFurther(_ failure: RecordedFailure, in course: Course) throws
+  private func shrinkFurther(_ failure: RecordedFailure, from start: Alterations, in course: Course) throws
     -> ShrunkRun?
   {
     // After an edit, the student is waiting for the verdict on this very run.
@@ -92,7 +101,7 @@ package struct Replay {
     let progress = ProgressLine()
     progress.begin("shrinking the failing run of \(failure.scenario.id)")
     let run = Shrinker(runner, failure.scenario, seed: failure.seed, effort: .standard).shrink(
-      from: failure.alterations)
+      from: start)
     progress.erase()
     Interrupt.stopHereIfPending()
     guard let run else { return nil }

@@ -76,7 +76,7 @@ struct ReplayWalk {
     do {
       let handlers = try current.walk.picture.handlerNumber(
         ofEvent: current.walk.position, trace: current.trace)
-      var alterations = current.alterations
+      var alterations = current.alterations.withFullWait
       alterations.branches = (alterations.branches ?? []) + [Branch(afterHandler: handlers, choice.turn)]
       let replayed = runner.replay(
         failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: alterations)

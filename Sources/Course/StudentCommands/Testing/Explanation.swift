@@ -2,6 +2,7 @@ import Curriculum
 import Diagnosis
 import Platform
 import Runner
+import Shrinking
 import Stories
 
 /// A failing seed, shrunk and inspected: all that the failure screen is made from.
@@ -10,33 +11,40 @@ package struct Explanation {
   package let shrunk: ShrunkRun?
   /// The run that is shown, with its trace.
   package var run: SuiteRunner.SeedResult
-  private let result: ScenarioResult
+  /// The scenario's result.
+  package let result: ScenarioResult
   private let seed: UInt64
+  /// Test the notes.
+  package let experiments: Experiments
 
   /// How the run that is shown differs from the seed's own.
-  package var alterations: Alterations { shrunk?.alterations ?? .none }
+  package let alterations: Alterations
 
   /// Nil if the result has no single run to show, or if that run ends differently the second time.
-  package init?(_ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort) {
+  ///
+  /// - Parameter start: An earlier result of shrinking to continue from.
+  package init?(_ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort, from start: Alterations = .none) {
     guard let seed = result.seedToShow,
       [.failed, .notExercised].contains(result.outcome) || result.outcome.isEndOfProgram
     else { return nil }
     let scenario = result.scenario
     let isShrunk = result.outcome == .failed && scenario.isShrunk
-    shrunk = Shrinker(runner, scenario, seed: seed, effort: isShrunk ? effort : .none).shrink()
+    shrunk = Shrinker(runner, scenario, seed: seed, effort: isShrunk ? effort : .none).shrink(from: start)
+    alterations = shrunk?.alterations ?? start
     Interrupt.stopHereIfPending()
     // Unoptimised code has exact lines, but it is too slow to time a handler or to repeat a very long run.
     let runner = result.outcome == .hung || !scenario.isShrunk ? runner : runner.unoptimised
-    let found = shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: result.outcome)
+    let found = shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: result.outcome, alterations: start)
     guard found.outcome == result.outcome else { return nil }
-    run = runner.inspected(found, of: scenario, seed: seed, alterations: shrunk?.alterations ?? .none)
+    run = runner.inspected(found, of: scenario, seed: seed, alterations: alterations)
+    experiments = Experiments(on: run, of: scenario, seed: seed, alterations, runner: runner)
     self.result = result
     self.seed = seed
   }
 
   /// The run's picture; nil if it is too long to draw.
   package func picture(in suite: Suite) throws -> RunPicture? {
-    try FailurePictures.picture(of: run, result.scenario, in: suite, seed: seed, alterations)
+    try FailurePictures.picture(of: run, result.scenario, in: suite, seed: seed, alterations, experiments)
   }
 
   /// The failure screen, without the files and the failure's number.
@@ -44,6 +52,7 @@ package struct Explanation {
     var story = FailureStory(result)
     story.message = run.message ?? story.message
     story.picture = picture
+    story.size = shrunk == nil && alterations != .none ? RunSize(run, alterations, nodes: picture?.facts.nodeCount ?? 0) : nil
     story.sizes = shrunk.map { ($0.before, $0.after) }
     return story
   }

@@ -2,6 +2,7 @@ import Checkers
 import CourseFolder
 import Curriculum
 import Runner
+import Shrinking
 import Stories
 import TestReports
 
@@ -34,7 +35,6 @@ package enum Rerun {
       story = explanation.story(with: try explanation.picture(in: suite))
       story?.again = nil
     }
-    if let story { screen.show(story) }
     report.wallMilliseconds = Int((ContinuousClock.now - start) / .milliseconds(1))
     screen.finish(
       report, explained: story,

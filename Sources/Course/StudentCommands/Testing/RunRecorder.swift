@@ -5,6 +5,7 @@ import Foundation
 import ProgressDatabase
 import Runner
 import SharedRecords
+import Shrinking
 import TestReports
 
 /// Writes a run into the records while it goes on.
@@ -92,11 +93,11 @@ package final class RunRecorder {
       wallMilliseconds: report.wallMilliseconds)
   }
 
-  /// By scenario, the seed whose failure still stands.
-  func earlierFailures() throws -> [String: UInt64] {
+  /// By scenario, the verdict that still stands.
+  func earlierVerdicts() throws -> [String: ScenarioStatus] {
     let histories = try store.scenarioHistories(week: suite.week)
-    return suite.stages.flatMap(\.scenarios).reduce(into: [:]) { seeds, scenario in
-      seeds[scenario.id] = ScenarioStatus(scenario, histories: histories)?.failingSeed
+    return suite.stages.flatMap(\.scenarios).reduce(into: [:]) { verdicts, scenario in
+      verdicts[scenario.id] = ScenarioStatus(scenario, histories: histories)
     }
   }
 }

@@ -5,6 +5,7 @@ import Foundation
 import Languages
 import Platform
 import Runner
+import Shrinking
 import Stories
 import TerminalOutput
 import TestReports
@@ -25,6 +26,8 @@ package struct TestRun {
   package var soakDuration: Duration?
   /// How much work to spend on shrinking a failure.
   package var shrinkEffort: Shrinker.Effort = .standard
+  /// Whether the report becomes a document. It then needs every scenario's verdict.
+  package var isForDocument: Bool = false
   /// Checks the code against the grader's release of its language, if the course states that.
   package var versionCheck: VersionCheck?
   /// What the course assigns, and in which order; nil to follow the week alone.
@@ -86,20 +89,22 @@ package struct TestRun {
     ) {
       [screen] in screen.progress.advance(to: $0)
     }
-    let explainer = FailureExplainer(of: loaded, recorder: recorder, screen: screen)
-    var report = recorder.report(of: try loaded.results(with: runner, recorder, explainer, screen))
+    let results = try loaded.results(with: runner, recorder, screen)
+    var explainer = FailureExplainer(of: loaded, runner: runner, recorder: recorder, screen: screen)
+    let story = soakDuration == nil ? try explainer.explain(results) : nil
+    var report = recorder.report(of: results)
     report.warnings = (warnings + report.stages.flatMap(\.scenarios).compactMap(\.result.namedRemark)).map(
       \.english)
-    report.shrunk = report.failures.first.flatMap { explainer.shrunk[$0.result.scenario.id] }
+    report.shrunk = story.flatMap { explainer.shrunk[$0.scenario] }
     try recorder.finish(&report)
     if !showsPrints { screen.pointOutPrints(of: report) }
     screen.finish(
-      report, explained: explainer.story,
+      report, explained: story,
       next: suite.kind == .project
-        ? Advice.next(afterProject: report, explained: explainer.story)
+        ? Advice.next(afterProject: report, explained: story)
         : Advice.next(
           after: report, try currentAgenda(), isWholeWeek: names.isEmpty && !runsAll,
-          explained: explainer.story))
+          explained: story))
     return report
   }
 
@@ -134,32 +139,28 @@ package struct TestRun {
   }
 
   private func results(
-    with runner: SuiteRunner, _ recorder: RunRecorder, _ explainer: FailureExplainer, _ screen: TestScreen
+    with runner: SuiteRunner, _ recorder: RunRecorder, _ screen: TestScreen
   ) throws -> [StageResult] {
     let suite = suiteToRun()
     guard let soakDuration else {
       var session = SuiteSession(suite: suite, runner: runner, only: names, seeds: seeds, runsAll: runsAll) {
         event in
         Interrupt.stopHereIfPending()
-        if case .failureFound(let stage, let result) = event {
-          try recorder.record(result, in: stage)
-          // The first scenario's line comes next anyway, and reads better above its failure.
-          let isNext = try suite.selection(names).first?.scenarios.first?.id == result.scenario.id
-          if !isNext { try explainer.consider(result, in: stage.id, with: runner) }
-        }
+        if case .failureFound(let stage, let result) = event { try recorder.record(result, in: stage) }
         guard case .scenarioEnded(let stage, let result) = event else { return screen.show(event) }
-        try recorder.record(result, in: stage)
+        if !result.isPostponed { try recorder.record(result, in: stage) }
         screen.show(event)
         if showsPrints { try listPrints(of: result.scenario, runner, screen) }
-        try explainer.scenarioEnded(result, in: stage, with: runner)
       }
       session.checksIsolation = true
       session.previews = true
       // A seed that is named gives the same run whatever happened before.
-      if baseSeed == nil { session.earlierFailures = try recorder.earlierFailures() }
-      let results = try session.run()
-      try explainer.finish(with: runner)
-      return results
+      let verdicts = baseSeed == nil ? try recorder.earlierVerdicts() : [:]
+      session.earlierFailures = verdicts.compactMapValues(\.failingSeed)
+      if !isForDocument, !runsAll, seeds == nil {
+        session.postponable = Set(verdicts.filter { $0.value.outcome == .passed }.keys).subtracting(names)
+      }
+      return try session.run()
     }
     return try Soak(suite.selection(names), runner: runner, duration: soakDuration) { event in
       Interrupt.stopHereIfPending()

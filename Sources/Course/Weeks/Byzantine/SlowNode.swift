@@ -32,7 +32,7 @@ struct SlowNode {
 extension Trial {
   /// Gives some links a fixed delay, as one fault.
   func delay(_ links: [(from: Int, to: Int)], milliseconds: Int) {
-    guard takes(.fault) else { return }
+    guard takesFault(.link) else { return }
     let profile = LinkProfile(delayMicroseconds: 1_000 * milliseconds...1_000 * milliseconds)
     for (from, to) in links { commandAlways(.setLink(from: from, to: to, profile)) }
   }

@@ -33,8 +33,9 @@ final class KeyValueClients {
     let isRead: Bool
     /// Whether the node took itself for the leader: others may leave it to the client to ask again elsewhere.
     let isToLeader: Bool
-    let sentMilliseconds: Int
+    let sentMicroseconds: Int
 
+    var sentMilliseconds: Int { sentMicroseconds / 1_000 }
     var place: Int { copy.place }
     var node: Int { copy.node }
     var boot: Int { copy.boot }
@@ -196,7 +197,7 @@ final class KeyValueClients {
     // Only an operation that its client retries has to complete.
     limitPatience(of: numbers, toMilliseconds: RaftBounds.progressSeconds * 1_000 / 3)
     var awaited: Int? { numbers.lazy.compactMap { self.clients[$0].open?.place }.first }
-    let end = trial.nowMilliseconds + RaftBounds.progressSeconds * 1_000
+    let end = trial.nowMilliseconds + trial.timeLimit(RaftBounds.progressSeconds * 1_000)
     while awaited != nil, trial.nowMilliseconds < end { try step(within: 50) }
     if let place = awaited {
       throw Violation(
@@ -343,7 +344,7 @@ final class KeyValueClients {
     if case .get = request.operation { isRead = true }
     attempts[attempt] = Attempt(
       copy: Copy(place: place, node: node, boot: boots[node]), isRead: isRead,
-      isToLeader: cluster.isLeader(node), sentMilliseconds: trial.nowMilliseconds)
+      isToLeader: cluster.isLeader(node), sentMicroseconds: trial.nowMicroseconds)
     return attempt
   }
 
@@ -441,7 +442,7 @@ final class KeyValueClients {
       if known.isRead, sendCounts[known.place] == 1, latency < fastestRead?.microseconds ?? .max {
         fastestRead = (latency, known.place, known.node)
       }
-      if trial.judgesEarly { try judge() }
+      if trial.judgesAfterAnswer() { try judge() }
       if case .value(let value) = output { lastSeen[operations[known.place].input.key] = value }
       clients[number].open = nil
       clients[number].restsUntilMilliseconds =
@@ -512,7 +513,7 @@ final class KeyValueClients {
           has not crashed, but never replied. If it cannot know the outcome, it must reply `.unknown`.
           """,
         subjects: subjects(of: attempt.place), nodes: [NodeID(attempt.node)],
-        witnesses: [operations[attempt.place].witness])
+        witnesses: [.event(node: NodeID(attempt.node), microseconds: attempt.sentMicroseconds + 1)])
     }
   }
 

@@ -185,7 +185,7 @@ extension RaftCluster {
     withinMilliseconds limit: Int = RaftBounds.progressSeconds * 1_000, _ attempt: () -> Void,
     otherwise violation: () -> Violation
   ) throws {
-    let end = trial.nowMilliseconds + limit
+    let end = trial.nowMilliseconds + trial.timeLimit(limit)
     while !isDone() {
       guard trial.nowMilliseconds < end else { throw violation() }
       attempt()

@@ -27,7 +27,7 @@ extension RaftCluster {
 
   /// Cuts links so that two nodes may both reach a third one but not each other.
   private func cutRandomLinks() {
-    guard trial.takes(.fault) else { return }
+    guard trial.takesFault(.partition) else { return }
     for first in trial.nodes {
       for second in trial.nodes where first < second {
         let isCut = trial.choices.chance(partsPerMillion: 400_000)
@@ -40,7 +40,7 @@ extension RaftCluster {
   /// Isolates a leader, whose next entries will conflict. If it must persist its log, it restarts as soon as it commits again.
   private func isolateUntilRepaired(_ leader: Int, by nemesis: Nemesis) {
     trial.isolate([leader])
-    guard stage.isDurable, trial.takes(.fault) else { return }
+    guard stage.isDurable, trial.takesFault(.crash) else { return }
     let commits = StatusCondition(
       field: RaftStatus.Field.commitIndex.rawValue, .roseTo, commitIndex(leader) + 1)
     let restart = trial.watch(Watch(.statusChanged, on: leader, where: [commits])) { [unowned trial] hit, _ in

@@ -50,7 +50,7 @@ extension RaftCluster {
 
   /// Delayed messages and returning nodes may still cause elections, so any long enough stretch will do.
   private func requireLastingLeader(among nodes: [Int]) throws {
-    let end = trial.nowMilliseconds + RaftBounds.progressSeconds * 1_000
+    let end = trial.nowMilliseconds + trial.timeLimit(RaftBounds.progressSeconds * 1_000)
     while true {
       let (leader, nodes) = try awaitGroup(among: nodes)
       let term = term(leader)

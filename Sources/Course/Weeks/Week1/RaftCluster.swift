@@ -236,7 +236,7 @@ final class RaftCluster {
   }
 
   func describe(_ nodes: [Int]) -> Text {
-    nodes.map { node -> Text in
+    nodes.filter { trial.boots[$0] > 0 }.map { node -> Text in
       guard trial.isUp[node] else { return "n\(node) down" }
       let role: Text = isLeader(node) ? "leader" : isCandidate(node) ? "candidate" : "follower"
       return "n\(node) \(role) in term \(term(node)), commit \(commitIndex(node))"
@@ -327,7 +327,7 @@ final class RaftCluster {
   }
 
   private func proposeAndAwait(_ count: Int, among nodes: [Int], withinMilliseconds limit: Int) throws {
-    let end = trial.nowMilliseconds + limit
+    let end = trial.nowMilliseconds + trial.timeLimit(limit)
     for _ in 0..<count {
       var isDone = false
       var mine: [UInt64] = []

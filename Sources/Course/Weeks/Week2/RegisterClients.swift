@@ -234,7 +234,7 @@ final class RegisterClients: Workload {
     case (.found(let versions, let context), .get(let key)) where versions.count <= 1:
       contexts?[open.client - 1][key] = context
       end(open, .ok(.value(versions.first?.value)), at: time)
-      if trial.judgesEarly { try judge() }
+      if trial.judgesAfterAnswer() { try judge() }
     case (.stored, .put), (.stored, .delete): end(open, .ok(.done), at: time)
     case (.failed, _): end(open, .failed, at: time)
     case (.unknown, .put), (.unknown, .delete): end(open, .unknown, at: time)

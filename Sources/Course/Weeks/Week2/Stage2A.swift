@@ -49,7 +49,7 @@ extension Stage {
     let run = ClockRun(trial)
     trial.boot(trial.nodes)
     try run.live()
-    try run.judgeOrders()
+    try trial.always(run.judgeOrders)
   }
 
   private static let storm = Scenario(
@@ -64,7 +64,7 @@ extension Stage {
     guard run.events.contains(where: { $0.process.boot > 1 }) else {
       throw NotExercised("no node had an event after a restart")
     }
-    try run.judgeOrders()
+    try trial.always(run.judgeOrders)
     if trial.isComposed { try run.judgeMerging() }
   }
   .extended(oneIn: 8, clusterSizes: [2, 6, 12])

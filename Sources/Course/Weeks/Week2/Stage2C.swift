@@ -254,7 +254,7 @@ extension Stage {
 extension Trial {
   /// Lets everything that a node sends and is sent take seconds.
   func slow(_ node: Int) {
-    guard takes(.fault) else { return }
+    guard takesFault(.link) else { return }
     let delay = StoreBounds.slowMilliseconds
     let profile = LinkProfile(
       delayMicroseconds: (delay.lowerBound * 1_000)...(delay.upperBound * 1_000))

@@ -80,7 +80,7 @@ extension StoreClients: StageDriver {
 
   /// Crashes nodes and starts them again at once.
   func restart(_ nodes: [Int]) throws {
-    guard trial.takes(.fault) else { return }
+    guard trial.takesFault(.crash) else { return }
     for node in nodes { trial.commandAlways(.crash(node: node)) }
     for node in nodes { trial.commandAlways(.boot(node: node)) }
     try trial.pass(milliseconds: 1)

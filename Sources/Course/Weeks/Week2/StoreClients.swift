@@ -399,7 +399,7 @@ final class StoreClients: Workload {
         found: versions.map { VersionHistory.Version(name: "\($0.write)", value: $0.value) })
       read.repairedBy = repairingRead
       histories[open.key].reads.append(read)
-      if trial.judgesEarly { try judge() }
+      if trial.judgesAfterAnswer() { try judge() }
     case (.failed, .read): clients[number].answer = .failed
     case (.stored, .write(let place)):
       succeeded += 1

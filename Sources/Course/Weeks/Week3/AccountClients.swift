@@ -231,7 +231,7 @@ final class AccountClients {
 
   /// Waits until nobody wants anything.
   func rest(withinMilliseconds limit: Int) throws {
-    let end = trial.nowMilliseconds + limit
+    let end = trial.nowMilliseconds + trial.timeLimit(limit)
     while let (client, wish) = wishes.min(by: { $0.key < $1.key }) {
       guard trial.nowMilliseconds < end else { throw unanswered(wish, client, limit) }
       try step(milliseconds: 10)
@@ -385,7 +385,7 @@ final class AccountClients {
       .serviceAnswersInTime,
       seen:
         "n\(node) did not answer the request \"\(wish.body.words)\" from client \(client) within \(limit) ms.",
-      subjects: wish.body.subjects, nodes: [NodeID(node)])
+      subjects: wish.body.subjects, nodes: [NodeID(node)], witnesses: wish.requests.suffix(1).map(\.witness))
   }
 
   // MARK: Judging
@@ -463,7 +463,8 @@ final class AccountClients {
         n\(asked.node) answered a query for all accounts with stale data, at position \(number). The store \
         had reached position \(least) at least \(AccountBounds.freshMilliseconds) ms before the query.
         """,
-      subjects: account.map { [Subject(.account, $0)] } ?? [], nodes: [NodeID(asked.node)])
+      subjects: account.map { [Subject(.account, $0)] } ?? [], nodes: [NodeID(asked.node)],
+      witnesses: [asked.witness])
   }
 
   private func demand(_ verdict: Verdict, _ node: Int) throws { try run.demand(verdict, nodes: [node]) }
@@ -523,7 +524,7 @@ final class AccountClients {
     try trial.handOverIfPlanned()
     try trial.always {
       try run.endFaults()
-      let end = trial.nowMilliseconds + letterLimit
+      let end = trial.nowMilliseconds + trial.timeLimit(letterLimit)
       try rest(withinMilliseconds: limit)
       try demandEnd(before: end)
       // After a long outage, a node may still be backing off from the store.

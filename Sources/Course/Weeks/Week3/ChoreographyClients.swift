@@ -285,7 +285,7 @@ final class ChoreographyClients {
   /// Waits until the log tells of an end of each order.
   private func settle(withinMilliseconds limit: Int) throws {
     try feed.finish(withinMilliseconds: limit, also: cancelWhatIsDue)
-    let end = trial.nowMilliseconds + limit
+    let end = trial.nowMilliseconds + trial.timeLimit(limit)
     while let open = orders.first(where: { $0.end == nil }) {
       guard trial.nowMilliseconds < end else { throw endless(open, limit) }
       try feed.step(milliseconds: 100, also: cancelWhatIsDue)

@@ -314,7 +314,7 @@ final class ConsumerClients {
 
   /// Waits until all is done, or for the whole time: whoever waits for an answer may ask again late.
   private func settle(_ truth: Truth, withinMilliseconds limit: Int) throws {
-    let end = trial.nowMilliseconds + limit
+    let end = trial.nowMilliseconds + trial.timeLimit(limit)
     var state = try state(truth)
     while trial.nowMilliseconds < end {
       try demand(verdict(truth, state, isComplete: false))

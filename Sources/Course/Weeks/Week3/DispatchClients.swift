@@ -101,7 +101,7 @@ final class DispatchClients {
         if effect.isTaken {
           try rules.noteTaken(effect.parcel.id, of: effect.parcel.customer)
         } else {
-          try rules.noteRejected(effect.parcel.id)
+          try rules.noteRejected(effect.parcel.id, atMicroseconds: time)
           if countsReceivedRejections, trial.isUp[Self.service] {
             receivedRejections.add(effect.parcel, at: time)
           }
@@ -345,7 +345,7 @@ final class DispatchClients {
   /// Waits until every parcel is accepted or dead-lettered, and checks the held-back counts.
   func requireAllSettled(withinMilliseconds limit: Int) throws {
     try feed.finish(withinMilliseconds: limit, also: lookAfter)
-    let end = trial.nowMilliseconds + limit
+    let end = trial.nowMilliseconds + trial.timeLimit(limit)
     while trial.nowMilliseconds < end {
       if case .holds = try verdict() { break }
       try feed.step(milliseconds: 100, also: lookAfter)

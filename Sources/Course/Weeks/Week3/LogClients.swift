@@ -350,7 +350,7 @@ final class LogClients: Workload {
   func take(_ reply: LogReply, at time: Int, to asked: Open) throws {
     if asked.actor == nil { answers[asked.number] = reply }
     if reply == .unknown { lastUnknown = asked } else { try record(reply, at: time, to: asked) }
-    if trial.judgesEarly { try judge() }
+    if trial.judgesAfterAnswer() { try judge() }
   }
 
   func lose(_ asked: Open) {}

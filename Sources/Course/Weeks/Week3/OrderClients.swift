@@ -257,7 +257,7 @@ final class OrderClients: Workload {
   }
 
   func requirePublished(_ orders: [PlacedOrder], withinMilliseconds limit: Int) throws {
-    let end = trial.nowMilliseconds + limit
+    let end = trial.nowMilliseconds + trial.timeLimit(limit)
     var orders = orders
     func check() throws -> Verdict {
       let log = try readLog()

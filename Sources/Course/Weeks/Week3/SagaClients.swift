@@ -173,7 +173,7 @@ final class SagaClients {
           n\(Self.service) did not answer the request \"\(ServiceWords.words(question.details))\" within \
           \(SagaBounds.answerMilliseconds) ms, although it did not crash.
           """,
-        subjects: question.subjects, nodes: [NodeID(Self.service)])
+        subjects: question.subjects, nodes: [NodeID(Self.service)], witnesses: [question.witness])
     }
   }
 
@@ -268,7 +268,7 @@ final class SagaClients {
   }
 
   private func awaitOutcomes(withinMilliseconds limit: Int) throws {
-    let end = trial.nowMilliseconds + limit
+    let end = trial.nowMilliseconds + trial.timeLimit(limit)
     while true {
       for order in orders where !order.hasEnded { ask(.outcome(order: order.id)) }
       try step(milliseconds: 100)

@@ -630,7 +630,7 @@ final class BankClients {
   /// What a client is told while no other asks for anything. Whoever has just come back may yet have to learn how something
   /// ended, and aborts what waits for it: then the client asks again.
   func serve(_ operation: BankOperation, at node: Int? = nil, by number: Int = 0) throws -> BankReply? {
-    let end = trial.nowMilliseconds + BankBounds.settleMilliseconds
+    let end = trial.nowMilliseconds + trial.timeLimit(BankBounds.settleMilliseconds)
     var wish: Int
     repeat {
       wish = ask(operation, node ?? trial.choices.next(in: trial.nodes), by: number)

@@ -170,7 +170,7 @@ final class CallerClients {
 
   /// The caller falls and starts again. Answers to what it has asked are still to come, and its clients wait no more.
   func restartCaller() throws {
-    guard trial.takes(.fault) else { return }
+    guard trial.takesFault(.crash) else { return }
     // What was asked of it has reached it.
     try trial.always { try trial.advance(milliseconds: 1) }
     trial.commandAlways(.crash(node: Self.caller))

@@ -20,7 +20,7 @@ extension RunPicture {
   private static let maxMessageFaults: Int = 5
 
   /// The last event that can have contributed to the failure.
-  package var lastRelevantEvent: Int { (facts.kind == .safety ? violation.event : nil) ?? events.count - 1 }
+  package var lastRelevantEvent: Int { violation.lastEvents.last.flatMap { violation.failingEvent == nil ? nil : $0 } ?? events.count - 1 }
 
   /// All faults up to the violation, in order. Slow and lossy links appear as the messages that they affected.
   package var injectedFaults: [InjectedFault] {
@@ -52,7 +52,7 @@ extension RunPicture {
   }
 
   /// Whether a slow or lossy link lost, duplicated or delayed a message. What a partition loses is the partition's doing.
-  func isAffected(_ message: Message) -> Bool {
+  private func isAffected(_ message: Message) -> Bool {
     switch message.fate {
     case .duplicated: true
     case .lost: !isSent(message, under: .cut)

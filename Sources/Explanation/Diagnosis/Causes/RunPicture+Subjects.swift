@@ -5,21 +5,21 @@ import Runner
 extension RunPicture {
   private static let maxSubjects: Int = 6
 
-  /// The subjects to look for in the student's data. A log that the nodes report is followed by its week instead.
-  var subjects: [Subject] { (facts.subjects ?? []).filter { $0.kind != .entry || roles.isEmpty } }
+  /// The subjects to look for in the student's data.
+  var subjects: [Subject] {
+    let followed = facts.explainer.followedSubjects
+    return (facts.subjects ?? []).filter { !followed.contains($0.kind) }
+  }
 
   /// Takes the violation's subjects, or else those of the requests that it refers to.
   mutating func findSubjects() {
     var all = facts.subjects ?? []
     if all.isEmpty {
-      let asked = operations.filter { $0.isConcerned || $0.replies.contains(violation.event ?? -1) }
+      let asked = operations.filter(\.isConcerned)
       all = asked.compactMap { $0.requests.first.flatMap { events[$0].operation }.flatMap(facts.request) }
         .flatMap(\.subjects)
     }
     facts.subjects = all.isEmpty ? nil : all.grouped(by: \.self).prefix(Self.maxSubjects).map { $0[0] }
-    if !roles.isEmpty, facts.kind != .progress {
-      violation.index = all.first { $0.kind == .entry }.flatMap { Int($0.name) }
-    }
     violation.subjects = subjects.isEmpty ? nil : subjects.map(\.name)
   }
 

@@ -1,8 +1,15 @@
+import Checkers
 import LabKit
 import TerminalOutput
 
 /// What a week knows about its protocol that helps to explain a run. Its `TraceDescriptions` may conform.
 package protocol WeekExplainer: Sendable {
+  /// The kinds of subject that `annotate` follows through the run, so that they are not looked for in the student's fields.
+  var followedSubjects: Set<Subject.Kind> { get }
+  /// The kinds of note that would mislead in this protocol.
+  var inapplicableClues: Set<Clue> { get }
+  /// The protocol's own notes.
+  func notes(at end: RunEnd) -> [Note]
   /// Adds notes and a `meaning` to the events of a picture.
   func annotate(_ picture: inout RunPicture, logs: [LogReport])
   /// A node's status in a few phrases.
@@ -25,21 +32,12 @@ package struct LogReport {
 
 /// What an event means in a week's protocol.
 package struct EventMeaning: Sendable {
-  /// How much an event changes the course of a run.
-  package enum Weight: Sendable {
-    case none, routine, turningPoint
-    /// Data was discarded, which may matter although no later event depends on it.
-    case loss
-  }
-
   /// What the handler brought about: "votes for n3".
   package var consequences: [Text] = []
-  /// Decides whether a diagram shows the event at first.
-  package var weight: Weight = .none
-  /// What it adds to the event's rank on a screen.
-  package var points: Int = 0
-  /// Whether the handler should replace the node's data with the sender's, as a snapshot does.
-  package var replacesState: Bool = false
+  /// Why it may be near the cause.
+  package var clues: Set<Clue> = []
+  /// Whether the protocol forbids what the handler did.
+  package var isWrong: Bool = false
 
   /// Creates the meaning of an ordinary event.
   package init() {}
@@ -47,6 +45,11 @@ package struct EventMeaning: Sendable {
 
 /// The explainer of a week that has none of its own.
 struct PlainExplainer: WeekExplainer {
+  let followedSubjects: Set<Subject.Kind> = []
+  let inapplicableClues: Set<Clue> = []
+
+  func notes(at end: RunEnd) -> [Note] { [] }
+
   func annotate(_ picture: inout RunPicture, logs: [LogReport]) {}
 
   func summary(of node: Int, in states: NodeStates) -> [Text] {

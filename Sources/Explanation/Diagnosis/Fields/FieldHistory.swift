@@ -1,4 +1,4 @@
-/// The values that one of a node's numbers, flags or enum cases has had since the node last started.
+/// The values that one of a node's numbers, flags, enum cases or small sets has had since the node last started.
 ///
 /// A history shows an update that is missing: a budget that only grows, or an index that stayed behind the others.
 package struct FieldHistory {
@@ -15,21 +15,33 @@ package struct FieldHistory {
     let own = picture.events[...last].filter { $0.node == node && $0.runsHandler }
     guard let start = own.last(where: { $0.kind == .start }) ?? own.first else { return [] }
     var histories: [String: FieldHistory] = [:]
+    var sets: [String: Set<Substring>] = [:]
     func record(_ value: String?, at path: String, in event: Int?) {
       guard !FieldPath(path).steps.contains(where: FieldPath.isSubscript) else { return }
-      guard let value, value.plainValue != "[]", value.count <= maxValueLength else {
+      guard let value, value.plainValue != "[]" || sets[path] != nil, value.count <= maxValueLength else {
         histories[path] = nil
         return
       }
       histories[path, default: FieldHistory(path: path, values: [])].values.append(value)
       histories[path]?.lastWrite = event
     }
-    for (path, value) in picture.contents(of: node, after: start.id).fields {
-      record(value, at: path, in: nil)
+    func record(_ changes: [RunPicture.FieldChange], in event: Int?) {
+      var changedSets: Set<String> = []
+      for change in changes {
+        let path = FieldPath(change.path)
+        guard path.element == change.path, let member = path.steps.last, member.hasPrefix("{") else {
+          if sets[change.path] == nil { record(change.after, at: change.path, in: event) }
+          continue
+        }
+        sets[path.container, default: []].formSymmetricDifference([member.dropFirst().dropLast()])
+        changedSets.insert(path.container)
+      }
+      for name in changedSets {
+        record("{" + sets[name, default: []].sorted().joined(separator: ", ") + "}", at: name, in: event)
+      }
     }
-    for event in own where event.id > start.id {
-      for change in event.fields ?? [] { record(change.after, at: change.path, in: event.id) }
-    }
+    record(picture.contents(of: node, after: start.id).fields.map { .init(path: $0, after: $1) }, in: nil)
+    for event in own where event.id > start.id { record(event.fields ?? [], in: event.id) }
     return histories.values.filter { $0.values.map(\.plainValue) != ["n\(node)"] }.sorted {
       ($0.rank, $1.lastWrite ?? 0, $0.path) < ($1.rank, $0.lastWrite ?? 0, $1.path)
     }

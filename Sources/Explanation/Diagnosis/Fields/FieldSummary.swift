@@ -23,7 +23,7 @@ package enum FieldSummary {
   }
 
   /// As many of a node's fields as fit, preferring the first.
-  static func text(of paths: [String], in fields: [String: String], columns: Int) -> String {
+  package static func text(of paths: [String], in fields: [String: String], columns: Int) -> String {
     let lines = paths.map { RunPicture.FieldChange(path: $0, after: fields[$0]) }
     return text(of: lines, columns: columns, marksAdditions: false)
   }

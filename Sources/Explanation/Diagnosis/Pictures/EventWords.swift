@@ -52,7 +52,7 @@ extension RunPicture.FaultSpan {
     }
     let sides = Self.sides(nodes, links)
     if sides.count == 2, links.count == 2 * sides[0].count * sides[1].count {
-      let names = sides.map { $0.map { "n\($0)" }.joined(separator: " ") }
+      let names = sides.map { $0.map { "n\($0)" }.joined(separator: ", ") }
       return "\(names[0]) cut off from \(names[1])"
     }
     return "cut: \(Self.names(links))"

@@ -49,7 +49,7 @@ struct FaultLedger {
         Key(kind: .clock, node: node), parts.isEmpty ? nil : "n\(node): " + parts.joined(by: ", "),
         place)
     case .boot, .crash, .crashBetweenEffects, .pause, .resume, .request, .watch, .unwatch, .applyFirst,
-      .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn:
+      .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn, .intervene:
       break
     }
   }

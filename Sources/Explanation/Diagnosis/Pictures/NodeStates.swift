@@ -10,7 +10,9 @@ package struct NodeStates: Sendable {
     /// When each timer that runs will run out.
     package var timers: [String: Int] = [:]
     /// Whether it has ever set a timer: without any, that none runs is no news.
-    var usesTimers = false
+    package var usesTimers = false
+    /// False for a node that shrinking has removed.
+    package var hasStarted: Bool = false
     /// The latest message received since the node started.
     var heard: RunPicture.Event?
   }
@@ -20,8 +22,6 @@ package struct NodeStates: Sendable {
   let fields: [[String]]
   package let nodeCount: Int
   private let explainer: any WeekExplainer
-  /// Nodes with roles always wait for something.
-  private let hasRoles: Bool
   private var endMicroseconds: Int
 
   /// At the end of the run.
@@ -41,7 +41,7 @@ package struct NodeStates: Sendable {
   private init(before picture: RunPicture) {
     let facts = picture.facts
     nodeCount = facts.nodeCount
-    (explainer, hasRoles) = (facts.explainer, !picture.roles.isEmpty)
+    explainer = facts.explainer
     fields = (0...nodeCount).map(facts.fieldNames)
     nodes = Array(repeating: Node(), count: nodeCount + 1)
     endMicroseconds = picture.startMicroseconds
@@ -49,6 +49,7 @@ package struct NodeStates: Sendable {
       nodes[state.node].isUp = state.isUp
       nodes[state.node].status = state.status
       nodes[state.node].usesTimers = true
+      nodes[state.node].hasStarted = state.handlersLeftOut != 0
     }
     if picture.nodesAtStart.isEmpty { showFirstValues(of: picture) }
   }
@@ -70,7 +71,7 @@ package struct NodeStates: Sendable {
   private mutating func add(_ event: RunPicture.Event) {
     switch event.kind {
     case .start:
-      nodes[event.node].isUp = true
+      (nodes[event.node].isUp, nodes[event.node].hasStarted) = (true, true)
       nodes[event.node].timers = [:]
       nodes[event.node].heard = nil
     case .crash:
@@ -101,15 +102,17 @@ package struct NodeStates: Sendable {
   ///
   /// - Parameter isInHandler: Whether its handler has not come to its end, and may still set timers.
   package func words(_ node: Int, isInHandler: Bool = false) -> Text {
-    guard let state = self[node], state.isUp else { return "is down" }
+    guard let state = self[node], state.hasStarted else { return "has not started" }
+    guard state.isUp else { return "is down" }
     var parts = explainer.summary(of: node, in: self)
     let timers = state.timers.sorted { ($0.value, $0.key) < ($1.value, $1.key) }
-    if timers.isEmpty, !isInHandler, hasRoles || state.usesTimers { parts.append("NO timer is set") }
+    if timers.isEmpty, !isInHandler, state.usesTimers { parts.append("NO timer is set") }
     parts += timers.prefix(2).map { "\($0.key) in \(max(0, ($0.value - endMicroseconds) / 1_000)) ms" }
-    parts.append(
-      state.heard.map {
-        "heard from n\($0.from ?? 0) \((endMicroseconds - $0.timeMicroseconds) / 1_000) ms ago"
-      } ?? "received no message")
+    guard let heard = state.heard else { return (parts + ["received no message"]).joined(by: " · ") }
+    let silence = endMicroseconds - heard.timeMicroseconds
+    if silence >= RunEnd.minSilenceMicroseconds || parts.count < 3 {
+      parts.append("heard from n\(heard.from ?? 0) \(silence / 1_000) ms ago")
+    }
     return parts.joined(by: " · ")
   }
 }

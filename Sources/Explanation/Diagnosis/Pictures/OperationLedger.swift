@@ -43,6 +43,10 @@ struct OperationLedger {
     return true
   }
 
+  mutating func cite(_ operation: Int) {
+    if let place = places[operation] { operations[place].isConcerned = true }
+  }
+
   /// A node answered. Returns the answer in words.
   mutating func answer(
     _ facts: RunFacts, _ operation: Int, _ body: [UInt8], isAccepted: Bool, event: Int?

@@ -54,6 +54,10 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public var requestBodies: [Int: [UInt8]] = [:]
   /// When the checkers themselves changed the network.
   public var probeMicroseconds: [Int] = []
+  /// Whether a checker found the violation while it watched the trace, at the last record that counts.
+  package var isFoundInTrace: Bool = false
+  /// Where the run ends before its deadline.
+  @Unstored package var earlyStop: EarlyStop? = nil
   /// How the week's values are shown. It is not stored: a finished picture has its words already.
   var descriptions: any TraceDescriptions { described.descriptions }
   /// What the week knows about its protocol.
@@ -116,6 +120,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
     (requirementId, requirementStage) = (violation?.requirement.id, violation?.requirement.stage)
     (expected, subjects) = (violation?.expected, violation?.subjects)
     probeMicroseconds = result.probeMicroseconds
+    (isFoundInTrace, earlyStop) = (result.isFoundInTrace, alterations.earlyStop)
     contradiction = violation?.contradiction
     witnesses = violation?.witnesses ?? []
     endMicroseconds = result.virtualMilliseconds * 1_000

@@ -8,9 +8,11 @@ extension RunPicture {
 
   /// The picture of a recorded run.
   ///
-  /// - Parameter mostEvents: of a longer run, so many events before its end are shown.
+  /// - Parameters:
+  ///   - mostEvents: of a longer run, so many events before its end are shown.
+  ///   - experiments: Test the notes that name a cause.
   /// - Throws: A `WireError` if the trace is damaged.
-  public init(trace: [UInt8], about facts: RunFacts, inspection: Inspection? = nil, mostEvents: Int = 12_000)
+  public init(trace: [UInt8], about facts: RunFacts, inspection: Inspection? = nil, mostEvents: Int = 12_000, experiments: Experiments = .none)
     throws
   {
     let limit = facts.recordCount ?? .max
@@ -18,16 +20,27 @@ extension RunPicture {
     try Self.read(trace, limit: limit) { _, record in if record.isPictured { count += 1 } }
     var artist = Artist(facts, skipping: max(0, count - max(1, mostEvents)))
     let names = Language.codeNames
-    try Self.read(trace, limit: limit) { artist.draw(facts.relabelled($1, with: names), at: $0) }
+    var (records, trigger) = (0, Int?.none)
+    try Self.read(trace, limit: limit) { time, record in
+      let earlier = records + 1 == limit ? artist.lastHandler : nil
+      artist.draw(facts.relabelled(record, with: names), at: time)
+      records += 1
+      guard records == limit, facts.isFoundInTrace else { return }
+      if case .replied(_, _, let operation, _, _) = record { artist.cite(operation) }
+      // A checker that acts when an event begins is looking at what came before, such as the previous handler's output.
+      guard !record.endsHandler || facts.witnesses.isEmpty else { return }
+      let hasOutput = earlier?.effects.contains { $0.kind == .output } == true
+      trigger = (record.endsHandler && hasOutput ? earlier : artist.lastHandler)?.id
+    }
     self = artist.finished()
     if facts.kind == .budget {
       traffic = try Traffic.totals(of: trace, limit: limit) { facts.relabelled($0, with: names) }
     }
     if let inspection { attach(inspection) }
-    findViolation()
+    findViolation(trigger: trigger)
     findSubjects()
     facts.explainer.annotate(&self, logs: artist.logs)
-    findCauses()
+    findCauses(testingWith: experiments)
   }
 
   /// Reads so many records and those that tell what the last handler did: a property breaks with what a node shows, which
@@ -86,6 +99,7 @@ private struct Artist {
     var handlersLeftOut = 0
     var hasStatus = false
     var isUp = false
+    var hasStarted: Bool = false
     /// The latest event that ran a handler.
     var handler: Int?
     /// The event at which that handler's effects go on, if it was held up.
@@ -119,13 +133,19 @@ private struct Artist {
 
   private var isKept: Bool { skip == 0 }
 
+  /// Notes that the checker has rejected the reply to a request.
+  mutating func cite(_ operation: Int) { operations.cite(operation) }
+
+  /// The handler whose records are being drawn.
+  var lastHandler: RunPicture.Event? { nodes[current].handler.map { picture.events[$0] } }
+
   // MARK: Records
 
   mutating func draw(_ record: TraceRecord, at time: Int) {
     now = time
     switch record {
     case .started(let node, let boot):
-      nodes[node].isUp = true
+      (nodes[node].isUp, nodes[node].hasStarted) = (true, true)
       faults.end(.crashed, node: node, at: place)
       begin(.start, node, runsHandler: true) {
         $0.boot = boot
@@ -146,7 +166,7 @@ private struct Artist {
       }
     case .lost(let node, let from, let kind, let number):
       let message = arrive(node, from, kind, number, isReceived: false)
-      let why: Text = nodes[node].isUp ? "the link is cut" : "n\(node) is down"
+      let why: Text = nodes[node].isUp ? "the link is cut" : nodes[node].hasStarted ? "n\(node) is down" : "n\(node) has not started"
       begin(.lost, node) {
         $0.label = TraceRecord.label(ofMessage: kind)
         $0.from = from
@@ -362,7 +382,7 @@ private struct Artist {
     add(
       Effect(
         kind: .reply, words: "reply to request \(operation): \(answer)" + end,
-        briefWords: "replies: \(answer)"))
+        operation: operation, answer: answer + end, briefWords: "replies: \(answer)"))
   }
 
   // MARK: What nodes show

@@ -30,6 +30,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
   @Unstored package var noise: FieldNoise? = nil
   /// The events by how much they tell about the failure, the most telling first.
   @Unstored package internal(set) var ranking: [Int]? = nil
+  /// The notes behind the violation's findings.
+  @Unstored package internal(set) var notes: [Note]? = nil
 
   /// Whether its page begins with the events that decided it, and not with all of them: these are told by themselves, and the
   /// rest is more than one takes in at a glance.
@@ -131,7 +133,10 @@ public struct RunPicture: Codable, Sendable, Hashable {
     /// The encoded value of an output, for its week to interpret.
     @Unstored package var body: [UInt8]? = nil
     /// The message as the trace has it: its kind, and some of its fields.
-    @Unstored var content: String? = nil
+    @Unstored package var content: String? = nil
+    /// The request that a reply answers, and the answer.
+    @Unstored package var operation: Int? = nil
+    @Unstored package var answer: Text? = nil
     /// The effect without its message's fields or its request's number.
     @Unstored package var briefWords: Text? = nil
   }
@@ -236,13 +241,21 @@ public struct RunPicture: Codable, Sendable, Hashable {
     /// The events that happened before it in the order of causes, itself among them: earlier ones of the same node, and
     /// what sent a message that was received.
     public var past: [Int] = []
-    /// Those of the past that changed something, and those that brought them about.
+    /// The events that tell most about the failure, and the senders of their messages.
     public var decisive: [Int] = []
     /// The keys, orders or accounts that the failure is about.
     public var subjects: [String]?
     /// The log index that the failure is about.
     public var index: Int?
-    /// The state that concerns the failure, and what did not happen; the most telling first.
+    /// At most three notes on what went wrong or did not happen, the most telling first.
     public var findings: [Text]?
+    /// What the nodes hold at the end that concerns the failure.
+    public var state: [Text]?
+    /// The earliest event that is known to be wrong, if the check failed only later.
+    public var wrongStep: Int?
+    /// `event`, if it is the one at which the check failed, and not just the last before a deadline or a final check.
+    @Unstored package var failingEvent: Int? = nil
+    /// The events that the checker counts or refers to.
+    @Unstored package var cited: [Int]? = nil
   }
 }

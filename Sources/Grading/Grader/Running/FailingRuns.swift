@@ -7,6 +7,7 @@ import Languages
 import Platform
 import Runner
 import SharedRecords
+import Shrinking
 import WeekDiagrams
 
 /// Finds for each scenario that a submission did not pass a run that shows its student why.
@@ -68,9 +69,11 @@ public struct FailingRuns {
         violated.isEmpty || violated.contains(where: { $0.id == result.requirement?.id })
       else { continue }
       // This is spent on every failing scenario of every submission.
-      let effort = Shrinker.Effort(tries: 500, safetyLimit: .seconds(10 * language.processorTimeFactor))
+      let effort = Shrinker.Effort(events: 100_000, maxProcessorSeconds: Double(10 * language.processorTimeFactor))
       if let shrunk = Shrinker(runner, scenario, seed: runner.baseSeed, effort: effort).shrink() {
-        return try release(shrunk.result, scenario, runner.baseSeed, shrunk.alterations)
+        let experiments = Experiments(
+          on: shrunk.result, of: scenario, seed: runner.baseSeed, shrunk.alterations, runner: runner)
+        return try release(shrunk.result, scenario, runner.baseSeed, shrunk.alterations, experiments)
       }
       let again = runner.replay(scenario, seed: runner.baseSeed, recorded: result.outcome)
       // The failure was in a further seed, which ran because this one showed nothing.
@@ -87,13 +90,13 @@ public struct FailingRuns {
 
   private func release(
     _ result: SuiteRunner.SeedResult, _ scenario: Scenario, _ seed: UInt64,
-    _ alterations: Alterations = .none, isRepeatable: Bool = true
+    _ alterations: Alterations = .none, _ experiments: Experiments = .none, isRepeatable: Bool = true
   ) throws -> ReleasedRun? {
     guard result.outcome != .passed, result.calls <= Self.mostHandlers else { return nil }
     let facts = RunFacts(
       suite: bench.suite, scenario: scenario, seed: seed, alterations: alterations, result: result)
     let trace = FailureTrace(
-      try RunPicture(trace: result.trace, about: facts), alterations, outcome: result.outcome,
+      try RunPicture(trace: result.trace, about: facts, experiments: experiments), alterations, outcome: result.outcome,
       message: result.message ?? "", labVersion: CourseVersion.lab)
     return ReleasedRun(
       scenario: scenario.id, isRepeatable: isRepeatable && !scenario.isPrivate,

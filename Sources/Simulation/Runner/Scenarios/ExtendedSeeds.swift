@@ -53,7 +53,8 @@ extension Scenario {
     SeedKind(of: seed).marking(SuiteRunner.seed(number, base: seed))
   }
 
-  func clusterSizes(for seed: UInt64) -> [Int] {
+  /// The sizes of cluster that a seed chooses from.
+  package func clusterSizes(for seed: UInt64) -> [Int] {
     (SeedKind(of: seed).isExtended ? extendedSeeds?.clusterSizes : nil) ?? clusterSizes
   }
 }

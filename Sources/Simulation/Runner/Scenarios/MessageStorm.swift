@@ -8,10 +8,8 @@ package struct MessageStorm {
   package static let requirement: Requirement = Requirement(
     "messages-come-to-an-end", stage: nil, kind: .endless, title: "Messages come to an end",
     sentence:
-      """
-      Do not send again just because a reply arrived with nothing new: that loops without end. Set a \
-      timer to retry.
-      """)
+      "Messages must not cause each other without end.",
+    advice: "Do not send again just because a reply arrived with nothing new. Set a timer to retry.")
 
   /// How far a run had come.
   struct Place {
@@ -44,8 +42,8 @@ package struct MessageStorm {
 
   /// - Parameter sent: How many messages of each kind were sent in the whole run.
   static func violation(sent: [(kind: String, count: Int)]) -> Violation {
-    let most = sent.sorted { $0.count > $1.count }.prefix(2).map { "\($0.count) \($0.kind)" }
-    let messages: Text = most.isEmpty ? "no message was sent" : "\(list(verbatim: most)) were sent"
+    let most = sent.sorted { $0.count > $1.count }.prefix(2).map { "\($0.count) \($0.kind) messages" as Text }
+    let messages: Text = most.isEmpty ? "no message was sent" : "\(list(most)) were sent"
     return Violation(
       requirement,
       seen:

@@ -33,6 +33,12 @@ public struct ScenarioResult: Sendable {
   public var coverage = Coverage()
   /// The digest of the failing seed's trace.
   public var failingDigest: UInt64 = 0
+  /// Whether it was skipped after its first seeds, because it passed last time and another scenario has failed.
+  public var isPostponed: Bool = false
+  /// How many events the failing seed has.
+  public var failingEvents: Int = 0
+  /// Whether a nemesis drew the failing seed's faults, and not a script.
+  public var hasRandomFaults: Bool = false
   /// Where two runs of the failing seed part, if it is not deterministic.
   public var parting: TraceDivergence?
   /// What costs no points and should be known: a hint at the order of a set, or at seeds that were left out.

@@ -87,6 +87,7 @@ package final class SeedQueue: @unchecked Sendable {
         (sum.outcome, sum.message) = (result.outcome, result.message)
         (sum.violation, sum.trapLocation) = (result.violation, result.trapLocation)
         (sum.failingSeed, sum.failingDigest, sum.nodeCount) = (ended.seed, result.digest, ended.nodes)
+        (sum.failingEvents, sum.hasRandomFaults) = (result.eventsSeen, result.hasRandomFaults)
       }
     }
     isDecided = isHopeless || isOverBudget || sum.failingSeed != nil && !keepsGoing

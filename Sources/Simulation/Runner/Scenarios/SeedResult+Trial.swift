@@ -13,6 +13,8 @@ extension SuiteRunner.SeedResult {
     (trace, requestBodies, tally) = (trial.recording ?? [], trial.requestBodies, trial.tally)
     (probeMicroseconds, subjects) = (trial.probeMicroseconds, trial.subjects)
     (isUnconditional, hasReachedSituation) = (trial.isUnconditional, trial.hasReachedSituation)
+    (faultKinds, hasRandomFaults, advances) = (trial.faultKinds, trial.hasRandomFaults, trial.advances)
+    if outcome == .failed { (expiredWait, isFoundInTrace) = (trial.expiredWait, trial.isFoundInTrace) }
     if outcome != .passed { (steps, clientOperations) = (trial.steps, trial.clientOperations) }
   }
 }

@@ -28,6 +28,16 @@ extension SuiteRunner {
     public var isUnconditional = false
     /// What the scenario did that a smaller run may do without.
     public var steps: [Step] = []
+    /// The kinds of fault among those steps.
+    public var faultKinds: Set<FaultKind> = []
+    /// Whether a nemesis drew faults at random.
+    public var hasRandomFaults: Bool = false
+    /// Whether a checker found the violation while it watched the trace, at the last record that it saw.
+    public var isFoundInTrace: Bool = false
+    /// How often the world was asked to advance, each of which is an exchange with the program.
+    public var advances: Int = 0
+    /// The long wait after which the run failed, if there was one.
+    public var expiredWait: LongWait?
     /// All that was sent to the program, if the trace was recorded and the nodes ran together.
     public var framesSent: [[UInt8]]?
     /// Where two runs of the seed part, if it is not deterministic.

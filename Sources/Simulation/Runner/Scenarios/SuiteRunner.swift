@@ -140,7 +140,7 @@ public struct SuiteRunner: Sendable {
   }
 
   /// The fastest build that is ready.
-  var bestProgram: String { tiers?.optimised ?? program }
+  package var bestProgram: String { tiers?.optimised ?? program }
 
   /// Where there is a worker for each processor, each stays on its own, and so do its programs. Fewer go where there is room.
   private static func sideBySide(_ workers: Int, _ work: @Sendable (_ worker: Int) -> Void) {

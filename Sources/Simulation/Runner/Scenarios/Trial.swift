@@ -97,6 +97,17 @@ public final class Trial {
   var involvedNodes: [Int] = []
   /// How many calls of `withoutHandOver` are in progress.
   var uninterruptibleDepth: Int = 0
+  /// Whether `observe` has ended the run.
+  private(set) var isFoundInTrace: Bool = false
+  /// How often the world was asked to advance.
+  private(set) var advances: Int = 0
+  var longWaits: [LongWait] = []
+  /// Whether a long wait began after more events than the run's limit allows.
+  var hasWaitedTooLate: Bool = false
+  /// The kinds of fault among the steps that were taken.
+  private(set) var faultKinds: Set<FaultKind> = []
+  /// Whether a nemesis has drawn faults at random.
+  public var hasRandomFaults: Bool = false
 
   let world: any SimulatedWorld
   private var reader = TraceReader()
@@ -112,7 +123,11 @@ public final class Trial {
   let alterations: Alterations
   private var hasSeenFault = false
   private var isKeepingEverything = false
+  private var answers: Int = 0
+  private var nextJudgedAnswer: Int = 0
   private var hasSkippedFinalWork = false
+  /// The latest step that the alterations have changed.
+  private var lastChangedStep: Int = -1
   private var knownSubjects: Set<String> = []
   /// Whether a node started or output something, and no message, timer or request was handled since.
   private var showsNextCall = false
@@ -140,6 +155,7 @@ public final class Trial {
     for branch in alterations.branches ?? [] {
       command(.turn(afterHandler: branch.afterHandler, branch.turn))
     }
+    if let intervention = alterations.intervention { command(.intervene(intervention)) }
     if recording == .traceWithSources { command(.noteSources(true)) }
   }
 
@@ -150,9 +166,12 @@ public final class Trial {
 
   // MARK: Time
 
+  /// A run with a limit of events looks at it at least this often.
+  private static let limitCheckMicroseconds: Int = 200_000
+
   public func advance(milliseconds: Int) throws {
     try offerHandOver(beforeWaiting: milliseconds)
-    try run(until: nowMicroseconds + waiting(milliseconds) * 1_000)
+    try run(until: nowMicroseconds + timeLimit(waiting(milliseconds)) * 1_000)
   }
 
   /// Lets time pass in steps until `condition` holds; false if it does not within the time.
@@ -162,7 +181,7 @@ public final class Trial {
   public func advance(
     until condition: () throws -> Bool, withinMilliseconds limit: Int, stepMilliseconds: Int = 10
   ) throws -> Bool {
-    let end = nowMicroseconds + limit * 1_000
+    let end = nowMicroseconds + timeLimit(limit) * 1_000
     try run(until: nowMicroseconds)
     while try !condition() {
       guard nowMicroseconds < end else { return false }
@@ -226,15 +245,19 @@ public final class Trial {
     let start = nowMicroseconds
     var (time, step) = (end, stepMicroseconds)
     while true {
+      try checkEventLimit()
+      advances += 1
       let handed = commands
       commands = []
+      let isSplit = alterations.eventLimit != nil && step == 0
       let result = try world.run(
-        handed, until: time, stopsOnReply: stopsOnReply, stepMicroseconds: step
+        handed, until: isSplit ? min(time, nowMicroseconds + Self.limitCheckMicroseconds) : time, stopsOnReply: stopsOnReply, stepMicroseconds: step
       ) { try consume($0) }
       nowMicroseconds = result.nowMicroseconds
       calls = result.calls
       switch result.reason {
       case .time:
+        if isSplit, nowMicroseconds < time { continue }
         isAtRest = true
         return .time
       case .reply: return .reply
@@ -355,7 +378,7 @@ public final class Trial {
         break
       }
       do { try observe?(time, record) } catch {
-        isUnconditional = true
+        (isUnconditional, isFoundInTrace) = (true, true)
         throw error
       }
     }
@@ -382,8 +405,14 @@ public final class Trial {
 
   // MARK: Leaving out
 
-  /// Whether a history is judged at every answer, so that the run ends where it first contradicts itself.
-  public var judgesEarly: Bool { alterations.judgesEarly }
+  /// Whether to judge the history after another answer, so that the run ends where it first contradicts itself.
+  public func judgesAfterAnswer() -> Bool {
+    guard alterations.judgesEarly else { return false }
+    answers += 1
+    guard alterations.judgesSparsely != true || answers >= nextJudgedAnswer else { return false }
+    nextJudgedAnswer = answers + answers / 8
+    return true
+  }
 
   /// Runs `body`, which demands something that must hold whatever the scenario did before. None of its steps is left out,
   /// and what breaks in it breaks in a smaller run for the same reason.
@@ -403,10 +432,7 @@ public final class Trial {
   public func awaitingProgress<Result>(_ body: () throws -> Result) throws -> Result {
     let (begin, firstStep) = (nowMicroseconds, steps.count)
     do { return try body() } catch {
-      let changed = alterations.leftOut.union(alterations.shortened.keys)
-      if wholeness.lasts(since: begin), !changed.contains(where: { $0 >= firstStep }) {
-        isUnconditional = true
-      }
+      if wholeness.lasts(since: begin), lastChangedStep < firstStep { isUnconditional = true }
       throw error
     }
   }
@@ -416,7 +442,22 @@ public final class Trial {
   public func takes(_ step: Step) -> Bool {
     if isKeepingEverything { return true }
     steps.append(step)
-    return !alterations.leftOut.contains(steps.count - 1)
+    guard alterations.leftOut.contains(steps.count - 1) else { return true }
+    lastChangedStep = steps.count - 1
+    return false
+  }
+
+  /// Whether the next fault is injected. Shrinking can remove all faults of one kind.
+  public func takesFault(_ kind: FaultKind) -> Bool {
+    if isKeepingEverything { return true }
+    guard alterations.leftOutFaults?.contains(kind) != true else {
+      lastChangedStep = steps.count
+      steps.append(.fixed)
+      return false
+    }
+    guard takes(.fault) else { return false }
+    faultKinds.insert(kind)
+    return true
   }
 
   /// Whether the next request is made. Shrinking can remove all requests about one subject, such as a client or a key.
@@ -442,7 +483,10 @@ public final class Trial {
   /// How long the scenario's next step waits: a smaller run may wait a shorter time than the scenario wants.
   public func waiting(_ milliseconds: Int) -> Int {
     guard takes(.wait) else { return 0 }
-    return isKeepingEverything ? milliseconds : milliseconds / (alterations.shortened[steps.count - 1] ?? 1)
+    guard !isKeepingEverything else { return milliseconds }
+    let divisor = (alterations.waitDivisor ?? 1) * (alterations.shortened[steps.count - 1] ?? 1)
+    if divisor > 1 { lastChangedStep = steps.count - 1 }
+    return milliseconds / max(1, divisor)
   }
 
   // MARK: Faults
@@ -453,7 +497,7 @@ public final class Trial {
 
   /// Crashes a node, and ignores every later command to boot it.
   public func crashForever(_ node: Int) {
-    guard takes(.fault) else { return }
+    guard takesFault(.crash) else { return }
     commands.append(.crash(node: node))
     lostNodes.append(node)
   }
@@ -461,7 +505,7 @@ public final class Trial {
   /// Lets links between the groups lose everything; links within a group work.
   public func partition(_ groups: [[Int]]) {
     involve(groups.filter { !$0.isEmpty }.reversed().min { $0.count < $1.count } ?? [])
-    if takes(.fault) { connect(groups) }
+    if takesFault(.partition) { connect(groups) }
   }
 
   private func connect(_ groups: [[Int]]) {
@@ -488,7 +532,7 @@ public final class Trial {
   public func heal() { connect([Array(nodes)]) }
 
   public func setAllLinks(_ profile: LinkProfile) {
-    guard profile == LinkProfile() || takes(.fault) else { return }
+    guard profile == LinkProfile() || takesFault(.link) else { return }
     for from in nodes {
       for to in nodes where from != to { commands.append(.setLink(from: from, to: to, profile)) }
     }
@@ -504,8 +548,12 @@ public final class Trial {
   }
 
   public func command(_ command: WorldCommand) {
-    if handOverPlan != nil, command.step == .fault { involve(command.faultyNodes) }
-    if let step = command.step, !takes(step) { return }
+    if let kind = command.faultKind {
+      involve(command.faultyNodes)
+      guard takesFault(kind) else { return }
+    }
+    if case .boot = command, !takes(.boot) { return }
+    if case .request = command, !takes(.request) { return }
     commandAlways(command)
   }
 
@@ -540,22 +588,21 @@ extension WorldCommand {
     case .crash(let node), .pause(let node): [node]
     case .cut(let from, let to, _), .setLink(let from, let to, _): [to, from]
     case .boot, .crashBetweenEffects, .setClock, .request, .resume, .watch, .unwatch, .applyFirst,
-      .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn:
+      .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn, .intervene:
       []
     }
   }
 
-  /// What the command is to a smaller run; nil for the end of a fault and for what the judge needs.
-  fileprivate var step: Step? {
+  /// The fault that the command begins; nil for the end of a fault and for other commands.
+  fileprivate var faultKind: FaultKind? {
     switch self {
-    case .boot: .boot
-    case .crash, .crashBetweenEffects, .pause: .fault
-    case .cut(_, _, let isCut): isCut ? .fault : nil
-    case .setLink(_, _, let profile): profile == LinkProfile() ? nil : .fault
-    case .setClock(_, let drift, let offset): drift == 0 && offset == 0 ? nil : .fault
-    case .request: .request
-    case .resume, .watch, .unwatch, .applyFirst, .weighMessages, .weighDisks, .keepOrdinary, .noteSources,
-      .turn:
+    case .crash, .crashBetweenEffects: .crash
+    case .pause: .pause
+    case .cut(_, _, let isCut): isCut ? .partition : nil
+    case .setLink(_, _, let profile): profile == LinkProfile() ? nil : .link
+    case .setClock(_, let drift, let offset): drift == 0 && offset == 0 ? nil : .clock
+    case .boot, .request, .resume, .watch, .unwatch, .applyFirst, .weighMessages, .weighDisks, .keepOrdinary,
+      .noteSources, .turn, .intervene:
       nil
     }
   }

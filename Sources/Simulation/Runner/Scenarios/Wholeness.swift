@@ -27,7 +27,7 @@ struct Wholeness {
       case .setClock(let node, let drift, let offset):
         note(.clock(node), isBroken: drift != 0 || offset != 0, microseconds)
       case .boot, .crash, .crashBetweenEffects, .pause, .resume, .request, .watch, .unwatch, .applyFirst,
-        .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn, nil:
+        .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn, .intervene, nil:
         break
       }
     case .delivered, .timerFired, .requested, .sent, .timerSet, .timerCancelled, .persisted, .replied,

@@ -26,7 +26,7 @@ package final class SentRequest<Details> {
   /// When it was sent.
   package var sentMilliseconds: Int { (callMicroseconds - 1) / 1_000 }
 
-  /// The unanswered operation, for a report to point at.
+  /// The operation, for a report to point at.
   package var witness: Violation.Witness {
     .operation(client: client, callMicroseconds: callMicroseconds, returnMicroseconds: nil)
   }

@@ -23,7 +23,7 @@ extension Trial {
     until condition: () throws -> Bool, withinMilliseconds limit: Int, step: (_ end: Int) throws -> Void
   ) throws -> Bool {
     try offerHandOver()
-    let end = nowMilliseconds + limit
+    let end = nowMilliseconds + timeLimit(limit)
     while try !condition() {
       guard nowMilliseconds < end else { return false }
       try withoutHandOver { try step(end) }

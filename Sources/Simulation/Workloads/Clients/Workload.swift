@@ -1,3 +1,4 @@
+import Checkers
 import LabKit
 import Runner
 
@@ -48,7 +49,11 @@ extension Workload {
   package func hear() throws {
     for (request, event) in pool.takeEvents() {
       switch event {
-      case .replied(let body, let time): try take(Reply(wireBytes: body), at: time, to: request)
+      case .replied(let body, let time):
+        do { try take(Reply(wireBytes: body), at: time, to: request) } catch var violation as Violation {
+          if violation.witnesses.isEmpty { violation.witnesses = [request.witness] }
+          throw violation
+        }
       case .lost: lose(request)
       case .overdue: try timeOut(request)
       }

@@ -37,7 +37,7 @@ extension Nemesis {
   }
 
   func restart(_ nodes: [Int]) {
-    guard trial.takes(.fault) else { return }
+    guard trial.takesFault(.crash) else { return }
     for node in nodes { trial.commandAlways(.crash(node: node)) }
     for node in nodes { trial.commandAlways(.boot(node: node)) }
   }
@@ -57,13 +57,13 @@ extension Nemesis {
 
   /// Replaces the current partition.
   func cut(where isCut: (_ from: Int, _ to: Int) -> Bool) {
-    guard trial.takes(.fault) else { return }
+    guard trial.takesFault(.partition) else { return }
     for (from, to) in targets.links { trial.commandAlways(.cut(from: from, to: to, isCut(from, to))) }
   }
 
   /// Changes the links to and from a node, or all of them.
   func setLinks(of node: Int? = nil, to profile: LinkProfile) {
-    guard profile == LinkProfile() || trial.takes(.fault) else { return }
+    guard profile == LinkProfile() || trial.takesFault(.link) else { return }
     for (from, to) in targets.links where node == nil || node == from || node == to {
       trial.commandAlways(.setLink(from: from, to: to, profile))
     }

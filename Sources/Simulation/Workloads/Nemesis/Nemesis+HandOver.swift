@@ -32,7 +32,7 @@ extension Nemesis {
 
   /// Restarts a node after each of its next few handlers of one kind, which loses whatever they did not persist.
   private func restartAfterNextHandlers(_ node: Int) {
-    guard trial.takes(.fault) else { return }
+    guard trial.takesFault(.crash) else { return }
     let event = trial.choices.element(of: [Watch.Event.persisted, .persisted, .sent, .replied])
     let watch = trial.watch(Watch(event, on: node, maximumHits: trial.choices.next(in: 1...5))) {
       [unowned trial] hit, _ in

@@ -48,7 +48,7 @@ extension Nemesis {
     let step = max(1, min(Self.delayStepMilliseconds, limit / 4))
     for delay in stride(from: step, through: limit, by: step) {
       let link = LinkProfile(delayMicroseconds: delay * 1_000...(delay + 2) * 1_000)
-      if trial.takes(.fault) {
+      if trial.takesFault(.link) {
         for (from, to) in targets.links where (isInbound ? to : from) == victim {
           trial.commandAlways(.setLink(from: from, to: to, link))
         }

@@ -83,6 +83,7 @@ package final class Nemesis {
   /// Makes the links unreliable, if this seed has them so, and starts watching for rare operations.
   package func begin() {
     trial.cancelHandOver()
+    trial.hasRandomFaults = true
     if usualLink != LinkProfile() { setLinks(to: usualLink) }
     followUps.begin()
   }

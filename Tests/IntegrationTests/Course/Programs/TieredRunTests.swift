@@ -103,4 +103,28 @@ struct TieredRunTests {
     #expect(log.entries.withLock { $0 } == ["earlier"] + expected)
     #expect(results.map(\.outcome) == [.passed, stillFails ? .failed : .passed])
   }
+
+  @Test(arguments: [false, true])
+  func `What passed before runs only its first seeds, once another scenario has failed`(hasFailure: Bool) throws {
+    let log = Log()
+    func counted(_ id: String) -> Scenario {
+      scenario(id) { _ in
+        log.entries.withLock { $0.append(id) }
+        if hasFailure, id == "1.broken" { throw Self.failure() }
+      }
+    }
+    let suite = Suite(
+      week: "week1", folder: "", title: "", product: "", modules: [],
+      stages: [
+        Stage("0", "", needs: [], hours: 1, scenarios: [counted("0.old")]),
+        Stage("1", "", needs: ["0"], hours: 1, scenarios: [counted("1.broken"), counted("1.new")]),
+      ])
+    var session = SuiteSession(
+      suite: suite, runner: SuiteRunner(program: try SolutionProgram.path(), baseSeed: 1, workers: 1))
+    (session.previews, session.postponable) = (true, ["0.old", "1.broken"])
+    let results = try session.run().flatMap(\.scenarios)
+    #expect(results.map(\.outcome) == (hasFailure ? [.skipped, .failed, .passed] : [.passed, .passed, .passed]))
+    #expect(results.map(\.isPostponed) == [hasFailure, false, false])
+    #expect(log.entries.withLock { $0.count { $0 == "0.old" } } == (hasFailure ? 4 : 20))
+  }
 }

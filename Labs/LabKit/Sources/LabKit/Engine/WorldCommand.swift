@@ -77,6 +77,8 @@ public enum WorldCommand: Hashable, Sendable, WireValue {
   case noteSources(Bool)
   /// Lets something happen as soon as so many handlers have run. What is not under way by then, or not set, does not.
   case turn(afterHandler: Int, Turn)
+  /// Changes the rest of the run. It replaces an earlier intervention.
+  case intervene(Intervention)
 
   public func write(to writer: inout WireWriter) {
     func put(_ tag: UInt8, _ numbers: Int...) {
@@ -117,6 +119,12 @@ public enum WorldCommand: Hashable, Sendable, WireValue {
     case .turn(let handler, .ring(let node, let timer)):
       put(17, handler, node)
       writer.text(timer)
+    case .intervene(.deliver(let message, let time)): put(19, message.from, message.to, message.number, time)
+    case .intervene(.skipCrashes(let time)): put(20, time)
+    case .intervene(.keepTimer(let node, let timer, let delay, let time)):
+      put(21, node)
+      writer.text(timer)
+      for number in [delay, time] { writer.integer(number) }
     }
   }
 
@@ -178,6 +186,16 @@ public enum WorldCommand: Hashable, Sendable, WireValue {
       self = .turn(
         afterHandler: try reader.integer(),
         .ring(node: try reader.integer(), timer: try reader.text()))
+    case 19:
+      let message = LinkMessage(
+        from: try reader.integer(), to: try reader.integer(), number: try reader.integer())
+      self = .intervene(.deliver(message, afterMicroseconds: try reader.integer()))
+    case 20: self = .intervene(.skipCrashes(atMicroseconds: try reader.integer()))
+    case 21:
+      self = .intervene(
+        .keepTimer(
+          node: try reader.integer(), timer: try reader.text(), delayMicroseconds: try reader.integer(),
+          afterMicroseconds: try reader.integer()))
     default: throw .malformed(what: "an unknown world command \(tag)", offset: reader.offset)
     }
   }

@@ -85,6 +85,7 @@
   /// What a branch lets happen out of turn, in order, and after which handler the first of it is due.
   @exclusivity(unchecked) private var turns: [(handler: Int, turn: Turn)] = []
   @exclusivity(unchecked) private var nextTurn = Int.max
+  @exclusivity(unchecked) private(set) var intervention: Intervention?
   @exclusivity(unchecked) var watches: [ArmedWatch] = []
   /// Handlers that have returned and whose effects wait for the judge, the latest last.
   @exclusivity(unchecked) var stopped: [StoppedHandler] = []
@@ -192,7 +193,8 @@
     case .turn(let handler, let turn):
       turns.append((handler, turn))
       turns.sort { $0.handler < $1.handler }
-      nextTurn = turns[0].handler
+      nextTurn = min(nextTurn, turns[0].handler)
+    case .intervene(let intervention): (self.intervention, nextTurn) = (intervention, 0)
     }
   }
 
@@ -210,7 +212,8 @@
       turns.removeFirst()
       bringForward(first.turn)
     }
-    nextTurn = turns.first?.handler ?? .max
+    keepTimer()
+    nextTurn = intervention == nil ? turns.first?.handler ?? .max : 0
   }
 
   private func bringForward(_ turn: Turn) {
@@ -319,7 +322,7 @@
   }
 
   private func crash(_ index: Int, isCutShort: Bool = false) {
-    guard processes[index].isUp else { return }
+    guard processes[index].isUp, !skipsCrashes else { return }
     hasNews = true
     let isCutShort = dropEffects(of: index) || isCutShort
     processes[index].isUp = false
@@ -356,6 +359,7 @@
       if holdIfPaused(event, index) { return }
       let kind = trace.number(of: messages.kind(event.slot))
       let isLost = !processes[index].isUp || cuts[(Int(event.from) - 1) * boxes.count + index]
+      if isLost, rescue(event) { return }
       record(isLost ? .lost : .delivered, index + 1)
       trace.wire.byte(event.from)
       trace.wire.unsigned(UInt64(kind))
@@ -476,7 +480,7 @@
       result.effects.contains(where: { if case .persist = $0 { true } else { false } })
     else { return result.effects.count }
     processes[index].armedHandler -= 1
-    guard processes[index].armedHandler == 0 else { return result.effects.count }
+    guard processes[index].armedHandler == 0, !skipsCrashes else { return result.effects.count }
     processes[index].armedHandler = -1
     return result.effects.count * processes[index].armedFraction / 1_000_000
   }
@@ -541,7 +545,7 @@
     return timer
   }
 
-  private func setTimer(_ name: Int32, _ delay: Int, _ index: Int) {
+  func setTimer(_ name: Int32, _ delay: Int, _ index: Int) {
     // No timer is longer than eleven days.
     let deadline = processes[index].uptime(at: now) + min(delay, 1_000_000_000_000)
     if let position = processes[index].timers.firstIndex(where: { $0.name == name }) {
@@ -579,6 +583,12 @@
     if weighsMessages {
       trace.append(.weighed, node: receiver)
       trace.wire.integer(try messages.byteCount(slot))
+    }
+    if fate == .lost, intervention != nil {
+      let event = PendingEvent(
+        time: now, tie: seed, kind: .message, node: UInt8(receiver), from: UInt8(index + 1), slot: slot,
+        number: number)
+      if rescue(event) { messages.retain(slot) }
     }
     let copies = fate == .lost ? 0 : fate == .duplicated ? 2 : 1
     for copy in 0..<copies {
@@ -647,7 +657,7 @@ extension WorldCommand {
     case .crashBetweenEffects(let node, _, _), .setClock(let node, _, _), .request(let node, _, _, _, _): node
     case .watch(_, let watch): watch.node
     case .setLink, .cut, .unwatch, .applyFirst, .weighMessages, .weighDisks, .keepOrdinary, .noteSources,
-      .turn:
+      .turn, .intervene:
       nil
     }
   }

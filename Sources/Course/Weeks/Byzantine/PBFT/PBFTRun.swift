@@ -111,10 +111,10 @@ final class PBFTRun {
 
   private func awaitResults() throws {
     let limit = 1_000 * ByzantineBounds.progressSeconds
-    try work(until: trial.nowMilliseconds + limit)
+    try work(until: trial.nowMilliseconds + trial.timeLimit(limit))
     guard isClientWaiting, let view = viewThatLacksOnlyThePrimary else { return }
     adversary.ask(forView: view)
-    try work(until: trial.nowMilliseconds + limit)
+    try work(until: trial.nowMilliseconds + trial.timeLimit(limit))
   }
 
   /// In the paper only backups run the timer, so f of them can wait for a view that the primary never asks for.

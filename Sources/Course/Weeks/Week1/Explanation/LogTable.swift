@@ -12,7 +12,8 @@ struct LogTable {
 
   /// The table after an event; empty if no node has a log.
   func lines(after event: Int) -> [StoryLine] {
-    let nodes = Array(1...max(1, picture.facts.nodeCount))
+    let states = NodeStates(picture, after: event + 1)
+    let nodes = (1...max(1, picture.facts.nodeCount)).filter { states[$0]?.hasStarted == true }
     let logs = nodes.map { picture.contents(of: $0, after: event).log }
     // A program may claim any index, and no claim may trap.
     let plausible = logs.filter { !$0.terms.isEmpty && (1..<1 << 40).contains($0.first) }
@@ -24,7 +25,6 @@ struct LogTable {
     func cell(_ text: String) -> String { String(repeating: " ", count: max(0, width - text.count)) + text }
     let header = indices.map { cell($0 == picture.violation.index ? "▾\($0) " : "\($0) ") }.joined()
     let legend = Text("terms; * committed, s in the snapshot").localized
-    let states = NodeStates(picture, after: event + 1)
     let rows = zip(nodes, logs).map { node, log in
       let status = states[node]?.status ?? [:]
       let (commit, snapshot) = (Int(status["commit"] ?? "") ?? 0, Int(status["snapshot"] ?? "") ?? 0)

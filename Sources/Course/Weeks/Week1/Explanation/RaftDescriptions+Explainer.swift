@@ -1,10 +1,18 @@
+import Checkers
 import Diagnosis
 import TerminalOutput
 
 extension RaftDescriptions: WeekExplainer {
+  var followedSubjects: Set<Subject.Kind> { [.entry] }
+
+  /// A node rebuilds its state from its log, and heartbeats are meant to postpone an election.
+  var inapplicableClues: Set<Clue> { [.restartLoss, .postponedTimer] }
+
+  func notes(at end: RunEnd) -> [Note] { end.differenceAfterSnapshot.map { [$0] } ?? [] }
+
   func annotate(_ picture: inout RunPicture, logs: [LogReport]) {
-    picture.addRaftMeanings(logs: logs)
-    picture.addPersistenceNotes()
+    let truncations = picture.addRaftMeanings(logs: logs)
+    picture.addPersistenceNotes(truncations: truncations)
   }
 
   func summary(of node: Int, in states: NodeStates) -> [Text] {
@@ -21,6 +29,8 @@ extension RaftDescriptions: WeekExplainer {
       parts.append("follows \(leader)")
     }
     if let last = status["last"] { parts.append("commit \(status["commit"] ?? "0") of \(last)") }
+    // Every role needs a timer, so it matters even if the node never set one.
+    if states[node]?.usesTimers == false { parts.append("NO timer is set") }
     return parts
   }
 

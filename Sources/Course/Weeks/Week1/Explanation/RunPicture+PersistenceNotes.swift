@@ -3,20 +3,37 @@ import Diagnosis
 
 /// Notes where the term, the vote or the log was not on the disk when it had to be.
 extension RunPicture {
-  mutating func addPersistenceNotes() {
+  mutating func addPersistenceNotes(truncations: Set<Int>) {
     var leaders = Set(nodesAtStart.filter { $0.status["role"] == "leader" }.map(\.node))
     let continuations = Dictionary(grouping: events.filter { $0.continues != nil }, by: \.continues)
+    // What is not on the disk matters only if the node restarts without it.
+    let lossyRestarts = events.filter { event in
+      event.boot ?? 1 > 1
+        && (event.changes.contains { Self.loss($0) != nil } || truncations.contains(event.id))
+    }
     for event in events {
       if let role = event.change(of: "role") {
         if role.after == "leader" { leaders.insert(event.node) } else { leaders.remove(event.node) }
       }
       if event.kind == .start {
         if event.boot != 1 { events[event.id].notes += event.changes.compactMap(Self.loss) }
-      } else {
+      } else if lossyRestarts.contains(where: { $0.node == event.node && $0.id > event.id }) {
         noteUnsavedChanges(
           in: [event] + continuations[event.id, default: []], isLeader: leaders.contains(event.node))
       }
     }
+    for restart in lossyRestarts where restart.id == violation.failingEvent { markFirstUnsavedChange(before: restart) }
+  }
+
+  /// Marks the first change that neither its own handler nor a later one has persisted before a restart.
+  private mutating func markFirstUnsavedChange(before restart: Event) {
+    var first: Int?
+    for event in events[..<restart.id].reversed() where event.node == restart.node && event.runsHandler {
+      let effects = effects(ofHandler: event)
+      if effects.contains(where: { $0.note != nil }) { first = event.id }
+      if event.kind == .start || effects.contains(where: { $0.kind == .persist }) { break }
+    }
+    if let first { events[first].meaning?.isWrong = true }
   }
 
   private static func loss(_ change: Change) -> Text? {

@@ -4,7 +4,8 @@ import Localization
 
 /// What each event means in Raft, and which events wrote and committed the entry that a failure is about.
 extension RunPicture {
-  mutating func addRaftMeanings(logs: [LogReport]) {
+  /// Returns the events in which a node discarded entries.
+  mutating func addRaftMeanings(logs: [LogReport]) -> Set<Int> {
     var shown: [Int: ShownLog] = [:]
     var truncations: Set<Int> = []
     for log in logs {
@@ -16,24 +17,18 @@ extension RunPicture {
     for event in events {
       var meaning = EventMeaning()
       meaning.consequences = event.consequences
-      let isTruncation = truncations.contains(event.id)
-      meaning.weight = isTruncation ? .loss : weight(of: event)
-      meaning.points = isTruncation ? 34 : event.points
-      meaning.replacesState = event.kind == .receive && event.restoresSnapshot
-      if meaning.replacesState { meaning.consequences.insert("installs a snapshot", at: 0) }
+      if truncations.contains(event.id) || event.kind != .start && event.change(of: "role")?.after == "leader" {
+        meaning.clues.insert(.turningPoint)
+      }
+      if event.installsSnapshot { meaning.consequences.insert("installs a snapshot", at: 0) }
       events[event.id].meaning = meaning
+    }
+    if facts.kind != .progress {
+      violation.index = facts.subjects?.first { $0.kind == .entry }.flatMap { Int($0.name) }
     }
     followEntry()
     followLeadership()
-  }
-
-  private func weight(of event: Event) -> EventMeaning.Weight {
-    let hasDecreased = ["commit", "last"].compactMap(event.numbers).contains { $0.after < $0.before }
-    if hasDecreased || ["role", "term", "vote", "members"].contains(where: { event.change(of: $0) != nil }) {
-      return .turningPoint
-    }
-    let isOwnCommit = event.change(of: "commit") != nil && facts.concernedNodes.contains(event.node)
-    return event.logEdit != nil || isOwnCommit ? .routine : .none
+    return truncations
   }
 
   private mutating func followEntry() {
@@ -41,24 +36,43 @@ extension RunPicture {
     let commits = events.filter { event in
       event.numbers(of: "commit").map { $0.before < index && $0.after >= index } ?? false
     }
-    if let first = commits.first { events[first.id].meaning?.points += 70 }
+    if let first = commits.first {
+      events[first.id].meaning?.clues.insert(.subjectDecision)
+      noteCommitOfEarlierTerm(in: first)
+    }
     if let own = commits.last(where: { facts.concernedNodes.contains($0.node) }) {
-      events[own.id].meaning?.points += 25
+      events[own.id].meaning?.clues.insert(.subjectWrite)
     }
     for event in events {
       guard let edit = event.logEdit, edit.first <= index, index &- edit.first < edit.terms.count else {
         continue
       }
-      events[event.id].meaning?.points += 22
+      events[event.id].meaning?.clues.insert(.subjectWrite)
     }
+  }
+
+  /// A leader must not commit up to an entry of an earlier term (Figure 8), unless every node is known to have it.
+  private mutating func noteCommitOfEarlierTerm(in event: Event) {
+    let status = NodeStates(self, after: event.id + 1)[event.node]?.status ?? [:]
+    guard status["role"] == "leader", let term = Int(status["term"] ?? ""), let commit = event.numbers(of: "commit")
+    else { return }
+    let terms = (1...facts.nodeCount).map { node -> Int? in
+      let log = contents(of: node, after: event.id).log
+      return log.terms.indices.contains(commit.after &- log.first) ? log.terms[commit.after - log.first] : nil
+    }
+    guard let entryTerm = terms[event.node - 1], entryTerm < term, terms.contains(where: { $0 != entryTerm }) else {
+      return
+    }
+    events[event.id].meaning?.isWrong = true
+    events[event.id].notes.append("The leader of term \(term) commits up to an entry of term \(entryTerm).")
   }
 
   /// A wrong reply depends on who led at the time.
   private mutating func followLeadership() {
-    guard let last = violation.event, events[last].effects.contains(where: { $0.kind == .reply }),
+    guard let last = violation.failingEvent, events[last].effects.contains(where: { $0.kind == .reply }),
       let election = events[...last].last(where: { $0.change(of: "role")?.after == "leader" })
     else { return }
-    events[election.id].meaning?.points += 60
+    events[election.id].meaning?.clues.insert(.subjectDecision)
   }
 }
 
@@ -69,16 +83,11 @@ extension RunPicture.Event {
     change(of: field).map { (Int($0.before) ?? 0, Int($0.after) ?? 0) }
   }
 
-  fileprivate var restoresSnapshot: Bool {
-    effects.compactMap(\.body).contains {
-      if case .restored = try? RaftOutput(wireBytes: $0) { true } else { false }
-    }
-  }
-
-  fileprivate var points: Int {
-    guard kind != .start else { return 0 }
-    if change(of: "role")?.after == "leader" { return 24 }
-    return changes.compactMap { ["vote": 14, "members": 14, "commit": 6][$0.field] }.max() ?? 0
+  var installsSnapshot: Bool {
+    kind == .receive
+      && effects.compactMap(\.body).contains {
+        if case .restored = try? RaftOutput(wireBytes: $0) { true } else { false }
+      }
   }
 
   fileprivate var consequences: [Text] {
@@ -99,7 +108,7 @@ extension RunPicture.Event {
         commit.after > commit.before
           ? "commits up to \(commit.after)" : "commit index \(commit.before) → \(commit.after)")
     }
-    if let snapshot = change(of: "snapshot") { parts.append("its snapshot ends at \(snapshot.after)") }
+    if let snapshot = change(of: "snapshot") { parts.append(snapshot.after == "0" ? "it has no snapshot" : "its snapshot ends at \(snapshot.after)") }
     if let members = change(of: "members"), members.before.contains(where: \.isNumber) {
       parts.append("members \(members.after)")
     }

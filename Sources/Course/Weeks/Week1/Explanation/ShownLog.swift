@@ -40,7 +40,7 @@ struct ShownLog {
 
   private static func words(_ first: Int, _ marks: [LabKit.EntryMark]) -> Text {
     let most = 4
-    var shown = marks.prefix(most).map { "term \($0.term) \(name(of: $0.digest))" }.joined(by: ", ")
+    var shown = marks.prefix(most).map { "term \($0.term) \($0.digest == 0 ? "no-op" : name(of: $0.digest))" }.joined(by: ", ")
     if marks.count > most { shown += ", …" }
     return "\(range(first, marks.count)) (\(shown))"
   }

@@ -72,9 +72,9 @@ extension Requirement {
 
   static let restartAfterChanges: Requirement = Requirement(
     "restart-after-changes", stage: "2F", title: "Eventual convergence",
-    sentence: """
-      After all members restart, every write must still be readable. Persist the view, the issuer id \
-      and the records under disk keys that no client key can collide with.
+    sentence: "After all members restart, every write must still be readable.",
+    advice: """
+      Persist the view, the issuer id and the records under disk keys that no client key can collide with.
       """)
 
   static let diskBalance: Requirement = Requirement(

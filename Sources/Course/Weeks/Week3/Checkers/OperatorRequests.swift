@@ -16,6 +16,6 @@ struct OperatorRequests {
       .serviceAnswersInTime,
       seen:
         "n\(late.node) did not answer the request \"\(late.details)\" within \(limit) ms, although it did not crash.",
-      nodes: [NodeID(late.node)])
+      nodes: [NodeID(late.node)], witnesses: [late.witness])
   }
 }

@@ -1,4 +1,5 @@
 import Checkers
+import LabKit
 
 /// Whether what cannot be delivered is put aside without harm to the rest: in order for each key, after a bounded number of
 /// attempts, and lost nowhere (Hohpe and Woolf, "Enterprise Integration Patterns", 2003: dead letter channel).
@@ -13,7 +14,7 @@ public struct ParcelRules: Sendable {
   private var parcels: [String: [String]] = [:]
   /// How many of them have gone out.
   private var taken: [String: Int] = [:]
-  private var rejections: [String: Int] = [:]
+  private var rejections: [String: [Violation.Witness]] = [:]
   /// The parcels of each customer that were given up, and those behind them, as they came among the dead letters first.
   private var letters: [String: [String]] = [:]
   /// The customers whose parcels were handed over again: letters of theirs may come late.
@@ -54,13 +55,13 @@ public struct ParcelRules: Sendable {
   }
 
   /// The carrier has rejected a parcel.
-  public mutating func noteRejected(_ id: String) throws(Violation) {
-    rejections[id, default: 0] += 1
-    guard let mostAttempts, let count = rejections[id], count > mostAttempts else { return }
+  public mutating func noteRejected(_ id: String, atMicroseconds time: Int) throws(Violation) {
+    rejections[id, default: []].append(.event(node: .carrier, microseconds: time))
+    guard let mostAttempts, let count = rejections[id]?.count, count > mostAttempts else { return }
     throw Violation(
       .retriesAreBounded,
       seen: "Parcel \(id) was rejected \(count) times, which exceeds the retry limit.",
-      subjects: [Subject(.value, id)])
+      subjects: [Subject(.value, id)], witnesses: rejections[id] ?? [])
   }
 
   /// A parcel is a dead letter, for the first time or again.
@@ -94,7 +95,7 @@ public struct ParcelRules: Sendable {
           "Parcel \(id) of \(customer) was dead-lettered before \(missing), which precedes it in the log.",
         subjects: [Subject(.value, missing), Subject(.value, id), Subject(.key, customer)])
     }
-    let count = rejections[id] ?? 0
+    let count = rejections[id]?.count ?? 0
     guard count * (mayHearTwice ? 2 : 1) < leastAttempts, !redriven.contains(customer) else { return }
     throw Violation(
       .deliverableParcelsAreNotDeadLettered,
@@ -102,7 +103,7 @@ public struct ParcelRules: Sendable {
         Parcel \(id) of \(customer) was dead-lettered after only \(count) rejections, and no earlier \
         parcel was blocking it. A parcel with fewer than \(leastAttempts) rejections must be retried.
         """,
-      subjects: [Subject(.value, id), Subject(.key, customer)])
+      subjects: [Subject(.value, id), Subject(.key, customer)], witnesses: rejections[id] ?? [])
   }
 
   private func hasGoneOut(_ id: String, of customer: String) -> Bool {

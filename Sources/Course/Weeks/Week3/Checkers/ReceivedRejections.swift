@@ -18,7 +18,8 @@ struct ReceivedRejections {
   private var restartMicroseconds: Int = 0
   private var rejectedSinceRestart: Set<Parcel> = []
   private var pending: [(parcel: Parcel, time: Int)] = []
-  private var counts: [Parcel: Int] = [:]
+  /// When the carrier sent the rejections that count.
+  private var counted: [Parcel: [Int]] = [:]
 
   /// The carrier has rejected a parcel while the service was up.
   mutating func add(_ parcel: Parcel, at time: Int) {
@@ -29,21 +30,22 @@ struct ReceivedRejections {
   /// An operator redrives a customer's parcels, which resets their counts.
   mutating func reset(_ customer: String) {
     pending.removeAll { $0.parcel.customer == customer }
-    counts = counts.filter { $0.key.customer != customer }
+    counted = counted.filter { $0.key.customer != customer }
   }
 
   mutating func see(_ record: TraceRecord, at time: Int, service: Int) throws(Violation) {
     while let (parcel, rejected) = pending.first, time - rejected > Self.settleMicroseconds {
       pending.removeFirst()
-      counts[parcel, default: 0] += 1
-      guard let count = counts[parcel], count > DispatchBounds.mostAttempts + Self.tolerance else { continue }
+      counted[parcel, default: []].append(rejected)
+      guard let times = counted[parcel], times.count > DispatchBounds.mostAttempts + Self.tolerance else { continue }
       throw Violation(
         .rejectionsAreCountedAcrossRestarts,
         seen: """
           A parcel must be given up after \(DispatchBounds.mostAttempts) rejections, also across restarts. \
-          n\(service) has received \(count) rejections of parcel \(parcel.id).
+          n\(service) has received \(times.count) rejections of parcel \(parcel.id).
           """,
-        subjects: [Subject(.value, parcel.id), Subject(.key, parcel.customer)], nodes: [NodeID(service)])
+        subjects: [Subject(.value, parcel.id), Subject(.key, parcel.customer)], nodes: [NodeID(service)],
+        witnesses: times.map { .event(node: .carrier, microseconds: $0) })
     }
     if case .crashed(service, _) = record { pending = [] }
     if case .started(service, _) = record { (restartMicroseconds, rejectedSinceRestart) = (time, []) }

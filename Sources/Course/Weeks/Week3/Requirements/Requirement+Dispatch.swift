@@ -33,8 +33,11 @@ extension Requirement {
   static let rejectionsAreCountedAcrossRestarts: Requirement = Requirement(
     "rejections-are-counted-across-restarts", stage: "3F", title: "Retries are bounded",
     sentence: """
-      The limit on a parcel's rejections also holds across restarts. Persist the count, and also count a \
-      rejection that answers an attempt from before the restart.
+      The limit on a parcel's rejections also holds across restarts. Every rejection that the service \
+      receives counts.
+      """,
+    advice: """
+      Persist the count, and also count a rejection that answers an attempt from before the restart.
       """)
 
   static let deliverableParcelsAreDelivered: Requirement = Requirement(

@@ -187,9 +187,10 @@ extension Requirement {
   static let deletedRecordsStayDeleted: Requirement = Requirement(
     "deleted-records-stay-deleted", stage: "3A", title: "Retention keeps exactly the required records",
     sentence: """
-      After the reply `.retained(from)`, no poll returns a record before that offset, even after a restart. Persist the \
-      deletion before you reply.
-      """)
+      After the reply `.retained(from)`, no poll returns a record before that offset, even after a \
+      restart.
+      """,
+    advice: "Persist the deletion before you reply.")
 
   static let answerFitsTheRequest: Requirement = Requirement(
     "the-answer-fits-the-request", stage: "3A", title: "The answer fits the request",

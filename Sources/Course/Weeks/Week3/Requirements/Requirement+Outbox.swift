@@ -23,10 +23,8 @@ extension Requirement {
   static let everyChangeIsPublished: Requirement = Requirement(
     "every-change-is-published", stage: "3B", title: "Every change is published",
     source: "Kleppmann, chapter 11",
-    sentence: """
-      Every persisted change must reach the log in time, even after a crash. Persist its event in the same \
-      write, and retry the append until the log acknowledges it.
-      """)
+    sentence: "Every persisted change must reach the log in time, even after a crash.",
+    advice: "Persist its event in the same write, and retry the append until the log acknowledges it.")
 
   static let eventsArePublishedInOrderPerKey: Requirement = Requirement(
     "events-are-published-in-order-per-key", stage: "3B", title: "Events are published in order per key",
@@ -108,10 +106,8 @@ extension Requirement {
   static let orderIDStaysWithItsKey: Requirement = Requirement(
     "an-order-id-stays-with-its-key", stage: "3B", title: "Idempotency keys are scoped per user",
     source: "Idempotency-Key",
-    sentence: """
-      The order id in a reply belongs to that request's user and key permanently. Persist the order before \
-      you reply, and never give its id to another order.
-      """)
+    sentence: "The order id in a reply belongs to that request's user and key permanently.",
+    advice: "Persist the order before you reply, and never give its id to another order.")
 
   static let keyReusedForAnotherRequestIsRejected: Requirement = Requirement(
     "a-key-reused-for-another-request-is-rejected", stage: "3B",

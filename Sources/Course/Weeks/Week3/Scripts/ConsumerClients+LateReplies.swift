@@ -45,7 +45,7 @@ extension ConsumerClients {
   }
 
   private func delayReply(of hit: WatchHit, milliseconds: Int) {
-    guard trial.takes(.fault) else { return }
+    guard trial.takesFault(.link) else { return }
     let slow = LinkProfile(delayMicroseconds: milliseconds * 1_000...(milliseconds + 50) * 1_000)
     trial.commandAlways(.setLink(from: hit.node, to: service.node, slow))
     trial.applyFirst(hit.effects.count)

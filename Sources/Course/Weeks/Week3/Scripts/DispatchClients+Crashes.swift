@@ -11,7 +11,7 @@ extension DispatchClients {
     let watch = trial.watch(Watch(.sent, on: Self.service, peer: Self.carrier, maximumHits: 1_000)) {
       [unowned trial] hit, _ in
       // The previous attempts are answered by then, so that they do not pile up.
-      guard trial.nowMilliseconds >= nextMilliseconds, trial.takes(.fault) else { return }
+      guard trial.nowMilliseconds >= nextMilliseconds, trial.takesFault(.crash) else { return }
       nextMilliseconds = trial.nowMilliseconds + 50
       trial.applyFirst(hit.effects.count)
       trial.commandAlways(.crash(node: hit.node))
@@ -30,7 +30,7 @@ extension DispatchClients {
     let watch = trial.watch(Watch(.received, on: Self.service, peer: Self.carrier, maximumHits: 200)) {
       [unowned trial] hit, _ in
       let writes = hit.effects.indices.filter { if case .persist = hit.effects[$0] { true } else { false } }
-      guard writes.count > 1, trial.takes(.fault) else { return }
+      guard writes.count > 1, trial.takesFault(.crash) else { return }
       trial.applyFirst(trial.choices.element(of: Array(writes.dropFirst())))
       trial.commandAlways(.crash(node: hit.node))
       trial.commandAlways(.boot(node: hit.node))

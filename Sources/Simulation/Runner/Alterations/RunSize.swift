@@ -8,8 +8,6 @@ public struct RunSize: Hashable, Sendable {
   public var events = 0
   /// Of these, those from the first fault on.
   public var eventsSinceFault = 0
-  /// The events at the end in which no node changes its status, disk or output: a checker is waiting for its deadline.
-  public var idleEvents = 0
   public var faults = 0
   public var requests = 0
   public var virtualMilliseconds = 0
@@ -34,6 +32,7 @@ public struct RunSize: Hashable, Sendable {
     var hasFault = false
     var records = 0
     var crashes = 0
+    var hasLinkFault = false
     var links = TraceLinks()
     // A trace ends where a program did; what was read until then counts. What came after the property broke does not.
     try? reader.read(result.trace) { _, record in
@@ -44,24 +43,22 @@ public struct RunSize: Hashable, Sendable {
       if case .crashed = record { crashes += 1 }
       switch record {
       case .sent(let to, _, let fate) where fate != SendFate.ordinary.rawValue && !links.isCut(to: to):
-        faults += 1
+        hasLinkFault = true
       case .requested: requests += 1
       case .started, .delivered, .timerFired, .sent, .timerSet, .timerCancelled, .persisted, .replied,
         .output, .status, .log, .crashed, .paused, .resumed, .lost, .faultChanged, .continued, .weighed,
         .diskWeighed, .source:
         break
       }
-      if record.isEvent { idleEvents += 1 }
-      if record.isChange { idleEvents = 0 }
       guard record.isEvent else { return }
       events += 1
       if hasFault { eventsSinceFault += 1 }
     }
-    faults += result.steps.indices.count {
+    faults = result.steps.indices.count {
       result.steps[$0] == .fault && !alterations.leftOut.contains($0)
     }
-    // A crash that belongs to the scenario's script is no step of its own.
-    faults = max(faults, crashes)
+    // A fault that belongs to the scenario's script is no step of its own. A lossy link is one fault, whatever it loses.
+    faults = max(faults, crashes + (hasLinkFault ? 1 : 0))
   }
 }
 
@@ -72,7 +69,7 @@ extension WorldCommand {
     case .cut(_, _, let isCut): isCut
     case .setClock(_, let drift, let offset): drift != 0 || offset != 0
     case .boot, .crash, .crashBetweenEffects, .pause, .resume, .setLink, .request, .watch, .unwatch,
-      .applyFirst, .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn:
+      .applyFirst, .weighMessages, .weighDisks, .keepOrdinary, .noteSources, .turn, .intervene:
       false
     }
   }
@@ -93,17 +90,6 @@ extension TraceRecord {
     case .started, .delivered, .timerFired, .requested, .timerSet, .timerCancelled, .persisted, .replied,
       .output, .status, .log, .resumed, .lost, .continued, .weighed, .diskWeighed, .source:
       false
-    }
-  }
-
-  /// Whether a fault begins or ends, or a node changes what others can observe.
-  fileprivate var isChange: Bool {
-    switch self {
-    case .started, .crashed, .paused, .resumed, .persisted, .output, .status, .log: true
-    case .delivered, .timerFired, .requested, .sent, .timerSet, .timerCancelled, .replied, .lost,
-      .faultChanged,
-      .continued, .weighed, .diskWeighed, .source:
-      isFault
     }
   }
 
@@ -148,8 +134,9 @@ struct TraceLinks {
 }
 
 /// The messages of a run that did not fare as on an ordinary link. What a cut link loses is the cut's doing.
-enum ExtraordinaryMessages {
-  static func of(_ trace: [UInt8]) -> [LinkMessage] {
+package enum ExtraordinaryMessages {
+  /// Those of a trace, in order.
+  package static func of(_ trace: [UInt8]) -> [LinkMessage] {
     var found: Set<LinkMessage> = []
     var sent: [LinkMessage: Int] = [:]
     var counts: [LinkMessage: Int] = [:]

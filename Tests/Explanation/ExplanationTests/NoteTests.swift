@@ -8,7 +8,7 @@ import TerminalOutput
 import Testing
 
 /// What "Worth checking" says about one node, whose fields each test makes up.
-struct FindingTests {
+struct NoteTests {
   private struct SilentNode: Node {
     typealias Message = NoMessage
     typealias Request = PlacementRequest
@@ -35,7 +35,7 @@ struct FindingTests {
   /// `fields` has the updates of each handler: the start, a request or a restart, and three timers.
   private func screen(
     _ fields: [[String: String?]], disk: [String: String?] = [:], restarts: Bool = false,
-    outcome: Runner.Outcome = .failed
+    outcome: Runner.Outcome = .failed, isPrevented: Bool = true, volatile: Set<String> = []
   ) throws -> String {
     let world = World<NoMessage>(SilentNode.self, count: 1, seed: 1)
     try world.perform(.boot(node: 1))
@@ -65,9 +65,11 @@ struct FindingTests {
       section: nil,
       evidence: "", concernedNodes: [1], descriptions: PlainDescriptions())
     (facts.kind, facts.subjects) = (.progress, [Subject(.view, 6)])
+    if !restarts { facts.witnesses = [.event(node: 1, microseconds: 5_000)] }
     var story = FailureStory(scenario: "toy", outcome: outcome, message: "")
     story.picture = try RunPicture(
-      trace: world.takeTrace(), about: facts, inspection: JSONDecoder().decode(Inspection.self, from: json))
+      trace: world.takeTrace(), about: facts, inspection: JSONDecoder().decode(Inspection.self, from: json),
+      experiments: Experiments { isPrevented && $0 == .skipCrashes(atMicroseconds: 5_000) } volatileFields: { volatile })
     return story.lines(columns: 200).map(\.text).joined(separator: "\n")
   }
 
@@ -88,8 +90,26 @@ struct FindingTests {
   ) throws {
     let screen = try screen([["epoch": "6"], ["epoch": "0"]], disk: disk, restarts: true)
     #expect(screen.contains("did not restore: epoch: 6 → 0"))
-    #expect(screen.contains("n1's disk did have state.epoch") == isFound)
-    #expect(screen.contains("n1 had not persisted that value of epoch") == isMissing)
+    #expect(screen.contains("The disk did have state.epoch") == isFound)
+    #expect(screen.contains("That value of epoch was not on the disk") == isMissing)
+  }
+
+  @Test func `A lost field is not blamed if the run also fails without the crash`() throws {
+    let screen = try screen([["epoch": "6"], ["epoch": "0"]], restarts: true, isPrevented: false)
+    #expect(screen.contains("epoch: 6 → 0") && !screen.contains("Worth checking") && !screen.contains("◀"))
+  }
+
+  @Test(arguments: [false, true])
+  func `A loss that passing seeds have too marks no step as wrong`(isUsual: Bool) throws {
+    let screen = try screen(
+      [["epoch": "6"], ["epoch": "0"]], disk: ["state.epoch": "6"], restarts: true, volatile: isUsual ? ["epoch"] : [])
+    #expect(screen.contains("Restarts in passing seeds lose such fields too") == isUsual)
+    #expect(screen.contains("n1 restarts, boot 2 ◀") == !isUsual, "\(screen)")
+  }
+
+  @Test func `A set is shown whole, although its members came one by one`() throws {
+    let screen = try screen([["votes{n1}": ""], ["votes{n2}": ""], ["votes{n1}": nil]])
+    #expect(screen.contains("votes: {n1} → {n1, n2} → {n2}"), "\(screen)")
   }
 
   @Test(arguments: [Runner.Outcome.failed, .crashed])

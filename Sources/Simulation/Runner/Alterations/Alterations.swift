@@ -20,6 +20,8 @@ public struct Alterations: Hashable, Sendable, Codable {
   public var extraordinary: [LinkMessage]?
   /// Whether a history is judged at every answer.
   public var judgesEarly = false
+  /// Whether a long history is judged only at some answers, so that a try's time is not quadratic in its length.
+  public var judgesSparsely: Bool?
   /// Where the run goes another way; nil for nowhere.
   public var branches: [Branch]?
   /// The clients, keys and accounts whose requests are left out. With nil, the run does not list what its requests are about.
@@ -28,8 +30,25 @@ public struct Alterations: Hashable, Sendable, Codable {
   public var skipsFinalWork: Bool?
   /// A counterexample of `lab explore`.
   public var script: EventScript?
+  /// The kinds of fault that are not injected.
+  public var leftOutFaults: Set<FaultKind>?
+  /// By how much every wait is divided, before `shortened`.
+  public var waitDivisor: Int?
+  /// Ends the wait for the deadline that the run misses.
+  public var earlyStop: EarlyStop?
+  /// Abandons a try. A run that is shown or stored has none.
+  public var eventLimit: EventLimit?
+  /// Tests a guess about the cause. A run that is shown or stored has none.
+  public var intervention: Intervention?
 
   public init() {}
+
+  /// Without the early stop, which would deny a changed run the time that it is allowed.
+  public var withFullWait: Alterations {
+    var full = self
+    full.earlyStop = nil
+    return full
+  }
 }
 
 /// Something that happens out of turn, once a run has come so far.
@@ -52,4 +71,9 @@ public enum Step: Hashable, Sendable {
   case wait
   /// It keeps its number, but cannot be changed: a checker's probe, or a request that was left out with its subject.
   case fixed
+}
+
+/// Faults that shrinking can remove together.
+public enum FaultKind: String, CaseIterable, Sendable, Codable {
+  case link, partition, crash, pause, clock
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Localization
+import Runner
 
 /// What is kept of a smaller run, beside its scenario and seed: enough to run it again, whatever the code is by then.
 public struct ShrunkRecord: Sendable, Codable, Equatable {
@@ -9,7 +10,7 @@ public struct ShrunkRecord: Sendable, Codable, Equatable {
   /// What the smaller run said.
   public var message: String
   public var nodes: Int
-  /// Whether shrinking ran out of tries, so that `lab replay` should continue it.
+  /// Whether shrinking used up its effort, so that `lab replay` should continue it.
   public var isUnfinished: Bool?
 
   public init(_ run: ShrunkRun) {

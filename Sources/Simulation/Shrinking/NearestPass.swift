@@ -1,4 +1,5 @@
 import LabKit
+import Runner
 
 /// Looks for the run that is nearest to a failing one and keeps the promise: the same choices less one fault.
 ///
@@ -20,7 +21,7 @@ public struct NearestPass: Sendable {
     self.runner = runner
     self.scenario = scenario
     self.seed = seed
-    self.alterations = alterations
+    self.alterations = alterations.withFullWait
     self.maxTries = maxTries
   }
 
@@ -54,8 +55,8 @@ public struct NearestPass: Sendable {
   private func passes(_ failing: SuiteRunner.SeedResult) -> some Sequence<Found> {
     let pool = ProcessPool(program: runner.program, runtime: runner.runtime)
     // A safety limit for very slow code.
-    let deadline = SuspendingClock.now + .milliseconds(300 * maxTries)
-    return candidates(failing).prefix(maxTries).lazy.prefix { _ in SuspendingClock.now < deadline }
+    let seconds = 0.3 * Double(maxTries)
+    return candidates(failing).prefix(maxTries).lazy.prefix { _ in pool.processorSeconds < seconds }
       .compactMap { candidate, message in
         let result = runner.runSeed(
           scenario, seed, pool, recording: .traceWithSources, alterations: candidate)

@@ -1,0 +1,86 @@
+import Builds
+import Curriculum
+import Diagnosis
+import Foundation
+import Languages
+import Runner
+import Shrinking
+import StudentCommands
+import TerminalOutput
+
+extension Verifier {
+  /// Prints for how many mutants the failure screen shows the cause, and how that changes without each clue.
+  ///
+  /// - Parameter folder: Gets each screen and its shrunk run. A run that is there already is not searched for again.
+  package func verifyScreens(_ suite: Suite, _ base: UInt64, savingTo folder: URL?) throws {
+    let mutants = try mutants(of: suite)
+    let correct = try Dictionary(
+      uniqueKeysWithValues: Set(mutants.map(\.design)).sorted { $0.name < $1.name }.enumerated().map { number, design in
+        // The workers of the bench have lower numbers.
+        (design, try WeekBuild(suite, in: CourseProgram(design: design).course(of: suite, worker: 10 + number)).build())
+      })
+    if let folder { try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true) }
+    var checks: [ScreenCheck] = []
+    try PatchBench.forEach(mutants, of: suite) { mutant, course -> ScreenCheck? in
+      let file = folder?.appendingPathComponent("\(suite.week)-\(mutant.name.replacing("/", with: "-"))")
+      let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
+      guard let (failure, explanation) = try explain(mutant, of: suite, runner, savedAt: file),
+        let program = correct[mutant.design]
+      else { return nil }
+      let check = try ScreenCheck(
+        explanation, of: failure, in: suite, correct: SuiteRunner(program: program, baseSeed: base))
+      if let file, let check { try Data(check.text.utf8).write(to: file.appendingPathExtension("txt")) }
+      return check
+    } tell: { mutant, check in
+      guard let check, let cause = check.cause else {
+        return Screen.say(verbatim: "· \(mutant.name): no run to compare")
+      }
+      checks.append(check)
+      let notes = check.notes.sorted { $0.key.rawValue < $1.key.rawValue }.map { "\($0.rawValue) \($1 ? "✔" : "✘")" }
+      let mark = check.marksCause.map { ["wrong step \($0 ? "✔" : "✘")"] } ?? []
+      Screen.say(
+        verbatim: "\(check.showsCause ? "✔" : "✘") \(Screen.pad(verbatim: mutant.name, 48)) "
+          + (mark + notes + (check.showsCause ? [] : ["not shown: " + cause])).joined(separator: ", "))
+    }
+    Screen.say(verbatim: "\n" + Self.summary(of: checks).joined(separator: "\n"))
+  }
+
+  private func explain(_ mutant: CourseProgram, of suite: Suite, _ runner: SuiteRunner, savedAt file: URL?) throws
+    -> (ScreenFailure, Explanation)?
+  {
+    guard let patch = mutant.patch else { return nil }
+    let (scenarios, file) = (try ordered(scenarios(for: patch, suite), for: patch), file?.appendingPathExtension("json"))
+    if let saved = try? file.map({ try JSONDecoder().decode(ScreenFailure.self, from: Data(contentsOf: $0)) }),
+      let scenario = scenarios.first(where: { $0.id == saved.scenario })
+    {
+      var result = ScenarioResult(scenario: scenario, outcome: saved.outcome)
+      result.failingSeed = saved.seed
+      if let explanation = Explanation(result, runner: runner, effort: .none, from: saved.alterations) {
+        return (saved, explanation)
+      }
+    }
+    guard let result = try firstCatch(scenarios, of: suite, runner)?.result, let seed = result.failingSeed,
+      let explanation = Explanation(result, runner: runner, effort: .standard)
+    else { return nil }
+    let failure = ScreenFailure(
+      scenario: result.scenario.id, seed: seed, outcome: result.outcome, alterations: explanation.alterations)
+    if let file { try JSONEncoder().encode(failure).write(to: file) }
+    return (failure, explanation)
+  }
+
+  private static func summary(of checks: [ScreenCheck]) -> [String] {
+    let marks = checks.compactMap(\.marksCause)
+    let rows = Clue.allCases.map { clue in
+      let gained = checks.count { $0.showsCause && $0.showsCauseWithout[clue] == false }
+      let lost = checks.count { !$0.showsCause && $0.showsCauseWithout[clue] == true }
+      let notes = checks.compactMap { $0.notes[clue] }
+      return Screen.pad(verbatim: clue.rawValue, 20) + Screen.pad(verbatim: "\(gained)", 8)
+        + Screen.pad(verbatim: "\(lost)", 8) + (notes.isEmpty ? "" : "\(notes.count { $0 }) of \(notes.count)")
+    }
+    return [
+      "The screen shows the cause for \(checks.count(where: \.showsCause)) of \(checks.count) mutants.",
+      "The marked wrong step is the cause for \(marks.count { $0 }) of \(marks.count).", "",
+      "clue                helps   harms   notes that point at the cause",
+    ] + rows
+  }
+}

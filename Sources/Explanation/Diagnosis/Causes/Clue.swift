@@ -1,0 +1,45 @@
+/// A reason to believe that an event or a note is near the cause of a failure.
+///
+/// `lab verify WEEK --screens` switches each one off in turn. A clue stays only if the screens get worse without it.
+package enum Clue: String, CaseIterable, Sendable {
+  case subjectDecision, lastOfKind, causalChain, subjectWrite, annotation, subjectMention, turningPoint
+  case previousChange, rarity, repetition
+  case stateTransfer, stoppedTimer, restartLoss, lostMessage, discardedMessage, unansweredRequest, postponedTimer
+
+  /// What the clue adds to an event's score. For a kind of note, its place among the notes.
+  var weight: Int {
+    switch self {
+    // A week names the step that decided the subject's fate, such as the commit of an entry. It outranks any two weak clues.
+    case .subjectDecision: 70
+    // A stuck run has no failing event, so one round of what the blamed node still does must come before its history.
+    case .lastOfKind: 55
+    // The direct cause of the failing event gets all of this, and each earlier one a sixth less.
+    case .causalChain: 40
+    // Wrong data was written by one of the few handlers that write the key, order or account.
+    case .subjectWrite: 35
+    // A handler that a crash interrupted, or that a week warns of, is as likely to be the cause.
+    case .annotation: 35
+    // Many handlers carry the subject, and only one that ignores it can be wrong without writing it.
+    case .subjectMention: 24
+    // Elections and discarded entries are what a reader needs to follow the rest.
+    case .turningPoint: 24
+    // A wrong reply comes from the state that the node's previous change left.
+    case .previousChange: 20
+    // Divided by how often a behaviour occurs, as in spectrum-based fault localisation (Jones and Harrold, ASE 2005).
+    case .rarity: 24
+    // For each higher-ranked event with the same behaviour. A strong clue thus gets two or three examples, and a weak one a single one.
+    case .repetition: -22
+
+    // The two states differ, which a snapshot never allows.
+    case .stateTransfer: 7
+    // These are tested by an experiment. A stopped timer also explains a lost message that was not sent again, and so does lost state.
+    case .stoppedTimer: 6
+    case .restartLoss: 5
+    case .lostMessage: 4
+    // These are only observed, the most specific first.
+    case .discardedMessage: 3
+    case .unansweredRequest: 2
+    case .postponedTimer: 1
+    }
+  }
+}

@@ -1,0 +1,66 @@
+import Runner
+
+/// Looks for a smaller run that breaks the same property as a failing one.
+///
+/// Every try is a run, so what it finds does fail. What broke decides what may be left out: a property that must always
+/// hold is broken in any run, but one that a scenario requires after certain faults is broken only in a run that has them.
+public struct Shrinker: Sendable {
+  public let runner: SuiteRunner
+  public let scenario: Scenario
+  public let seed: UInt64
+  /// How much work it may do.
+  public let effort: Effort
+
+  public init(_ runner: SuiteRunner, _ scenario: Scenario, seed: UInt64, effort: Effort) {
+    self.runner = runner
+    self.scenario = scenario
+    self.seed = seed
+    self.effort = effort
+  }
+
+  /// The smallest failing run that it finds, or nil if the run does not fail now, or in no way that can be shrunk.
+  ///
+  /// - Parameter start: An earlier result to continue from.
+  public func shrink(from start: Alterations = .none) -> ShrunkRun? {
+    guard effort.events > 0 else { return nil }
+    let tries = Tries(self)
+    let first = tries.run(start, recording: .traceWithSources)
+    guard first.outcome == .failed, first.property != nil else { return nil }
+    let search = Search(tries, from: Candidate(start.withFullWait, tries.run(start.withFullWait, recording: .trace)))
+    search.run(isContinued: start != .none)
+    let full = tries.run(search.best.alterations, recording: .traceWithSources)
+    guard full.failsLike(first) else { return nil }
+    let (alterations, last) =
+      runner.stoppedEarly(full, of: scenario, seed: seed, search.best.alterations) ?? (search.best.alterations, full)
+    return ShrunkRun(
+      scenario: scenario.id, alterations: alterations, result: last, before: size(first, start), after: size(last, alterations),
+      work: tries.work, isUnfinished: tries.areUsedUp && (start == .none || last.eventsSeen < first.eventsSeen))
+  }
+
+  private func size(_ result: SuiteRunner.SeedResult, _ alterations: Alterations) -> RunSize {
+    RunSize(
+      result, alterations, nodes: SuiteRunner.configuration(scenario, seed: seed, alterations: alterations).nodes)
+  }
+}
+
+/// A smaller run that fails like the one it was made from.
+public struct ShrunkRun: Sendable {
+  /// The scenario's id.
+  public let scenario: String
+  public let alterations: Alterations
+  /// What the smaller run came to, with its trace.
+  public let result: SuiteRunner.SeedResult
+  public let before: RunSize
+  public let after: RunSize
+  /// How much of the effort was used.
+  public let work: Int
+  /// Whether the search made progress and then used up its effort.
+  public let isUnfinished: Bool
+}
+
+extension SuiteRunner.SeedResult {
+  /// Whether this run breaks the same property as another, and no less clearly.
+  func failsLike(_ other: Self) -> Bool {
+    outcome == other.outcome && property == other.property && (isUnconditional || !other.isUnconditional)
+  }
+}
