@@ -143,10 +143,18 @@ let course: [Target] = [
     settings: unoptimised),
   module(
     "Course/StudentCommands",
-    ["Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "Histories", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords", "Shrinking", "Stepper", "Stories", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams"], settings: unoptimised),
+    [
+      "Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "Histories",
+      "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner",
+      "Settings", "SharedRecords", "Shrinking", "Stepper", "Stories", "Submissions", "TerminalOutput",
+      "TestReports", "WeekDiagrams",
+    ], settings: unoptimised),
   module(
     "Course/TestReports",
-    ["Checkers", "Curriculum", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner", "SharedRecords", "Shrinking", "Stories", "TerminalOutput"], settings: unoptimised),
+    [
+      "Checkers", "Curriculum", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner",
+      "SharedRecords", "Shrinking", "Stories", "TerminalOutput",
+    ], settings: unoptimised),
   module(
     "Course/ProgressDatabase", ["GRDB", "Localization", "Platform", "SQLiteSupport", "SharedRecords"],
     settings: unoptimised),
@@ -167,7 +175,11 @@ let course: [Target] = [
     settings: unoptimised),
   module(
     "Course/Verification",
-    ["Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "TerminalOutput", "TestReports", "WeekDiagrams"], settings: unoptimised),
+    [
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization",
+      "ModelChecker", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "SharedRecords",
+      "Shrinking", "Stories", "StudentCommands", "TerminalOutput", "TestReports", "WeekDiagrams",
+    ], settings: unoptimised),
   module(
     "Course/Distribution",
     [
@@ -221,7 +233,12 @@ let grading: [Target] = [
     ]),
   module(
     "Grading/Grader",
-    ["Builds", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "GradePolicy", "GradebookDatabase", "Intake", "LabKit", "Languages", "Localization", "Platform", "Rosters", "Runner", "Settings", "SharedRecords", "Shrinking", "Submissions", "TerminalOutput", "WeekDiagrams"], settings: unoptimised),
+    [
+      "Builds", "CourseFiles", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports",
+      "GradePolicy", "GradebookDatabase", "Intake", "LabKit", "Languages", "Localization", "Platform",
+      "Rosters", "Runner", "Settings", "SharedRecords", "Shrinking", "Submissions", "TerminalOutput",
+      "WeekDiagrams",
+    ], settings: unoptimised),
 ]
 
 let live: [Target] = [
@@ -357,7 +374,14 @@ let testTargets: [Target] = [
   // The excluded folders have hostile student code, which the tests build in a sandbox.
   tests(
     "IntegrationTests",
-    ["ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Diagrams", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTTPSupport", "Intake", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1", "NIOPosix", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopServer", "lab"], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
+    [
+      "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
+      "Diagnosis", "Diagrams", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader",
+      "HTTPSupport", "Intake", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
+      "NIOPosix", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "Settings", "SharedRecords",
+      "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports",
+      "TestSupport", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopServer", "lab",
+    ], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
 ]
 
 let package = Package(
@@ -373,7 +397,15 @@ let package = Package(
   targets: [
     program(
       "lab",
-      ["ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions", "Diagrams", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader", "Histories", "Intake", "Kafka", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Projects", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopDatabase", "WorkshopServer"], settings: unoptimised)
+      [
+        "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum",
+        "Decisions", "Diagrams", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader",
+        "Histories", "Intake", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
+        "ProgressDatabase", "Projects", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport",
+        "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions",
+        "TerminalOutput", "TestReports", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI",
+        "WorkshopClient", "WorkshopDatabase", "WorkshopServer",
+      ], settings: unoptimised)
   ] + [simulation, explanation, weeks, course, grading, live, workshop, support, labs, testTargets].joined(),
   swiftLanguageModes: [.v6]
 )

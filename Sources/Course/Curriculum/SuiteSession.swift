@@ -78,7 +78,8 @@ public struct SuiteSession {
         let seeds = seeds(of: scenario, in: selected)
         try tell(.scenarioBegan(scenario, seeds: seeds ?? scenario.seeds))
         let earlier = results.flatMap(\.scenarios) + ended
-        let mayWait = postponable.contains(scenario.id) && (early != nil || earlier.contains { $0.failingSeed != nil })
+        let mayWait =
+          postponable.contains(scenario.id) && (early != nil || earlier.contains { $0.failingSeed != nil })
         var result =
           early.flatMap { $0.scenario.id == scenario.id ? $0 : nil } ?? known(scenario, after: earlier)
           ?? (mayWait ? sample(scenario, runs) : runs.run(scenario, seeds: seeds))

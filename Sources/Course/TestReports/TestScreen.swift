@@ -76,7 +76,8 @@ public struct TestScreen: Sendable {
       }
     let rate: Text =
       "\(result.seedsRun) seeds, \(result.virtualMilliseconds / 1_000) virtual s in \(Screen.seconds(result.wallMilliseconds))"
-    let end = result.outcome == .passed ? rate : result.isPostponed ? "passed before" : result.outcome.words + share
+    let end =
+      result.outcome == .passed ? rate : result.isPostponed ? "passed before" : result.outcome.words + share
     let points = (result.isPostponed ? "–" : "\(result.points)") + "/\(result.scenario.points)"
     let before: Text =
       result.scenario.isSelfChecked
@@ -113,7 +114,8 @@ public struct TestScreen: Sendable {
     story = explained ?? story
     let others = report.failures.filter { $0.result.scenario.id != main?.result.scenario.id }
     if report.stages.flatMap(\.scenarios).contains(where: \.result.isPostponed) {
-      let text: Text = "What passed before keeps its points, and runs in full once the failure is fixed, or with --all."
+      let text: Text =
+        "What passed before keeps its points, and runs in full once the failure is fixed, or with --all."
       say("\n" + paint(text, .grey))
     }
     if !others.isEmpty { say("\n" + paint("Other failures", .bold)) }
@@ -129,7 +131,9 @@ public struct TestScreen: Sendable {
     }
     if let story { show(story) }
     let colour: Screen.Colour = report.outcome == .passed ? .green : .red
-    let kept = report.stages.flatMap(\.scenarios).filter(\.result.isPostponed).reduce(0) { $0 + $1.result.scenario.points }
+    let kept = report.stages.flatMap(\.scenarios).filter(\.result.isPostponed).reduce(0) {
+      $0 + $1.result.scenario.points
+    }
     let points = paint(report.pointsInWords, colour) + (kept > 0 ? " (and \(kept) from before)" : "")
     say("\n\(points) in \(Screen.seconds(report.wallMilliseconds)), seed \(Screen.seed(report.seed))")
     say(next)

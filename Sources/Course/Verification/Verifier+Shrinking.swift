@@ -77,7 +77,6 @@ extension Verifier {
         Screen.pad(verbatim: scenario, 15), change(\.events, 16), change(\.eventsSinceFault, 16),
         Screen.pad(verbatim: "\(drawn)", 6), change(\.nodes, 6), change(\.faults, 10), change(\.requests, 10),
         Screen.pad(verbatim: Screen.seconds(milliseconds), 6), run.result.property ?? "",
-        run.result.isUnconditional ? "U" : "C", "w\(run.work / 1000)", "skip\(run.alterations.earlyStop?.skippedEvents ?? 0)",
       ].joined(separator: " ")
     }
 
@@ -89,9 +88,10 @@ extension Verifier {
   private func sayMedian(_ name: String, _ shares: [Share]) {
     guard !shares.isEmpty else { return }
     func median(_ values: [Int]) -> Int { values.sorted()[(values.count - 1) / 2] }
+    let sizes = shares.map(\.run.after.events).sorted()
     Screen.say(
       "median of \(name), \(shares.count): \(median(shares.map(\.run.before.events))) events → "
-        + "\(median(shares.map(\.run.after.events))), "
+        + "\(median(sizes)) (90th percentile \(sizes[(sizes.count - 1) * 9 / 10])), "
         + "\(median(shares.map(\.run.after.eventsSinceFault))) since the first fault, "
         + "\(median(shares.map(\.drawn))) in the initial diagram, in "
         + "\(Screen.seconds(median(shares.map(\.milliseconds))))"

@@ -13,7 +13,9 @@ public enum SpaceTimeDiagram {
     let title = PageText.markup("\(facts.property) – \(facts.scenario)")
     let nodes: Text = facts.nodeCount == 1 ? "1 node" : "\(facts.nodeCount) nodes"
     let place = [facts.title, nodes, "seed \(facts.seed)"].joined(by: " · ")
-    let findings = ((picture.violation.findings ?? []) + (picture.violation.state ?? [])).map { "<li>\(PageText.prose($0))</li>" }.joined()
+    let findings = ((picture.violation.findings ?? []) + (picture.violation.state ?? [])).map {
+      "<li>\(PageText.prose($0))</li>"
+    }.joined()
     return try PageTemplate.fill(
       "space-time.html",
       with: [

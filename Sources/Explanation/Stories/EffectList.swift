@@ -20,13 +20,16 @@ struct EffectList {
   var isEmpty: Bool { effects.isEmpty }
   /// The student's line behind the main effect.
   var place: String? { main?.place ?? event.place }
-  var sentKinds: [String] { effects.filter { $0.kind == .send }.compactMap(\.label).grouped(by: \.self).map { $0[0] } }
+  var sentKinds: [String] {
+    effects.filter { $0.kind == .send }.compactMap(\.label).grouped(by: \.self).map { $0[0] }
+  }
   var reply: Text? { main.flatMap { $0.kind == .reply ? text(ofReply: $0) : nil } }
 
   /// - Parameter contents: All that a message carries, if that is known and short enough.
   func text(contents: (RunPicture.Message) -> String?) -> Text {
     let groups = effects.grouped { "\($0.kind) \($0.label ?? "")" }
-    var parts = groups.enumerated().filter { $0 < Self.maxParts || $1.contains { $0 == main } }.map { _, alike -> Text in
+    var parts = groups.enumerated().filter { $0 < Self.maxParts || $1.contains { $0 == main } }.map {
+      _, alike -> Text in
       let first = alike.first { $0 == main } ?? alike[0]
       guard first.kind != .send else { return text(ofSends: alike, first, contents: contents) }
       let text = first.kind == .reply ? text(ofReply: first) : first.words
@@ -40,18 +43,28 @@ struct EffectList {
     ofSends sends: [RunPicture.Effect], _ first: RunPicture.Effect, contents: (RunPicture.Message) -> String?
   ) -> Text {
     guard let message = first.message.map({ picture.messages[$0] }) else { return first.words }
-    let others = Set(sends.compactMap(\.message).map { picture.messages[$0].to }).subtracting([message.to]).sorted()
-    guard first == main else {
-      return "send \(message.label) to \(([message.to] + others).map { "n\($0)" }.joined(separator: ", "))"
+    func names(_ effects: [RunPicture.Effect]) -> String {
+      Set(effects.compactMap(\.message).map { picture.messages[$0].to }).sorted().map { "n\($0)" }.joined(
+        separator: ", ")
     }
+    guard first == main else { return "send \(message.label) to \(names(sends))" }
+    func isCopy(_ effect: RunPicture.Effect) -> Bool {
+      effect.content == first.content
+        && effect.message.flatMap { picture.messages[$0].contents } == message.contents
+    }
+    let (copies, different) = (sends.filter(isCopy), sends.filter { !isCopy($0) })
+    let others = copies.filter { $0.message.map { picture.messages[$0].to } != message.to }
     var shown = first.content ?? message.label
     if shown.contains(where: { $0 == "×" || $0 == "…" }), let whole = contents(message) {
       shown = "\(message.label) (\(whole))"
     }
     let isLost = message.arrivals.isEmpty && message.inFlight == 0
     let fate: Text = isLost ? ", lost" : message.fate == .duplicated ? ", duplicated" : ""
-    let rest: Text = others.isEmpty ? "" : "; also to \(others.map { "n\($0)" }.joined(separator: ", "))"
-    return "send \(shown) to n\(message.to)" + fate + rest
+    var parts: [Text] = ["send \(shown) to n\(message.to)" + fate]
+    if copies.count - others.count > 1 { parts[0] += " ×\(copies.count - others.count)" }
+    if !others.isEmpty { parts.append("also to \(names(others))") }
+    if !different.isEmpty { parts.append("send another \(message.label) to \(names(different))") }
+    return parts.joined(by: "; ")
   }
 
   /// A reply to an earlier request says which one that is.
@@ -66,8 +79,11 @@ struct EffectList {
   /// The reply that the checker cites, or else the effect that mentions a subject, goes to the wrong node or was lost.
   private static func main(of effects: [RunPicture.Effect], in picture: RunPicture) -> RunPicture.Effect? {
     let visible = effects.filter { [.send, .reply, .output].contains($0.kind) }
-    let cited = Set(picture.operations.filter(\.isConcerned).flatMap(\.requests).map { picture.events[$0].operation })
-    func message(_ effect: RunPicture.Effect) -> RunPicture.Message? { effect.message.map { picture.messages[$0] } }
+    let cited = Set(
+      picture.operations.filter(\.isConcerned).flatMap(\.requests).map { picture.events[$0].operation })
+    func message(_ effect: RunPicture.Effect) -> RunPicture.Message? {
+      effect.message.map { picture.messages[$0] }
+    }
     let preferences: [(RunPicture.Effect) -> Bool] = [
       { $0.kind == .reply && cited.contains($0.operation) },
       { $0.kind == .reply },

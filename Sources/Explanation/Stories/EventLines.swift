@@ -5,7 +5,7 @@ import TerminalOutput
 package struct EventLines {
   /// How much of an event is shown.
   enum Detail {
-    /// Without the message's fields, if they do not fit one line.
+    /// Without the message's fields, if they do not fit one line, and with only the subject's changes.
     case brief
     /// Its message or request and its reply in full, and its main changes.
     case cited
@@ -35,22 +35,32 @@ package struct EventLines {
     let mark = isFailing ? " ✘" : event.id == picture.violation.wrongStep ? " ◀" : ""
     let colour: Screen.Colour? = mark.isEmpty ? nil : .red
     let effects = EffectList(of: event, in: picture)
+    let notes = (event.effects.compactMap(\.note).prefix(1) + event.notes).flatMap {
+      wrapped("\(Self.indent)! \($0)", place: nil, .red)
+    }
     guard detail != .brief else {
       let (end, room) = (outcome(of: event, effects), columns - (event.place?.displayColumns ?? 0) - 2)
       let whole: Text = "\(time)\(event.story.mappingValues(FieldSummary.abbreviated))\(end)\(mark)"
-      let text: Text = whole.localized.displayColumns <= room ? whole : "\(time)\(event.briefStory)\(end)\(mark)"
+      let text: Text =
+        whole.localized.displayColumns <= room ? whole : "\(time)\(event.briefStory)\(end)\(mark)"
+      let ofSubject = picture.subjectChanges(of: event).filter { picture.noise?.contains($0) != true }
       return wrapped(text, place: text.localized.displayColumns <= room ? event.place : nil, colour)
+        + prints(of: event) + self.lines(of: ofSubject, atMost: 1) + notes
     }
     let listsEffects = detail != .cited && !effects.isEmpty
     let end: Text = listsEffects || isFailing && event.isInspected != true ? "" : outcome(of: event, effects)
-    var lines = wrapped("\(time)\(story(of: event))\(end)\(mark)", place: listsEffects ? nil : event.place, colour)
-    guard detail != .cited else { return lines + changes(of: event, atMost: 1) }
+    var lines = wrapped(
+      "\(time)\(story(of: event))\(end)\(mark)", place: listsEffects ? nil : event.place, colour)
+    guard detail != .cited else { return lines + prints(of: event) + changes(of: event, atMost: 1) + notes }
     lines += prints(of: event) + changes(of: event, atMost: detail == .full ? 3 : 2)
     if listsEffects {
       lines += wrapped("\(Self.indent)\(effects.text(contents: contents))", place: effects.place, nil)
     }
-    let notes = event.effects.compactMap(\.note).prefix(1) + event.notes
-    return lines + notes.flatMap { wrapped("\(Self.indent)! \($0)", place: nil, .red) }
+    // Only here can the disk differ from the fields.
+    if event.isInterrupted == true {
+      lines += self.lines(of: event.diskChanges, atMost: 2, title: "on the disk: ")
+    }
+    return lines + notes
   }
 
   /// The handler's last prints, with repetitions folded.
@@ -116,9 +126,15 @@ package struct EventLines {
     if event.kind != .start, event.kind != .request || !picture.substantialChanges(of: event).isEmpty {
       changes.removeAll { picture.noise?.contains($0) == true }
     }
+    return lines(of: changes, atMost: count)
+  }
+
+  private func lines(of changes: [RunPicture.FieldChange], atMost count: Int, title: Text = "") -> [StoryLine]
+  {
     guard !changes.isEmpty else { return [] }
     let text = FieldSummary.text(of: changes, columns: count * (columns - Self.indent.count - 8))
     return StoryLine.wrapped(
-      Text(verbatim: Self.indent + text), columns: columns, indent: Self.indent + "  ", atMost: Self.maxLines, .grey)
+      Text(verbatim: Self.indent) + title + Text(verbatim: text), columns: columns,
+      indent: Self.indent + "  ", atMost: Self.maxLines, .grey)
   }
 }

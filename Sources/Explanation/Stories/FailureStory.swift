@@ -121,17 +121,21 @@ public struct FailureStory: Sendable {
       let last = picture.flatMap(LastHandler.init)?.lines(columns: columns, atMost: limit - said.count) ?? []
       return Array((said + last).prefix(limit))
     }
-    let round = picture.facts.earlyStop.map { RepeatedRound(stop: $0, facts: picture.facts).lines(columns: columns) } ?? []
+    let round =
+      picture.facts.earlyStop.map { RepeatedRound(stop: $0, facts: picture.facts).lines(columns: columns) }
+      ?? []
     let found =
       section("State at the end:", picture.violation.state, columns: columns)
       + section("Worth checking:", picture.violation.findings, columns: columns)
     switch outcome == .notExercised ? .progress : picture.facts.kind {
     case .progress:
-      return round + WaitingNodes(picture: picture, columns: columns).lines(atMost: Self.maxWaitingLines) + found
+      return round + WaitingNodes(picture: picture, columns: columns).lines(atMost: Self.maxWaitingLines)
+        + found
     case .budget, .endless: return MessageLedger(picture: picture, columns: columns).lines(atMost: 6)
     default:
       guard picture.violation.index != nil else { return round + found }
-      let table = picture.facts.explainer.table(of: picture, after: picture.lastRelevantEvent, columns: columns)
+      let table = picture.facts.explainer.table(
+        of: picture, after: picture.lastRelevantEvent, columns: columns)
       return round + table + found
     }
   }

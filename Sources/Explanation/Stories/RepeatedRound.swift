@@ -15,18 +15,24 @@ struct RepeatedRound {
     // Idle ticks say nothing, and neither do the answers of provided nodes.
     let telling = own.filter { step in
       guard step.sends.isEmpty else { return true }
-      let isAnsweredElsewhere = own.contains { $0.label == step.label && !$0.sends.isEmpty && $0.nodes.isDisjoint(with: step.nodes) }
+      let isAnsweredElsewhere = own.contains {
+        $0.label == step.label && !$0.sends.isEmpty && $0.nodes.isDisjoint(with: step.nodes)
+      }
       return step.trigger == .message && facts.givenNodes == nil
         && (step.nodes.contains(facts.blamedNodes?.first ?? 0) || isAnsweredElsewhere)
     }
-    let steps = (telling.isEmpty ? own : telling).grouped { "\($0.trigger) \($0.label) \($0.sends)" }.map(Self.text)
+    let steps = (telling.isEmpty ? own : telling).grouped { "\($0.trigger) \($0.label) \($0.sends)" }.map(
+      Self.text)
     guard !steps.isEmpty else {
-      return [.row("Your nodes do nothing more until the deadline at \(deadline) ms.", nil, columns: columns, .bold)]
+      return [
+        .row("Your nodes do nothing more until the deadline at \(deadline) ms.", nil, columns: columns, .bold)
+      ]
     }
     let rest: [Text] = steps.count > Self.maxSteps ? ["… and \(steps.count - Self.maxSteps) more"] : []
     return [.row("This repeats until the deadline at \(deadline) ms:", nil, columns: columns, .bold)]
       + StoryLine.wrapped(
-        "  " + (steps.prefix(Self.maxSteps) + rest).joined(by: "; "), columns: columns, indent: "  ", atMost: .max)
+        "  " + (steps.prefix(Self.maxSteps) + rest).joined(by: "; "), columns: columns, indent: "  ",
+        atMost: .max)
   }
 
   private static func text(of alike: [EarlyStop.Repetition]) -> Text {
@@ -34,6 +40,7 @@ struct RepeatedRound {
     let input: Text = alike[0].trigger == .timer ? "timer \(alike[0].label)" : Text(verbatim: alike[0].label)
     let handler: Text = "\(input) on \(names(alike.flatMap(\.nodes)))"
     let sends = alike[0].sends.joined(separator: ", ")
-    return sends.isEmpty ? "\(handler) → sends nothing" : "\(handler) → \(sends) to \(names(alike.flatMap(\.receivers)))"
+    return sends.isEmpty
+      ? "\(handler) → sends nothing" : "\(handler) → \(sends) to \(names(alike.flatMap(\.receivers)))"
   }
 }

@@ -48,7 +48,9 @@ struct Timeline {
     guard let wrong = picture.violation.wrongStep else { return lines }
     let isOnlySender = !picture.diagnosedWrongSteps.contains(wrong)
     var legend: Text =
-      isOnlySender ? "◀ sends what the check rejects, perhaps after an earlier mistake" : "◀ the first step that is known to be wrong"
+      isOnlySender
+      ? "◀ sends what the check rejects, perhaps after an earlier mistake"
+      : "◀ the first step that is known to be wrong"
     if picture.facts.kind == .safety { legend += "; " + "✘ where the check failed" }
     return lines + StoryLine.wrapped("  " + legend, columns: columns, indent: "  ", atMost: 3, .grey)
   }
@@ -71,7 +73,8 @@ struct Timeline {
     for (rank, id) in required.enumerated() {
       _ = show(id, rank < detailed ? .full : .cited, isForced: true)
     }
-    let ranked = (picture.ranking ?? []).filter { !required.prefix(detailed).contains($0) }.prefix(Self.maxRanked)
+    let ranked = (picture.ranking ?? []).filter { !required.prefix(detailed).contains($0) }.prefix(
+      Self.maxRanked)
     for (rank, id) in ranked.enumerated() where room > 0 {
       if rank < Self.detailedRanked, show(id, .usual) { continue }
       if chosen[id] == nil { _ = show(id, .brief) }

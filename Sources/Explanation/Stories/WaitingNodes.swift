@@ -13,12 +13,14 @@ struct WaitingNodes {
     for node in (picture.facts.blamedNodes ?? []) + picture.facts.concernedNodes
       + (1...max(1, picture.facts.nodeCount))
     // Nodes that the course provides wait for nothing, and one that never started is not part of the run.
-    where !shown.contains(node) && states[node]?.hasStarted == true && (!picture.facts.isGiven(node) || states[node]?.isUp != true) {
+    where !shown.contains(node) && states[node]?.hasStarted == true
+      && (!picture.facts.isGiven(node) || states[node]?.isUp != true)
+    {
       shown.append(node)
     }
     guard !shown.isEmpty else { return [] }
     let listed = shown.prefix(shown.count < limit ? shown.count : max(1, limit - 2))
-    return [StoryLine("What each node is waiting for at the end:", .bold)]
+    return [StoryLine("What each node is waiting for at \(picture.endMicroseconds / 1_000) ms:", .bold)]
       + listed.sorted().flatMap {
         StoryLine.wrapped("  n\($0)  " + states.words($0), columns: columns, indent: "      ", atMost: 2)
       }

@@ -33,6 +33,7 @@ struct Candidate {
     let allowed = events * percent / 100 + 20
     guard let wait = result.expiredWait else { return EventLimit(allowed) }
     return EventLimit(
-      allowed + 2 * (result.eventsSeen - events), beforeWait: allowed, ofMilliseconds: wait.lengthMilliseconds)
+      allowed + 2 * (result.eventsSeen - events), beforeWait: allowed, ofMilliseconds: wait.lengthMilliseconds
+    )
   }
 }

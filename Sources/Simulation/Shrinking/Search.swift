@@ -82,7 +82,11 @@ final class Search {
   }
 
   private func removeSteps() {
-    reduce { $0.steps { $0 != .fixed } } without: { $1.leftOut.formUnion($0) }
+    reduce {
+      $0.steps { $0 != .fixed }
+    } without: {
+      $1.leftOut.formUnion($0)
+    }
   }
 
   private func shortenWaits() {
@@ -99,7 +103,9 @@ final class Search {
   private func removeMessageFaults() {
     let messages = ExtraordinaryMessages.of(best.result.trace)
     guard adopt({ $0.extraordinary = messages }) else { return }
-    reduce { $0.alterations.extraordinary ?? [] } without: { messages, alterations in
+    reduce {
+      $0.alterations.extraordinary ?? []
+    } without: { messages, alterations in
       alterations.extraordinary?.removeAll(where: Set(messages).contains)
     }
   }

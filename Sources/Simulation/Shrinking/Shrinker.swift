@@ -26,20 +26,26 @@ public struct Shrinker: Sendable {
     let tries = Tries(self)
     let first = tries.run(start, recording: .traceWithSources)
     guard first.outcome == .failed, first.property != nil else { return nil }
-    let search = Search(tries, from: Candidate(start.withFullWait, tries.run(start.withFullWait, recording: .trace)))
+    let search = Search(
+      tries, from: Candidate(start.withFullWait, tries.run(start.withFullWait, recording: .trace)))
     search.run(isContinued: start != .none)
     let full = tries.run(search.best.alterations, recording: .traceWithSources)
     guard full.failsLike(first) else { return nil }
     let (alterations, last) =
-      runner.stoppedEarly(full, of: scenario, seed: seed, search.best.alterations) ?? (search.best.alterations, full)
+      runner.stoppedEarly(full, of: scenario, seed: seed, search.best.alterations) ?? (
+        search.best.alterations, full
+      )
     return ShrunkRun(
-      scenario: scenario.id, alterations: alterations, result: last, before: size(first, start), after: size(last, alterations),
-      work: tries.work, isUnfinished: tries.areUsedUp && (start == .none || last.eventsSeen < first.eventsSeen))
+      scenario: scenario.id, alterations: alterations, result: last, before: size(first, start),
+      after: size(last, alterations),
+      work: tries.work,
+      isUnfinished: tries.areUsedUp && (start == .none || last.eventsSeen < first.eventsSeen))
   }
 
   private func size(_ result: SuiteRunner.SeedResult, _ alterations: Alterations) -> RunSize {
     RunSize(
-      result, alterations, nodes: SuiteRunner.configuration(scenario, seed: seed, alterations: alterations).nodes)
+      result, alterations,
+      nodes: SuiteRunner.configuration(scenario, seed: seed, alterations: alterations).nodes)
   }
 }
 

@@ -7,7 +7,9 @@ extension SuiteRunner {
   /// A failing run whose last wait ends once the failure is certain; nil if no such run has the same violation.
   ///
   /// - Parameter full: The run with the full wait, and its trace.
-  public func stoppedEarly(_ full: SeedResult, of scenario: Scenario, seed: UInt64, _ alterations: Alterations)
+  public func stoppedEarly(
+    _ full: SeedResult, of scenario: Scenario, seed: UInt64, _ alterations: Alterations
+  )
     -> (alterations: Alterations, result: SeedResult)?
   {
     guard let violation = full.violation, !scenario.isScattered, let earliest = EarlyStop(for: full) else {

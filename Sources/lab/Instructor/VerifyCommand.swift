@@ -35,7 +35,8 @@ struct VerifyCommand: ParsableCommand {
   @Flag(help: "Count the mutants whose failure screen shows the cause, and what each clue adds to that.")
   var screens = false
   @Option(
-    help: ArgumentHelp("With --screens: save the screens here, and reuse the runs saved there.", valueName: "folder"),
+    help: ArgumentHelp(
+      "With --screens: save the screens here, and reuse the runs saved there.", valueName: "folder"),
     completion: .directory)
   var output: String?
   @Flag(help: "Check that the solution passes shrunk runs, in which random steps are left out.")

@@ -161,7 +161,12 @@ struct HandoutTests {
     }
     for (name, requirements) in pages {
       let head = language == .english ? ["Requirement", "What the tests check"] : ["요구 사항", "테스트가 검사하는 내용"]
-      let rows = requirements.map { ["`\($0.id)`", [$0.sentence, $0.advice].compactMap { $0.map { translated($0, language) } }.joined(separator: " ")] }
+      let rows = requirements.map {
+        [
+          "`\($0.id)`",
+          [$0.sentence, $0.advice].compactMap { $0.map { translated($0, language) } }.joined(separator: " "),
+        ]
+      }
       #expect(language == .english || rows.allSatisfy { $0[1].contains(/\p{Hangul}/) })
       try expect(table([head] + rows), as: "{{requirements}}", in: HandoutPage(name, of: suite, language))
     }

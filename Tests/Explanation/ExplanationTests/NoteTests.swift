@@ -69,7 +69,11 @@ struct NoteTests {
     var story = FailureStory(scenario: "toy", outcome: outcome, message: "")
     story.picture = try RunPicture(
       trace: world.takeTrace(), about: facts, inspection: JSONDecoder().decode(Inspection.self, from: json),
-      experiments: Experiments { isPrevented && $0 == .skipCrashes(atMicroseconds: 5_000) } volatileFields: { volatile })
+      experiments: Experiments {
+        isPrevented && $0 == .skipCrashes(atMicroseconds: 5_000)
+      } volatileFields: {
+        volatile
+      })
     return story.lines(columns: 200).map(\.text).joined(separator: "\n")
   }
 
@@ -102,7 +106,8 @@ struct NoteTests {
   @Test(arguments: [false, true])
   func `A loss that passing seeds have too marks no step as wrong`(isUsual: Bool) throws {
     let screen = try screen(
-      [["epoch": "6"], ["epoch": "0"]], disk: ["state.epoch": "6"], restarts: true, volatile: isUsual ? ["epoch"] : [])
+      [["epoch": "6"], ["epoch": "0"]], disk: ["state.epoch": "6"], restarts: true,
+      volatile: isUsual ? ["epoch"] : [])
     #expect(screen.contains("Restarts in passing seeds lose such fields too") == isUsual)
     #expect(screen.contains("n1 restarts, boot 2 ◀") == !isUsual, "\(screen)")
   }

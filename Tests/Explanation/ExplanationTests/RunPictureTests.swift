@@ -79,7 +79,9 @@ struct RunPictureTests {
   func missing() throws {
     // Without a restart that loses it, the term need not be on the disk.
     #expect(try picture().events.flatMap(\.effects).allSatisfy { $0.note == nil })
-    let restarted = try picture([(50, .crash(node: 1)), (50, .crash(node: 2)), (99, .boot(node: 1)), (99, .boot(node: 2))])
+    let restarted = try picture([
+      (50, .crash(node: 1)), (50, .crash(node: 2)), (99, .boot(node: 1)), (99, .boot(node: 2)),
+    ])
     let effects = try #require(restarted.events.first { $0.kind == .timer }).effects
     #expect(effects.map(\.note) == ["nothing persisted before this send, though term changed", nil, nil])
     let answer = try #require(restarted.events.first { $0.node == 2 && $0.kind == .receive }).effects

@@ -4,7 +4,9 @@ import StudentCommands
 import Testing
 
 struct DirectnessTests {
-  private func failure(_ id: String, _ kind: Violation.Kind, isSwarm: Bool = false, events: Int = 100) -> ScenarioResult {
+  private func failure(_ id: String, _ kind: Violation.Kind, isSwarm: Bool = false, events: Int = 100)
+    -> ScenarioResult
+  {
     let scenario = Scenario(id, "", points: 1, program: "raft", clusterSizes: [3]) { _ in }
     var result = ScenarioResult(scenario: scenario, outcome: .failed)
     result.violation = Violation(Requirement(id, stage: nil, kind: kind, title: "", sentence: ""), seen: "")
@@ -14,9 +16,14 @@ struct DirectnessTests {
 
   @Test func `A safety rule comes before a symptom, a script before a swarm, and then the shorter run`() {
     let failures = [
-      failure("budget", .budget, events: 1), failure("stuck", .progress, events: 5), failure("storm", .endless, isSwarm: true),
-      failure("swarm", .safety, isSwarm: true, events: 10), failure("long", .safety, events: 900), failure("short", .safety),
+      failure("budget", .budget, events: 1), failure("stuck", .progress, events: 5),
+      failure("storm", .endless, isSwarm: true),
+      failure("swarm", .safety, isSwarm: true, events: 10), failure("long", .safety, events: 900),
+      failure("short", .safety),
     ]
-    #expect(failures.sortedByDirectness().map(\.scenario.id) == ["short", "long", "swarm", "stuck", "storm", "budget"])
+    #expect(
+      failures.sortedByDirectness().map(\.scenario.id) == [
+        "short", "long", "swarm", "stuck", "storm", "budget",
+      ])
   }
 }

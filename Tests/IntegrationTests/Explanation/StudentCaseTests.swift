@@ -40,9 +40,12 @@ struct StudentCaseTests {
     guard let mistake = failure.mistake else { return try course(of: failure.name, in: suite) }
     let file = try OutsideFiles("cases/\(failure.release)").location().appendingPathComponent(mistake)
     let folder = URL(fileURLWithPath: file.deletingLastPathComponent().path.replacing("/patches", with: ""))
-    let solution = ProgrammingLanguages.all.lazy.map { ($0, folder.appendingPathComponent($0.layout.sourceFolder)) }
-      .first { FileManager.default.fileExists(atPath: $1.path) }
-    let student = try solution.map { try course(with: $1, in: suite.written(in: $0)) } ?? StudentCourse(of: suite)
+    let solution = ProgrammingLanguages.all.lazy.map {
+      ($0, folder.appendingPathComponent($0.layout.sourceFolder))
+    }
+    .first { FileManager.default.fileExists(atPath: $1.path) }
+    let student =
+      try solution.map { try course(with: $1, in: suite.written(in: $0)) } ?? StudentCourse(of: suite)
     if file.pathExtension == "patch" {
       let folder = student.course.folder(of: suite)
       var contents: [String: Data] = [:]
@@ -90,7 +93,8 @@ struct StudentCaseTests {
 
   /// `StoredScreenTests` checks the other cases' screens without a build.
   private static let liveCases = StudentCase.all.dropFirst().filter {
-    StudentCase.rewritesFiles || !$0.hasStoredTrace || ["week2-empty-replica", "week1-deposed-leader-no-timer"].contains($0.name)
+    StudentCase.rewritesFiles || !$0.hasStoredTrace
+      || ["week2-empty-replica", "week1-deposed-leader-no-timer"].contains($0.name)
   }
 
   @Test(.needs(solutions), .needs(mistakes), .needs(misleading), arguments: liveCases)

@@ -20,7 +20,8 @@ struct ShrinkingTests {
     if random.chance(partsPerMillion: 300_000) { alterations.nodes = scenario.clusterSizes.min() }
     if random.chance(partsPerMillion: 500_000) { alterations.extraordinary = [] }
     alterations.judgesEarly = random.chance(partsPerMillion: 500_000)
-    alterations.leftOutFaults = Set(FaultKind.allCases.filter { _ in random.chance(partsPerMillion: 300_000) })
+    alterations.leftOutFaults = Set(
+      FaultKind.allCases.filter { _ in random.chance(partsPerMillion: 300_000) })
     alterations.waitDivisor = random.element(of: [1, 1, 2, 8])
     return alterations
   }
@@ -61,7 +62,8 @@ struct ShrinkingTests {
     // The search is the same on any number of cores, and can be continued.
     let brief = try [1, 3].map { workers in
       let runner = SuiteRunner(program: runner.program, baseSeed: 7, workers: workers)
-      return try #require(Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(events: 6_000)).shrink())
+      return try #require(
+        Shrinker(runner, scenario, seed: seed, effort: Shrinker.Effort(events: 6_000)).shrink())
     }
     #expect(brief[0].alterations == brief[1].alterations && brief[0].work == brief[1].work)
     #expect(brief[0].isUnfinished)
@@ -106,9 +108,11 @@ struct ShrinkingTests {
     #expect(run.after.faults == 1)
     // It stops long before the deadline, at which it fails in the same way.
     let stop = try #require(run.alterations.earlyStop)
-    let full = runner.replay(scenario, seed: seed, recorded: .failed, alterations: run.alterations.withFullWait)
+    let full = runner.replay(
+      scenario, seed: seed, recorded: .failed, alterations: run.alterations.withFullWait)
     #expect(full.property == run.result.property && full.virtualMilliseconds == stop.deadlineMilliseconds)
-    #expect(full.eventsSeen == run.after.events + stop.skippedEvents && stop.skippedEvents > 5 * run.after.events)
+    #expect(
+      full.eventsSeen == run.after.events + stop.skippedEvents && stop.skippedEvents > 5 * run.after.events)
     #expect(stop.round.contains { $0.trigger == .timer && $0.label == "heartbeat" })
   }
 

@@ -23,13 +23,14 @@ struct AgendaTests {
     for suite in suites { _ = try Course.start(suite, in: term.folder) }
   }
 
-  private func record(_ ids: String..., as outcome: Outcome = .passed) throws {
+  private func record(_ ids: String..., as outcome: Outcome = .passed, sources: String = "a") throws {
     let store = try ProgressStore(file: Course(folder: term.folder).database)
     for suite in Suites.all {
       for stage in suite.stages where ids.contains(stage.id) {
         let run = try store.beginRun(
           NewRun(
-            week: suite.week, arguments: "", seed: 1, mode: "together", sourceDigest: "a", labVersion: "1"))
+            week: suite.week, arguments: "", seed: 1, mode: "together", sourceDigest: sources, labVersion: "1"
+          ))
         for scenario in stage.scenarios {
           var result = ScenarioResult(scenario: scenario, outcome: outcome)
           (result.seedsRun, result.failingSeed) = (scenario.seeds, outcome == .failed ? 7 : nil)
@@ -37,8 +38,9 @@ struct AgendaTests {
           guard outcome == .failed else { continue }
           _ = try store.recordFailure(
             FailureRecord(
-              id: nil, run: run, week: suite.week, scenario: scenario.id, seed: 7, nodeCount: 3, outcome: outcome.rawValue,
-              message: "", requirementID: nil, sourceDigest: "a", createdMilliseconds: 0))
+              id: nil, run: run, week: suite.week, scenario: scenario.id, seed: 7, nodeCount: 3,
+              outcome: outcome.rawValue,
+              message: "", requirementID: nil, sourceDigest: sources, createdMilliseconds: 0))
         }
       }
     }
@@ -86,7 +88,7 @@ struct AgendaTests {
     try start(Suites.week3)
     try record("3D", as: .failed)
     #expect(try output(of: "hint", in: "week3").contains("on 3D"))
-    try record("3D")
+    try record("3D", sources: "edited")
     #expect(try !output(of: "hint", in: "week3").contains("on 3D"))
   }
 

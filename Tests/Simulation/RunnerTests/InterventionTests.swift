@@ -10,7 +10,9 @@ struct InterventionTests {
     var (reader, times) = (TraceReader(), [Int]())
     // Commands reach a student's program encoded.
     let sent = try schedule.map { ($0, try WorldCommand(wireBytes: $1.wireBytes)) }
-    try reader.read(PictureWorld.trace(sent)) { time, record in if isMeant(record) { times.append(time / 1_000) } }
+    try reader.read(PictureWorld.trace(sent)) { time, record in
+      if isMeant(record) { times.append(time / 1_000) }
+    }
     return times
   }
 
@@ -23,7 +25,9 @@ struct InterventionTests {
       let rescue = time.map {
         (0, WorldCommand.intervene(.deliver(LinkMessage(from: 1, to: 2, number: 1), afterMicroseconds: $0)))
       }
-      return try times([rescue].compactMap(\.self) + fault) { if case .delivered(2, 1, _, _) = $0 { true } else { false } }
+      return try times([rescue].compactMap(\.self) + fault) {
+        if case .delivered(2, 1, _, _) = $0 { true } else { false }
+      }
     }
     #expect(try arrivals(after: nil).isEmpty)
     #expect(try arrivals(after: 0).map((30...40).contains) == [true])
@@ -40,7 +44,9 @@ struct InterventionTests {
 
   @Test func `A kept timer fires again and again`() throws {
     let keep = Intervention.keepTimer(node: 1, timer: "go", delayMicroseconds: 30_000, afterMicroseconds: 0)
-    let firings = try times([(0, .intervene(keep))]) { if case .timerFired(1, "go") = $0 { true } else { false } }
+    let firings = try times([(0, .intervene(keep))]) {
+      if case .timerFired(1, "go") = $0 { true } else { false }
+    }
     #expect(firings == [5, 35, 65, 95])
   }
 }

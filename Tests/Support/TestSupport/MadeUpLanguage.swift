@@ -64,9 +64,10 @@ package struct MadeUpLanguage: Sendable {
       }
     }
     collect(value)
-    // A message between nodes, "kind (detail)", is described by the program that sends it.
+    // A message between nodes, "kind (detail)", and a request in a field, "words (c1.6)", are described by the program.
     let data = strings.filter {
-      phrases.isDisjoint(with: Self.phrases(in: $0)) || $0.wholeMatch(of: /\w+ \(.*\)/) != nil
+      phrases.isDisjoint(with: Self.phrases(in: $0))
+        || $0.wholeMatch(of: /\w+ \(.*\)|[\w ]+ \(c\d+\.\d+\)/) != nil
     }
     return Set(data.flatMap(Self.words))
   }

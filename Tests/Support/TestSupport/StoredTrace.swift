@@ -76,7 +76,9 @@ package struct StoredTrace: Codable {
   private var volatileFields: [String]?
 
   /// Records a case from its built program, and keeps the inspection and the experiments of the same run with it.
-  package init(of failure: StudentCase, program: String, run: SuiteRunner.SeedResult, _ live: Experiments) throws {
+  package init(of failure: StudentCase, program: String, run: SuiteRunner.SeedResult, _ live: Experiments)
+    throws
+  {
     let process = try HostedProcess(
       program: program, runtime: ProgrammingLanguages.of(program: program), scrutiny: .recording)
     let tape = Tape(live: try TogetherWorld(process, Self.configuration(of: failure)), steps: [])

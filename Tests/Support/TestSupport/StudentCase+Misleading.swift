@@ -8,7 +8,7 @@ extension StudentCase {
       release: "1873d537", mistake: "students/week3-ticks/patches/own-rejection-after-restart-ignored.patch"),
     StudentCase(
       name: "week3-refusal-on-earlier-read", scenarioID: "3E.between", seed: 0x8e19_a1c2_6c7a_37d6,
-      cause: ["insufficient funds"],
+      cause: ["replies to client 4's request of 1016 ms: insufficient funds"], absent: ["did not restore"],
       release: "1873d537", mistake: "students/week3-ticks/patches/refusal-on-earlier-read.patch"),
     StudentCase(
       name: "week3-dlq-cursor-kept", scenarioID: "3F.redrive", seed: 0x8a8c_0db4_f13e_935d,
@@ -27,7 +27,10 @@ extension StudentCase {
       release: "1873d537", mistake: "students/week1-python/patches/persist-only-when-longer.patch"),
     StudentCase(
       name: "week1-shared-progress", scenarioID: "1B.agree", seed: 0x77,
-      cause: ["progress {['n1']: next_index=2 → 3, ['n3']: next_index=2 → 3}", "['n3']: Progress(next_index=3, match_index=2"],
+      cause: [
+        "progress {['n1']: next_index=2 → 3, ['n3']: next_index=2 → 3}",
+        "['n3']: Progress(next_index=3, match_index=2",
+      ],
       absent: ["down", "Worth checking"],
       release: "1873d537", mistake: "students/week1-python/patches/shared-progress.patch"),
     StudentCase(
@@ -37,12 +40,12 @@ extension StudentCase {
     StudentCase(
       name: "week1-deposed-leader-no-timer", scenarioID: "1A.seven", seed: 0x7f24_3307_8d1f_c693,
       cause: ["becomes follower in term 3 ◀", "n1 has had no timer at all"],
-      absent: ["never sent again"],
+      absent: ["not sent again"],
       release: "1873d537", mistake: "students/week1-python/patches/deposed-leader-no-timer.patch"),
     StudentCase(
       name: "week1-stale-snapshot-not-answered", scenarioID: "1D.laggard", seed: 0xcccc_cc61_4b5f_d3f6,
       cause: ["n3 sends snapshot again, but n2 answered it only at", "◀"],
-      absent: ["never sent again"],
+      absent: ["not sent again"],
       release: "1873d537", mistake: "bugs/week1/stale-snapshot-not-answered.patch"),
   ]
 }

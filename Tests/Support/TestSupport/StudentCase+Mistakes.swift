@@ -9,7 +9,7 @@ extension StudentCase {
       mistake: "students/week1-etcd/heartbeat-commit-not-capped.patch", outcome: .crashed),
     StudentCase(
       name: "week1-probe-never-unpaused", scenarioID: "1B.followers", seed: 0x77,
-      cause: ["prs[n1]", "paused true", "has sent n1 only heartbeat"],
+      cause: ["prs[n1]", "paused true", "was lost and not sent again"],
       mistake: "students/week1-etcd/probe-never-unpaused.patch"),
     StudentCase(
       name: "week1-read-before-no-op-commits", scenarioID: "1E.fresh", seed: 0x6113_7e61_4b5f_d3f6,
@@ -53,11 +53,13 @@ extension StudentCase {
       mistake: "bugs/week1/snapshot-merged-into-store.patch"),
     StudentCase(
       name: "week2-one-holder-transfers", scenarioID: "2F.join", seed: 0xfa81_36ce_cc21_e0a4,
-      cause: ["every holder transfers it", "no message that shows it has reached"],
+      cause: [
+        "every holder transfers it", "send record ((versions [], seen [])", "n1: no field shows cart3",
+      ],
       mistake: "bugs/week2/one-holder-transfers.patch"),
     StudentCase(
       name: "week3-late-refusal-stops-consumer", scenarioID: "3C.chaos", seed: 0x2470_dd81_1266_3afd,
-      cause: ["awaitsAssignment: false → true", "poll (returns/0 from offset 6)", "never sent again"],
+      cause: ["awaitsAssignment: false → true"], absent: ["not sent again", "did not restore"],
       mistake: "bugs/week3/late-refusal-stops-consumer.patch"),
     StudentCase(
       name: "week4-recovered-lock-has-nobody-to-ask", scenarioID: "4D.between", seed: 0x77,

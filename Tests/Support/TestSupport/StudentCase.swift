@@ -40,7 +40,7 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
         cause: ["success true, index 2", "print: DEBUG n2 answers 2, holds 1", "Replication.swift:109"]),
       StudentCase(
         name: "week1-snapshot-not-resent", scenarioID: "1D.laggard", seed: 0x5246_bf76_7783_57d7,
-        cause: ["MsgSnap from n2 is lost", "n3 has applied only up to 1"]),
+        cause: ["MsgSnap from n2 to n3, sent at 788 ms, was lost", "n3 has applied only up to 1"]),
       StudentCase(
         name: "week2-two-versions", scenarioID: "2G.linearizable", seed: 0xe40e_974d_080d_ccc7,
         cause: ["must return at most one version", "register without siblings"]),
@@ -97,7 +97,8 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
     let facts = try RunFacts(
       suite: suite(), scenario: scenario(), seed: seed, alterations: alterations, result: run)
     var story = FailureStory(scenario: scenarioID, outcome: run.outcome, message: run.message ?? "")
-    story.picture = try RunPicture(trace: run.trace, about: facts, inspection: run.inspection, experiments: experiments)
+    story.picture = try RunPicture(
+      trace: run.trace, about: facts, inspection: run.inspection, experiments: experiments)
     story.size = RunSize(run, alterations, nodes: facts.nodeCount)
     (story.again, story.failure, story.pictureFile) = ("lab test \(scenarioID)", 1, "page.html")
     return story
@@ -105,7 +106,8 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
 
   /// Expects a run's screen to show the cause and to equal the stored one, which `LAB_WRITE_SCREENS=1` rewrites.
   package func expectScreen(of run: SuiteRunner.SeedResult, _ experiments: Experiments) throws {
-    let screen = try story(of: run, experiments).lines(columns: 100).map(\.text).joined(separator: "\n") + "\n"
+    let screen =
+      try story(of: run, experiments).lines(columns: 100).map(\.text).joined(separator: "\n") + "\n"
     if Self.rewritesFiles { try Data(screen.utf8).write(to: file("txt")) }
     // A sentence may be broken anywhere.
     let unwrapped = screen.replacing(/\n +/, with: " ")

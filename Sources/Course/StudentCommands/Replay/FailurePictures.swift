@@ -26,7 +26,8 @@ struct FailurePictures {
     guard result.calls <= SuiteRunner.maxDrawnHandlers else { return nil }
     let facts = RunFacts(
       suite: suite, scenario: scenario, seed: seed, alterations: alterations, result: result)
-    return try RunPicture(trace: result.trace, about: facts, inspection: result.inspection, experiments: experiments)
+    return try RunPicture(
+      trace: result.trace, about: facts, inspection: result.inspection, experiments: experiments)
   }
 
   private func path(of name: String) -> String { course.displayPath(".lab/failures/\(name)") }

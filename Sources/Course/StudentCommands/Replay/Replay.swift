@@ -54,7 +54,8 @@ package struct Replay {
     {
       (failure.alterations, replayed) = (smaller.alterations, smaller.result)
     } else if recorded.earlyStop != nil, failure.isRepeated(by: replayed),
-      let stopped = runner.stoppedEarly(replayed, of: failure.scenario, seed: failure.seed, failure.alterations)
+      let stopped = runner.stoppedEarly(
+        replayed, of: failure.scenario, seed: failure.seed, failure.alterations)
     {
       (failure.alterations, replayed) = stopped
     }

@@ -23,7 +23,9 @@ package struct Explanation {
   /// Nil if the result has no single run to show, or if that run ends differently the second time.
   ///
   /// - Parameter start: An earlier result of shrinking to continue from.
-  package init?(_ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort, from start: Alterations = .none) {
+  package init?(
+    _ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort, from start: Alterations = .none
+  ) {
     guard let seed = result.seedToShow,
       [.failed, .notExercised].contains(result.outcome) || result.outcome.isEndOfProgram
     else { return nil }
@@ -34,7 +36,8 @@ package struct Explanation {
     Interrupt.stopHereIfPending()
     // Unoptimised code has exact lines, but it is too slow to time a handler or to repeat a very long run.
     let runner = result.outcome == .hung || !scenario.isShrunk ? runner : runner.unoptimised
-    let found = shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: result.outcome, alterations: start)
+    let found =
+      shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: result.outcome, alterations: start)
     guard found.outcome == result.outcome else { return nil }
     run = runner.inspected(found, of: scenario, seed: seed, alterations: alterations)
     experiments = Experiments(on: run, of: scenario, seed: seed, alterations, runner: runner)
@@ -52,7 +55,9 @@ package struct Explanation {
     var story = FailureStory(result)
     story.message = run.message ?? story.message
     story.picture = picture
-    story.size = shrunk == nil && alterations != .none ? RunSize(run, alterations, nodes: picture?.facts.nodeCount ?? 0) : nil
+    story.size =
+      shrunk == nil && alterations != .none
+      ? RunSize(run, alterations, nodes: picture?.facts.nodeCount ?? 0) : nil
     story.sizes = shrunk.map { ($0.before, $0.after) }
     return story
   }

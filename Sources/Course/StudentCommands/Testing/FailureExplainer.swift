@@ -34,13 +34,15 @@ struct FailureExplainer {
     let failures = stages.lazy.map { stage in
       stage.scenarios.filter { ![.passed, .notImplemented, .skipped].contains($0.outcome) }
     }
-    guard let ordered = failures.first(where: { !$0.isEmpty })?.sortedByDirectness(), var best = ordered.first else {
+    guard let ordered = failures.first(where: { !$0.isEmpty })?.sortedByDirectness(), var best = ordered.first
+    else {
       return nil
     }
     var explanation = try self.explanation(of: best, effort: run.shrinkEffort)
     if let events = explanation?.run.eventsSeen, events > Self.maxEventsOfShortRun, best.outcome == .failed,
       let next = ordered.dropFirst().first, next.directness == best.directness, next.scenario.isShrunk,
-      let other = try self.explanation(of: next, effort: run.shrinkEffort.reduced), other.run.eventsSeen < events
+      let other = try self.explanation(of: next, effort: run.shrinkEffort.reduced),
+      other.run.eventsSeen < events
     {
       (best, explanation) = (next, other)
     }
@@ -53,7 +55,8 @@ struct FailureExplainer {
   }
 
   /// Shrinks and inspects a failure, and records its smaller run.
-  private mutating func explanation(of result: ScenarioResult, effort: Shrinker.Effort) throws -> Explanation? {
+  private mutating func explanation(of result: ScenarioResult, effort: Shrinker.Effort) throws -> Explanation?
+  {
     screen.progress.begin("shrinking the failing run of \(result.scenario.id)")
     let explanation = Explanation(result, runner: runner, effort: effort)
     Interrupt.stopHereIfPending()
@@ -71,7 +74,8 @@ struct FailureExplainer {
     do {
       story.picture = try explanation.picture(in: run.suite)
       guard let failure else { return story }
-      story.historyFile = try pictures.keepHistory(of: explanation.run, explanation.result.scenario, failure: failure)
+      story.historyFile = try pictures.keepHistory(
+        of: explanation.run, explanation.result.scenario, failure: failure)
       story.pictureFile = try story.picture.map {
         try pictures.keep($0, explanation.run, explanation.alterations, failure: failure)
       }

@@ -27,7 +27,9 @@ extension [ScenarioResult] {
   /// Of equally direct failures, one in a script comes before one under random faults, and then the shorter one.
   package func sortedByDirectness() -> [ScenarioResult] {
     sorted {
-      ($0.directness, $0.hasRandomFaults ? 1 : 0, $0.failingEvents) < ($1.directness, $1.hasRandomFaults ? 1 : 0, $1.failingEvents)
+      ($0.directness, $0.hasRandomFaults ? 1 : 0, $0.failingEvents) < (
+        $1.directness, $1.hasRandomFaults ? 1 : 0, $1.failingEvents
+      )
     }
   }
 }

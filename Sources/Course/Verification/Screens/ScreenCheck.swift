@@ -26,11 +26,15 @@ struct ScreenCheck: Sendable {
     var limited = explanation.alterations
     limited.eventLimit = EventLimit(picture.events.count)
     let run = correct.inspect(scenario, seed: failure.seed, alterations: limited)
-    let facts = RunFacts(suite: suite, scenario: scenario, seed: failure.seed, alterations: limited, result: run)
+    let facts = RunFacts(
+      suite: suite, scenario: scenario, seed: failure.seed, alterations: limited, result: run)
     let other = try RunPicture(trace: run.trace, about: facts, inspection: run.inspection)
     let first = picture.eventsLeftOut == 0 ? Self.firstDifference(picture, other) : nil
     // The same mistake may do harm only at a later occasion.
-    let causes = Set(first.map { first in picture.events[first.id...].filter { Self.path(of: $0) == Self.path(of: first) }.map(\.id) } ?? [])
+    let causes = Set(
+      first.map { first in
+        picture.events[first.id...].filter { Self.path(of: $0) == Self.path(of: first) }.map(\.id)
+      } ?? [])
     cause = first.map { "\($0.milliseconds) ms \($0.briefStory.english)" }
     func screen(of picture: RunPicture) -> (text: String, showsCause: Bool) {
       var story = explanation.story(with: picture)
@@ -41,7 +45,8 @@ struct ScreenCheck: Sendable {
     }
     (text, showsCause) = screen(of: picture)
     marksCause = picture.violation.wrongStep.map(causes.contains)
-    notes = Dictionary(uniqueKeysWithValues: (picture.notes ?? []).map { ($0.clue, !causes.isDisjoint(with: $0.events)) })
+    notes = Dictionary(
+      uniqueKeysWithValues: (picture.notes ?? []).map { ($0.clue, !causes.isDisjoint(with: $0.events)) })
     showsCauseWithout = Dictionary(
       uniqueKeysWithValues: Clue.allCases.map { clue in
         var reduced = picture
@@ -52,20 +57,26 @@ struct ScreenCheck: Sendable {
 
   /// Equal for handlers of one kind that have the same kinds of effect and change the same fields.
   private static func path(of event: RunPicture.Event) -> Set<String> {
-    Set([event.inputKind] + event.effects.map { "\($0.kind) \($0.source ?? "")" } + event.changes.map(\.field))
+    Set(
+      [event.inputKind] + event.effects.map { "\($0.kind) \($0.source ?? "")" } + event.changes.map(\.field))
   }
 
   private static func firstDifference(_ mutant: RunPicture, _ correct: RunPicture) -> RunPicture.Event? {
     // A patch may add or remove a field.
-    let shapes = [mutant, correct].map { Set($0.events.flatMap { $0.fields ?? [] }.map { FieldPath($0.path).shape }) }
+    let shapes = [mutant, correct].map {
+      Set($0.events.flatMap { $0.fields ?? [] }.map { FieldPath($0.path).shape })
+    }
     let common = shapes[0].intersection(shapes[1])
     func data(of event: RunPicture.Event, in picture: RunPicture) -> [[String]] {
       [
         event.effects.map(picture.output), event.changes.map(\.after),
-        (event.fieldChanges.filter { common.contains(FieldPath($0.path).shape) } + event.diskChanges).map(\.text).sorted(),
+        (event.fieldChanges.filter { common.contains(FieldPath($0.path).shape) } + event.diskChanges).map(
+          \.text
+        ).sorted(),
       ]
     }
-    return zip(mutant.events, correct.events).first { data(of: $0, in: mutant) != data(of: $1, in: correct) }?.0
+    return zip(mutant.events, correct.events).first { data(of: $0, in: mutant) != data(of: $1, in: correct) }?
+      .0
   }
 }
 

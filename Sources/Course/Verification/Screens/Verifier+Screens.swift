@@ -15,9 +15,14 @@ extension Verifier {
   package func verifyScreens(_ suite: Suite, _ base: UInt64, savingTo folder: URL?) throws {
     let mutants = try mutants(of: suite)
     let correct = try Dictionary(
-      uniqueKeysWithValues: Set(mutants.map(\.design)).sorted { $0.name < $1.name }.enumerated().map { number, design in
+      uniqueKeysWithValues: Set(mutants.map(\.design)).sorted { $0.name < $1.name }.enumerated().map {
+        number, design in
         // The workers of the bench have lower numbers.
-        (design, try WeekBuild(suite, in: CourseProgram(design: design).course(of: suite, worker: 10 + number)).build())
+        (
+          design,
+          try WeekBuild(suite, in: CourseProgram(design: design).course(of: suite, worker: 10 + number))
+            .build()
+        )
       })
     if let folder { try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true) }
     var checks: [ScreenCheck] = []
@@ -36,7 +41,9 @@ extension Verifier {
         return Screen.say(verbatim: "· \(mutant.name): no run to compare")
       }
       checks.append(check)
-      let notes = check.notes.sorted { $0.key.rawValue < $1.key.rawValue }.map { "\($0.rawValue) \($1 ? "✔" : "✘")" }
+      let notes = check.notes.sorted { $0.key.rawValue < $1.key.rawValue }.map {
+        "\($0.rawValue) \($1 ? "✔" : "✘")"
+      }
       let mark = check.marksCause.map { ["wrong step \($0 ? "✔" : "✘")"] } ?? []
       Screen.say(
         verbatim: "\(check.showsCause ? "✔" : "✘") \(Screen.pad(verbatim: mutant.name, 48)) "
@@ -45,12 +52,16 @@ extension Verifier {
     Screen.say(verbatim: "\n" + Self.summary(of: checks).joined(separator: "\n"))
   }
 
-  private func explain(_ mutant: CourseProgram, of suite: Suite, _ runner: SuiteRunner, savedAt file: URL?) throws
+  private func explain(_ mutant: CourseProgram, of suite: Suite, _ runner: SuiteRunner, savedAt file: URL?)
+    throws
     -> (ScreenFailure, Explanation)?
   {
     guard let patch = mutant.patch else { return nil }
-    let (scenarios, file) = (try ordered(scenarios(for: patch, suite), for: patch), file?.appendingPathExtension("json"))
-    if let saved = try? file.map({ try JSONDecoder().decode(ScreenFailure.self, from: Data(contentsOf: $0)) }),
+    let (scenarios, file) = (
+      try ordered(scenarios(for: patch, suite), for: patch), file?.appendingPathExtension("json")
+    )
+    if let saved = try? file.map({ try JSONDecoder().decode(ScreenFailure.self, from: Data(contentsOf: $0)) }
+    ),
       let scenario = scenarios.first(where: { $0.id == saved.scenario })
     {
       var result = ScenarioResult(scenario: scenario, outcome: saved.outcome)
@@ -75,7 +86,8 @@ extension Verifier {
       let lost = checks.count { !$0.showsCause && $0.showsCauseWithout[clue] == true }
       let notes = checks.compactMap { $0.notes[clue] }
       return Screen.pad(verbatim: clue.rawValue, 20) + Screen.pad(verbatim: "\(gained)", 8)
-        + Screen.pad(verbatim: "\(lost)", 8) + (notes.isEmpty ? "" : "\(notes.count { $0 }) of \(notes.count)")
+        + Screen.pad(verbatim: "\(lost)", 8)
+        + (notes.isEmpty ? "" : "\(notes.count { $0 }) of \(notes.count)")
     }
     return [
       "The screen shows the cause for \(checks.count(where: \.showsCause)) of \(checks.count) mutants.",

@@ -2,22 +2,26 @@
 ///
 /// `lab verify WEEK --screens` switches each one off in turn. A clue stays only if the screens get worse without it.
 package enum Clue: String, CaseIterable, Sendable {
-  case subjectDecision, lastOfKind, causalChain, subjectWrite, annotation, subjectMention, turningPoint
+  case subjectDecision, lastOfKind, repeatedWrite, causalChain, subjectWrite, annotation, subjectMention,
+    turningPoint
   case previousChange, rarity, repetition
-  case stateTransfer, stoppedTimer, restartLoss, lostMessage, discardedMessage, unansweredRequest, postponedTimer
+  case stateTransfer, stoppedTimer, restartLoss, lostMessage, discardedMessage, unansweredRequest,
+    postponedTimer
 
   /// What the clue adds to an event's score. For a kind of note, its place among the notes.
   var weight: Int {
     switch self {
-    // A week names the step that decided the subject's fate, such as the commit of an entry. It outranks any two weak clues.
+    // The step that decided the subject's fate: its last write on a stuck node, or the commit of an entry. It outranks any two weak clues.
     case .subjectDecision: 70
     // A stuck run has no failing event, so one round of what the blamed node still does must come before its history.
     case .lastOfKind: 55
+    // A message that changes the subject twice was applied twice.
+    case .repeatedWrite: 45
     // The direct cause of the failing event gets all of this, and each earlier one a sixth less.
     case .causalChain: 40
     // Wrong data was written by one of the few handlers that write the key, order or account.
     case .subjectWrite: 35
-    // A handler that a crash interrupted, or that a week warns of, is as likely to be the cause.
+    // A handler that a crash interrupted or a week warns of, or a restart that lost the subject, is as likely to be the cause.
     case .annotation: 35
     // Many handlers carry the subject, and only one that ignores it can be wrong without writing it.
     case .subjectMention: 24

@@ -4,12 +4,16 @@ struct EventRanking {
   let events: [(id: Int, score: Int)]
 
   init(_ picture: RunPicture, _ evidence: Evidence, without ignored: Set<Clue>) {
-    func points(_ clue: Clue, percent: Int) -> Int { ignored.contains(clue) ? 0 : clue.weight * percent / 100 }
+    func points(_ clue: Clue, percent: Int) -> Int {
+      ignored.contains(clue) ? 0 : clue.weight * percent / 100
+    }
     // Of equal events, the later one is nearer to the failure.
     func sorted(_ events: [(id: Int, score: Int)]) -> [(id: Int, score: Int)] {
       events.sorted { ($0.score, $0.id) > ($1.score, $1.id) }
     }
-    let candidates = picture.events.prefix(picture.lastRelevantEvent + 1).filter { evidence.clues[$0.id] != nil }
+    let candidates = picture.events.prefix(picture.lastRelevantEvent + 1).filter {
+      evidence.clues[$0.id] != nil
+    }
     let scored = candidates.grouped(by: Self.behaviour).flatMap { alike in
       let scores = alike.map { event in
         let score = (evidence.clues[event.id] ?? [:]).reduce(0) { sum, found in
@@ -17,7 +21,9 @@ struct EventRanking {
         }
         return (id: event.id, score: score)
       }
-      return sorted(scores).enumerated().map { (id: $1.id, score: $1.score + points(.repetition, percent: 100 * $0)) }
+      return sorted(scores).enumerated().map {
+        (id: $1.id, score: $1.score + points(.repetition, percent: 100 * $0))
+      }
     }
     events = sorted(scored.filter { $0.score > 0 })
   }
@@ -25,7 +31,7 @@ struct EventRanking {
   /// Equal for handlers that took the same path through the code, as far as effects and changes show it.
   private static func behaviour(of event: RunPicture.Event) -> Set<String> {
     let effects = event.effects.map { "\($0.kind) \($0.origin ?? $0.source ?? "")" }
-    let changes = event.fieldChanges.map { String($0.path.prefix { $0 != "[" && $0 != "{" }) }
+    let changes = event.fieldChanges.map { "\(FieldPath($0.path).container) \($0.after == nil)" }
     return Set([event.inputKind] + effects + changes + event.changes.map(\.field))
   }
 }

@@ -10,13 +10,17 @@ struct Evidence {
   private let picture: RunPicture
   private let events: ArraySlice<RunPicture.Event>
 
-  init(_ picture: RunPicture) {
-    self.picture = picture
+  init(_ end: RunEnd) {
+    picture = end.picture
     events = picture.events.prefix(picture.lastRelevantEvent + 1)
     followViolation()
     followSubjects()
     followLastRound()
     describeHandlers()
+    guard picture.violation.failingEvent == nil, let node = end.suspects.first else { return }
+    if let write = end.lastWrite(of: end.subjectPaths(on: node), on: node), write.boot != 1 {
+      add(.subjectDecision, to: write.id)
+    }
   }
 
   private mutating func add(_ clue: Clue, to event: Int, percent: Int = 100) {
@@ -27,7 +31,12 @@ struct Evidence {
   private mutating func describeHandlers() {
     for event in events where event.runsHandler && picture.isHandledByStudent(event) {
       for clue in event.meaning?.clues ?? [] { add(clue, to: event.id) }
-      if !event.notes.isEmpty || event.effects.contains(where: { $0.note != nil }) { add(.annotation, to: event.id) }
+      // Most handlers that a crash interrupts have nothing to do with the subject.
+      let isUnrelated =
+        event.isInterrupted == true && !picture.subjects.isEmpty && clues[event.id]?[.subjectWrite] == nil
+      if !event.notes.isEmpty && !isUnrelated || event.effects.contains(where: { $0.note != nil }) {
+        add(.annotation, to: event.id)
+      }
       // Every node starts, so a first start tells something only if the failure leads back to it.
       if event.boot != 1 { add(.rarity, to: event.id) }
     }
@@ -41,7 +50,8 @@ struct Evidence {
     add(.causalChain, to: violation)
     // A wrong reply comes from the node's state, which its previous handler left.
     let node = picture.events[violation].node
-    if let previous = picture.events[..<violation].last(where: { $0.node == node && !$0.fieldChanges.isEmpty }) {
+    if let previous = picture.events[..<violation].last(where: { $0.node == node && !$0.fieldChanges.isEmpty }
+    ) {
       add(.previousChange, to: previous.id)
     }
     for (depth, event) in picture.causes(of: violation).prefix(Self.chainLength).enumerated() {
@@ -52,20 +62,29 @@ struct Evidence {
   /// The handlers that wrote a subject or heard of it.
   private mutating func followSubjects() {
     guard picture.violation.subjects != nil else { return }
-    var mentions: Set<String> = []
+    var (mentions, writes) = (Set<String>(), [String: Int]())
     for event in events {
       let input = picture.input(of: event)
       if !picture.subjectChanges(of: event).isEmpty {
         add(.subjectWrite, to: event.id)
-      } else if picture.mentionsSubject(([input] + event.effects.map(picture.output)).joined(separator: " ")) {
-        add(.subjectMention, to: event.id, percent: mentions.insert("\(event.node) \(input)").inserted ? 100 : 40)
+        if event.kind == .start { add(.annotation, to: event.id) }
+        guard event.kind == .receive, let first = writes.updateValue(event.id, forKey: input) else {
+          continue
+        }
+        for repeated in [first, event.id] { add(.repeatedWrite, to: repeated) }
+      } else if picture.mentionsSubject(([input] + event.effects.map(picture.output)).joined(separator: " "))
+      {
+        add(
+          .subjectMention, to: event.id,
+          percent: mentions.insert("\(event.node) \(input)").inserted ? 100 : 40)
       }
     }
   }
 
   /// Without a failing event, the last handler of each kind on or about a blamed node shows what it tries, or ignores.
   private mutating func followLastRound() {
-    guard picture.violation.failingEvent == nil, picture.facts.kind != .safety || picture.subjects.isEmpty else { return }
+    guard picture.violation.failingEvent == nil, picture.facts.kind != .safety || picture.subjects.isEmpty
+    else { return }
     let blamed = picture.facts.concernedNodes
     let involved = events.filter { event in
       event.runsHandler && event.kind != .start && picture.isHandledByStudent(event)

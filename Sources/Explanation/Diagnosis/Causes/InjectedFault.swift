@@ -20,7 +20,9 @@ extension RunPicture {
   private static let maxMessageFaults: Int = 5
 
   /// The last event that can have contributed to the failure.
-  package var lastRelevantEvent: Int { violation.lastEvents.last.flatMap { violation.failingEvent == nil ? nil : $0 } ?? events.count - 1 }
+  package var lastRelevantEvent: Int {
+    violation.lastEvents.last.flatMap { violation.failingEvent == nil ? nil : $0 } ?? events.count - 1
+  }
 
   /// All faults up to the violation, in order. Slow and lossy links appear as the messages that they affected.
   package var injectedFaults: [InjectedFault] {

@@ -15,14 +15,18 @@ extension RunPicture {
     let notes = Note.best(of: end, testingWith: experiments, without: ignored)
     let state = end.state
     self.notes = notes
-    (violation.findings, violation.state) = (notes.isEmpty ? nil : notes.map(\.text), state.isEmpty ? nil : state)
+    (violation.findings, violation.state) = (
+      notes.isEmpty ? nil : notes.map(\.text), state.isEmpty ? nil : state
+    )
     violation.wrongStep = wrongStep()
-    let ranked = EventRanking(self, Evidence(self), without: ignored).events
-    let key = requiredEvents + ranked.prefix(Self.maxKeyEvents).filter { $0.score >= Self.minKeyScore }.map(\.id)
+    let ranked = EventRanking(self, Evidence(end), without: ignored).events
+    let key =
+      requiredEvents + ranked.prefix(Self.maxKeyEvents).filter { $0.score >= Self.minKeyScore }.map(\.id)
     let crashes = events[...lastRelevantEvent].filter { $0.kind == .crash || $0.boot ?? 1 > 1 }
     ranking = ranked.map(\.id)
     violation.decisive = Set(
-      key + key.compactMap(sender) + violation.lastEvents + (violation.named ?? []) + crashes.suffix(Self.maxKeyEvents).map(\.id)
+      key + key.compactMap(sender) + violation.lastEvents + (violation.named ?? [])
+        + crashes.suffix(Self.maxKeyEvents).map(\.id)
     ).filter { events[$0].boot != 1 || $0 == violation.event }.sorted()
   }
 
@@ -41,9 +45,12 @@ extension RunPicture {
   /// The earliest step that is known to be wrong, if the check failed later.
   private func wrongStep() -> Int? {
     var steps = diagnosedWrongSteps
-    // A provided node only reveals what it was sent.
-    if let failing = violation.failingEvent, facts.isGiven(events[failing].node), let sender = sender(of: failing),
-      isHandledByStudent(events[sender])
+    // A provided node only reveals what it was sent. A retry, or a handler after a restart, rarely decides that itself.
+    if let failing = violation.failingEvent, facts.isGiven(events[failing].node),
+      let sender = sender(of: failing),
+      isHandledByStudent(events[sender]), events[sender].kind != .timer,
+      !subjectChanges(of: events[sender]).isEmpty,
+      !faults.contains(where: { $0.kind == .crashed })
     {
       steps.append(sender)
     }

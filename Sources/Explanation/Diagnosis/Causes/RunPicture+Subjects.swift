@@ -56,7 +56,12 @@ extension RunPicture {
   package func subjectPaths(in fields: [String: String]) -> (keyed: [String], containing: [String]) {
     let subjects = subjects
     let paths = fields.filter { noise?.contains($0, value: $1) != true }.keys.sorted()
-    let keyed = subjects.flatMap { subject in paths.filter(subject.isKey) }.grouped(by: \.self).map { $0[0] }
+    // A record's own fields come before the elements of its collections, which may be many.
+    func isNested(_ path: String) -> Bool { FieldPath(path).steps.count(where: FieldPath.isSubscript) > 1 }
+    let ordered = paths.filter { !isNested($0) } + paths.filter(isNested)
+    let keyed = subjects.flatMap { subject in ordered.filter(subject.isKey) }.grouped(by: \.self).map {
+      $0[0]
+    }
     // A field with the value in question comes before the others of its key.
     let (withValue, without) = (
       keyed.filter { mentionsSubject(fields[$0] ?? "") }, keyed.filter { !mentionsSubject(fields[$0] ?? "") }

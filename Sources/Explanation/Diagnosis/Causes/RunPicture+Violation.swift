@@ -5,15 +5,24 @@ import LabKit
 extension RunPicture {
   /// A reply at most this long before the end of a run may be the one that the checker rejected.
   private static let maxReplyAgeMicroseconds: Int = 50_000
+  private static let maxEventsOfWitness: Int = 4
   private static let maxRoundEvents: Int = 6
 
   /// - Parameter trigger: The event in which a checker that watches the trace found the violation.
   mutating func findViolation(trigger: Int?) {
-    let told = events.filter { event in facts.witnesses.contains { $0.isSeen(in: event) } }.map(\.id)
-    if facts.witnesses.isEmpty, facts.kind == .safety, trigger == nil, let rejected = rejectedOperation {
+    let matches = facts.witnesses.map { witness in events.filter(witness.isSeen).map(\.id) }
+    // A time at which a node handles many events identifies none of them, unless the run ends there.
+    let told = Set(
+      matches.flatMap { $0.count <= Self.maxEventsOfWitness ? $0 : $0.filter { $0 == events.last?.id } }
+    ).sorted()
+    if told.isEmpty, !operations.contains(where: \.isConcerned), facts.kind == .safety, trigger == nil,
+      let rejected = rejectedOperation
+    {
       operations[rejected].isConcerned = true
     }
-    let named = facts.witnesses.isEmpty ? mentions() : told
+    let isVague = matches.allSatisfy { $0.isEmpty || $0.count > Self.maxEventsOfWitness }
+    let mentioned = isVague && !facts.witnesses.contains(where: \.isOperation) ? mentions() : []
+    let named = Set(told + mentioned).sorted()
     if !named.isEmpty { violation.named = named }
     let asked = operations.filter(\.isConcerned)
     let witnesses = Set(told + asked.compactMap(\.replies.last)).sorted()
@@ -32,7 +41,8 @@ extension RunPicture {
     }
     // After a wait, the check has failed because of what did not happen.
     if facts.kind == .safety, let last = trigger ?? witnesses.last.map(receiptByStudent),
-      facts.earlyStop == nil || events[last].timeMicroseconds >= 1_000 * (facts.earlyStop?.stopMilliseconds ?? 0)
+      facts.earlyStop == nil
+        || events[last].timeMicroseconds >= 1_000 * (facts.earlyStop?.stopMilliseconds ?? 0)
     {
       violation.failingEvent = last
     }
@@ -44,13 +54,17 @@ extension RunPicture {
 
   /// The operation whose reply a checker has rejected without citing it: the latest one about the violation's subject.
   private var rejectedOperation: Int? {
-    let recent = operations.indices.compactMap { index in operations[index].replies.last.map { (index, events[$0]) } }
-      .filter { _, reply in
-        endMicroseconds - reply.timeMicroseconds <= Self.maxReplyAgeMicroseconds && isHandledByStudent(reply)
-          && (facts.concernedNodes.isEmpty || facts.concernedNodes.contains(reply.node))
-      }.sorted { $0.1.id > $1.1.id }
+    let recent = operations.indices.compactMap { index in
+      operations[index].replies.last.map { (index, events[$0]) }
+    }
+    .filter { _, reply in
+      endMicroseconds - reply.timeMicroseconds <= Self.maxReplyAgeMicroseconds && isHandledByStudent(reply)
+        && (facts.concernedNodes.isEmpty || facts.concernedNodes.contains(reply.node))
+    }.sorted { $0.1.id > $1.1.id }
     // A final check may ask for everything at once.
-    if let (last, reply) = recent.first, reply.id == events.count - 1, operations[last].words.values.isEmpty { return last }
+    if let (last, reply) = recent.first, reply.id == events.count - 1, operations[last].words.values.isEmpty {
+      return last
+    }
     guard let subject = facts.subjects?.first else { return recent.count == 1 ? recent[0].0 : nil }
     return recent.first { operations[$0.0].words.values.contains(where: subject.occurs) }?.0
   }
@@ -81,13 +95,16 @@ extension RunPicture {
       let event = events[id]
       guard event.kind == .timer else { return event.continues ?? sender(of: id) }
       return events[..<id].last { earlier in
-        earlier.node == event.node && earlier.effects.contains { $0.kind == .setTimer && $0.label == event.label }
+        earlier.node == event.node
+          && earlier.effects.contains { $0.kind == .setTimer && $0.label == event.label }
       }?.id
     }.dropFirst()
   }
 }
 
 extension Violation.Witness {
+  fileprivate var isOperation: Bool { if case .operation = self { true } else { false } }
+
   /// Whether it is this event.
   fileprivate func isSeen(in event: RunPicture.Event) -> Bool {
     guard case .event(let node, let time) = self else { return false }

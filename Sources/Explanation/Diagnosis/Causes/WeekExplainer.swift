@@ -8,6 +8,8 @@ package protocol WeekExplainer: Sendable {
   var followedSubjects: Set<Subject.Kind> { get }
   /// The kinds of note that would mislead in this protocol.
   var inapplicableClues: Set<Clue> { get }
+  /// Whether a running node always needs a timer.
+  var needsTimer: Bool { get }
   /// The protocol's own notes.
   func notes(at end: RunEnd) -> [Note]
   /// Adds notes and a `meaning` to the events of a picture.
@@ -47,6 +49,7 @@ package struct EventMeaning: Sendable {
 struct PlainExplainer: WeekExplainer {
   let followedSubjects: Set<Subject.Kind> = []
   let inapplicableClues: Set<Clue> = []
+  let needsTimer: Bool = false
 
   func notes(at end: RunEnd) -> [Note] { [] }
 

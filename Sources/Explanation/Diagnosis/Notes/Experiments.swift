@@ -11,7 +11,7 @@ public struct Experiments {
   /// Confirms no guess, so that a picture has only the notes that need no test.
   public static var none: Experiments { Experiments(prevents: { _ in false }, volatileFields: { nil }) }
 
-  /// A run that fails so much later has got past the failure, and met the same mistake again.
+  /// A run that fails so much later, or after a later crash, has got past the failure, and met the same mistake again.
   private static let minDelayMilliseconds: Int = 1_000
   private static let maxSeeds: Int = 6
   private static let maxEventsOfSeed: Int = 8_000
@@ -30,7 +30,8 @@ public struct Experiments {
     runner: SuiteRunner
   ) {
     // No two runs of a scattered scenario are alike, and an explored run has no timers of its own.
-    guard failing.outcome == .failed, scenario.isShrunk, !scenario.isScattered, alterations.script == nil else {
+    guard failing.outcome == .failed, scenario.isShrunk, !scenario.isScattered, alterations.script == nil
+    else {
       self = .none
       return
     }
@@ -42,7 +43,7 @@ public struct Experiments {
       var changed = alterations.withFullWait
       changed.intervention = intervention
       changed.eventLimit = EventLimit(2_000 + 3 * (failing.eventsSeen + (stop?.skippedEvents ?? 0)))
-      let result = runner.runSeed(scenario, seed, pool, alterations: changed)
+      let result = runner.runSeed(scenario, seed, pool, recording: .trace, alterations: changed)
       known[intervention] = Self.hasPassed(failing, endingAt: end, result)
       return known[intervention] == true
     }
@@ -58,11 +59,18 @@ public struct Experiments {
   ) -> Bool {
     guard result.outcome == .failed else { return [.passed, .notExercised].contains(result.outcome) }
     if result.virtualMilliseconds > end + minDelayMilliseconds { return true }
+    var (reader, hasLaterCrash) = (TraceReader(), false)
+    try? reader.read(result.trace) { time, record in
+      if case .crashed = record, time > 1_000 * end { hasLaterCrash = true }
+    }
+    if hasLaterCrash { return true }
     // A shrunk run lacks much of what its scenario goes on to require.
     return result.property != failing.property && failing.isUnconditional && !result.isUnconditional
   }
 
-  private static func volatileFields(of scenario: Scenario, base: UInt64, _ runner: SuiteRunner, _ pool: ProcessPool)
+  private static func volatileFields(
+    of scenario: Scenario, base: UInt64, _ runner: SuiteRunner, _ pool: ProcessPool
+  )
     -> Set<String>?
   {
     var limited = Alterations()

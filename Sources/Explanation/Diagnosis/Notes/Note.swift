@@ -31,7 +31,8 @@ package struct Note: Sendable {
   }
 
   /// The notes that a screen shows, the most telling first.
-  static func best(of end: RunEnd, testingWith experiments: Experiments, without ignored: Set<Clue>) -> [Note] {
+  static func best(of end: RunEnd, testingWith experiments: Experiments, without ignored: Set<Clue>) -> [Note]
+  {
     let facts = end.picture.facts
     guard facts.kind == .safety || facts.kind == .progress else { return [] }
     let detectors: [(Clue, () -> Note?)] = [

@@ -33,7 +33,9 @@ extension RunEnd {
   /// The last message of each kind from or to a suspect, if it was sent long ago. Those about the subject come first.
   private var lastMessages: [(message: RunPicture.Message, name: String)] {
     let sends = handlers.flatMap { event in
-      event.sends.compactMap { effect in effect.message.map { (event: event, effect: effect, message: picture.messages[$0]) } }
+      event.sends.compactMap { effect in
+        effect.message.map { (event: event, effect: effect, message: picture.messages[$0]) }
+      }
     }.filter { suspects.contains($0.message.from) || suspects.contains($0.message.to) }
     let last = sends.grouped { "\($0.message.from) \($0.message.to) \($0.message.label)" }.compactMap { all in
       let ofSubject = all.filter { picture.mentionsSubject(picture.output(of: $0.effect)) }
@@ -43,12 +45,14 @@ extension RunEnd {
       return isLongAgo(last.send.event) && from != to
         && (last.isOfSubject || picture.facts.earlyStop?.repeats(message: label, from: from, to: to) != true)
     }
-    return last.sorted { ($0.isOfSubject ? 1 : 0, $0.send.message.id) > ($1.isOfSubject ? 1 : 0, $1.send.message.id) }
-      .map { send, isOfSubject in
-        // The event's own line has all of a long message.
-        let content = send.effect.content.flatMap { isOfSubject && $0.count <= 60 ? $0 : nil }
-        return (send.message, FieldSummary.abbreviated(content ?? send.message.label))
-      }
+    return last.sorted {
+      ($0.isOfSubject ? 1 : 0, $0.send.message.id) > ($1.isOfSubject ? 1 : 0, $1.send.message.id)
+    }
+    .map { send, isOfSubject in
+      // The event's own line has all of a long message.
+      let content = send.effect.content.flatMap { isOfSubject && $0.count <= 60 ? $0 : nil }
+      return (send.message, FieldSummary.abbreviated(content ?? send.message.label))
+    }
   }
 
   /// A message that was lost and never sent again, if delivering it after the faults prevents the failure.
@@ -56,25 +60,33 @@ extension RunEnd {
     guard isStuck else { return nil }
     let lost = lastMessages.filter { message, _ in
       // A quorum is meant to do without some messages of a broadcast, unless a node gets stuck for the lack of one.
-      let isBroadcast = message.sentEvent.map { picture.events[$0].sends.count { $0.label == message.label } > 1 } == true
-      return message.arrivals.isEmpty && message.inFlight == 0 && (picture.facts.kind == .progress || !isBroadcast)
+      let isBroadcast =
+        message.sentEvent.map { picture.events[$0].sends.count { $0.label == message.label } > 1 } == true
+      return message.arrivals.isEmpty && message.inFlight == 0
+        && (picture.facts.kind == .progress || !isBroadcast)
     }
     let proven = lost.prefix(Self.maxTestedMessages).first { message, _ in
       let link = LinkMessage(from: message.from, to: message.to, number: message.number)
       // Any disturbance may happen to end a livelock, but hardly at two different times.
       return [0, Self.minSilenceMicroseconds].allSatisfy {
-        experiments.prevents(.deliver(link, afterMicroseconds: max(calmMicroseconds, message.sentMicroseconds) + $0))
+        experiments.prevents(
+          .deliver(link, afterMicroseconds: max(calmMicroseconds, message.sentMicroseconds) + $0))
       }
     }
-    guard let (message, name) = proven, let sender = message.sentEvent.map({ picture.events[$0] }) else { return nil }
+    guard let (message, name) = proven, let sender = message.sentEvent.map({ picture.events[$0] }) else {
+      return nil
+    }
     let (from, to, time) = (message.from, message.to, sender.milliseconds)
     let repeated = handlers.filter { event in
-      event.id > sender.id && event.kind == .receive && (event.node, event.from, event.label) == (from, to, sender.label)
+      event.id > sender.id && event.kind == .receive
+        && (event.node, event.from, event.label) == (from, to, sender.label)
     }
-    guard sender.from == to, !picture.facts.isGiven(to), let ignored = repeated.first, repeated.allSatisfy(\.sends.isEmpty) else {
+    guard sender.from == to, !picture.facts.isGiven(to), let ignored = repeated.first,
+      repeated.allSatisfy(\.sends.isEmpty)
+    else {
       let text: Text = """
-        \(name) from n\(from) to n\(to), sent at \(time) ms, was lost and never sent again. The run passes if it \
-        arrives late, so nothing makes up for its loss.
+        \(name) from n\(from) to n\(to), sent at \(time) ms, was lost and not sent again before the check failed. \
+        The run passes if it arrives late.
         """
       return Note(.lostMessage, text, events: [sender.id]).tested
     }

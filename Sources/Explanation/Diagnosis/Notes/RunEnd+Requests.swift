@@ -27,7 +27,9 @@ extension RunEnd {
       }
     }
     guard let token = tokens.last else {
-      guard cited != nil, picture.facts.kind == .progress, !request.effects.contains(where: { picture.output(of: $0).contains(/\bc\d+#\d+/) }) else {
+      guard cited != nil, picture.facts.kind == .progress,
+        !request.effects.contains(where: { picture.output(of: $0).contains(/\bc\d+#\d+/) })
+      else {
         return nil
       }
       let text: Text = "n\(node) neither answered the request of \(time) ms nor kept its token"

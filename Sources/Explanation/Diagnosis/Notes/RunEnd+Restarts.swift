@@ -15,22 +15,31 @@ extension RunEnd {
           // A node that has got the value back did not need it on its disk.
           && fields[restart.node]?[change.path] != change.before
           // An interrupted handler's work is lost rightly, if there is still time to do it again.
-          && (isLongAgo(restart) || lastWrite(of: [change.path], on: restart.node, before: restart.id)?.isInterrupted != true)
+          && (isLongAgo(restart)
+            || lastWrite(of: [change.path], on: restart.node, before: restart.id)?.isInterrupted != true)
       }
       return (restart: restart, lost: lost)
     }.filter { !$0.lost.isEmpty }
     let ofSuspects = losses.filter { suspects.contains($0.restart.node) }
     let ordered = ofSuspects + losses.filter { !suspects.contains($0.restart.node) }
     for (restart, lost) in ordered.prefix(Self.maxTestedRestarts) {
-      guard let crash = picture.events[..<restart.id].last(where: { $0.kind == .crash && $0.node == restart.node }),
+      guard
+        let crash = picture.events[..<restart.id].last(where: { $0.kind == .crash && $0.node == restart.node }
+        ),
         experiments.prevents(.skipCrashes(atMicroseconds: crash.timeMicroseconds))
       else { continue }
       let volatile = experiments.volatileFields()
-      let unusual = lost.filter { volatile?.contains(FieldPath($0.path).shape) != true }
-      guard unusual.isEmpty else { return note(on: unusual, at: restart, isUsual: false).tested }
-      // What every restart loses, and the node then writes again, is meant to be volatile.
-      let unused = lost.filter { lastWrite(of: [$0.path], on: restart.node)?.id == restart.id }
-      if !unused.isEmpty { return note(on: unused, at: restart, isUsual: true).tested }
+      func isUsual(_ change: RunPicture.FieldChange) -> Bool {
+        volatile?.contains(FieldPath(change.path).shape) == true
+      }
+      // What a node writes again after a restart is meant to be volatile, unless passing seeds keep it and the check fails at once.
+      let missed = lost.filter { change in
+        lastWrite(of: [change.path], on: restart.node)?.id == restart.id
+          || volatile != nil && !isUsual(change) && !isLongAgo(restart)
+      }
+      let unusual = missed.filter { !isUsual($0) }
+      guard !missed.isEmpty else { continue }
+      return note(on: unusual.isEmpty ? missed : unusual, at: restart, isUsual: unusual.isEmpty).tested
     }
     return nil
   }
@@ -51,7 +60,9 @@ extension RunEnd {
       text += " " + "That value of \(FieldPath(lost[0].path).element) was not on the disk."
       wrongStep = lastWrite(of: [lost[0].path], on: node, before: restart.id)?.id
     case .unknown:
-      wrongStep = lastWrite(of: [lost[0].path], on: node, before: restart.id).flatMap { $0.isInterrupted == true ? $0.id : nil }
+      wrongStep = lastWrite(of: [lost[0].path], on: node, before: restart.id).flatMap {
+        $0.isInterrupted == true ? $0.id : nil
+      }
     }
     if isUsual { text += " " + "Restarts in passing seeds lose such fields too, so this may be harmless." }
     return Note(.restartLoss, text, events: [restart.id], wrongStep: isUsual ? nil : wrongStep)

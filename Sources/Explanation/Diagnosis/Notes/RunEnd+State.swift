@@ -31,7 +31,9 @@ extension RunEnd {
       (node: $0, paths: subjectPaths(on: $0))
     }
     // What was there from the start is a setting.
-    guard held.contains(where: { lastWrite(of: $0.paths, on: $0.node).map { $0.boot != 1 } == true }) else { return [] }
+    guard held.contains(where: { lastWrite(of: $0.paths, on: $0.node).map { $0.boot != 1 } == true }) else {
+      return []
+    }
     let groups = held.grouped { summary(of: $0.paths, on: $0.node) }.filter { group in
       !group[0].paths.isEmpty || subject.kind == .key
     }
@@ -45,7 +47,9 @@ extension RunEnd {
         return "\(holders): no field shows \(subject.name)" + Text(verbatim: rest)
       }
       let state = summary(of: paths, on: node)
-      guard let write = lastWrite(of: paths, on: node), group.count == 1 else { return "\(holders): \(state)" }
+      guard let write = lastWrite(of: paths, on: node), group.count == 1 else {
+        return "\(holders): \(state)"
+      }
       return "\(holders), since \(write.milliseconds) ms: \(state)"
     }
   }
@@ -57,7 +61,9 @@ extension RunEnd {
       !$0.isNoise && !isReported($0.path, by: node)
     }
     guard histories.contains(where: { $0.values.count > 1 }) else { return [] }
-    return ["n\(node)'s fields over time: \(FieldHistory.text(of: histories, columns: Self.fieldColumns + 80))"]
+    return [
+      "n\(node)'s fields over time: \(FieldHistory.text(of: histories, columns: Self.fieldColumns + 80))"
+    ]
   }
 
   /// Whether a field always changes with the node's status, which the screen shows anyway.
@@ -75,7 +81,8 @@ extension RunEnd {
   private var peerInCharge: (peer: Int, stuck: Int, paths: [String])? {
     guard picture.facts.kind == .progress, let stuck = picture.facts.blamedNodes?.first else { return nil }
     let records = nodes.filter { $0 != stuck && states[$0]?.isUp == true }.compactMap { peer in
-      let paths = (fields[peer] ?? [:]).filter { picture.noise?.contains($0, value: $1) != true }.keys.sorted()
+      let paths = (fields[peer] ?? [:]).filter { picture.noise?.contains($0, value: $1) != true }.keys
+        .sorted()
       let record = paths.filter { self.peer(keying: $0) == stuck }
       let containers = Set(record.map { FieldPath($0).container })
       let others = paths.filter { containers.contains(FieldPath($0).container) && !record.contains($0) }
@@ -89,7 +96,9 @@ extension RunEnd {
     guard let node = suspects.first, picture.facts.blamedNodes?.contains(node) == true else { return [] }
     let paths = (fields[node] ?? [:]).keys.sorted().filter { peer(keying: $0) != nil }
     guard !paths.isEmpty else { return [] }
-    return ["n\(node): \(FieldSummary.text(of: paths, in: fields[node] ?? [:], columns: 2 * Self.fieldColumns))"]
+    return [
+      "n\(node): \(FieldSummary.text(of: paths, in: fields[node] ?? [:], columns: 2 * Self.fieldColumns))"
+    ]
   }
 
   /// The node under which a field is stored in a dictionary.
@@ -100,7 +109,11 @@ extension RunEnd {
   }
 
   private var peerFields: [Text] {
-    peerInCharge.map { ["n\($0), about n\($1): \(FieldSummary.text(of: $2, in: fields[$0] ?? [:], columns: Self.fieldColumns + 50))"] } ?? []
+    peerInCharge.map {
+      [
+        "n\($0), about n\($1): \(FieldSummary.text(of: $2, in: fields[$0] ?? [:], columns: Self.fieldColumns + 50))"
+      ]
+    } ?? []
   }
 
   /// Fields of a stuck node that stopped at a value which its peers, or the other elements of a collection, do not have.
@@ -121,7 +134,8 @@ extension RunEnd {
         }
       }
       let odd = writes.filter { path, write in
-        guard let value = fields[node]?[path], isLongAgo(picture.events[write.event]), !isReported(path, by: node)
+        guard let value = fields[node]?[path], isLongAgo(picture.events[write.event]),
+          !isReported(path, by: node)
         else { return false }
         guard let all = counts[FieldPath(path).shape], all.count <= 2, let same = all[value] else {
           return false

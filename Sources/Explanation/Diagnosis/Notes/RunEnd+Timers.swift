@@ -20,18 +20,22 @@ extension RunEnd {
 
   /// A timer that stopped for good, if keeping it running prevents the failure.
   func stoppedTimer(testingWith experiments: Experiments) -> Note? {
+    // Another timer firing changes the schedule, which alone prevents most other failures.
+    guard isStuck else { return nil }
     let stopped = runningNodes.flatMap(timers).filter { timer in
-      // A node cancels the timers of a role that it leaves, and has others instead.
-      timer.end != .pending && isLongAgo(picture.events[timer.event])
+      // A node ends the timers of a role that it leaves, and has others instead.
+      let mayBeOfRole = timer.end == .cancelled || timer.end == .crashed && picture.facts.explainer.needsTimer
+      return timer.end != .pending && isLongAgo(picture.events[timer.event])
         && picture.facts.earlyStop?.repeats(timer: timer.name, on: timer.node) != true
-        && (timer.end != .cancelled || states[timer.node]?.timers.isEmpty == true)
+        && (!mayBeOfRole || states[timer.node]?.timers.isEmpty == true)
     }
     // Timers of single requests differ only in their numbers.
     let distinct = stopped.grouped { "\($0.node) \($0.name.filter { !$0.isNumber })" }.map { $0[0] }
     let proven = distinct.prefix(Self.maxTestedTimers).first { timer in
       let start = max(calmMicroseconds, picture.events[timer.event].timeMicroseconds)
       return experiments.prevents(
-        .keepTimer(node: timer.node, timer: timer.name, delayMicroseconds: timer.delay, afterMicroseconds: start))
+        .keepTimer(
+          node: timer.node, timer: timer.name, delayMicroseconds: timer.delay, afterMicroseconds: start))
     }
     guard let timer = proven else { return nil }
     let (node, name, time) = (timer.node, timer.name, picture.events[timer.event].milliseconds)
@@ -50,7 +54,9 @@ extension RunEnd {
       return Note(.stoppedTimer, text, events: [timer.event], wrongStep: isWrong ? timer.event : nil).tested
     }
     if last != timer.event {
-      text += " " + "Since its handler at \(picture.events[last].milliseconds) ms, n\(node) has had no timer at all."
+      text +=
+        " "
+        + "Since its handler at \(picture.events[last].milliseconds) ms, n\(node) has had no timer at all."
     }
     return Note(.stoppedTimer, text, events: [last, timer.event], wrongStep: last).tested
   }

@@ -27,7 +27,8 @@ package struct RunEnd {
     var events = Array(picture.events[...last])
     for event in events { if let start = event.continues { events[start].effects += event.effects } }
     handlers = events.filter { $0.runsHandler && picture.isHandledByStudent($0) }
-    microseconds = picture.violation.failingEvent.map { events[$0].timeMicroseconds } ?? picture.endMicroseconds
+    microseconds =
+      picture.violation.failingEvent.map { events[$0].timeMicroseconds } ?? picture.endMicroseconds
     nodes = Set(handlers.map(\.node)).sorted()
     let named = ((picture.facts.blamedNodes ?? []) + picture.facts.concernedNodes).filter(nodes.contains)
     suspects = named.isEmpty ? nodes : named.grouped(by: \.self).map { $0[0] }
@@ -36,7 +37,7 @@ package struct RunEnd {
     states = NodeStates(picture, after: last + 1)
     let lastWrite = handlers.last { $0.disk != nil || !$0.changes.isEmpty }?.timeMicroseconds ?? 0
     isStuck =
-      picture.facts.kind == .progress || picture.facts.earlyStop != nil
+      picture.facts.kind == .progress || picture.facts.earlyStop != nil || picture.facts.hasWaited
       || microseconds - lastWrite >= 2 * Self.minSilenceMicroseconds
   }
 

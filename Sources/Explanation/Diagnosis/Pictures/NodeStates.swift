@@ -9,8 +9,6 @@ package struct NodeStates: Sendable {
     package var status: [String: String] = [:]
     /// When each timer that runs will run out.
     package var timers: [String: Int] = [:]
-    /// Whether it has ever set a timer: without any, that none runs is no news.
-    package var usesTimers = false
     /// False for a node that shrinking has removed.
     package var hasStarted: Bool = false
     /// The latest message received since the node started.
@@ -48,7 +46,6 @@ package struct NodeStates: Sendable {
     for state in picture.nodesAtStart where nodes.indices.contains(state.node) {
       nodes[state.node].isUp = state.isUp
       nodes[state.node].status = state.status
-      nodes[state.node].usesTimers = true
       nodes[state.node].hasStarted = state.handlersLeftOut != 0
     }
     if picture.nodesAtStart.isEmpty { showFirstValues(of: picture) }
@@ -88,7 +85,6 @@ package struct NodeStates: Sendable {
         // A timer that is never to run out may have the longest time there is.
         let time = event.timeMicroseconds
         nodes[event.node].timers[label] = time + min(delay, Int.max - time)
-        nodes[event.node].usesTimers = true
       } else if effect.kind == .cancelTimer {
         nodes[event.node].timers[label] = nil
       }
@@ -105,10 +101,10 @@ package struct NodeStates: Sendable {
     guard let state = self[node], state.hasStarted else { return "has not started" }
     guard state.isUp else { return "is down" }
     var parts = explainer.summary(of: node, in: self)
+    if state.timers.isEmpty, !isInHandler, explainer.needsTimer { parts.append("NO timer is set") }
     let timers = state.timers.sorted { ($0.value, $0.key) < ($1.value, $1.key) }
-    if timers.isEmpty, !isInHandler, state.usesTimers { parts.append("NO timer is set") }
     parts += timers.prefix(2).map { "\($0.key) in \(max(0, ($0.value - endMicroseconds) / 1_000)) ms" }
-    guard let heard = state.heard else { return (parts + ["received no message"]).joined(by: " · ") }
+    guard let heard = state.heard else { return (parts + ["no message so far"]).joined(by: " · ") }
     let silence = endMicroseconds - heard.timeMicroseconds
     if silence >= RunEnd.minSilenceMicroseconds || parts.count < 3 {
       parts.append("heard from n\(heard.from ?? 0) \(silence / 1_000) ms ago")

@@ -56,6 +56,8 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public var probeMicroseconds: [Int] = []
   /// Whether a checker found the violation while it watched the trace, at the last record that counts.
   package var isFoundInTrace: Bool = false
+  /// Whether the check failed after the scenario had waited in vain for something.
+  package var hasWaited: Bool = false
   /// Where the run ends before its deadline.
   @Unstored package var earlyStop: EarlyStop? = nil
   /// How the week's values are shown. It is not stored: a finished picture has its words already.
@@ -121,6 +123,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
     (expected, subjects) = (violation?.expected, violation?.subjects)
     probeMicroseconds = result.probeMicroseconds
     (isFoundInTrace, earlyStop) = (result.isFoundInTrace, alterations.earlyStop)
+    hasWaited = result.expiredWait != nil
     contradiction = violation?.contradiction
     witnesses = violation?.witnesses ?? []
     endMicroseconds = result.virtualMilliseconds * 1_000

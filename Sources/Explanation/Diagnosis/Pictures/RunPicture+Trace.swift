@@ -12,7 +12,10 @@ extension RunPicture {
   ///   - mostEvents: of a longer run, so many events before its end are shown.
   ///   - experiments: Test the notes that name a cause.
   /// - Throws: A `WireError` if the trace is damaged.
-  public init(trace: [UInt8], about facts: RunFacts, inspection: Inspection? = nil, mostEvents: Int = 12_000, experiments: Experiments = .none)
+  public init(
+    trace: [UInt8], about facts: RunFacts, inspection: Inspection? = nil, mostEvents: Int = 12_000,
+    experiments: Experiments = .none
+  )
     throws
   {
     let limit = facts.recordCount ?? .max
@@ -166,7 +169,9 @@ private struct Artist {
       }
     case .lost(let node, let from, let kind, let number):
       let message = arrive(node, from, kind, number, isReceived: false)
-      let why: Text = nodes[node].isUp ? "the link is cut" : nodes[node].hasStarted ? "n\(node) is down" : "n\(node) has not started"
+      let why: Text =
+        nodes[node].isUp
+        ? "the link is cut" : nodes[node].hasStarted ? "n\(node) is down" : "n\(node) has not started"
       begin(.lost, node) {
         $0.label = TraceRecord.label(ofMessage: kind)
         $0.from = from

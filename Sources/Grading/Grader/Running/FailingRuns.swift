@@ -69,7 +69,8 @@ public struct FailingRuns {
         violated.isEmpty || violated.contains(where: { $0.id == result.requirement?.id })
       else { continue }
       // This is spent on every failing scenario of every submission.
-      let effort = Shrinker.Effort(events: 100_000, maxProcessorSeconds: Double(10 * language.processorTimeFactor))
+      let effort = Shrinker.Effort(
+        events: 100_000, maxProcessorSeconds: Double(10 * language.processorTimeFactor))
       if let shrunk = Shrinker(runner, scenario, seed: runner.baseSeed, effort: effort).shrink() {
         let experiments = Experiments(
           on: shrunk.result, of: scenario, seed: runner.baseSeed, shrunk.alterations, runner: runner)
@@ -96,7 +97,8 @@ public struct FailingRuns {
     let facts = RunFacts(
       suite: bench.suite, scenario: scenario, seed: seed, alterations: alterations, result: result)
     let trace = FailureTrace(
-      try RunPicture(trace: result.trace, about: facts, experiments: experiments), alterations, outcome: result.outcome,
+      try RunPicture(trace: result.trace, about: facts, experiments: experiments), alterations,
+      outcome: result.outcome,
       message: result.message ?? "", labVersion: CourseVersion.lab)
     return ReleasedRun(
       scenario: scenario.id, isRepeatable: isRepeatable && !scenario.isPrivate,

@@ -36,12 +36,16 @@ public struct EarlyStop: Hashable, Sendable, Codable {
 
   /// Whether a node goes on sending a kind of message to another until the deadline.
   public func repeats(message label: String, from sender: Int, to receiver: Int) -> Bool {
-    round.contains { $0.nodes.contains(sender) && $0.sends.contains(label) && $0.receivers.contains(receiver) }
+    round.contains {
+      $0.nodes.contains(sender) && $0.sends.contains(label) && $0.receivers.contains(receiver)
+    }
   }
 
   /// Whether a node's timer goes on firing until the deadline.
   public func repeats(timer: String, on node: Int) -> Bool {
-    round.contains { $0.trigger == .timer && $0.nodes.contains(node) && $0.label == Self.label(ofTimer: timer) }
+    round.contains {
+      $0.trigger == .timer && $0.nodes.contains(node) && $0.label == Self.label(ofTimer: timer)
+    }
   }
 
   /// Timers of single requests differ only in their numbers.
@@ -78,7 +82,9 @@ extension EarlyStop {
     let lasting = Set(handlers.lazy.filter { $0.microseconds >= lastThird }.map(\.behaviour))
     let settled = max(
       wait.startMilliseconds * 1_000, lastFault,
-      handlers.last { !lasting.contains($0.behaviour) && ($0.behaviour.changesState || !$0.behaviour.sends.isEmpty) }?.microseconds ?? 0)
+      handlers.last {
+        !lasting.contains($0.behaviour) && ($0.behaviour.changesState || !$0.behaviour.sends.isEmpty)
+      }?.microseconds ?? 0)
     var (round, positions) = ([Repetition](), [Handler.Behaviour: Int]())
     var (roundEnd, seenEarlier) = (settled, Set<Handler.Behaviour>())
     for handler in handlers where lasting.contains(handler.behaviour) {
@@ -91,7 +97,11 @@ extension EarlyStop {
         positions[behaviour] = round.count
         round.append(Repetition(trigger: behaviour.trigger, label: behaviour.label, sends: behaviour.sends))
         let isSoon = handler.microseconds - settled <= Self.maxRoundMicroseconds
-        if isSoon || !seenEarlier.contains(behaviour) && behaviour.trigger == .timer && !behaviour.sends.isEmpty { roundEnd = handler.microseconds }
+        if isSoon
+          || !seenEarlier.contains(behaviour) && behaviour.trigger == .timer && !behaviour.sends.isEmpty
+        {
+          roundEnd = handler.microseconds
+        }
       }
       guard let position = positions[behaviour] else { continue }
       round[position].nodes.insert(handler.node)
@@ -106,7 +116,8 @@ extension EarlyStop {
   }
 
   /// The handlers of a wait, the times of all its events, and the time of its last fault or restart.
-  private static func read(_ result: SuiteRunner.SeedResult, during wait: LongWait) -> ([Handler], [Int], Int) {
+  private static func read(_ result: SuiteRunner.SeedResult, during wait: LongWait) -> ([Handler], [Int], Int)
+  {
     let blamed = result.violation?.nodes.first?.number
     var (handlers, events, lastFault) = ([Handler](), [Int](), 0)
     var reader = TraceReader()

@@ -34,10 +34,14 @@ extension Trial {
   public func timeLimit(_ milliseconds: Int) -> Int {
     guard milliseconds >= LongWait.minMilliseconds else { return milliseconds }
     longWaits.append(LongWait(startMilliseconds: nowMilliseconds, lengthMilliseconds: milliseconds))
-    if let limit = alterations.eventLimit, eventsSeen > limit.beforeWait, milliseconds >= limit.waitMilliseconds {
+    if let limit = alterations.eventLimit, eventsSeen > limit.beforeWait,
+      milliseconds >= limit.waitMilliseconds
+    {
       hasWaitedTooLate = true
     }
-    guard let stop = alterations.earlyStop?.stopMilliseconds, stop > nowMilliseconds else { return milliseconds }
+    guard let stop = alterations.earlyStop?.stopMilliseconds, stop > nowMilliseconds else {
+      return milliseconds
+    }
     return min(milliseconds, stop - nowMilliseconds)
   }
 

@@ -251,7 +251,8 @@ public final class Trial {
       commands = []
       let isSplit = alterations.eventLimit != nil && step == 0
       let result = try world.run(
-        handed, until: isSplit ? min(time, nowMicroseconds + Self.limitCheckMicroseconds) : time, stopsOnReply: stopsOnReply, stepMicroseconds: step
+        handed, until: isSplit ? min(time, nowMicroseconds + Self.limitCheckMicroseconds) : time,
+        stopsOnReply: stopsOnReply, stepMicroseconds: step
       ) { try consume($0) }
       nowMicroseconds = result.nowMicroseconds
       calls = result.calls

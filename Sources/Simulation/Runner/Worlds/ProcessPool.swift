@@ -46,7 +46,9 @@ public final class ProcessPool {
   }
 
   /// What its processes have used, also those that were discarded.
-  package var processorSeconds: Double { (running + scattered).reduce(discardedSeconds) { $0 + $1.processorSeconds } }
+  package var processorSeconds: Double {
+    (running + scattered).reduce(discardedSeconds) { $0 + $1.processorSeconds }
+  }
 
   /// Ends the processes: nothing of theirs is used again.
   func discard() {

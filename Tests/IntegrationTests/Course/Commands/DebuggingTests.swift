@@ -15,12 +15,12 @@ struct DebuggingTests {
     return course
   }
 
-  @Test func `A failure shows prints at once, and the page has prints, fields and the disk`() throws {
+  @Test func `A failure shows prints, and the page has prints, fields and the disk`() throws {
     let week = try printingCourse(.broken).appendingPathComponent("week1")
     let output = try LabProcess.run("test", "1A", "--seed", "1", in: week).output
     #expect(output.contains("print: <b>tick</b> of n") && !output.contains("\u{1B}"), "\(output)")
     let screen = try #require(output.firstRange(of: "again:"))
-    #expect(output[screen.upperBound...].contains(/[✔✘] 1A\./), "later scenarios run after the explanation")
+    #expect(!output[screen.upperBound...].contains(/[✔✘] 1A\./), "the explanation follows the table")
     #expect(
       try LabProcess.run("replay", in: week).output.contains(/Your code printed:\n +\d+\.\d ms  n\d  <b>tick/)
     )

@@ -105,7 +105,9 @@ struct TieredRunTests {
   }
 
   @Test(arguments: [false, true])
-  func `What passed before runs only its first seeds, once another scenario has failed`(hasFailure: Bool) throws {
+  func `What passed before runs only its first seeds, once another scenario has failed`(hasFailure: Bool)
+    throws
+  {
     let log = Log()
     func counted(_ id: String) -> Scenario {
       scenario(id) { _ in
@@ -123,7 +125,8 @@ struct TieredRunTests {
       suite: suite, runner: SuiteRunner(program: try SolutionProgram.path(), baseSeed: 1, workers: 1))
     (session.previews, session.postponable) = (true, ["0.old", "1.broken"])
     let results = try session.run().flatMap(\.scenarios)
-    #expect(results.map(\.outcome) == (hasFailure ? [.skipped, .failed, .passed] : [.passed, .passed, .passed]))
+    #expect(
+      results.map(\.outcome) == (hasFailure ? [.skipped, .failed, .passed] : [.passed, .passed, .passed]))
     #expect(results.map(\.isPostponed) == [hasFailure, false, false])
     #expect(log.entries.withLock { $0.count { $0 == "0.old" } } == (hasFailure ? 4 : 20))
   }

@@ -8,6 +8,8 @@ extension RaftDescriptions: WeekExplainer {
   /// A node rebuilds its state from its log, and heartbeats are meant to postpone an election.
   var inapplicableClues: Set<Clue> { [.restartLoss, .postponedTimer] }
 
+  var needsTimer: Bool { true }
+
   func notes(at end: RunEnd) -> [Note] { end.differenceAfterSnapshot.map { [$0] } ?? [] }
 
   func annotate(_ picture: inout RunPicture, logs: [LogReport]) {
@@ -29,8 +31,6 @@ extension RaftDescriptions: WeekExplainer {
       parts.append("follows \(leader)")
     }
     if let last = status["last"] { parts.append("commit \(status["commit"] ?? "0") of \(last)") }
-    // Every role needs a timer, so it matters even if the node never set one.
-    if states[node]?.usesTimers == false { parts.append("NO timer is set") }
     return parts
   }
 

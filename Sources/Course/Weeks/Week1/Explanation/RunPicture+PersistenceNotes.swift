@@ -22,7 +22,9 @@ extension RunPicture {
           in: [event] + continuations[event.id, default: []], isLeader: leaders.contains(event.node))
       }
     }
-    for restart in lossyRestarts where restart.id == violation.failingEvent { markFirstUnsavedChange(before: restart) }
+    for restart in lossyRestarts where restart.id == violation.failingEvent {
+      markFirstUnsavedChange(before: restart)
+    }
   }
 
   /// Marks the first change that neither its own handler nor a later one has persisted before a restart.

@@ -17,7 +17,8 @@ extension RunPicture {
     for event in events {
       var meaning = EventMeaning()
       meaning.consequences = event.consequences
-      if truncations.contains(event.id) || event.kind != .start && event.change(of: "role")?.after == "leader" {
+      if truncations.contains(event.id) || event.kind != .start && event.change(of: "role")?.after == "leader"
+      {
         meaning.clues.insert(.turningPoint)
       }
       if event.installsSnapshot { meaning.consequences.insert("installs a snapshot", at: 0) }
@@ -54,13 +55,15 @@ extension RunPicture {
   /// A leader must not commit up to an entry of an earlier term (Figure 8), unless every node is known to have it.
   private mutating func noteCommitOfEarlierTerm(in event: Event) {
     let status = NodeStates(self, after: event.id + 1)[event.node]?.status ?? [:]
-    guard status["role"] == "leader", let term = Int(status["term"] ?? ""), let commit = event.numbers(of: "commit")
+    guard status["role"] == "leader", let term = Int(status["term"] ?? ""),
+      let commit = event.numbers(of: "commit")
     else { return }
     let terms = (1...facts.nodeCount).map { node -> Int? in
       let log = contents(of: node, after: event.id).log
       return log.terms.indices.contains(commit.after &- log.first) ? log.terms[commit.after - log.first] : nil
     }
-    guard let entryTerm = terms[event.node - 1], entryTerm < term, terms.contains(where: { $0 != entryTerm }) else {
+    guard let entryTerm = terms[event.node - 1], entryTerm < term, terms.contains(where: { $0 != entryTerm })
+    else {
       return
     }
     events[event.id].meaning?.isWrong = true
@@ -108,7 +111,9 @@ extension RunPicture.Event {
         commit.after > commit.before
           ? "commits up to \(commit.after)" : "commit index \(commit.before) → \(commit.after)")
     }
-    if let snapshot = change(of: "snapshot") { parts.append(snapshot.after == "0" ? "it has no snapshot" : "its snapshot ends at \(snapshot.after)") }
+    if let snapshot = change(of: "snapshot") {
+      parts.append(snapshot.after == "0" ? "it has no snapshot" : "its snapshot ends at \(snapshot.after)")
+    }
     if let members = change(of: "members"), members.before.contains(where: \.isNumber) {
       parts.append("members \(members.after)")
     }

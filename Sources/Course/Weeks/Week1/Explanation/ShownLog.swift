@@ -1,3 +1,4 @@
+import Diagnosis
 import LabKit
 import Localization
 
@@ -30,8 +31,8 @@ struct ShownLog {
 
   /// A short name for a command or an entry, the same wherever it is shown.
   static func name(of digest: UInt64) -> String {
-    let digits = String(digest, radix: 16)
-    return "#" + (digits.count > 5 ? String(digits.suffix(5)) : digits)
+    // The student's own fields show a command's id in the same way.
+    "#" + FieldSummary.abbreviated(String(digest))
   }
 
   private static func range(_ first: Int, _ count: Int) -> Text {
@@ -40,7 +41,8 @@ struct ShownLog {
 
   private static func words(_ first: Int, _ marks: [LabKit.EntryMark]) -> Text {
     let most = 4
-    var shown = marks.prefix(most).map { "term \($0.term) \($0.digest == 0 ? "no-op" : name(of: $0.digest))" }.joined(by: ", ")
+    var shown = marks.prefix(most).map { "term \($0.term) \($0.digest == 0 ? "no-op" : name(of: $0.digest))" }
+      .joined(by: ", ")
     if marks.count > most { shown += ", …" }
     return "\(range(first, marks.count)) (\(shown))"
   }

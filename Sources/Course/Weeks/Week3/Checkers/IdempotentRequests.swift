@@ -112,7 +112,7 @@ public struct IdempotentRequests: Sendable {
         .acknowledgedOrdersAreOnDisk,
         seen: """
           The request with \(request.name) (\(request.body)) was acknowledged as order \(id), but that \
-          order is not on disk.
+          order is missing from the service's list of orders.
           """,
         subjects: [Subject(.order, id), Subject(.key, request.name.key)])
     }

@@ -37,7 +37,9 @@ struct ReceivedRejections {
     while let (parcel, rejected) = pending.first, time - rejected > Self.settleMicroseconds {
       pending.removeFirst()
       counted[parcel, default: []].append(rejected)
-      guard let times = counted[parcel], times.count > DispatchBounds.mostAttempts + Self.tolerance else { continue }
+      guard let times = counted[parcel], times.count > DispatchBounds.mostAttempts + Self.tolerance else {
+        continue
+      }
       throw Violation(
         .rejectionsAreCountedAcrossRestarts,
         seen: """
