@@ -194,7 +194,8 @@ struct TranslationTests {
 
   @Test(arguments: [
     ("course", "과목|과정|코스", "강좌"), ("handout", "안내문|핸드아웃|유인물|설명서|교재", "안내서"),
-    ("effects|(an|the|one|each|this|its) effect", "효과", "이펙트"), ("decisive|key event", "결정적", "핵심 이벤트"),
+    ("(?<!side )effects|(an|the|one|each|this|its) effect", "효과", "이펙트"),
+    ("decisive|key event", "결정적", "핵심 이벤트"),
     ("requirement", "요구사항|요건", "요구 사항"), ("coordinator", "조정자", "코디네이터"),
   ])
   func `One thing has one name in Korean`(term: String, avoided: String, name: String) throws {

@@ -167,7 +167,7 @@ public struct FailureStory: Sendable {
     } else if nodeCount > 0 {
       parts.append(nodeCount == 1 ? "1 node" : "\(nodeCount) nodes")
     }
-    if let skipped = picture?.facts.earlyStop?.skippedEvents {
+    if let skipped = picture?.facts.earlyStop?.skippedEvents, skipped > 1 {
       parts.append("stopped \(skipped) events before the deadline")
     }
     if !parts.isEmpty {

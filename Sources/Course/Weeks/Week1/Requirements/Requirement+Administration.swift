@@ -22,10 +22,8 @@ extension Requirement {
   static let leaderDoesNotStartElection: Requirement = Requirement(
     "a-leader-does-not-start-an-election", stage: "1F", title: "A leader does not start an election",
     source: "Raft thesis, 9.6",
-    sentence: """
-      A leader never becomes a candidate directly: it steps down to follower first. It must ignore \
-      pre-vote replies that arrive after it has won.
-      """)
+    sentence: "A leader never becomes a candidate directly: it steps down to follower first.",
+    advice: "It must ignore pre-vote replies that arrive after it has won.")
 
   static let leadershipTransfer: Requirement = Requirement(
     "leadership-transfer", stage: "1F", title: "Leadership transfer", source: "Raft thesis, 3.10",

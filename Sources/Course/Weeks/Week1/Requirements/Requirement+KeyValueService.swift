@@ -66,10 +66,8 @@ extension Requirement {
 
   static let writeLatency: Requirement = Requirement(
     "latency", stage: "1E", kind: .budget, title: "Latency",
-    sentence: """
-      An operation should take about one network round trip. Replicate it immediately instead of waiting \
-      for the next heartbeat timer.
-      """)
+    sentence: "An operation should take about one network round trip.",
+    advice: "Replicate it immediately instead of waiting for the next heartbeat timer.")
 
   static let throughput: Requirement = Requirement(
     "throughput", stage: "1E", kind: .budget, title: "Throughput",

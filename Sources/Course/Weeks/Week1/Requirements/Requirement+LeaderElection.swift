@@ -17,10 +17,8 @@ extension Requirement {
 
   static let oneVotePerTerm: Requirement = Requirement(
     "one-vote-per-term", stage: "1A", title: "One vote per term", source: "Raft, 5.2",
-    sentence: """
-      A node votes for at most one candidate per term. It persists its term and vote before replying, so \
-      that it cannot vote again after a restart.
-      """)
+    sentence: "A node votes for at most one candidate per term.",
+    advice: "It persists its term and vote before replying, so that it cannot vote again after a restart.")
 
   static let leaderWithoutMajority: Requirement = Requirement(
     "leader-without-a-majority", stage: "1A", title: "Leader without a majority", source: "Raft, 5.2",
@@ -38,10 +36,8 @@ extension Requirement {
 
   static let healthyLeaderStaysLeader: Requirement = Requirement(
     "a-healthy-leader-stays-leader", stage: "1A", title: "A healthy leader stays leader", source: "Raft, 5.2",
-    sentence: """
-      A follower that receives heartbeats does not start an election. The heartbeat interval must be \
-      well below the shortest election timeout.
-      """)
+    sentence: "A follower that receives heartbeats does not start an election.",
+    advice: "The heartbeat interval must be well below the shortest election timeout.")
 
   static let oldLeaderStepsDown: Requirement = Requirement(
     "an-old-leader-steps-down", stage: "1A", title: "An old leader steps down", source: "Raft, 5.1",
@@ -58,17 +54,16 @@ extension Requirement {
 
   static let messageBudget: Requirement = Requirement(
     "message-budget", stage: "1A", kind: .budget, title: "Message budget",
-    sentence: """
-      The number of messages stays within the scenario's limit. Send periodic heartbeats, and other \
-      messages only when a peer needs them.
-      """)
+    sentence: "The number of messages stays within the scenario's limit.",
+    advice: "Send periodic heartbeats, and other messages only when a peer needs them.")
 
   static let noProgressNoLeader: Requirement = Requirement(
     "no-progress-no-leader", stage: "1A", kind: .progress, title: "No progress: no leader",
     source: "Raft, 5.2",
-    sentence: """
-      A connected majority must elect a leader. Keep the election timer running, and pick a new random \
-      timeout for each election to break split votes.
+    sentence: "A connected majority must elect a leader.",
+    advice: """
+      Keep the election timer running, and pick a new random timeout for each election to break split \
+      votes.
       """)
 
   static let noProgressNoNewLeader: Requirement = Requirement(
@@ -88,8 +83,9 @@ extension Requirement {
 
   static let termsConverge: Requirement = Requirement(
     "terms-converge", stage: "1A", kind: .progress, title: "No progress: no leader", source: "Raft, 5.1",
-    sentence: """
-      Connected nodes must reach the same term. A node adopts a higher term from any request or reply, \
-      and rejects a request from an older term with a reply that carries its own term.
+    sentence: "Connected nodes must reach the same term.",
+    advice: """
+      A node adopts a higher term from any request or reply, and rejects a request from an older term \
+      with a reply that carries its own term.
       """)
 }

@@ -86,10 +86,8 @@ extension Requirement {
 
   static let snapshotMatchesItsIndex: Requirement = Requirement(
     "snapshot-matches-its-index", stage: "1D", title: "State machine safety", source: "Raft, 7",
-    sentence: """
-      A snapshot's bytes must be the state at exactly its last index. Persist and send the bytes and the \
-      index together.
-      """)
+    sentence: "A snapshot's bytes must be the state at exactly its last index.",
+    advice: "Persist and send the bytes and the index together.")
 
   static let restoredPrecedesApplied: Requirement = Requirement(
     "restored-precedes-applied", stage: "1D", title: "Entries are applied in order", source: "Raft, 7",

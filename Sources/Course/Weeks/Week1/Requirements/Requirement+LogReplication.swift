@@ -16,9 +16,9 @@ extension Requirement {
   static let logMatching: Requirement = Requirement(
     "log-matching", stage: "1B", title: "Log matching", source: "Raft, Figure 3",
     sentence: """
-      If two logs have an entry with the same index and term, they are identical up to and including it. \
-      A follower accepts AppendEntries only if the preceding entry matches.
-      """)
+      If two logs have an entry with the same index and term, they are identical up to and including it.
+      """,
+    advice: "A follower accepts AppendEntries only if the preceding entry matches.")
 
   static let leaderAppendOnly: Requirement = Requirement(
     "leader-append-only", stage: "1B", title: "Leader append-only", source: "Raft, Figure 3",
@@ -89,17 +89,13 @@ extension Requirement {
   static let laggingFollowerCatchesUpQuickly: Requirement = Requirement(
     "a-lagging-follower-catches-up-quickly", stage: "1B", kind: .budget,
     title: "A lagging follower catches up quickly",
-    sentence: """
-      A follower that is far behind catches up in few round trips. After each rejected AppendEntries, \
-      skip a whole term or halve the remaining range.
-      """)
+    sentence: "A follower that is far behind catches up in few round trips.",
+    advice: "After each rejected AppendEntries, skip a whole term or halve the remaining range.")
 
   static let payloadBudget: Requirement = Requirement(
     "payload-budget", stage: "1B", kind: .budget, title: "Payload budget",
-    sentence: """
-      The leader sends each command to each peer about once. Avoid resending entries that are still in \
-      flight.
-      """)
+    sentence: "The leader sends each command to each peer about once.",
+    advice: "Avoid resending entries that are still in flight.")
 
   static let noProgressNoCommandIsApplied: Requirement = Requirement(
     "no-progress-no-command-is-applied", stage: "1B", kind: .progress,
@@ -171,9 +167,10 @@ extension Requirement {
   static let followersApplyCommands: Requirement = Requirement(
     "followers-apply-commands", stage: "1B", kind: .progress, title: "No progress: no command is applied",
     source: "Raft, 5.3",
-    sentence: """
+    sentence: "A follower that can reach the leader must receive and apply every committed entry.",
+    advice: """
       A leader keeps sending a follower the entries or the snapshot that it lacks, until the follower \
-      confirms them. The follower applies all that is committed.
+      confirms them.
       """)
 
   static let committedEntriesAreApplied: Requirement = Requirement(

@@ -9,10 +9,8 @@ extension Requirement {
 
   static let logSurvivesRestarts: Requirement = Requirement(
     "the-log-survives-a-restart", stage: "1C", title: "The log survives a restart", source: "Raft, Figure 2",
-    sentence: """
-      After a restart, a node has the log that it reported before the crash. Persist every change to the \
-      log, also one that replaces or removes entries.
-      """)
+    sentence: "After a restart, a node has the log that it reported before the crash.",
+    advice: "Persist every change to the log, also one that replaces or removes entries.")
 
   static let entriesSurviveRestarts: Requirement = Requirement(
     "entries-survive-restarts", stage: "1C", title: "Leader completeness", source: "Raft, Figure 2",

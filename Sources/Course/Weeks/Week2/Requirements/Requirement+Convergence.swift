@@ -25,10 +25,8 @@ extension Requirement {
 
   static let hintedHandoff: Requirement = Requirement(
     "hinted-handoff", stage: "2E", title: "Reads see acknowledged writes", source: "Dynamo, 4.6",
-    sentence: """
-      An acknowledged sloppy write must be on every replica within 15 s of the last fault. A fallback \
-      replica keeps it on disk, as a hint, until the replica has persisted it.
-      """)
+    sentence: "An acknowledged sloppy write must be on every replica within 15 s of the last fault.",
+    advice: "A fallback replica keeps it on disk, as a hint, until the replica has persisted it.")
 
   static let hintedHandoffSupersedes: Requirement = Requirement(
     "hinted-handoff-supersedes", stage: "2E", title: "Superseded versions do not reappear",
@@ -41,9 +39,10 @@ extension Requirement {
   static let eventualConvergence: Requirement = Requirement(
     "eventual-convergence", stage: "2E", title: "Eventual convergence", source: "Vogels 2009",
     sentence: """
-      Anti-entropy must run at least every 2 s, so that all replicas of a key have the same versions \
-      within 15 s of the last fault, even if no client reads the key.
-      """)
+      All replicas of a key must have the same versions within 15 s of the last fault, even if no client \
+      reads the key.
+      """,
+    advice: "Anti-entropy must run at least every 2 s.")
 
   static let antiEntropy: Requirement = Requirement(
     "anti-entropy", stage: "2E", title: "Reads see acknowledged writes", source: "Dynamo, 4.7",
@@ -62,8 +61,6 @@ extension Requirement {
 
   static let antiEntropyTraffic: Requirement = Requirement(
     "anti-entropy-traffic", stage: "2E", kind: .budget, title: "Anti-entropy sends little data",
-    sentence: """
-      Replicas that differ in a few keys must not exchange all keys. Compare digests first, and send \
-      only the parts that differ.
-      """)
+    sentence: "Replicas that differ in a few keys must not exchange all keys.",
+    advice: "Compare digests first, and send only the parts that differ.")
 }

@@ -28,39 +28,38 @@ extension Requirement {
 
   static let transfer: Requirement = Requirement(
     "transfer", stage: "2F", title: "Reads see acknowledged writes", source: "Dynamo, 4.9",
-    sentence: """
-      A membership change must lose no acknowledged write. Every holder of a key sends its record to \
-      the new owners, which merge and persist it before the holder settles the view.
+    sentence: "A membership change must lose no acknowledged write.",
+    advice: """
+      Every holder of a key sends its record to the new owners, which merge and persist it before the \
+      holder settles the view.
       """)
 
   static let transferSupersedes: Requirement = Requirement(
     "transfer-supersedes", stage: "2F", title: "Superseded versions do not reappear", source: "Dynamo, 4.9",
-    sentence: """
-      A membership change must not bring back a superseded version. Every holder of a key sends its \
-      record, deletions included, to the new owners, which merge and persist it.
+    sentence: "A membership change must not bring back a superseded version.",
+    advice: """
+      Every holder of a key sends its record, deletions included, to the new owners, which merge and \
+      persist it.
       """)
 
   static let jointQuorum: Requirement = Requirement(
     "joint-quorum", stage: "2F", title: "Reads see acknowledged writes",
     source: "Ongaro and Ousterhout, 2014",
-    sentence: """
-      Requests that overlap a membership change must not miss or lose a write. They need a quorum on \
-      both the old and the new list, counted under the newest view.
-      """)
+    sentence: "Requests that overlap a membership change must not miss or lose a write.",
+    advice: "They need a quorum on both the old and the new list, counted under the newest view.")
 
   static let jointQuorumSupersedes: Requirement = Requirement(
     "joint-quorum-supersedes", stage: "2F", title: "Superseded versions do not reappear",
     source: "Ongaro and Ousterhout, 2014",
-    sentence: """
-      A superseded version must stay superseded when requests overlap a membership change. They need a \
-      quorum on both lists, and pending reads restart with each view.
-      """)
+    sentence: "A superseded version must stay superseded when requests overlap a membership change.",
+    advice: "They need a quorum on both lists, and pending reads restart with each view.")
 
   static let siblingsSurviveChanges: Requirement = Requirement(
     "siblings-survive-changes", stage: "2F", title: "Reads see acknowledged writes",
-    sentence: """
-      A store that keeps siblings must lose none in a membership change. Transfers and hints must \
-      deliver them all, and a node that dropped a record must not reuse its dots.
+    sentence: "A store that keeps siblings must lose none in a membership change.",
+    advice: """
+      Transfers and hints must deliver them all, and a node that dropped a record must not reuse its \
+      dots.
       """)
 
   static let allKeysTransferred: Requirement = Requirement(

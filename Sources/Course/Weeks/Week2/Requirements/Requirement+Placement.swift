@@ -17,10 +17,8 @@ extension Requirement {
 
   static let keysSpreadEvenly: Requirement = Requirement(
     "keys-spread-evenly", stage: "2B", kind: .budget, title: "Keys are spread evenly", source: "Dynamo, 4.2",
-    sentence: """
-      No node may own far more than its fair share of keys. Give each node many virtual nodes, so that \
-      uneven gaps on the ring average out.
-      """)
+    sentence: "No node may own far more than its fair share of keys.",
+    advice: "Give each node many virtual nodes, so that uneven gaps on the ring average out.")
 
   static let keysFollowWeights: Requirement = Requirement(
     "keys-follow-weights", stage: "2B", title: "Key counts are proportional to weights",

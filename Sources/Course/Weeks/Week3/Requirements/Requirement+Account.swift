@@ -26,10 +26,8 @@ extension Requirement {
 
   static let noBalanceIsNegative: Requirement = Requirement(
     "no-balance-is-negative", stage: "3E", title: "No balance is negative", source: "Vernon 2013, appendix A",
-    sentence: """
-      A withdrawal must be checked against all earlier events of the account. Append with the expected \
-      version to detect a concurrent write.
-      """)
+    sentence: "A withdrawal must be checked against all earlier events of the account.",
+    advice: "Append with the expected version to detect a concurrent write.")
 
   static let acknowledgedCommandsAreInTheStore: Requirement = Requirement(
     "acknowledged-commands-are-in-the-store", stage: "3E", title: "Acknowledged commands are in the store",
@@ -50,10 +48,8 @@ extension Requirement {
   static let coveredWithdrawalIsNotRefused: Requirement = Requirement(
     "a-covered-withdrawal-is-not-refused", stage: "3E", title: "A covered withdrawal is not refused",
     source: "Vernon 2013, appendix A",
-    sentence: """
-      Refuse a withdrawal only if the current balance is too low. Your copy may be stale, so read the \
-      latest events before you refuse.
-      """)
+    sentence: "Refuse a withdrawal only if the current balance is too low.",
+    advice: "Your copy may be stale, so read the latest events before you refuse.")
 
   static let queryResultsMatchTheEvents: Requirement = Requirement(
     "query-results-match-the-events", stage: "3E", title: "Query results match the events",
@@ -104,26 +100,20 @@ extension Requirement {
   static let oneLetterPerWithdrawal: Requirement = Requirement(
     "one-letter-per-withdrawal", stage: "3E", title: "One letter per withdrawal",
     source: "Fowler, Event Sourcing",
-    sentence: """
-      A withdrawal gets one letter, even if its event is read several times or by several nodes. Derive \
-      the letter's id from the event.
-      """)
+    sentence: "A withdrawal gets one letter, even if its event is read several times or by several nodes.",
+    advice: "Derive the letter's id from the event.")
 
   static let everyLargeWithdrawalGetsALetter: Requirement = Requirement(
     "every-large-withdrawal-gets-a-letter", stage: "3E", title: "Every large withdrawal gets a letter",
     source: "Fowler, Event Sourcing",
-    sentence: """
-      Every large withdrawal must get its letter, even if a node crashes between appending the event and \
-      requesting the letter.
-      """)
+    sentence: "Every large withdrawal must get its letter.",
+    advice: "This holds even if a node crashes between appending the event and requesting the letter.")
 
   static let replayDoesNotResendLetters: Requirement = Requirement(
     "a-replay-does-not-resend-letters", stage: "3E", title: "A replay does not resend letters",
     source: "Fowler, Event Sourcing",
-    sentence: """
-      Replaying events must not repeat side effects. Track which letters were mailed separately from the \
-      projection.
-      """)
+    sentence: "Replaying events must not repeat side effects.",
+    advice: "Track which letters were mailed separately from the projection.")
 
   static let commandsDoNotWaitForTheProjection: Requirement = Requirement(
     "commands-do-not-wait-for-the-projection", stage: "3E", kind: .progress,

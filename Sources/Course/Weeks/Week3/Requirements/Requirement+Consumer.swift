@@ -25,10 +25,8 @@ extension Requirement {
 
   static let oneChargePerOrder: Requirement = Requirement(
     "one-charge-per-order", stage: "3C", title: "One charge per order", source: "Helland 2007, 4",
-    sentence: """
-      A user is charged once per order, even if its event is redelivered. Retry a transfer with the same \
-      id.
-      """)
+    sentence: "A user is charged once per order, even if its event is redelivered.",
+    advice: "Retry a transfer with the same id.")
 
   static let refundFollowsItsCharge: Requirement = Requirement(
     "a-refund-follows-its-charge", stage: "3C", title: "A refund follows its charge",

@@ -39,9 +39,10 @@ extension Requirement {
   static let allNodesAgreeOnThePartitionOwner: Requirement = Requirement(
     "all-nodes-agree-on-the-partition-owner", stage: "3A", kind: .progress,
     title: "All nodes agree on the partition owner",
-    sentence: """
-      Without faults, an append must reach its owner and be answered within the bound. Every process must \
-      compute the same owner, so do not use `hashValue`, which differs between processes.
+    sentence: "Without faults, an append must reach its owner and be answered within the bound.",
+    advice: """
+      Every process must compute the same owner, so do not use `hashValue`, which differs between \
+      processes.
       """)
 
   static let partitionsAreSpreadAcrossNodes: Requirement = Requirement(
@@ -55,10 +56,8 @@ extension Requirement {
   static let fewDuplicateRecordsWithoutFaults: Requirement = Requirement(
     "few-duplicate-records-without-faults", stage: "3A", kind: .budget,
     title: "Few duplicate records without faults",
-    sentence: """
-      Without faults, a record that is appended once should almost never appear twice. Retrying too early \
-      creates duplicates.
-      """)
+    sentence: "Without faults, a record that is appended once should almost never appear twice.",
+    advice: "Retrying too early creates duplicates.")
 
   static let noRecordIsInvented: Requirement = Requirement(
     "nothing-is-invented", stage: "3A", title: "Nothing is invented",

@@ -36,10 +36,8 @@ extension Requirement {
   static let relayPublishesFewDuplicates: Requirement = Requirement(
     "the-relay-publishes-few-duplicates", stage: "3B", kind: .budget,
     title: "The relay publishes few duplicates",
-    sentence: """
-      Without faults, the relay publishes few events twice. It must give the log time to acknowledge an \
-      event before it retries.
-      """)
+    sentence: "Without faults, the relay publishes few events twice.",
+    advice: "It must give the log time to acknowledge an event before it retries.")
 
   static let relayBecomesIdle: Requirement = Requirement(
     "the-relay-becomes-idle", stage: "3B", kind: .budget, title: "The relay publishes few duplicates",

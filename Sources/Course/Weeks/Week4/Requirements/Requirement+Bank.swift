@@ -19,10 +19,8 @@ extension Requirement {
   static let idleBankServes: Requirement = Requirement(
     "idle-bank-serves", stage: "4D", kind: .progress,
     title: "No progress: an idle bank does not serve a request",
-    sentence: """
-      With no faults and no other active client, a request must neither abort nor hang. So every earlier \
-      transaction must end and release its locks, also after a crash.
-      """)
+    sentence: "With no faults and no other active client, a request must neither abort nor hang.",
+    advice: "So every earlier transaction must end and release its locks, also after a crash.")
 
   static let bankAnswerFitsRequest: Requirement = Requirement(
     "answer-fits-request", stage: "4D", title: "The answer fits the request",
@@ -77,10 +75,8 @@ extension Requirement {
 
   static let refusalNeedsInsufficientFunds: Requirement = Requirement(
     "refusal-needs-insufficient-funds", stage: "4D", title: "Only insufficient funds cause a refusal",
-    sentence: """
-      Refuse a transfer only if the source account holds less than the amount. If you cannot determine \
-      the balance, abort instead.
-      """)
+    sentence: "Refuse a transfer only if the source account holds less than the amount.",
+    advice: "If you cannot determine the balance, abort instead.")
 
   static let retriedRequestAppliesOnce: Requirement = Requirement(
     "retried-request-applies-once", stage: "4D", title: "A retried request takes effect once",

@@ -168,8 +168,6 @@ extension Requirement {
 
   static let bulkheadIsolation: Requirement = Requirement(
     "bulkhead-isolation", stage: "4B", title: "Bulkheads isolate services",
-    sentence: """
-      Calls to a healthy service must not wait behind calls to a failing one. Give each service its own \
-      permits and queue.
-      """)
+    sentence: "Calls to a healthy service must not wait behind calls to a failing one.",
+    advice: "Give each service its own permits and queue.")
 }

@@ -10,10 +10,8 @@ extension Requirement {
 
   static let detectorAccuracy: Requirement = Requirement(
     "detector-accuracy", stage: "4F", title: "Healthy instances are rarely suspected",
-    sentence: """
-      The detector must rarely suspect a healthy instance. Heartbeat rates differ, so base each timeout \
-      on that instance's past intervals.
-      """)
+    sentence: "The detector must rarely suspect a healthy instance.",
+    advice: "Heartbeat rates differ, so base each timeout on that instance's past intervals.")
 
   static let detectorCompleteness: Requirement = Requirement(
     "detector-completeness", stage: "4F", title: "Crashed instances are suspected in time",
@@ -35,10 +33,8 @@ extension Requirement {
 
   static let uniqueNumbers: Requirement = Requirement(
     "unique-numbers", stage: "4F", title: "No number is issued twice",
-    sentence: """
-      Only one primary may write numbers to the store. Give each new primary a higher, unused epoch, so \
-      that the store fences the old one.
-      """)
+    sentence: "Only one primary may write numbers to the store.",
+    advice: "Give each new primary a higher, unused epoch, so that the store fences the old one.")
 
   static let clientGetsNumber: Requirement = Requirement(
     "client-gets-number", stage: "4F", kind: .progress, title: "No progress: a client gets no number",
