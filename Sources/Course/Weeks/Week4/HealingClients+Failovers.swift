@@ -34,7 +34,8 @@ extension HealingClients {
       case 2:
         trial.crash(Self.supervisor)
         try trial.advance(milliseconds: trial.choices.next(in: 1...1_500))
-        trial.boot(Self.supervisor)
+        // No program can appoint a primary while its node is down, so shrinking must keep this restart.
+        try trial.always { trial.boot(Self.supervisor) }
       case 3:
         for instance in Self.instances { trial.command(.cut(from: Self.supervisor, to: instance, true)) }
         try trial.advance(milliseconds: trial.choices.next(in: 500...3_000))

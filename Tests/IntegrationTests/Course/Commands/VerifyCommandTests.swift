@@ -21,11 +21,11 @@ struct VerifyCommandTests {
     #expect(said.output.hasSuffix("2 of 2 passed, in 6 runs\n"))
   }
 
-  @Test("the screens of mutants are checked for the event in which the patched code ran")
+  @Test("the screens of mutants are checked for the event that first differs from the solution's run")
   func screens() throws {
     let said = try verify("week1 --screens --only commits-earlier-term --seed 1")
     #expect(
-      said.output.contains("the screen shows the cause for 1 of 1 mutants"), "\(said.output)\(said.errors)")
+      said.output.contains("The screen shows the cause for 1 of 1 mutants"), "\(said.output)\(said.errors)")
   }
 
   @Test func `Figure 8 is caught in a design that sends batches, which itself passes`() throws {
