@@ -13,7 +13,7 @@ struct MessageStormTests {
       for _ in 0..<6_000 { try trial.advance(milliseconds: 100) }
     }
     #expect(violation.kind == .endless)
-    #expect(violation.evidence.contains(" word and 600 greeting were sent"))
+    #expect(violation.evidence.contains(" word messages and 600 greeting messages were sent"))
     #expect(trial.isUnconditional)
     // Talks begin one after another, each without end: what is shown ends soon, but not among the greetings before them.
     #expect(trial.calls > 50_000)
