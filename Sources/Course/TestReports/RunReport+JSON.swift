@@ -101,7 +101,7 @@ private struct BandsReport: Encodable {
   }
 }
 
-/// A smaller run of the failure that the screen explains.
+/// The shrunk run of the failure that the screen explains.
 private struct ShrunkReport: Encodable {
   let scenario: String
   let nodes, events, eventsBefore, faults, requests: Int

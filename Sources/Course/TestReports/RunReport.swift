@@ -19,7 +19,7 @@ public struct RunReport: Sendable {
   public var stages: [StageReport]
   /// The compiler's errors, if the code did not build.
   public var buildErrors: [String] = []
-  /// A smaller run of the failure that the screen explains.
+  /// The shrunk run of the failure that the screen explains.
   public var shrunk: ShrunkRun?
   /// What was noticed and costs no points.
   public var warnings: [String] = []

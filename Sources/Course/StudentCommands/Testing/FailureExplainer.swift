@@ -54,7 +54,7 @@ struct FailureExplainer {
     return story
   }
 
-  /// Shrinks and inspects a failure, and records its smaller run.
+  /// Shrinks and inspects a failure, and records its shrunk run.
   private mutating func explanation(of result: ScenarioResult, effort: Shrinker.Effort) throws -> Explanation?
   {
     screen.progress.begin("shrinking the failing run of \(result.scenario.id)")

@@ -18,7 +18,7 @@ extension RunEnd {
 
   private static let maxTestedTimers: Int = 3
 
-  /// A timer that stopped for good, if keeping it running prevents the failure.
+  /// A timer that stopped permanently, if keeping it running prevents the failure.
   func stoppedTimer(testingWith experiments: Experiments) -> Note? {
     // Another timer firing changes the schedule, which alone prevents most other failures.
     guard isStuck else { return nil }

@@ -57,7 +57,7 @@ public struct RunSize: Hashable, Sendable {
     faults = result.steps.indices.count {
       result.steps[$0] == .fault && !alterations.leftOut.contains($0)
     }
-    // A fault that belongs to the scenario's script is no step of its own. A lossy link is one fault, whatever it loses.
+    // A fault that belongs to the scenario's script is not a separate step. A lossy link is one fault, whatever it loses.
     faults = max(faults, crashes + (hasLinkFault ? 1 : 0))
   }
 }
