@@ -25,8 +25,8 @@ struct EffectList {
   }
   var reply: Text? { main.flatMap { $0.kind == .reply ? text(ofReply: $0) : nil } }
 
-  /// - Parameter contents: All that a message carries, if that is known and short enough.
-  func text(contents: (RunPicture.Message) -> String?) -> Text {
+  /// - Parameter contents: All that a message carries, if it should replace the message's description.
+  func text(contents: (RunPicture.Message, String) -> String?) -> Text {
     let groups = effects.grouped { "\($0.kind) \($0.label ?? "")" }
     var parts = groups.enumerated().filter { $0 < Self.maxParts || $1.contains { $0 == main } }.map {
       _, alike -> Text in
@@ -40,7 +40,8 @@ struct EffectList {
   }
 
   private func text(
-    ofSends sends: [RunPicture.Effect], _ first: RunPicture.Effect, contents: (RunPicture.Message) -> String?
+    ofSends sends: [RunPicture.Effect], _ first: RunPicture.Effect,
+    contents: (RunPicture.Message, String) -> String?
   ) -> Text {
     guard let message = first.message.map({ picture.messages[$0] }) else { return first.words }
     func names(_ effects: [RunPicture.Effect]) -> String {
@@ -55,7 +56,7 @@ struct EffectList {
     let (copies, different) = (sends.filter(isCopy), sends.filter { !isCopy($0) })
     let others = copies.filter { $0.message.map { picture.messages[$0].to } != message.to }
     var shown = first.content ?? message.label
-    if shown.contains(where: { $0 == "×" || $0 == "…" }), let whole = contents(message) {
+    if let whole = contents(message, shown) {
       shown = "\(message.label) (\(whole))"
     }
     let isLost = message.arrivals.isEmpty && message.inFlight == 0
@@ -88,6 +89,7 @@ struct EffectList {
       { $0.kind == .reply && cited.contains($0.operation) },
       { $0.kind == .reply },
       { picture.mentionsSubject(picture.output(of: $0)) },
+      { picture.reusedIdentifiers?.values.contains($0.content ?? "") == true },
       { message($0).map { $0.to == picture.facts.blamedNodes?.first } == true },
       { message($0).map { $0.arrivals.isEmpty && $0.inFlight == 0 } == true },
       { $0.kind == .send },

@@ -21,6 +21,7 @@ package struct EventLines {
   private static let indent: String = String(repeating: " ", count: 15)
   private static let maxPrints: Int = 2
   private static let maxContentsLength: Int = 170
+  private static let maxProvidedLength: Int = 100
   private static let maxLines: Int = 6
 
   /// A time, right-aligned, as a story's lines begin.
@@ -56,11 +57,24 @@ package struct EventLines {
     if listsEffects {
       lines += wrapped("\(Self.indent)\(effects.text(contents: contents))", place: effects.place, nil)
     }
+    // This tells a value that was not persisted from one that was not loaded.
+    if isFailing, event.boot ?? 1 > 1 { lines += disk(before: event) }
     // Only here can the disk differ from the fields.
     if event.isInterrupted == true {
       lines += self.lines(of: event.diskChanges, atMost: 2, title: "on the disk: ")
     }
     return lines + notes
+  }
+
+  /// What a restart finds on the disk, the subjects first and the elements of collections last.
+  private func disk(before restart: RunPicture.Event) -> [StoryLine] {
+    let disk = picture.contents(of: restart.node, after: restart.id).disk
+    guard restart.isInspected == true else { return [] }
+    guard !disk.isEmpty else { return [StoryLine(Text(verbatim: Self.indent) + "the disk is empty", .grey)] }
+    func rank(_ path: String) -> Int { picture.mentionsSubject(path) ? 0 : path.contains("[") ? 2 : 1 }
+    let paths = disk.keys.sorted { (rank($0), $0) < (rank($1), $1) }
+    let text = FieldSummary.text(of: paths, in: disk, columns: 2 * (columns - Self.indent.count - 8))
+    return wrapped(Text(verbatim: Self.indent) + "on the disk: " + Text(verbatim: text), place: nil, .grey)
   }
 
   /// The handler's last prints, with repetitions folded.
@@ -90,17 +104,27 @@ package struct EventLines {
   private func story(of event: RunPicture.Event) -> Text {
     var event = event
     if event.kind == .receive, let message = event.message.map({ picture.messages[$0] }),
-      event.content?.contains(where: { $0 == "×" || $0 == "…" }) == true,
-      let contents = contents(of: message)
+      let contents = contents(of: message, describedAs: event.content ?? "")
     {
       event.words = "n\(event.node) receives \(message.label + " (" + contents + ")") from n\(message.from)"
     }
     return event.story.mappingValues(FieldSummary.abbreviated)
   }
 
-  /// What a message carries, without the fields that all messages of the run share if it is too long with them.
-  private func contents(of message: RunPicture.Message) -> String? {
+  /// What a message carries, if its description omits something. If that is too long, the fields that all messages share go.
+  private func contents(of message: RunPicture.Message, describedAs description: String) -> String? {
     guard let contents = message.contents else { return nil }
+    guard description.contains(where: { $0 == "×" || $0 == "…" }) else {
+      // The course's own messages are described by their subject alone.
+      let isProvided = picture.facts.isGiven(message.from) || picture.facts.isGiven(message.to)
+      let whole = FieldSummary.abbreviated(message.payload ?? contents)
+      guard isProvided, whole.count <= Self.maxProvidedLength else { return nil }
+      let subject = String(description.dropFirst(message.label.count + 2).dropLast())
+      guard picture.mentionsSubject(whole) || picture.reusedIdentifiers?.values.contains(description) == true
+      else { return nil }
+      let isCovered = subject.split(separator: ", ").allSatisfy(whole.contains)
+      return isCovered ? whole : subject.contains(" ") ? nil : "\(subject): \(whole)"
+    }
     let own = RunPicture.FieldChange.parts(of: "(\(contents))").filter { part in
       !picture.messages.allSatisfy { $0.contents?.contains(part) ?? true }
     }

@@ -167,6 +167,9 @@ public struct FailureStory: Sendable {
     } else if nodeCount > 0 {
       parts.append(nodeCount == 1 ? "1 node" : "\(nodeCount) nodes")
     }
+    if let faulty = picture?.facts.faultyNodes?.count, faulty > 0 {
+      parts.append(faulty == 1 ? "1 faulty node" : "\(faulty) faulty nodes")
+    }
     if let skipped = picture?.facts.earlyStop?.skippedEvents, skipped > 1 {
       parts.append("stopped \(skipped) events before the deadline")
     }

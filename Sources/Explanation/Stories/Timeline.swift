@@ -41,18 +41,25 @@ struct Timeline {
   /// The check that failed, if that was at no event, and what the marks mean.
   private var ending: [StoryLine] {
     var lines: [StoryLine] = []
-    let time = Text(verbatim: EventLines.time(picture.endMicroseconds))
-    if picture.violation.failingEvent == nil, picture.facts.kind == .safety {
-      lines.append(StoryLine(time + "the check fails ✘", .red))
+    let isMarked = picture.facts.kind == .safety
+    if picture.violation.failingEvent == nil, isMarked {
+      // An early stop only skips the wait.
+      let end = picture.facts.earlyStop.map { 1_000 * $0.deadlineMilliseconds } ?? picture.endMicroseconds
+      lines.append(StoryLine(Text(verbatim: EventLines.time(end)) + "the check fails ✘", .red))
     }
-    guard let wrong = picture.violation.wrongStep else { return lines }
-    let isOnlySender = !picture.diagnosedWrongSteps.contains(wrong)
-    var legend: Text =
-      isOnlySender
-      ? "◀ sends what the check rejects, perhaps after an earlier mistake"
-      : "◀ the first step that is known to be wrong"
-    if picture.facts.kind == .safety { legend += "; " + "✘ where the check failed" }
-    return lines + StoryLine.wrapped("  " + legend, columns: columns, indent: "  ", atMost: 3, .grey)
+    var legend: [Text] = []
+    if let wrong = picture.violation.wrongStep {
+      legend.append(
+        picture.diagnosedWrongSteps.contains(wrong)
+          ? "◀ the first step that is known to be wrong"
+          : "◀ sends what the check rejects, perhaps after an earlier mistake")
+      if isMarked { legend.append("✘ where the check failed") }
+    } else if picture.violation.failingEvent != nil {
+      legend.append("✘ where the check failed; the mistake may be in an earlier step")
+    }
+    guard !legend.isEmpty else { return lines }
+    return lines
+      + StoryLine.wrapped("  " + legend.joined(by: "; "), columns: columns, indent: "  ", atMost: 3, .grey)
   }
 
   private func choose(room: Int) -> [Int: [StoryLine]] {

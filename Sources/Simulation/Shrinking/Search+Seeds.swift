@@ -2,18 +2,18 @@ import Runner
 
 /// One seed's run may be long whatever is left out of it, so the search also looks for the failure in other seeds.
 extension Search {
-  /// A run of so many events can be read from start to end.
-  private static let eventsOfShortRun: Int = 12
   /// The search ends after so many seeds, or so many descents, in a row that find nothing smaller.
   private static let maxFruitlessSeeds: Int = 300
   private static let maxFruitlessDescents: Int = 6
   /// A new seed is worth a descent if its run has at most this share of the best run's events.
   private static let maxStartPercent: Int = 400
 
+  private var isWorthOtherSeeds: Bool { best.events > tries.shrinker.effort.eventsOfShortRun }
+
   /// Spends up to a quarter of the effort on seeds that fail sooner, because every later try costs as much as the best run.
   func takeSmallerSeed() {
     var next = 1
-    while best.events > Self.eventsOfShortRun, tries.work < tries.shrinker.effort.events / 4 {
+    while isWorthOtherSeeds, tries.work < tries.shrinker.effort.events / 4 {
       var isAdopted = false
       let seeds = (next..<next + Self.maxFruitlessSeeds / 4).lazy.map(reducedSwarm)
       let position = tries.first(of: seeds, within: best.limit(percent: 100)) { alterations, result in
@@ -30,7 +30,7 @@ extension Search {
     // A continued search draws other seeds than the first one did.
     var next = 10_000 * (isContinued ? best.cost : 1)
     var fruitless = 0
-    while best.events > Self.eventsOfShortRun, fruitless < Self.maxFruitlessDescents {
+    while isWorthOtherSeeds, fruitless < Self.maxFruitlessDescents {
       let champion = best
       let seeds = (next..<next + Self.maxFruitlessSeeds).lazy.map(reducedSwarm)
       let limit = best.limit(percent: best.result.isUnconditional ? Self.maxStartPercent : 120)

@@ -34,6 +34,9 @@ extension Shrinker {
     /// What a second failure of a stage gets, because the student is already waiting.
     public var reduced: Effort { Effort(events: (events + 3) / 4) }
 
+    /// Other seeds are not tried for a run of so many events. Most of them fit the screen, and the student is waiting.
+    var eventsOfShortRun: Int { events > Self.standard.events ? 12 : 30 }
+
     /// How many events a run counts as. A program that ends has to be started again, and a hang takes seconds to detect.
     package static func work(of result: SuiteRunner.SeedResult) -> Int {
       if result.outcome.isEndOfProgram {

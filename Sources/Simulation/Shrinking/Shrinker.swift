@@ -1,6 +1,6 @@
 import Runner
 
-/// Looks for a smaller run that breaks the same property as a failing one.
+/// Looks for a shorter run that breaks the same property as a failing one.
 ///
 /// Every try is a run, so what it finds does fail. What broke decides what may be left out: a property that must always
 /// hold is broken in any run, but one that a scenario requires after certain faults is broken only in a run that has them.
@@ -29,17 +29,33 @@ public struct Shrinker: Sendable {
     let search = Search(
       tries, from: Candidate(start.withFullWait, tries.run(start.withFullWait, recording: .trace)))
     search.run(isContinued: start != .none)
-    let full = tries.run(search.best.alterations, recording: .traceWithSources)
+    return finish(search.best.alterations, tries, first, from: start) { last in
+      tries.areUsedUp && (start == .none || last.eventsSeen < first.eventsSeen)
+    }
+  }
+
+  /// An earlier shrunk run of this seed, if it still fails with the same message. An edit then does not change the screen.
+  public func reuse(_ record: ShrunkRecord) -> ShrunkRun? {
+    guard effort.events > 0 else { return nil }
+    let tries = Tries(self)
+    let first = tries.run(.none, recording: .trace)
+    let run = finish(record.alterations.withFullWait, tries, first, from: .none) { _ in
+      record.isUnfinished == true
+    }
+    return run?.result.message?.english == record.message ? run : nil
+  }
+
+  /// Runs the result of a search once more with its sources, and stops it as early as possible.
+  private func finish(
+    _ found: Alterations, _ tries: Tries, _ first: SuiteRunner.SeedResult, from start: Alterations,
+    isUnfinished: (SuiteRunner.SeedResult) -> Bool
+  ) -> ShrunkRun? {
+    let full = tries.run(found, recording: .traceWithSources)
     guard full.failsLike(first) else { return nil }
-    let (alterations, last) =
-      runner.stoppedEarly(full, of: scenario, seed: seed, search.best.alterations) ?? (
-        search.best.alterations, full
-      )
+    let (alterations, last) = runner.stoppedEarly(full, of: scenario, seed: seed, found) ?? (found, full)
     return ShrunkRun(
       scenario: scenario.id, alterations: alterations, result: last, before: size(first, start),
-      after: size(last, alterations),
-      work: tries.work,
-      isUnfinished: tries.areUsedUp && (start == .none || last.eventsSeen < first.eventsSeen))
+      after: size(last, alterations), work: tries.work, isUnfinished: isUnfinished(last))
   }
 
   private func size(_ result: SuiteRunner.SeedResult, _ alterations: Alterations) -> RunSize {
@@ -49,12 +65,12 @@ public struct Shrinker: Sendable {
   }
 }
 
-/// A smaller run that fails like the one it was made from.
+/// A shrunk run, which fails like the one it was made from.
 public struct ShrunkRun: Sendable {
   /// The scenario's id.
   public let scenario: String
   public let alterations: Alterations
-  /// What the smaller run came to, with its trace.
+  /// Its result, with its trace.
   public let result: SuiteRunner.SeedResult
   public let before: RunSize
   public let after: RunSize

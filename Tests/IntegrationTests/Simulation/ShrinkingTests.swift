@@ -76,6 +76,11 @@ struct ShrinkingTests {
     let again = runner.replay(scenario, seed: seed, recorded: .failed, alterations: record.alterations)
     #expect(again.message?.english == record.message)
     #expect(again.digest == run.result.digest)
+    // After an edit, it is used again only while it fails with the same message.
+    let shrinker = Shrinker(runner, scenario, seed: seed, effort: .standard)
+    let reused = try #require(shrinker.reuse(record))
+    #expect(reused.work == 0 && reused.before == run.before && reused.after == run.after)
+    #expect(shrinker.reuse(ShrunkRecord(record.alterations, message: "another", nodes: record.nodes)) == nil)
     // The run needs its faults: without one of them the promise holds.
     let search = NearestPass(runner, scenario, seed: seed, record.alterations)
     #expect(search.exists(again))

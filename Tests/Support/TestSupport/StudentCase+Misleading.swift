@@ -40,12 +40,12 @@ extension StudentCase {
     StudentCase(
       name: "week1-deposed-leader-no-timer", scenarioID: "1A.seven", seed: 0x7f24_3307_8d1f_c693,
       cause: ["becomes follower in term 3 ◀", "n1 has had no timer at all"],
-      absent: ["not sent again"],
+      absent: ["made up for it"],
       release: "1873d537", mistake: "students/week1-python/patches/deposed-leader-no-timer.patch"),
     StudentCase(
       name: "week1-stale-snapshot-not-answered", scenarioID: "1D.laggard", seed: 0xcccc_cc61_4b5f_d3f6,
       cause: ["n3 sends snapshot again, but n2 answered it only at", "◀"],
-      absent: ["not sent again"],
+      absent: ["made up for it"],
       release: "1873d537", mistake: "bugs/week1/stale-snapshot-not-answered.patch"),
   ]
 }

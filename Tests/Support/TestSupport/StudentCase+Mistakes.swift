@@ -9,7 +9,7 @@ extension StudentCase {
       mistake: "students/week1-etcd/heartbeat-commit-not-capped.patch", outcome: .crashed),
     StudentCase(
       name: "week1-probe-never-unpaused", scenarioID: "1B.followers", seed: 0x77,
-      cause: ["prs[n1]", "paused true", "was lost and not sent again"],
+      cause: ["prs[n1]", "paused true", "made up for it"],
       mistake: "students/week1-etcd/probe-never-unpaused.patch"),
     StudentCase(
       name: "week1-read-before-no-op-commits", scenarioID: "1E.fresh", seed: 0x6113_7e61_4b5f_d3f6,
@@ -59,7 +59,7 @@ extension StudentCase {
       mistake: "bugs/week2/one-holder-transfers.patch"),
     StudentCase(
       name: "week3-late-refusal-stops-consumer", scenarioID: "3C.chaos", seed: 0x2470_dd81_1266_3afd,
-      cause: ["awaitsAssignment: false → true"], absent: ["not sent again", "did not restore"],
+      cause: ["awaitsAssignment: false → true"], absent: ["made up for it", "did not restore"],
       mistake: "bugs/week3/late-refusal-stops-consumer.patch"),
     StudentCase(
       name: "week4-recovered-lock-has-nobody-to-ask", scenarioID: "4D.between", seed: 0x77,

@@ -58,7 +58,7 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
         cause: ["timer tick fires", "timer tick fired at 100 ms and was never set again"]),
       StudentCase(
         name: "week3-five-mistakes", scenarioID: "3C.unsure", seed: 0x4c43_e954_5de5_db91,
-        cause: ["(refund:o14) to n2, lost", "rows[o14]: phase charged"]),
+        cause: ["cents -100) to n2, lost", "rows[o14]: phase charged"]),
       StudentCase(
         name: "week3-five-mistakes", scenarioID: "3D.late", seed: 0xab8e_51f8_043e_e323,
         cause: ["sagas[o1]: undoing(payment) → doing(inventory)"]),

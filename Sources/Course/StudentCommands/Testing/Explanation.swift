@@ -22,16 +22,20 @@ package struct Explanation {
 
   /// Nil if the result has no single run to show, or if that run ends differently the second time.
   ///
-  /// - Parameter start: An earlier result of shrinking to continue from.
+  /// - Parameters:
+  ///   - start: An earlier result of shrinking to continue from.
+  ///   - earlier: The seed's shrunk run from before an edit, which is used if it still fails in the same way.
   package init?(
-    _ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort, from start: Alterations = .none
+    _ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort, from start: Alterations = .none,
+    reusing earlier: ShrunkRecord? = nil
   ) {
     guard let seed = result.seedToShow,
       [.failed, .notExercised].contains(result.outcome) || result.outcome.isEndOfProgram
     else { return nil }
     let scenario = result.scenario
     let isShrunk = result.outcome == .failed && scenario.isShrunk
-    shrunk = Shrinker(runner, scenario, seed: seed, effort: isShrunk ? effort : .none).shrink(from: start)
+    let shrinker = Shrinker(runner, scenario, seed: seed, effort: isShrunk ? effort : .none)
+    shrunk = earlier.flatMap(shrinker.reuse) ?? shrinker.shrink(from: start)
     alterations = shrunk?.alterations ?? start
     Interrupt.stopHereIfPending()
     // Unoptimised code has exact lines, but it is too slow to time a handler or to repeat a very long run.

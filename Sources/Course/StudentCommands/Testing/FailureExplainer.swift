@@ -15,7 +15,7 @@ struct FailureExplainer {
   /// If a shrunk run is longer, an equally direct failure is shrunk too.
   private static let maxEventsOfShortRun: Int = 200
   /// How many events may be spent on finding out which share of the seeds fails.
-  private static let eventsForShare: Int = 20_000
+  private static let eventsForShare: Int = 4_000
 
   private let run: TestRun
   private let runner: SuiteRunner
@@ -58,7 +58,11 @@ struct FailureExplainer {
   private mutating func explanation(of result: ScenarioResult, effort: Shrinker.Effort) throws -> Explanation?
   {
     screen.progress.begin("shrinking the failing run of \(result.scenario.id)")
-    let explanation = Explanation(result, runner: runner, effort: effort)
+    // A seed that is named gives the same screen whatever happened before.
+    let isRepeated = run.baseSeed == nil && run.shrinkEffort == .standard
+    let explanation = Explanation(
+      result, runner: runner, effort: effort,
+      reusing: isRepeated ? recorder.earlierShrunkRuns[result.scenario.id] : nil)
     Interrupt.stopHereIfPending()
     if let smaller = explanation?.shrunk {
       shrunk[result.scenario.id] = smaller

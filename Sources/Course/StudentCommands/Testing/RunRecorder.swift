@@ -21,6 +21,8 @@ package final class RunRecorder {
   /// The numbers of the failures recorded, by scenario.
   private var failures: [String: Int64] = [:]
   private var recorded: Set<String> = []
+  /// By scenario, the shrunk run of its previous failure, if the same seed has failed again.
+  private(set) var earlierShrunkRuns: [String: ShrunkRecord] = [:]
 
   package init(
     course: Course, suite: Suite, names: [String], seed: UInt64, isApart: Bool, sourceDigest: String
@@ -47,6 +49,11 @@ package final class RunRecorder {
   /// Keeps a failure at once, before its scenario has ended.
   func recordFailure(_ result: ScenarioResult) throws {
     guard let seed = result.seedToShow else { return }
+    if let earlier = try store.latestFailure(of: result.scenario.id), earlier.week == suite.week,
+      earlier.seed == seed
+    {
+      earlierShrunkRuns[result.scenario.id] = earlier.shrunk.flatMap { try? ShrunkRecord(text: $0) }
+    }
     let number = try store.recordFailure(
       FailureRecord(
         id: nil, run: run, week: suite.week, scenario: result.scenario.id, seed: seed,

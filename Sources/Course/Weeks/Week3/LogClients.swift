@@ -395,13 +395,15 @@ final class LogClients: Workload {
     case (.left, .leave): if let actor = asked.actor { actors[actor].generation = nil }
     case (.committed, .commit(let group, let place)):
       groups[group]?.commits[place].end = .committed
+      groups[group]?.commits[place].witness = asked.witness
       groups[group]?.commits[place].time = time
     case (.refused(let generation), .commit(let group, let place)):
       groups[group]?.commits[place].end = .refused(generation: generation)
       groups[group]?.commits[place].time = time
     case (.offsets(let offsets), .fetch(let group)):
       groups[group, default: GroupHistory()].fetches.append(
-        GroupHistory.Fetch(call: asked.callMicroseconds, time: time, offsets: offsets))
+        GroupHistory.Fetch(call: asked.callMicroseconds, time: time, offsets: offsets, witness: asked.witness)
+      )
       guard let actor = asked.actor else { return }
       for partition in actors[actor].partitions where actors[actor].positions[partition] == nil {
         actors[actor].positions[partition] = offsets[partition] ?? 0

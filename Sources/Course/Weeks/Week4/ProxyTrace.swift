@@ -89,7 +89,9 @@ final class ProxyTrace {
     attemptCounts[call.name] = index + 1
     handled?.call = call
     handled?.index = index
-    if proxy == ProxyClients.front, call.proxies.count > 1 { handled?.cause?.call = call }
+    guard proxy == ProxyClients.front, call.proxies.count > 1 else { return }
+    // If the other proxy retries, its attempts are no longer those of this one.
+    if handled?.cause?.kind == "pass" { handled?.cause?.call = call } else { model = nil }
   }
 
   /// The current handler replies to a client.

@@ -11,7 +11,7 @@ package enum Clue: String, CaseIterable, Sendable {
   /// What the clue adds to an event's score. For a kind of note, its place among the notes.
   var weight: Int {
     switch self {
-    // The step that decided the subject's fate: its last write on a stuck node, or the commit of an entry. It outranks any two weak clues.
+    // The step that decided the subject's fate: its last write on a stuck node or before a restart, or the commit of an entry. It outranks any two weak clues.
     case .subjectDecision: 70
     // A stuck run has no failing event, so one round of what the blamed node still does must come before its history.
     case .lastOfKind: 55

@@ -48,6 +48,7 @@ struct Evidence {
     let lastChange = events.last { $0.node == picture.facts.blamedNodes?.first && !$0.changes.isEmpty }
     guard let violation = picture.violation.failingEvent ?? lastChange?.id else { return }
     add(.causalChain, to: violation)
+    if picture.events[violation].kind == .start { followLosses(of: picture.events[violation]) }
     // A wrong reply comes from the node's state, which its previous handler left.
     let node = picture.events[violation].node
     if let previous = picture.events[..<violation].last(where: { $0.node == node && !$0.fieldChanges.isEmpty }
@@ -56,6 +57,16 @@ struct Evidence {
     }
     for (depth, event) in picture.causes(of: violation).prefix(Self.chainLength).enumerated() {
       add(.causalChain, to: event, percent: 100 - 100 * depth / Self.chainLength)
+    }
+  }
+
+  /// The handlers that set what a restart has lost.
+  private mutating func followLosses(of restart: RunPicture.Event) {
+    for lost in restart.changes {
+      let write = events[..<restart.id].last { event in
+        event.node == restart.node && event.changes.contains { $0.field == lost.field }
+      }
+      if let write, write.boot != 1 { add(.subjectDecision, to: write.id) }
     }
   }
 

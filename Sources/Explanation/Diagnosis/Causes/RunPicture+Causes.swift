@@ -11,6 +11,7 @@ extension RunPicture {
     guard !events.isEmpty else { return }
     violation.past = past()
     noise = FieldNoise(events, subjects: subjects)
+    reusedIdentifiers = sendsWithReusedIdentifier.reduce(into: [:]) { $0[$1.event] = $1.description }
     let end = RunEnd(self)
     let notes = Note.best(of: end, testingWith: experiments, without: ignored)
     let state = end.state
@@ -33,7 +34,8 @@ extension RunPicture {
   /// The events that every screen shows, the most important first.
   package var requiredEvents: [Int] {
     let marked = [violation.failingEvent, violation.wrongStep].compactMap(\.self)
-    let all = marked + (notes ?? []).flatMap(\.events) + (violation.cited ?? []).sorted(by: >)
+    let reused = (reusedIdentifiers ?? [:]).keys.sorted(by: >).prefix(2)
+    let all = marked + (notes ?? []).flatMap(\.events) + reused + (violation.cited ?? []).sorted(by: >)
     return all.grouped(by: \.self).map { $0[0] }
   }
 

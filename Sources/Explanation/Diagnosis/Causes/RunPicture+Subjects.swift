@@ -107,6 +107,18 @@ extension RunPicture {
     event.fieldChanges.filter { noise?.contains($0) != true }
   }
 
+  /// Two requests to a provided node that differ but have one identifier, which is all that describes them. One is about a subject.
+  var sendsWithReusedIdentifier: [(event: Int, description: String)] {
+    let sends = events.flatMap { event in
+      event.sends.compactMap { effect in
+        effect.message.map { (event: event.id, description: effect.content ?? "", message: messages[$0]) }
+      }
+    }.filter { facts.isGiven($0.message.to) && $0.description.split(separator: " ").count == 2 }
+    return sends.grouped(by: \.description).map { $0.grouped(by: \.message.payload).map { $0[0] } }.filter {
+      $0.count == 2 && $0.contains { mentionsSubject($0.message.contents ?? "") }
+    }.joined().map { ($0.event, $0.description) }
+  }
+
   /// The first and the last events that mention a subject, without repetitions.
   func mentions() -> [Int] {
     guard !subjects.isEmpty else { return [] }
@@ -118,5 +130,14 @@ extension RunPicture {
     // The node's next handler may be the one that forgets it.
     let next = events[(last.id + 1)...].first { $0.node == last.node && isHandledByStudent($0) }
     return Set(all.prefix(8) + all.suffix(15) + [next?.id ?? last.id]).sorted()
+  }
+}
+
+extension RunPicture.Message {
+  /// The contents of a message to or from a provided node, without its correlation number and the name of its case.
+  package var payload: String? {
+    guard let rest = contents?.replacing(/,? ?\bcall[ =]\d+/, with: "") else { return nil }
+    return rest.hasPrefix(label + "(") && rest.hasSuffix(")")
+      ? String(rest.dropFirst(label.count + 1).dropLast()) : rest
   }
 }

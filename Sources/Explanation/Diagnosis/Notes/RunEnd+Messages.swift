@@ -85,7 +85,7 @@ extension RunEnd {
       repeated.allSatisfy(\.sends.isEmpty)
     else {
       let text: Text = """
-        \(name) from n\(from) to n\(to), sent at \(time) ms, was lost and not sent again before the check failed. \
+        \(name) from n\(from) to n\(to), sent at \(time) ms, was lost, and no later message made up for it. \
         The run passes if it arrives late.
         """
       return Note(.lostMessage, text, events: [sender.id]).tested

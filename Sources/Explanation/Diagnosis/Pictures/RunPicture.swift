@@ -32,6 +32,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
   @Unstored package internal(set) var ranking: [Int]? = nil
   /// The notes behind the violation's findings.
   @Unstored package internal(set) var notes: [Note]? = nil
+  /// By event, the description of a request whose identifier a different request has too.
+  @Unstored package internal(set) var reusedIdentifiers: [Int: String]? = nil
 
   /// Whether its page begins with the events that decided it, and not with all of them: these are told by themselves, and the
   /// rest is more than one takes in at a glance.

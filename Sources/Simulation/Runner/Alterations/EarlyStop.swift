@@ -80,10 +80,15 @@ extension EarlyStop {
     let (handlers, events, lastFault) = Self.read(result, during: wait)
     let lastThird = (wait.endMilliseconds - wait.lengthMilliseconds / 3) * 1_000
     let lasting = Set(handlers.lazy.filter { $0.microseconds >= lastThird }.map(\.behaviour))
+    let lastingTimers = Set(lasting.filter { $0.trigger == .timer && $0.isOnBlamedNode }.map(\.label))
     let settled = max(
       wait.startMilliseconds * 1_000, lastFault,
       handlers.last {
-        !lasting.contains($0.behaviour) && ($0.behaviour.changesState || !$0.behaviour.sends.isEmpty)
+        let behaviour = $0.behaviour
+        // The last firing of a timer matters even if it does nothing, because that may be the mistake.
+        let isLastFiring = behaviour.trigger == .timer && !lastingTimers.contains(behaviour.label)
+        return !lasting.contains(behaviour)
+          && (behaviour.changesState || !behaviour.sends.isEmpty || isLastFiring && behaviour.isOnBlamedNode)
       }?.microseconds ?? 0)
     var (round, positions) = ([Repetition](), [Handler.Behaviour: Int]())
     var (roundEnd, seenEarlier) = (settled, Set<Handler.Behaviour>())

@@ -27,6 +27,7 @@ extension RunPicture {
     if facts.kind != .progress {
       violation.index = facts.subjects?.first { $0.kind == .entry }.flatMap { Int($0.name) }
     }
+    noteEntryThatSenderLacks()
     followEntry()
     followLeadership()
     return truncations
@@ -59,8 +60,7 @@ extension RunPicture {
       let commit = event.numbers(of: "commit")
     else { return }
     let terms = (1...facts.nodeCount).map { node -> Int? in
-      let log = contents(of: node, after: event.id).log
-      return log.terms.indices.contains(commit.after &- log.first) ? log.terms[commit.after - log.first] : nil
+      contents(of: node, after: event.id).log.term(at: commit.after)
     }
     guard let entryTerm = terms[event.node - 1], entryTerm < term, terms.contains(where: { $0 != entryTerm })
     else {
@@ -70,12 +70,37 @@ extension RunPicture {
     events[event.id].notes.append("The leader of term \(term) commits up to an entry of term \(entryTerm).")
   }
 
+  /// Marks the first handler in which a node stores an entry at an index where the message's sender has no such entry.
+  private mutating func noteEntryThatSenderLacks() {
+    for event in events where event.kind == .receive && event.change(of: "role")?.after != "leader" {
+      guard let edit = event.logEdit, let term = edit.terms.last, (1..<1 << 40).contains(edit.first),
+        !event.installsSnapshot,
+        let send = sender(of: event.id), let from = event.from,
+        // A leader appends what is forwarded to it.
+        NodeStates(self, after: event.id + 1)[event.node]?.status["role"] == "follower"
+      else { continue }
+      let (index, log) = (edit.first + edit.terms.count - 1, contents(of: from, after: send).log)
+      let old = contents(of: event.node, after: event.id - 1).log
+      guard !log.terms.isEmpty, index >= log.first, log.term(at: index) != term, old.term(at: index) != term
+      else { continue }
+      events[event.id].meaning?.isWrong = true
+      events[event.id].notes.append("n\(from) had no entry of term \(term) at index \(index).")
+      return
+    }
+  }
+
   /// A wrong reply depends on who led at the time.
   private mutating func followLeadership() {
     guard let last = violation.failingEvent, events[last].effects.contains(where: { $0.kind == .reply }),
       let election = events[...last].last(where: { $0.change(of: "role")?.after == "leader" })
     else { return }
     events[election.id].meaning?.clues.insert(.subjectDecision)
+  }
+}
+
+extension RunPicture.LogEdit {
+  fileprivate func term(at index: Int) -> Int? {
+    terms.indices.contains(index &- first) ? terms[index - first] : nil
   }
 }
 

@@ -10,10 +10,8 @@ extension Requirement {
 
   static let electionSafety: Requirement = Requirement(
     "election-safety", stage: "1A", title: "Election safety", source: "Raft, Figure 3",
-    sentence: """
-      At most one leader can be elected in a term, because each node votes once per term and any two \
-      majorities overlap.
-      """)
+    sentence: "At most one leader can be elected in a term.",
+    advice: "This holds because each node votes once per term and any two majorities overlap.")
 
   static let oneVotePerTerm: Requirement = Requirement(
     "one-vote-per-term", stage: "1A", title: "One vote per term", source: "Raft, 5.2",
@@ -69,9 +67,9 @@ extension Requirement {
   static let noProgressNoNewLeader: Requirement = Requirement(
     "no-progress-no-new-leader", stage: "1A", kind: .progress, title: "No progress: no new leader",
     source: "Raft, 5.2",
-    sentence: """
-      When the leader crashes or is unreachable, a follower's election timer must fire, and the follower \
-      must start an election in a new term.
+    sentence: "When the leader crashes or is unreachable, the remaining majority must elect a new leader.",
+    advice: """
+      A follower's election timer must fire, and the follower must start an election in a new term.
       """)
 
   static let validStatus: Requirement = Requirement(

@@ -26,9 +26,10 @@ extension Requirement {
 
   static let leaderCompleteness: Requirement = Requirement(
     "leader-completeness", stage: "1B", title: "Leader completeness", source: "Raft, Figure 3",
-    sentence: """
-      Every committed entry is in the log of every later leader, because a node votes only for a \
-      candidate whose log is at least as up to date as its own.
+    sentence: "Every committed entry is in the log of every later leader.",
+    advice: """
+      This holds because a node votes only for a candidate whose log is at least as up to date as its \
+      own.
       """)
 
   static let stateMachineSafety: Requirement = Requirement(

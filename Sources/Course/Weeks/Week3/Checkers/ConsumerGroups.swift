@@ -164,12 +164,17 @@ public struct ConsumerGroups: Sendable {
         }
         let found = fetch.offsets[partition] ?? 0
         if found < highest {
+          let commits = [highest, found].map { offset in
+            history.commits.last {
+              $0.offsets[partition] == offset && $0.end == .committed && $0.call < fetch.time
+            }?.witness
+          }
           throw Violation(
             .committedOffsetsAreDurable,
             seen: "Group \(name) had committed offset \(highest) of partition \(partition). "
               + (fetch.offsets[partition] == nil
                 ? "A later fetch returned no offset." : "A later fetch returned offset \(found)."),
-            subjects: [Subject(.group, name)])
+            subjects: [Subject(.group, name)], witnesses: (commits + [fetch.witness]).compactMap(\.self))
         }
         if found > 0, !asked.contains(where: { $0.offset == found && $0.call <= fetch.time }) {
           if let refused = history.commits.last(where: {

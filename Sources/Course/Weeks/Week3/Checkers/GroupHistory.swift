@@ -1,3 +1,5 @@
+import Checkers
+
 /// What the members of one group of consumers did, and what they were told. Times are microseconds.
 public struct GroupHistory: Sendable {
   /// A member that wanted to know its partitions, and was told.
@@ -31,6 +33,8 @@ public struct GroupHistory: Sendable {
     public var call: Int
     public var end = End.unknown
     public var time: Int?
+    /// Its request in the run, once it is acknowledged.
+    var witness: Violation.Witness?
 
     public init(member: String, generation: Int, offsets: [Int: Int], call: Int) {
       self.member = member
@@ -45,8 +49,11 @@ public struct GroupHistory: Sendable {
     public var call: Int
     public var time: Int
     public var offsets: [Int: Int]
+    /// Its request in the run.
+    let witness: Violation.Witness?
 
-    public init(call: Int, time: Int, offsets: [Int: Int]) {
+    public init(call: Int, time: Int, offsets: [Int: Int], witness: Violation.Witness? = nil) {
+      self.witness = witness
       self.call = call
       self.time = time
       self.offsets = offsets

@@ -80,9 +80,10 @@ extension Requirement {
   static let heldBackCountIsCorrect: Requirement = Requirement(
     "the-held-back-count-is-correct", stage: "3F", title: "The held-back count is correct",
     sentence: """
-      The dispatch service must report how many parcels of a customer it holds back, also after a restart, \
-      so it must persist them.
-      """)
+      The dispatch service must report how many parcels of a customer it holds back, also after a \
+      restart.
+      """,
+    advice: "So it must persist them.")
 
   static let parcelsInFlightAreBounded: Requirement = Requirement(
     "parcels-in-flight-are-bounded", stage: "3F", kind: .budget, title: "Parcels in flight are bounded",

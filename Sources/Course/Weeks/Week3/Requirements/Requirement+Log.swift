@@ -128,10 +128,8 @@ extension Requirement {
 
   static let generationsNeverDecrease: Requirement = Requirement(
     "generations-never-decrease", stage: "3A", title: "Generations never decrease", source: "Kafka, 3.2",
-    sentence: """
-      A group's generation never decreases, even after a crash, so it must be persisted before it is \
-      reported.
-      """)
+    sentence: "A group's generation never decreases, even after a crash.",
+    advice: "Persist it before you report it.")
 
   static let commitsFromOldGenerationsAreRejected: Requirement = Requirement(
     "commits-from-old-generations-are-rejected", stage: "3A",
