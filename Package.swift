@@ -142,10 +142,15 @@ let course: [Target] = [
     "Course/Builds", ["CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner"],
     settings: unoptimised),
   module(
+    "Course/Mutator",
+    ["Builds", "Checkers", "CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner"],
+    settings: unoptimised),
+  module(
     "Course/StudentCommands",
     [
       "Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "Histories",
-      "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner",
+      "LabKit", "Languages", "Localization", "ModelChecker", "Mutator", "Platform", "ProgressDatabase",
+      "Runner",
       "Settings", "SharedRecords", "Shrinking", "Stepper", "Stories", "Submissions", "TerminalOutput",
       "TestReports", "WeekDiagrams",
     ], settings: unoptimised),
@@ -177,7 +182,8 @@ let course: [Target] = [
     "Course/Verification",
     [
       "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization",
-      "ModelChecker", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "SharedRecords",
+      "ModelChecker", "Mutator", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner",
+      "SharedRecords",
       "Shrinking", "Stories", "StudentCommands", "TerminalOutput", "TestReports", "WeekDiagrams",
     ], settings: unoptimised),
   module(
@@ -238,6 +244,14 @@ let grading: [Target] = [
       "GradePolicy", "GradebookDatabase", "Intake", "LabKit", "Languages", "Localization", "Platform",
       "Rosters", "Runner", "Settings", "SharedRecords", "Shrinking", "Submissions", "TerminalOutput",
       "WeekDiagrams",
+    ], settings: unoptimised),
+  module(
+    "Grading/Interviews",
+    [
+      "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "GradePolicy",
+      "GradebookDatabase", "Grader", "HTMLPages", "LabKit", "Languages", "Localization", "Mutator",
+      "Platform", "Runner", "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands",
+      "Submissions", "TerminalOutput", "WeekDiagrams",
     ], settings: unoptimised),
 ]
 
@@ -377,7 +391,8 @@ let testTargets: [Target] = [
     [
       "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
       "Diagnosis", "Diagrams", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader",
-      "HTTPSupport", "Intake", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
+      "HTTPSupport", "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore",
+      "NIOHTTP1",
       "NIOPosix", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "Settings", "SharedRecords",
       "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports",
       "TestSupport", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopServer", "lab",
@@ -400,7 +415,7 @@ let package = Package(
       [
         "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum",
         "Decisions", "Diagrams", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader",
-        "Histories", "Intake", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
+        "Histories", "Intake", "Interviews", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
         "ProgressDatabase", "Projects", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport",
         "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions",
         "TerminalOutput", "TestReports", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI",

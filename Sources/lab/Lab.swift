@@ -30,7 +30,8 @@ import WorkshopClient
     version: CourseVersion.lab,
     subcommands: [
       StartCommand.self, TestCommand.self, StatusCommand.self, ReplayCommand.self, HintCommand.self,
-      ExploreCommand.self, NewCommand.self, ReadCommand.self, SubmitCommand.self, JoinCommand.self,
+      HuntCommand.self, ExploreCommand.self, NewCommand.self, ReadCommand.self, SubmitCommand.self,
+      JoinCommand.self,
       AskCommand.self, ClusterCommand.self,
       ChaosCommand.self,
       ChartCommand.self,
@@ -39,7 +40,7 @@ import WorkshopClient
       BenchCommand.self, GradeCommand.self, GradebookCommand.self, ServeCommand.self, DiagnoseCommand.self,
       RerunCommand.self,
       DoctorCommand.self, InstallCommand.self, PackageCommand.self, GradeOneCommand.self,
-      ReleaseOneCommand.self, GradeTaskCommand.self, ReportCommand.self,
+      ReleaseOneCommand.self, InterviewOneCommand.self, GradeTaskCommand.self, ReportCommand.self,
     ])
 
   static func main() {

@@ -34,6 +34,10 @@ struct TranslationTests {
     "Sources/Grading/Grader/Running/PartialResult.swift",
     "Sources/Grading/Grader/Running/SubmissionGrader.swift",
     "Sources/Grading/Intake/ReceivedTime.swift",
+    "Sources/Grading/Interviews/Question+Failures.swift",
+    "Sources/Grading/Interviews/Question+NextStep.swift",
+    "Sources/Grading/Interviews/Question.swift",
+    "Sources/Grading/Interviews/Sheet.swift",
     "Sources/Grading/Settings/Typed/TimeWords.swift",
     "Sources/Grading/Submissions",
     "Sources/Live/Cluster/Chaos",
@@ -63,6 +67,7 @@ struct TranslationTests {
     "Sources/lab/Student/ChartCommand.swift",
     "Sources/lab/Student/ExploreCommand.swift",
     "Sources/lab/Student/HintCommand.swift",
+    "Sources/lab/Student/HuntCommand.swift",
     "Sources/lab/Student/JoinCommand.swift",
     "Sources/lab/Student/NewCommand.swift",
     "Sources/lab/Student/ReadCommand.swift",
@@ -164,7 +169,7 @@ struct TranslationTests {
     let code = try NSRegularExpression(pattern: "`[^`]+`")
     let command = try NSRegularExpression(
       pattern:
-        #"\blab (?:start|test|status|join|ask|replay|hint|read|submit|cluster|chaos|chart|check-history|doctor|install)\b"#
+        #"\blab (?:start|test|status|hunt|join|ask|replay|hint|read|submit|cluster|chaos|chart|check-history|doctor|install)\b"#
         + #"(?: --[a-z-]+| \{\d+\}| \d\w*| week\d|(?<=read) [a-z-]+$)*"#)
     for (english, korean) in try entries() {
       #expect(matches(of: placeholder, in: korean) == matches(of: placeholder, in: english), "\(english)")

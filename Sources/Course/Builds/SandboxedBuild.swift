@@ -29,8 +29,28 @@ public struct SandboxedBuild: Sendable {
   ///
   /// - Throws: A `BuildFailure` if the code does not build, or not within its limits.
   public func run() throws -> BuiltProgram {
-    let logFile = course.hidden.appendingPathComponent("build.log")
-    func failure(_ errors: [Text]) -> BuildFailure { BuildFailure(errors: errors, logFile: logFile.path) }
+    let built = try withJob(suite.language.build)
+    let program = URL(fileURLWithPath: built.path)
+    // What lies there was written by nobody's friend: no link leads out.
+    guard try program.resourceValues(forKeys: [.isRegularFileKey]).isRegularFile == true else {
+      throw failure(["the build did not produce \(suite.product)"])
+    }
+    // Points are for what handlers do.
+    let intruders = built.forbiddenUses.filter { $0.kind == .interposition }
+    guard intruders.isEmpty else { throw failure(intruders.map(\.text)) }
+    return built
+  }
+
+  /// The small changes that can be made to the week's sources. An interpreter that parses them runs in the sandbox.
+  package func mutations() throws -> [Mutation] { try withJob(suite.language.mutations) }
+
+  private var logFile: URL { course.hidden.appendingPathComponent("build.log") }
+
+  private func failure(_ errors: [Text]) -> BuildFailure {
+    BuildFailure(errors: errors, logFile: logFile.path)
+  }
+
+  private func withJob<Value>(_ work: (BuildJob) throws -> Value) throws -> Value {
     _ = FileManager.default.createFile(atPath: logFile.path, contents: nil)
     let log = try FileHandle(forWritingTo: logFile)
     defer { try? log.close() }
@@ -61,19 +81,10 @@ public struct SandboxedBuild: Sendable {
       case .tookTooMuchMemory(let bytes): throw failure(["the compiler used \(bytes >> 20) MiB of memory"])
       }
     }
-    let built = try suite.language.build(
+    return try work(
       BuildJob(
         suite: suite, course: course, configuration: configuration, place: Self.place, isConfined: true,
         handOver: Sandbox.handOver, run: run, sourceDigests: WeekBuild(suite, in: course).sourceDigests))
-    let program = URL(fileURLWithPath: built.path)
-    // What lies there was written by nobody's friend: no link leads out.
-    guard try program.resourceValues(forKeys: [.isRegularFileKey]).isRegularFile == true else {
-      throw failure(["the build did not produce \(suite.product)"])
-    }
-    // Points are for what handlers do.
-    let intruders = built.forbiddenUses.filter { $0.kind == .interposition }
-    guard intruders.isEmpty else { throw failure(intruders.map(\.text)) }
-    return built
   }
 
   /// Whether the system killed the compiler or one of its tools. The driver reports that only in its output.

@@ -70,6 +70,14 @@ public struct WeekBuild: Sendable {
         "\(suite.week)/ keeps changing during the build. Save your files, and run the command again.")
   }
 
+  /// The small changes that can be made to the week's sources.
+  package func mutations() throws -> [Mutation] {
+    try language.prepare(course)
+    let products = course.folder.appendingPathComponent(BuildJob.products(of: suite, configuration))
+    try FileManager.default.createDirectory(at: products, withIntermediateDirectories: true)
+    return try withJob(in: products, language.mutations)
+  }
+
   private var binaries: URL { course.hidden.appendingPathComponent("bin") }
 
   private func binary(digest: String) -> URL {
@@ -99,7 +107,7 @@ public struct WeekBuild: Sendable {
     let digests = try sourceDigests()
     // An edit while another build went on: the program would have the name of sources that it is not made of.
     guard try self.digest(of: digests) == digest else { return nil }
-    let built = try compile(in: products)
+    let built = try withJob(in: products, language.build)
     // An edit while the compiler ran: what was built is neither the one nor the other for certain.
     guard try sourceDigests() == digests else { return nil }
     try JSONEncoder(texts: .templates).encode(built.forbiddenUses).write(
@@ -118,7 +126,7 @@ public struct WeekBuild: Sendable {
   }
 
   /// The compiler's diagnostics can quote any file that it may read, so it runs as student code does.
-  private func compile(in products: URL) throws -> BuiltProgram {
+  private func withJob<Value>(in products: URL, _ work: (BuildJob) throws -> Value) throws -> Value {
     let logFile = course.hidden.appendingPathComponent("build.log")
     _ = FileManager.default.createFile(atPath: logFile.path, contents: nil)
     let log = try FileHandle(forWritingTo: logFile)
@@ -131,7 +139,7 @@ public struct WeekBuild: Sendable {
       let succeeded = try Tool.run(launcher + words, printingTo: log, isCancelled: isCancelled)
       return (succeeded, String(decoding: try Data(contentsOf: logFile), as: UTF8.self))
     }
-    return try language.build(
+    return try work(
       BuildJob(
         suite: suite, course: course, configuration: configuration,
         place: course.folder.resolvingSymlinksInPath().path, isConfined: user != nil,

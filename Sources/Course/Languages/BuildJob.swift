@@ -44,6 +44,11 @@ public struct BuildJob {
 
   var products: URL { course.folder.appendingPathComponent(Self.products(of: suite, configuration)) }
 
+  /// The paths of the student's own files in the week's folder, sorted.
+  func studentSources(in layout: SourceLayout) throws -> [String] {
+    try sourceDigests().keys.filter { layout.isStudentSource($0, of: suite) }.sorted()
+  }
+
   /// The log of the commands' output.
   var logFile: String { course.hidden.appendingPathComponent("build.log").path }
 }

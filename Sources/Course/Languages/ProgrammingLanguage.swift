@@ -32,6 +32,8 @@ public protocol ProgrammingLanguage: ProgramRuntime {
   ///
   /// - Parameter paths: The user's own source files, by their paths in a week's `folder`.
   func versionNeeds(ofFiles paths: [String], in folder: URL) throws -> [VersionNeed]
+  /// The small changes that can be made to the student's files. It runs none of their code.
+  func mutations(_ job: BuildJob) throws -> [Mutation]
 
   /// Writes any files that its debugger needs, and returns what to type.
   func debugger(for run: DebuggedRun) throws -> DebuggerInstructions

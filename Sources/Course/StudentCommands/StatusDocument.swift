@@ -57,6 +57,7 @@ package struct StatusDocument: Encodable {
   private let labVersion: String = CourseVersion.lab
   private let weeks: [Week]
   private let projects: [String]
+  private let hunts: HuntCounts
   @Explicit private var course: Total?
   @Explicit private var next: Next?
   @Explicit private var workshop: Section?
@@ -64,7 +65,7 @@ package struct StatusDocument: Encodable {
   /// Creates the document of the started weeks' report.
   package init(
     _ report: StatusReport, settings: StudentSettings, next: Agenda.Step?, projects: [String],
-    workshop: (any Encodable)?
+    hunts: HuntCounts, workshop: (any Encodable)?
   ) {
     weeks = report.weeks.map { week in
       Week(
@@ -74,6 +75,7 @@ package struct StatusDocument: Encodable {
         stages: week.stages.map(Self.entry))
     }
     self.projects = projects
+    self.hunts = hunts
     self.workshop = workshop.map(Section.init)
     course = settings.exists ? Self.total(of: report, settings) : nil
     self.next = next.map {

@@ -42,6 +42,8 @@ public struct FailureStory: Sendable {
   public var pictureFile: String?
   /// Where the history of its clients' operations lies.
   public var historyFile: String?
+  /// The lines that it may fill.
+  public var maxLines: Int = FailureStory.mostLines
   /// Makes the paths of source files work from the current folder.
   public var sources = SourceLocator()
 
@@ -66,7 +68,7 @@ public struct FailureStory: Sendable {
   package func layout(columns: Int) -> (lines: [StoryLine], events: Set<Int>, showsAllFaults: Bool) {
     let head = self.head(columns: columns)
     let foot = self.foot(columns: columns)
-    let room = Self.mostLines - head.count - foot.count - 1
+    let room = maxLines - head.count - foot.count - 1
     var body = summary(columns: columns, atMost: room)
     var (events, showsAllFaults) = (Set(picture.flatMap(LastHandler.init)?.events.map(\.id) ?? []), true)
     if let picture, outcome == .failed || outcome == .notExercised {

@@ -24,13 +24,14 @@ extension Gradebook {
     }
     return AttemptFile(
       attempt: attempt,
-      submissions: submissions.map {
+      submissions: try submissions.map {
         var new = NewSubmission(
           student: $0.student, week: $0.week, digest: $0.digest, files: files,
           receivedMilliseconds: $0.receivedMilliseconds, dropped: $0.dropped, source: $0.source,
           timeSource: $0.timeSource == .unrecorded ? nil : $0.timeSource, assignment: $0.scope.assignment,
           stages: $0.scope.stages)
         new.sourceVersions = versions.isEmpty ? nil : versions
+        new.answers = try answers(of: $0)
         return new
       })
   }
@@ -67,6 +68,10 @@ extension Gradebook {
         if try !cameBefore && mergeTime(of: submission, in: database) { continue }
         // Between the same files of one student others came, which may be merged only later.
         _ = try cameBefore ? keep(submission, in: database) : receive(submission, in: database)
+      }
+      for var submission in file.submissions {
+        submission.student = try Self.localID(for: submission.student, in: database)
+        try Self.mergeAnswers(of: submission, in: database)
       }
       let known = "SELECT EXISTS (SELECT 1 FROM attempt WHERE identity = ?)"
       if try Bool.fetchOne(database, sql: known, arguments: [file.attempt.identity]) == true { return false }

@@ -47,6 +47,22 @@ enum GradebookSchema {
           """)
     }
     migrator.registerMigration("gradebook 7", migrate: addTeams)
+    migrator.registerMigration("gradebook 8") { database in
+      try database.execute(
+        sql: """
+          -- What came with a submission in SUBMISSION.md. The newest row applies.
+          CREATE TABLE formAnswers (
+            id INTEGER PRIMARY KEY,
+            submission INTEGER NOT NULL REFERENCES submission,
+            tools TEXT NOT NULL,
+            time TEXT NOT NULL,
+            hours REAL,
+            difficulties TEXT NOT NULL
+          );
+          CREATE INDEX formAnswersBySubmission ON formAnswers (submission);
+          """)
+      try protect("formAnswers", in: database)
+    }
     return migrator
   }
 

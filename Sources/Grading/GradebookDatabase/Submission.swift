@@ -22,6 +22,8 @@ public struct NewSubmission: Sendable, Equatable, Codable {
   public var stages: [String]?
   /// The versions of the compiler or interpreter that the files were packed with, if any is known.
   public var sourceVersions: [String]?
+  /// What its form says, on the way from one gradebook to another.
+  public var answers: FormAnswers?
 
   /// What it was submitted for.
   public var scope: Scope { Scope(week: week, assignment: assignment, stages: stages) }

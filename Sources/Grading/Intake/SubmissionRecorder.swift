@@ -63,6 +63,13 @@ struct SubmissionRecorder {
     new.sourceVersions = sources.label.toolchain.flatMap(LanguageVersion.init(in:)).map { [$0.description] }
     try gradebook.recordVersions(of: new)
     let submission = try record(new, from: file, at: time)
+    if let form = sources.form {
+      let answers = FormAnswers(
+        tools: form.answers[.tools] ?? "", time: form.answers[.hours] ?? "",
+        hours: form.hours.flatMap { $0.isFinite ? $0 : nil },
+        difficulties: form.answers[.difficulties] ?? "")
+      try gradebook.record(answers, of: submission)
+    }
     if recorded[student]?.count != count { studentsWithNewWork.insert(student) }
     return submission
   }

@@ -27,7 +27,7 @@ struct WeekCopies {
       else { continue }
       roots.insert(String(below[..<start].dropFirst()))
     }
-    self.roots = roots
+    self.roots = roots.filter { !PracticeCopy.isOne($0, in: submitted) }
   }
 
   /// Whether any copy differs from the starter.

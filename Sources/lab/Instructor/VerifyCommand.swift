@@ -47,6 +47,8 @@ struct VerifyCommand: ParsableCommand {
   var signatures = false
   @Flag(help: "List the requirements and the handouts' common mistakes that lack a mutant.")
   var gaps: Bool = false
+  @Flag(help: "Check that lab hunt finds three different bugs in each design and core stage.")
+  var hunts: Bool = false
   @Flag(help: "With --mutants: only those that make one of the handouts' common mistakes.")
   var mistakes: Bool = false
   @Option(
@@ -79,7 +81,7 @@ struct VerifyCommand: ParsableCommand {
   @Option(
     name: .customLong("scenarios"), parsing: .upToNextOption,
     help: ArgumentHelp(
-      "Alone, or with --soak, --digests, --variants, --smaller-runs or --gaps: only these stages and scenarios.",
+      "Alone, or with --soak, --digests, --variants, --smaller-runs, --hunts or --gaps: only these stages and scenarios.",
       valueName: "name")
   ) var scenarioNames: [String] = []
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
@@ -90,7 +92,7 @@ struct VerifyCommand: ParsableCommand {
   /// The checks besides that the solution or the other designs pass.
   private var otherChecks: Int {
     [
-      mutants, determinism, margins, shrinking, screens, smallerRuns, pictures, signatures, gaps,
+      mutants, determinism, margins, shrinking, screens, smallerRuns, pictures, signatures, gaps, hunts,
       generate != nil,
     ].count { $0 }
   }
@@ -102,7 +104,7 @@ struct VerifyCommand: ParsableCommand {
   }
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
-  private var heedsScenarios: Bool { otherChecks == [smallerRuns, gaps && write].count { $0 } }
+  private var heedsScenarios: Bool { otherChecks == [smallerRuns, hunts, gaps && write].count { $0 } }
 
   @Option(
     name: .customLong("private"),
@@ -129,7 +131,7 @@ struct VerifyCommand: ParsableCommand {
     }
     if !scenarioNames.isEmpty, !heedsScenarios {
       throw ValidationError(
-        "--scenarios needs --soak, --digests, --smaller-runs, --variants or --gaps --write, or no check at all"
+        "--scenarios needs --soak, --digests, --smaller-runs, --hunts, --variants or --gaps --write, or no check at all"
       )
     }
     if output != nil, !screens { throw ValidationError("--output needs --screens") }
@@ -138,7 +140,7 @@ struct VerifyCommand: ParsableCommand {
       throw ValidationError("this check uses only the reference solution, so leave out --design")
     }
     if let language = code.language, language.id != ProgrammingLanguages.standard.id,
-      pictures || signatures || gaps || mistakes || write || generate != nil
+      pictures || signatures || gaps || mistakes || write
     {
       throw ValidationError(
         "this check needs the \(ProgrammingLanguages.standard.name) mutants, so leave out --\(language.id)")
@@ -174,6 +176,7 @@ struct VerifyCommand: ParsableCommand {
     if smallerRuns { try verifier.verifySmallerRuns(suite, base) }
     if pictures { try verifier.verifyPictures(suite, base) }
     if signatures { try verifier.verifySignatures(suite, base) }
+    if hunts { try verifier.verifyHunts(suite, base) }
     if gaps { try verifier.verifyGaps(suite, base) }
     if !variants && !hasOtherCheck {
       try Verifier.verifySolution(

@@ -17,6 +17,10 @@ struct HintCommand: ParsableCommand {
 
   func run() throws {
     let course = try Lab.openCourse()
+    if stage == nil, week == nil, var hunt = Hunt.of(course) {
+      for line in try hunt.nextHint() { Screen.say(line) }
+      return
+    }
     let named = week == nil ? stage.flatMap(Lab.suite(withStage:)) : nil
     let agenda = try Lab.agenda(of: course)
     let suite =

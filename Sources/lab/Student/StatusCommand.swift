@@ -22,7 +22,9 @@ struct StatusCommand: ParsableCommand {
   @Flag(help: "Print one JSON document on standard output. See: lab read status-json") var json: Bool = false
 
   func run() throws {
-    let course = try Lab.openCourse()
+    let here = try Lab.openCourse()
+    let course = Hunt.of(here)?.owner ?? here
+    let hunts = HuntCounts(of: course)
     let started = Lab.startedSuites(in: course)
     let projects = ProjectFolder.all(in: course).map(\.week)
     // First, because it may bring new settings.
@@ -39,7 +41,8 @@ struct StatusCommand: ParsableCommand {
     let next = agenda.next(from: week) ?? started.lazy.compactMap { agenda.next(in: $0.week) }.first
     if json {
       let document = StatusDocument(
-        report, settings: settings, next: next, projects: projects, workshop: workshop?.document)
+        report, settings: settings, next: next, projects: projects, hunts: hunts, workshop: workshop?.document
+      )
       return try Screen.write(document.json(), to: .output)
     }
     if !started.isEmpty || (settings.exists && projects.isEmpty) {
@@ -53,6 +56,7 @@ struct StatusCommand: ParsableCommand {
     if !projects.isEmpty {
       Screen.say("Your projects, which have no points: \(projects.joined(separator: ", "))")
     }
+    if let line = hunts.text { Screen.say(line) }
     guard let workshop else { return }
     let language = course.latestProgrammingLanguage(among: Lab.suites)?.id
     for line in [""] + workshop.lines(in: settings.settings.timeZone, programmingLanguage: language) {

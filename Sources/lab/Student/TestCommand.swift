@@ -89,7 +89,7 @@ struct TestCommand: ParsableCommand {
     var run = TestRun(course: course, suite: suite)
     run.agenda = agenda
     run.didFinish = { Membership(of: course)?.reportInBackground() }
-    run.names = names
+    run.names = names.isEmpty && !all ? Hunt.of(course).map { [$0.stage] } ?? [] : names
     run.baseSeed = try Lab.parse(seed: seed)
     run.seeds = seeds
     run.runsAll = all

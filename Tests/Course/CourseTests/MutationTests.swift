@@ -1,4 +1,5 @@
 import Foundation
+import Languages
 import ReferenceSolutions
 import Testing
 import Verification

@@ -2,6 +2,14 @@ import Foundation
 import Platform
 
 extension PythonLanguage {
+  /// The words that run a module of `labbuild`. The current folder is first on the module path, so it must not be the student's.
+  func command(_ module: String, _ job: BuildJob) throws -> [String] {
+    try [
+      "/usr/bin/env", "-C", job.place + "/.lab/python", PythonInterpreter.current().executable, "-E", "-S",
+      "-Xutf8", "-m", module,
+    ]
+  }
+
   func build(_ job: BuildJob) throws -> BuiltProgram {
     let suite = job.suite
     let entryPoint = layout.entryPoint(of: suite)
@@ -15,13 +23,11 @@ extension PythonLanguage {
       throw BuildFailure(errors: [missing], logFile: nil)
     }
     let program = BuildJob.products(of: suite, job.configuration) + "/" + suite.product + layout.programSuffix
-    // The current folder is first on the module path, so it must not be the student's.
     let result = try job.run(
-      [
-        "/usr/bin/env", "-C", job.place + "/.lab/python", PythonInterpreter.current().executable, "-E", "-S",
-        "-Xutf8",
-        "-m", "labbuild", "\(job.place)/\(suite.week)/\(layout.sourceFolder)", "\(job.place)/\(program)",
-      ] + sources.sorted().map { String($0.dropFirst(layout.sourceFolder.count)) })
+      command("labbuild", job) + [
+        "\(job.place)/\(suite.week)/\(layout.sourceFolder)", "\(job.place)/\(program)",
+      ]
+        + sources.sorted().map { String($0.dropFirst(layout.sourceFolder.count)) })
     guard result.succeeded, let json = result.output.split(separator: "\n").last,
       let report = try? JSONDecoder().decode(Report.self, from: Data(json.utf8))
     else {

@@ -98,14 +98,21 @@ package struct TestRun {
     report.shrunk = story.flatMap { explainer.shrunk[$0.scenario] }
     try recorder.finish(&report)
     if !showsPrints { screen.pointOutPrints(of: report) }
-    screen.finish(
-      report, explained: story,
-      next: suite.kind == .project
-        ? Advice.next(afterProject: report, explained: story)
-        : Advice.next(
-          after: report, try currentAgenda(), isWholeWeek: names.isEmpty && !runsAll,
-          explained: story))
+    screen.finish(report, explained: story, next: try next(after: report, explained: story, runner))
     return report
+  }
+
+  private func next(after report: RunReport, explained story: FailureStory?, _ runner: SuiteRunner) throws
+    -> Text
+  {
+    if var hunt = Hunt.of(course) {
+      return try hunt.next(
+        after: report, of: suite, hasAllSeeds: seeds == nil && soakDuration == nil, runner: runner)
+    }
+    return suite.kind == .project
+      ? Advice.next(afterProject: report, explained: story)
+      : Advice.next(
+        after: report, try currentAgenda(), isWholeWeek: names.isEmpty && !runsAll, explained: story)
   }
 
   /// The agenda with all results so far.

@@ -1,4 +1,5 @@
 import Foundation
+import Languages
 
 /// The generated mutants that are known to break no requirement, each with the reason.
 ///

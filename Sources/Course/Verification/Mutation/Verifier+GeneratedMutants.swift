@@ -4,6 +4,7 @@ import Curriculum
 import Foundation
 import LabKit
 import Languages
+import Mutator
 import ReferenceSolutions
 import Runner
 import TerminalOutput
@@ -33,10 +34,11 @@ extension Verifier {
   {
     let list = design.mutantFolder.appendingPathComponent("harmless.tsv")
     let harmless = try HarmlessMutations(file: list)
-    let sources = try Self.sourceLines(in: design.folder)
+    let builder = try MutantBuilder(
+      suite, in: CourseProgram(design: design).course(of: suite), isSandboxed: false)
+    let sources = builder.sources.compactMapValues(SourceText.lines)
     var stream = RandomStream(seed: base)
-    var remaining = stream.shuffled(
-      sources.sorted { $0.key < $1.key }.flatMap { Mutation.all(in: $0.value, path: $0.key) })[...]
+    var remaining = stream.shuffled(try builder.mutations())[...]
     Screen.note("drawing \(count) of \(remaining.count) possible mutations of the design \(design.name)")
     var (caught, excused, unexplained) = (0, 0, 0)
     while caught + excused + unexplained < count, !remaining.isEmpty {
@@ -63,16 +65,6 @@ extension Verifier {
     guard unexplained > 0 else { return 0 }
     Screen.say("For each ✘, strengthen the suite, or add its row with the reason to \(list.path)")
     return unexplained
-  }
-
-  private static func sourceLines(in solution: URL) throws -> [String: [String]] {
-    let paths = try SourceFiles.all(in: solution).filter {
-      $0.hasPrefix("Sources/") && $0.hasSuffix(".swift") && !$0.hasSuffix("/main.swift")
-    }
-    return try paths.reduce(into: [:]) { sources, path in
-      sources[path] = try String(contentsOf: solution.appendingPathComponent(path), encoding: .utf8)
-        .components(separatedBy: "\n")
-    }
   }
 
   private func run(

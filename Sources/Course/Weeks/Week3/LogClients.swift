@@ -386,7 +386,7 @@ final class LogClients: Workload {
       groups[group, default: GroupHistory()].joins.append(
         GroupHistory.Join(
           member: member, call: asked.callMicroseconds, time: time, generation: generation,
-          partitions: partitions))
+          partitions: partitions, witness: asked.witness))
       guard let actor = asked.actor else { return }
       if actors[actor].generation != generation { actors[actor].positions = [:] }
       actors[actor].partitions = partitions
@@ -399,6 +399,7 @@ final class LogClients: Workload {
       groups[group]?.commits[place].time = time
     case (.refused(let generation), .commit(let group, let place)):
       groups[group]?.commits[place].end = .refused(generation: generation)
+      groups[group]?.commits[place].witness = asked.witness
       groups[group]?.commits[place].time = time
     case (.offsets(let offsets), .fetch(let group)):
       groups[group, default: GroupHistory()].fetches.append(

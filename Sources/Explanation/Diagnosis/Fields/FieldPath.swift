@@ -26,7 +26,7 @@ package struct FieldPath {
   package var shape: String { steps.map { Self.isSubscript($0) ? "[]" : $0 }.joined() }
 
   /// The outermost collection, `locks`, or the whole path if it has none.
-  var container: String { steps.prefix { !Self.isSubscript($0) }.joined() }
+  package var container: String { steps.prefix { !Self.isSubscript($0) }.joined() }
 
   /// The element of that collection, `locks[a4]`, or the whole path.
   var element: String {

@@ -19,8 +19,10 @@ public struct ClassPage {
     self.statistics = statistics
   }
 
-  /// - Parameter leading: Sections of HTML that come first.
-  public func html(after leading: [String] = [], now: Date = Date()) throws -> String {
+  /// The page, between sections of HTML that come first and last.
+  public func html(after leading: [String] = [], before trailing: [String] = [], now: Date = Date()) throws
+    -> String
+  {
     let graded = grades.columns.indices.filter { index in
       grades.rows.contains { $0.cells[index].submission != nil }
     }
@@ -29,7 +31,7 @@ public struct ClassPage {
       setting: [
         "\(grades.rows.count) students, \(TimeWords.text(now, in: grades.settings.timeZone)) "
           + grades.settings.timeZone.identifier
-      ], body: leading + graded.map(section) + [table])
+      ], body: leading + graded.map(section) + [table] + trailing)
   }
 
   // MARK: A week or an assignment

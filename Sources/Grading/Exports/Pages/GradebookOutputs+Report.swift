@@ -15,7 +15,11 @@ extension GradebookOutputs {
     let reteaching = try ReteachingPages(
       grades, assignments: item.map(grades.schedule.assignments(in:)) ?? grades.schedule.assignments,
       folder: (folder as NSString).lastPathComponent, from: open)
-    try write(Data(ClassPage(grades, statistics: statistics).html(after: reteaching.sections).utf8), to: file)
+    let answers = try grades.columns.compactMap {
+      try AnswersSection.html(for: $0, of: grades, from: open.gradebook)
+    }
+    let page = try ClassPage(grades, statistics: statistics).html(after: reteaching.sections, before: answers)
+    try write(Data(page.utf8), to: file)
     Screen.say("see:    \(file), in a browser. It contains names and grades, so keep it private.")
     guard !reteaching.files.isEmpty else { return }
     try makeFolder(folder)

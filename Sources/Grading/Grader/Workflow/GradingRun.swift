@@ -121,14 +121,17 @@ package struct GradingRun {
   }
 
   /// Throws unless submissions can run in a sandbox on this machine.
-  package static func requireSandbox() throws {
+  package static func requireSandbox(
+    otherwise alternative: String =
+      "To grade anyway, use --unsandboxed. Every result is then marked as unsandboxed."
+  ) throws {
     do { _ = try SandboxProbe.check() } catch let error as SandboxError {
       throw UsageError(
         """
         \(error).
         Without a sandbox, students' code would run with all of your permissions on this machine.
         \(SandboxRemedy.advice(for: error))
-        To grade anyway, use --unsandboxed. Every result is then marked as unsandboxed.
+        \(alternative)
         """)
     }
   }

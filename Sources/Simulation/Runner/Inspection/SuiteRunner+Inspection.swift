@@ -41,7 +41,8 @@ extension SuiteRunner {
     let pool = makePool(usesRandomHashing: usesRandomHashing)
     pool.scrutiny = .inspection(firstHandler: first, expectsHang: expectsHang)
     var result = runSeed(scenario, seed, pool, recording: .traceWithSources, alterations: alterations)
-    result.inspection?.findCallers(in: pool.program, runtime: runtime)
+    // The symbolizer would read an untrusted program outside its sandbox.
+    if !mode.isSandboxed { result.inspection?.findCallers(in: pool.program, runtime: runtime) }
     return result
   }
 }

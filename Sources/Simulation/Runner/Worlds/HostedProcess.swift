@@ -18,6 +18,8 @@ public final class HostedProcess {
     case timing
   }
 
+  /// A program that reports more is treated like one that sends an invalid frame.
+  private static let maxInspectedBytes: Int = 128 << 20
   private static let graceSeconds = 6
   private static let recordingSlowdown = 8
   private static let maxWarningsPerHandler: Int = 3
@@ -25,6 +27,8 @@ public final class HostedProcess {
   private let scrutiny: Scrutiny
   private let runtime: any ProgramRuntime
   private var inspectedHandlers: [Inspection.Handler] = []
+  /// Roughly the memory that they take.
+  private var inspectedBytes: Int = 0
   /// The warnings of the handler that is running.
   private var warnings: [Text] = []
   /// Why LabKit is about to trap.
@@ -184,7 +188,8 @@ public final class HostedProcess {
   /// then rejects as an answer.
   private func keepReport(in frame: ArraySlice<UInt8>) throws -> Bool {
     switch (frame.first, scrutiny) {
-    case (Inspection.frameTag, .inspection):
+    case (Inspection.frameTag, .inspection) where inspectedBytes < Self.maxInspectedBytes:
+      inspectedBytes += frame.count + 200
       var handler = try Inspection.Handler(frame: frame)
       (handler.warnings, warnings) = (distinctWarnings, [])
       inspectedHandlers.append(handler)

@@ -15,6 +15,7 @@ struct GradebookCommand: ParsableCommand {
                                            autolab, nbgrader, csv, json
       lab gradebook --report FILE          a class report as an HTML page
       lab gradebook --feedback FOLDER      a page for each student
+      lab gradebook --interview FOLDER --assignment hw3   questions on their code
       lab gradebook --jplag FOLDER --week week1    submissions for JPlag to compare
       lab gradebook --settings             an example course.yaml with comments
       lab gradebook --settings --calendar 14 --start DATE    a complete course.yaml

@@ -6,6 +6,7 @@ import Foundation
 import GradePolicy
 import GradebookDatabase
 import Intake
+import Interviews
 import Platform
 import Settings
 import TerminalOutput
@@ -32,7 +33,7 @@ struct GradebookShowCommand: ParsableCommand {
   @Option(
     help: ArgumentHelp(
       "With --export gradescope or autolab: export only this student, to a single file instead of "
-        + "a folder."))
+        + "a folder. With --interview: write only this student's sheet."))
   var student: String?
   @Option(
     help: "With --export moodle or --upload moodle: the assignment's downloaded grading worksheet.")
@@ -47,7 +48,12 @@ struct GradebookShowCommand: ParsableCommand {
       "With --feedback FILE.zip: write the zip for this platform's bulk feedback upload.",
       valueName: "platform"))
   var upload: FeedbackUpload.Platform?
-  @Option(help: "With --feedback: the language of the pages, en or ko.") var language: String?
+  @Option(
+    help: ArgumentHelp(
+      "Write three questions about each student's own code, with answers for the examiner. See: lab read assistants",
+      valueName: "folder"))
+  var interview: String?
+  @Option(help: "With --feedback or --interview: the language of the pages, en or ko.") var language: String?
   @Option(help: ArgumentHelp("Write a week's submissions for JPlag to compare.", valueName: "folder"))
   var jplag: String?
   @Option(
@@ -66,7 +72,7 @@ struct GradebookShowCommand: ParsableCommand {
       throw UsageError("--autograder-timeout takes 1 to 40 minutes, and needs --gradescope-autograder")
     }
     if let text = try template.text() { return Screen.say(verbatim: text.trimmingCharacters(in: .newlines)) }
-    if language != nil || upload != nil, feedback == nil {
+    if language != nil && interview == nil || upload != nil, feedback == nil {
       throw UsageError("--language and --upload need --feedback")
     }
     if scale, export == nil || worksheet == nil {
@@ -81,6 +87,14 @@ struct GradebookShowCommand: ParsableCommand {
     let item = try selection.item(in: open)
     let outputs = try GradebookOutputs(open: open, item: item, grouping: by)
     let language = try Lab.language(language) ?? .english
+    if let interview {
+      guard let item, name == nil, [export, feedback, report, jplag].allSatisfy({ $0 == nil }) else {
+        throw UsageError(
+          "write the sheets with a command of their own: lab gradebook --interview FOLDER --assignment NAME")
+      }
+      return try ClassInterviews(of: item, in: open, folder: interview, language: language).write(
+        for: student.map(open.student))
+    }
     if let export {
       return try outputs.export(export, to: name, student: student, worksheet: worksheet, scales: scale)
     }

@@ -29,6 +29,11 @@ public struct ConsumerGroups: Sendable {
   private func assignments(_ joins: [GroupHistory.Join], _ name: String) throws(Violation) -> Assignments {
     var assigned: Assignments = [:]
     var owners: [Int: [Int: String]] = [:]
+    func witnesses(_ join: GroupHistory.Join, after member: String?) -> [Violation.Witness] {
+      [joins.first { $0.generation == join.generation && $0.member == member }, join].compactMap {
+        $0?.witness
+      }
+    }
     for join in joins {
       if let before = assigned[join.generation]?[join.member], before.sorted() != join.partitions.sorted() {
         throw Violation(
@@ -37,7 +42,8 @@ public struct ConsumerGroups: Sendable {
             In generation \(join.generation) of group \(name), \(join.member) was first assigned partitions \
             [\(words(before))] and later [\(words(join.partitions))]. A new assignment needs a new generation.
             """,
-          subjects: [Subject(.member, join.member), Subject(.group, name)])
+          subjects: [Subject(.member, join.member), Subject(.group, name)],
+          witnesses: witnesses(join, after: join.member))
       }
       assigned[join.generation, default: [:]][join.member] = join.partitions
       for partition in join.partitions {
@@ -48,7 +54,8 @@ public struct ConsumerGroups: Sendable {
               Member \(join.member) of group \(name) was assigned partition \(partition), but the topic has \
               only partitions 0 to \(partitions - 1).
               """,
-            subjects: [Subject(.member, join.member), Subject(.group, name)])
+            subjects: [Subject(.member, join.member), Subject(.group, name)],
+            witnesses: witnesses(join, after: nil))
         }
         if let owner = owners[join.generation]?[partition], owner != join.member {
           throw Violation(
@@ -57,7 +64,8 @@ public struct ConsumerGroups: Sendable {
               In generation \(join.generation) of group \(name), partition \(partition) was assigned to both \
               \(owner) and \(join.member).
               """,
-            subjects: [Subject(.member, join.member), Subject(.member, owner), Subject(.group, name)])
+            subjects: [Subject(.member, join.member), Subject(.member, owner), Subject(.group, name)],
+            witnesses: witnesses(join, after: owner))
         }
         owners[join.generation, default: [:]][partition] = join.member
       }
@@ -70,11 +78,15 @@ public struct ConsumerGroups: Sendable {
   }
 
   /// What was said of the group's generation, in the order of the answers.
-  private func generations(_ history: GroupHistory) -> [(call: Int, time: Int, generation: Int)] {
-    var said = history.joins.map { (call: $0.call, time: $0.time, generation: $0.generation) }
+  private func generations(_ history: GroupHistory) -> [(
+    call: Int, time: Int, generation: Int, witness: Violation.Witness?
+  )] {
+    var said = history.joins.map {
+      (call: $0.call, time: $0.time, generation: $0.generation, witness: $0.witness)
+    }
     for commit in history.commits {
       if case .refused(let generation) = commit.end, let time = commit.time {
-        said.append((commit.call, time, generation))
+        said.append((commit.call, time, generation, commit.witness))
       }
     }
     return said.sorted { $0.time < $1.time }
@@ -96,7 +108,8 @@ public struct ConsumerGroups: Sendable {
           Group \(name) had reached generation \(highest), but a later reply reported generation \
           \(answer.generation).
           """,
-        subjects: [Subject(.group, name)])
+        subjects: [Subject(.group, name)],
+        witnesses: [said.first { $0.generation == highest }?.witness, answer.witness].compactMap(\.self))
     }
   }
 
@@ -119,7 +132,8 @@ public struct ConsumerGroups: Sendable {
             The log accepted a commit (\(words(commit.offsets))) from \(commit.member) in generation \
             \(commit.generation), although group \(name) had already reached generation \(highest).
             """,
-          subjects: [Subject(.member, commit.member), Subject(.group, name)])
+          subjects: [Subject(.member, commit.member), Subject(.group, name)],
+          witnesses: [said.first { $0.generation == highest }?.witness, commit.witness].compactMap(\.self))
       }
       let own = assigned[commit.generation]?[commit.member] ?? []
       if let foreign = commit.offsets.keys.sorted().first(where: { !own.contains($0) }) {
@@ -130,7 +144,8 @@ public struct ConsumerGroups: Sendable {
             The log accepted a commit of partition \(foreign) from \(commit.member) of group \(name) in \
             generation \(commit.generation), but that member was assigned partitions [\(words(own))].
             """,
-          subjects: [Subject(.member, commit.member), Subject(.group, name)])
+          subjects: [Subject(.member, commit.member), Subject(.group, name)],
+          witnesses: [commit.witness].compactMap(\.self))
       }
     }
   }

@@ -9,8 +9,14 @@ public struct GroupHistory: Sendable {
     public var time: Int
     public var generation: Int
     public var partitions: [Int]
+    /// Its request in the run.
+    let witness: Violation.Witness?
 
-    public init(member: String, call: Int, time: Int, generation: Int, partitions: [Int]) {
+    public init(
+      member: String, call: Int, time: Int, generation: Int, partitions: [Int],
+      witness: Violation.Witness? = nil
+    ) {
+      self.witness = witness
       self.member = member
       self.call = call
       self.time = time
@@ -33,7 +39,7 @@ public struct GroupHistory: Sendable {
     public var call: Int
     public var end = End.unknown
     public var time: Int?
-    /// Its request in the run, once it is acknowledged.
+    /// Its request in the run, once it is answered.
     var witness: Violation.Witness?
 
     public init(member: String, generation: Int, offsets: [Int: Int], call: Int) {

@@ -1,55 +1,17 @@
 import Foundation
 
-/// One mechanical change to a source file (DeMillo, Lipton and Sayward, "Hints on Test Data Selection", 1978).
-///
-/// Changes are found line by line, without parsing, so some do not compile. Those are discarded later.
-package struct Mutation: Sendable, Equatable {
-  /// How the code is changed.
-  package enum Operator: String, Sendable {
-    /// Removes a statement.
-    case drop
-    /// Negates the condition of an `if` or a `guard`.
-    case negate
-    /// Shifts a comparison or a sum by one.
-    case shift
-    /// Swaps two consecutive effects.
-    case swap
-  }
-
-  /// The file, relative to the solution's folder.
-  package let path: String
-  /// How the code is changed.
-  package let kind: Operator
-  /// The first line that changes, counted from 0.
-  package let index: Int
-  /// The lines that are replaced.
-  package let original: [String]
-  /// The lines that replace them.
-  package let replacement: [String]
-  /// Counts the changes in the file that read the same, from 1.
-  var occurrence: Int = 1
+/// Changes to Swift code are found line by line, without parsing, so some do not compile. Those are discarded later.
+extension Mutation {
+  /// Keeps the regular expressions quick on any input.
+  private static let maxLineBytes: Int = 300
 
   private static let shifts: [(String, String)] = [
     (" < ", " <= "), (" <= ", " < "), (" > ", " >= "), (" >= ", " > "), (" + 1", ""), (" - 1", ""),
   ]
 
-  /// Identifies the change, and stays the same when other lines of the file move.
-  package var key: String {
-    let file = URL(fileURLWithPath: path).lastPathComponent
-    let changed = kind == .shift ? replacement : original
-    let line = changed[0].trimmingCharacters(in: .whitespaces) + (occurrence > 1 ? " #\(occurrence)" : "")
-    return [file, kind.rawValue, line].joined(separator: "\t")
-  }
-
-  /// All changes that can be made to a file's lines.
+  /// All changes that can be made to a Swift file's lines.
   package static func all(in lines: [String], path: String) -> [Mutation] {
-    var counts: [String: Int] = [:]
-    return unnumbered(in: lines, path: path).map { mutation in
-      counts[mutation.key, default: 0] += 1
-      var numbered = mutation
-      numbered.occurrence = counts[mutation.key, default: 1]
-      return numbered
-    }
+    numbered(unnumbered(in: lines, path: path))
   }
 
   private static func unnumbered(in lines: [String], path: String) -> [Mutation] {
@@ -60,7 +22,9 @@ package struct Mutation: Sendable, Equatable {
           replacement: replacement)
       }
       let line = lines[index]
-      guard !line.trimmingCharacters(in: .whitespaces).hasPrefix("//") else { return [] }
+      guard line.utf8.count <= maxLineBytes, !line.trimmingCharacters(in: .whitespaces).hasPrefix("//") else {
+        return []
+      }
       var found = shifted(line).map { mutation(.shift, [$0]) }
       if let negated = negated(line) { found.append(mutation(.negate, [negated])) }
       guard isStatement(at: index, of: lines) else { return found }
@@ -71,17 +35,6 @@ package struct Mutation: Sendable, Equatable {
       }
       return found
     }
-  }
-
-  /// The change as a patch of the file that has these lines.
-  package func patch(of lines: [String]) -> String {
-    // The whole file is the context, so that the hunk fits exactly one place.
-    let hunk =
-      lines[..<index].map { " " + $0 } + original.map { "-" + $0 } + replacement.map { "+" + $0 }
-      + lines[(index + original.count)...].map { " " + $0 }
-    let newCount = lines.count - original.count + replacement.count
-    return (["--- a/\(path)", "+++ b/\(path)", "@@ -1,\(lines.count) +1,\(newCount) @@"] + hunk + [""])
-      .joined(separator: "\n")
   }
 
   private static func shifted(_ line: String) -> [String] {
@@ -122,5 +75,14 @@ package struct Mutation: Sendable, Equatable {
       != nil
     return isBalanced && !isContinued && !(isAlone && !line.contains(/context|=/)) && !declares
       && line.first?.isLetter == true && !line.hasSuffix(",") && line.contains(/[(={]/)
+  }
+}
+
+extension SwiftLanguage {
+  func mutations(_ job: BuildJob) throws -> [Mutation] {
+    try job.studentSources(in: layout).flatMap { path in
+      let file = try Data(contentsOf: job.course.folder(of: job.suite).appendingPathComponent(path))
+      return Mutation.all(in: SourceText.lines(of: file) ?? [], path: path)
+    }
   }
 }
