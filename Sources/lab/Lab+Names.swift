@@ -59,6 +59,15 @@ extension Lab {
     return course
   }
 
+  /// Throws in a hunt's folder, because work that is started there would be neither in git nor graded.
+  static func refuseInHunt() throws {
+    guard let hunt = (try? Course.containing(currentFolder)).flatMap(Hunt.of) else { return }
+    useCourseLanguage()
+    throw UsageError(
+      "this folder is a hunt, whose code has a deliberate bug. Run this command in: \(hunt.owner.folder.path)"
+    )
+  }
+
   /// Selects the course's language for a command that also works outside a course folder.
   static func useCourseLanguage() {
     if let course = try? Course.containing(currentFolder) { Language.select(course.language.rawValue) }

@@ -21,6 +21,7 @@ struct JoinCommand: ParsableCommand {
   @Flag(help: "Stop sending anything, and delete the token.") var leave: Bool = false
 
   func run() throws {
+    try Lab.refuseInHunt()
     Lab.useCourseLanguage()
     guard let address else { return try showOrLeave() }
     guard !leave else { throw UsageError("--leave takes no address or code") }

@@ -18,6 +18,7 @@ struct NewCommand: ParsableCommand {
   @OptionGroup var programming: LanguageOption
 
   func run() throws {
+    try Lab.refuseInHunt()
     let language = try Lab.language(language)
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
     let name = name.hasSuffix("/") ? String(name.dropLast()) : name

@@ -31,6 +31,7 @@ struct StartCommand: ParsableCommand {
   @OptionGroup var programming: LanguageOption
 
   func run() throws {
+    try Lab.refuseInHunt()
     let language = try Lab.language(language)
     guard !update || catchUp == nil else { throw UsageError("use either --update or --catch-up") }
     try Lab.restoreClone()

@@ -34,10 +34,7 @@ struct SubmitCommand: ParsableCommand {
 
   func run() throws {
     let course = try Lab.openCourse()
-    if let hunt = Hunt.of(course) {
-      throw UsageError(
-        "this folder is a hunt, whose code has a deliberate bug. Submit from: \(hunt.owner.folder.path)")
-    }
+    try Lab.refuseInHunt()
     let membership = send ? try Membership(requiredOf: course) : nil
     // The assignments may have changed. If the server is down, sending says so.
     try? membership?.synchronize(suites: Lab.suites)

@@ -1,4 +1,5 @@
 import Curriculum
+import Foundation
 import Languages
 import Mutator
 import Platform
@@ -43,7 +44,8 @@ extension Hunt {
   /// The hunt in a list.
   package var summary: Text {
     let state: Text = record.isRevealed ? "revealed" : record.isSolved ? "solved" : "not solved yet"
-    return "  \(Screen.pad(verbatim: name, 7)) \(Screen.pad(state, 16)) \(displayPath())"
+    let place = FileManager.default.fileExists(atPath: course.folder.path) ? displayPath() : ""
+    return "  \(Screen.pad(verbatim: name, 7)) \(Screen.pad(state, 16)) \(place)"
   }
 
   /// What follows a run in the hunt's folder. It is solved once the whole stage passes, and the run that it began with.

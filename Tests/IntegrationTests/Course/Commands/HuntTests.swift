@@ -35,7 +35,9 @@ import Weeks
     let hunt = course.folder.appendingPathComponent("hunts/0A-1/week0")
     #expect(try lab("test", in: hunt, status: 1).contains("lab hint narrows"))
     #expect(try lab("replay", in: hunt, status: 1).contains(" failed: "))
-    #expect(try lab("submit", in: hunt, status: 64).contains("deliberate bug"))
+    for line in ["submit", "start week1"] {
+      #expect(try lab(line, in: hunt, status: 64).contains("deliberate bug"))
+    }
 
     let changed = try LabProcess.shell("diff -rq src ../../../week0/src", in: hunt).output
     let path = try #require(changed.wholeMatch(of: /Files (\S+) and \S+ differ\n/)).1
