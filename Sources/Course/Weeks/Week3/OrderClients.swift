@@ -17,6 +17,9 @@ final class OrderClients: Workload {
 
   static let (log, catalogue, service) = (NodeID.log.number, NodeID.catalogue.number, 3)
 
+  /// After so many, users slow down. A relay that publishes one event at a time needs a third of its time for their backlog.
+  private static let maxQuickRequests: Int = 600
+
   let pool: ClientPool<Details>
   let run: ServiceRun
   /// By client, the request that a crash of the service left unanswered.
@@ -72,7 +75,7 @@ final class OrderClients: Workload {
     guard trial.isUp[Self.service] else { return }
     if let body = unanswered[number] { return ask(body, by: number) }
     guard !isClosing else { return }
-    pool.rest(number, milliseconds: restMilliseconds)
+    pool.rest(number, milliseconds: asked.count < Self.maxQuickRequests ? restMilliseconds : 500...1_000)
     let choice = trial.choices.next(in: 0...99)
     let (user, key) = (trial.choices.element(of: users), trial.choices.next(in: 1...2))
     let order = Order(
