@@ -46,21 +46,26 @@ package struct BugSearch {
       let isNear =
         files.contains(mutation.path) || programs.contains(where: mutation.path.lowercased().contains)
       var place = distances[function].map { 120 >> $0 } ?? (isNear ? 30 : 1)
-      // What earlier stages use as directly is their subject, not this stage's.
-      if let before = earlier[function], before <= distances[function] ?? .max { place = max(1, place / 6) }
+      // What earlier stages use as directly is their subject. But they may persist without ever needing it.
+      if let before = earlier[function], before <= distances[function] ?? .max, !Self.isAboutDisk(mutation) {
+        place = max(1, place / 6)
+      }
       return Candidate(mutation: mutation, function: function, weight: 8 * place * Self.weight(of: mutation))
+    }
+  }
+
+  private static func isAboutDisk(_ mutation: Mutation) -> Bool {
+    mutation.original.contains { line in
+      ["persist", "save", "disk"].contains(where: line.lowercased().contains)
     }
   }
 
   /// How much a kind of change tends to teach, and how often it does harm.
   private static func weight(of mutation: Mutation) -> Int {
-    let isAboutDisk = mutation.original.contains { line in
-      ["persist", "save"].contains(where: line.lowercased().contains)
-    }
-    return switch mutation.kind {
-    case .drop: isAboutDisk ? 8 : 4
+    switch mutation.kind {
+    case .drop: isAboutDisk(mutation) ? 6 : 4
     // Other effects can mostly be in any order.
-    case .swap: isAboutDisk ? 8 : 1
+    case .swap: isAboutDisk(mutation) ? 4 : 1
     case .shift: 5
     // It often breaks everything.
     case .negate: 2

@@ -72,10 +72,8 @@ package struct StageSample {
       }
       rounds.append(runs.sorted { $0.events < $1.events })
     }
-    let programs = Set(stage.scenarios.map(\.program))
     for earlier in suite.stages where stage.needs.contains(earlier.id) {
-      for scenario in usable(earlier).prefix(Self.maxEarlierScenarios)
-      where programs.contains(scenario.program) {
+      for scenario in usable(earlier).prefix(Self.maxEarlierScenarios) {
         let result = Self.run(scenario, seed, runner, pool, limit: Self.eventsOfWait, hasSources: true)
         earlierSites.formUnion(Self.sites(in: result.trace))
         if result.outcome == .passed, earlierRuns.isEmpty {
