@@ -66,7 +66,7 @@ extension RunPicture {
     public var terms: [Int]
 
     /// Applies a later edit to a whole log. After a gap, which only a snapshot explains, the log starts over.
-    mutating func apply(_ edit: LogEdit) {
+    package mutating func apply(_ edit: LogEdit) {
       guard edit.first >= first, (0...terms.count).contains(edit.first &- first) else {
         self = edit
         return

@@ -72,15 +72,23 @@ extension RunPicture {
 
   /// Marks the first handler in which a node stores an entry at an index where the message's sender has no such entry.
   private mutating func noteEntryThatSenderLacks() {
-    for event in events where event.kind == .receive && event.change(of: "role")?.after != "leader" {
+    var logs: [Int: LogEdit] = [:]
+    var roles = nodesAtStart.reduce(into: [Int: String]()) { $0[$1.node] = $1.status["role"] }
+    // By event, its node's log afterwards.
+    var sent: [Int: LogEdit] = [:]
+    for event in events {
+      let old = logs[event.node] ?? contents(of: event.node, after: -1).log
+      var new = old
+      if let edit = event.logEdit { new.apply(edit) }
+      logs[event.node] = new
+      if !event.sends.isEmpty { sent[event.id] = new }
+      if let role = event.change(of: "role") { roles[event.node] = role.after }
+      // A leader appends what is forwarded to it.
       guard let edit = event.logEdit, let term = edit.terms.last, (1..<1 << 40).contains(edit.first),
-        !event.installsSnapshot,
-        let send = sender(of: event.id), let from = event.from,
-        // A leader appends what is forwarded to it.
-        NodeStates(self, after: event.id + 1)[event.node]?.status["role"] == "follower"
+        roles[event.node] != "leader", !event.installsSnapshot, let from = event.from,
+        let log = sender(of: event.id).flatMap({ sent[$0] })
       else { continue }
-      let (index, log) = (edit.first + edit.terms.count - 1, contents(of: from, after: send).log)
-      let old = contents(of: event.node, after: event.id - 1).log
+      let index = edit.first + edit.terms.count - 1
       guard !log.terms.isEmpty, index >= log.first, log.term(at: index) != term, old.term(at: index) != term
       else { continue }
       events[event.id].meaning?.isWrong = true
