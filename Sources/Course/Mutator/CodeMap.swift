@@ -32,14 +32,24 @@ struct CodeMap {
         let indent = line.count - code.count
         // A long signature goes on at its own indentation.
         if isCode, indent <= current?.indent ?? -1, code.first.map("){-".contains) != true { current = nil }
-        if current == nil, let keyword = own.dropLast().firstIndex(where: layout.functionKeywords.contains) {
-          current = (own[keyword + 1], indent)
+        if current == nil, isCode, let name = Self.name(declaredIn: code, layout) {
+          current = (name, indent)
         } else {
           words[Function(path: path, name: current?.name), default: []].formUnion(own)
         }
         owners[path, default: []].append(current?.name)
       }
     }
+  }
+
+  private static func name(declaredIn code: Substring, _ layout: SourceLayout) -> String? {
+    let words = code.split(whereSeparator: \.isWhitespace).map(String.init)
+    guard let word = words.drop(while: { !layout.functionKeywords.contains($0) }).dropFirst().first else {
+      return nil
+    }
+    let name = word.prefix { $0.isLetter || $0.isNumber || $0 == "_" }
+    // An operator's name has no letters.
+    return String(name.isEmpty ? word.prefix { $0 != "(" } : name)
   }
 
   /// The function of a line, which is counted from 0.
