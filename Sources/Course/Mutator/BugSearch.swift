@@ -74,7 +74,8 @@ package struct BugSearch {
 
   /// The next bug with the runner of its program, which is then in the builder's folder; nil if `tries` reaches `limit` first.
   ///
-  /// A change that breaks too much is taken only if up to `triesAfterBroadBug` more find nothing better.
+  /// A change that breaks an earlier stage is taken only if `triesAfterBroadBug` more find nothing better. One that breaks
+  /// every scenario gets a fifth of those.
   package mutating func next(
     upTo limit: Int, triesAfterBroadBug: Int = 10, among isEligible: (Mutation) -> Bool = { _ in true },
     accepting accepts: (PlantedBug) -> Bool = { _ in true }
@@ -101,8 +102,9 @@ package struct BugSearch {
       if verdict.damage == .earlierStage { lowerWeights(in: candidate.function) }
       guard broad.map({ verdict.damage < $0.damage }) ?? true else { continue }
       broad = (bug, verdict.damage)
-      let more = verdict.damage == .earlierStage ? triesAfterBroadBug : min(2, triesAfterBroadBug)
-      limit = min(limit, tries + more)
+      limit = min(
+        limit, tries + (verdict.damage == .earlierStage ? triesAfterBroadBug : triesAfterBroadBug / 5))
+      if tries >= limit { return (chosen(bug), runner) }
     }
     return try broad.map { (chosen($0.bug), try builder.runner(with: $0.bug.mutation)) }
   }

@@ -17,6 +17,8 @@ package struct Interviewer {
   package static let questionCount: Int = 3
   /// How many changes are built for a sheet, at most.
   private static let maxTries: Int = 12
+  /// After so many changes that do no harm, a question takes a reversed condition, which usually does.
+  private static let subtleTries: Int = 3
   private static let maxStages: Int = 3
   private static let maxOwnFailureSeeds: Int = 12
 
@@ -93,12 +95,21 @@ package struct Interviewer {
     // The runs then show the line numbers of the student's own file.
     let mutations = try builder.mutations().map(\.keepingLineNumbers)
     var search = BugSearch(mutations, with: builder, on: sample, seed: seed)
-    guard let (first, runner) = try search.next(upTo: Self.maxTries, triesAfterBroadBug: 1) else {
+    func find(among isEligible: (Mutation) -> Bool, accepting accepts: (PlantedBug) -> Bool) throws -> (
+      bug: PlantedBug, runner: SuiteRunner
+    )? {
+      let limit = min(Self.maxTries, search.tries + Self.subtleTries)
+      return try search.next(upTo: limit, triesAfterBroadBug: 0, among: isEligible, accepting: accepts)
+        ?? search.next(
+          upTo: Self.maxTries, triesAfterBroadBug: 0, among: { $0.kind == .negate && isEligible($0) },
+          accepting: accepts)
+    }
+    guard let (first, runner) = try find(among: { _ in true }, accepting: { _ in true }) else {
       return (nil, nil)
     }
     let rule = try Question.whichRule(first, runner, builder)
     // Neither question may show the other's answer.
-    let second = try search.next(upTo: Self.maxTries, triesAfterBroadBug: 1) { mutation in
+    let second = try find { mutation in
       mutation.original.count == 1
         && (mutation.path != first.mutation.path || abs(mutation.index - first.mutation.index) > 12)
     } accepting: { bug in

@@ -57,7 +57,8 @@ struct InterviewTests {
       try $0.questions(from: open.gradebook)
     }
     #expect(sheets.count == 10 && Set(sheets.map { $0.map(\.shown) }).count == 10)
-    #expect(Set(sheets.joined().map(\.kind)) == [.whichRule, .nextStep, .whereToLook])
+    // The class's key is random, and a search may use up its tries.
+    #expect(sheets.count { $0.map(\.kind) == [.whichRule, .nextStep, .whereToLook] } >= 5)
 
     let sources = try open.gradebook.files(
       of: #require(open.gradebook.submissions(week: "week1").first).digest)
