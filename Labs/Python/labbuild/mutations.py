@@ -70,9 +70,9 @@ def _shifts(node: ast.AST, source: _Source) -> Iterator[Mutation]:
                 new = source.span(*place).replace(*_SHIFTS[type(operator)])
                 yield source.edit("shift", *place, new)
     elif isinstance(node, ast.BinOp) and node.left.end_lineno == node.end_lineno:
-        place = (node.right.lineno, node.left.end_col_offset, node.end_col_offset)
-        if match := re.fullmatch(rb"(\)*)\s*[+-]\s*1", source.span(*place)):
-            yield source.edit("shift", *place, match[1])
+        rest = (node.right.lineno, node.left.end_col_offset, node.end_col_offset)
+        if match := re.fullmatch(rb"(\)*)\s*[+-]\s*1", source.span(*rest)):
+            yield source.edit("shift", *rest, match[1])
 
 
 def _negations(node: ast.AST, source: _Source) -> Iterator[Mutation]:

@@ -33,7 +33,7 @@ package struct Sheet: Codable {
       "You have about five minutes. Think aloud: your reasoning counts, not exact names or numbers."
     ) { _ in "" }
     examiner = article(
-      "Examiner's copy: do not hand it out. Each question earns 2, 1 or 0 points. A guess without a reason earns 0.",
+      "Examiner's copy: do not hand it out. Each question earns 2, 1 or 0 points. A wrong answer, or a guess without a reason, earns 0.",
       Self.answer)
   }
 
