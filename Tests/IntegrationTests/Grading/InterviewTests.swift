@@ -53,6 +53,10 @@ struct InterviewTests {
     try lab("grade class --assignment hw1 --seeds 1")
     let open = try OpenGradebook(
       Gradebook(reading: folder.path + "/gradebook.sqlite"), suites: Suites.all, warns: false)
+    let sources = try open.gradebook.files(
+      of: #require(open.gradebook.submissions(week: "week1").first).digest)
+    let bench = try Interviewer.bench(for: Suites.week1.written(like: sources.keys))
+    try bench.prepare()
     let sheets = try Candidate.all(in: open.assignment("hw1"), from: open).map {
       try $0.questions(from: open.gradebook)
     }
@@ -60,9 +64,6 @@ struct InterviewTests {
     // The class's key is random, and a search may use up its tries.
     #expect(sheets.count { $0.map(\.kind) == [.whichRule, .nextStep, .whereToLook] } >= 5)
 
-    let sources = try open.gradebook.files(
-      of: #require(open.gradebook.submissions(week: "week1").first).digest)
-    let bench = try Interviewer.bench(for: Suites.week1.written(like: sources.keys))
     try bench.withProgram(of: sources) { program in
       let original = SuiteRunner(program: program.path, baseSeed: 0)
       for questions in sheets {
