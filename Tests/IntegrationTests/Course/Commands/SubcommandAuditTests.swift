@@ -5,8 +5,8 @@ import Testing
 import lab
 
 struct SubcommandAuditTests {
-  /// Only `lab grade` starts these: for a class, with `--release`, and with `--on slurm`.
-  private static let workers = ["grade-one", "release-one", "grade-task"]
+  /// Only `lab` starts these: in `lab grade`, with `--release` and `--on slurm`, and for `--interview`.
+  private static let workers = ["grade-one", "release-one", "grade-task", "interview-one"]
 
   private func leaves(of command: any ParsableCommand.Type) -> [any ParsableCommand.Type] {
     let subcommands = command.configuration.subcommands
