@@ -7,10 +7,14 @@ import Localization
 ///
 /// Text between `<!-- swift -->` and `<!-- /swift -->` is only for Swift. Another language's text is inside one comment,
 /// as in `<!-- python: None -->`, so that a Markdown viewer shows the file as Swift's page.
+/// Text in `<!-- lab: … -->` is for every language, but not for a viewer: a link to a diagram, which `lab` has to draw first.
 /// Code spans are then replaced from the language's `names.tsv`.
 package struct PageRenderer: Sendable {
   /// The table's file in a language's starter.
   static let namesFile: String = "names.tsv"
+
+  /// Marks a section like a language's id, but is never left out.
+  private static let everyLanguage: String = "lab"
 
   private let languageID: String
   fileprivate let names: CodeNames
@@ -27,7 +31,7 @@ package struct PageRenderer: Sendable {
 
   /// The page as a student reads it. A marker without its partner stays visible, so that no text is lost.
   package func render(_ page: String) -> String {
-    names.applied(to: ProgrammingLanguages.all.map(\.id).reduce(page, resolving))
+    names.applied(to: (ProgrammingLanguages.all.map(\.id) + [Self.everyLanguage]).reduce(page, resolving))
   }
 
   private func resolving(_ page: String, sectionsOf id: String) -> String {
@@ -46,7 +50,7 @@ package struct PageRenderer: Sendable {
       } else if !isVisible {
         section = section.dropFirst().dropLast()
       }
-      if id == languageID { result += section }
+      if id == languageID || id == Self.everyLanguage { result += section }
       result += rest
     }
   }

@@ -9,7 +9,8 @@ package struct MessageStorm {
     "messages-come-to-an-end", stage: nil, kind: .endless, title: "Messages come to an end",
     sentence:
       "Messages must not cause each other without end.",
-    advice: "Do not send again just because a reply arrived with nothing new. Set a timer to retry.")
+    advice:
+      "Do not send again just because a reply arrived with nothing new. If you need to retry, use a timer.")
 
   /// How far a run had come.
   struct Place {
