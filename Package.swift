@@ -189,8 +189,15 @@ let course: [Target] = [
   module(
     "Course/Distribution",
     [
-      "CourseFiles", "CourseFolder", "Languages", "Localization", "Platform", "ProgressDatabase",
-      "ReferenceSolutions",
+      "CourseFiles", "CourseFolder", "Curriculum", "HTMLPages", "Languages", "Localization", "Platform",
+      "ProgressDatabase", "ReferenceSolutions", "TerminalOutput", "WeekDiagrams",
+    ], settings: unoptimised),
+  module(
+    "Course/Demonstrations",
+    [
+      "CourseFolder", "Curriculum", "Languages", "Platform", "ProgressDatabase", "ReferenceSolutions",
+      "Runner",
+      "SharedRecords", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "Verification",
     ], settings: unoptimised),
 ]
 
@@ -309,7 +316,7 @@ let labs: [Target] = [
     resources: [
       .copy("LabKit"), .copy("Python"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
       .copy("week3-events"), .copy("project"), .copy("week4-chaos"), .copy("byzantine-faults"),
-      .copy("Manual"),
+      .copy("Manual"), .copy("commit.txt"),
       .copy("Messages"), .copy("Pages"), .copy("Server"),
     ]),
 ]
@@ -342,7 +349,8 @@ let testTargets: [Target] = [
   tests(
     "Course/CourseTests",
     [
-      "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "GRDB", "LabKit",
+      "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "Distribution", "GRDB",
+      "LabKit",
       "Languages", "Localization", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner",
       "SQLiteSupport", "SharedRecords", "TerminalOutput", "TestReports", "TestSupport", "Verification",
       "WeekDiagrams", "Weeks",
@@ -414,7 +422,8 @@ let package = Package(
       "lab",
       [
         "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum",
-        "Decisions", "Diagrams", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader",
+        "Decisions", "Demonstrations", "Diagrams", "Distribution", "Exports", "GradePolicy",
+        "GradebookDatabase", "Grader",
         "Histories", "Intake", "Interviews", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
         "ProgressDatabase", "Projects", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport",
         "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions",

@@ -28,10 +28,14 @@ public enum CourseFiles {
   }
 
   /// The name of the course's first graded week, for the commands that messages suggest.
-  public static var firstWeek: String {
+  public static var firstWeek: String { earliestWeek(matching: /week[1-9]/) }
+
+  /// The name of the week that every student begins with.
+  public static var introduction: String { earliestWeek(matching: /week[0-9]/) }
+
+  private static func earliestWeek(matching pattern: Regex<Substring>) -> String {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder().path)) ?? []
-    return names.filter { $0.starts(with: /week[1-9]/) }.min().map { String($0.prefix { $0 != "-" }) }
-      ?? "WEEK"
+    return names.filter { $0.starts(with: pattern) }.min().map { String($0.prefix { $0 != "-" }) } ?? "WEEK"
   }
 }
 

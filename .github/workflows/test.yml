@@ -3,6 +3,7 @@ name: Test
 on:
   push:
     branches: [main]
+    tags: ["v*"]
   pull_request:
   workflow_dispatch:
 
@@ -49,7 +50,7 @@ jobs:
           path: shared
           persist-credentials: false
 
-      - name: Build the student archive, and record week 1's trace digests
+      - name: Build the archives, and record week 1's trace digests
         working-directory: lab
         env:
           PROCESSOR: ${{ matrix.processor }}
@@ -58,12 +59,25 @@ jobs:
           Labs/install --no-demo
           mkdir ../archive
           ~/.local/bin/lab package --output ../archive/lab.tar.gz
+          if [ "$GITHUB_REF_TYPE" = tag ]; then
+            version=$(~/.local/bin/lab --version)
+            [ "v${version%% *}" = "$GITHUB_REF_NAME" ] || { echo "The tag does not match lab $version"; exit 1; }
+            mkdir ../release
+            ~/.local/bin/lab package --output "../release/lab-$PROCESSOR.tar.gz"
+            ~/.local/bin/lab package --instructor --output "../release/lab-instructor-$PROCESSOR.tar.gz"
+          fi
           ~/.local/bin/lab verify week1 --digests --seed 1 >"../digests-$PROCESSOR.txt"
 
       - uses: actions/upload-artifact@v4
         with:
           name: lab-${{ matrix.processor }}
           path: archive
+
+      - uses: actions/upload-artifact@v4
+        if: github.ref_type == 'tag'
+        with:
+          name: release-${{ matrix.processor }}
+          path: release
 
       - uses: actions/upload-artifact@v4
         with:
@@ -114,3 +128,26 @@ jobs:
           pattern: digests-*
           merge-multiple: true
       - run: diff digests-x86-64.txt digests-arm64.txt
+
+  release:
+    name: Attach the archives to the release
+    if: github.ref_type == 'tag'
+    needs: [student, traces]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: release-*
+          merge-multiple: true
+      - name: Create the release unless it exists, and upload the files
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+          NOTES: The lab-instructor archives contain the solutions. The others are for students.
+        run: |
+          sha256sum --check ./*.sha256
+          gh release view "$GITHUB_REF_NAME" >/dev/null ||
+            gh release create "$GITHUB_REF_NAME" --verify-tag --title "lab ${GITHUB_REF_NAME#v}" --notes "$NOTES"
+          gh release upload "$GITHUB_REF_NAME" --clobber ./*.tar.gz ./*.sha256

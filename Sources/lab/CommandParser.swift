@@ -7,6 +7,10 @@ package enum CommandParser {
 
   /// The command that the arguments name, parsed and validated but not run.
   package static func parse(_ arguments: [String]) throws -> any ParsableCommand {
-    try Lab.parseAsRoot(GradebookCommand.ordered(Lab.correctedCommand(Lab.withNegativeNumbers(arguments))))
+    if [[], ["--help"], ["-h"], ["help"]].contains(arguments) {
+      throw CleanExit.message(Lab.listing.helpMessage())
+    }
+    return try Lab.parseAsRoot(
+      GradebookCommand.ordered(Lab.correctedCommand(Lab.withNegativeNumbers(arguments))))
   }
 }

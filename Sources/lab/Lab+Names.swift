@@ -20,7 +20,7 @@ extension Lab {
     if known.contains(typed.lowercased()) { return [typed.lowercased()] + arguments.dropFirst() }
     useCourseLanguage()
     let nearest = NearestName.of(typed, among: known)
-    let shown = configuration.subcommands.filter { $0.configuration.shouldDisplay }
+    let shown = listing.configuration.subcommands.filter { $0.configuration.shouldDisplay }
       .compactMap { $0.configuration.commandName }
     throw UsageError(
       nearest.map { "there is no command \"\(typed)\". Did you mean: lab \($0)" }
@@ -117,7 +117,7 @@ extension Lab {
     if let suite = currentWeek(in: course) { return suite }
     let current = agenda?.currentWeek
     guard let suite = started.first(where: { $0.week == current }) ?? started.last else {
-      throw CourseError.notStarted(week: Suites.core[0].week, folder: course.folder.path)
+      throw CourseError.notStarted(week: Suites.all[0].week, folder: course.folder.path)
     }
     return suite
   }

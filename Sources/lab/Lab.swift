@@ -17,32 +17,6 @@ import WorkshopClient
 
 /// The command line: parsing and wiring, nothing else.
 @main struct Lab: ParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "lab",
-    abstract: "A workshop in building distributed systems.",
-    discussion: """
-      Begin with:  lab start week1
-      The manual:  lab read manual
-
-      Exit codes: 0 all passed, 1 a test failed, 3 did not build, 4 nothing was run, 5 undecided, \
-      64 wrong usage, 70 an error in lab itself, 75 interrupted work that the same command resumes, 130 interrupted.
-      """,
-    version: CourseVersion.lab,
-    subcommands: [
-      StartCommand.self, TestCommand.self, StatusCommand.self, ReplayCommand.self, HintCommand.self,
-      HuntCommand.self, ExploreCommand.self, NewCommand.self, ReadCommand.self, SubmitCommand.self,
-      JoinCommand.self,
-      AskCommand.self, ClusterCommand.self,
-      ChaosCommand.self,
-      ChartCommand.self,
-      CheckHistoryCommand.self, VerifyCommand.self,
-      DemoCommand.self,
-      BenchCommand.self, GradeCommand.self, GradebookCommand.self, ServeCommand.self, DiagnoseCommand.self,
-      RerunCommand.self,
-      DoctorCommand.self, InstallCommand.self, PackageCommand.self, GradeOneCommand.self,
-      ReleaseOneCommand.self, InterviewOneCommand.self, GradeTaskCommand.self, ReportCommand.self,
-    ])
-
   static func main() {
     SandboxProbe.runIfAsked()
     GivenProgram.runIfAsked()

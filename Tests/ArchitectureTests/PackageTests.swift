@@ -6,7 +6,7 @@ struct PackageTests {
   /// From the top down. A module imports only modules of lower layers.
   private static let layers: [Set<String>] = [
     ["lab", "checkers-benchmark"], ["WorkshopServer", "WorkshopClient"], ["Board"], ["WorkshopDatabase"],
-    ["WorkshopAPI"], ["Weeks", "Projects", "Verification", "Distribution", "Interviews"],
+    ["WorkshopAPI"], ["Demonstrations"], ["Weeks", "Projects", "Verification", "Distribution", "Interviews"],
     ["Week0", "Week1", "Week2", "Week3", "Week4", "Byzantine"], ["WeekSupport", "Grader", "StudentCommands"],
     ["Exports", "Cluster"], ["Feedback"], ["Decisions"], ["Intake"], ["Rosters"],
     ["GradePolicy", "TestReports", "Mutator"],

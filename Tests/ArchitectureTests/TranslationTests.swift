@@ -14,6 +14,7 @@ struct TranslationTests {
     "Sources/Course/CourseFolder",
     "Sources/Course/Curriculum",
     "Sources/Course/Distribution/Doctor.swift",
+    "Sources/Course/Distribution/Site/SiteEdition.swift",
     "Sources/Course/Languages",
     "Sources/Course/Projects/ProjectFolder.swift",
     "Sources/Course/Projects/Testing",

@@ -24,4 +24,13 @@ struct HelpTests {
     }
     #expect(try said.output == String(contentsOf: file, encoding: .utf8))
   }
+
+  @Test func `The version names the commit`() throws {
+    let said = try LabProcess.run("--version", in: Self.folder).output
+    let commit = try #require(said.wholeMatch(of: /\d+\.\d+\.\d+ \(commit (\w+)(-modified)?\)\n/), "\(said)")
+      .1
+    // A downloaded copy has no history to compare with.
+    let head = try LabProcess.shell("test -e .git && git rev-parse HEAD", in: LabProcess.repository)
+    #expect(head.status != 0 || head.output.hasPrefix(commit))
+  }
 }

@@ -23,6 +23,27 @@ struct InstallUsageTests {
     #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
   }
 
+  @Test(arguments: [
+    ("package --site .", "has other files"), ("package --site mine.txt", "is not a folder"),
+    ("package --site site --instructor", "cannot be combined"),
+    ("package --site site --language fr", "not in"),
+    ("package --language ko", "needs --server or --site"), ("demo --class .", "exists. Name a new folder"),
+    ("demo --class a --folder b", "use either"), ("demo --class a --week week2", "need --folder"),
+  ])
+  func `A wrong option of the site or the sample class changes nothing`(line: String, reason: String) throws {
+    let folder = try Scratch.folder()
+    try Data().write(to: folder.appendingPathComponent("mine.txt"))
+    let said = try LabProcess(line.components(separatedBy: " "), in: folder).wait()
+    #expect(said.status == 64 && said.errors.contains(reason), "\(said.errors)")
+    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == ["mine.txt"])
+  }
+
+  @Test func `Without its renderer, the site names the package to install`() throws {
+    let folder = try Scratch.folder()
+    let said = try LabProcess.run("package", "--site", "site", in: folder, environment: ["PATH": folder.path])
+    #expect(said.status == 64 && said.errors.contains("apt-get install cmark-gfm"), "\(said.errors)")
+  }
+
   @Test func `Each cause of a refused sandbox gets its own command`() {
     let refusal = SandboxError.refused("setting up uid map: Permission denied")
     var machine = SandboxRemedy.Machine()

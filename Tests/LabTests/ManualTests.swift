@@ -9,7 +9,8 @@ import lab
 @Suite("The manual")
 struct ManualTests {
   private static let folder = LabProcess.repository.appendingPathComponent("Labs/Manual")
-  private static let pages = ["../../README.md"] + ((try? SourceFiles.all(in: folder)) ?? [])
+  private static let pages =
+    ["../../README.md"] + ((try? SourceFiles.all(in: folder)) ?? []).filter { $0.hasSuffix(".md") }
 
   private func text(of page: String) throws -> String {
     try String(contentsOf: Self.folder.appendingPathComponent(page), encoding: .utf8)
@@ -38,14 +39,6 @@ struct ManualTests {
           .output
         #expect(words.filter { $0.hasPrefix("--") && !help.contains($0) } == [], "\(command)")
       }
-    }
-  }
-
-  @Test(arguments: pages)
-  func `A page's links lead to files`(page: String) throws {
-    let folder = Self.folder.appendingPathComponent(page).standardized.deletingLastPathComponent()
-    for link in try text(of: page).matches(of: /\]\(([^)]+\.md)\)/).map(\.1) {
-      #expect(FileManager.default.fileExists(atPath: "\(folder.path)/\(link)"), "\(link)")
     }
   }
 

@@ -6,7 +6,7 @@ import Platform
 
 /// The version of `lab` and of what it hands out.
 public enum CourseVersion {
-  public static let lab = "0.1.0"
+  public static let lab = "0.4.0"
   /// Rises whenever LabKit's sources change in a way that a workspace should take over.
   public static let labKit = 8
   public static let starter = 3
@@ -23,6 +23,9 @@ public enum CourseLanguage: String, Sendable, CaseIterable, Codable {
     case .korean: "Korean"
     }
   }
+
+  /// Its name in the language itself, for a reader who does not know the current one.
+  package var nativeName: String { self == .korean ? "한국어" : name.english }
 
   /// The file of a text in this language: "1A.md" in English, "1A.ko.md" in Korean.
   public func fileName(_ name: String) -> String {

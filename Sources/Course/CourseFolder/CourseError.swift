@@ -24,11 +24,11 @@ public enum CourseError: Error, Sendable, Equatable, TextConvertible {
     case .notACourse(let folder):
       """
       this is not a course folder, and none of the folders above it is: \(folder)
-      Go to your course folder, or make one here with: lab start \(CourseFiles.firstWeek)
+      Go to your course folder, or make one here with: lab start \(CourseFiles.introduction)
       """
     case .ownSources(let folder):
       """
-      \(folder) is lab's own source folder. Make an empty folder for the course and type there: lab start \(CourseFiles.firstWeek)
+      \(folder) is lab's own source folder. Make an empty folder for the course and type there: lab start \(CourseFiles.introduction)
       """
     case .weekAlone(let folder, let week):
       """

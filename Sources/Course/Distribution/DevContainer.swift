@@ -9,7 +9,7 @@ package enum DevContainer {
   private static let keepsArchive: String = "!\(archiveName)"
 
   /// Writes `.devcontainer/` into a course folder, and returns what it did. Existing files are kept.
-  package static func write(in course: URL, archive: StudentArchive) throws -> Text {
+  package static func write(in course: URL, archive: InstallArchive) throws -> Text {
     let folder = course.appendingPathComponent(".devcontainer")
     let isNew = !FileManager.default.fileExists(atPath: folder.path)
     try writeDefinition(to: folder)
@@ -34,7 +34,7 @@ package enum DevContainer {
   /// Writes the definition, which needs the student archive beside it.
   static func writeDefinition(to folder: URL) throws {
     let system = (try? String(contentsOfFile: "/etc/os-release", encoding: .utf8)) ?? ""
-    let image = image(release: try Toolchain.current().release, system: system)
+    let image = image(release: try? Toolchain.current().release, system: system)
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     let files = [
       "devcontainer.json": settings, "Dockerfile": dockerfile(from: image), ".gitignore": "\(keepsArchive)\n",
@@ -64,7 +64,7 @@ package enum DevContainer {
       FROM --platform=\(platform) \(image)
       RUN apt-get update && apt-get install -y --no-install-recommends libsqlite3-0 ca-certificates curl git less python3 python3-pytest && rm -rf /var/lib/apt/lists/*
       ADD \(archiveName) /opt/
-      RUN ln -s /opt/\(StudentArchive.folderName)/bin/lab /usr/local/bin/lab
+      RUN ln -s /opt/\(InstallArchive.folderName)/bin/lab /usr/local/bin/lab
 
       """
   }

@@ -33,7 +33,9 @@ package struct InstallTree {
       try files.createDirectory(at: part.deletingLastPathComponent(), withIntermediateDirectories: true)
     }
     try files.copySources(at: CourseFiles.folder(), to: layout.courseFiles)
-    for (name, text) in additions {
+    for (name, text) in additions.merging(
+      [SourceCommit.fileName: SourceCommit.current], uniquingKeysWith: { $1 })
+    {
       try Data(text.utf8).write(to: layout.courseFiles.appendingPathComponent(name))
     }
     try files.makeEmptyFolder(at: layout.compiledLabKit)

@@ -4,11 +4,6 @@ import ReferenceSolutions
 
 /// Installs the running `lab` under a prefix, or replaces an earlier installation there.
 package struct Installer {
-  /// What `lab demo`, `lab verify`, `lab diagnose` and the Gradescope autograder read from the repository.
-  private static let instructorParts: [String] = [
-    "Package.swift", "Package.resolved", "Sources", "Labs", "Solutions", "Tests",
-  ]
-
   private let tree: InstallTree
   private let layout: InstallLayout
 
@@ -23,8 +18,8 @@ package struct Installer {
   /// The new files are complete before the first old one is replaced.
   package func run() throws -> [String] {
     let files = FileManager.default
-    let repository = try? SolutionCourse.repository()
-    try checkPrefix(outside: repository)
+    let solutions = (try? SolutionCourse.repository()).map(InstructorFiles.init)
+    try checkPrefix(outside: solutions)
     let staged = InstallLayout(prefix: layout.prefix.appendingPathComponent(".lab-install"))
     do { try files.makeEmptyFolder(at: staged.prefix) } catch {
       throw UsageError("cannot write in \(layout.prefix.path). Name a folder of your own with --prefix.")
@@ -32,14 +27,8 @@ package struct Installer {
     defer { try? files.removeItem(at: staged.prefix) }
     try tree.write(to: staged)
     var moves = Array(zip(InstallTree.parts(of: staged), InstallTree.parts(of: layout)))
-    if let repository {
-      // Other users of the machine may be students.
-      FileSystem.makePrivateFolder(staged.instructorFiles.path)
-      for part in Self.instructorParts {
-        try files.copySources(
-          at: repository.appendingPathComponent(part), to: staged.instructorFiles.appendingPathComponent(part)
-        )
-      }
+    if let solutions {
+      try solutions.copy(to: staged)
       moves.insert((staged.instructorFiles, layout.instructorFiles), at: 0)
     }
     for (new, old) in moves where files.fileExists(atPath: new.path) {
@@ -47,10 +36,10 @@ package struct Installer {
       try? files.removeItem(at: old)
       try files.moveItem(at: new, to: old)
     }
-    return report(hasSolutions: repository != nil)
+    return report(hasSolutions: solutions != nil)
   }
 
-  private func checkPrefix(outside repository: URL?) throws {
+  private func checkPrefix(outside solutions: InstructorFiles?) throws {
     func exists(_ file: URL) -> Bool { FileManager.default.fileExists(atPath: file.path) }
     let isOurs =
       exists(layout.courseFiles.appendingPathComponent("LabKit/Package.swift")) || exists(layout.notices)
@@ -59,7 +48,7 @@ package struct Installer {
         "\(other.path) exists, and is not part of an installed lab. Move it away, or name another --prefix.")
     }
     let prefix = layout.prefix.resolvingSymlinksInPath().path + "/"
-    for part in Self.instructorParts.compactMap({ repository?.appendingPathComponent($0) })
+    for part in solutions?.parts ?? []
     where prefix.hasPrefix(part.resolvingSymlinksInPath().path + "/") {
       throw UsageError("--prefix cannot be inside \(part.path), which is copied into it")
     }

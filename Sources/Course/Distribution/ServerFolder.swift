@@ -10,26 +10,12 @@ package struct ServerFolder {
 
   /// Creates a writer. Throws unless the folder is new, empty, or was written by an earlier run.
   package init(at path: String) throws(UsageError) {
-    let files = FileManager.default
+    try OutputFolder.check(path, option: "--server", earlierFiles: [Self.dataName, "setup"])
     self.path = path
-    guard !path.isEmpty else { throw UsageError("--server needs a folder") }
-    guard files.fileExists(atPath: path) else {
-      let parent = URL(fileURLWithPath: path).deletingLastPathComponent().path
-      guard FileSystem.isWritable(parent + "/.") else {
-        throw UsageError("--server: \(parent) is not a folder that you can write in")
-      }
-      return
-    }
-    guard FileSystem.isWritable(path + "/."), let names = try? files.contentsOfDirectory(atPath: path) else {
-      throw UsageError("--server: \(path) is not a folder that you can write in")
-    }
-    guard names.isEmpty || Set(names).isSuperset(of: [Self.dataName, "setup"]) else {
-      throw UsageError("--server: \(path) has other files. Name a new folder")
-    }
   }
 
   /// Writes the folder, or brings it up to date.
-  package func write(_ serverClass: ServerClass, archive: StudentArchive) throws {
+  package func write(_ serverClass: ServerClass, archive: InstallArchive) throws {
     let files = FileManager.default
     let folder = URL(fileURLWithPath: path)
     FileSystem.makePrivateFolder(path)

@@ -20,6 +20,9 @@ public enum SolutionCourse {
     return installed
   }
 
+  /// Whether this is an instructor's `lab`, which has the solutions.
+  package static var isAvailable: Bool { (try? repository()) != nil }
+
   private static var checkout: URL? {
     let starts = [
       URL(fileURLWithPath: FileManager.default.currentDirectoryPath),

@@ -57,19 +57,25 @@ public struct MistakePicture: Sendable {
     {
       return
     }
-    let pictures = try suite.stages.flatMap { try all(of: $0, in: suite) }
-    guard !pictures.isEmpty else { return }
+    let pages = try pages(of: suite)
+    guard !pages.isEmpty else { return }
     try files.createDirectory(at: folder, withIntermediateDirectories: true)
+    for (name, html) in pages {
+      let (file, page) = (folder.appendingPathComponent(name), Data(html.utf8))
+      if (try? Data(contentsOf: file)) != page { try page.write(to: file, options: .atomic) }
+    }
+    try Data(([drawer] + pages.keys.sorted()).joined(separator: "\n").utf8).write(
+      to: stampFile, options: .atomic)
+  }
+
+  /// A week's diagrams in the selected language: each page's HTML by its file name.
+  package static func pages(of suite: Suite) throws -> [String: String] {
+    let pictures = try suite.stages.flatMap { try all(of: $0, in: suite) }
     let pages = Mutex<[String: Result<String, any Error>]>([:])
     DispatchQueue.concurrentPerform(iterations: pictures.count) { index in
       let page = Result { try SpaceTimeDiagram.html(pictures[index].trace.picture) }
       pages.withLock { $0[pictures[index].page] = page }
     }
-    for (name, html) in pages.withLock({ $0 }) {
-      let (file, page) = (folder.appendingPathComponent(name), Data(try html.get().utf8))
-      if (try? Data(contentsOf: file)) != page { try page.write(to: file, options: .atomic) }
-    }
-    try Data(([drawer] + pictures.map(\.page)).joined(separator: "\n").utf8).write(
-      to: stampFile, options: .atomic)
+    return try pages.withLock { $0 }.mapValues { try $0.get() }
   }
 }

@@ -19,14 +19,16 @@ public struct FormAnswers: Sendable, Hashable, Codable {
 
 extension Gradebook {
   /// Records the answers of a submission. The same code may come again with other answers, and the newest apply.
+  ///
+  /// Answers that it had before are ignored, because they come from an older file that is graded again.
   public func record(_ answers: FormAnswers, of submission: Submission) throws {
-    guard try read({ try Self.answers(of: submission.id, in: $0) }) != answers else { return }
+    guard try !read({ try Self.allAnswers(of: submission.id, in: $0) }).contains(answers) else { return }
     try write(isDurable: false) { try Self.insert(answers, of: submission.id, in: $0) }
   }
 
   /// The answers of a submission; nil if it had no form.
   public func answers(of submission: Submission) throws -> FormAnswers? {
-    try read { try Self.answers(of: submission.id, in: $0) }
+    try read { try Self.allAnswers(of: submission.id, in: $0).last }
   }
 
   /// Adds the answers from another gradebook, unless the submission has its own.
@@ -35,15 +37,15 @@ extension Gradebook {
       "SELECT MAX(id) FROM correctedSubmission WHERE student = ? AND week = ? AND stages = ? AND digest = ?"
     guard let merged = new.answers,
       let id = try Int64.fetchOne(database, sql: sql, arguments: new.key + [new.digest]),
-      try answers(of: id, in: database) == nil
+      try allAnswers(of: id, in: database).isEmpty
     else { return }
     try insert(merged, of: id, in: database)
   }
 
-  private static func answers(of submission: Int64, in database: Database) throws -> FormAnswers? {
-    try Row.fetchOne(
-      database, sql: "SELECT * FROM formAnswers WHERE submission = ? ORDER BY id DESC LIMIT 1",
-      arguments: [submission]
+  /// The oldest first.
+  private static func allAnswers(of submission: Int64, in database: Database) throws -> [FormAnswers] {
+    try Row.fetchAll(
+      database, sql: "SELECT * FROM formAnswers WHERE submission = ? ORDER BY id", arguments: [submission]
     ).map {
       FormAnswers(tools: $0["tools"], time: $0["time"], hours: $0["hours"], difficulties: $0["difficulties"])
     }

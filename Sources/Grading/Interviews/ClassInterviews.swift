@@ -17,7 +17,7 @@ import TerminalOutput
 /// `lab gradebook --interview`: makes each student's sheet in a process of its own, and writes the folder.
 package struct ClassInterviews {
   /// A safety net per sheet, which the search's own limits keep far away.
-  private static let patience: Duration = .seconds(900)
+  private static let sheetTimeout: Duration = .seconds(900)
 
   private let open: OpenGradebook
   private let item: GradeItem
@@ -89,7 +89,7 @@ package struct ClassInterviews {
       (item.kind == .week ? "--week=" : "--assignment=") + item.name,
     ]
     let workers = ClassGrader(jobs: ProcessInfo.processInfo.activeProcessorCount) { _ in
-      Self.patience * factor
+      Self.sheetTimeout * factor
     } arguments: {
       common + ["--student=" + $0, "--output=" + files[$0, default: ""]]
     }

@@ -54,7 +54,7 @@ package struct Interviewer {
       }
     }
     var stream = RandomStream(seed: seed)
-    // A rule that a shown failure states is no question.
+    // Do not ask for a rule that a failure on the sheet already quotes.
     let rules = bench.suite.requirements.filter { rule in
       rule.stage == stages.first?.id && rule.kind != .budget
         && !found.contains { $0.shown.joined().contains(rule.title.localized) }

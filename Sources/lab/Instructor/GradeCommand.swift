@@ -210,5 +210,6 @@ extension GradingHost {
   /// What this program provides to the grader.
   static let lab: GradingHost = GradingHost(
     checkPrivateScenarios: { try PrivateScenarioCheck.run($0, from: PrivateScenarios.fileName) },
-    install: { try Lab.installTree.write(to: $0) }, resumableExitCode: ExitCodes.resumable.rawValue)
+    install: { try InstallTree(listing: StudentListing.self).write(to: $0) },
+    resumableExitCode: ExitCodes.resumable.rawValue)
 }

@@ -13,7 +13,6 @@ import TerminalOutput
 
 extension PackageCommand {
   func writeCatchUp(through name: String) throws {
-    guard !printSettings else { throw UsageError("use either --print-settings or --solution-through") }
     let code = try CatchUpCode(through: name, writtenIn: programming.applied)
     let suite = code.suite
     let path = output ?? code.name + ".tar.gz"

@@ -22,21 +22,15 @@ struct SharedServerOptions: ParsableArguments {
       "The address of lab serve as seen from that machine. By default, \(ServerClass.defaultJoinURL).",
       valueName: "url"))
   var joinUrl: String?
-  @Option(help: "The language of the handouts, hints and editor on that machine: en or ko.")
-  var language: String?
 
   func validate() throws {
     if server == nil, joinUrl != nil { throw ValidationError("--join-url needs --server") }
-    if server == nil, language != nil { throw ValidationError("--language needs --server") }
   }
 }
 
 extension PackageCommand {
   func writeServer(to path: String) throws {
-    guard output == nil, !printSettings, solutionThrough == nil else {
-      throw UsageError("--server cannot be combined with --output, --print-settings or --solution-through")
-    }
-    let language = try Lab.language(shared.language) ?? .english
+    let language = try Lab.language(language) ?? .english
     let folder = try ServerFolder(at: path)
     let participants = try IssuedCode.all(inFile: IssuedCode.fileName)
     let course = try readSettings()

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CourseFolder
 import Distribution
 import Foundation
 import Intake
@@ -9,7 +10,8 @@ import TerminalOutput
 
 struct PackageCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "package", abstract: "Write the archive that students install lab from.",
+    commandName: "package",
+    abstract: "Write the archive that students install lab from, or the course's web site.",
     discussion: """
       The archive contains lab, its libraries, the starter code, the manual, shell completions, licence \
       notices and the public part of course.yaml. It contains no solutions, mutants, variants or private \
@@ -34,29 +36,75 @@ struct PackageCommand: ParsableCommand {
       "Write catch-up code instead: a week's solution up to this stage. See: lab read teaching",
       valueName: "stage"))
   var solutionThrough: String?
+  @Flag(
+    help: "Write lab-instructor.tar.gz instead, which also has the solutions. It is for teaching staff only.")
+  var instructor: Bool = false
+  @Option(
+    help: ArgumentHelp(
+      "Write the handouts, diagrams and student manual as a static web site instead. Readers choose a language and a programming language, unless options select them.",
+      valueName: "folder"), completion: .directory)
+  var site: String?
+  @Option(help: "With --site or --server: the language of the handouts, en or ko.") var language: String?
   @OptionGroup var programming: LanguageOption
   @OptionGroup var shared: SharedServerOptions
 
   var settingsPath: String { settings ?? SettingsFile.name }
 
   func run() throws {
+    try checkOptions()
+    if let site { return try writeSite(to: site) }
     if let folder = shared.server { return try writeServer(to: folder) }
     if let solutionThrough { return try writeCatchUp(through: solutionThrough) }
     if let language = programming.language {
       throw UsageError(
-        "--\(language.id) needs --solution-through or --server. The student archive has every language")
+        "--\(language.id) needs --solution-through, --site or --server. An archive has every language")
     }
-    let output = output ?? "lab.tar.gz"
+    if instructor {
+      try write(InstallArchive(forInstructor: InstallTree(listing: Lab.self)))
+      return Screen.say("It contains the solutions, so give it to teaching staff only.")
+    }
     let course = try readSettings()
     if printSettings, let course { return try Screen.write(course.publicText, to: .output) }
-    let file = URL(fileURLWithPath: output)
-    let bytes = try packing(output) { try archive(with: course).write(to: file) }
-    Screen.say("Wrote \(output) (\(String(format: "%.1f", Double(bytes) / 1e6)) MB) and \(output).sha256")
+    try write(archive(with: course))
     Screen.say(
       course == nil
         ? "There is no \(settingsPath) here, so students will see no due dates."
         : "It has the points, due dates and late policy from \(settingsPath), for lab status.")
-    Screen.say("Students run: tar -xf \(file.lastPathComponent.asShellWord) && lab/bin/lab install")
+  }
+
+  private func checkOptions() throws(UsageError) {
+    let folders = [("--site", site), ("--server", shared.server)].filter { $0.1 != nil }.map(\.0)
+    let others = [
+      ("--instructor", instructor), ("--solution-through", solutionThrough != nil),
+      ("--print-settings", printSettings),
+    ]
+    let modes =
+      folders + others.filter(\.1).map(\.0) + (output != nil && !folders.isEmpty ? ["--output"] : [])
+    guard modes.count <= 1 else { throw UsageError("\(modes[0]) cannot be combined with \(modes[1])") }
+    guard language == nil || !folders.isEmpty else { throw UsageError("--language needs --server or --site") }
+  }
+
+  private func write(_ archive: InstallArchive) throws {
+    let output = output ?? archive.topFolder + ".tar.gz"
+    let file = URL(fileURLWithPath: output)
+    let bytes = try packing(output) { try archive.write(to: file) }
+    Screen.say("Wrote \(output) (\(String(format: "%.1f", Double(bytes) / 1e6)) MB) and \(output).sha256")
+    let command = "tar -xf \(file.lastPathComponent.asShellWord) && \(archive.topFolder)/bin/lab install"
+    Screen.say(instructor ? "To install it: \(command)" : "Students run: \(command)")
+  }
+
+  private func writeSite(to path: String) throws {
+    let languages = try Lab.language(language).map { [$0] } ?? CourseLanguage.allCases
+    let site = try CourseSite(at: path)
+    let title = try (readSettings() ?? CourseSettings()).course
+    let count = try packing(path) {
+      try site.write(
+        title: title, suites: Lab.suites, languages: languages,
+        programmingLanguages: programming.language.map { [$0] } ?? ProgrammingLanguages.all)
+    }
+    Screen.say("Wrote \(count) pages and their diagrams to \(path). They contain no solutions.")
+    let front = (path as NSString).appendingPathComponent("index.html")
+    Screen.say("Open \(front) in a browser, or copy the folder to any web server.")
   }
 
   /// Reads the course's settings and prints their warnings. Nil if there are none, and none are required.
@@ -70,10 +118,10 @@ struct PackageCommand: ParsableCommand {
   }
 
   /// The student archive, with the public part of the settings.
-  func archive(with settings: CourseSettings?) -> StudentArchive {
-    var tree = Lab.installTree
+  func archive(with settings: CourseSettings?) -> InstallArchive {
+    var tree = InstallTree(listing: StudentListing.self)
     tree.additions[SettingsFile.name] = settings?.publicText
-    return StudentArchive(tree)
+    return InstallArchive(tree)
   }
 
   /// Shows progress while `write` runs.

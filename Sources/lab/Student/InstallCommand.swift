@@ -22,17 +22,19 @@ struct InstallCommand: ParsableCommand {
     // A shell does not expand the tilde in --prefix=~/tools.
     let named = prefix.map { $0.hasPrefix("~/") ? InstallLayout.home.path + $0.dropFirst() : $0 }
     let folder = named.map { URL(fileURLWithPath: $0) } ?? InstallLayout.home.appendingPathComponent(".local")
-    for line in try Installer(Lab.installTree, prefix: folder.standardizedFileURL).run() {
+    for line in try Installer(InstallTree(listing: Lab.listing), prefix: folder.standardizedFileURL).run() {
       Screen.say(verbatim: line)
     }
   }
 }
 
-extension Lab {
-  /// This program's files, with its completion scripts.
-  static var installTree: InstallTree {
-    InstallTree(
+extension InstallTree {
+  /// This program's files, with completion scripts for the commands that `listing` has.
+  init(listing: any ParsableCommand.Type) {
+    self.init(
       completions: Dictionary(
-        uniqueKeysWithValues: CompletionShell.allCases.map { ($0.rawValue, completionScript(for: $0)) }))
+        uniqueKeysWithValues: CompletionShell.allCases.map {
+          ($0.rawValue, listing.completionScript(for: $0))
+        }))
   }
 }

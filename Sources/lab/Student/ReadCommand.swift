@@ -33,9 +33,9 @@ struct ReadCommand: ParsableCommand {
       stage.map { String($0.lowercased().prefix { $0 != "." }) }
       ?? (current?.kind == .project ? "projects" : nil)
     let language = try Lab.language(language) ?? course?.language ?? .english
-    if let page, let text = Manual.text(of: page, in: language) {
-      let renderer = PageRenderer(programming.language ?? current?.language ?? ProgrammingLanguages.standard)
-      return try show(lines(of: Manual.pagesWithCode.contains(page) ? renderer.render(text) : text))
+    let code = programming.language ?? current?.language ?? ProgrammingLanguages.standard
+    if let page, let text = Manual.text(of: page, in: language, for: code) {
+      return try show(lines(of: text))
     }
     Language.select(language.rawValue)
     if page == "notes" {
@@ -55,7 +55,7 @@ struct ReadCommand: ParsableCommand {
     if let course { try MistakePicture.draw(usual, into: course.hidden.appendingPathComponent("pictures")) }
     let pictures =
       course.map { BrowserAddress.current.of(path: $0.displayPath(".lab/pictures")) } ?? ".lab/pictures"
-    var lines = lines(of: text.replacing("(../../.lab/pictures/", with: "(./\(pictures)/"))
+    var lines = lines(of: text.replacing("(" + Handout.diagramFolder, with: "(./\(pictures)/"))
     if isWeek { lines += footer(of: suite).map(\.localized) }
     try show(lines)
   }
@@ -68,7 +68,7 @@ struct ReadCommand: ParsableCommand {
     try MistakePicture.draw(suite, into: pictures)
     let renderer = try PageRenderer(suite, folder: suite.starterFolder())
     let text = try renderer.render(String(contentsOf: file, encoding: .utf8))
-    try show(lines(of: text.replacing("(../../.lab/pictures/", with: "(\(pictures.path)/")))
+    try show(lines(of: text.replacing("(" + Handout.diagramFolder, with: "(\(pictures.path)/")))
   }
 
   /// The commands that show the week's other pages.
@@ -111,8 +111,7 @@ struct ReadCommand: ParsableCommand {
     if let found = suites.first(where: { pages(of: $0).contains { $0.lowercased() == page } }) {
       return found
     }
-    let known =
-      suites.flatMap(pages) + Manual.pages + ((try? SolutionCourse.repository()) == nil ? [] : ["notes"])
+    let known = suites.flatMap(pages) + Manual.pages + (SolutionCourse.isAvailable ? ["notes"] : [])
     let nearest = NearestName.of(page, among: known)
     throw UsageError(
       "there is no page \"\(stage ?? page)\". "

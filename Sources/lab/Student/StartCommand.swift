@@ -40,7 +40,7 @@ struct StartCommand: ParsableCommand {
     if let catchUp { return try unpackCatchUp(catchUp, language: language) }
     guard let week else {
       let weeks = Suites.all.map { "  \($0.week)  \($0.title)" }.joined(by: "\n")
-      throw UsageError("which week? Type: lab start \(Suites.core[0].week)\n" + weeks)
+      throw UsageError("which week? Type: lab start \(Suites.all[0].week)\n" + weeks)
     }
     guard ![".gz", ".tgz", ".tar", ".zip"].contains(where: week.hasSuffix) else {
       throw UsageError("to unpack catch-up code, type: lab start --catch-up \(week.asShellWord)")
@@ -97,7 +97,9 @@ struct StartCommand: ParsableCommand {
 
   private func writeDevContainer(in course: Course) throws {
     guard devcontainer else { return }
-    Screen.say(try DevContainer.write(in: course.folder, archive: StudentArchive(Lab.installTree)))
+    Screen.say(
+      try DevContainer.write(
+        in: course.folder, archive: InstallArchive(InstallTree(listing: StudentListing.self))))
   }
 
   private func updateWeek() throws {

@@ -51,7 +51,7 @@ struct StatusCommand: ParsableCommand {
         Screen.say(verbatim: line)
       }
     } else if projects.isEmpty, workshop == nil {
-      throw CourseError.notStarted(week: Suites.core[0].week, folder: course.folder.path)
+      throw CourseError.notStarted(week: Suites.all[0].week, folder: course.folder.path)
     }
     if !projects.isEmpty {
       Screen.say("Your projects, which have no points: \(projects.joined(separator: ", "))")

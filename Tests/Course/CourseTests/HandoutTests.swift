@@ -40,10 +40,11 @@ struct HandoutTests {
 
   private static let headings: [CourseLanguage: [String]] = [
     .english: [
-      "The story", "The rule", "The contract", "Scenarios", "The first half hour", "Five mistakes",
-      "Two questions", "Hours",
+      "The story", "The rule", "The contract", "The first half hour", "Five mistakes", "Two questions",
+      "Hours",
+      "Scenarios",
     ],
-    .korean: ["이야기", "규칙", "계약", "시나리오", "처음 30분", "다섯 가지 실수", "두 가지 질문", "시간"],
+    .korean: ["이야기", "규칙", "계약", "처음 30분", "다섯 가지 실수", "두 가지 질문", "시간", "시나리오"],
   ]
 
   private func section(_ number: Int, of page: HandoutPage, _ language: CourseLanguage) throws -> HandoutPage
@@ -71,7 +72,7 @@ struct HandoutTests {
   func pictures(stage: String, language: CourseLanguage) throws {
     let page = try page(stage, language)
     #expect(try section(0, of: page, language).fences.count == 1)
-    let mistakes = try section(5, of: page, language)
+    let mistakes = try section(4, of: page, language)
     let names = mistakes.headings(ofLevel: 3)
     #expect(names.count == 5)
     for name in names {
@@ -87,7 +88,7 @@ struct HandoutTests {
     for rule in rules.dropFirst() {
       #expect(rule.contains(/\d+(\.\d+)*\)|Figure \d+|\(\d|[(;,] ?(thesis|학위 논문)/), "no source: \(rule)")
     }
-    let questions = try section(6, of: page, language).lines.filter {
+    let questions = try section(5, of: page, language).lines.filter {
       $0.hasPrefix("1. ") || $0.hasPrefix("2. ")
     }
     #expect(questions.count == 2)
@@ -196,7 +197,7 @@ struct HandoutTests {
 
   @Test("a stage's hours are those of the suite", arguments: pages)
   func hours(id: String, language: CourseLanguage) throws {
-    let hours = try section(7, of: page(id, language), language)
+    let hours = try section(6, of: page(id, language), language)
     #expect(numbers(in: hours.text) == [try find(id).stage.hours])
   }
 
@@ -328,11 +329,11 @@ struct HandoutTests {
   func sameCode(week: String, name: String) throws {
     let suite = try suite(week)
     let code = try CourseLanguage.allCases.map { language in
-      try HandoutPage(name, of: suite, language).fences.filter { !$0.language.isEmpty }
+      try HandoutPage(name, of: suite, language).fences.filter(\.isCode)
     }
     #expect(code[0] == code[1])
     let pictures = try CourseLanguage.allCases.map { language in
-      try HandoutPage(name, of: suite, language).fences.count { $0.language.isEmpty }
+      try HandoutPage(name, of: suite, language).fences.count { !$0.isCode }
     }
     #expect(pictures[0] == pictures[1])
   }
@@ -344,18 +345,22 @@ struct HandoutTests {
     #expect(page.text.contains("`\(week)-submission.tar.gz`"))
   }
 
-  @Test("nothing in a handout needs the network", arguments: weeksInEveryLanguage)
+  @Test("nothing in a handout needs the network, apart from links to papers", arguments: weeksInEveryLanguage)
   func noNetwork(week: String, language: CourseLanguage) throws {
     let suite = try suite(week)
     for name in HandoutPage.names(of: suite) {
-      #expect(!(try HandoutPage(name, of: suite, language).text.contains("http")), "\(name)")
+      let text = try HandoutPage(name, of: suite, language).text
+      #expect(!text.replacing(/\]\(https:[^)]*\)/, with: "").contains("http"), "\(name)")
     }
   }
 
   @Test(arguments: ["README", "Handout/swift"])
   func `Week 0 has the same code in both languages`(name: String) throws {
     let suite = Week.week0.suite
-    #expect(try HandoutPage(name, of: suite, .english).fences == HandoutPage(name, of: suite, .korean).fences)
+    let code = try CourseLanguage.allCases.map {
+      try HandoutPage(name, of: suite, $0).fences.filter(\.isCode)
+    }
+    #expect(code[0] == code[1])
   }
 
   @Test("a bonus stage counts its points apart")

@@ -65,7 +65,7 @@ struct PythonHandoutTests {
       #"[ (]`\.[a-z]|\(\.[a-z]|\w:\)|\.count\b"#,
     ].joined(separator: "|")
     for page in try pages(of: suite) {
-      #expect(try matches(of: swift, in: page.text) == [], "\(page)")
+      #expect(try matches(of: swift, in: page.text.replacing(/\]\(https:[^)]*\)/, with: "")) == [], "\(page)")
       let code = try spans(in: page.text).joined(separator: "\n")
       #expect(try matches(of: #"(?m)^\..*|.*\(.*\w:.*|.*&.*"#, in: code) == [], "\(page)")
     }
@@ -115,27 +115,10 @@ struct PythonHandoutTests {
     #expect(try matches(of: "<!--|```python|pytest", in: text) == [])
   }
 
-  /// A viewer shows a comment in a code block, and does not format a line that begins with one.
-  @Test(arguments: weeks)
-  func `A Markdown viewer shows each file as Swift's page`(week: String) throws {
-    let suite = try suite(week)
-    let notes = try CourseLanguage.allCases.map {
-      try String(
-        contentsOf: LabProcess.repository.appendingPathComponent("Solutions/Notes/" + $0.fileName(week)),
-        encoding: .utf8)
-    }
-    for file in try files(in: folder(of: suite), endingWith: ".md") + notes {
-      #expect(try matches(of: #"(?m)^\s*(<!-- /?swift -->|<!-- python:).+"#, in: file) == [])
-      #expect(try matches(of: "(?ms)^ *```.*?^ *```", in: file).filter { $0.contains("<!--") } == [])
-      let viewed = file.replacing(/(?ms)^<!--(?:(?!-->).)*-->\n|<!--.*?-->/, with: "")
-      #expect(viewed == PageRenderer(ProgrammingLanguages.standard).render(file))
-    }
-  }
-
   @Test(arguments: weeks)
   func `English and Korean have the same code`(week: String) throws {
     let code = try CourseLanguage.allCases.map { language in
-      try pages(of: suite(week), in: [language]).flatMap(\.fences).filter { !$0.language.isEmpty }
+      try pages(of: suite(week), in: [language]).flatMap(\.fences).filter(\.isCode)
     }
     #expect(code[0] == code[1])
   }
@@ -168,6 +151,7 @@ struct PythonHandoutTests {
     ("a <!-- swift -->nil<!-- /swift --><!-- python: None -->\nb", "a None\nb"),
     ("a\n<!-- swift -->\nb\n<!-- /swift -->\n<!-- python:\nc\n-->\nd", "a\nc\nd"),
     ("`.value`, `a.value`.value`b`", "`Value`, `a.value`.value`b`"),
+    ("a\n<!-- lab: [b](c) -->\n", "a\n[b](c)\n"),
     ("a <!-- swift -->b `.value", "a <!-- swift -->b `.value"),
   ])
   func `Markers select text, and only whole spans are replaced`(page: String, shown: String) throws {

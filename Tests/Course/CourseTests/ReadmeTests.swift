@@ -1,33 +1,40 @@
 import Curriculum
 import Foundation
+import Languages
 import TestSupport
 import Testing
-import Verification
 import Weeks
 
 @Suite("README")
 struct ReadmeTests {
-  private static let repository = LabProcess.repository
+  private let text: String
 
-  private func patches(_ kind: String, _ week: String) throws -> Int {
-    let folder = Self.repository.appendingPathComponent("Tests/\(kind)/\(week)")
-    return try FileManager.default.contentsOfDirectory(atPath: folder.path).count { $0.hasSuffix(".patch") }
+  init() throws {
+    text = try String(contentsOf: LabProcess.repository.appendingPathComponent("README.md"), encoding: .utf8)
   }
 
-  @Test("the table of weeks counts scenarios, planted bugs and other designs as they are")
-  func counts() throws {
-    let text = try String(
-      contentsOf: Self.repository.appendingPathComponent("README.md"), encoding: .utf8)
-    let told = text.split(separator: "\n").compactMap { line in
-      line.wholeMatch(of: /\| (\w+) \|.*\| (\d+) \| (\d+) \| (\d+) \|/)?.output
-    }.map { [$0.2, $0.3, $0.4].compactMap { Int($0) } }
-    let counted = try Suites.all.map { suite in
-      let designs = Design.all(of: suite, in: Self.repository)
-      return [
-        suite.stages.flatMap(\.scenarios).count, designs.flatMap(\.mutants).count,
-        try patches("Variants", suite.week) + designs.count - 1,
-      ]
+  @Test func `The table of weeks has their hours, and each has every language`() throws {
+    let listed = try text.allMatches(of: #"^\| \[[^]]+\]\(Labs/([\w-]+)/README.md\) \|.*\| ([^|]+) \|$"#)
+    #expect(listed.map { $0[1] } == Suites.all.map(\.folder))
+    for (row, suite) in zip(listed, Suites.all) {
+      let minutes = [false, true].map { isBonus in
+        suite.stages.filter { $0.isBonus == isBonus }.reduce(0) { $0 + $1.minutes }
+      }
+      #expect(numbers(in: row[2]) == minutes.filter { $0 > 0 }.map { $0 < 60 ? $0 : $0 / 60 }, "\(row[0])")
+      #expect(suite.languages.count == ProgrammingLanguages.all.count)
     }
-    #expect(told == counted)
+  }
+
+  @Test func `It says how many stages the model checker covers`() {
+    let stages = Suites.all.flatMap(\.stages)
+    #expect(text.contains("\(stages.count { $0.exploration != nil }) of the \(stages.count) stages"))
+  }
+
+  @Test func `The screenshots are small`() throws {
+    let folder = LabProcess.repository.appendingPathComponent("Labs/Manual/Images")
+    let sizes = try SourceFiles.all(in: folder).map {
+      try Data(contentsOf: folder.appendingPathComponent($0)).count
+    }
+    #expect(!sizes.isEmpty && sizes.allSatisfy { $0 <= 60_000 })
   }
 }

@@ -40,6 +40,9 @@ package struct HandoutPage: CustomStringConvertible {
   package struct Fence: Equatable {
     package var language: String
     package var text: String
+
+    /// False for a drawing and for `lab`'s output, which are translated.
+    package var isCode: Bool { !["", "text"].contains(language) }
   }
 
   package var fences: [Fence] {

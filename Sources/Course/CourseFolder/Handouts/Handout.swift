@@ -4,6 +4,9 @@ import Platform
 
 /// A week's texts as this `lab` brings them, in the course's languages; English stands in for what is not translated.
 public struct Handout: Sendable {
+  /// Where a stage's page links to for its diagrams, as seen from that page in a course folder.
+  package static let diagramFolder: String = "../../.lab/pictures/"
+
   private let folder: URL
   private let suite: Suite
   private let language: CourseLanguage

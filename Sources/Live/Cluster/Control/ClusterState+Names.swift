@@ -13,7 +13,7 @@ extension ClusterState {
   /// The names that `nodes(named:)` knows.
   package var names: [String] { Set(nodes.flatMap { [$0.name, $0.service ?? $0.kind] }).sorted() }
 
-  /// A name without the ending that the course notes give to services.
+  /// A name without the ending `-service`, which `--target-services` accepts.
   package static func serviceName(_ word: String) -> String {
     word.hasSuffix("-service") ? String(word.dropLast("-service".count)) : word
   }

@@ -291,6 +291,24 @@ struct GradebookTests {
     #expect(throws: GradebookError.self) { try gradebook.drop(applied, reason: "too late") }
   }
 
+  @Test func `The newest answers of a form apply, also after an older file is graded again or merged`() throws
+  {
+    let (home, shard) = (try Gradebook(file: Samples.file()), try Gradebook(file: Samples.file()))
+    let key = try home.seedKey(week: "week1")
+    try shard.adopt(key)
+    _ = try shard.receive(Samples.submission("ana", "d1"))
+    let submission = try shard.submissions(week: "week1")[0]
+    let forms = ["first", "corrected"].map { FormAnswers(tools: $0, time: "2", hours: 2, difficulties: "") }
+    for answers in forms + [forms[0]] { try shard.record(answers, of: submission) }
+    #expect(try shard.answers(of: submission) == forms[1])
+
+    let open = try shard.begin(Samples.attempt("d1", key: key.id)).required()
+    try shard.finish(open, AttemptEnd(outcome: "failed", message: "m", remarks: []))
+    let file = try #require(try shard.attemptFile(open.identity)).write(into: Scratch.folder())
+    try home.merge(AttemptFile(reading: file))
+    #expect(try home.answers(of: home.submissions(week: "week1")[0]) == forms[1])
+  }
+
   // MARK: Merging
 
   @Test("attempts of another machine come in with their submissions; twice is the same as once")

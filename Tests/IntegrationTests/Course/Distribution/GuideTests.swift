@@ -5,26 +5,23 @@ import Testing
 
 @Suite("The guides' main paths")
 struct GuideTests {
-  private func mainPath(of page: String) throws -> [String] {
-    let section = try #require(
-      try String(
-        contentsOf: LabProcess.repository.appendingPathComponent("Labs/Manual/\(page)"), encoding: .utf8
-      )
-      .components(separatedBy: "\n## ").first { $0.hasPrefix("The main path") })
-    return section.matches(of: /(?m)^\$ (.*)$/).map { String($0.1) }
+  private func commands(under heading: String, in page: String) throws -> [String] {
+    try ConsoleStep.all(under: heading, in: "Labs/Manual/" + page).map(\.command)
   }
 
   @Test func `The student guide's main path works with the student archive`() throws {
     let (lab, course) = (try InstalledLab.student(), try Scratch.folder())
     var statuses: [Int32] = []
     var said = ""
-    for line in try mainPath(of: "student-guide.md") {
+    for line in try ["Where to begin", "The main path"].flatMap({
+      try commands(under: $0, in: "student-guide.md")
+    }) {
       let result = try InstalledLab.shell(line, with: lab, in: course)
       statuses.append(result.status)
       said += result.output + result.errors
-      if line.hasPrefix("lab start") { try PreparedCourse.write(.broken, in: course) }
+      if line == "lab start week1" { try PreparedCourse.write(.broken, in: course) }
     }
-    #expect(statuses == [0, 0, 1, 0, 1, 0, 64], "\(said)")
+    #expect(statuses == [0, 0, 0, 0, 1, 0, 1, 0, 64], "\(said)")
     try "## Collaborators\nnobody\n## Tools used\nnone\n## Hours\n1\n## What was hard\ntime\n"
       .write(to: course.appendingPathComponent("week1/SUBMISSION.md"), atomically: true, encoding: .utf8)
     #expect(
@@ -42,25 +39,36 @@ struct GuideTests {
   }
 
   @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
-  func `The instructor guide's main path works with an installed lab`() throws {
-    let (lab, folder) = (try InstalledLab.instructor(), try Scratch.folder())
-    let setUp = """
-      mkdir -p submissions/20271001 && cd submissions/20271001
-      cp -r '\(lab.path)/share/lab/week1-raft' week1 && cp -r '\(lab.path)/share/lab/week2-store' week2 && cd ../..
-      echo '// Begun.' >> submissions/20271001/week1/Sources/Raft/Raft.swift
-      find submissions -exec touch -d 2026-10-01 {} +
-      printf 'id,name\\n20271001,Student One\\n' > class.csv
-      """
-    try #require(try InstalledLab.shell(setUp, in: folder).status == 0)
-    let lines = try mainPath(of: "instructor-guide.md")
-    // Packing takes long, and this is the command that made the other tests' archive.
-    let packing = "lab package --output \(try InstalledLab.archive().lastPathComponent)"
-    #expect(lines.contains(packing))
-    for line in lines where line != packing {
-      let result = try InstalledLab.shell(line, with: lab, in: folder)
-      #expect(result.status == 0, "\(line): \(result.output)\(result.errors)")
+  func `The instructor guide's commands work on the sample class, and print what it shows`() throws {
+    let lab = try InstalledLab.instructor()
+    var folder = try Scratch.folder()
+    // Packing takes long, and these are the commands that made the other tests' archive and site.
+    let packing = [
+      "lab package --output \(try InstalledLab.archive().lastPathComponent)", "lab package --site site",
+    ]
+    let steps = try ["Try it on a sample class", "Your own class"].flatMap {
+      try ConsoleStep.all(under: $0, in: "Labs/Manual/instructor-guide.md")
+    }
+    #expect(Set(steps.map(\.command)).isSuperset(of: packing))
+    for step in steps where !packing.contains(step.command) {
+      guard !step.command.hasPrefix("cd ") else {
+        folder.appendPathComponent(String(step.command.dropFirst(3)))
+        continue
+      }
+      let result = try InstalledLab.shell(step.command, with: lab, in: folder)
+      #expect(result.status == 0, "\(step.command): \(result.output)\(result.errors)")
+      // What the two bugs cost depends on the gradebook's random seeds.
+      let lines = step.lines.filter { !$0.contains(/^100[34]|median/) }
+      try ConsoleStep(command: step.command, lines: lines).requireLines(in: result.output)
     }
     let grades = try String(contentsOf: folder.appendingPathComponent("grades.csv"), encoding: .utf8)
-    #expect(grades.contains(/20271001.*,0/), "\(grades)")
+    let points = grades.split(whereSeparator: \.isNewline).suffix(6).compactMap {
+      $0.split(separator: ",").last.flatMap { Double($0) }
+    }
+    try #require(points.count == 6, "\(grades)")
+    #expect(points[0] == 15 && points[2...3].allSatisfy { $0 < 15 } && points[4...] == [0, 0], "\(grades)")
+    let feedback = try String(
+      contentsOf: folder.appendingPathComponent("feedback/1003-hw1.html"), encoding: .utf8)
+    #expect(feedback.contains("1003-hw1-1A.majority.html"))
   }
 }

@@ -39,49 +39,36 @@ struct StudentArchiveTests {
     }
   }
 
-  /// Each run of three lines of code in a solution that its starter does not have, and of the instructor's notes.
-  private func secretPassages() throws -> [String: String] {
-    var secrets: [String: String] = [:]
-    // An introduction's handout shows its whole solution.
-    for suite in Suites.all.flatMap({ $0.languages.map($0.written) }) where suite.kind != .introduction {
-      let starter = suite.codeFolder(in: LabProcess.repository.appendingPathComponent("Labs/\(suite.folder)"))
-        .appendingPathComponent(suite.language.layout.sourceFolder)
-      let handedOut = Set(try SourceFiles.all(in: starter).flatMap { try passages(in: starter, $0) })
-      let solution = suite.solutionFolder(in: LabProcess.repository)
-      for path in try SourceFiles.all(in: solution) {
-        for passage in try passages(in: solution, path) where !handedOut.contains(passage) {
-          secrets[passage] = "\(suite.folder)/\(path)"
-        }
-      }
+  @Test func `Its help and completions list no command for instructors, who can still run them`() throws {
+    let (lab, folder) = (try InstalledLab.student(), try Scratch.folder())
+    let completions = try String(
+      contentsOf: lab.appendingPathComponent("share/bash-completion/completions/lab"), encoding: .utf8)
+    let listings = try [[], ["--help"], ["help"], ["xyzzy"]].map {
+      try InstalledLab.run($0, with: lab, in: folder)
     }
-    let notes = LabProcess.repository.appendingPathComponent("Solutions/Notes")
-    for path in try SourceFiles.all(in: notes) {
-      for passage in try passages(in: notes, path) { secrets[passage] = "Notes/\(path)" }
+    for listing in listings.map({ $0.output + $0.errors }) + [completions] {
+      #expect(
+        listing.contains("replay") && !listing.contains(/gradebook|verify|bench|diagnose/), "\(listing)")
     }
-    return secrets
-  }
-
-  private func passages(in folder: URL, _ path: String) throws -> [String] {
-    let bytes = try Data(contentsOf: folder.appendingPathComponent(path))
-    let lines = String(decoding: bytes, as: UTF8.self).components(separatedBy: "\n")
-      .map { $0.trimmingCharacters(in: [" ", "+"]) }.filter { $0.utf8.count >= 20 && !$0.hasPrefix("//") }
-    return lines.indices.dropLast(2).map { lines[$0...$0 + 2].joined(separator: "\n") }
+    #expect(try InstalledLab.run(["gradebook", "--settings"], with: lab, in: folder).status == 0)
+    let sample = try InstalledLab.run(["demo", "--class", "sample"], with: lab, in: folder)
+    #expect(sample.status != 0 && sample.errors.contains("only an instructor's lab"), "\(sample.errors)")
+    #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
   }
 
   @Test func `It has no notes and no solution code, as source, patch or compiled`() throws {
     let lab = try InstalledLab.student()
-    let secrets = try secretPassages()
-    #expect(secrets.count > 1_000)
+    let secrets = try SolutionPassages()
+    #expect(secrets.sources.count > 1_000)
     let paths = try FileManager.default.subpathsOfDirectory(atPath: lab.path)
     #expect(
       paths.filter { $0.contains(/Solutions|Notes|CatchUp|Designs|Mutants|Variants|instructor$|\.patch$/) }
         == [])
     for path in try SourceFiles.all(in: lab) where !path.hasPrefix("lib/") && path != "bin/lab" {
       // A handout's first steps show a few lines of the solution on purpose.
-      let found = Set(try passages(in: lab, path).filter { secrets[$0] != nil })
-      #expect(
-        found.count <= (path.hasSuffix(".md") ? 12 : 3),
-        "\(path) has code of \(Set(found.map { secrets[$0] }))")
+      let found = secrets.sources(
+        ofPassagesIn: String(decoding: try Data(contentsOf: lab.appendingPathComponent(path)), as: UTF8.self))
+      #expect(found.count <= (path.hasSuffix(".md") ? 12 : 3), "\(path) has code of \(Set(found))")
     }
     // Compiled code has its module's name in its symbols, and its file's name in its traps.
     let names = Suites.all.flatMap(\.modules).flatMap { ["-e '$s\($0.count)\($0)'", "-e '\($0)/\($0)+'"] }

@@ -7,36 +7,18 @@ import Testing
 import Weeks
 
 struct InstructorNotesTests {
-  private func collapsed(_ text: some StringProtocol) -> String {
-    text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-  }
-
-  /// A command of a console block, and the lines after it.
-  private struct Step {
-    let command: String
-    let lines: [Substring]
-  }
-
-  private func steps(of suite: Curriculum.Suite, in language: CourseLanguage) throws -> [Step] {
+  private func steps(of suite: Curriculum.Suite, in language: CourseLanguage) throws -> [ConsoleStep] {
     let file = LabProcess.repository.appendingPathComponent(
       "Solutions/Notes/" + language.fileName(suite.week))
     let page = try PageRenderer(suite, folder: suite.starterFolder()).render(
       String(contentsOf: file, encoding: .utf8))
-    return page.matches(of: /(?s)```console(\n.*?)```/).flatMap { $0.1.split(separator: "\n$ ") }.map {
-      let lines = $0.split(separator: "\n")
-      return Step(command: String(lines[0]), lines: Array(lines.dropFirst()))
-    }
+    return ConsoleStep.all(in: page)
   }
 
-  /// Runs a command, and requires the lines to appear in its output, in order. `…` stands for any text.
-  private func run(_ command: String, in folder: URL, printing lines: [Substring]) throws {
+  private func run(_ step: ConsoleStep, in folder: URL) throws {
     let path = LabProcess.executable.deletingLastPathComponent().path
-    let output = try LabProcess.shell("PATH='\(path)':$PATH; { \(command)\n} 2>&1", in: folder).output
-    var rest = collapsed(output)[...]
-    for part in lines.flatMap({ $0.split(separator: "…") }).map(collapsed) where !part.isEmpty {
-      let found = try #require(rest.firstRange(of: part), "\(command) lacks \(part):\n\(output)")
-      rest = rest[found.upperBound...]
-    }
+    try step.requireLines(
+      in: LabProcess.shell("PATH='\(path)':$PATH; { \(step.command)\n} 2>&1", in: folder).output)
   }
 
   /// Both pages have the same commands, so they run once, in a language that alternates between the weeks. Where the pages
@@ -57,12 +39,12 @@ struct InstructorNotesTests {
         folder = folder.appendingPathComponent(String(step.command.dropFirst(3))).standardizedFileURL
         continue
       }
-      try run(step.command, in: folder, printing: step.lines)
+      try run(step, in: folder)
       guard translation.lines != step.lines else { continue }
       let course = folder.deletingLastPathComponent()
       _ = try Course.start(suite, in: course, language: other)
       let replay = step.command.contains("--shrink-for 0s") ? "lab replay --whole" : "lab replay"
-      try run(replay, in: folder, printing: translation.lines)
+      try run(ConsoleStep(command: replay, lines: translation.lines), in: folder)
       _ = try Course.start(suite, in: course, language: own)
     }
   }

@@ -2,16 +2,27 @@ import CourseFolder
 import Foundation
 import Languages
 import Platform
+import ReferenceSolutions
 
-/// The one file that students receive: `lab` with its libraries and the course files, and no solutions.
-package struct StudentArchive {
-  /// The folder that the archive unpacks to.
+/// The one file that `lab` is installed from: the program with its libraries and the course files. Only the instructor's has the solutions.
+package struct InstallArchive {
+  /// The folder that the student archive unpacks to.
   static let folderName = "lab"
 
   private let tree: InstallTree
+  private var solutions: InstructorFiles?
 
-  /// Creates an archive of what a tree writes.
+  /// Creates the student archive of what a tree writes.
   package init(_ tree: InstallTree) { self.tree = tree }
+
+  /// Creates the instructor's archive. Throws if this `lab` has no solutions.
+  package init(forInstructor tree: InstallTree) throws {
+    self.tree = tree
+    solutions = try InstructorFiles(repository: SolutionCourse.repository())
+  }
+
+  /// The folder that it unpacks to. The two kinds differ, so that a student's folder never gains the solutions.
+  package var topFolder: String { solutions == nil ? Self.folderName : Self.folderName + "-instructor" }
 
   /// The file beside an archive that `sha256sum --check` reads.
   package static func checksumFile(of archive: URL) -> URL { URL(fileURLWithPath: archive.path + ".sha256") }
@@ -26,18 +37,23 @@ package struct StudentArchive {
     let partial = output.deletingLastPathComponent().appendingPathComponent(
       ".\(output.lastPathComponent).partial")
     defer { for file in [work, partial] { try? files.removeItem(at: file) } }
-    let layout = InstallLayout(prefix: work.appendingPathComponent(Self.folderName))
+    let layout = InstallLayout(prefix: work.appendingPathComponent(topFolder))
     try tree.write(to: layout)
     // An installation can link it later, but a student may have no toolchain.
     try EngineLibrary.write(to: layout.libraries)
     try strip(layout)
-    try DevContainer.writeDefinition(to: layout.prefix.appendingPathComponent("devcontainer"))
+    if solutions == nil {
+      try DevContainer.writeDefinition(to: layout.prefix.appendingPathComponent("devcontainer"))
+    }
     try writeInstallPages(to: layout)
+    try Tool.output(of: ["chmod", "-R", "u+rwX,go=rX", layout.prefix.path])
+    if let solutions {
+      try solutions.copy(to: layout)
+      _ = files.createFile(atPath: partial.path, contents: nil, attributes: [.posixPermissions: 0o600])
+    }
     try Tool.output(of: [
       "tar", "--create", output.pathExtension == "xz" ? "--xz" : "--gzip", "--sort=name", "--owner=0",
-      "--group=0",
-      "--numeric-owner", "--mode=u+rwX,go=rX", "--file", partial.path, "--directory", work.path,
-      Self.folderName,
+      "--group=0", "--numeric-owner", "--file", partial.path, "--directory", work.path, topFolder,
     ])
     // The line begins with a backslash if the name in it is escaped.
     let checksum = try Tool.output(of: ["sha256sum", partial.path]).drop { $0 == "\\" }.prefix(64)
@@ -60,14 +76,15 @@ package struct StudentArchive {
     }
   }
 
-  /// Copies the installation page to the top folder in each language, with links that lead into the manual.
+  /// Copies the page that explains the installation to the top folder, with links that lead into the manual.
   private func writeInstallPages(to layout: InstallLayout) throws {
     let manual = layout.courseFiles.appendingPathComponent("Manual")
     let path = manual.pathComponents.dropFirst(layout.prefix.pathComponents.count).joined(separator: "/")
-    for language in CourseLanguage.allCases {
-      let page = manual.appendingPathComponent(language.fileName("install"))
+    for language in solutions == nil ? CourseLanguage.allCases : [.english] {
+      let page = manual.appendingPathComponent(
+        language.fileName(solutions == nil ? "install" : "instructor-guide"))
       let text = try String(contentsOf: page, encoding: .utf8)
-        .replacing(/\]\(([\w.-]+\.md)/) { "](\(path)/\($0.output.1)" }
+        .replacing(/\]\(([\w.\/-]+\.(?:md|png))/) { "](\(path)/\($0.output.1)" }
       try Data(text.utf8).write(to: layout.prefix.appendingPathComponent(language.fileName("INSTALL")))
     }
   }
@@ -78,8 +95,10 @@ package struct StudentArchive {
       try FileManager.default.contentsOfDirectory(atPath: folder.path).filter { $0.hasSuffix(suffix) }
         .map { "\(folder.path)/\($0)" }
     }
-    let toolchains = try Toolchain.current().root.appendingPathComponent("bin/llvm-objcopy").path
-    let objcopy = FileManager.default.isExecutableFile(atPath: toolchains) ? toolchains : "objcopy"
+    let toolchains = try? Toolchain.current().root.appendingPathComponent("bin/llvm-objcopy")
+    let candidates = [toolchains, Tool.find("objcopy")].compactMap { $0?.path }
+    // A machine without a compiler has installed lab from an archive, which has no symbols.
+    guard let objcopy = candidates.first(where: FileManager.default.isExecutableFile) else { return }
     for object in try files(in: layout.compiledLabKit, ending: ".o") {
       try Tool.output(of: [objcopy, "--strip-debug", object])
     }

@@ -1,0 +1,24 @@
+import Foundation
+import Platform
+
+/// A folder that `lab package` fills, and brings up to date when it runs again.
+enum OutputFolder {
+  /// Throws unless the folder is new, is empty apart from hidden files such as `.git`, or has the files of an earlier run.
+  static func check(_ path: String, option: String, earlierFiles: Set<String>) throws(UsageError) {
+    let files = FileManager.default
+    guard !path.isEmpty else { throw UsageError("\(option) needs a folder") }
+    guard files.fileExists(atPath: path) else {
+      let parent = URL(fileURLWithPath: path).deletingLastPathComponent().path
+      guard FileSystem.isWritable(parent + "/.") else {
+        throw UsageError("\(option): \(parent) is not a folder that you can write in")
+      }
+      return
+    }
+    guard FileSystem.isWritable(path + "/."), let names = try? files.contentsOfDirectory(atPath: path) else {
+      throw UsageError("\(option): \(path) is not a folder that you can write in")
+    }
+    guard names.allSatisfy({ $0.hasPrefix(".") }) || earlierFiles.isSubset(of: names) else {
+      throw UsageError("\(option): \(path) has other files. Name a new folder")
+    }
+  }
+}

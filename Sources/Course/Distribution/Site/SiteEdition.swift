@@ -1,0 +1,85 @@
+import CourseFolder
+import Curriculum
+import Languages
+import Localization
+
+/// The site's pages in one language and one programming language, as Markdown.
+struct SiteEdition {
+  /// A handout, a page of the manual, or the front page.
+  struct Page {
+    /// The word that shows it after `lab read`.
+    let name: String
+    /// Its file in the edition's folder: "week1/1A.html".
+    let path: String
+    let markdown: String
+
+    var title: String {
+      String(markdown.prefix { $0 != "\n" }.dropFirst("# ".count)).replacing("`", with: "")
+    }
+  }
+
+  let language: CourseLanguage
+  let programmingLanguage: any ProgrammingLanguage
+  let front: Page
+  /// The manual's pages, and then each week's. The first page of each section introduces it.
+  let sections: [[Page]]
+
+  /// Its folder in the site: "en/swift/".
+  var folder: String { "\(language.rawValue)/\(programmingLanguage.id)/" }
+
+  /// Reads the pages. The selected translator must be that of `language`.
+  init(title: String, suites: [Suite], language: CourseLanguage, programmingLanguage: any ProgrammingLanguage)
+    throws
+  {
+    self.language = language
+    self.programmingLanguage = programmingLanguage
+    let manual = Manual.studentPages.compactMap { name in
+      Manual.markdown(of: name, in: language, for: programmingLanguage).map {
+        Page(name: name, path: "manual/\(name).html", markdown: $0)
+      }
+    }
+    sections =
+      try [manual] + suites.map { try Self.pages(of: $0.written(in: programmingLanguage), in: language) }
+    front = Page(
+      name: "", path: "index.html", markdown: Self.frontPage(title, suites, programmingLanguage))
+  }
+
+  private static func pages(of suite: Suite, in language: CourseLanguage) throws -> [Page] {
+    let handout = try Handout(suite, language)
+    func page(_ name: String, _ markdown: String) -> Page {
+      Page(name: name, path: "\(suite.week)/\(name).html", markdown: markdown)
+    }
+    // An introduction's stages are sections of its one page.
+    let stages = suite.kind == .introduction ? [] : suite.stages
+    return try [Page(name: suite.week, path: "\(suite.week)/index.html", markdown: handout.week())]
+      + stages.map { try page($0.id, handout.part($0)) }
+      + suite.essaysInLanguage.map { try page($0, handout.essay($0)) }
+  }
+
+  private static func frontPage(_ title: String, _ suites: [Suite], _ language: any ProgrammingLanguage)
+    -> String
+  {
+    let flag = language.id == ProgrammingLanguages.standard.id ? "" : " --\(language.id)"
+    let (first, second) = (suites[0].week, suites[1].week)
+    let steps: [Text] = [
+      "[Install lab](install.md) from the archive that your instructor gave you.",
+      "In an empty folder, type `lab start \(first + flag)`, and follow [its page](\(first)/index.html).",
+      "Continue with [\(second)](\(second)/index.html). The [student guide](student-guide.md) explains the commands.",
+    ]
+    let weeks = suites.map { suite in
+      let stages = suite.stages.map { stage in
+        let name = "\(stage.id) \(stage.title.localized)"
+        return suite.kind == .introduction ? "- \(name)" : "- [\(name)](\(suite.week)/\(stage.id).html)"
+      }
+      return "## [\(suite.week): \(suite.title.localized)](\(suite.week)/index.html)\n\n"
+        + stages.joined(separator: "\n")
+    }
+    // As character references, so that an instructor's title is never read as Markdown.
+    let heading = title.unicodeScalars.map { "&#\($0.value);" }.joined()
+    let summary: Text =
+      "You write the nodes of a distributed system. `lab` runs them in a simulator that injects faults, and explains a run that breaks a rule."
+    return
+      (["# \(heading)", summary.localized, steps.map { "1. \($0.localized)" }.joined(separator: "\n")] + weeks)
+      .joined(separator: "\n\n")
+  }
+}
