@@ -10,7 +10,9 @@ struct SourceFile {
   let lines: [Substring]
 
   var imports: [Substring] {
-    lines.compactMap { $0.prefixMatch(of: /(?:@\S+ )*import (?:[a-z]+ )?(\w+)/)?.1 }
+    lines.filter { $0.hasPrefix("import ") || $0.hasPrefix("@") }.compactMap {
+      $0.prefixMatch(of: /(?:@\S+ )*import (?:[a-z]+ )?(\w+)/)?.1
+    }
   }
 
   /// Every identifier, and every word of a string.

@@ -1,6 +1,6 @@
 // Writes the screenshots of README and the manual from real runs: node Tests/Browser/screenshots.mjs PATH-OF-LAB
 //
-// It needs Chromium, Python, pngquant and the grader's sandbox, and takes about a minute.
+// It needs Chromium, Python, pngquant and the grader's sandbox, and takes about two minutes.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -22,6 +22,7 @@ const lab = (folder, line) => execFileSync(program, line.split(" "),
   { cwd: join(work, folder), env: { ...process.env, TMPDIR: work }, encoding: "utf8" });
 
 const page = await openBrowser();
+await page.call("Emulation.setScrollbarsHidden", { hidden: true });
 async function save(name, address, width, height) {
   await page.open(address, { width, height, scheme: "light" });
   await sleep(1500);
@@ -31,7 +32,7 @@ async function save(name, address, width, height) {
 }
 
 try {
-  await save("diagram", lab(".", "demo --python").match(/\/\S+\.html/)[0], 1100, 620);
+  await save("diagram", lab(".", "demo --python").match(/\/\S+\.html/)[0], 1280, 580);
 
   lab(".", "demo --class sample");
   lab("sample", "grade submissions/ --assignment hw1 --roster class.csv");
@@ -45,7 +46,7 @@ try {
     await sleep(2000);
     lab("lecture", "cluster partition 1,2|3,4,5");
     await sleep(2000);
-    await save("cluster", "http://localhost:18080/", 1100, 620);
+    await save("cluster", "http://localhost:18080/", 1280, 560);
   } finally {
     lab("lecture", "cluster down");
   }

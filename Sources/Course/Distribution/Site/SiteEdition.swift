@@ -40,8 +40,10 @@ struct SiteEdition {
     }
     sections =
       try [manual] + suites.map { try Self.pages(of: $0.written(in: programmingLanguage), in: language) }
-    front = Page(
-      name: "", path: "index.html", markdown: Self.frontPage(title, suites, programmingLanguage))
+    let flags =
+      (programmingLanguage.id == ProgrammingLanguages.standard.id ? "" : " --\(programmingLanguage.id)")
+      + (language == .english ? "" : " --language \(language.rawValue)")
+    front = Page(name: "", path: "index.html", markdown: Self.frontPage(title, suites, startFlags: flags))
   }
 
   private static func pages(of suite: Suite, in language: CourseLanguage) throws -> [Page] {
@@ -56,14 +58,11 @@ struct SiteEdition {
       + suite.essaysInLanguage.map { try page($0, handout.essay($0)) }
   }
 
-  private static func frontPage(_ title: String, _ suites: [Suite], _ language: any ProgrammingLanguage)
-    -> String
-  {
-    let flag = language.id == ProgrammingLanguages.standard.id ? "" : " --\(language.id)"
+  private static func frontPage(_ title: String, _ suites: [Suite], startFlags: String) -> String {
     let (first, second) = (suites[0].week, suites[1].week)
     let steps: [Text] = [
       "[Install lab](install.md) from the archive that your instructor gave you.",
-      "In an empty folder, type `lab start \(first + flag)`, and follow [its page](\(first)/index.html).",
+      "In an empty folder, type `lab start \(first + startFlags)`, and follow [its page](\(first)/index.html).",
       "Continue with [\(second)](\(second)/index.html). The [student guide](student-guide.md) explains the commands.",
     ]
     let weeks = suites.map { suite in

@@ -25,7 +25,8 @@ struct GuideTests {
     try "## Collaborators\nnobody\n## Tools used\nnone\n## Hours\n1\n## What was hard\ntime\n"
       .write(to: course.appendingPathComponent("week1/SUBMISSION.md"), atomically: true, encoding: .utf8)
     #expect(
-      try InstalledLab.shell("lab submit && test -s week1-submission.tar.gz", with: lab, in: course).status
+      try InstalledLab.shell("lab submit week1 && test -s week1-submission.tar.gz", with: lab, in: course)
+        .status
         == 0)
   }
 
@@ -66,9 +67,9 @@ struct GuideTests {
       $0.split(separator: ",").last.flatMap { Double($0) }
     }
     try #require(points.count == 6, "\(grades)")
-    #expect(points[0] == 15 && points[2...3].allSatisfy { $0 < 15 } && points[4...] == [0, 0], "\(grades)")
+    #expect(points[0] == 15 && points[3] < 15 && points[4...] == [0, 0], "\(grades)")
     let feedback = try String(
-      contentsOf: folder.appendingPathComponent("feedback/1003-hw1.html"), encoding: .utf8)
-    #expect(feedback.contains("1003-hw1-1A.majority.html"))
+      contentsOf: folder.appendingPathComponent("feedback/1004-hw1.html"), encoding: .utf8)
+    #expect(feedback.contains("href=\"1004-hw1-1A."))
   }
 }

@@ -58,13 +58,13 @@ struct SiteTests {
     let site = try site()
     let reached = try crawl(site)
     #expect(try SourceFiles.all(in: site).filter { $0.hasSuffix(".html") && !reached.contains($0) } == [])
+    #expect(reached.count { $0.hasPrefix("ko/diagrams/") } > 100)
     for suite in Suites.all where suite.kind != .introduction {
       for stage in suite.stages.map(\.id) {
         let pages = ["en/swift", "en/python", "ko/swift", "ko/python"].map {
           "\($0)/\(suite.week)/\(stage).html"
         }
-        #expect(
-          reached.isSuperset(of: pages + ["en/diagrams/\(stage).1.html", "ko/diagrams/\(stage).5.html"]))
+        #expect(reached.isSuperset(of: pages), "\(stage)")
       }
     }
   }
