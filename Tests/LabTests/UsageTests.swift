@@ -14,6 +14,8 @@ struct UsageTests {
     "a wrong word leaves with 64 and an answer that helps, and writes nothing",
     arguments: [
       (["tset"], "Did you mean: lab test"), (["grde"], "Did you mean: lab grade"),
+      (["grade", "in", "--asignment", "hw1"], "Did you mean '--assignment'"),
+      (["grade", "in"], "Name what to grade"),
       (["xyzzy"], "There are: start, test"),
       (["start"], "lab start week0"), (["start", "wek1"], "Did you mean week1?"),
       (["start", "week9"], "\"week9\". There is: week0 (The lost reply), week1 (Raft)"),

@@ -103,7 +103,16 @@ package struct Agenda {
 
   /// What to say if there is no next stage.
   package func conclusion(in week: String) -> Text {
-    followsSettings ? "All assigned stages are done." : "Every stage of \(week) is done."
+    if followsSettings { return "All assigned stages are done." }
+    return ["Every stage of \(week) is done.", afterIntroduction].compactMap(\.self).joined(by: " ")
+  }
+
+  /// The line that leads on to the first week, if only the introduction is started.
+  package var afterIntroduction: Text? {
+    guard weeks.allSatisfy({ $0.suite.kind == .introduction }),
+      let first = suites.first(where: { $0.kind == .core })
+    else { return nil }
+    return "Next: \(first.title). Start it with: lab start \(first.week)"
   }
 
   /// The ids of the stages that `lab test` runs only if they are named.

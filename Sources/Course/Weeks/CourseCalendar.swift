@@ -120,6 +120,7 @@ public struct CourseCalendar: Sendable {
       time_zone: \(timeZone.identifier)  # of all dates in this file
       percent_a_day: \(period == .week ? 10 : 0)%  # of the earned points, lost per started late day
       hard_stop: 3 days  # later submissions do not count\(results)
+      # grader_versions: {python: 3.11, swift: 6.2}  # what you grade with; lab warns students about newer code
 
       assignments:
       \(assigned.joined(separator: "\n"))

@@ -108,9 +108,6 @@ struct GradeCommand: ParsableCommand {
   }
 
   func validate() throws {
-    guard (week == nil) != (assignment == nil) else {
-      throw ValidationError("Name what to grade, with either --week or --assignment")
-    }
     if let jobs, jobs < 1 { throw ValidationError("--jobs must be at least 1, not \(jobs)") }
     if let seeds, seeds < 1 { throw ValidationError("--seeds must be at least 1, not \(seeds)") }
     if dryRun && (release || json || merge != nil || paths.isEmpty) {
@@ -147,6 +144,10 @@ struct GradeCommand: ParsableCommand {
   }
 
   func run() throws {
+    // Not in validate(), which runs before the parser reports a misspelt option.
+    guard (week == nil) != (assignment == nil) else {
+      throw ValidationError("Name what to grade, with either --week or --assignment")
+    }
     _ = try week.map(Lab.suite)
     for path in paths where !FileManager.default.fileExists(atPath: path) {
       throw UsageError(

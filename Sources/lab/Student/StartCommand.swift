@@ -90,9 +90,11 @@ struct StartCommand: ParsableCommand {
     guard suite.language.id != ProgrammingLanguages.standard.id || (try? suite.language.tools()) == nil else {
       return []
     }
-    return suite.languages.filter { $0.id != suite.language.id && (try? $0.tools()) != nil }.map {
-      "\(week) is in \(name). To use \($0.name) instead, delete the new \(week)/ and type: lab start \(week) --\($0.id)"
-    }
+    let missing: [Text] = (try? suite.language.tools()) == nil ? ["\(name) is not installed here."] : []
+    return missing
+      + suite.languages.filter { $0.id != suite.language.id && (try? $0.tools()) != nil }.map {
+        "\(week) is in \(name). To use \($0.name) instead, delete the new \(week)/ and type: lab start \(week) --\($0.id)"
+      }
   }
 
   private func writeDevContainer(in course: Course) throws {

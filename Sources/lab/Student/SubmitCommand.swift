@@ -135,7 +135,11 @@ struct SubmitCommand: ParsableCommand {
 
   /// Throws if several weeks are started, and the current folder is none of them: nobody hands in the wrong one by chance.
   private func requireOneWeek(in course: Course, _ settings: StudentSettings) throws {
-    let started = (Lab.startedSuites(in: course) + ProjectFolder.all(in: course)).map(\.week)
+    let weeks = Lab.startedSuites(in: course)
+    // Everyone has started the introduction, and a later week is what they hand in.
+    let started =
+      ((weeks.count > 1 ? weeks.filter { $0.kind != .introduction } : weeks) + ProjectFolder.all(in: course))
+      .map(\.week)
     guard started.count > 1, Lab.currentFolder.standardizedFileURL == course.folder.standardizedFileURL else {
       return
     }

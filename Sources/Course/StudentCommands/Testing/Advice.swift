@@ -77,7 +77,7 @@ enum Advice {
     guard let next = agenda.next(from: report.week) else {
       return agenda.followsSettings
         ? "Next: all assigned stages are done. lab submit packs them, and lab test --for 10m searches for rare bugs."
-        : "Next: every stage is done. lab test --for 10m searches for rare bugs."
+        : agenda.afterIntroduction ?? "Next: every stage is done. lab test --for 10m searches for rare bugs."
     }
     let short = report.stages.map(\.result).filter { stage in
       stage.scenarios.contains { $0.outcome == .passed && $0.seedsRun < $0.scenario.ordinarySeeds }

@@ -25,7 +25,7 @@ struct GuideTests {
     try "## Collaborators\nnobody\n## Tools used\nnone\n## Hours\n1\n## What was hard\ntime\n"
       .write(to: course.appendingPathComponent("week1/SUBMISSION.md"), atomically: true, encoding: .utf8)
     #expect(
-      try InstalledLab.shell("lab submit week1 && test -s week1-submission.tar.gz", with: lab, in: course)
+      try InstalledLab.shell("lab submit && test -s week1-submission.tar.gz", with: lab, in: course)
         .status
         == 0)
   }

@@ -38,6 +38,19 @@ struct PythonStudentTests {
     }
   }
 
+  @Test func `A finished week 0 leads on to week 1`() throws {
+    let course = try PythonCourse("week0")
+    for command in ["test", "status", "hint"] {
+      #expect(try course.lab(command).output.contains("Start it with: lab start week1"), "\(command)")
+    }
+  }
+
+  @Test func `Starting without a flag says if Swift is missing, and how to use Python`() throws {
+    let folder = try Scratch.folder()
+    let said = try LabProcess.run("start", "week0", in: folder, environment: ["PATH": folder.path]).output
+    #expect(said.contains(/(?s)Swift is not installed.*lab start week0 --python/), "\(said)")
+  }
+
   @Test func `The student archive's demo needs no Swift toolchain`() throws {
     let demo = try InstalledLab.run(
       ["demo"], with: InstalledLab.student(), in: Scratch.folder(),
