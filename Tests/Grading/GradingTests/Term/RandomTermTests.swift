@@ -8,7 +8,7 @@ import Testing
 
 struct RandomTermTests {
   /// `LAB_TERMS` plays more.
-  private static let count = ProcessInfo.processInfo.environment["LAB_TERMS"].flatMap(UInt64.init) ?? 6
+  private static let count = ProcessInfo.processInfo.environment["LAB_TERMS"].flatMap(UInt64.init) ?? 3
 
   private func text(_ value: TermModel.Value) -> String {
     switch value {

@@ -23,6 +23,9 @@ struct KoreanTests {
     // A regular expression is compiled each time that it is created.
     let data = Self.data
     return text.split(separator: "\n").filter { line in
+      // The regular expression is slow, and few lines need it.
+      let runs = line.lowercased().utf8.split { !(97...122).contains($0) }.map(Substring.init)
+      guard runs.contains(where: Self.functionWords.contains) else { return false }
       let words = line.replacing(data, with: " ").lowercased().split(separator: " ")
       return zip(words, words.dropFirst()).contains { first, second in
         (first + second).utf8.allSatisfy { (97...122).contains($0) }

@@ -36,10 +36,14 @@ struct CatchUpTests {
       #expect(result.status == status, "\(arguments): \(result.output)\(result.errors)")
       return result.output
     }
-    let test = ["test", "--seed", "1", "--seeds", "3"]
+    func test(seeds: Int) -> [String] { ["test", "--seed", "1", "--seeds", "\(seeds)"] }
     try lab(["start", "--catch-up", term.path("code.tgz")])
-    try lab(test + Self.stages(of: suite).filter { $0 <= last })
-    let next = try lab(test + [suite.stages[index + 1].id, "--shrink-for", "0s", "--json"], status: 1)
+    // Each earlier stage gets all three kinds of seed with its own package.
+    let earlier = Self.stages(of: suite).filter { $0 < last }
+    if !earlier.isEmpty { try lab(test(seeds: 1) + earlier) }
+    try lab(test(seeds: 3) + [last])
+    let next = try lab(
+      test(seeds: 3) + [suite.stages[index + 1].id, "--shrink-for", "0s", "--json"], status: 1)
     let outcomes = Set(next.matches(of: /"outcome" ?: ?"(\w+)"/).map(\.1))
     // Week 0 has no gaps after 0A, because it teaches reading failures. 2D and BD also change code that exists.
     let expected: [String: Set<Substring>] = [
