@@ -164,21 +164,23 @@ public struct Markdown {
     static func all(in text: some StringProtocol) -> [Word] {
       var words: [Word] = []
       var word = Word()
-      var open: Mark?
+      // The innermost mark is last. Only code nests, as in **`name` is required**.
+      var open: [Mark] = []
       var rest = Substring(withPlainLinks(Screen.harmless(String(text))))
       while let character = rest.first {
-        if let mark = open ?? Mark.allCases.first(where: { rest.hasPrefix($0.rawValue) }),
-          rest.hasPrefix(mark.rawValue), case let after = rest.dropFirst(mark.rawValue.count),
-          open != nil || opens(mark, before: after)
+        let marks = open.last.map { [$0, .code] } ?? Mark.allCases
+        if let mark = marks.first(where: { rest.hasPrefix($0.rawValue) }),
+          case let after = rest.dropFirst(mark.rawValue.count),
+          mark == open.last || opens(mark, before: after)
         {
-          open = open == nil ? mark : nil
+          if mark == open.last { open.removeLast() } else { open.append(mark) }
           rest = after
         } else {
-          if character.isWhitespace && open != .code {
+          if character.isWhitespace && open.last != .code {
             if !word.pieces.isEmpty { words.append(word) }
             word = Word()
           } else {
-            word.append(character, open)
+            word.append(character, open.last)
           }
           rest.removeFirst()
         }

@@ -26,6 +26,12 @@ struct MarkdownTests {
     #expect(lines("2 * 3 and a* b") == ["2 * 3 and a* b"])
   }
 
+  @Test func `Code inside bold or italic text loses its backticks`() {
+    #expect(lines("**Edit `a ** b`,** then *`c`*") == ["Edit a ** b, then c"])
+    #expect(lines("**`a` b** c", hasColour: true) == ["\u{1B}[36ma\u{1B}[0m \u{1B}[1mb\u{1B}[0m c"])
+    #expect(lines("**a ` b** c") == ["a ` b c"])
+  }
+
   @Test("a table's columns stand under each other, Korean ones too")
   func tables() {
     #expect(lines("| 이름 | b |\n| --- | --- |\n| `a` | c |") == ["이름  b", "a     c"])
