@@ -49,10 +49,14 @@ package struct BugDemo {
   }
 
   /// Shows the failure, applies the fix, and returns the outcome of the second test.
+  ///
+  /// If the first test has no verdict, there is nothing to fix, and its outcome is returned.
   package func run() throws -> Outcome {
     Language.select(names: suite.codeNames)
     Screen.say("This is \(suite.week), \"\(suite.title)\", with a bug added for this demo.\n")
-    _ = try test()
+    let outcomeWithBug = try test()
+    guard outcomeWithBug != .passed else { throw LabError("\(tested) did not catch the demo's bug") }
+    guard outcomeWithBug == .failed else { return outcomeWithBug }
     Screen.say("\nThe fix, in \(fix.path):\n\n\(fix.lines.joined(separator: "\n"))\n")
     try fix.apply(in: course.folder(of: suite))
     let outcome = try test()

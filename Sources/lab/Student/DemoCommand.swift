@@ -36,7 +36,7 @@ struct DemoCommand: ParsableCommand {
     }
     if let sampleClass { return try writeClass(into: sampleClass) }
     let hasSolutions = SolutionCourse.isAvailable
-    let suite = try inLanguage(hasSolutions ? Suites.core[0] : Suites.all[0]) { $0 }
+    let suite = try inLanguage(hasSolutions ? Suites.core[0] : Suites.all[0])
     let demo =
       try hasSolutions
       ? BugDemo(suite, mutant: "vote-not-persisted", caughtBy: "1C.votes") : BugDemo(introduction: suite)
@@ -47,12 +47,11 @@ struct DemoCommand: ParsableCommand {
     if outcome != .passed { throw ExitCodes.code(for: outcome) }
   }
 
-  /// The week in the selected language, or else in the first one of `order` that is installed.
-  private func inLanguage(_ suite: Suite, order: ([any ProgrammingLanguage]) -> [any ProgrammingLanguage])
-    throws -> Suite
-  {
+  /// The week in the selected language, or else in the first one that is installed.
+  private func inLanguage(_ suite: Suite, prefersInterpreted: Bool = false) throws -> Suite {
     if programming.language != nil { return try programming.applied(to: suite) }
-    return order(suite.languages).first { (try? $0.tools()) != nil }.map(suite.written) ?? suite
+    let preferred = prefersInterpreted ? suite.languages.filter(\.isInterpreted) : []
+    return (preferred + suite.languages).first { (try? $0.tools()) != nil }.map(suite.written) ?? suite
   }
 
   private func newFolder(_ path: String, option: String) throws -> URL {
@@ -75,7 +74,7 @@ struct DemoCommand: ParsableCommand {
 
   private func writeClass(into path: String) throws {
     // Submissions that need no compiler are graded sooner.
-    let suite = try inLanguage(Suites.core[0]) { $0.filter(\.isInterpreted) + $0 }
+    let suite = try inLanguage(Suites.core[0], prefersInterpreted: true)
     let sample = SampleClass(raft: suite, in: Suites.core)
     try sample.write(to: newFolder(path, option: "--class"))
     Screen.say(
