@@ -21,6 +21,7 @@ package struct SampleClass {
     var difficulty: String = "Deciding when to reset the election timer."
   }
 
+  // The class report omits a run whose trace contains its author's name, even inside a word, as "time" contains "Tim".
   private static let students: [Student] = [
     Student(id: 1001, name: "Ana Sample", login: "ana", summary: "correct", hoursLate: -30),
     Student(id: 1002, name: "Ben Sample", login: "ben", summary: "correct, two days late", hoursLate: 40),
@@ -28,7 +29,7 @@ package struct SampleClass {
       id: 1003, name: "Cho Sample", login: "cho", summary: "counts 2 of 4 votes as a majority",
       mutant: "notes-majority-without-oneself", difficulty: "Clusters with an even number of nodes."),
     Student(
-      id: 1004, name: "Dev Sample", login: "dev", summary: "votes twice in a term", hoursLate: -2,
+      id: 1004, name: "Dov Sample", login: "dov", summary: "votes twice in a term", hoursLate: -2,
       mutant: "two-votes-in-a-term", difficulty: "Elections with several candidates."),
     Student(
       id: 1005, name: "Eli Sample", login: "eli", summary: "has a syntax error", hoursLate: -1,

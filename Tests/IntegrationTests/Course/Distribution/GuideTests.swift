@@ -71,5 +71,8 @@ struct GuideTests {
     let feedback = try String(
       contentsOf: folder.appendingPathComponent("feedback/1004-hw1.html"), encoding: .utf8)
     #expect(feedback.contains("href=\"1004-hw1-1A."))
+    let report = try String(contentsOf: folder.appendingPathComponent("class.html"), encoding: .utf8)
+    let reteaching = try report.allMatches(of: #"One vote per term[^<]*</h3>\n.*\n(.*)"#)
+    #expect(reteaching.first?[1].contains("Diagram of the run") == true, "\(reteaching)")
   }
 }
