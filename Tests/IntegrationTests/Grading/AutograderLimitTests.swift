@@ -30,6 +30,7 @@ struct AutograderLimitTests {
 
     let run = try LabProcess(
       [], in: term.folder, executable: term.folder.appendingPathComponent("root/run_autograder"))
+    let start = ContinuousClock.now
     var peak = 0
     let hasEnded = LabProcess.waitUntil(seconds: Double(60 * minutes), stepMicroseconds: 100_000) {
       peak = max(peak, ProcessTree.residentBytes(under: run.pid))
@@ -37,6 +38,7 @@ struct AutograderLimitTests {
     }
     if run.isRunning { for process in ProcessTree.members(under: run.pid) { Signal.kill.send(to: process) } }
     let said = run.wait()
+    print("The autograder took \(start.duration(to: .now)) and \(peak / 1_000_000) MB for \(week)")
     try #require(hasEnded && said.status == 0, "\(peak) bytes: \(said.output)\(said.errors)")
     return try JSONDecoder().decode(Results.self, from: Data(term.read("root/results/results.json").utf8))
   }
