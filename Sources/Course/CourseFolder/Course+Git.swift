@@ -29,14 +29,21 @@ extension Course {
     if marker?.language != language, let data = try? JSONEncoder().encode(Marker(language: language)) {
       try? (data + Data("\n".utf8)).write(to: Self.markerFile(in: folder), options: .atomic)
     }
+    ignoreInGit(".lab/")
+  }
+
+  /// Adds a pattern to the folder's `.gitignore`, unless it is there or the file cannot be written.
+  package func ignoreInGit(_ pattern: String) {
     let file = folder.appendingPathComponent(".gitignore").resolvingSymlinksInPath()
     let exists = FileManager.default.fileExists(atPath: file.path)
     guard let old = exists ? try? Data(contentsOf: file) : Data() else { return }
     let text = String(decoding: old, as: UTF8.self)
     let lines = text.split(whereSeparator: \.isNewline)
-    guard !lines.contains(where: { $0.wholeMatch(of: /\/?\.lab\/? */) != nil }) else { return }
+    let ends: CharacterSet = ["/", " "]
+    let name = pattern.trimmingCharacters(in: ends)
+    guard !lines.contains(where: { $0.trimmingCharacters(in: ends) == name }) else { return }
     let newline = text.contains("\r\n") ? "\r\n" : "\n"
-    let addition = (text.last?.isNewline == false ? newline : "") + ".lab/" + newline
+    let addition = (text.last?.isNewline == false ? newline : "") + pattern + newline
     try? (old + Data(addition.utf8)).write(to: file, options: .atomic)
   }
 }
