@@ -10,6 +10,7 @@ import Localization
 import Mutator
 import Runner
 import SharedRecords
+import Submissions
 
 /// Finds three questions about one submission. It changes, builds and runs the code only in the sandbox.
 package struct Interviewer {
@@ -89,11 +90,20 @@ package struct Interviewer {
     return [rule ?? steps.popFirst(), steps.popFirst(), place ?? steps.popFirst()].compactMap(\.self)
   }
 
+  private static func code(in line: String) -> String { line.trimmingCharacters(in: .whitespacesAndNewlines) }
+
+  /// Only lines that the student wrote are changed.
   private func aboutChanges(_ builder: MutantBuilder, _ sample: StageSample) throws -> (
     rule: Question?, place: Question?
   ) {
+    let starter = try GradedPackage.starter(of: builder.suite).mapValues {
+      Set((SourceText.lines(of: $0) ?? []).map(Self.code))
+    }
+    let own = try builder.mutations().filter {
+      !starter[$0.path, default: []].isSuperset(of: $0.original.map(Self.code))
+    }
     // The runs then show the line numbers of the student's own file.
-    let mutations = try builder.mutations().map(\.keepingLineNumbers)
+    let mutations = own.map(\.keepingLineNumbers)
     var search = BugSearch(mutations, with: builder, on: sample, seed: seed)
     func find(among isEligible: (Mutation) -> Bool, accepting accepts: (PlantedBug) -> Bool) throws -> (
       bug: PlantedBug, runner: SuiteRunner
