@@ -21,12 +21,9 @@ struct AnonymousExample {
   static func of(_ broken: BrokenRequirement, from open: OpenGradebook) throws -> AnonymousExample? {
     let visible = Set(open.suites.flatMap(\.stages).flatMap(\.scenarios).filter { !$0.isPrivate }.map(\.id))
     let candidates = broken.failures.filter { visible.contains($0.score.scenario) }
-    func isAnonymous(_ text: String, in failure: BrokenRequirement.Failure) -> Bool {
+    func isAnonymous(_ texts: [String], in failure: BrokenRequirement.Failure) -> Bool {
       // The members of a team share an attempt.
-      let names = Set(
-        candidates.filter { $0.attempt == failure.attempt }.flatMap { identifiers(of: $0.student) })
-      let bytes = Data(text.lowercased().utf8)
-      return names.allSatisfy { bytes.range(of: Data($0.utf8)) == nil }
+      !AuthorNames(candidates.filter { $0.attempt == failure.attempt }.map(\.student)).occur(in: texts)
     }
 
     var runs: [(failure: BrokenRequirement.Failure, json: Data)] = []
@@ -36,25 +33,45 @@ struct AnonymousExample {
         if let run = released?[failure.score.scenario] { runs.append((failure, run.trace)) }
       }
     }
-    for (failure, json) in runs.sorted(by: { $0.json.count < $1.json.count })
-    where isAnonymous(String(decoding: json, as: UTF8.self), in: failure) {
+    for (failure, json) in runs.sorted(by: { $0.json.count < $1.json.count }) {
       let trace = try FailureTrace(json: json)
-      guard trace.picture.facts.property == broken.title else { continue }
+      guard trace.picture.facts.property == broken.title,
+        isAnonymous(trace.message.values + trace.picture.studentText, in: failure)
+      else { continue }
       return AnonymousExample(score: failure.score, message: trace.message, picture: trace.picture)
     }
     for failure in candidates {
       guard let message = failure.score.currentMessage(week: failure.week),
-        isAnonymous(message.english, in: failure)
+        isAnonymous(message.values, in: failure)
       else { continue }
       return AnonymousExample(score: failure.score, message: message, picture: nil)
     }
     return nil
   }
 
-  /// The parts of a student's name and ids. Very short ones identify nobody, and would match every run.
-  private static func identifiers(of student: Student) -> [Substring] {
-    ([student.id, student.name, String(student.email.prefix { $0 != "@" })] + student.otherIDs.values)
-      .flatMap { $0.lowercased().split { !$0.isLetter && !$0.isNumber } }
-      .filter { $0.utf8.count >= ($0.allSatisfy(\.isNumber) ? 5 : 3) }
+}
+
+extension RunPicture {
+  /// The text that can come from the student's code: names, values, prints and source files, without lab's own sentences and keys.
+  fileprivate var studentText: [String] {
+    var sentences: [Text] = [facts.evidence] + (violation.findings ?? []) + (violation.state ?? [])
+    sentences += operations.compactMap(\.result)
+    var texts: [String] = messages.map(\.label) + messages.compactMap(\.contents)
+    for sent in traffic ?? [] { texts += [sent.label, sent.source ?? ""] }
+    for node in nodesAtStart {
+      texts += [node.status, node.fields ?? [:], node.disk ?? [:]].joined().flatMap { [$0.key, $0.value] }
+    }
+    for event in events {
+      sentences += [event.words] + event.notes + [event.logChange].compactMap(\.self)
+      texts += (event.prints ?? []) + event.changes.flatMap { [$0.field, $0.before, $0.after] }
+      for change in (event.fields ?? []) + (event.disk ?? []) {
+        texts += [change.path, change.before, change.after].compactMap(\.self)
+      }
+      for effect in event.effects {
+        sentences += [effect.words, effect.note].compactMap(\.self)
+        texts += [effect.label, effect.source, effect.origin].compactMap(\.self) + (effect.callers ?? [])
+      }
+    }
+    return texts + sentences.flatMap(\.values)
   }
 }

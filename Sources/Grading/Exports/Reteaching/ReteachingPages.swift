@@ -5,6 +5,7 @@ import Feedback
 import Foundation
 import GradePolicy
 import HTMLPages
+import Platform
 import Settings
 import SharedRecords
 
@@ -65,7 +66,7 @@ struct ReteachingPages {
       }
     }
     return """
-      <h3>\(broken.studentCount) of \(graded) students: \(PageText.markup(broken.title))</h3>
+      <h3>\(broken.studentCount) of \(graded.counted("student")): \(PageText.markup(broken.title))</h3>
       <p>\(PageText.markup(broken.sentence))</p>
       <p class="run">\(lines.joined(separator: "<br>"))</p>
       """
