@@ -365,7 +365,7 @@ let testTargets: [Target] = [
     "Grading/GradingTests",
     [
       "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "Feedback",
-      "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "LabKit", "Languages", "Localization",
+      "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "Languages", "Localization",
       "Platform", "ProgressDatabase", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport", "Settings",
       "SharedRecords", "Submissions", "TestSupport", "Verification", "WeekDiagrams", "Weeks",
     ]),
@@ -388,8 +388,9 @@ let testTargets: [Target] = [
   tests(
     "LabTests",
     [
-      "ArgumentParser", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports", "GradePolicy",
-      "GradebookDatabase", "Intake", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner",
+      "ArgumentParser", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports",
+      "GradePolicy", "GradebookDatabase", "Intake", "Languages", "Localization", "Platform",
+      "ProgressDatabase", "Runner",
       "Settings", "SharedRecords", "Submissions", "TestSupport", "Weeks", "lab",
     ], exclude: ["Help", "Releases"]),
   // Every test that needs a compiler, a sandbox, a browser or a server. `Tests/run --quick` runs the other targets.
@@ -403,7 +404,8 @@ let testTargets: [Target] = [
       "NIOHTTP1",
       "NIOPosix", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "Settings", "SharedRecords",
       "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports",
-      "TestSupport", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopServer", "lab",
+      "TestSupport", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopDatabase",
+      "WorkshopServer", "lab",
     ], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
 ]
 

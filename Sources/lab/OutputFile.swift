@@ -5,18 +5,18 @@ import Platform
 struct OutputFile {
   private let url: URL
 
-  init(_ path: String, option: String) throws {
+  /// - Parameter kind: What it may replace; nil if the caller checks that.
+  init(_ path: String, kind: OutputKind?, option: String) throws {
     url = URL(fileURLWithPath: path)
     guard !FileManager.default.fileExists(atPath: url.path + "/."),
       FileSystem.isWritable(url.deletingLastPathComponent().path + "/.")
     else {
       throw UsageError("\(option): cannot write \(path). Name a file in a folder that exists")
     }
-  }
-
-  /// Whether it is the file at another path.
-  func isSame(as path: String) -> Bool {
-    url.resolvingSymlinksInPath() == URL(fileURLWithPath: path).resolvingSymlinksInPath()
+    guard kind?.mayReplace(path) ?? true else {
+      throw UsageError(
+        "\(option): \(path) is another kind of file, and is never overwritten. Name another file.")
+    }
   }
 
   func write(_ text: String) throws { try write(Data(text.utf8)) }

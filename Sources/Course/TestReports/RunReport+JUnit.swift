@@ -1,6 +1,5 @@
 import Curriculum
 import Foundation
-import Languages
 import Platform
 import Runner
 import Stories
@@ -92,18 +91,5 @@ extension Outcome {
     case .labError, .undecided, .incomplete: "error"
     default: "failure"
     }
-  }
-}
-
-extension RunReport {
-  /// Whether a report may be written to a file: a mistyped name must not destroy source code, a database or a roster.
-  package static func mayReplace(withJUnit file: URL) -> Bool {
-    let file = file.resolvingSymlinksInPath()
-    guard (try? FileStatus(atPath: file.path))?.isRegularFile == true else { return true }
-    guard let handle = try? FileHandle(forReadingFrom: file) else { return false }
-    defer { try? handle.close() }
-    let start = (try? handle.read(upToCount: 512)) ?? Data()
-    let suffixes = ProgrammingLanguages.all.map(\.layout.sourceSuffix) + [".yaml", ".yml", ".csv", ".tsv"]
-    return !start.contains(0) && !suffixes.contains(where: file.path.lowercased().hasSuffix)
   }
 }

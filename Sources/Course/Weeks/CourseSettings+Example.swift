@@ -37,7 +37,7 @@ extension CourseSettings {
     #   python: 3.11                # lab submit warn students about code that needs a newer one
     #   swift: 6.2
 
-    submissions_per_hour: 6         # how often one participant may use lab submit --send
+    submissions_per_hour: 6         # per participant; lab serve grades further uploads later
     # results: at_once              # when lab serve shows the result of what was sent: at_once or
                                     # after_release; by default at once only without a due date
 

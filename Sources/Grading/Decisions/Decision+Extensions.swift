@@ -92,7 +92,9 @@ extension Decision {
     let last = schedule.assignments(in: item).last ?? item
     let all = try ClassTeams(gradebook).students(gradebook.students(), in: last)
     guard let student = all.first(where: { $0.id == students[0].id }) else { return [] }
-    let files = try item.weeks.flatMap(gradebook.submittedFiles).filter { item.overlaps($0.scope) }
+    let files = try item.weeks.flatMap { try gradebook.submittedFiles(week: $0) }.filter {
+      item.overlaps($0.scope)
+    }
     let team = StudentDirectory(all).team(student.team).map(\.id).sorted()
     let members = files.last { $0.students.contains(student.id) }?.students ?? team
     let others = members.filter { $0 != student.id }

@@ -52,7 +52,7 @@ package struct Decision {
     let limit = item.maxPoints + item.maxBonusPoints
     guard !isForced, hundredths > 100 * limit else { return }
     throw UsageError(
-      "\(Decimals.text(hundredths: hundredths)) is more than the \(limit) points that \(item.name) can give. If you mean it, add --force"
+      "\(Decimals.text(hundredths: hundredths)) is more than the \(limit.counted("point")) that \(item.name) can give. If you mean it, add --force"
     )
   }
 }

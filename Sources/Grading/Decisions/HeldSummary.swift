@@ -74,7 +74,7 @@ public struct HeldSummary {
     }
     lines += ["", "  \(path)", "    \(hold.reason.prefix(1).uppercased())\(hold.reason.dropFirst())."]
     switch hold.kind {
-    case .owner, .order:
+    case .owner, .team, .order:
       if !students.isEmpty { lines.append("    Likely: \(students)") }
       lines += [
         "    assign:  "

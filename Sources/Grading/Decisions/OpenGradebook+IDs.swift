@@ -18,7 +18,7 @@ extension OpenGradebook {
     var new = old
     if let other, other != old {
       let isSame =
-        other.name + other.email == "" || old.name + old.email == ""
+        old.id.hasPrefix(Student.guestPrefix) || other.name + other.email == "" || old.name + old.email == ""
         || (!old.email.isEmpty && old.email.lowercased() == other.email.lowercased())
       guard isSame, other.id == id else {
         throw UsageError(

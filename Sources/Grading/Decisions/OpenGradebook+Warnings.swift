@@ -1,16 +1,55 @@
+import Curriculum
 import Foundation
 import GradePolicy
 import GradebookDatabase
 import Intake
 import Platform
+import Rosters
+import Runner
 import Settings
 import SharedRecords
 
-/// Notices records that no longer fit the settings.
+/// Notices records that no longer fit the settings, and files that are not private.
 extension OpenGradebook {
   private static let week: TimeInterval = 7 * 86_400
 
-  func warningsAboutRecords() throws -> [String] { try earlierTermWarnings() + lostMarkWarnings() }
+  func warningsAboutRecords() throws -> [String] {
+    try earlierTermWarnings() + lostMarkWarnings() + permissionWarnings()
+  }
+
+  /// Names the private scenarios that were added after some of the work that counts was graded.
+  package func newScenarioWarnings(in grades: ClassGrades) throws -> [String] {
+    // Grading reports a mistake in the file.
+    guard let scenarios = try? privateScenarios() else { return [] }
+    let stages = suites.map(scenarios.added).flatMap(\.stages).filter {
+      $0.scenarios.contains(where: \.isPrivate)
+    }
+    let required = Dictionary(stages.map { ($0.id, $0.scenarios.filter(\.isPrivate).map(\.id)) }) { $1 }
+    return try grades.schedule.assignments.filter { $0.stages.contains(where: required.keys.contains) }
+      .compactMap { item in
+        let scores = try scores(of: item)
+        let missing = grades.rows.map { row in
+          row.grade(in: item).stages.flatMap { stage -> [String] in
+            let run = scores[stage.digest ?? "", default: []].filter { $0.stage == stage.id }.map(\.scenario)
+            return run.isEmpty ? [] : required[stage.id, default: []].filter { !run.contains($0) }
+          }
+        }.filter { !$0.isEmpty }
+        guard !missing.isEmpty else { return nil }
+        return
+          "\(item.name): the work of \(missing.count.counted("student")) was graded without \(Set(missing.joined()).sorted().abbreviated()). "
+          + "Repeat lab grade \(item.scope.option)\(option), with --rejudge \"why\" if it is released."
+      }
+  }
+
+  private func permissionWarnings() -> [String] {
+    let paths = [gradebook.file, gradebook.pathBeside(IssuedCode.fileName)].filter(
+      FileSystem.isReadableByEveryone)
+    guard !paths.isEmpty else { return [] }
+    return [
+      "Every account on this machine may read \(paths.joined(separator: " and ")).\n"
+        + "  To protect the class's secrets and work, run: chmod o= \(paths.map(\.asShellWord).joined(separator: " "))"
+    ]
+  }
 
   /// Work from long before the first deadline may be just early, so the deadlines must have moved by a term too.
   private func earlierTermWarnings() throws -> [String] {

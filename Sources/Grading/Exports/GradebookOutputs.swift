@@ -81,7 +81,7 @@ package struct GradebookOutputs {
     try write(Data(exported.text.utf8), to: file)
     for warning in exported.warnings { Screen.warn(Text(verbatim: warning)) }
     if worksheet != nil { Screen.note(Text(verbatim: MoodleWorksheet.uploadAdvice)) }
-    try done("\(grades.rows.count) students are in \(file).", format.rawValue)
+    try done("\(grades.rows.count.countedWithVerb("student")) in \(file).", format.rawValue)
   }
 
   /// Without the assignments that are not due yet: a platform would show their zeros to the students.
@@ -130,7 +130,7 @@ package struct GradebookOutputs {
       Screen.warn(Text(verbatim: warning))
     }
     if format == .autolab { warnAboutAutolab(graded) }
-    try done("\(graded.count) results are in \(file), one file per student.", format.rawValue)
+    try done("\(graded.count.countedWithVerb("result")) in \(file), one file per student.", format.rawValue)
   }
 
   private func warnAboutAutolab(_ exported: [StudentFeedback]) {
@@ -156,7 +156,7 @@ package struct GradebookOutputs {
     let (count, commands) = try folder.write(
       grades, item: item, from: open.gradebook, starter: provided.files)
     try provided.warnOfUndeclaredUses(in: grades, item: item, from: open.gradebook)
-    try done("\(count) submissions are in \(path). Compare them with:", "JPlag")
+    try done("\(count.countedWithVerb("submission")) in \(path). Compare them with:", "JPlag")
     for command in commands { Screen.say(verbatim: command) }
   }
 
@@ -173,7 +173,7 @@ package struct GradebookOutputs {
       open.settings.settings, keys: item.weeks.map(open.gradebook.seedKey(week:)),
       privateScenarios: scenarios.text, from: SolutionCourse.repository())
     Screen.say("Pack it, and upload the archive as the assignment's autograder:")
-    Screen.say("  (cd \(path.asShellWord) && zip -qr ../\(item.name)-autograder.zip .)")
+    Screen.say("  (cd \(path.asShellWord) && umask 077 && zip -qr ../\(item.name)-autograder.zip .)")
     Screen.say(
       "In the assignment's settings, choose a timeout of \(minutes) minutes, and a container with at least 3 GB."
     )
@@ -230,7 +230,7 @@ package struct GradebookOutputs {
 
   func makeFolder(_ path: String) throws {
     try protected.check(path)
-    do { try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true) } catch {
+    do { try FileSystem.makePrivateFolderWithParents(path) } catch {
       throw UsageError("cannot create the folder \(path): \(error.localizedDescription)")
     }
   }
@@ -243,4 +243,9 @@ package struct GradebookOutputs {
     }
     Screen.say(verbatim: words)
   }
+}
+
+extension Int {
+  /// "1 page is", "2 pages are"
+  func countedWithVerb(_ noun: String) -> String { counted(noun) + (self == 1 ? " is" : " are") }
 }

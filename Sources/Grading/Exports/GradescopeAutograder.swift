@@ -44,6 +44,7 @@ public struct GradescopeAutograder {
       throw GradebookError.refused("\(folder.path) is not empty. Name a folder that does not exist yet.")
     }
     do {
+      try FileSystem.makePrivateFolderWithParents(folder.path)
       for part in ["Package.swift", "Package.resolved", "Sources", "Labs", "Tests"] {
         try files.copySources(
           at: checkout.appendingPathComponent(part), to: folder.appendingPathComponent("lab/\(part)"))
@@ -54,7 +55,8 @@ public struct GradescopeAutograder {
       for key in keys { try gradebook.adopt(key) }
       try Data(settings.autograderText(for: item).utf8).write(
         to: place.appendingPathComponent(SettingsFile.name))
-      try Data(privateScenarios.utf8).write(to: place.appendingPathComponent(PrivateScenarios.fileName))
+      try Data(privateScenarios.utf8).writePrivately(
+        to: place.appendingPathComponent(PrivateScenarios.fileName))
       for (name, script) in [("setup.sh", setup), ("run_autograder", run)] {
         let file = folder.appendingPathComponent(name)
         try Data(script.utf8).write(to: file)

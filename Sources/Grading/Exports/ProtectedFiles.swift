@@ -44,10 +44,14 @@ public struct ProtectedFiles {
     }
   }
 
-  /// Writes a temporary file and renames it to `path`. Throws `GradebookError` if that would replace a protected file.
+  /// Writes a private file atomically. Throws `GradebookError` if that would replace a protected file, or one of another kind.
   public func write(_ data: Data, to path: String) throws {
     try check(path)
-    do { try data.write(to: URL(fileURLWithPath: path), options: .atomic) } catch {
+    guard EarlierOutput.at(path, mayBeReplacedBy: data) else {
+      throw GradebookError.refused(
+        "\(path) is another kind of file, and is never overwritten. Name another file.")
+    }
+    do { try data.writePrivately(to: URL(fileURLWithPath: path)) } catch {
       throw GradebookError.refused("cannot write \(path): \(error.localizedDescription)")
     }
   }
@@ -65,6 +69,11 @@ public struct ProtectedFiles {
           "\(path) is part of a submission, and is never overwritten. Name another file.")
       }
     }
+  }
+
+  /// Throws `GradebookError` if `path` is one of the gradebook's own files, which may be empty or missing now.
+  public func checkIsNotOwnFile(_ path: String) throws {
+    if kindsByPath[path.resolvedPath] != nil { try check(path) }
   }
 
   private func kind(of path: String) -> String? {
@@ -92,15 +101,8 @@ public struct ProtectedFiles {
 
   /// Whether a table lists students and is not one of `lab`'s exports, which a newer export may replace.
   private static func isRoster(_ content: Data) -> Bool {
-    guard content.first != UInt8(ascii: "{"), let header = try? Table(content).rows.first?.cells,
-      (try? Roster(content, name: "")) != nil
-    else { return false }
-    let exports = [
-      ["Student", "ID", "SIS User ID", "SIS Login ID", "Section"],
-      ["ID number", "Full name", "Email address"],
-      ["assignment", "duedate"], ["Identifier"], ["식별자"],
-    ]
-    return header.last != "total" && !exports.contains { header.starts(with: $0) }
+    content.first != UInt8(ascii: "{") && (try? Roster(content, name: "")) != nil
+      && !EarlierOutput.isExportedTable(content)
   }
 }
 

@@ -155,6 +155,7 @@ public struct StudentFeedback: Sendable, Equatable {
   /// "85 of 100 points", or why there are none yet.
   public var summary: Text {
     switch grade.state {
+    case .graded where grade.maxPoints == 1: "\(Decimals.text(hundredths: grade.hundredths ?? 0)) of 1 point"
     case .graded: "\(Decimals.text(hundredths: grade.hundredths ?? 0)) of \(grade.maxPoints) points"
     case .waiting: "handed in, to be graded"
     case .held: "not final: your instructor is checking the submission"

@@ -27,17 +27,9 @@ public struct AttemptFile: Sendable, Equatable, Codable {
   @discardableResult
   public func write(into folder: URL) throws -> URL {
     let target = folder.appendingPathComponent(name)
-    let draft = folder.appendingPathComponent(".\(name).\(UUID())")
     do {
-      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-      defer { try? FileManager.default.removeItem(at: draft) }
-      try JSONEncoder.sorted.encode(self).write(to: draft)
-      let handle = try FileHandle(forWritingTo: draft)
-      try handle.synchronize()
-      try handle.close()
-      try FileSystem.rename(draft.path, to: target.path)
-    } catch let error as SystemError {
-      throw GradebookError.refused("cannot write \(target.path): \(error)")
+      try FileSystem.makePrivateFolderWithParents(folder.path)
+      try JSONEncoder.sorted.encode(self).writePrivately(to: target, isDurable: true)
     } catch {
       throw GradebookError.refused("cannot write \(target.path): \(error.localizedDescription)")
     }

@@ -62,6 +62,8 @@ public struct ClassRecords: Sendable {
   public var catchUpStages: [String: Set<String>] = [:]
   /// The versions of the compiler or interpreter that students packed some files with, by their digest.
   public var sourceVersions: [String: [String]] = [:]
+  /// The digests of untouched starters.
+  public var starters: Set<String> = []
 
   public init() {}
 }
@@ -80,6 +82,7 @@ extension Gradebook {
     try read { database in
       let sql = "SELECT * FROM correctedSubmission ORDER BY receivedMilliseconds, id"
       records.submissions = try Row.fetchAll(database, sql: sql).map(Submission.init)
+      records.starters = try Self.starters(in: database)
       records.catchUpStages = try CatchUpMarker.all(in: database)
       for row in try Row.fetchAll(database, sql: "SELECT digest, version FROM sourceVersion") {
         records.sourceVersions[row[0], default: []].append(row[1])

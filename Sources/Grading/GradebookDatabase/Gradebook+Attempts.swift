@@ -218,7 +218,7 @@ extension Gradebook {
     let graded = try self.attempt(attempt, in: database)
     try log(
       .graded, week: graded.attempt.week,
-      "\(graded.attempt.digest.prefix(12)): \(end.outcome), \(graded.points) points",
+      "\(graded.attempt.digest.prefix(12)): \(end.outcome), \(graded.points.counted("point"))",
       reason: graded.attempt.reason,
       in: database)
   }

@@ -75,7 +75,8 @@ extension Gradebook {
 
   /// Gives several students the same adjustment, all or none. Adjustments add up; one is taken back by its opposite.
   public func adjust(_ students: [String], in scope: Scope, hundredths: Int, reason: String) throws {
-    let points = "\(hundredths < 0 ? "−" : "+")\(Decimals.text(hundredths: abs(hundredths))) points"
+    let points =
+      "\(hundredths < 0 ? "−" : "+")\(Decimals.text(hundredths: abs(hundredths))) \(abs(hundredths) == 100 ? "point" : "points")"
     try write { database in
       for student in students {
         try demand(student, in: database)

@@ -71,6 +71,9 @@ extension Gradebook {
     }
   }
 
+  /// Today's id of the student who has or had an id.
+  package func currentID(for id: String) throws -> String { try read { try Self.localID(for: id, in: $0) } }
+
   /// Today's id for an id from another copy of the gradebook, which may not know that it has changed.
   static func localID(for id: String, in database: Database) throws -> String {
     let sql = "SELECT isEnrolled OR isRemoved FROM studentEntry WHERE student = ? ORDER BY id DESC LIMIT 1"

@@ -22,6 +22,7 @@ extension Gradebook {
       try String.fetchAll(
         $0, sql: "SELECT version FROM sourceVersion WHERE digest = ?", arguments: [attempt.attempt.digest])
     }
+    let isStarter = try read(Self.starters).contains(attempt.attempt.digest)
     return AttemptFile(
       attempt: attempt,
       submissions: try submissions.map {
@@ -32,6 +33,7 @@ extension Gradebook {
           stages: $0.scope.stages)
         new.sourceVersions = versions.isEmpty ? nil : versions
         new.answers = try answers(of: $0)
+        new.isStarter = isStarter ? true : nil
         return new
       })
   }
@@ -72,18 +74,38 @@ extension Gradebook {
       for var submission in file.submissions {
         submission.student = try Self.localID(for: submission.student, in: database)
         try Self.mergeAnswers(of: submission, in: database)
+        try Self.mergeStarter(submission, in: database)
       }
       let known = "SELECT EXISTS (SELECT 1 FROM attempt WHERE identity = ?)"
       if try Bool.fetchOne(database, sql: known, arguments: [file.attempt.identity]) == true { return false }
+      guard let attempt = try Self.withoutReleasedStages(file.attempt, in: database) else { return false }
       let id = try insert(
-        new, identity: file.attempt.identity, who: file.attempt.who,
+        attempt.attempt, identity: file.attempt.identity, who: file.attempt.who,
         startedMilliseconds: file.attempt.startedMilliseconds, by: .gone, in: database)
-      for score in file.attempt.scores { try Self.insert(score, attempt: id, in: database) }
+      for score in attempt.scores { try Self.insert(score, attempt: id, in: database) }
       try insert(
         file.attempt.end, attempt: id, finishedMilliseconds: file.attempt.finishedMilliseconds, in: database)
       try log(.merged, week: new.week, file.name, in: database)
       return true
     }
+  }
+
+  /// An attempt without the released stages in which its files have a result here; nil if no stage is left.
+  private static func withoutReleasedStages(_ attempt: FinishedAttempt, in database: Database) throws
+    -> FinishedAttempt?
+  {
+    let new = attempt.attempt
+    let released = try String.fetchSet(database, sql: "SELECT DISTINCT stage FROM releasedStage")
+    guard new.rejudging == nil, !released.isEmpty else { return attempt }
+    let counting = try CountingAttempt.all(
+      where: "week = ? AND digest = ?", [new.week, new.digest], in: database)
+    let kept = released.filter { stage in counting.contains { $0.has(stage: stage) } }
+    guard new.stages.contains(where: { kept.contains($0.id) }) else { return attempt }
+    var rest = attempt
+    rest.attempt.stages.removeAll { kept.contains($0.id) }
+    rest.attempt.conditions.onlyStages = rest.attempt.stages.map(\.id)
+    rest.scores.removeAll { kept.contains($0.stage) }
+    return rest.attempt.stages.isEmpty ? nil : rest
   }
 
   /// Returns whether this gradebook has the same file already. Its own time stays, unless only the other is certain:

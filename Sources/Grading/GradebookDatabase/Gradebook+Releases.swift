@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import Platform
 
 /// A failing run of a submission that its student may see.
 public struct ReleasedRun: Sendable, Equatable {
@@ -31,7 +32,7 @@ extension Gradebook {
       guard !stages.isEmpty else { return }
       let change = try log(
         .released, week: row["week"],
-        "\((row["digest"] as String).prefix(12)), \(stages.joined(separator: " ")): \(runs.count) failing runs",
+        "\((row["digest"] as String).prefix(12)), \(stages.joined(separator: " ")): \(runs.count.counted("failing run"))",
         in: database)
       try database.execute(
         sql: "INSERT OR IGNORE INTO release (attempt, change) VALUES (?, ?)", arguments: [id, change])

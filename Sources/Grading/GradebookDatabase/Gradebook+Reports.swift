@@ -69,6 +69,9 @@ extension Gradebook {
     }
   }
 
+  /// The number of the newest change in the log.
+  package func lastChange() throws -> Int64 { try read(Self.lastChange) }
+
   static func lastChange(in database: Database) throws -> Int64 {
     try Int64.fetchOne(database, sql: "SELECT MAX(id) FROM change") ?? 0
   }

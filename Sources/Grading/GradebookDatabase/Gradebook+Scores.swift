@@ -70,6 +70,22 @@ extension Gradebook {
     }
   }
 
+  /// For each stage in which some files have a result, the attempt that counts.
+  package func countingAttempts(at digest: String, week: String, stages: [String]) throws -> [String:
+    FinishedAttempt]
+  {
+    try read { database in
+      var attempts: [String: FinishedAttempt] = [:]
+      for counting in try CountingAttempt.all(where: "week = ? AND digest = ?", [week, digest], in: database)
+        .reversed()
+      {
+        let attempt = try attempt(counting.id, in: database)
+        for stage in stages where counting.has(stage: stage) { attempts[stage] = attempt }
+      }
+      return attempts
+    }
+  }
+
   /// The scenarios that a stage was last graded with, if some of them were private; otherwise none.
   public func scenariosLastUsed(withPrivateOnesIn stage: String, week: String) throws -> [String] {
     try read { database in

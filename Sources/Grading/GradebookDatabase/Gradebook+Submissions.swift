@@ -1,5 +1,6 @@
 import Foundation
 import GRDB
+import Platform
 import SharedRecords
 
 extension Gradebook {
@@ -8,8 +9,7 @@ extension Gradebook {
   /// The same files again are the same submission, received when they first came, unless others came in between.
   public func receive(_ new: NewSubmission) throws -> Submission {
     if let known = try read({ try Self.submission(like: new, in: $0) }) { return known }
-    // Nobody repeats the intake of an upload, so it must survive a loss of power.
-    return try write(isDurable: new.timeSource == .server) { database in try receive(new, in: database) }
+    return try write(isDurable: false) { database in try receive(new, in: database) }
   }
 
   func receive(_ new: NewSubmission, in database: Database) throws -> Submission {
@@ -50,7 +50,7 @@ extension Gradebook {
     try enrolIfUnknown(new.student, in: database)
     let change = try log(
       .received, student: new.student, in: new.scope,
-      "\(new.source), \(new.files.count) files, digest \(new.digest.prefix(12))", in: database)
+      "\(new.source), \(new.files.count.counted("file")), digest \(new.digest.prefix(12))", in: database)
     try database.execute(
       sql: """
         INSERT INTO submission (change, student, digest, receivedMilliseconds, source, dropped, timeSource, week, assignment,

@@ -24,16 +24,17 @@ public struct SubmittedFile: Sendable, Equatable {
 }
 
 extension Gradebook {
-  /// The files of a week, the oldest record first. A newer record of the same file replaces an older one.
-  public func submittedFiles(week: String) throws -> [SubmittedFile] {
+  /// The files of a week, or those with one name, the oldest record first. A newer record of the same file replaces an older one.
+  public func submittedFiles(week: String, source: String? = nil) throws -> [SubmittedFile] {
     try read { database in
       let ids = try IDHistory(in: database)
       return try Row.fetchAll(
         database,
         sql: """
           SELECT * FROM submittedFile WHERE id IN
-            (SELECT MAX(id) FROM submittedFile WHERE week = ? GROUP BY stages, source, digest) ORDER BY id
-          """, arguments: [week]
+            (SELECT MAX(id) FROM submittedFile WHERE week = ? AND source = COALESCE(?, source)
+              GROUP BY stages, source, digest) ORDER BY id
+          """, arguments: [week, source]
       ).map { row in
         var file = SubmittedFile(
           scope: Scope(row), source: row["source"], digest: row["digest"],

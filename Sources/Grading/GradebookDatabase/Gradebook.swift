@@ -9,7 +9,7 @@ import SharedRecords
 /// Nothing in it is ever overwritten; points are computed from what it holds. Several processes may use one file at once.
 /// Every method that writes does so in one transaction: a process killed in it has done it, or has not.
 public struct Gradebook: Sendable {
-  private let pool: any DatabaseWriter
+  let pool: any DatabaseWriter
   /// Whether this is a copy of a file that cannot be written. A change to it would be lost without notice.
   private var isReadOnly = false
   public let file: String
@@ -33,6 +33,7 @@ public struct Gradebook: Sendable {
       // Two processes that made the tables at once would each find those of the other in their way.
       pool = try FileLock.holding(file + ".lock") {
         if FileManager.default.fileExists(atPath: file) { try Self.inspect(file) }
+        FileSystem.makePrivateFile(file)
         let pool = try JournalMode(for: file).open(file, configuration: configuration)
         // Asked again, for a file that only a writer can open could not be looked at before.
         if try pool.read(GradebookSchema.all.hasBeenSuperseded) { throw GradebookError.newer(file: file) }
@@ -41,6 +42,7 @@ public struct Gradebook: Sendable {
           if try Int.fetchOne(database, sql: "PRAGMA application_id") == 0 {
             try database.execute(sql: "PRAGMA application_id = \(GradebookSchema.applicationID)")
           }
+          if Self.hasChangesInLog(file) { database.emptyWriteAheadLog() }
         }
         return pool
       }
@@ -85,7 +87,9 @@ public struct Gradebook: Sendable {
     let isComplete = ["-wal", "-journal"].allSatisfy {
       ((try? FileManager.default.attributesOfItem(atPath: file + $0)[.size] as? Int) ?? 0) == 0
     }
-    let path = isComplete ? URL(fileURLWithPath: file).absoluteString + "?immutable=1" : file
+    // Another process that has the file open may write to it at any moment.
+    let mayBeInUse = FileSystem.isWritable(file + "-shm")
+    let path = isComplete && !mayBeInUse ? URL(fileURLWithPath: file).absoluteString + "?immutable=1" : file
     return try DatabaseQueue(path: path, configuration: configuration)
   }
 
@@ -148,6 +152,7 @@ public struct Gradebook: Sendable {
           result = try body(database)
           return .commit
         }
+        if !Self.defersCheckpoints { database.emptyWriteAheadLog() }
         guard let result else { throw GradebookError.unreachable(file: file, reason: "nothing was written") }
         return result
       }

@@ -63,6 +63,7 @@ enum GradebookSchema {
           """)
       try protect("formAnswers", in: database)
     }
+    migrator.registerMigration("gradebook 9", migrate: addReceipts)
     return migrator
   }
 

@@ -6,6 +6,8 @@ public struct Hold: Sendable, Hashable {
   public enum Kind: String, Sendable {
     /// Whose file it is.
     case owner
+    /// Which of its `students` it counts for. It is no other student's.
+    case team
     /// Which of a student's files is the newest.
     case order
     /// What is in it, or which part of it is the work.

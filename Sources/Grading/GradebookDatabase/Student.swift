@@ -28,6 +28,9 @@ public struct Student: Sendable, Hashable, Codable {
     self.team = team
   }
 
+  /// What the id of a person who joined `lab serve` with the room's code begins with.
+  package static let guestPrefix: String = "guest-"
+
   /// The id and the name, for messages: "20260001 Ana Lee".
   public var label: String { name.isEmpty ? id : "\(id) \(name)" }
 }

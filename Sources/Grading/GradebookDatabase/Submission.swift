@@ -24,6 +24,8 @@ public struct NewSubmission: Sendable, Equatable, Codable {
   public var sourceVersions: [String]?
   /// What its form says, on the way from one gradebook to another.
   public var answers: FormAnswers?
+  /// True for an untouched starter, on the way to another gradebook.
+  public var isStarter: Bool?
 
   /// What it was submitted for.
   public var scope: Scope { Scope(week: week, assignment: assignment, stages: stages) }

@@ -19,6 +19,7 @@ public struct ClassIntake {
     let basis: Ownership.Basis
     /// Why it is not for this assignment, if it says so.
     let conflict: String?
+    let content: FileOwners.Content?
   }
 
   private let gradebook: Gradebook
@@ -26,21 +27,15 @@ public struct ClassIntake {
   private let rules: WeekRules
   private let week: String
   private let scope: Scope
-  private let labels: [String]
   private let opener: SubmissionOpener
   private let files: [FoundFile]
   private let students: [Student]
   private let removed: Set<String>
   private let matcher: OwnerMatcher
-  /// For each of `files`.
-  private let submitters: [Ownership]
-  /// What each of `files` says about itself; nil if it cannot be read.
-  private let contents: [(digest: String, label: SubmissionLabel, team: String?)?]
-  private let authors: DeclaredAuthors
-  private let classTeams: IntakeTeams
+  private let declaredAssignment: DeclaredAssignment
   private let clock: SubmissionClock
   private var recorder: SubmissionRecorder
-  private var teams: RecordedTeams
+  private var owners: FileOwners
   private var report = IntakeReport()
   private var holds: [Hold] = []
   private var refusals: [(owned: OwnedFile, refusal: SubmissionRefusal)] = []
@@ -51,32 +46,56 @@ public struct ClassIntake {
   public static func run(
     _ paths: [String], terms: GradingTerms, options: IntakeOptions, into gradebook: Gradebook
   ) throws -> IntakeReport {
-    var intake = try ClassIntake(paths, terms: terms, options: options, gradebook: gradebook)
-    try intake.takeAll()
-    return intake.report
+    let tables = try gradebook.inputs().filter { !$0.digest.isEmpty }.map(\.path)
+    let excluded = options.uploadPaths.union(tables)
+    let files = try FoundFile.all(in: paths, labels: options.labels(for: terms.suite.week))
+      .filter { !excluded.contains($0.path.absolutePath) }
+    return try gradebook.batchingWrites {
+      var intake = try ClassIntake(files, terms: terms, options: options, gradebook: gradebook)
+      try intake.reviewClass(after: intake.takeBatch(files.indices))
+      return intake.finishedReport
+    }
   }
 
-  private init(_ paths: [String], terms: GradingTerms, options: IntakeOptions, gradebook: Gradebook) throws {
+  /// Records uploads one by one, so that the result is the same whether they are read as they arrive or all at once.
+  static func run(
+    _ uploads: [UploadedFile], terms: GradingTerms, options: IntakeOptions, into gradebook: Gradebook
+  ) throws -> IntakeReport {
+    let labels = options.labels(for: terms.suite.week)
+    let files = uploads.map { upload in
+      var file = FoundFile(upload.path, labels: labels, isNamedDirectly: true)
+      file.upload = upload
+      return file
+    }
+    var intake = try ClassIntake(files, terms: terms, options: options, gradebook: gradebook)
+    for index in files.indices { _ = try intake.takeBatch(index..<index + 1) }
+    return intake.finishedReport
+  }
+
+  private var finishedReport: IntakeReport {
+    var report = report
+    report.remarks = owners.remarks + recorder.remarks + report.remarks
+    return report
+  }
+
+  private init(_ found: [FoundFile], terms: GradingTerms, options: IntakeOptions, gradebook: Gradebook) throws
+  {
     self.gradebook = gradebook
     self.options = options
     week = terms.suite.week
     rules = options.rules(of: week)
     scope = options.scope(in: week)
-    labels = options.labels(for: week)
     opener = SubmissionOpener(
       for: terms.suite, course: options.course, accepting: options.settings.languages(of: terms.suite),
       isSandboxed: terms.isSandboxed)
     recorder = try SubmissionRecorder(gradebook, terms: terms, options: options)
-    let inputs = try gradebook.inputs()
-    let tables = Set(inputs.filter { !$0.digest.isEmpty }.map(\.path))
     let enrolled = try gradebook.students()
     let removedStudents = try gradebook.removedStudents()
-    classTeams = try IntakeTeams(
+    let classTeams = try IntakeTeams(
       gradebook, roster: enrolled + removedStudents, in: options.assignments(in: terms.suite),
       usesRoster: options.updatesTeams)
-    teams = try RecordedTeams(gradebook, scope: scope, lastNaming: classTeams.lastNaming)
-    files = try FoundFile.all(in: paths, labels: labels).filter { !tables.contains($0.path.absolutePath) }
-      .withPlatforms(StudentDirectory(classTeams.students))
+    let hasPlatformNames = found.contains { !$0.name.readings.isEmpty }
+    files = hasPlatformNames ? found.withPlatforms(StudentDirectory(classTeams.students)) : found
     removed = Set(removedStudents.map(\.id))
     let isOpen = try gradebook.hasNoRoster()
     let unlisted =
@@ -93,71 +112,76 @@ public struct ClassIntake {
       directory: StudentDirectory(classTeams.students.map(withParticipant)), isOpenEnrollment: isOpen,
       allowsTeams: rules.allowsTeams,
       assignments: try gradebook.assignments(in: scope), participantNames: table?.participantNames ?? [:])
-    contents = files.map { [opener, matcher] file in
+    let contents = files.map { [opener, matcher] file in
       (file.canHoldCode
         ? try? opener.sources(at: file.path, folder: matcher.assignment(of: file)?.folder) : nil)
-        .map { ($0.digest, $0.label, $0.form?.answers[.team]) }
+        .map {
+          FileOwners.Content(
+            digest: $0.digest, label: $0.label, team: $0.form?.answers[.team], isStarter: $0.isStarter)
+        }
     }
-    authors = DeclaredAuthors(matcher: matcher, files: files, authors: contents.map { $0?.label.author })
-    if let sender = options.upload?.student {
-      // The directory has the student with their team in this assignment.
-      let student = matcher.directory.students(.id, sender.id).first { $0.id == sender.id } ?? sender
-      submitters = files.map { _ in .known([student], .token) }
-    } else {
-      submitters = authors.completing(matcher.submitters(of: files))
-    }
+    let authors = DeclaredAuthors(matcher: matcher, files: files, authors: contents.map { $0?.label.author })
+    let submitters = authors.completing(matcher.submitters(of: files))
     clock = SubmissionClock(
       for: zip(files, submitters).filter(\.0.canHoldCode).map { ($0, $1.students.only) }, options: options,
       tableTimes: table?.times ?? [:], due: rules.due)
+    owners = try FileOwners(
+      scope: scope, authors: authors, senders: submitters, contents: contents, clock: clock,
+      classTeams: classTeams,
+      recorded: RecordedTeams(gradebook, scope: scope, lastNaming: classTeams.lastNaming),
+      declared: DeclaredTeams(gradebook, scope: scope))
+    declaredAssignment = DeclaredAssignment(options)
   }
 
   private var hasSeveralDeadlines: Bool {
     options.assignment == nil && (rules.hasStageDueDates || !options.settings.assignments.isEmpty)
   }
 
-  private mutating func takeAll() throws {
+  /// Takes files that arrived together, and returns those that have owners.
+  private mutating func takeBatch(_ indices: Range<Int>) throws -> [OwnedFile] {
+    let outcome = try owners.decide(indices, &recorder)
+    report.remarks += outcome.remarks
+    holds = outcome.holds.filter { !removed.isSuperset(of: $0.students) }
+    refusals = []
+    recorder.studentsWithNewWork = []
     var owned: [OwnedFile] = []
-    let declared = DeclaredAssignment(options)
-    for (index, ownership) in authors.checking(try owners()).enumerated() {
+    for (index, ownership) in zip(indices, outcome.owners) {
       let file = files[index]
+      let content = owners.contents[index]
       switch ownership {
       case .known(let owners, let basis) where file.canHoldCode || !matcher.isOpenEnrollment:
         let present = owners.filter { !removed.contains($0.id) }
         if present.isEmpty { skip(file, "its student was removed from the class") }
-        let isDecided = options.upload != nil || matcher.assignment(of: file)?.isForOtherWork == false
+        let isDecided = matcher.assignment(of: file)?.isForOtherWork == false
         let conflict =
-          isDecided || !file.canHoldCode ? nil : declared.conflict(of: file, label: contents[index]?.label)
+          isDecided || !file.canHoldCode ? nil : declaredAssignment.conflict(of: file, label: content?.label)
         owned += present.map {
-          OwnedFile(file: file, student: $0, owners: present, basis: basis, conflict: conflict)
+          OwnedFile(
+            file: file, student: $0, owners: present, basis: basis, conflict: conflict, content: content)
         }
       case .uncertain(let reason, let candidates) where file.canHoldCode:
-        takeUnowned(file, reason, candidates)
+        takeUnowned(file, kind: owners.hasKnownSender(at: index) ? .team : .owner, reason, candidates)
       case .ignored(let reason): skip(file, reason, isRemarkable: false)
       case .known, .uncertain: skipAttachment(file)
       }
     }
     for (_, own) in Dictionary(grouping: owned, by: \.student.id).sorted(by: { $0.key < $1.key }) {
-      try take(withoutOtherAssignments(own))
+      try take(withoutStarters(withoutOtherAssignments(own)))
     }
     try recordRefusals()
-    try finish(owned)
-  }
-
-  private mutating func owners() throws -> [Ownership] {
-    let owners = submitters.map(matcher.withTeammates)
-    guard rules.allowsTeams, !matcher.isOpenEnrollment else { return owners }
-    var declared = DeclaredTeams(
-      directory: matcher.directory,
-      recorded: try gradebook.submissions(week: week).filter { $0.scope.overlaps(scope) })
-    defer { report.remarks += declared.remarks + teams.remarks + classTeams.remarks(about: owners) }
-    let current = declared.owners(owners, of: files, answers: contents.map { $0?.team }).map(
-      classTeams.checked)
-    return files.indices.map {
-      teams.owners(of: files[$0], digest: contents[$0]?.digest, today: current[$0], matcher.directory)
-    }
+    try updateHolds(of: files[indices], owned, corrected: outcome.corrected)
+    return owned
   }
 
   // MARK: One student's files
+
+  private mutating func withoutStarters(_ own: [OwnedFile]) -> [OwnedFile] {
+    guard own.contains(where: { $0.content?.isStarter == false }) else { return own }
+    for owned in own where owned.content?.isStarter == true {
+      skip(owned.file, "it is the untouched starter", of: owned)
+    }
+    return own.filter { $0.content?.isStarter != true }
+  }
 
   /// Holds the files for other assignments, or skips them if the student has one for this assignment too.
   private mutating func withoutOtherAssignments(_ own: [OwnedFile]) -> [OwnedFile] {
@@ -225,11 +249,12 @@ public struct ClassIntake {
       }
       return
     }
+    let isSentAgain = older.contains { $0.content?.digest == sources.digest }
     for owned in older.reversed() {
       try takeOlder(
         owned, than: newest,
         isNeeded: rules.counts == .best || rules.hardStopSeconds != nil || hasSeveralDeadlines
-          || !sources.providedStages.isEmpty)
+          || !sources.providedStages.isEmpty || isSentAgain)
     }
     try record(newest, sources, at: clock.time(of: newest.file, owners: newest.owners))
   }
@@ -246,7 +271,7 @@ public struct ClassIntake {
       if older.owners.count > 1, older.file.name.platform?.kind == .canvas,
         case .success(let sources) = open(older.file)
       {
-        try teams.record(older.owners, of: older.file, digest: sources.digest, basis: older.basis)
+        try recordOwners(of: older, digest: sources.digest)
       }
       let owner = (newest.owners.count > 1 ? "the team of " : "") + older.student.id
       return skip(older.file, "\(owner) submitted \(newest.file.source) later", of: older)
@@ -274,17 +299,26 @@ public struct ClassIntake {
 
   private mutating func record(_ owned: OwnedFile, _ sources: GradedSources, at time: ReceivedTime) throws {
     let submission = try recorder.record(sources, from: owned.file, of: owned.student.id, at: time)
-    try teams.record(owned.owners, of: owned.file, digest: sources.digest, basis: owned.basis)
+    try recordOwners(of: owned, digest: sources.digest)
     report.received.append(submission)
     add(owned, time: ReceivedTime(of: submission), problem: nil)
   }
 
+  private mutating func recordOwners(of owned: OwnedFile, digest: String) throws {
+    recorder.forget(
+      try owners.recorded.record(owned.owners, of: owned.file, digest: digest, basis: owned.basis))
+  }
+
   private mutating func recordRefusals() throws {
-    if report.received.isEmpty, refusals.count > 1, refusals.allSatisfy(\.refusal.isOtherWeek) {
+    if report.received.isEmpty, refusals.count > 1, refusals[0].owned.file.upload == nil,
+      refusals.allSatisfy(\.refusal.isOtherWeek)
+    {
       throw GradebookError.refused(
         "every file \(refusals[0].refusal.innermost). Check the folder and \(scope.option). No submission was recorded for \(week)."
       )
     }
+    // An interrupt also ends git, which must not make a bundle count as damaged.
+    Interrupt.stopHereIfPending()
     for (owned, refusal) in refusals {
       let time = clock.time(of: owned.file, owners: owned.owners)
       report.refused.append(try recorder.record(refusal, from: owned.file, of: owned.student.id, at: time))
@@ -297,7 +331,9 @@ public struct ClassIntake {
     }
   }
 
-  private mutating func takeUnowned(_ file: FoundFile, _ reason: String, _ candidates: [Student]) {
+  private mutating func takeUnowned(
+    _ file: FoundFile, kind: Hold.Kind, _ reason: String, _ candidates: [Student]
+  ) {
     // Folders of pages or results may be beside the submissions.
     if candidates.isEmpty, file.name.platform == nil, case .failure(let refusal) = open(file),
       refusal.isMissingSources
@@ -307,7 +343,7 @@ public struct ClassIntake {
     let students = candidates.map(\.id).filter { !removed.contains($0) }
     holds.append(
       Hold(
-        scope: scope, file: file.key, path: file.path.absolutePath, kind: .owner, reason: reason,
+        scope: scope, file: file.key, path: file.path.absolutePath, kind: kind, reason: reason,
         students: students))
     report.rows.append(
       IntakeReport.Row(path: file.path, students: [], basis: nil, time: nil, problem: "held: \(reason)"))
@@ -350,10 +386,14 @@ public struct ClassIntake {
         problem: problem))
   }
 
-  private mutating func finish(_ owned: [OwnedFile]) throws {
+  private mutating func updateHolds(
+    of files: ArraySlice<FoundFile>, _ owned: [OwnedFile], corrected: Set<String>
+  ) throws {
     let paths = Set(files.map(\.path.absolutePath))
     let keys = Set(files.map(\.key) + files.map(\.contentKey) + files.compactMap(\.folderName))
-    let fingerprints = Set(keys.compactMap(FoundFile.fingerprint(inKey:)))
+    // Two uploads with the same content are two files, and not one that was renamed.
+    let fingerprints = Set(
+      files.filter { $0.upload == nil }.compactMap { FoundFile.fingerprint(inKey: $0.key) })
     let taken = Set(owned.filter { $0.conflict == nil }.map(\.file.key))
     try gradebook.replaceHolds(with: holds) { hold in
       // A file that was held in the wrong assignment has now been graded in its own.
@@ -364,12 +404,14 @@ public struct ClassIntake {
         [.content, .assignment].contains(hold.kind)
         && hold.students.allSatisfy(recorder.studentsWithNewWork.contains)
       return paths.contains(hold.path) || keys.contains(hold.file) || isRenamed || isReplaced
+        || corrected.contains(hold.file)
     }
     let submitted = Set(owned.map(\.file.path.absolutePath) + holds.map(\.path))
     try gradebook.remember(submitted.map { InputFile(path: $0, kind: InputFile.submission) })
-    report.remarks += recorder.remarks
-    // One upload says nothing about the rest of the class.
-    guard options.upload == nil else { return }
+  }
+
+  /// Learns Canvas ids from a download of the whole class, and says whose files it lacks.
+  private mutating func reviewClass(after owned: [OwnedFile]) throws {
     try gradebook.enrol(
       matcher.students(
         students,

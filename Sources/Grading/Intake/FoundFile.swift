@@ -23,6 +23,8 @@ struct FoundFile {
   let canHoldCode: Bool
   /// What Gradescope's metadata says about it.
   let gradescope: GradescopeExport.Submission?
+  /// Its receipt, if `lab serve` received it.
+  var upload: UploadedFile?
   /// When it was last changed, according to the disk.
   let modified: Date
   /// Whether it is a git clone, whose files have the time of the clone.
@@ -34,6 +36,9 @@ struct FoundFile {
 
   /// Identifies it in holds and assignments, also after another download.
   var key: String { folderName == nil ? contentKey : keyInFolder }
+
+  /// Whether its sender was logged in. Otherwise only a name that a student typed says whose it is.
+  var hasAuthenticatedSender: Bool { upload != nil || isNamedByPlatform || gradescope != nil }
 
   /// What the gradebook calls it.
   var source: String { (folderName.map { $0 + "/" } ?? "") + (path as NSString).lastPathComponent }

@@ -23,8 +23,10 @@ public struct IntakeOptions: Sendable {
   public var updatesTeams: Bool = false
   /// Whether the command's times replace earlier ones of the same code, even if they are later.
   public var correctsTimes: Bool = false
-  /// For one file that `lab serve` received: who sent it, and when. Nothing in the file overrules that.
-  public var upload: (student: Student, time: Date)?
+  /// The absolute paths of the files that `UploadIntake` takes, and that are left out of a folder.
+  package var uploadPaths: Set<String> = []
+  /// Whether the files were sent for the whole week, so that its rules for several deadlines apply in `assignment`.
+  var isPartOfWeek: Bool = false
 
   var schedule: Schedule { Schedule(settings, weeks: course.map(CourseWeek.init)) }
 
@@ -46,7 +48,8 @@ public struct IntakeOptions: Sendable {
 
   /// What a file is recorded for in a week.
   func scope(in week: String) -> Scope {
-    assignment?.parts.first { $0.week == week }?.scope ?? Scope(week: week)
+    let scope = assignment?.parts.first { $0.week == week }?.scope ?? Scope(week: week)
+    return isPartOfWeek ? Scope(week: week, stages: scope.stages) : scope
   }
 
   func rules(of week: String) -> WeekRules { assignment?.rules ?? settings.rules(of: week) }

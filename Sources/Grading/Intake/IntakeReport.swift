@@ -25,13 +25,30 @@ public struct IntakeReport: Sendable {
   public internal(set) var refused: [Submission] = []
   /// What else the instructor should know, a line each.
   public internal(set) var remarks: [String] = []
+
+  /// Creates an empty report.
+  package init() {}
 }
 
 extension IntakeReport {
+  /// Adds another intake of the same week.
+  package mutating func append(_ other: IntakeReport) {
+    rows += other.rows
+    received += other.received
+    refused += other.refused
+    remarks += other.remarks
+  }
+
+  /// Keeps each submission for an item once, and adds those in `others`.
+  package mutating func select(for item: GradeItem, adding others: [Submission]) {
+    var seen = Set(refused.map(\.id))
+    received = (received + others).filter { item.overlaps($0.scope) && seen.insert($0.id).inserted }
+  }
+}
+
+extension Gradebook {
   /// The submissions that `lab serve` has recorded for an item in one week.
-  package init(sentFor item: GradeItem, week: String, in gradebook: Gradebook) throws {
-    received = try gradebook.submissions(week: week).filter {
-      $0.timeSource == .server && item.overlaps($0.scope)
-    }
+  package func submissions(sentFor item: GradeItem, week: String) throws -> [Submission] {
+    try submissions(week: week).filter { $0.timeSource == .server && item.overlaps($0.scope) }
   }
 }

@@ -90,7 +90,7 @@ struct SubmissionClock {
 
   /// The time according to the file and its platform alone.
   func ownTime(of file: FoundFile) -> ReceivedTime {
-    if let upload = options.upload { return ReceivedTime(upload.time, .server) }
+    if let upload = file.upload { return ReceivedTime(upload.received, .server) }
     if let created = file.gradescope?.created { return ReceivedTime(created, .gradescope) }
     if let platform = file.name.platform, file.isNamedByPlatform,
       let date = platform.time.flatMap({ try? TypedDate.parse($0, in: options.settings.timeZone) })

@@ -16,8 +16,10 @@ struct SubmissionRecorder {
   private let scope: Scope
   /// The submissions by student, in the order in which they were received.
   private var recorded: [String: [Submission]]
+  /// In the intake of a whole week, the submissions for single assignments, by student.
+  private let forAssignments: [String: [Submission]]
   /// The students with a readable submission that the gradebook did not have.
-  private(set) var studentsWithNewWork: Set<String> = []
+  var studentsWithNewWork: Set<String> = []
   /// The times that were corrected, and those that were not although the instructor gave another.
   var remarks: [String] {
     guard !keptTimes.isEmpty else { return corrections }
@@ -41,13 +43,38 @@ struct SubmissionRecorder {
     self.scope = scope
     dues = options.assignments(in: terms.suite).compactMap(\.rules.due)
     // A submission for the whole week is one for each of its assignments, but not the other way round.
-    let own = try gradebook.submissions(week: scope.week).filter {
-      scope.stages == nil ? $0.scope.stages == nil : $0.scope.overlaps(scope)
-    }
-    recorded = Dictionary(grouping: own, by: \.student)
+    let all = try gradebook.submissions(week: scope.week).filter { $0.scope.overlaps(scope) }
+    recorded = Dictionary(grouping: all.filter { $0.scope.isAsWide(as: scope) }, by: \.student)
+    forAssignments = Dictionary(grouping: all.filter { !$0.scope.isAsWide(as: scope) }, by: \.student)
   }
 
-  func hasSubmission(from student: String) -> Bool { recorded[student] != nil }
+  func hasSubmission(from student: String) -> Bool { recorded[student]?.isEmpty == false }
+
+  /// The digests of a student's submissions for any of these stages.
+  func digests(of student: String) -> Set<String> {
+    Set((recorded[student, default: []] + forAssignments[student, default: []]).map(\.digest))
+  }
+
+  /// Gives a recorded file to more students, with the time that it has for its sender.
+  mutating func share(_ file: FileDeclaration, with students: [String]) throws {
+    let own = file.senders.sorted().flatMap { recorded[$0, default: []] }.filter { $0.digest == file.digest }
+    guard let original = own.first(where: { $0.source == file.source }) ?? own.first else { return }
+    for student in students {
+      remember(
+        try gradebook.receive(
+          NewSubmission(
+            student: student, week: week, digest: file.digest, files: gradebook.files(of: file.digest),
+            receivedMilliseconds: original.receivedMilliseconds, dropped: original.dropped,
+            source: file.source,
+            timeSource: original.timeSource, assignment: original.scope.assignment,
+            stages: original.scope.stages)))
+    }
+  }
+
+  /// Notes that submissions were withdrawn.
+  mutating func forget(_ submissions: [Submission]) {
+    for submission in submissions { recorded[submission.student]?.removeAll { $0.id == submission.id } }
+  }
 
   mutating func record(
     _ sources: GradedSources, from file: FoundFile, of student: String, at time: ReceivedTime
@@ -102,14 +129,16 @@ struct SubmissionRecorder {
     let own = recorded[new.student] ?? []
     let name = (new.source as NSString).lastPathComponent
     if let sent = own.first(where: {
-      $0.timeSource == .server && $0.source == name && $0.digest == new.digest
+      ($0.timeSource == .server || file.upload != nil) && $0.source == name && $0.digest == new.digest
     }) {
       return sent
     }
     // Most platforms give every upload a name of its own. Elsewhere, earlier files may have been handed in again.
     let hasOwnName = file.name.platform.map { $0.kind != .moodle } ?? false
-    let known = own.last {
-      $0.digest == new.digest && ($0 == own.last || (hasOwnName && $0.source == new.source))
+    // Uploads are read again after a correction, when later ones are recorded already.
+    let earlier = own.filter { file.upload == nil || $0.receivedMilliseconds <= new.receivedMilliseconds }
+    let known = earlier.last {
+      $0.digest == new.digest && ($0 == earlier.last || (hasOwnName && $0.source == new.source))
         && ($0.source == new.source || ($0.scope.stages == nil) == (scope.stages == nil))
     }
     var submission = try known ?? gradebook.receive(new)
@@ -133,9 +162,14 @@ struct SubmissionRecorder {
         "\(new.student): the time stays \(before). To change it: lab gradebook time \(new.student.asShellWord) \(scope.name) TIME --reason \"…\""
       )
     }
-    recorded[new.student] = (own.filter { $0.id != submission.id } + [submission])
-      .sorted { ($0.receivedMilliseconds, $0.id) < ($1.receivedMilliseconds, $1.id) }
+    remember(submission)
     return submission
+  }
+
+  private mutating func remember(_ submission: Submission) {
+    let others = recorded[submission.student, default: []].filter { $0.id != submission.id }
+    recorded[submission.student] = (others + [submission])
+      .sorted { ($0.receivedMilliseconds, $0.id) < ($1.receivedMilliseconds, $1.id) }
   }
 
   /// Whether a file is in the folder of another week of the same assignment.
@@ -148,6 +182,11 @@ struct SubmissionRecorder {
   private static func lines(for dropped: [DroppedFile], in language: any ProgrammingLanguage) -> [String] {
     let code = dropped.filter { $0.reason != .notSource }.map { "\($0.path): \($0.reason.description)" }
     let others = dropped.count - code.count
-    return code + (others > 0 ? ["\(others) files without \(language.name) code"] : [])
+    return code + (others > 0 ? ["\(others.counted("file")) without \(language.name) code"] : [])
   }
+}
+
+extension Scope {
+  /// False if this is an assignment and the other scope is a whole week.
+  func isAsWide(as other: Scope) -> Bool { stages == nil || other.stages != nil }
 }

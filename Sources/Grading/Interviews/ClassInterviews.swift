@@ -42,8 +42,7 @@ package struct ClassInterviews {
     }
     for name in ["students", "examiner", "examiner/.sheets"] {
       do {
-        try FileManager.default.createDirectory(
-          atPath: "\(folder)/\(name)", withIntermediateDirectories: true)
+        try FileSystem.makePrivateFolderWithParents("\(folder)/\(name)")
       } catch {
         throw UsageError("cannot create the folder \(folder)/\(name): \(error.localizedDescription)")
       }

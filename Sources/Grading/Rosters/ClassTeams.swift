@@ -58,6 +58,15 @@ package struct ClassTeams {
     try gradebook.setTeams(teams.filter { named[$0] != $1 }, in: assignment.scope, reason: reason)
   }
 
+  /// Gives assignments the teams of today's roster.
+  package static func useRoster(in assignments: [GradeItem], of gradebook: Gradebook) throws {
+    let teams = Dictionary(try (gradebook.students() + gradebook.removedStudents()).map { ($0.id, $0.team) })
+    { $1 }
+    for assignment in assignments {
+      try ClassTeams(gradebook).name(teams, for: assignment, reason: "--update-teams", in: gradebook)
+    }
+  }
+
   /// Whether a team's name has meant other members in an earlier roster.
   package func hadOtherMembers(_ team: String) -> Bool {
     let histories = Dictionary(grouping: records.roster, by: \.student).values.map { entries in

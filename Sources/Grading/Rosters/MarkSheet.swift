@@ -181,7 +181,7 @@ public struct MarkSheet: Sendable {
     let outOf = Decimals.text(hundredths: maximum)
     guard maximum == own || options.scales else {
       throw problem(
-        "the table's marks are out of \(outOf), but \(item.name) has \(item.maxPoints) points. To scale them, add --scale. "
+        "the table's marks are out of \(outOf), but \(item.name) has \(item.maxPoints.counted("point")). To scale them, add --scale. "
           + "Otherwise, correct the table or \(CourseSettings.fileName)")
     }
     // A spreadsheet's formula may give more decimals than it shows.

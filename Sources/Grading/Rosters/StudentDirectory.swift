@@ -54,6 +54,12 @@ package struct StudentDirectory {
     value.flatMap { indexes[key]?[EntryName.folded($0)] }?.map { students[$0] } ?? []
   }
 
+  /// The student with an id from the gradebook, who need not be on a roster.
+  package func student(withID id: String) -> Student {
+    let found = students(.id, id)
+    return found.first { $0.id == id } ?? found.first ?? Student(id: id)
+  }
+
   /// The students of this name, with the given name first or last, and with or without spaces and accents.
   package func students(named name: String) -> [Student] {
     Self.rotations(of: Self.words(of: name)).flatMap { students(.name, $0) }.uniqued()

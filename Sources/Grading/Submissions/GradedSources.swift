@@ -16,6 +16,8 @@ public struct GradedSources: Sendable, Equatable {
   public let form: SubmissionForm?
   /// What its manifest and form say about where it comes from.
   public let label: SubmissionLabel
+  /// Whether the code is the untouched starter.
+  public let isStarter: Bool
 
   /// The stages that catch-up code solves here.
   package var providedStages: [String] { Set(files.keys.flatMap(CatchUpMarker.stages)).sorted() }
@@ -32,7 +34,7 @@ public struct GradedSources: Sendable, Equatable {
     _ submitted: SubmittedFiles, for week: Suite, folder: String? = nil,
     accepting languages: [any ProgrammingLanguage]? = nil
   ) throws(SubmissionRefusal) {
-    let (suite, root) = try SubmittedWeek(in: submitted, of: week).graded(
+    let (suite, root, isStarter) = try SubmittedWeek(in: submitted, of: week).graded(
       chosen: folder, accepted: languages ?? week.languages)
     let folders = suite.language.layout.moduleFolders(of: suite)
     var files: [String: Data] = [:]
@@ -60,6 +62,7 @@ public struct GradedSources: Sendable, Equatable {
     let entryPoints = files.sorted { $0.key < $1.key }.flatMap { EntryPoint.all(in: $0.value, file: $0.key) }
     guard entryPoints.isEmpty else { throw .entryPoints(entryPoints) }
     self.files = files
+    self.isStarter = isStarter
     self.dropped = dropped.sorted { $0.path < $1.path }
     digest = Self.digest(of: files)
     form = submitted.files[root + SubmissionForm.fileName].map(SubmissionForm.init)

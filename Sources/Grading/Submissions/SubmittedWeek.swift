@@ -23,7 +23,7 @@ struct SubmittedWeek {
   ///
   /// A source folder that the instructor has `chosen` is graded even if its language is not `accepted`.
   func graded(chosen: String?, accepted: [any ProgrammingLanguage]) throws(SubmissionRefusal) -> (
-    suite: Suite, root: String
+    suite: Suite, root: String, isStarter: Bool
   ) {
     func isAccepted(_ copies: WeekCopies) -> Bool { accepted.contains { $0.id == copies.suite.language.id } }
     let named = languages.filter { $0.root(named: chosen) != nil }
@@ -42,6 +42,6 @@ struct SubmittedWeek {
     guard isAccepted(copies) || chosen == folder else {
       throw .excludedLanguage(copies.suite.language.name, folder: folder, accepted: accepted.map(\.name))
     }
-    return (copies.suite, root)
+    return (copies.suite, root, copies.isStarter(String(root.dropLast())))
   }
 }

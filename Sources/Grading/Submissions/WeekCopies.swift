@@ -100,7 +100,7 @@ struct WeekCopies {
     return sources
   }
 
-  private func isStarter(_ root: String) -> Bool {
+  func isStarter(_ root: String) -> Bool {
     let key = suite.week + "/" + suite.language.id
     let starter = Self.starters.withLock { starters in
       if starters[key] == nil { starters[key] = try? GradedPackage.starter(of: suite) }

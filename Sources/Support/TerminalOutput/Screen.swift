@@ -113,7 +113,7 @@ public enum Screen {
 
   package static func points(hundredths: Int, of most: Int, bonusHundredths: Int, of mostBonus: Int) -> Text {
     let (points, bonus) = (Decimals.text(hundredths: hundredths), Decimals.text(hundredths: bonusHundredths))
-    if mostBonus == 0 { return "\(points) of \(most) points" }
+    if mostBonus == 0 { return most == 1 ? "\(points) of 1 point" : "\(points) of \(most) points" }
     return most == 0
       ? "\(bonus) of \(mostBonus) bonus points"
       : "\(points) of \(most) points and \(bonus) of \(mostBonus) bonus points"

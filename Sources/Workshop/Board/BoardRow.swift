@@ -68,6 +68,28 @@ package struct BoardRow: Encodable, Sendable {
     state = activity.hand != nil ? .asking : isFinished ? .done : isAway ? .away : isStuck ? .stuck : .working
   }
 
+  /// Adds what the grader has found, which holds whatever folder the participant last reported from.
+  ///
+  /// - Parameters:
+  ///   - full: The stages in which their graded work has full points.
+  ///   - assigned: The stages that the course requires.
+  package mutating func addGrades(full: Set<String>, assigned: Set<String>) {
+    guard state != .notJoined, !full.isEmpty else { return }
+    let isFinished = !assigned.isEmpty && assigned.isSubset(of: full)
+    let isOnOtherStage = problem != nil && stage.map(full.contains) == false
+    let hasNoRuns = idleSeconds == nil
+    guard (isFinished && !isOnOtherStage) || hasNoRuns else { return }
+    doneStages.formUnion(full)
+    stage = nil
+    stageTitle = nil
+    problem = nil
+    scenario = nil
+    problemSeconds = nil
+    problemRuns = nil
+    if state == .stuck { state = .working }
+    if isFinished, state != .asking { state = .done }
+  }
+
   /// A participant can send any report, so ids are looked up and numbers are bounded.
   private mutating func read(_ report: ProgressReport, age: Int, _ catalog: StageCatalog) {
     func bounded(_ number: Int) -> Int { min(max(0, number), 99_999_999) }

@@ -24,6 +24,8 @@ package struct Admission: Codable, Sendable {
   package let name: String
   /// The code that joins another folder as the same participant, if they came with the room's.
   package let personalCode: String?
+  /// True for a new guest if another participant has the same name.
+  package var hasNamesake: Bool?
 
   /// Creates the response.
   package init(token: String, student: String, name: String, personalCode: String?) {

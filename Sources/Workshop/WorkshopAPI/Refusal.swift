@@ -66,9 +66,11 @@ package struct Refusal: Error, Sendable {
   /// The archive cannot be graded.
   package static func unreadable(_ reason: Text) -> Refusal { Refusal(422, reason) }
 
-  /// The participant has used all submissions of the last hour.
+  /// The participant has sent far more in the last hour than can be graded.
   package static func tooManySubmissions(limit: Int, minutesLeft: Int) -> Refusal {
     Refusal(
-      429, "the course's limit of submissions per hour is \(limit). You can send again in \(minutesLeft) min")
+      429,
+      "you have sent this work \(limit) times within an hour. Your last receipt counts, and you can send again in \(minutesLeft) min"
+    )
   }
 }

@@ -9,6 +9,8 @@ package struct ParticipantResults: Codable, Sendable, Equatable {
   private let dueMilliseconds: [String: Int]
   /// Whether they are waiting for help.
   package let isHandRaised: Bool
+  /// All of their receipts; nil from a server that does not list them.
+  package var receipts: [Receipt]?
 
   /// Creates the response.
   package init(work: [WorkResult], extensions: [String: Date], isHandRaised: Bool) {
@@ -58,6 +60,10 @@ package struct WorkResult: Codable, Sendable, Equatable {
   package let name: String
   /// Their latest receipt; nil if the work came from a teammate or as a file.
   package let receipt: Receipt?
+  /// What that receipt counts for.
+  package var details: ReceiptDetails?
+  /// True if the grade waits for a decision of the instructor.
+  package var isHeld: Bool?
   /// Unless it is `shown`, the remaining properties are empty.
   package var state: State
   /// The points, after any late penalty; nil if they are not known.

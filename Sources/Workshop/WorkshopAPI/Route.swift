@@ -8,6 +8,7 @@ package enum Route: String, CaseIterable, Sendable {
   case raiseHand = "PUT /api/hand"
   case lowerHand = "DELETE /api/hand"
   case submit = "POST /api/submissions"
+  case receipt = "GET /api/receipt"
   case results = "GET /api/results"
   case feedback = "GET /api/feedback"
   case catchUp = "GET /api/catch-up"

@@ -15,23 +15,28 @@ extension Membership {
         "\nYou have no receipt, so this is not handed in yet. The packed file stays at \(archive.path)"
       throw problem
     }
+    try? keep([receipt])
     Screen.say(Text(verbatim: "\n" + Screen.paint(verbatim: "✔ ", .green)) + receipt.text(in: timeZone))
     Screen.say(verbatim: "  SHA-256 " + Screen.harmless(receipt.sha256))
-    if let due = lastDeadline(of: work, in: schedule), due < receipt.received {
-      Screen.warn(
-        "This came after your deadline, \(TimeWords.text(due, in: timeZone)). lab status shows what lateness costs."
-      )
+    if let details = details(of: receipt) {
+      let lines = details.lines(for: work, in: timeZone) + details.limitLines(in: timeZone)
+      for line in lines.flatMap({ $0.wrapped(indent: 2) }) { Screen.say(Text(verbatim: "  ") + line) }
     }
     Screen.say("To see the result: lab status")
   }
 
-  /// The participant's last deadline in a week or an assignment; nil if any part has none, or the server does not say.
-  private func lastDeadline(of work: String, in schedule: Schedule) -> Date? {
-    let assignments = schedule.assignmentsWithPoints.filter { $0.name == work || $0.weeks.contains(work) }
-    guard assignments.allSatisfy({ $0.rules.due ?? .distantFuture < Date() }),
-      let extensions = try? connection().response(ParticipantResults.self, to: .results).extensions
-    else { return nil }
-    return assignments.compactMap { extensions[$0.name] ?? $0.rules.due }.max()
+  /// Waits a few seconds for the intake, which follows the receipt. Nil if the server does not say.
+  private func details(of receipt: Receipt) -> ReceiptDetails? {
+    var details: ReceiptDetails?
+    for pause in [0.05, 0.2, 0.5, 1, 2, 4] where details?.people == nil {
+      Thread.sleep(forTimeInterval: pause)
+      guard
+        let new = try? connection().response(
+          ReceiptDetails.self, to: .receipt, ["number": String(receipt.number)])
+      else { break }
+      details = new
+    }
+    return details
   }
 
   private func send(_ archive: URL, for work: String) throws -> Receipt {

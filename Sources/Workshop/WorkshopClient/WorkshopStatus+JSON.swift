@@ -12,6 +12,7 @@ extension WorkshopStatus {
     let extensions: [String: String]
     let catchUp: [String]
     let results: [Entry]
+    let lostReceipts: [Int64]
   }
 
   struct Entry: Encodable {
@@ -23,6 +24,7 @@ extension WorkshopStatus {
     let maxPoints: Int
     let failedScenarios: [String]
     @Explicit var page: String?
+    let isHeld: Bool
   }
 
   /// The same facts for scripts.
@@ -38,7 +40,8 @@ extension WorkshopStatus {
           name: work.name, state: work.state, receipt: work.receipt?.number,
           received: work.receipt?.received.formatted(.iso8601), points: work.points,
           maxPoints: work.maxPoints,
-          failedScenarios: work.failures.map(\.scenario), page: pages[work.name])
-      })
+          failedScenarios: work.failures.map(\.scenario), page: pages[work.name],
+          isHeld: work.isHeld == true || work.details?.held.isEmpty == false)
+      }, lostReceipts: lostReceipts.map(\.number))
   }
 }

@@ -25,7 +25,13 @@ extension WorkshopStatus {
       lines.append(
         "If you need the catch-up code from your instructor: lab start --catch-up \(path.asShellWord)")
     }
-    if results.isEmpty, error == nil {
+    for receipt in lostReceipts {
+      let time = TimeWords.text(receipt.received, in: timeZone)
+      let warning: Text =
+        "! The server no longer has receipt \(receipt.number), from \(time). Tell your instructor, and send the work again: lab submit \(receipt.work) --send"
+      lines += warning.wrapped(indent: 2)
+    }
+    if results.isEmpty, lostReceipts.isEmpty, error == nil {
       lines.append("You have handed in nothing yet. To hand in: lab submit --send")
     }
     lines += results.flatMap { self.lines(of: $0, in: timeZone) }
@@ -37,11 +43,18 @@ extension WorkshopStatus {
   private func lines(of work: WorkResult, in timeZone: TimeZone) -> [Text] {
     let state: Text =
       switch work.state {
+      case _ where work.isHeld == true: "held, so the grade is not final"
       case .waiting: "handed in, to be graded"
       case .withheld: "handed in. The result appears here when your instructor releases it"
       case .shown: work.summary ?? ""
       }
     var details = work.receipt.map { [$0.text(in: timeZone)] } ?? []
+    if let counted = work.details {
+      let delay = work.state == .waiting ? counted.delayLine(in: timeZone) : nil
+      details += (counted.lines(for: work.name, in: timeZone) + [delay].compactMap(\.self)).flatMap {
+        $0.wrapped(indent: 4)
+      }
+    }
     details += work.notes.flatMap { $0.localized.split(separator: "\n").map(Text.init(verbatim:)) }
     let reasons = work.failures.map(\.reason).reduce(into: [Text?]()) {
       if !$0.contains($1) { $0.append($1) }

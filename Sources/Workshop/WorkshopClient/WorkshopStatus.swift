@@ -17,6 +17,8 @@ package struct WorkshopStatus {
   private(set) var results: [WorkResult] = []
   private(set) var extensions: [String: Date] = [:]
   private(set) var isHandRaised: Bool = false
+  /// The receipts that the server gave and no longer has.
+  private(set) var lostReceipts: [Receipt] = []
   /// The paths of the feedback pages, by week or assignment.
   private(set) var pages: [String: String] = [:]
   /// The paths of the catch-up code that is handed out.
@@ -33,6 +35,8 @@ package struct WorkshopStatus {
       let new = try membership.connection(timeoutSeconds: 15).response(
         ParticipantResults.self, to: .results, ["language": membership.course.language.rawValue])
       defer { known = new }
+      try membership.keep(known?.work.compactMap(\.receipt) ?? [])
+      lostReceipts = new.receipts.map(membership.receipts(missingFrom:)) ?? []
       for work in new.work where work.state == .shown && known?.work.contains(work) != true {
         try membership.saveFeedback(on: work.name)
       }

@@ -19,13 +19,17 @@ package struct Activity: Sendable {
 
 extension WorkshopStore {
   /// Replaces a participant's report. Their hand goes down once the stage that they asked about is done.
+  ///
+  /// A report from a folder without runs, or whose last run is over a minute older, replaces nothing.
   package func record(_ report: ProgressReport, of participant: Participant, at time: Date) throws {
     try write(isDurable: false) { database in
       try database.execute(
         sql: """
           UPDATE participant SET report = :report, reportedMilliseconds = :time,
             askedMilliseconds = IIF(askedInStage IN (SELECT value FROM json_each(:report, '$.doneStages')), NULL, askedMilliseconds)
-          WHERE id = :id
+          WHERE id = :id AND (json_extract(report, '$.idleSeconds') IS NULL
+            OR :time / 1000 - json_extract(:report, '$.idleSeconds') + 60
+              >= reportedMilliseconds / 1000 - MAX(0, json_extract(report, '$.idleSeconds')))
           """,
         arguments: ["report": try Self.json(report), "time": Self.milliseconds(time), "id": participant.id])
     }

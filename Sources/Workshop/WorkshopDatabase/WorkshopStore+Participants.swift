@@ -12,7 +12,16 @@ package struct Participant: Sendable, Equatable {
   /// Whether they came with the room's code.
   package let isGuest: Bool
 
-  init(_ row: Row) { (id, student, code, isGuest) = (row["id"], row["student"], row["code"], row["isGuest"]) }
+  /// Their row in the gradebook as JSON, as the server last saw it.
+  package let rosterEntry: String?
+
+  init(_ row: Row) {
+    id = row["id"]
+    student = row["student"]
+    code = row["code"]
+    isGuest = row["isGuest"]
+    rosterEntry = row["rosterEntry"]
+  }
 }
 
 extension WorkshopStore {
@@ -22,7 +31,11 @@ extension WorkshopStore {
   /// Everyone who has a code, in the order in which they got it.
   package func participants() throws -> [Participant] {
     try read {
-      try Row.fetchAll($0, sql: "SELECT id, student, code, isGuest FROM participant ORDER BY id").map(
+      try Row.fetchAll(
+        $0,
+        sql:
+          "SELECT id, student, code, isGuest, rosterEntry FROM participant WHERE mergedInto IS NULL ORDER BY id"
+      ).map(
         Participant.init)
     }
   }
@@ -38,11 +51,44 @@ extension WorkshopStore {
     }
   }
 
-  /// Follows a correction of a student's id.
+  /// How many participants there have ever been, including those who were merged with others.
+  package func participantCount() throws -> Int {
+    try read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM participant") ?? 0 }
+  }
+
+  /// Keeps students' rows in the gradebook, by their ids.
+  package func save(rosterEntries: [String: String]) throws {
+    try write { database in
+      for (student, entry) in rosterEntries {
+        try database.execute(
+          sql: "UPDATE participant SET rosterEntry = ? WHERE student = ?", arguments: [entry, student])
+      }
+    }
+  }
+
+  /// Follows a correction of a student's id. If another participant has that id, the two become one, and both codes keep working.
   package func rename(_ participant: Participant, to student: String) throws {
-    try write {
-      try $0.execute(
-        sql: "UPDATE participant SET student = ? WHERE id = ?", arguments: [student, participant.id])
+    try write { database in
+      guard
+        let other = try Int64.fetchOne(
+          database, sql: "SELECT id FROM participant WHERE student = ?", arguments: [student]),
+        other != participant.id
+      else {
+        return try database.execute(
+          sql: "UPDATE participant SET student = ? WHERE id = ?", arguments: [student, participant.id])
+      }
+      try database.execute(
+        sql: """
+          UPDATE token SET participant = :new WHERE participant = :old;
+          UPDATE upload SET participant = :new WHERE participant = :old;
+          UPDATE participant SET (joinedMilliseconds, report, reportedMilliseconds, question, askedMilliseconds, askedInStage) =
+            (SELECT joinedMilliseconds, report, reportedMilliseconds, question, askedMilliseconds, askedInStage FROM participant
+              WHERE id IN (:old, :new)
+              ORDER BY reportedMilliseconds - 1000 * json_extract(report, '$.idleSeconds') DESC, joinedMilliseconds DESC)
+          WHERE id = :new;
+          -- No student's id has a slash, so this frees the former one.
+          UPDATE participant SET mergedInto = :new, student = '/' || id, joinedMilliseconds = NULL WHERE :old IN (id, mergedInto)
+          """, arguments: ["old": participant.id, "new": other])
     }
   }
 
@@ -53,6 +99,7 @@ extension WorkshopStore {
       try database.execute(
         sql: """
           UPDATE participant SET code = :code WHERE student = :student;
+          UPDATE participant SET code = student WHERE mergedInto IN (SELECT id FROM participant WHERE student = :student);
           DELETE FROM token WHERE participant IN (SELECT id FROM participant WHERE student = :student)
           """, arguments: ["code": code, "student": student])
     }
@@ -61,7 +108,9 @@ extension WorkshopStore {
 
   /// The participant whose code this is, in its stored form.
   package func participant(withCode code: String) throws -> Participant? {
-    try read { try Row.fetchOne($0, sql: "SELECT * FROM participant WHERE code = ?", arguments: [code]) }
+    let sql =
+      "SELECT * FROM participant WHERE id = (SELECT COALESCE(mergedInto, id) FROM participant WHERE code = ?)"
+    return try read { try Row.fetchOne($0, sql: sql, arguments: [code]) }
       .map(Participant.init)
   }
 

@@ -34,19 +34,21 @@ extension WorkshopStore {
   ///
   /// A repetition of the participant's latest upload gets the same receipt, because the client may have missed the reply.
   ///
-  /// - Throws: A `Refusal` if they have sent `hourlyLimit` other archives within the last hour.
+  /// - Throws: A `Refusal` if they have sent `floodLimit` other archives for this work within the last hour.
   package func store(
     _ archive: Data, from participant: Participant, work: String, stage: String?, at time: Date,
-    hourlyLimit: Int
+    floodLimit: Int
   ) throws -> Receipt {
     let (sha256, now) = (SHA256.hexadecimal(archive), Self.milliseconds(time))
     return try write { database in
       let own = try Self.uploads(where: "participant = ?", [participant.id], in: database).map(\.receipt)
       if let latest = own.last, latest.work == work, latest.sha256 == sha256 { return latest }
-      let recent = own.map { $0.receivedMilliseconds + 3_600_000 - now }.filter { $0 > 0 }
-      if recent.count >= hourlyLimit {
+      let recent = own.filter { $0.work == work }.map { $0.receivedMilliseconds + 3_600_000 - now }.filter {
+        $0 > 0
+      }
+      if recent.count >= floodLimit {
         throw Refusal.tooManySubmissions(
-          limit: hourlyLimit, minutesLeft: recent[recent.count - hourlyLimit] / 60_000 + 1)
+          limit: floodLimit, minutesLeft: recent[recent.count - floodLimit] / 60_000 + 1)
       }
       try database.execute(
         sql: """
@@ -57,9 +59,14 @@ extension WorkshopStore {
     }
   }
 
-  /// A participant's uploads, the oldest first.
-  package func uploads(of participant: Participant) throws -> [Upload] {
-    try read { try Self.uploads(where: "participant = ?", [participant.id], in: $0) }
+  /// Everyone's uploads, the oldest first.
+  package func uploads(includingLost: Bool = false) throws -> [Upload] {
+    try read { try Self.uploads(where: "1", [], includingLost: includingLost, in: $0) }
+  }
+
+  /// A student's uploads, the oldest first.
+  package func uploads(of student: String) throws -> [Upload] {
+    try read { try Self.uploads(where: "student = ?", [student], in: $0) }
   }
 
   /// The uploads that are not graded yet, the oldest first.
@@ -67,7 +74,7 @@ extension WorkshopStore {
     try read { try Self.uploads(where: "NOT isGraded", [], in: $0) }
   }
 
-  /// The archive of an upload that is not recorded yet.
+  /// The archive of an upload; nil if version 0.4.0 recorded it, which kept only its file.
   package func archive(of upload: Upload) throws -> Data? {
     try read {
       try Data.fetchOne(
@@ -75,13 +82,13 @@ extension WorkshopStore {
     }
   }
 
-  /// Notes that the gradebook has an upload, and drops the copy of its archive. A held one keeps that.
+  /// Notes that the gradebook has an upload.
   package func markRecorded(_ upload: Upload, digests: [String: String], at time: Date) throws {
     try write(isDurable: false) { database in
       try database.execute(
         sql:
-          "UPDATE upload SET recordedMilliseconds = ?, digests = ?, archive = IIF(?, archive, NULL) WHERE number = ?",
-        arguments: [Self.milliseconds(time), try Self.json(digests), digests.isEmpty, upload.receipt.number])
+          "UPDATE upload SET recordedMilliseconds = ?, digests = ? WHERE number = ?",
+        arguments: [Self.milliseconds(time), try Self.json(digests), upload.receipt.number])
     }
   }
 
@@ -93,14 +100,18 @@ extension WorkshopStore {
     }
   }
 
-  private static func uploads(where condition: String, _ arguments: StatementArguments, in database: Database)
+  private static func uploads(
+    where condition: String, _ arguments: StatementArguments, includingLost: Bool = false,
+    in database: Database
+  )
     throws -> [Upload]
   {
     try Row.fetchAll(
       database,
       sql: """
         SELECT number, student, work, stage, receivedMilliseconds, sha256, recordedMilliseconds, digests, isGraded
-        FROM upload JOIN participant ON id = participant WHERE \(condition) ORDER BY number
+        FROM upload JOIN participant ON id = participant WHERE \(condition)
+          AND (\(includingLost) OR number NOT IN lostUpload) ORDER BY number
         """, arguments: arguments
     ).map(Upload.init)
   }

@@ -3,7 +3,7 @@ import GRDB
 import Platform
 import SQLiteSupport
 
-/// The server's own records: codes, tokens, the board's data, and submissions until the gradebook has them.
+/// The server's own records: codes, tokens, the board's data, and the uploads with their receipts.
 ///
 /// Several processes may use one file at once.
 package struct WorkshopStore: Sendable {
@@ -17,6 +17,7 @@ package struct WorkshopStore: Sendable {
     configuration.busyMode = .timeout(15)
     do {
       pool = try FileLock.holding(file + ".lock") {
+        FileSystem.makePrivateFile(file)
         let pool = try JournalMode(for: file).open(file, configuration: configuration)
         if try pool.read(Self.migrations.hasBeenSuperseded) { throw RecordsError.newer(file: file) }
         try Self.migrations.migrate(pool)
@@ -46,8 +47,28 @@ package struct WorkshopStore: Sendable {
           CREATE INDEX uploadByParticipant ON upload (participant);
           """)
     }
+    migrator.registerMigration("2 restores and merged guests") { database in
+      try database.execute(
+        sql: """
+          -- The student's row in the gradebook as JSON, for a restored gradebook that lacks it.
+          ALTER TABLE participant ADD COLUMN rosterEntry TEXT;
+          ALTER TABLE participant ADD COLUMN mergedInto INTEGER REFERENCES participant;
+          -- Neither the gradebook nor the server has the code of these.
+          CREATE TABLE lostUpload (number INTEGER PRIMARY KEY REFERENCES upload);
+          """)
+    }
     return migrator
   }
+
+  /// Writes a consistent copy to a new file.
+  package func backUp(toFile path: String) throws {
+    do { try pool.backUp(toFile: path) } catch let error as DatabaseError {
+      throw RecordsError(error, file: file)
+    }
+  }
+
+  /// Makes the file complete without its write-ahead log.
+  package func checkpoint() { pool.writeWithoutTransaction { $0.emptyWriteAheadLog() } }
 
   /// Makes a change in one transaction.
   ///

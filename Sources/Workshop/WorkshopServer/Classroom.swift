@@ -16,21 +16,11 @@ final class Classroom: Sendable {
     var students: [String: Student] = [:]
     /// Nil if the class has a roster.
     var roomCode: String?
-    var catchUp: [String: Data] = [:]
-    var updates: CourseUpdates = CourseUpdates(settings: nil, catchUp: [:])
+    /// The public part of `course.yaml`.
+    var publicSettings: String?
 
     var settings: CourseSettings { open.settings.settings }
 
-    /// The week or assignment with stages that has this name.
-    func item(named name: String) -> GradeItem? {
-      if let suite = open.suites.first(where: { $0.week == name }) { return open.item(for: suite) }
-      return open.schedule.assignment(named: name).flatMap { $0.kind == .marked ? nil : $0 }
-    }
-
-    /// What an upload was sent for, also if its assignment has been renamed.
-    func item(of upload: Upload) -> GradeItem? {
-      item(named: upload.receipt.work) ?? upload.stage.flatMap(item)
-    }
   }
 
   /// The most people that the room's code admits.
@@ -38,6 +28,10 @@ final class Classroom: Sendable {
 
   let folder: WorkshopFolder
   let warnings: Warnings = Warnings()
+  /// Signalled for each upload, because its sender waits for the intake.
+  let arrivals: DispatchSemaphore = DispatchSemaphore(value: 0)
+  /// By student, the stages in which their graded work has full points.
+  let fullStages: Mutex<[String: Set<String>]> = Mutex([:])
   private let current: Mutex<State>
   /// Held while the class is read or changed, so that an older reading never replaces a newer one.
   private let updating: Mutex<Void> = Mutex(())
@@ -56,15 +50,20 @@ final class Classroom: Sendable {
     warnings.attempt(.classFiles) { try updating.withLock { _ in try read() } }
   }
 
+  /// The catch-up code is read for each request, so that it is offered as soon as `--hand-out` has ended.
+  func updates() -> CourseUpdates {
+    CourseUpdates(
+      settings: state.publicSettings, catchUp: folder.catchUpFiles().mapValues { SHA256.hexadecimal($0) })
+  }
+
   /// Adds a person who came with the room's code to the class.
   func admitGuest(named name: String) throws -> Participant {
     try updating.withLock { _ in
       let taken = Set(try store.participants().map(\.student))
-      guard
-        let id = (1...Self.maxGuests).dropFirst(taken.count).map({ "guest-\($0)" }).first(where: {
-          !taken.contains($0)
-        })
-      else { throw Refusal.roomIsFull }
+      let ids = (1...Self.maxGuests).dropFirst(try store.participantCount()).map {
+        Student.guestPrefix + String($0)
+      }
+      guard let id = ids.first(where: { !taken.contains($0) }) else { throw Refusal.roomIsFull }
       try store.add(students: [id], areGuests: true)
       try state.open.gradebook.enrol([Student(id: id, name: name)])
       try read()
@@ -84,12 +83,8 @@ final class Classroom: Sendable {
     }
     let students = try new.open.gradebook.students()
     new.students = Dictionary(students.map { ($0.id, $0) }) { $1 }
-    new.roomCode = try folder.updateCodes(of: students)
-    let files = folder.catchUpFiles()
-    new.updates = CourseUpdates(
-      settings: new.open.settings.text.isEmpty ? nil : new.settings.publicText,
-      catchUp: files == new.catchUp ? new.updates.catchUp : files.mapValues { SHA256.hexadecimal($0) })
-    new.catchUp = files
+    new.roomCode = try folder.updateCodes(from: new.open.gradebook)
+    new.publicSettings = new.open.settings.text.isEmpty ? nil : new.settings.publicText
     current.withLock { $0 = new }
   }
 }

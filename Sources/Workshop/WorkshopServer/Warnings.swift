@@ -10,12 +10,20 @@ final class Warnings: Sendable {
     case request(String)
     /// Recording or grading the upload with this receipt.
     case upload(Int64)
-    case queue
+    case queue, review
   }
 
   private let messages: Mutex<[Topic: String]> = Mutex([:])
 
-  var all: [String] { Set(messages.withLock { Array($0.values) }).sorted() }
+  private let notices: Mutex<[String]> = Mutex([])
+
+  var all: [String] { Set(messages.withLock { Array($0.values) }).sorted() + notices.withLock { $0 } }
+
+  /// Replaces the list of what waits for the instructor in the gradebook.
+  func replaceNotices(with new: [String]) {
+    let former = notices.withLock { exchange(&$0, with: new) }
+    for notice in new where !former.contains(notice) { Screen.warn(Text(verbatim: notice)) }
+  }
 
   func has(_ topic: Topic) -> Bool { messages.withLock { $0[topic] != nil } }
 

@@ -1,9 +1,11 @@
 import Decisions
 import Foundation
+import GradebookDatabase
 import Grader
 import HTTPSupport
 import Localization
 import Platform
+import WorkshopDatabase
 
 /// `lab serve`: answers participants and the board, and grades what is sent.
 package struct WorkshopServer {
@@ -44,6 +46,7 @@ package struct WorkshopServer {
       throw UsageError(
         "lab serve is already running for \(open.gradebook.file). Use that one, or stop it first")
     }
+    try Reconciliation(of: folder, with: open).repair()
     classroom = try Classroom(open, in: folder)
     queue = GradingQueue(classroom, host: host, jobs: options.jobs, isSandboxed: options.isSandboxed)
     let router = try Router(classroom, gradesUploads: options.jobs > 0, language: options.language)
@@ -56,14 +59,34 @@ package struct WorkshopServer {
         "cannot listen on \(options.host), port \(options.port): \(error). Choose another with --port or --host"
       )
     }
+    Interrupt.catchAll()
+    open.gradebook.checkpointOnInterrupt()
+    Interrupt.beforeEnding { folder.store.checkpoint() }
+    try queue.reconcile()
   }
 
   /// Grades, and follows changes to the class and the settings, until the process ends.
-  package func run() -> Never {
+  ///
+  /// - Throws: A `UsageError` if the gradebook is replaced, because further work would be recorded in the deleted file.
+  package func run() throws -> Never {
     queue.start()
-    while true {
-      Thread.sleep(forTimeInterval: 1)
-      classroom.refresh()
+    let gradebook = classroom.state.open.gradebook
+    func inode() -> UInt64? {
+      FileSystem.realPath(gradebook.file).flatMap {
+        try? FileManager.default.attributesOfItem(atPath: $0)[.systemFileNumber] as? UInt64
+      }
     }
+    let original = inode()
+    var review = GradebookReview(classroom)
+    while inode() == original {
+      classroom.refresh()
+      classroom.warnings.attempt(.review) { try review.update() }
+      // A reader may have blocked the last checkpoint, or a worker was killed before its own.
+      gradebook.checkpoint()
+      Thread.sleep(forTimeInterval: 1)
+    }
+    throw UsageError(
+      "\(gradebook.file) was moved or replaced. Start lab serve again, which records the uploads that it lacks"
+    )
   }
 }

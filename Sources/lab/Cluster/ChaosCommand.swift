@@ -67,7 +67,7 @@ struct ChaosCommand: ParsableCommand {
     Lab.useCourseLanguage()
 
     let seed = try Lab.parse(seed: seed) ?? UInt64.random(in: .min ... .max)
-    let historyFile = try history.map { try OutputFile($0, option: "--history") }
+    let historyFile = try history.map { try OutputFile($0, kind: .history, option: "--history") }
     let running = (try? ClusterRemote(port: options.port)) == nil ? try options.start() : nil
     defer { running?.stop() }
     let remote = try ClusterRemote(port: options.port)

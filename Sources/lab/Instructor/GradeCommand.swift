@@ -7,8 +7,10 @@ import Grader
 import Intake
 import Platform
 import Runner
+import Settings
 import TerminalOutput
 import Verification
+import WorkshopServer
 
 struct GradeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -110,9 +112,9 @@ struct GradeCommand: ParsableCommand {
   func validate() throws {
     if let jobs, jobs < 1 { throw ValidationError("--jobs must be at least 1, not \(jobs)") }
     if let seeds, seeds < 1 { throw ValidationError("--seeds must be at least 1, not \(seeds)") }
-    if dryRun && (release || json || merge != nil || paths.isEmpty) {
+    if dryRun && (release || json || merge != nil || cluster.cancel) {
       throw ValidationError(
-        "--dry-run needs submissions, and cannot be combined with --release, --merge or --json")
+        "--dry-run cannot be combined with --release, --merge, --cancel or --json")
     }
     if correctTimes && times == nil && received == nil && roster.isEmpty {
       throw ValidationError("--correct-times needs --times or --received")
@@ -131,16 +133,8 @@ struct GradeCommand: ParsableCommand {
   /// Whether the command grades what `lab serve` has recorded.
   private var gradesSentWork: Bool { paths.isEmpty && merge == nil && !release && !cluster.cancel }
 
-  private func requireSentWork() throws {
-    if FileManager.default.fileExists(atPath: gradebook) {
-      let open = try OpenGradebook(Gradebook(reading: gradebook), warns: false)
-      let item = try open.neededItem(week: week, assignment: assignment)
-      let sent = try item.weeks.flatMap {
-        try IntakeReport(sentFor: item, week: $0, in: open.gradebook).received
-      }
-      if !sent.isEmpty { return }
-    }
-    throw UsageError("Name the submissions: lab grade submissions/ \(selection)")
+  private var nothingSent: UsageError {
+    UsageError("Name the submissions: lab grade submissions/ \(selection)")
   }
 
   func run() throws {
@@ -154,7 +148,11 @@ struct GradeCommand: ParsableCommand {
         "there is no file or folder \"\(path)\". Name the submissions, or a folder that contains them"
       )
     }
-    if gradesSentWork { try requireSentWork() }
+    if gradesSentWork, !FileManager.default.fileExists(atPath: gradebook),
+      !WorkshopFolder.exists(beside: gradebook)
+    {
+      throw nothingSent
+    }
     do { try perform(options()) } catch let failure as GradingRun.Failure {
       switch failure {
       case .nothingToGrade: throw ExitCodes.nothingRun
@@ -166,8 +164,17 @@ struct GradeCommand: ParsableCommand {
 
   private func perform(_ options: GradingOptions) throws {
     func run(in open: OpenGradebook) throws -> GradingRun {
-      try GradingRun(
-        open.neededItem(week: week, assignment: assignment), in: open, options: options, host: .lab)
+      let item = try open.neededItem(week: week, assignment: assignment)
+      var options = options
+      let readsUploads =
+        gradesSentWork || paths.contains { WorkshopFolder.contains($0, beside: open.gradebook) }
+      if readsUploads, let folder = try WorkshopFolder.existing(beside: open.gradebook) {
+        options.uploads = try Reconciliation(of: folder, with: open).uploadedFiles()
+      }
+      let sent = try item.weeks.flatMap { try open.gradebook.submissions(sentFor: item, week: $0) }
+      if gradesSentWork, sent.isEmpty, options.uploads.isEmpty { throw nothingSent }
+      if !gradesSentWork { open.warnOfMissingUploads() }
+      return try GradingRun(item, in: open, options: options, host: .lab)
     }
     if dryRun { return try run(in: OpenGradebook(Gradebook(copying: gradebook))).showIntake() }
     if cluster.cancel {

@@ -19,7 +19,7 @@ extension PackageCommand {
     guard path.hasSuffix(".tar.gz") || path.hasSuffix(".tgz") else {
       throw UsageError("--output: catch-up code is a .tar.gz file")
     }
-    let file = try OutputFile(path, option: "--output")
+    let file = try OutputFile(path, kind: nil, option: "--output")
     guard
       !FileManager.default.fileExists(atPath: path)
         || FileManager.default.contents(atPath: path) == code.archive

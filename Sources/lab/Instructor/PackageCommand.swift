@@ -87,6 +87,10 @@ struct PackageCommand: ParsableCommand {
   private func write(_ archive: InstallArchive) throws {
     let output = output ?? archive.topFolder + ".tar.gz"
     let file = URL(fileURLWithPath: output)
+    if (try? FileStatus(atPath: output))?.isFolder == false {
+      _ = try OutputFile(
+        output, kind: .archive(containing: archive.topFolder + "/bin/lab"), option: "--output")
+    }
     let bytes = try packing(output) { try archive.write(to: file) }
     Screen.say("Wrote \(output) (\(String(format: "%.1f", Double(bytes) / 1e6)) MB) and \(output).sha256")
     let command = "tar -xf \(file.lastPathComponent.asShellWord) && \(archive.topFolder)/bin/lab install"

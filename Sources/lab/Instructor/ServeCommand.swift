@@ -81,7 +81,7 @@ struct ServeCommand: ParsableCommand {
     if let newCode { try replaceCode(of: open.student(newCode), open, folder) }
     if newAddresses {
       try folder.replaceSharedSecrets()
-      let roomCode = try folder.updateCodes(of: open.gradebook.students())
+      let roomCode = try folder.updateCodes(from: open.gradebook)
       for line in try addresses(port: port, folder, roomCode: roomCode) { Screen.say(verbatim: line) }
     }
   }
@@ -103,8 +103,7 @@ struct ServeCommand: ParsableCommand {
       Screen.say(verbatim: line)
     }
     Screen.note("\nPress Ctrl-C to stop. Nothing is lost, and the addresses and codes stay the same.")
-    Interrupt.catchAll()
-    server.run()
+    try server.run()
   }
 
   private var isLoopback: Bool { host.hasPrefix("127.") || ["localhost", "::1"].contains(host) }
@@ -123,26 +122,28 @@ struct ServeCommand: ParsableCommand {
   }
 
   private func replaceCode(of student: Student, _ open: OpenGradebook, _ folder: WorkshopFolder) throws {
-    let students = try open.gradebook.students()
-    try folder.updateCodes(of: students)
+    try folder.updateCodes(from: open.gradebook)
     let code = try folder.store.replaceCode(of: student.id)
-    try folder.updateCodes(of: students)
+    try folder.updateCodes(from: open.gradebook)
     Screen.say("The code of \(Screen.harmless(student.label)) is now \(code). They must join again.")
   }
 
   private func handOutCatchUp(through stage: String, _ open: OpenGradebook, _ folder: WorkshopFolder) throws {
     let first = try CatchUpCode(through: stage) { $0 }
-    // In a workshop, the deadline is the end of the day, and the code is for those who fall behind before then.
-    if open.settings.settings.results != .atOnce {
-      let isDue = first.stages.allSatisfy {
-        open.schedule.due(ofStage: $0, in: first.suite.week) ?? .distantPast < Date()
-      }
-      let warnings = try open.grades().openDeadlineWarnings(for: first.stages)
-      guard isDue || early else {
-        throw UsageError(warnings.joined(by: "\n") + "\nNothing was handed out. To do it anyway, add --early")
-      }
-      for warning in warnings where isDue { Screen.warn(warning) }
+    let notDue = open.schedule.assignments.filter {
+      $0.stages.contains(where: first.stages.contains) && $0.rules.due ?? .distantPast > Date()
     }
+    // In a workshop, the deadline is the end of the day, and the code is for those who fall behind before then.
+    let isWorkshopDay =
+      open.settings.settings.results == .atOnce
+      && notDue.allSatisfy {
+        $0.rules.percentADay == 0 && $0.rules.due ?? .distantPast < Date(timeIntervalSinceNow: 86_400)
+      }
+    let warnings = try open.grades().openDeadlineWarnings(for: first.stages)
+    guard notDue.isEmpty || isWorkshopDay || early else {
+      throw UsageError(warnings.joined(by: "\n") + "\nNothing was handed out. To do it anyway, add --early")
+    }
+    for warning in warnings where notDue.isEmpty { Screen.warn(warning) }
     for language in open.settings.settings.languages(of: first.suite) {
       let code = try CatchUpCode(through: stage) { $0.written(in: language) }
       Screen.say(

@@ -90,7 +90,7 @@ extension CheckHistoryCommand {
     guard case .violated(let violation) = verdict else {
       return Screen.note("there is no violation to draw, so \(html) was not written")
     }
-    try OutputFile(html, option: "--html").write(
+    try OutputFile(html, kind: .page, option: "--html").write(
       HistoryPage.html(of: violation, named: history.operations(namedIn: violation), file: file))
   }
 }

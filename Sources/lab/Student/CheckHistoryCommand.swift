@@ -72,9 +72,7 @@ struct CheckHistoryCommand: ParsableCommand {
   func run() throws {
     if let html {
       guard files.count == 1 else { throw UsageError("--html draws one history. Name one file") }
-      guard try !OutputFile(html, option: "--html").isSame(as: files[0]) else {
-        throw UsageError("--html would overwrite the history")
-      }
+      _ = try OutputFile(html, kind: .page, option: "--html")
     }
     var verdicts: [Verdict] = []
     var isAnyUnreadable = false

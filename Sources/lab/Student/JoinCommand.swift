@@ -46,6 +46,13 @@ struct JoinCommand: ParsableCommand {
     let course = try Course.destination(from: Lab.currentFolder)
     let membership = try Membership(joining: server, JoinRequest(code: typed, name: name), in: course)
     describe(membership)
+    if membership.admission.hasNamesake == true {
+      Screen.warn(
+        """
+        Another participant has this name. If that is you, join again with the code
+        that lab join shows in your first folder, or ask your instructor to merge both.
+        """)
+    }
     do { try membership.synchronize(suites: Lab.suites) } catch { Screen.warn(Text(describing: error)) }
     membership.markUpdatesSeen()
     guard Lab.startedSuites(in: course).isEmpty else { return }

@@ -22,7 +22,7 @@ struct SubmitCommand: ParsableCommand {
 
       With the name of an assignment, as lab status shows it, the file has that name and contains every week that the \
       assignment has stages of. The file records that assignment, your student id if SUBMISSION.md has it, and the \
-      version of your compiler or interpreter.
+      version of your compiler or interpreter. Without a name, --send hands in the week's next assignment.
       """)
 
   @Argument(help: "The week, assignment or project. By default, the one whose folder you are in.") var week:
@@ -41,8 +41,13 @@ struct SubmitCommand: ParsableCommand {
     let settings = try settings(in: course)
     let isProject = try assignment == nil && Lab.project(in: course, named: week) != nil
     guard !isProject || !send else { throw UsageError("the server grades no projects. Leave out --send") }
-    let item = isProject ? nil : try chosenAssignment(settings.schedule)
-    if week == nil, item == nil { try requireOneWeek(in: course, settings) }
+    var item = isProject ? nil : try chosenAssignment(settings.schedule)
+    let isPlain = week == nil && item == nil
+    if isPlain {
+      try requireOneWeek(in: course, settings)
+      item = try membership?.defaultAssignment(
+        in: Lab.suite(in: course, named: nil).week, of: settings.schedule)
+    }
     let suites =
       try item?.weeks.map { try Lab.suite(in: course, named: $0) } ?? [Lab.suite(in: course, named: week)]
     let name = item?.name ?? suites[0].week
@@ -57,9 +62,10 @@ struct SubmitCommand: ParsableCommand {
     guard problems.isEmpty else { throw UsageError(problems.joined(by: "\n")) }
     let packed = try results.map { try $0.get() }
     let archive = course.folder.appendingPathComponent("\(name)-submission.tar.gz")
-    do { try PackedSubmission.archive(of: packed).write(to: archive, options: .atomic) } catch {
+    do { try PackedSubmission.archive(of: packed).writePrivately(to: archive) } catch {
       throw NotWritable(path: archive.path, reason: Text(verbatim: error.localizedDescription))
     }
+    course.ignoreInGit("*-submission.tar.gz")
     func versions(of suite: Suite) -> VersionCheck {
       VersionCheck(suite, in: course, graderVersions: settings.settings.graderVersions)
     }
@@ -71,6 +77,7 @@ struct SubmitCommand: ParsableCommand {
     if let item { Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))") }
     if let membership {
       try membership.handIn(archive, for: name, in: settings.schedule)
+      if isPlain, let item { sayOtherAssignments(than: item, in: settings.schedule) }
     } else {
       Screen.say("\nHand in this file: \(archive.path)")
       if !isProject, Membership(of: course) != nil {
@@ -91,6 +98,16 @@ struct SubmitCommand: ParsableCommand {
     if item == nil, let next = settings.nextAssignment(with: name), next.weeks.count > 1 {
       Screen.warn("\(next.name) has stages of other weeks too. To pack all of it: lab submit \(next.name)")
     }
+  }
+
+  private func sayOtherAssignments(than item: GradeItem, in schedule: Schedule) {
+    let others = schedule.assignmentsWithPoints.filter {
+      $0 != item && $0.weeks.contains(where: item.weeks.contains)
+    }
+    guard !others.isEmpty else { return }
+    Screen.say(
+      "This does not count for \(others.map(\.name).joined(separator: ", ")). Each assignment is sent separately."
+    )
   }
 
   /// A mistake in the settings must not keep a student from packing a week.
@@ -144,7 +161,7 @@ struct SubmitCommand: ParsableCommand {
       return
     }
     let next = [settings.nextAssignment()?.name].compactMap { $0 }.filter { !started.contains($0) }
-    let choices = next + started
+    let choices = (next + started).map { $0 + (send ? " --send" : "") }
     let others: [Text] = choices.dropFirst().map { ", or: lab submit \($0)" }
     throw UsageError("which week? Type: lab submit \(choices[0])" + others.joined(by: ""))
   }

@@ -140,9 +140,7 @@ struct TestCommand: ParsableCommand {
     guard FileManager.default.fileExists(atPath: folder, isDirectory: &isFolder), isFolder.boolValue else {
       throw UsageError("--junit: there is no folder \(folder)")
     }
-    guard RunReport.mayReplace(withJUnit: URL(fileURLWithPath: path)) else {
-      throw UsageError("--junit: \(path) holds code or data, and is never overwritten. Name another file.")
-    }
+    _ = try OutputFile(path, kind: .junit, option: "--junit")
   }
 
   private func write(_ text: String, to path: String) throws {

@@ -1,6 +1,7 @@
 import Checkers
 import Curriculum
 import Foundation
+import Platform
 import Runner
 import TestReports
 import TestSupport
@@ -117,8 +118,9 @@ struct RunReportTests {
   }
 
   @Test(arguments: [
-    ("report.xml", "<?xml version=\"1.0\"?>", true), ("report.xml", "stale", true),
-    ("report.out", "an earlier log", true),
+    ("report.out", "<?xml version=\"1.0\"?>\n<testsuites>", true),
+    ("pom.xml", "<?xml version=\"1.0\"?>\n<project>", false),
+    ("notes.md", "About <testsuites>", false),
     ("made-by-mktemp", "", true), ("roster.csv", "id,name\n", false), ("course.yaml", "weeks:\n", false),
     ("Raft.swift", "import LabKit\n", false), ("gradebook.xml", "SQLite format 3\0", false),
   ])
@@ -127,10 +129,10 @@ struct RunReportTests {
   ) throws {
     let folder = try Scratch.folder()
     let (file, link) = (folder.appendingPathComponent(name), folder.appendingPathComponent("link.xml"))
-    #expect(RunReport.mayReplace(withJUnit: file))
+    #expect(OutputKind.junit.mayReplace(file.path))
     try Data(content.utf8).write(to: file)
     try FileManager.default.createSymbolicLink(at: link, withDestinationURL: file)
-    #expect([file, link].map(RunReport.mayReplace) == [isReplaced, isReplaced])
+    #expect([file.path, link.path].map(OutputKind.junit.mayReplace) == [isReplaced, isReplaced])
   }
 }
 

@@ -103,6 +103,23 @@ struct InterviewTests {
     }
   }
 
+  @Test func `No question changes a line of the starter`() throws {
+    try submit("week0-lost-reply", as: ["ada", "bob", "cy"])
+    try shell("echo 'assignments: {hw0: {stages: [0B]}}' > course.yaml")
+    try lab("grade class --assignment hw0 --seeds 1")
+    let open = try Term(in: folder).open()
+    let suite = Week.week0.suite.written(like: ["src/cafe/server.py"])
+    try Interviewer.bench(for: suite).prepare()
+    let starter = try GradedPackage.starter(of: suite).compactMapValues(SourceText.lines)
+    let questions = try Candidate.all(in: open.assignment("hw0"), from: open).flatMap {
+      try $0.questions(from: open.gradebook)
+    }
+    let changes = questions.compactMap(\.basis?.mutation)
+    #expect(
+      !changes.isEmpty
+        && changes.filter { $0.original.allSatisfy(starter[$0.path, default: []].contains) } == [])
+  }
+
   private func checkStep(
     _ question: Question, _ basis: Question.Basis, _ runner: SuiteRunner, _ suite: Curriculum.Suite
   ) throws {

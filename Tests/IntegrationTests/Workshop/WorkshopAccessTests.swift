@@ -29,7 +29,8 @@ struct WorkshopAccessTests {
     try term.lab("serve --hand-out 1A")
     #expect(
       try LabProcess.waitUntil {
-        try workshop.client.send(.catchUp, "?name=catch-up-1A-swift.tar.gz", token: bo).status == 200
+        try workshop.rows().count == 3
+          && workshop.client.send(.catchUp, "?name=catch-up-1A-swift.tar.gz", token: bo).status == 200
       })
 
     let (board, projector) = (workshop.boardToken, workshop.projectorToken)
@@ -47,7 +48,7 @@ struct WorkshopAccessTests {
       let allowed: [String?] =
         switch route {
         case .home, .boardPage, .projectorPage, .join: tokens
-        case .progress, .raiseHand, .lowerHand, .submit, .results, .feedback, .catchUp: [bo]
+        case .progress, .raiseHand, .lowerHand, .submit, .receipt, .results, .feedback, .catchUp: [bo]
         case .board, .helped: [board]
         case .room: [board, projector]
         }
@@ -87,13 +88,15 @@ struct WorkshopAccessTests {
     #expect(try workshop.client.send(.results, token: token).status == 200)
   }
 
-  @Test func `An upload is its sender's, whatever it says, and counts for their team`() throws {
+  @Test func `An upload with another student's id is held until its sender corrects that`() throws {
     let term = try Term(settings: "teams: yes\n", roster: "id,name,team\nana,Ana,red\nbo,Bo,red\ncy,Cy,\n")
     let workshop = try RunningWorkshop(term)
-    let archive = RunningWorkshop.archive("all", form: "## Student id\ncy\n## Team\n20269999\n")
-    try workshop.client.send(.submit, "?work=week1", token: workshop.token(of: "ana"), body: archive)
-    #expect(LabProcess.waitUntil { workshop.process.errorsSoFar.contains("20269999") })
-    #expect(try term.points() == ["ana": "to grade", "bo": "to grade", "cy": "–"])
+    try workshop.handIn("1A", from: "cy", for: "week1")
+    try workshop.handIn("all", from: "ana", for: "week1", form: "## Student id\ncy\n")
+    #expect(try term.points() == ["ana": "held", "bo": "held", "cy": "15"])
+    #expect(try workshop.client.send(.receipt, "?number=2", token: workshop.token(of: "cy")).status == 404)
+    try workshop.handIn("all", from: "ana", for: "week1", form: "## Student id\nana\n")
+    #expect(try term.points() == ["ana": "115", "bo": "115", "cy": "15"])
   }
 
   @Test func `Without a roster, people join with the room's code and their name`() throws {

@@ -116,11 +116,11 @@ struct WorkshopErrorTests {
       let response = try workshop.client.send(.submit, "?work=" + work, token: token, body: body)
       #expect(response.status == status && response.json["error"] != nil, "\(response.text)")
     }
-    let statuses = try (1...4).map {
+    let statuses = try (1...64).map {
       try workshop.client.send(.submit, "?work=week1", token: token, body: RunningWorkshop.archive("\($0)"))
         .status
     }
-    #expect(statuses == [200, 200, 200, 429])
+    #expect(statuses == Array(repeating: 200, count: 63) + [429])
 
     let course = try joinedCourse()
     #expect(

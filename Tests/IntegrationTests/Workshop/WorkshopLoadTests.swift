@@ -107,6 +107,7 @@ struct WorkshopLoadTests {
     let sent = Mutex<[String: [Date]]>([:])
     let refused = Mutex(0)
     let receiptSeconds = Mutex<[Double]>([])
+    let detailSeconds = Mutex<[Double]>([])
     for (student, token) in tokens {
       crowd.add {
         let start = Date(timeIntervalSinceNow: .random(in: 0..<10))
@@ -125,6 +126,11 @@ struct WorkshopLoadTests {
         let (archive, start) = (try Self.archive(student), Date())
         crowd.handIn(archive, as: student, token: token, to: client)
         receiptSeconds.withLock { $0.append(-start.timeIntervalSinceNow) }
+        let number = crowd.receipts.withLock { $0.last { $0.student == student }?.receipt.number } ?? 0
+        _ = try LabProcess.waitUntil(seconds: 120, stepMicroseconds: 300_000) {
+          try client.send(.receipt, "?number=\(number)", token: token).json["people"] != nil
+        }
+        detailSeconds.withLock { $0.append(-start.timeIntervalSinceNow) }
         try client.send(.results, token: token)
       }
     }
@@ -145,10 +151,12 @@ struct WorkshopLoadTests {
     }
     let ungraded = try workshop.client.send(.board, token: workshop.boardToken).json["ungraded"] as? Int
     try expectEachReceiptOnce(crowd, count: 300, in: workshop)
+    let details = detailSeconds.withLock { $0.sorted() }
     let waits = receiptSeconds.withLock { $0.sorted() }
     print(
       "\(delays.count) of \(300 * rounds) reports seen, after a median of \(delays.sorted()[delays.count / 2]) s and at most "
         + "\(delays.max() ?? 0) s; receipts after a median of \(waits[waits.count / 2]) s and at most \(waits.last ?? 0) s; "
+        + "their details after a median of \(details[details.count / 2]) s and at most \(details.last ?? 0) s; "
         + "\(ungraded ?? 0) not graded at the end")
     #expect(refused.withLock { $0 } == 0 && delays.count == 300 * rounds && delays.allSatisfy { $0 <= 2 })
   }

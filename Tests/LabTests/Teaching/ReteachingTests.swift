@@ -1,10 +1,40 @@
 import Checkers
 import Curriculum
+import Decisions
+import Diagnosis
+import Foundation
+import GradebookDatabase
+import Runner
 import TestSupport
 import Testing
 import Weeks
 
 struct ReteachingTests {
+  @Test(arguments: [
+    ("Han Chan Chang Eve Tim Lin Dev", "timer changed", true), ("Tim Han", "TimVote", false),
+    ("Tim Han", "timhan_2", false),
+    ("Ana Ríos", "RIOS was here", false), ("김하늘", "김하늘의 노드", false),
+  ])
+  func `Only a whole name in the student's own text hides a diagram`(
+    name: String, printed: String, isShown: Bool
+  ) throws {
+    let file = LabProcess.repository.appendingPathComponent("Labs/week1-raft/Pictures/1A.1.json")
+    var trace = try FailureTrace(json: Data(contentsOf: file))
+    trace.picture.events[0].prints = [printed]
+    let requirement = try #require(
+      Suites.week1.requirements.first { $0.title == trace.picture.facts.property })
+    let term = try Term(roster: "id,name\ns1,\(name)\n")
+    try term.submit("s1", "1A!\(requirement.id) x", at: "2020-09-10")
+    let gradebook = try term.open().gradebook
+    let attempt = try #require(try gradebook.classRecords().results.values.first?.first?.identity)
+    let run = ReleasedRun(
+      scenario: Suites.week1.stages[0].scenarios[0].id, isRepeatable: true,
+      trace: try trace.json(texts: .templates))
+    try gradebook.release([run], of: attempt, stages: ["1A"])
+    try term.lab("gradebook --report class.html")
+    #expect(try term.files(in: "class-examples").contains("week1-1A.1.html") == isShown)
+  }
+
   @Test func `Requirements are ranked by students per assignment, and examples name nobody`() throws {
     let all = Suites.week1.requirements
     let common = try #require(all.last)

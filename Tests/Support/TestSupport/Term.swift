@@ -42,6 +42,9 @@ package struct Term {
     try enrol(roster)
   }
 
+  /// Uses a folder that exists.
+  package init(in folder: URL) { self.folder = folder }
+
   package func path(_ name: String) -> String { folder.appendingPathComponent(name).path }
 
   package func write(_ text: String, to name: String) throws { try write(Data(text.utf8), to: name) }
@@ -132,6 +135,38 @@ package struct Term {
       }
     }
     return (remarks + [report]).joined(separator: "\n")
+  }
+
+  /// Grades the recorded submissions that have no result, as `lab serve` does.
+  package func gradeRecorded() throws {
+    let open = try open()
+    let records = try open.gradebook.classRecords()
+    for suite in try Suites.all.map(open.privateScenarios().added) {
+      for submission in records.submissions where submission.week == suite.week {
+        let results = records.results[
+          ClassRecords.Work(week: suite.week, digest: submission.digest), default: []]
+        if results.contains(where: { $0.onlyStages == submission.scope.stages }) { continue }
+        var terms = GradingTerms(
+          suite, key: try open.gradebook.seedKey(week: suite.week), seeds: 1, isSandboxed: true,
+          settings: open.settings.text, reason: "test")
+        terms.onlyStages = submission.scope.stages
+        try Self.run(submission.digest, terms, in: open.gradebook)
+      }
+    }
+  }
+
+  /// Runs the real `lab grade` on an empty shard, so that it only takes files in, and then `gradeRecorded`.
+  @discardableResult package func takeInAndGrade(_ arguments: String) throws -> String {
+    let printed = try lab("grade \(arguments) --shard 1/9973 --unsandboxed")
+    try gradeRecorded()
+    return printed
+  }
+
+  /// Runs a shell line that must succeed, and returns its output.
+  @discardableResult package func shell(_ line: String) throws -> String {
+    let result = try LabProcess.shell(line, in: folder)
+    try #require(result.status == 0, "\(line): \(result.errors)")
+    return result.output
   }
 
   /// Uploads one student's file into a folder of its own, and grades that.

@@ -23,7 +23,7 @@ struct WorkshopStoreTests {
     -> Int64
   {
     try store.store(
-      Data(text.utf8), from: sender, work: "hw1", stage: "1A", at: start + 60 * minute, hourlyLimit: 2
+      Data(text.utf8), from: sender, work: "hw1", stage: "1A", at: start + 60 * minute, floodLimit: 2
     ).number
   }
 
@@ -42,7 +42,7 @@ struct WorkshopStoreTests {
       try store.participant(withCode: ana.code) == nil && store.participant(withCode: code)?.id == ana.id)
   }
 
-  @Test func `The hourly limit is per participant, and a repetition neither counts nor gets a new receipt`()
+  @Test func `The flood limit is per participant, and a repetition neither counts nor gets a new receipt`()
     throws
   {
     #expect(
@@ -55,6 +55,21 @@ struct WorkshopStoreTests {
       try [
         send("b", from: ana, minute: 46), send("a", from: bo, minute: 46), send("a", from: ana, minute: 60),
       ] == [2, 3, 4])
+  }
+
+  @Test func `Uploads over the hourly limit share the next free turn`() {
+    let receipts = [0, 20, 30, 40, 70, 200].map {
+      Receipt(
+        number: Int64($0), work: "hw1", receivedMilliseconds: 1_800_000_000_000 + 60_000 * $0, sha256: "")
+    }
+    let limit = HourlyLimit(2, receipts: receipts)
+    let minutes = receipts.map {
+      limit.delay(of: $0, at: $0.received).map { $0.timeIntervalSince(start) / 60 }
+    }
+    #expect(minutes == [nil, nil, 60, 60, 80, nil])
+    #expect(
+      limit.delay(of: receipts[2], at: start + 3_600) == nil
+        && limit.submissionsLeft(at: receipts[5].received) == 1)
   }
 
   @Test func `Each student's newest upload is graded first`() throws {

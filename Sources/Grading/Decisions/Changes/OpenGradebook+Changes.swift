@@ -47,9 +47,9 @@ extension OpenGradebook {
     if !changes.students.isEmpty || !changes.newTotals.isEmpty
       || (text != nil && former?.settings != current.settings)
     {
-      show(
-        "\(SettingsFile.name) has changed, and with it the grades of \((changes.students.count + changes.newTotals.count).counted("student"))."
-      )
+      let count = changes.students.count + changes.newTotals.count
+      let effect = count == 0 ? "but no grade has" : "and with it the grades of \(count.counted("student"))"
+      show("\(SettingsFile.name) has changed, \(effect).")
       for line in edit.lines + report.newTotals + report.lines + [""] { show(line) }
     }
     try ifWritable {

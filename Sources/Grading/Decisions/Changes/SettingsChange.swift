@@ -1,6 +1,7 @@
 import GradePolicy
 import GradebookDatabase
 import Intake
+import Platform
 import Settings
 import SharedRecords
 
@@ -23,7 +24,7 @@ struct SettingsChange {
       let before = earlier.first { $0.name == item.name }?.maxPoints ?? 0
       guard before != item.maxPoints else { return nil }
       let hasMarks = item.kind == .marked && current.rows.contains { $0.grade(in: item).state == .graded }
-      return "  \(item.name) has \(item.maxPoints) points; before: \(before)"
+      return "  \(item.name) has \(item.maxPoints.counted("point")); before: \(before)"
         + (hasMarks
           ? ". Its marks are scaled. If they were out of \(item.maxPoints) all along, import them again" : "")
     }

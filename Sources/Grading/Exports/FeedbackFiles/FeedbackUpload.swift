@@ -38,7 +38,9 @@ package struct FeedbackUpload {
 
   init(_ pages: FeedbackPages, from gradebook: Gradebook) throws {
     self.pages = pages
-    files = try pages.item.weeks.flatMap(gradebook.submittedFiles).filter { pages.item.overlaps($0.scope) }
+    files = try pages.item.weeks.flatMap { try gradebook.submittedFiles(week: $0) }.filter {
+      pages.item.overlaps($0.scope)
+    }
   }
 
   var archive: Data { zip.finished(comment: Self.comment) }

@@ -38,9 +38,11 @@ extension GradebookOutputs {
     warn(aboutWithheld: withheld)
     let drawn =
       written.count > 2 * count
-      ? " Beside them are \(written.count - 2 * count) diagrams of failing runs." : ""
+      ? " It also has \((written.count - 2 * count).counted("diagram")) of failing runs." : ""
     let removed = stale.isEmpty ? "" : " Removed \(stale.count.counted("outdated file"))."
-    try done("\(count) pages are in \(folder), each as HTML and as Markdown.\(drawn)\(removed)", "feedback")
+    try done(
+      "\(count.countedWithVerb("page")) in \(folder), each as HTML and as Markdown.\(drawn)\(removed)",
+      "feedback")
   }
 
   /// Writes the pages of one week or assignment as the zip that a platform's bulk upload takes.

@@ -29,7 +29,7 @@ public struct ClassPage {
     return try GradingPage.html(
       title: grades.settings.course,
       setting: [
-        "\(grades.rows.count) students, \(TimeWords.text(now, in: grades.settings.timeZone)) "
+        "\(grades.rows.count.counted("student")), \(TimeWords.text(now, in: grades.settings.timeZone)) "
           + grades.settings.timeZone.identifier
       ], body: leading + graded.map(section) + [table] + trailing)
   }

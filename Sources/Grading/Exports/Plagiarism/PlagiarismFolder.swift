@@ -81,10 +81,11 @@ public struct PlagiarismFolder {
       }
       let target = folder.appendingPathComponent(path)
       do {
+        try FileSystem.makePrivateFolderWithParents(self.folder.path)
         try FileManager.default.createDirectory(
           at: target.deletingLastPathComponent(), withIntermediateDirectories: true)
         let readable = OlderSwiftSyntax.applies(to: path) ? OlderSwiftSyntax.rewrite(content) : content
-        try readable.write(to: target, options: .atomic)
+        try readable.writePrivately(to: target)
       } catch {
         throw GradebookError.refused("cannot write \(target.path): \(error.localizedDescription)")
       }

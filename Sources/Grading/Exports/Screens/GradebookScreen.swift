@@ -76,6 +76,7 @@ package struct GradebookScreen {
           "\(item.name): \(words.joined(separator: ", ")). \(advice) \(item.scope.option)\(option)")
       }
     }
+    lines += try open.newScenarioWarnings(in: grades)
     for rejudging in try open.gradebook.openRejudgings() {
       lines.append(
         "\(rejudging.week) is being rejudged. See what would change: "

@@ -1,5 +1,6 @@
 import GradePolicy
 import GradebookDatabase
+import Platform
 import SharedRecords
 import TerminalOutput
 
@@ -22,7 +23,7 @@ package struct GradedLine {
     let reason =
       attempt.end.message?.english ?? first.map { "\($0.scenario): \($0.message?.english ?? $0.outcome)" }
       ?? ""
-    let marks = attempt.end.remarks.isEmpty ? "" : "(\(attempt.end.remarks.count) remarks) "
+    let marks = attempt.end.remarks.isEmpty ? "" : "(\(attempt.end.remarks.count.counted("remark"))) "
     let isSame = grade?.hundredths == 100 * (attempt.points + attempt.bonusPoints)
     let causes = grade?.parts.filter { $0.kind == .late || $0.kind == .adjustment }.map { "\($0.kind)" } ?? []
     let cause =

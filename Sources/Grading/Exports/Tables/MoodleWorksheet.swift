@@ -65,7 +65,7 @@ public struct MoodleWorksheet {
       ?? own
     guard target == own || scales else {
       throw UsageError(
-        "the worksheet's maximum grade is \(Decimals.text(hundredths: target)), but \(item.name) has \(item.maxPoints) points. "
+        "the worksheet's maximum grade is \(Decimals.text(hundredths: target)), but \(item.name) has \(item.maxPoints.counted("point")). "
           + "Check that it is this assignment's worksheet. To scale the grades to it, add --scale")
     }
     func scaled(_ hundredths: Int) -> Int {

@@ -53,7 +53,8 @@ struct DeadlineGrader {
         add(outline, from: nil, digest: nil, to: &blank.grade)
       }
     }
-    let candidates = withOwnWork(readable(inTime, notes: &blank.grade.notes), notes: &blank.grade.notes)
+    let work = withoutStarters(readable(inTime, notes: &blank.grade.notes))
+    let candidates = withOwnWork(work, notes: &blank.grade.notes)
     return choose(among: candidates, former: former, blank)
   }
 
@@ -73,6 +74,12 @@ struct DeadlineGrader {
       notes.append("not counted: \(results(of: refused)?.first?.message ?? Text(verbatim: refused.source))")
     }
     return readable
+  }
+
+  /// An untouched starter replaces nothing.
+  private func withoutStarters(_ submissions: [Submission]) -> [Submission] {
+    let work = submissions.filter { !records.starters.contains($0.digest) }
+    return work.isEmpty ? submissions : work
   }
 
   /// Fills in the submission that counts, and what it gives.
@@ -108,7 +115,7 @@ struct DeadlineGrader {
     return submissions.indices.last { index in
       let submission = submissions[index]
       guard !submissions[..<index].contains(where: { $0.digest == submission.digest }) else { return false }
-      return !deadline.isCheckpoint || submission.scope.stages != nil
+      return !deadline.isCheckpoint || submission.scope.assignment != nil
         || deadline.time(of: first(like: submission)) <= deadline.lastFreeMoment ?? .distantFuture
     } ?? 0
   }
@@ -237,5 +244,6 @@ struct DeadlineGrader {
 }
 
 extension ClassRecords.Result {
-  func has(stage id: String) -> Bool { onlyStages?.contains(id) ?? true }
+  /// Whether the attempt ran a stage.
+  package func has(stage id: String) -> Bool { onlyStages?.contains(id) ?? true }
 }

@@ -1,11 +1,14 @@
 import Curriculum
 import Foundation
+import Intake
 import Platform
 
 /// What one `lab grade` is asked to do. Its help explains each option.
 package struct GradingOptions {
   /// Without any, the submissions that `lab serve` has recorded are graded.
   package var paths: [String] = []
+  /// Everything that `lab serve` has received, the oldest first.
+  package var uploads: [UploadedFile] = []
   package var rosters: [String] = []
   package var received: String?
   package var times: String?

@@ -70,16 +70,38 @@ extension GradingRun {
         "\(other.name) also has \(rest), which \(item.scope.option) does not grade. To grade all of it, use \(other.scope.option)"
       )
     }
+    if options.updatesTeams { try warnOfReplacedTeams() }
+    let sent = try takeInUploads()
+    intake.uploadPaths = Set(selectedUploads.map(\.path.absolutePath))
     var told: Set<String> = []
     return try terms.map { terms in
-      let report =
-        try options.paths.isEmpty
-        ? IntakeReport(sentFor: item, week: terms.suite.week, in: open.gradebook)
-        : ClassIntake.run(options.paths, terms: terms, options: intake, into: open.gradebook)
+      var report = sent[terms.suite.week] ?? IntakeReport()
+      if options.paths.isEmpty {
+        // The gradebook has the code of uploads whose files were deleted.
+        let recorded = try open.gradebook.submissions(sentFor: item, week: terms.suite.week)
+        report.select(
+          for: item, adding: try recorded.filter { try !open.gradebook.paths(of: $0.digest).isEmpty })
+        if report.rows.isEmpty, !recorded.isEmpty {
+          Screen.note("The uploaded files are not in workshop/, so the recorded code keeps its teams.")
+        }
+      } else {
+        report.append(try ClassIntake.run(options.paths, terms: terms, options: intake, into: open.gradebook))
+      }
       for line in report.remarks where told.insert(line).inserted {
         Screen.note(Text(verbatim: Screen.harmless(line)))
       }
       return Batch(terms: terms, intake: report)
+    }
+  }
+
+  private func warnOfReplacedTeams() throws {
+    let teams = try ClassTeams(open.gradebook)
+    let roster = try open.gradebook.students()
+    for assignment in open.schedule.assignments(in: item) where teams.lastNaming(in: assignment) != nil {
+      guard !teams.students(roster, in: assignment).withOtherTeammates(than: roster).isEmpty else { continue }
+      Screen.warn(
+        "--update-teams replaces the teams that you named for \(assignment.name) with the class roster's. "
+          + "To use yours, name them again, and leave out --update-teams")
     }
   }
 
@@ -101,7 +123,15 @@ extension GradingRun {
     }
     try sayHeld()
     try requireSubmissions(in: batches)
-    let count = Set(batches.flatMap(\.intake.received).map { [$0.student, $0.source] }).count
+    let released = try ReleasedResults(in: open.gradebook)
+    let graded = try batches.flatMap { batch in
+      guard options.rejudge == nil else { return batch.intake.received }
+      let plan = try released.plan(batch.intake.received.map(\.digest), under: batch.terms)
+      if let remark = plan.remark { Screen.note(Text(verbatim: "\n" + remark)) }
+      let digests = Set(plan.groups.flatMap(\.digests))
+      return batch.intake.received.filter { digests.contains($0.digest) }
+    }
+    let count = Set(graded.map { [$0.student, $0.source] }).count
     Screen.note("\nDry run: \(count.counted("submission")) would be graded. Nothing was recorded.")
   }
 
@@ -114,6 +144,11 @@ extension GradingRun {
 
   func requireSubmissions(in batches: [Batch]) throws {
     guard batches.allSatisfy(\.intake.received.isEmpty) else { return }
+    if options.paths.isEmpty, batches.allSatisfy(\.intake.rows.isEmpty) {
+      throw UsageError(
+        "lab serve has received nothing for \(item.name). Name the submissions: lab grade submissions/ \(item.scope.option)\(open.option)"
+      )
+    }
     Screen.complain(
       batches.allSatisfy(\.intake.rows.isEmpty)
         ? "no submission was found: expected one folder or archive per student, named after the student"

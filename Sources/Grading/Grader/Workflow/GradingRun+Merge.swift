@@ -20,7 +20,7 @@ extension GradingRun {
     let new = try files.count {
       try open.gradebook.merge(AttemptFile(reading: folder.appendingPathComponent($0)))
     }
-    Screen.say("\(files.count) results in \(path), \(new) of them new")
+    Screen.say("\(files.count.counted("result")) in \(path), \(new) of them new")
     let copies = names.filter { $0.hasSuffix(".sqlite") }
     for name in copies {
       try merge(copy: (path as NSString).appendingPathComponent(name))

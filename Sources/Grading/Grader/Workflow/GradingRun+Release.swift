@@ -43,6 +43,7 @@ extension GradingRun {
         try open.gradebook.release([], of: attempt, stages: own.stages.sorted())
       }
       let failing = waiting.filter(\.value.hasFailures)
+      if count == 0, !failing.isEmpty { open.gradebook.checkpointOnInterrupt() }
       if !failing.isEmpty { try make(failing, suite) }
       count += failing.count
     }

@@ -5,28 +5,43 @@ import GradebookDatabase
 import Intake
 import Languages
 import Platform
+import Rosters
 import Runner
 import Settings
+import SharedRecords
+import TerminalOutput
 
-/// The steps of `lab grade` for one file that `lab serve` received. They print nothing.
+/// The steps of `lab grade` for the files that `lab serve` received.
 extension GradingRun {
-  /// Records a file as a student's submission. Repeating that changes nothing.
-  ///
-  /// - Returns: The digest of the sources by week, which lacks a week whose file is held, and the remarks for the instructor.
-  package func takeIn(upload path: String, from student: Student, at time: Date) throws -> (
-    digests: [String: String], remarks: [String]
-  ) {
-    var intake = open.intakeOptions(for: item)
-    intake.upload = (student, time)
-    var (digests, remarks): ([String: String], [String]) = ([:], [])
-    // A mistake in the private scenarios stops the grading, but not the recording.
-    for suite in suites {
-      let report = try ClassIntake.run(
-        [path], terms: terms(for: suite), options: intake, into: open.gradebook)
-      digests[suite.week] = report.received.first?.digest
-      remarks += report.remarks + report.rows.compactMap { row in row.problem.map { "\(row.path): \($0)" } }
+  /// It ignores the private scenarios, because a mistake in them stops the grading but not the recording.
+  package var uploadIntake: UploadIntake {
+    UploadIntake(open.gradebook, settings: open.settings.settings, course: open.suites, terms: terms(for:))
+  }
+
+  /// The uploads for the item: those at the named paths, or all of them.
+  var selectedUploads: [UploadedFile] {
+    let folders = options.paths.compactMap(FileSystem.realPath)
+    return options.uploads.filter { upload in
+      let isNamed =
+        options.paths.isEmpty || folders.contains { (upload.path.absolutePath + "/").hasPrefix($0 + "/") }
+      return isNamed && (upload.item == item || item.overlaps(upload.item.scope))
     }
-    return (digests, remarks)
+  }
+
+  /// Reads the selected uploads, and without paths also all others that the gradebook lacks. Returns a report per week.
+  func takeInUploads() throws -> [String: IntakeReport] {
+    let selected = selectedUploads
+    let known = try open.gradebook.receipts()
+    let missing = (options.paths.isEmpty ? options.uploads : selected).filter {
+      !known.contains(number: $0.number, receivedMilliseconds: $0.receivedMilliseconds)
+    }
+    if options.updatesTeams, !selected.isEmpty {
+      try ClassTeams.useRoster(
+        in: open.schedule(with: item.scope.week).assignments(in: item), of: open.gradebook)
+    }
+    _ = try uploadIntake.run(missing)
+    if !missing.isEmpty { Screen.note(Text(verbatim: UploadIntake.remark(onMissing: missing.map(\.number)))) }
+    return try uploadIntake.run(selected, splitsWeeks: item.kind != .week)
   }
 
   /// The terms of each week, for the stages that give points. Throws if a private scenario has gone missing.
@@ -46,6 +61,7 @@ extension GradingRun {
   ///
   /// - Parameter processor: Differs between the workers that run at the same time.
   package func grade(upload digest: String, terms: GradingTerms, processor: Int) throws {
+    guard let terms = try ReleasedResults(in: open.gradebook).terms(for: digest, under: terms) else { return }
     let suite = terms.suite.written(like: try open.gradebook.paths(of: digest))
     try GradingBench.shared(for: suite, isSandboxed: options.isSandboxed).prepare()
     let arguments = try workerOptions(for: terms)

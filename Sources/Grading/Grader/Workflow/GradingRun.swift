@@ -48,30 +48,34 @@ package struct GradingRun {
     }
     let terms = try terms()
     if !options.recordsPartialResults { try checkPrivateScenarios(of: terms) }
+    Interrupt.catchAll(leavingWith: host.resumableExitCode)
+    open.gradebook.checkpointOnInterrupt()
     var batches = try takeIn(terms)
+    let released = try ReleasedResults(in: open.gradebook)
     var (failure, count): ((any Error)?, Int) = (nil, 0)
     for index in batches.indices {
       let week = batches[index].terms.suite.week
       batches[index].terms.rejudging = try options.rejudge.map {
         try open.gradebook.rejudge(week: week, reason: $0).id
       }
-      var seen: Set<String> = []
-      let digests = batches[index].intake.received.map(\.digest).filter {
-        seen.insert($0).inserted && options.isInShard($0)
-      }
+      let digests = batches[index].intake.received.map(\.digest).filter(options.isInShard)
       guard !digests.isEmpty, failure == nil || failure as? Failure == .errorsInLab else { continue }
       count += digests.count
       if batches.count > 1 {
         Screen.note(
           "\n\(item.name), \(week): \(batches[index].terms.stages.map(\.id).joined(separator: ", "))")
       }
-      do { try grade(digests, batches[index].intake, batches[index].terms) } catch { failure = error }
+      let plan = try released.plan(digests, under: batches[index].terms)
+      if let remark = plan.remark { Screen.note(Text(verbatim: remark)) }
+      for group in plan.groups where failure == nil || failure as? Failure == .errorsInLab {
+        do { try grade(group.digests, batches[index].intake, group.terms) } catch { failure = error }
+      }
     }
     if count == 0, batches.contains(where: { !$0.intake.received.isEmpty }) {
       Screen.note("this shard has nothing to grade")
     }
     // What could not be graded for an error in lab is in it, too.
-    if options.printsJSON { try printDocument(of: batches) }
+    if options.printsJSON { try printDocument(of: batches, released) }
     try warnOfUndeclaredCatchUp()
     // Before what is held, so that a long report does not push that off the screen.
     try open.reportChanges(on: options.printsJSON ? .error : .output)
@@ -97,12 +101,12 @@ package struct GradingRun {
       .warnOfUndeclaredUses(in: open.grades(of: item), item: item, from: open.gradebook)
   }
 
-  private func printDocument(of batches: [Batch]) throws {
+  private func printDocument(of batches: [Batch], _ released: ReleasedResults) throws {
     var document = GradingDocument(week: item.scope.week, assignment: item.kind == .week ? nil : item.name)
     for batch in batches {
       let week = batch.terms.suite.week
       let graded = try batch.intake.received.map {
-        ($0, try batch.terms.result(at: $0.digest, in: open.gradebook))
+        ($0, try released.result(at: $0.digest, under: batch.terms))
       }
       // A refusal is the same under all terms.
       let refused = try batch.intake.refused.map {

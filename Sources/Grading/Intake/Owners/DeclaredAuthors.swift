@@ -38,22 +38,21 @@ struct DeclaredAuthors {
     }
   }
 
-  /// Leaves the files to the instructor whose author is a student other than their owners.
-  func checking(_ owners: [Ownership]) -> [Ownership] {
-    files.indices.map { index in
-      guard case .known(let students, let basis) = owners[index],
-        ![.hand, .formerTeam, .token].contains(basis),
-        !matcher.isOpenEnrollment, let author = author(at: index),
-        !students.contains(where: { $0.id == author.id })
-      else { return owners[index] }
-      return .uncertain(
-        reason:
-          "it came from \(students.map(\.label).abbreviated()), but it names \(author.label) as its author",
-        candidates: students + [author])
-    }
+  /// Leaves a file to the instructor if its name may be wrong, because its author is a student other than its owners.
+  func checked(_ owner: Ownership, at index: Int, _ declaration: FileDeclaration?) -> Ownership {
+    guard case .known(let students, let basis) = owner, basis != .formerTeam,
+      !files[index].hasAuthenticatedSender,
+      let author = declaration?.otherAuthor.map(matcher.directory.student(withID:)),
+      !students.contains(author)
+    else { return owner }
+    return .uncertain(reason: Self.reason(from: students, naming: author), candidates: students + [author])
   }
 
-  private func author(at index: Int) -> Student? {
+  static func reason(from owners: [Student], naming author: Student) -> String {
+    "it came from \(owners.map(\.label).abbreviated()), but it names \(author.label) as its author"
+  }
+
+  func author(at index: Int) -> Student? {
     authors[index].flatMap { text in
       matcher.directory.student(describedBy: Student(id: text))
         ?? NameMentions(in: text, matcher.directory).byID.only

@@ -1,84 +1,92 @@
-import Foundation
 import GradebookDatabase
 import Rosters
-import Submissions
+import SharedRecords
 
-/// Adds the teammates that a submission names under "Team" in its form to its owners.
+/// Decides which of the teammates that a file names it counts for, from the forms of all files so far.
 ///
 /// A student's own work is never replaced because another student names them.
 struct DeclaredTeams {
-  let directory: StudentDirectory
-  /// The digests of the week's recorded submissions, by student.
-  let digests: [String: Set<String>]
-  private(set) var remarks: [String] = []
+  private let gradebook: Gradebook
+  private let scope: Scope
+  /// By file and digest.
+  private var all: [[String]: FileDeclaration] = [:]
+  private var keysBySender: [String: Set<[String]>] = [:]
+  private var starters: Set<String> = []
 
-  init(directory: StudentDirectory, recorded: [Submission]) {
-    self.directory = directory
-    digests = Dictionary(recorded.map { ($0.student, [$0.digest]) }) { $0.union($1) }
-  }
-
-  /// - Parameter answers: What each file says under "Team", if anything.
-  mutating func owners(_ owners: [Ownership], of files: [FoundFile], answers: [String?]) -> [Ownership] {
-    let declared = answers.map { members(in: $0 ?? "") }
-    /// Who each student's own files name.
-    var named: [String: Set<String>] = [:]
-    for index in files.indices where files[index].canHoldCode {
-      for student in owners[index].students {
-        named[student.id, default: []].formUnion(declared[index].known.map(\.id))
-      }
-    }
-    return files.indices.map { index in
-      guard case .known(let students, let basis) = owners[index], basis != .hand else { return owners[index] }
-      let others = declared[index].known.filter { !students.contains($0) }
-      if let unknown = declared[index].unknown.first, basis == .token {
-        // A hold would let any participant block a classmate's grade.
-        remarks.append(
-          "\(students[0].label) names the teammate \"\(unknown.prefix(40))\", who is not on the roster")
-      } else if let unknown = declared[index].unknown.first {
-        return .uncertain(
-          reason:
-            "its \(SubmissionForm.fileName) names the teammate \"\(unknown.prefix(40))\", who is not on the roster",
-          candidates: students + others)
-      }
-      let shared = Set(students.flatMap { digests[$0.id] ?? [] })
-      let teammates = others.filter { other in
-        let agrees =
-          named[other.id].map { !$0.isDisjoint(with: students.map(\.id)) }
-          ?? (digests[other.id, default: []].isSubset(of: shared) && TeamName.mayMeanNone(other.team))
-        if !agrees {
-          remarks.append(
-            "\(files[index].path) names \(other.label) as a teammate, who has other work or another team, so it does not "
-              + "count for them. To change that: lab gradebook assign")
-        }
-        return agrees
-      }
-      return .known(students + teammates, basis)
+  init(_ gradebook: Gradebook, scope: Scope) throws {
+    self.gradebook = gradebook
+    self.scope = scope
+    for declaration in try gradebook.declarations(week: scope.week) where declaration.scope.overlaps(scope) {
+      if declaration.scope.isAsWide(as: scope) { remember(declaration) }
     }
   }
 
-  /// Each line or comma-separated part has ids, e-mail addresses or a name.
-  private func members(in answer: String) -> (known: [Student], unknown: [String]) {
-    var (known, unknown): ([Student], [String]) = ([], [])
-    for part in answer.split(separator: /[,;&\n]|\sand\s/).prefix(50)
-    where !TeamName.mayMeanNone(part) {
-      let words = part.split { $0.isWhitespace || "()<>:*/".contains($0) }.map {
-        $0.trimmingCharacters(in: [".", "-"])
-      }
-      var found = words.compactMap {
-        (directory.students(.id, $0) + directory.students(.email, $0)).uniqued().only
-      }
-      unknown += words.filter {
-        $0.count > 4 && $0.allSatisfy(\.isNumber) && directory.students(.id, $0).isEmpty
-      }
-      let name = words.joined(separator: " ").trimmingCharacters(in: .whitespaces)
-      if found.isEmpty,
-        let student = directory.students(named: name).only ?? directory.students(.login, name).only
-      {
-        found = [student]
-      }
-      if found.isEmpty { unknown.append(name) }
-      known += found
-    }
-    return (known.uniqued(), unknown)
+  /// Records a file's declaration, and returns it as it is recorded. A file that is read again keeps its time.
+  mutating func record(_ new: FileDeclaration) throws -> FileDeclaration {
+    let former = all[[new.file, new.digest]]
+    var declaration = new
+    declaration.milliseconds = former?.milliseconds ?? new.milliseconds
+    declaration.scope = former?.scope ?? new.scope
+    if declaration != former { try gradebook.record(declaration) }
+    remember(declaration)
+    return declaration
   }
+
+  /// The ids of the teammates that a file names. If its code was sent again or its form had a mistake, the later form applies too.
+  func teammates(namedBy file: FileDeclaration) -> Set<String> {
+    let withSameCode = fromSameSenders(as: file).filter {
+      $0.digest == file.digest && $0.milliseconds >= file.milliseconds
+    }
+    return Set(withSameCode.flatMap(\.teammates)).union(correction(of: file)?.teammates ?? [])
+  }
+
+  /// For a file with a mistake, the sender's first later file without one.
+  func correction(of file: FileDeclaration) -> FileDeclaration? {
+    guard file.hasMistake else { return nil }
+    return fromSameSenders(as: file).first {
+      $0.milliseconds > file.milliseconds && !$0.hasMistake && (!$0.isBlank || $0.digest == file.digest)
+    }
+  }
+
+  /// The files whose owners a new file can change: its senders' and its teammates'.
+  func files(affectedBy file: FileDeclaration) -> [FileDeclaration] {
+    files(from: file.senders.union(file.teammates)).filter { scope.isAsWide(as: $0.scope) }
+  }
+
+  /// Whether the newest file of a student names any of some others.
+  func newestFile(of student: String, namesAnyOf others: [String]) -> Bool {
+    let own = files(from: [student]).filter { !$0.isBlank }
+    return own.contains {
+      $0.milliseconds == own.last?.milliseconds && !$0.teammates.isDisjoint(with: others)
+    }
+  }
+
+  /// Whether a student has no roster team, and no work other than that of `owners`.
+  func isFree(_ student: Student, toJoin owners: [String], _ recorder: SubmissionRecorder) -> Bool {
+    TeamName.mayMeanNone(student.team)
+      && recorder.digests(of: student.id).isSubset(of: starters.union(owners.flatMap(recorder.digests)))
+  }
+
+  private func fromSameSenders(as file: FileDeclaration) -> [FileDeclaration] {
+    files(from: file.senders).filter { $0.scope.isAsWide(as: file.scope) }
+  }
+
+  /// The oldest first.
+  private func files(from senders: Set<String>) -> [FileDeclaration] {
+    Set(senders.flatMap { keysBySender[$0, default: []] }).compactMap { all[$0] }
+      .sorted { ($0.milliseconds, $0.file) < ($1.milliseconds, $1.file) }
+  }
+
+  private mutating func remember(_ declaration: FileDeclaration) {
+    let key = [declaration.file, declaration.digest]
+    for sender in all[key]?.senders ?? [] { keysBySender[sender]?.remove(key) }
+    for sender in declaration.senders { keysBySender[sender, default: []].insert(key) }
+    all[key] = declaration
+    if declaration.isStarter { starters.insert(declaration.digest) }
+  }
+}
+
+extension FileDeclaration {
+  /// Whether it has neither work nor a team, as from a new course folder.
+  var isBlank: Bool { isStarter && teammates.isEmpty }
 }

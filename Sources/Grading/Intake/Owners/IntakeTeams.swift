@@ -9,20 +9,18 @@ struct IntakeTeams {
   /// The last change that named teams for any of the assignments; later than any if the instructor asks for today's.
   let lastNaming: Int64?
   private let names: [String]
+  /// The class with its teams in each of the assignments.
+  private let all: [[Student]]
   /// The ids of the students who have other teammates in an earlier one of the assignments.
-  private let divided: Set<String>
+  let divided: Set<String>
   /// The ids of those who have other teammates on today's roster, unless the teams were named.
   private let regrouped: Set<String>
 
   /// - Parameter usesRoster: Whether today's roster replaces the teams of the assignments.
   init(_ gradebook: Gradebook, roster: [Student], in assignments: [GradeItem], usesRoster: Bool) throws {
-    for assignment in assignments where usesRoster {
-      try ClassTeams(gradebook).name(
-        Dictionary(roster.map { ($0.id, $0.team) }) { $1 }, for: assignment, reason: "--update-teams",
-        in: gradebook)
-    }
+    if usesRoster { try ClassTeams.useRoster(in: assignments, of: gradebook) }
     let teams = try ClassTeams(gradebook)
-    let all = assignments.map { teams.students(roster, in: $0) }
+    all = assignments.map { teams.students(roster, in: $0) }
     students = all.last ?? roster
     names = assignments.map(\.name)
     lastNaming = usesRoster ? .max : assignments.compactMap(teams.lastNaming).max()
@@ -35,10 +33,15 @@ struct IntakeTeams {
     guard case .known(let owners, let basis) = owner, basis != .hand,
       owners.contains(where: { divided.contains($0.id) })
     else { return owner }
+    let ids = Set(owners.map(\.id))
+    let teammates = all.flatMap { students in
+      let teams = Set(students.filter { ids.contains($0.id) }.map { $0.team.lowercased() })
+      return students.filter { !$0.team.isEmpty && teams.contains($0.team.lowercased()) }
+    }
     return .uncertain(
       reason:
         "it would count for \(names.joined(separator: ", ")), whose teams differ. Grade it with --assignment",
-      candidates: owners)
+      candidates: (owners + teammates).uniqued())
   }
 
   /// Says if some files did not go to today's teams.

@@ -56,8 +56,9 @@ struct OwnerMatcher {
       guard !assignment.students.isEmpty else {
         return .ignored(reason: "it was not assigned to any student")
       }
-      return .known(assignment.students.map { directory.students(.id, $0).first ?? Student(id: $0) }, .hand)
+      return .known(assignment.students.map(directory.student(withID:)), .hand)
     }
+    if let sender = file.upload?.sender { return .known([directory.student(withID: sender)], .token) }
     if let submitters = file.gradescope?.students, !submitters.isEmpty { return owners(among: submitters) }
     guard !file.name.isAnonymous else {
       return .uncertain(

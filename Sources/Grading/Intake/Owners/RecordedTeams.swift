@@ -43,17 +43,32 @@ struct RecordedTeams {
     case .ignored, .known(_, .hand): return today
     case .known, .uncertain:
       kept.append("\(file.source) (\(team.joined(separator: ", ")))")
-      return .known(team.map { directory.students(.id, $0).first ?? Student(id: $0) }, .formerTeam)
+      return .known(team.map(directory.student(withID:)), .formerTeam)
     }
   }
 
-  /// Records the owners of a new file, and those that the instructor changed.
+  func has(_ declaration: FileDeclaration) -> Bool { files[[declaration.source, declaration.digest]] != nil }
+
+  /// Adds owners to a recorded file, and returns those who were not among them.
+  mutating func add(_ students: [String], to declaration: FileDeclaration) throws -> [String] {
+    let key = [declaration.source, declaration.digest]
+    guard var record = files[key], !isOutdated(record) else { return [] }
+    let new = students.filter { !record.students.contains($0) }
+    guard !new.isEmpty else { return [] }
+    record.students = (record.students + new).sorted()
+    try gradebook.record(record)
+    files[key] = record
+    return new
+  }
+
+  /// Records the owners of a new file, and those that the instructor changed. Returns the submissions that this withdraws.
   mutating func record(_ owners: [Student], of file: FoundFile, digest: String, basis: Ownership.Basis) throws
+    -> [Submission]
   {
     let record = SubmittedFile(scope: scope, source: file.source, digest: digest, students: owners.map(\.id))
     let former = files[[file.source, digest]]
     guard former.map({ $0.students != record.students && (isOutdated($0) || basis == .hand) }) ?? true else {
-      return
+      return []
     }
     let withdrawn = try Set(former?.students ?? []).subtracting(record.students).sorted().flatMap { student in
       try gradebook.submissions(week: scope.week, student: student).filter {
@@ -62,5 +77,6 @@ struct RecordedTeams {
     }
     try gradebook.record(record, withdrawing: withdrawn)
     files[[file.source, digest]] = record
+    return withdrawn
   }
 }

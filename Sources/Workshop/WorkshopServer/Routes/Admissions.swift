@@ -1,7 +1,11 @@
+import Decisions
 import Foundation
 import GradebookDatabase
 import HTTPSupport
+import Platform
+import Rosters
 import Synchronization
+import TerminalOutput
 import WorkshopAPI
 import WorkshopDatabase
 
@@ -16,6 +20,7 @@ final class Admissions: Sendable {
     guard limiter.withLock({ $0.allows(request.address, at: time) }) else { throw Refusal.tooManyGuesses }
     let join = try request.decoded(JoinRequest.self)
     let code = Secrets.code(typedAs: join.code)
+    let before = classroom.state.students
     let isRoomCode = classroom.state.roomCode.map(Secrets.hash) == Secrets.hash(code)
     guard
       let participant = try isRoomCode
@@ -25,10 +30,22 @@ final class Admissions: Sendable {
       limiter.withLock { $0.recordGuess(from: request.address, at: time) }
       throw Refusal.wrongCode
     }
-    return Admission(
+    var admission = Admission(
       token: try classroom.store.newToken(for: participant, at: time), student: student.id,
       name: student.name,
       personalCode: isRoomCode ? participant.code : nil)
+    if before[student.id] == nil,
+      let namesake = StudentDirectory(Array(before.values)).students(named: student.name).min(by: {
+        $0.id < $1.id
+      })
+    {
+      admission.hasNamesake = true
+      Screen.warn(
+        "\(student.label) has the same name as \(namesake.id). If they are one person: "
+          + "lab gradebook rename \(student.id) \(namesake.id.asShellWord)\(classroom.state.open.option) --reason \"…\""
+      )
+    }
+    return admission
   }
 
   /// A folder that joins again stays the same guest. A name alone proves nothing, so anyone else is a new one.

@@ -7,6 +7,8 @@ import HTTPSupport
 import Localization
 import NIOHTTP1
 import Settings
+import SharedRecords
+import Synchronization
 import TerminalOutput
 import WorkshopDatabase
 
@@ -60,9 +62,28 @@ struct BoardRoutes: Sendable {
 
   private func rows(at time: Date) throws -> [BoardRow] {
     let activities = try classroom.store.activities()
+    let full = classroom.fullStages.withLock { $0 }
+    let assigned = assignedStages()
     return classroom.state.students.values.map {
-      BoardRow(id: $0.id, name: $0.name, activity: activities[$0.id], catalog: catalog, now: time)
+      var row = BoardRow(id: $0.id, name: $0.name, activity: activities[$0.id], catalog: catalog, now: time)
+      row.addGrades(full: full[$0.id, default: []], assigned: assigned)
+      return row
     }
+  }
+
+  /// The required stages of the work that the settings name, or of the whole course if they name none.
+  private func assignedStages() -> Set<String> {
+    let schedule = classroom.state.open.schedule
+    let settings = schedule.settings
+    let named = schedule.assignments.filter {
+      $0.rules.due != nil || settings.assignments.map(\.name).contains($0.name)
+    }
+    let listed = schedule.assignments.filter { settings.weeks[$0.scope.week] != nil }
+    let work = [named, listed].first { !$0.isEmpty } ?? schedule.assignments
+    let bonuses = schedule.course.flatMap { week in
+      week.stages.filter { settings.rules(of: week.week).worth(of: $0).isBonus }
+    }
+    return Set(work.flatMap(\.stages)).subtracting(bonuses.map(\.id))
   }
 
   private func summary(of rows: [BoardRow]) -> RoomSummary {

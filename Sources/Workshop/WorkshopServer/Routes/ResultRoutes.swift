@@ -27,34 +27,37 @@ final class ResultRoutes: Sendable {
   init(_ classroom: Classroom) { self.classroom = classroom }
 
   func results(of participant: Participant) throws -> ParticipantResults {
-    let (state, uploads) = (classroom.state, try classroom.store.uploads(of: participant))
+    let (state, uploads) = (classroom.state, try classroom.store.uploads(of: participant.student))
     let isHandRaised = try classroom.store.activities(of: participant.student).values.contains {
       $0.hand != nil
     }
     return try withSnapshot(state) { snapshot in
       let recorded = snapshot.submissions[participant.student, default: []].compactMap {
-        state.item(named: $0.scope.name) ?? $0.scope.stages?.first.flatMap(state.item)
+        state.open.work(named: $0.scope.name) ?? $0.scope.stages?.first.flatMap(state.open.work)
       }
       var names: Set<String> = []
-      let items = (recorded + uploads.compactMap(state.item)).filter { names.insert($0.name).inserted }
+      let items = (recorded + uploads.compactMap(state.open.work)).filter { names.insert($0.name).inserted }
       let work = try items.map { item in
-        let latest = uploads.last { state.item(of: $0)?.name == item.name }
+        let latest = uploads.last { state.open.work(of: $0)?.name == item.name }
         let pages = try Self.pages(for: item, state, &snapshot)
-        return try Self.result(in: pages, of: participant.student, latest: latest, asOf: snapshot.time)
+        var result = try Self.result(in: pages, of: participant.student, latest: latest, asOf: snapshot.time)
+        result.details = try latest.map { try ReceiptDetails(of: $0, in: classroom) }
+        return result
       }
       let moved =
         snapshot.course?.row(of: participant.student)?.pieces.filter { $0.grade.dueDate != $0.classDue } ?? []
-      return ParticipantResults(
-        work: work,
-        extensions: moved.reduce(into: [:]) { $0[$1.grade.name] = $1.grade.dueDate },
+      var results = ParticipantResults(
+        work: work, extensions: moved.reduce(into: [:]) { $0[$1.grade.name] = $1.grade.dueDate },
         isHandRaised: isHandRaised)
+      results.receipts = uploads.map(\.receipt)
+      return results
     }
   }
 
   /// The feedback page and its diagrams, by file name.
   func pages(of participant: Participant, for work: String) throws -> [String: String] {
     let state = classroom.state
-    guard let item = state.item(named: work) else { throw Refusal.notFound }
+    guard let item = state.open.work(named: work) else { throw Refusal.notFound }
     let pages = try withSnapshot(state) { try Self.pages(for: item, state, &$0) }
     guard let row = pages.grades.row(of: participant.student),
       let page = try pages.page(for: row, showing: pages.shownPieces(of: row), diagramsNamed: item.name)
@@ -100,13 +103,14 @@ final class ResultRoutes: Sendable {
     var result = WorkResult(
       name: item.name, receipt: latest?.receipt, state: .waiting, maxPoints: item.maxPoints)
     guard let row = pages.grades.row(of: student) else { return result }
+    // The result of an earlier submission must not pass for that of the latest.
+    let isRecorded = latest.map { $0.recorded ?? .distantFuture < time } ?? true
+    result.isHeld = isRecorded && row.grade(in: item).state == .held
     let shown = pages.shownPieces(of: row)
     guard !shown.isEmpty else {
       result.state = .withheld
       return result
     }
-    // The result of an earlier submission must not pass for that of the latest.
-    let isRecorded = latest.map { $0.recorded ?? .distantFuture < time } ?? true
     guard isRecorded,
       !shown.contains(where: { $0.grade.state == .waiting || $0.mayRise && latest?.isGraded == false }),
       let feedback = try pages.page(for: row, showing: shown, diagramsNamed: nil)?.feedback

@@ -16,6 +16,7 @@ struct Router: Sendable {
   // Every route blocks on a database. With a queue per kind, a rush of submissions does not delay reports or the board.
   private let quickQueue: DispatchQueue = DispatchQueue(label: "quick")
   private let uploadQueue: DispatchQueue = DispatchQueue(label: "uploads")
+  private let receiptQueue: DispatchQueue = DispatchQueue(label: "receipts")
   private let gradebookQueue: DispatchQueue = DispatchQueue(label: "gradebook")
 
   init(_ classroom: Classroom, gradesUploads: Bool, language: String) throws {
@@ -34,8 +35,12 @@ struct Router: Sendable {
         ? WebResponse(.notFound) : .notAllowed(routes.map(\.method).joined(separator: ", "))
     }
     let queue =
-      route == .submit
-      ? uploadQueue : [.results, .feedback, .join].contains(route) ? gradebookQueue : quickQueue
+      switch route {
+      case .submit: uploadQueue
+      case .receipt: receiptQueue
+      case .results, .feedback, .join: gradebookQueue
+      default: quickQueue
+      }
     return await withCheckedContinuation { continuation in
       queue.async { continuation.resume(returning: response(to: request, on: route, at: arrival)) }
     }
@@ -67,7 +72,7 @@ struct Router: Sendable {
     case .progress:
       let participant = try participant(of: request)
       try store.record(request.decoded(ProgressReport.self), of: participant, at: time)
-      return .json(classroom.state.updates)
+      return .json(classroom.updates())
     case .raiseHand:
       let participant = try participant(of: request)
       try store.raiseHand(
@@ -81,6 +86,11 @@ struct Router: Sendable {
       return .json(
         try classroom.receive(Data(request.body), from: participant, for: request.parameter("work"), at: time)
       )
+    case .receipt:
+      let uploads = try store.uploads(of: participant(of: request).student)
+      let number = Int64(try request.parameter("number"))
+      guard let upload = uploads.first(where: { $0.receipt.number == number }) else { throw Refusal.notFound }
+      return .json(try ReceiptDetails(of: upload, in: classroom))
     case .results:
       let participant = try participant(of: request)
       return .json(
@@ -90,7 +100,9 @@ struct Router: Sendable {
       return .json(try Language.using(request.translator) { try results.pages(of: participant, for: work) })
     case .catchUp:
       _ = try participant(of: request)
-      guard let file = classroom.state.catchUp[try request.parameter("name")] else { throw Refusal.notFound }
+      guard let file = classroom.folder.catchUpFiles()[try request.parameter("name")] else {
+        throw Refusal.notFound
+      }
       return WebResponse(.ok, "application/gzip", Array(file))
     case .board:
       try require(request, hasOneOf: [classroom.folder.pageTokens().board])

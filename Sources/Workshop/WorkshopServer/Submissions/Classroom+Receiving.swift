@@ -16,7 +16,7 @@ extension Classroom {
     -> Receipt
   {
     let state = state
-    guard let item = state.item(named: work) else { throw Refusal.unknownWork(String(work.prefix(60))) }
+    guard let item = state.open.work(named: work) else { throw Refusal.unknownWork(String(work.prefix(60))) }
     let suites = try state.open.suites(of: item)
     do throws(SubmissionRefusal) {
       // Other formats would run git, or open archives within archives.
@@ -35,9 +35,14 @@ extension Classroom {
       if case .unreadable = error { throw error }
       throw Refusal.unreadable(error.text(about: "\(item.name)-submission.tar.gz"))
     }
+    defer { arrivals.signal() }
     return try store.store(
       archive, from: participant, work: item.name, stage: item.kind == .week ? nil : item.stages.first,
       at: time,
-      hourlyLimit: state.settings.submissionsPerHour)
+      floodLimit: state.settings.submissionsPerHour + HourlyLimit.floodMargin)
+  }
+
+  func hourlyLimit(of student: String) throws -> HourlyLimit {
+    HourlyLimit(state.settings.submissionsPerHour, receipts: try store.uploads(of: student).map(\.receipt))
   }
 }

@@ -6,6 +6,7 @@ import Grader
 import Intake
 import Platform
 import Settings
+import SharedRecords
 import Synchronization
 import TerminalOutput
 import WorkshopAPI
@@ -32,57 +33,84 @@ final class GradingQueue: Sendable {
     (self.classroom, self.host, self.jobs, self.isSandboxed) = (classroom, host, jobs, isSandboxed)
   }
 
+  /// Records the uploads that the gradebook lacks.
+  func reconcile() throws {
+    let missing = try Reconciliation(of: classroom.folder, with: classroom.state.open).missingUploads()
+    if !missing.isEmpty {
+      Screen.note(Text(verbatim: UploadIntake.remark(onMissing: missing.map(\.receipt.number))))
+    }
+    // A hold has the path of its file, which changes when a backup is unpacked elsewhere.
+    let paths = try classroom.state.open.gradebook.holds().map(\.path).filter {
+      !$0.hasPrefix(classroom.folder.path.absolutePath)
+    }
+    let moved = try classroom.store.uploads().filter { upload in
+      paths.contains { $0.hasSuffix("/" + upload.fileName) }
+    }
+    try classroom.store.requeue(missing + moved, recordsAgain: true)
+    _ = try recordNext()
+  }
+
   /// Starts one thread that records, and one per job that grades.
   func start() {
-    repeatForever { [self] in try recordNext() }
+    repeatForever(wakingOn: classroom.arrivals) { [self] in try recordNext() }
     for processor in 0..<jobs { repeatForever { [self] in try gradeNext(on: processor) } }
   }
 
   /// - Parameter step: Returns whether it found work.
-  private func repeatForever(_ step: @escaping @Sendable () throws -> Bool) {
+  private func repeatForever(
+    wakingOn signal: DispatchSemaphore = DispatchSemaphore(value: 0),
+    _ step: @escaping @Sendable () throws -> Bool
+  ) {
     Thread.detachNewThread { [classroom] in
       while true {
         var foundWork = false
         classroom.warnings.attempt(.queue) { foundWork = try step() }
-        if !foundWork { Thread.sleep(forTimeInterval: Self.pollSeconds) }
+        if !foundWork { _ = signal.wait(timeout: .now() + Self.pollSeconds) }
       }
     }
   }
 
   private func recordNext() throws -> Bool {
     let state = classroom.state
-    // A student's uploads are recorded in their order. Those of a removed student wait for their return.
-    var seen: Set<[String]> = []
-    let candidates = try classroom.store.ungradedUploads().filter {
-      $0.recorded == nil && seen.insert([$0.student, $0.receipt.work]).inserted
+    // The uploads of a removed student wait for their return.
+    let pending = try classroom.store.ungradedUploads().filter {
+      $0.recorded == nil && state.students[$0.student] != nil
     }
-    return work(onFirstOf: candidates.filter { state.students[$0.student] != nil }) { upload in
-      guard let student = state.students[upload.student],
-        let archive = try classroom.store.archive(of: upload)
-      else { return true }
-      let file = classroom.folder.file(of: upload)
-      try NotWritable.writing(file) {
-        try FileManager.default.createDirectory(
-          at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-        try archive.write(to: file, options: .atomic)
-        try FileManager.default.setAttributes(
-          [.modificationDate: upload.receipt.received], ofItemAtPath: file.path)
-      }
-      // Half a millisecond keeps the time from being rounded down to the one before.
-      let (digests, remarks) = try run(for: upload, state)
-        .takeIn(upload: file.path, from: student, at: upload.receipt.received.addingTimeInterval(0.0005))
-      try classroom.store.markRecorded(upload, digests: digests, at: Date())
-      log(upload, "received")
-      for remark in remarks { Screen.warn(Text(verbatim: remark)) }
+    // Reading the class takes longer than reading an upload, so a rush is recorded together. An error is then found one by one.
+    let untried = pending.filter { !classroom.warnings.has(.upload($0.receipt.number)) }
+    if untried.count > 1, (try? record(untried, state)) != nil { return true }
+    return work(onFirstOf: pending) { upload in
+      try record([upload], state)
       return true
     }
+  }
+
+  private func record(_ uploads: [Upload], _ state: Classroom.State) throws {
+    let gradebook = state.open.gradebook
+    let files = try uploads.map {
+      try classroom.folder.file(
+        of: $0, from: state.students[$0.student] ?? Student(id: $0.student), in: state.open)
+    }
+    let reports = try run(for: uploads[0], state).uploadIntake.run(files)
+    for (upload, file) in zip(uploads, files) {
+      let recorded = try file.item.weeks.flatMap {
+        try gradebook.submittedFiles(week: $0, source: upload.fileName)
+      }
+      try classroom.store.markRecorded(
+        upload, digests: Dictionary(recorded.map { ($0.scope.week, $0.digest) }) { $1 }, at: Date())
+      log(upload, "received")
+    }
+    for remark in Set(reports.values.flatMap(\.remarks)).sorted() { Screen.warn(Text(verbatim: remark)) }
   }
 
   private func gradeNext(on processor: Int) throws -> Bool {
     // The worker reads the settings again, and would fail.
     guard !classroom.warnings.has(.settings) else { return false }
     let uploads = try classroom.store.ungradedUploads().filter { $0.recorded != nil }
-    return work(onFirstOf: Upload.inGradingOrder(uploads)) { upload in
+    let senders = Set(uploads.map(\.student))
+    let limits = try Dictionary(uniqueKeysWithValues: senders.map { ($0, try classroom.hourlyLimit(of: $0)) })
+    let due = uploads.filter { limits[$0.student]?.delay(of: $0.receipt, at: Date()) == nil }
+    return work(onFirstOf: Upload.inGradingOrder(due)) { upload in
       let state = classroom.state
       let run = try run(for: upload, state)
       guard let terms = checkedTerms(of: run, state) else { return false }
@@ -137,13 +165,9 @@ final class GradingQueue: Sendable {
   }
 
   private func run(for upload: Upload, _ state: Classroom.State) throws -> GradingRun {
-    guard let item = state.item(of: upload) else {
-      throw LabError(
-        "\(upload.receipt.work) has submissions, but \(SettingsFile.name) no longer has it or its stages.")
-    }
     var options = GradingOptions()
     options.isSandboxed = isSandboxed
-    return try GradingRun(item, in: state.open, options: options, host: host)
+    return try GradingRun(state.open.requiredWork(of: upload), in: state.open, options: options, host: host)
   }
 
   private func log(_ upload: Upload, _ event: String) {

@@ -17,6 +17,7 @@ struct GradebookCommand: ParsableCommand {
       lab gradebook --feedback FOLDER      a page for each student
       lab gradebook --interview FOLDER --assignment hw3   questions on their code
       lab gradebook --jplag FOLDER --week week1    submissions for JPlag to compare
+      lab gradebook backup FILE            an archive of the whole class
       lab gradebook --settings             an example course.yaml with comments
       lab gradebook --settings --calendar 14 --start DATE    a complete course.yaml
 
@@ -33,7 +34,7 @@ struct GradebookCommand: ParsableCommand {
       GradebookHeldCommand.self, GradebookAssignCommand.self, GradebookTimeCommand.self,
       GradebookAcceptCommand.self, GradebookRosterCommand.self, GradebookRenameCommand.self,
       GradebookRemoveCommand.self,
-      GradebookRejudgingCommand.self, GradebookLogCommand.self,
+      GradebookRejudgingCommand.self, GradebookLogCommand.self, GradebookBackupCommand.self,
     ], defaultSubcommand: GradebookShowCommand.self)
 
   /// The arguments with the name of the subcommand before `--gradebook FILE`, where the parser looks for it.

@@ -6,6 +6,9 @@ import Platform
 import Settings
 import SharedRecords
 import TerminalOutput
+import WorkshopAPI
+import WorkshopDatabase
+import WorkshopServer
 
 /// Where the gradebook is, and what is in it.
 struct GradebookOptions: ParsableArguments {
@@ -20,13 +23,18 @@ struct GradebookOptions: ParsableArguments {
       throw GradebookError.missing(file: file)
     }
     let open = try OpenGradebook(Gradebook(file: file))
+    open.warnOfMissingUploads()
     try open.reportingChanges {
       for line in try body(open) { Screen.say(verbatim: Screen.harmless(line)) }
     }
   }
 
   /// Opens the gradebook to look into it alone, which goes where nothing can be written.
-  func read() throws -> OpenGradebook { try OpenGradebook(Gradebook(reading: file)) }
+  func read() throws -> OpenGradebook {
+    let open = try OpenGradebook(Gradebook(reading: file))
+    open.warnOfMissingUploads()
+    return open
+  }
 }
 
 /// The options that select a week or an assignment.
@@ -86,6 +94,19 @@ enum GradebookReason {
 extension OpenGradebook {
   init(_ gradebook: Gradebook, warns: Bool = true) throws {
     try self.init(gradebook, suites: Lab.suites, warns: warns)
+  }
+
+  /// Says if a restored gradebook lacks work that has receipts. A running server is given a minute to record an upload.
+  func warnOfMissingUploads() {
+    guard let folder = try? WorkshopFolder.existing(beside: gradebook),
+      let uploads = try? Reconciliation(of: folder, with: self).missingUploads()
+    else { return }
+    let missing = uploads.filter { $0.recorded != nil || $0.receipt.received.timeIntervalSinceNow < -60 }
+    guard let first = missing.first else { return }
+    let selection = (first.stage == nil ? "--week " : "--assignment ") + first.receipt.work
+    Screen.warn(
+      "The gradebook lacks \(missing.count.counted("upload")) with a receipt.\n  Start lab serve, or run: lab grade \(selection)\(option)"
+    )
   }
 
   /// What `--week` or `--assignment` selects.

@@ -69,7 +69,7 @@ struct GradebookRejudgingCommand: ParsableCommand {
         )
       }
     }
-    Screen.say(changed == 0 ? "No grade would change." : "\(changed) grades would change.")
+    Screen.say(changed == 0 ? "No grade would change." : "\(changed.counted("grade")) would change.")
     let scope = try selection.item(in: open)?.scope ?? Scope(week: rejudgings[0].week)
     Screen.say(
       "Next: lab gradebook rejudging \(scope.option)\(open.option) --apply --reason \"…\", "

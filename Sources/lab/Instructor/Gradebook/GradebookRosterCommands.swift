@@ -5,6 +5,7 @@ import GradebookDatabase
 import Platform
 import Rosters
 import TerminalOutput
+import WorkshopServer
 
 struct GradebookRosterCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -77,7 +78,7 @@ struct GradebookRenameCommand: ParsableCommand {
     commandName: "rename", abstract: "Change a student's id, or follow a marked assignment's new name.",
     discussion: """
       The student keeps all records, and files with the old id still match. If the class has the same student \
-      under the new id already, the two become one.
+      under the new id already, the two become one. A guest of lab serve can be merged with any student.
 
       After you rename an assignment with imported marks in course.yaml, this moves its marks: \
       lab gradebook rename --assignment report essay --reason "…"
@@ -92,11 +93,11 @@ struct GradebookRenameCommand: ParsableCommand {
   func run() throws {
     try options.change { open in
       let reason = try GradebookReason.needed(reason)
-      return [
-        try assignment
-          ? open.renameMarked(student, to: id, reason: reason)
-          : open.changeID(of: student, to: id, reason: reason)
-      ]
+      guard !assignment else { return [try open.renameMarked(student, to: id, reason: reason)] }
+      let line = try open.changeID(of: student, to: id, reason: reason)
+      // The receipts and tokens must follow before another student can get the old id.
+      try WorkshopFolder.existing(beside: open.gradebook)?.updateCodes(from: open.gradebook)
+      return [line]
     }
   }
 }

@@ -47,6 +47,10 @@ struct GradebookTests {
     var packed = Samples.submission("ana", "d1")
     packed.sourceVersions = ["6.2"]
     try gradebook.recordVersions(of: packed)
+    try gradebook.recordReceipt(number: 1, receivedMilliseconds: 1)
+    try gradebook.record(
+      FileDeclaration(
+        scope: Scope(week: "week1"), file: "a", source: "a", digest: "d1", milliseconds: 1, senders: ["ana"]))
     try gradebook.record(FormAnswers(tools: "none", time: "2", hours: 2, difficulties: ""), of: submission)
     try gradebook.changeID(of: Student(id: "ana"), to: Student(id: "anna"), reason: "typo")
 
@@ -56,7 +60,7 @@ struct GradebookTests {
         database,
         sql: "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('grdb_migrations')")
     }
-    #expect(tables.count == 34)
+    #expect(tables.count == 36)
     for table in tables {
       try queue.write { database in
         let count = try Int.fetchOne(database, sql: "SELECT COUNT(*) FROM \"\(table)\"") ?? 0

@@ -2,7 +2,6 @@ import Decisions
 import LabKit
 import Platform
 import Rosters
-import TestSupport
 
 /// Draws rosters and tables of marks.
 extension RandomTerm {

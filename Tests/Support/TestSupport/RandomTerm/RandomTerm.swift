@@ -3,21 +3,33 @@ import Decisions
 import Foundation
 import GradebookDatabase
 import LabKit
-import TestSupport
 import Weeks
 
 /// Draws the events of a term, and applies each to a gradebook and to the model.
-struct RandomTerm {
+package struct RandomTerm {
+  /// A file that a command grades.
+  package struct HandIn {
+    package let folder: String
+    package let sender: String
+    package let work: String
+    package let time: String
+  }
+
+  /// `LAB_TERMS` plays more.
+  package static let count: UInt64 =
+    ProcessInfo.processInfo.environment["LAB_TERMS"].flatMap(UInt64.init) ?? 3
+
   /// A command that can be run again. It returns what it printed about changed grades.
-  struct Command {
-    let description: String
-    var isExtension = false
-    let run: () throws -> String
+  package struct Command {
+    package let description: String
+    package var isExtension = false
+    package var handIn: HandIn?
+    package let run: () throws -> String
   }
 
   var model: TermModel
-  private(set) var ids = ["s-ana", "s-bo", "s-cy", "s-dee", "s-eve"]
-  let term: Term
+  package private(set) var ids = ["s-ana", "s-bo", "s-cy", "s-dee", "s-eve"]
+  package let term: Term
   var random: RandomStream
   private(set) var serial = 0
   /// The rosters that were added without an assignment, and the tables of marks.
@@ -28,7 +40,7 @@ struct RandomTerm {
   private let isWeighted: Bool
 
   /// The assignments in the model's order.
-  var names: [String] { model.assignments.map(\.name) + ["report"] }
+  package var names: [String] { model.assignments.map(\.name) + ["report"] }
 
   var total: TermModel.Total {
     .init(
@@ -36,7 +48,7 @@ struct RandomTerm {
       untouched: [Suites.week3.maxPoints, Suites.week4.maxPoints])
   }
 
-  init(seed: UInt64) throws {
+  package init(seed: UInt64) throws {
     random = RandomStream(seed: seed)
     isNamed = !seed.isMultiple(of: 3)
     isWeighted = seed % 3 == 2
@@ -60,7 +72,7 @@ struct RandomTerm {
 
   mutating func pick<Element>(_ elements: [Element]) -> Element { random.element(of: elements) }
 
-  mutating func next() throws -> Command {
+  package mutating func next() throws -> Command {
     serial += 1
     let (student, index) = (random.next(in: 0...4), random.next(in: 0...2))
     switch random.next(in: 0...29) {
@@ -140,6 +152,11 @@ struct RandomTerm {
     return grading(upload, on: day)
   }
 
+  /// Grades every folder again, which applies all corrected teams.
+  package mutating func gradeEverythingAgain() throws {
+    for number in model.uploads.indices { _ = try gradingAgain(number).run() }
+  }
+
   /// Grades a folder again. If it has the team's last upload, the platform may now give it a later time.
   private mutating func gradingAgain(_ number: Int) -> Command {
     let upload = model.uploads[number]
@@ -157,7 +174,8 @@ struct RandomTerm {
     let time = "\(Self.date(day)) \(12 + upload.serial / 60):\(upload.serial % 60 / 10)\(upload.serial % 10)"
     return Command(
       description:
-        "grade in\(upload.serial) \(upload.owners.sorted()) \(name) \(time) \(upload.passing.sorted())"
+        "grade in\(upload.serial) \(upload.owners.sorted()) \(name) \(time) \(upload.passing.sorted())",
+      handIn: HandIn(folder: "in\(upload.serial)", sender: ids[upload.sender], work: name, time: time)
     ) { [term] in
       try term.grade("in\(upload.serial)", for: name, received: time)
     }

@@ -1,4 +1,3 @@
-import Exports
 import Foundation
 import GradebookDatabase
 import Intake
@@ -13,17 +12,37 @@ package struct WorkshopFolder: Sendable {
   package let store: WorkshopStore
   /// The path of the table of codes.
   package let codesFile: String
-  private let path: String
+  let path: String
+
+  static let name: String = "workshop"
+  static let databasePath: String = name + "/workshop.sqlite"
 
   /// Opens the folder, and creates it with its secrets if it is missing. Only its owner can enter it.
   package init(beside gradebook: Gradebook) throws {
-    (path, codesFile) = (gradebook.pathBeside("workshop"), gradebook.pathBeside(IssuedCode.fileName))
+    (path, codesFile) = (gradebook.pathBeside(Self.name), gradebook.pathBeside(IssuedCode.fileName))
     try NotWritable.writing(URL(fileURLWithPath: path)) { [path] in
       try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
       try FileManager.default.setAttributes([.posixPermissions: 0o700], ofItemAtPath: path)
     }
-    store = try WorkshopStore(file: path + "/workshop.sqlite")
+    store = try WorkshopStore(file: gradebook.pathBeside(Self.databasePath))
     if try store.value(of: .boardToken) == nil { try replaceSharedSecrets() }
+  }
+
+  /// Opens the folder if `lab serve` has run beside a gradebook.
+  package static func existing(beside gradebook: Gradebook) throws -> WorkshopFolder? {
+    exists(beside: gradebook.file) ? try WorkshopFolder(beside: gradebook) : nil
+  }
+
+  /// Whether `lab serve` has run beside a gradebook's file, which may be gone.
+  package static func exists(beside file: String) -> Bool {
+    FileManager.default.fileExists(atPath: file.absolutePath.parentPath + "/" + databasePath)
+  }
+
+  /// Whether a path leads into the folder.
+  package static func contains(_ path: String, beside gradebook: Gradebook) -> Bool {
+    guard let folder = FileSystem.realPath(gradebook.pathBeside(name)), let path = FileSystem.realPath(path)
+    else { return false }
+    return (path + "/").hasPrefix(folder + "/")
   }
 
   /// Replaces the addresses of the board and the projector, and the room's code.
@@ -42,14 +61,6 @@ package struct WorkshopFolder: Sendable {
 
   /// Takes the lock that only one server can hold; nil if another has it.
   func lock() throws -> OpenFile? { try FileLock.acquireIfFree(path + "/server.lock") }
-
-  /// Where an upload is kept for the instructor to read.
-  func file(of upload: Upload) -> URL {
-    URL(
-      fileURLWithPath:
-        "\(path)/uploads/\(upload.receipt.work)/\(upload.student.asFileName)/receipt-\(upload.receipt.number).tar.gz"
-    )
-  }
 
   // MARK: Catch-up code
 
@@ -73,48 +84,4 @@ package struct WorkshopFolder: Sendable {
     }
   }
 
-  // MARK: Codes
-
-  /// Gives each student a code, and returns the room's code if the class has no roster.
-  ///
-  /// The table is written only when the codes have changed, so that an instructor's edits to it last.
-  @discardableResult package func updateCodes(of students: [Student]) throws -> String? {
-    let ids = Set(students.map(\.id))
-    let known = Dictionary(try store.participants().map { ($0.student, $0) }) { $1 }
-    let new = students.filter { known[$0.id] == nil }
-    for student in new {
-      guard let former = student.otherIDs[.former], !ids.contains(former), let participant = known[former]
-      else {
-        continue
-      }
-      try store.rename(participant, to: student.id)
-    }
-    if !new.isEmpty { try store.add(students: new.map(\.id)) }
-
-    let participants =
-      new.isEmpty ? known : Dictionary(try store.participants().map { ($0.student, $0) }) { $1 }
-    var table = CommaSeparatedTable()
-    table.add(["id", "name", "code"].map { .words($0) })
-    for student in students {
-      table.add([student.id, student.name, participants[student.id]?.code ?? ""].map { .words($0) })
-    }
-    let digest = Secrets.hash(table.text)
-    if try store.value(of: .writtenCodes) != digest || !FileManager.default.fileExists(atPath: codesFile) {
-      try writeCodes(table.text)
-      try store.set(.writtenCodes, to: digest)
-    }
-    return try students.allSatisfy { participants[$0.id]?.isGuest == true } ? store.value(of: .roomCode) : nil
-  }
-
-  /// The file is made in the private folder, so that it is never readable for others.
-  private func writeCodes(_ text: String) throws {
-    let draft = URL(fileURLWithPath: "\(path)/codes-\(UUID())")
-    defer { try? FileManager.default.removeItem(at: draft) }
-    try NotWritable.writing(URL(fileURLWithPath: codesFile)) {
-      // Excel needs the byte order mark to read names that are not ASCII.
-      try Data(((text.allSatisfy(\.isASCII) ? "" : "\u{FEFF}") + text).utf8).write(to: draft)
-      try FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: draft.path)
-      try FileSystem.rename(draft.path, to: codesFile)
-    }
-  }
 }

@@ -1,0 +1,37 @@
+import ArgumentParser
+import Exports
+import Foundation
+import GradebookDatabase
+import Platform
+import TerminalOutput
+import WorkshopServer
+
+struct GradebookBackupCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "backup", abstract: "Write one private archive of everything that the class needs.",
+    discussion: """
+      lab gradebook backup class.tar.gz
+
+      It has the gradebook, the settings, the private scenarios, and the receipts, uploads and codes of lab serve, which may \
+      keep running. To restore it, stop the server and unpack it. See: lab read backups
+      """)
+
+  @OptionGroup var options: GradebookOptions
+  @Argument(help: "The .tar.gz file to write. Only an earlier backup is replaced.") var file: String
+
+  func run() throws {
+    // The settings are not read, because a mistake in them must not prevent a backup.
+    let gradebook = try Gradebook(reading: options.file)
+    _ = try OutputFile(file, kind: .archive(containing: ClassBackup.noteName), option: "backup")
+    try ProtectedFiles(of: gradebook).checkIsNotOwnFile(file)
+    let output = URL(fileURLWithPath: file)
+    guard !["zip", "sqlite", "db"].contains(output.pathExtension.lowercased()) else {
+      throw UsageError("a backup is a tar archive. Give it a name such as class.tar.gz")
+    }
+    Interrupt.catchAll()
+    let names = try ClassBackup(of: gradebook).write(to: output)
+    Screen.say("Wrote \(file), which only you can read. It has:")
+    for name in names { Screen.say(verbatim: "  " + Screen.harmless(name)) }
+    Screen.say("To restore it, stop lab serve, and run: tar -xf \(file.asShellWord)")
+  }
+}
