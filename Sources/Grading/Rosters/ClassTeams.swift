@@ -82,6 +82,7 @@ package struct ClassTeams {
 extension [Student] {
   /// The ids of the students whose teammates are not the same in another list of the same students.
   package func withOtherTeammates(than others: [Student]) -> Set<String> {
+    guard map(\.team) != others.map(\.team) else { return [] }
     let (own, other) = (StudentDirectory(self), StudentDirectory(others))
     func mates(_ student: Student, _ directory: StudentDirectory) -> Set<String> {
       Set(directory.team(student.team).map(\.id) + [student.id])

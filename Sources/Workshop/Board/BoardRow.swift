@@ -120,6 +120,7 @@ package struct BoardRow: Encodable, Sendable {
         [.asking, .stuck, .working].contains(row.state) ? row.waitingSeconds ?? row.problemSeconds : nil
       return (State.allCases.firstIndex(of: row.state) ?? 0, -(wait ?? 0), row.name, row.id)
     }
-    return rows.sorted { key($0) < key($1) }
+    let keys = rows.map(key)
+    return rows.indices.sorted { keys[$0] < keys[$1] }.map { rows[$0] }
   }
 }

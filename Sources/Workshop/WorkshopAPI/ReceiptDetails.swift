@@ -44,6 +44,8 @@ package struct ReceiptDetails: Codable, Sendable, Equatable {
   package var people: [String]?
   /// The ids of the teammates that it names and does not count for.
   package var unconfirmedTeammates: [String] = []
+  /// Whether the sender or a teammate has submitted other code for the same stages since.
+  package var hasLaterCode: Bool = false
   /// The weeks in which it has the untouched starter.
   package var starterWeeks: [String] = []
   /// This and the sender's earlier uploads for the same work, if they are held.

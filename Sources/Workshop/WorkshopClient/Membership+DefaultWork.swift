@@ -23,8 +23,7 @@ extension Membership {
     }
     guard open.count > 1 else { return open.first ?? all.last }
     guard all.contains(where: \.rules.allowsTeams) else { return nil }
-    let commands = open.map { "\n  " + ["lab", "submit", $0.name, "--send"].joined(separator: " ") }
-    throw UsageError(
-      "which assignment? Nothing was sent. Type one of these:" + Text(verbatim: commands.joined()))
+    let question: Text = "which assignment? Nothing was sent. Type one of these:"
+    throw UsageError(([question] + open.map { Text(sending: $0.name) }).joined(by: "\n"))
   }
 }

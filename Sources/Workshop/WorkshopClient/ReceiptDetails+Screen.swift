@@ -11,14 +11,20 @@ extension ReceiptDetails {
     warnings += starterWeeks.map {
       "Your \($0) is the untouched starter, so it replaces no other submission. Are you in the right folder?"
     }
-    if !unconfirmedTeammates.isEmpty {
-      let ids = unconfirmedTeammates.joined(separator: ", ")
+    for id in unconfirmedTeammates {
       warnings.append(
-        "It does not count for \(ids), who has other work or another team, until they name you in SUBMISSION.md and send."
+        "It does not count for \(id), who has other work or another team, until they name you in SUBMISSION.md and send."
       )
     }
-    warnings += held.map { $0.warning(for: work) }
-    return [summary].compactMap(\.self) + warnings.map { Text(verbatim: "! ") + $0 }
+    if hasLaterCode {
+      warnings.append("You or a teammate sent other code after this, which may count instead.")
+    }
+    warnings += held.map(\.warning)
+    let canCorrect = held.contains { $0.unknownTeammate != nil || $0.otherAuthor != nil }
+    let advice: [Text] =
+      canCorrect
+      ? ["The same code keeps its time, so correct the form and send again:", Text(sending: work)] : []
+    return [summary].compactMap(\.self) + warnings.map { Text(verbatim: "! ") + $0 } + advice
   }
 
   /// What is left of the hourly limit.
@@ -43,7 +49,9 @@ extension ReceiptDetails {
     }
     let names = open.map(\.name).joined(separator: ", ")
     let owners = people.joined(separator: ", ")
-    guard starterWeeks.isEmpty, held.isEmpty else { return "It is recorded in \(names) for \(owners)." }
+    guard starterWeeks.isEmpty, held.isEmpty, !hasLaterCode else {
+      return "It is recorded in \(names) for \(owners)."
+    }
     return open.allSatisfy { $0.timing == .onTime }
       ? "It counts in \(names), on time, for \(owners)." : "It counts in \(names) for \(owners)."
   }
@@ -59,22 +67,24 @@ extension ReceiptDetails.Assignment {
 }
 
 extension ReceiptDetails.HeldUpload {
-  fileprivate func warning(for work: String) -> Text {
-    let advice: Text =
-      " The same code keeps its time, so correct that and send again: lab submit \(work) --send"
+  fileprivate var warning: Text {
     if let unknownTeammate {
       return
         "Receipt \(receipt) is held: SUBMISSION.md names the teammate \"\(unknownTeammate)\", who is not in the class."
-        + advice
     }
     if let otherAuthor {
-      return "Receipt \(receipt) is held: SUBMISSION.md has another student's id, \(otherAuthor)." + advice
+      return "Receipt \(receipt) is held: SUBMISSION.md has another student's id, \(otherAuthor)."
     }
     return "Receipt \(receipt) is held until your instructor decides: \(reason)"
   }
 }
 
 extension Text {
+  /// The command that sends a week or an assignment, for a line of its own.
+  init(sending work: String) {
+    self.init(verbatim: "  " + ["lab", "submit", work, "--send"].joined(separator: " "))
+  }
+
   /// The message in lines that fit the terminal after an indent.
   func wrapped(indent: Int) -> [Text] {
     guard let columns = Screen.columns() else { return [Screen.harmless(self)] }

@@ -28,8 +28,8 @@ extension WorkshopStatus {
     for receipt in lostReceipts {
       let time = TimeWords.text(receipt.received, in: timeZone)
       let warning: Text =
-        "! The server no longer has receipt \(receipt.number), from \(time). Tell your instructor, and send the work again: lab submit \(receipt.work) --send"
-      lines += warning.wrapped(indent: 2)
+        "! The server no longer has receipt \(receipt.number), from \(time). Show this line to your instructor, and then send the work again:"
+      lines += warning.wrapped(indent: 2) + [Text(sending: receipt.work)]
     }
     if results.isEmpty, lostReceipts.isEmpty, error == nil {
       lines.append("You have handed in nothing yet. To hand in: lab submit --send")
@@ -56,6 +56,7 @@ extension WorkshopStatus {
       }
     }
     details += work.notes.flatMap { $0.localized.split(separator: "\n").map(Text.init(verbatim:)) }
+      .flatMap { $0.wrapped(indent: 4) }
     let reasons = work.failures.map(\.reason).reduce(into: [Text?]()) {
       if !$0.contains($1) { $0.append($1) }
     }

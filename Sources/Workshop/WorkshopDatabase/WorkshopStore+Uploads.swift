@@ -33,17 +33,24 @@ extension WorkshopStore {
   /// Stores an archive durably, and returns its receipt.
   ///
   /// A repetition of the participant's latest upload gets the same receipt, because the client may have missed the reply.
+  /// It gets a new one if `isReplaced` says that a teammate's work came in between.
   ///
   /// - Throws: A `Refusal` if they have sent `floodLimit` other archives for this work within the last hour.
   package func store(
     _ archive: Data, from participant: Participant, work: String, stage: String?, at time: Date,
-    floodLimit: Int
+    floodLimit: Int, isReplaced: (Upload) throws -> Bool = { _ in false }
   ) throws -> Receipt {
     let (sha256, now) = (SHA256.hexadecimal(archive), Self.milliseconds(time))
     return try write { database in
-      let own = try Self.uploads(where: "participant = ?", [participant.id], in: database).map(\.receipt)
-      if let latest = own.last, latest.work == work, latest.sha256 == sha256 { return latest }
-      let recent = own.filter { $0.work == work }.map { $0.receivedMilliseconds + 3_600_000 - now }.filter {
+      let own = try Self.uploads(where: "participant = ?", [participant.id], in: database)
+      if let latest = own.last, latest.receipt.work == work, latest.receipt.sha256 == sha256,
+        try !isReplaced(latest)
+      {
+        return latest.receipt
+      }
+      let recent = own.map(\.receipt).filter { $0.work == work }.map {
+        $0.receivedMilliseconds + 3_600_000 - now
+      }.filter {
         $0 > 0
       }
       if recent.count >= floodLimit {
@@ -72,6 +79,11 @@ extension WorkshopStore {
   /// The uploads that are not graded yet, the oldest first.
   package func ungradedUploads() throws -> [Upload] {
     try read { try Self.uploads(where: "NOT isGraded", [], in: $0) }
+  }
+
+  /// The uploads that wait for the intake, the oldest first.
+  package func unrecordedUploads() throws -> [Upload] {
+    try read { try Self.uploads(where: "recordedMilliseconds IS NULL", [], in: $0) }
   }
 
   /// The archive of an upload; nil if version 0.4.0 recorded it, which kept only its file.

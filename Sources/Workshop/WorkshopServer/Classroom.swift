@@ -85,6 +85,10 @@ final class Classroom: Sendable {
     new.students = Dictionary(students.map { ($0.id, $0) }) { $1 }
     new.roomCode = try folder.updateCodes(from: new.open.gradebook)
     new.publicSettings = new.open.settings.text.isEmpty ? nil : new.settings.publicText
-    current.withLock { $0 = new }
+    let former = current.withLock { exchange(&$0, with: new) }
+    // A new student may be the teammate that a held upload names.
+    if !former.students.isEmpty, former.students != new.students {
+      try store.requeue(heldUploads(), recordsAgain: true)
+    }
   }
 }

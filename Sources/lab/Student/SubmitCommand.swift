@@ -106,7 +106,7 @@ struct SubmitCommand: ParsableCommand {
     }
     guard !others.isEmpty else { return }
     Screen.say(
-      "This does not count for \(others.map(\.name).joined(separator: ", ")). Each assignment is sent separately."
+      "This does not count for \(others.map(\.name).joined(separator: ", "))."
     )
   }
 

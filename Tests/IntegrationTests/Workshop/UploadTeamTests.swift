@@ -20,6 +20,7 @@ struct UploadTeamTests {
     (["ana|1A=9||", "bo|1A=2||ana", "ana|1A=9||bo"], "9 9 – –"),
     (["ana|draft||", "bo|all||ana", "ana|1A=4||bo"], "4 4 – –"),
     (["ana|all||", "bo|draft||ana"], "15 0 – –"),
+    (["ana|all||bo", "bo|draft||ana", "ana|all||bo"], "15 15 – –"),
     (["cy|all||", "ana|1A=3||Boo Kim, cy"], "held held 15 held"),
     (["ana|all||Boo Kim", "ana|all||Bo Kim"], "15 15 – –"),
     (["ana|all||Boo Kim", "ana|1A=4||"], "4 – – –"),
@@ -69,6 +70,18 @@ struct UploadTeamTests {
     for ids in ["ana x", "bo ana", "x bo"] { try term.lab("gradebook rename \(ids) --reason swapped") }
     try term.takeInAndGrade("--assignment hw1")
     #expect(try points(term) == "– 15 – –")
+  }
+
+  @Test func `A roster ends the hold for a missing teammate, and takes nothing from other teams`() throws {
+    let term = try Term(settings: "counts: best\n" + RunningWorkshop.teamSettings)
+    let workshop = try RunningWorkshop(term)
+    try workshop.handIn("all", from: "ana", form: "## Team\nbo, eve")
+    try workshop.handIn("draft", from: "bo")
+    try term.enrol("id,name\neve,Eve\n", as: "late.csv")
+    #expect(try LabProcess.waitUntil { try points(term) == "15 15 – – 15" })
+    try term.enrol("id,team\ncy,red\ndee,red\n", as: "teams.csv", for: "hw1")
+    try term.takeInAndGrade("--assignment hw1")
+    #expect(try points(term) == "15 15 – – 15")
   }
 
   @Test func `A plain send leaves the teams of a later assignment open`() throws {

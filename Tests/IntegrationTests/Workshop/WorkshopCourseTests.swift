@@ -55,7 +55,8 @@ struct WorkshopCourseTests {
       }
     }
     #expect(try wait(for: "1", in: "hw1"))
-    #expect(try laptop.lab("status").contains(/hw1: 1 of 1 point\n/))
+    #expect(try LabProcess.waitUntil { try laptop.lab("status").contains("hw1: 1 of 1 point\n") })
+    #expect(try !term.lab("gradebook ana").contains(/\b1 (points|seeds)/))
     try term.write(term.read("course.yaml").replacing("0A", with: "0A, 0B"), to: "course.yaml")
     #expect(try wait(for: "2", in: "hw1") && term.points(in: "hw2")["ana"] == "to grade")
     try term.write(settings, to: "course.yaml")

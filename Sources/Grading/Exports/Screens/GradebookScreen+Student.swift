@@ -86,14 +86,17 @@ extension GradebookScreen {
   }
 
   private func show(_ attempt: FinishedAttempt, counts: Bool, stages: [String]) {
-    let bonus = attempt.bonusPoints > 0 ? " and \(attempt.bonusPoints) bonus points" : " points"
+    let points =
+      attempt.bonusPoints > 0
+      ? "\(attempt.points) and \(attempt.bonusPoints.counted("bonus point"))"
+      : attempt.points.counted("point")
     let conditions = attempt.attempt.conditions
     let head =
       "graded \(moment(attempt.finishedMilliseconds)) by \(attempt.who): \(Self.words(attempt.end.outcome)), "
-      + "\(attempt.points)\(bonus)\(counts ? ", counts" : "")"
+      + "\(points)\(counts ? ", counts" : "")"
     let seeds =
       GradingTerms.searchedAllSeeds(conditions)
-      ? "all seeds" : "\(conditions.seedsPerScenario) seeds per scenario"
+      ? "all seeds" : "\(conditions.seedsPerScenario.counted("seed")) per scenario"
     let how =
       "\(attempt.attempt.reason); \(seeds), lab \(attempt.attempt.labVersion), "
       + (conditions.isSandboxed ? attempt.attempt.sandbox : "WITHOUT A SANDBOX")

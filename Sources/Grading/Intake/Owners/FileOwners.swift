@@ -62,7 +62,9 @@ struct FileOwners {
     var outcome = Outcome()
     for file in declarations.compactMap(\.self).flatMap(declared.files(affectedBy:))
     where matcher.assignments[file.file] == nil {
-      if recorded.has(file), declared.correction(of: file) != nil { outcome.corrected.insert(file.file) }
+      if !recorded.owners(of: file).isEmpty, declared.correction(of: file) != nil {
+        outcome.corrected.insert(file.file)
+      }
       let accepted = teammates(of: file, namedInBatch: named, recorder).accepted
       try recorder.share(file, with: recorded.add(accepted.map(\.id), to: file))
     }
@@ -71,6 +73,11 @@ struct FileOwners {
       if case .known(let students, let basis) = owner, basis != .hand, let declaration {
         let teammates = teammates(of: declaration, namedInBatch: named, recorder)
         owner = .known(students + teammates.accepted, basis)
+        if classTeams.lastNaming != nil, !teammates.accepted.isEmpty {
+          outcome.remarks.append(
+            "\(files[index].path) also counts for \(teammates.accepted.map(\.label).abbreviated()), whom its form names. "
+              + "To change that: lab gradebook assign")
+        }
         outcome.remarks += teammates.declined.map {
           "\(files[index].path) names \($0.label) as a teammate, who has other work or another team, so it does not "
             + "count for them. To change that: lab gradebook assign"
@@ -132,6 +139,8 @@ struct FileOwners {
       .students.map(\.id)
     let others = ids.subtracting(owners).sorted().map(matcher.directory.student(withID:))
     let accepted = others.filter { other in
+      // Work that a teammate sends later does not take this file from them.
+      if TeamName.mayMeanNone(other.team), recorded.owners(of: file).contains(other.id) { return true }
       if declared.newestFile(of: other.id, namesAnyOf: owners) { return true }
       return named[other.id].map { !$0.isDisjoint(with: owners) }
         ?? declared.isFree(other, toJoin: owners, recorder)

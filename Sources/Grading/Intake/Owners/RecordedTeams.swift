@@ -47,7 +47,10 @@ struct RecordedTeams {
     }
   }
 
-  func has(_ declaration: FileDeclaration) -> Bool { files[[declaration.source, declaration.digest]] != nil }
+  /// The ids of a file's recorded owners; none if it is not recorded.
+  func owners(of declaration: FileDeclaration) -> [String] {
+    files[[declaration.source, declaration.digest]]?.students ?? []
+  }
 
   /// Adds owners to a recorded file, and returns those who were not among them.
   mutating func add(_ students: [String], to declaration: FileDeclaration) throws -> [String] {

@@ -1,6 +1,7 @@
 import CourseFolder
 import Curriculum
 import Foundation
+import Platform
 
 /// What a student says beside the code, in `SUBMISSION.md`: an answer below each heading.
 public struct SubmissionForm: Sendable, Equatable {
@@ -74,8 +75,10 @@ public struct SubmissionForm: Sendable, Equatable {
 
   /// Reads a form in any of the course's languages, whatever the order of its headings.
   public init(_ file: Data) {
-    let pieces = String(decoding: file.prefix(Self.mostBytes), as: UTF8.self)
-      .replacing("\u{FEFF}", with: "").replacing("\r\n", with: "\n").components(separatedBy: "<!--")
+    let start = file.prefix(Self.mostBytes)
+    let pieces = ((try? DecodedText(start).text) ?? String(decoding: start, as: UTF8.self))
+      .replacing("\u{FEFF}", with: "").replacing("\r\n", with: "\n").replacing("\r", with: "\n").components(
+        separatedBy: "<!--")
     let text = pieces.enumerated().map { offset, piece in
       offset == 0 ? piece : piece.components(separatedBy: "-->").dropFirst().joined(separator: "-->")
     }.joined()

@@ -79,9 +79,10 @@ extension WorkshopFolder {
       else { return nil }
       return SHA256.hexadecimal(content) == upload.receipt.sha256 ? path : nil
     }
+    if let path = file(in: folder(of: upload)) { return path }
+    let wasRecorded = upload.recorded != nil || !upload.digests.isEmpty
     // A file stays in its folder when its sender's id is corrected.
-    return file(in: folder(of: upload))
-      ?? Self.entries(of: folder(of: upload).parentPath).lazy.compactMap(file).first
+    return wasRecorded ? Self.entries(of: folder(of: upload).parentPath).lazy.compactMap(file).first : nil
   }
 
   private func write(_ upload: Upload, from sender: Student) throws -> String {

@@ -30,6 +30,7 @@ extension ReceiptDetails {
       named.formUnion(decision == nil ? declaration?.teammates ?? [] : [])
       if declaration?.isStarter == true { starterWeeks.append(week) }
     }
+    hasLaterCode = try state.open.hasOtherCode(after: upload)
     people = owners.sorted().compactMap { state.students[$0]?.label }
     unconfirmedTeammates = owners.isEmpty ? [] : named.subtracting(owners).sorted()
     let own = try classroom.store.uploads(of: upload.student).filter {

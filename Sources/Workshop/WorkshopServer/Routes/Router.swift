@@ -17,6 +17,7 @@ struct Router: Sendable {
   private let quickQueue: DispatchQueue = DispatchQueue(label: "quick")
   private let uploadQueue: DispatchQueue = DispatchQueue(label: "uploads")
   private let receiptQueue: DispatchQueue = DispatchQueue(label: "receipts")
+  private let boardQueue: DispatchQueue = DispatchQueue(label: "board")
   private let gradebookQueue: DispatchQueue = DispatchQueue(label: "gradebook")
 
   init(_ classroom: Classroom, gradesUploads: Bool, language: String) throws {
@@ -38,6 +39,7 @@ struct Router: Sendable {
       switch route {
       case .submit: uploadQueue
       case .receipt: receiptQueue
+      case .board, .room: boardQueue
       case .results, .feedback, .join: gradebookQueue
       default: quickQueue
       }

@@ -1,6 +1,7 @@
 import Curriculum
 import Decisions
 import Foundation
+import GradebookDatabase
 import Localization
 import Settings
 import SharedRecords
@@ -39,7 +40,13 @@ extension Classroom {
     return try store.store(
       archive, from: participant, work: item.name, stage: item.kind == .week ? nil : item.stages.first,
       at: time,
-      floodLimit: state.settings.submissionsPerHour + HourlyLimit.floodMargin)
+      floodLimit: state.settings.submissionsPerHour + HourlyLimit.floodMargin,
+      isReplaced: state.open.hasOtherCode(after:))
+  }
+
+  func heldUploads() throws -> [Upload] {
+    let names = Set(try state.open.gradebook.holds().map { ($0.path as NSString).lastPathComponent })
+    return names.isEmpty ? [] : try store.uploads().filter { names.contains($0.fileName) }
   }
 
   func hourlyLimit(of student: String) throws -> HourlyLimit {

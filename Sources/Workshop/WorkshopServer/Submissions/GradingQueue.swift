@@ -40,13 +40,7 @@ final class GradingQueue: Sendable {
       Screen.note(Text(verbatim: UploadIntake.remark(onMissing: missing.map(\.receipt.number))))
     }
     // A hold has the path of its file, which changes when a backup is unpacked elsewhere.
-    let paths = try classroom.state.open.gradebook.holds().map(\.path).filter {
-      !$0.hasPrefix(classroom.folder.path.absolutePath)
-    }
-    let moved = try classroom.store.uploads().filter { upload in
-      paths.contains { $0.hasSuffix("/" + upload.fileName) }
-    }
-    try classroom.store.requeue(missing + moved, recordsAgain: true)
+    try classroom.store.requeue(missing + classroom.heldUploads(), recordsAgain: true)
     _ = try recordNext()
   }
 
@@ -73,8 +67,8 @@ final class GradingQueue: Sendable {
   private func recordNext() throws -> Bool {
     let state = classroom.state
     // The uploads of a removed student wait for their return.
-    let pending = try classroom.store.ungradedUploads().filter {
-      $0.recorded == nil && state.students[$0.student] != nil
+    let pending = try classroom.store.unrecordedUploads().filter {
+      state.students[$0.student] != nil
     }
     // Reading the class takes longer than reading an upload, so a rush is recorded together. An error is then found one by one.
     let untried = pending.filter { !classroom.warnings.has(.upload($0.receipt.number)) }
@@ -158,7 +152,7 @@ final class GradingQueue: Sendable {
     var succeeded = false
     classroom.warnings.attempt(.upload(number), "The submission is safe, and is tried again.") {
       // Another thread may have finished this step since the list was read.
-      succeeded = try !classroom.store.ungradedUploads().contains(chosen) || step(chosen)
+      succeeded = try !classroom.store.uploads(of: chosen.student).contains(chosen) || step(chosen)
     }
     blockedUntil.withLock { $0[number] = succeeded ? nil : Date(timeIntervalSinceNow: Self.retrySeconds) }
     return true

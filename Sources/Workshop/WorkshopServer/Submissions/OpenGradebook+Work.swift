@@ -1,5 +1,6 @@
 import Curriculum
 import Decisions
+import GradebookDatabase
 import Intake
 import Platform
 import Settings
@@ -16,6 +17,19 @@ extension OpenGradebook {
   /// What an upload was sent for, also if its assignment has been renamed.
   func work(of upload: Upload) -> GradeItem? {
     work(named: upload.receipt.work) ?? upload.stage.flatMap(work(named:))
+  }
+
+  /// Whether the sender's newest submission for the same work came after an upload, and has other code than it and the starter.
+  func hasOtherCode(after upload: Upload) throws -> Bool {
+    guard let item = work(of: upload) else { return false }
+    let later = try submissions(of: Student(id: upload.student), for: item).filter { submission in
+      try submission.receivedMilliseconds > upload.receipt.receivedMilliseconds
+        && !gradebook.declarations(week: submission.week, source: submission.source).contains(
+          where: \.isStarter)
+    }
+    return upload.digests.contains { week, digest in
+      later.last { $0.week == week }.map { $0.digest != digest } ?? false
+    }
   }
 
   func requiredWork(of upload: Upload) throws -> GradeItem {

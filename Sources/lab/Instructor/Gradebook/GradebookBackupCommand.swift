@@ -25,13 +25,15 @@ struct GradebookBackupCommand: ParsableCommand {
     _ = try OutputFile(file, kind: .archive(containing: ClassBackup.noteName), option: "backup")
     try ProtectedFiles(of: gradebook).checkIsNotOwnFile(file)
     let output = URL(fileURLWithPath: file)
-    guard !["zip", "sqlite", "db"].contains(output.pathExtension.lowercased()) else {
+    guard !["zip", "sqlite", "db", "yaml", "csv", "json"].contains(output.pathExtension.lowercased()) else {
       throw UsageError("a backup is a tar archive. Give it a name such as class.tar.gz")
     }
     Interrupt.catchAll()
     let names = try ClassBackup(of: gradebook).write(to: output)
     Screen.say("Wrote \(file), which only you can read. It has:")
     for name in names { Screen.say(verbatim: "  " + Screen.harmless(name)) }
-    Screen.say("To restore it, stop lab serve, and run: tar -xf \(file.asShellWord)")
+    // tar takes what precedes a colon for a host.
+    let path = file.contains(":") ? output.path : file
+    Screen.say("To restore it, stop lab serve, and run: tar -xf \(path.asShellWord)")
   }
 }

@@ -8,6 +8,14 @@ import Weeks
 
 @Suite("Packed submissions")
 struct PackedSubmissionTests {
+  @Test(arguments: [("\r", String.Encoding.utf8), ("\r\n", .utf16)])
+  func `A form names its team with any line ending or encoding`(newline: String, encoding: String.Encoding)
+    throws
+  {
+    let file = try #require(["## Team", "조하늘", ""].joined(separator: newline).data(using: encoding))
+    #expect(SubmissionForm(file).answers[.team] == "조하늘")
+  }
+
   private let form = Data(
     "## Collaborators\nnobody\n## Tools used\nnone\n## Hours\nabout 12,5 h\n## What was hard\ntime\n".utf8)
 
