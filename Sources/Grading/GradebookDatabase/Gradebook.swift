@@ -88,7 +88,9 @@ public struct Gradebook: Sendable {
       ((try? FileManager.default.attributesOfItem(atPath: file + $0)[.size] as? Int) ?? 0) == 0
     }
     // Another process that has the file open may write to it at any moment.
-    let mayBeInUse = FileSystem.isWritable(file + "-shm")
+    // Its log's index then has at least 32 KiB. A shorter one is left by a failed attempt on a full disk.
+    let indexBytes = (try? FileStatus(atPath: file + "-shm").size) ?? 0
+    let mayBeInUse = indexBytes >= 32_768 && FileSystem.isWritable(file + "-shm")
     let path = isComplete && !mayBeInUse ? URL(fileURLWithPath: file).absoluteString + "?immutable=1" : file
     return try DatabaseQueue(path: path, configuration: configuration)
   }
