@@ -71,11 +71,6 @@ public struct ProtectedFiles {
     }
   }
 
-  /// Throws `GradebookError` if `path` is one of the gradebook's own files, which may be empty or missing now.
-  public func checkIsNotOwnFile(_ path: String) throws {
-    if kindsByPath[path.resolvedPath] != nil { try check(path) }
-  }
-
   private func kind(of path: String) -> String? {
     let resolved = path.resolvedPath
     if let kind = kindsByPath[resolved] ?? Identity(path).flatMap({ kindsByIdentity[$0] }) { return kind }

@@ -7,7 +7,6 @@ import Grader
 import Intake
 import Platform
 import Runner
-import Settings
 import TerminalOutput
 import Verification
 import WorkshopServer
@@ -112,7 +111,7 @@ struct GradeCommand: ParsableCommand {
   func validate() throws {
     if let jobs, jobs < 1 { throw ValidationError("--jobs must be at least 1, not \(jobs)") }
     if let seeds, seeds < 1 { throw ValidationError("--seeds must be at least 1, not \(seeds)") }
-    if dryRun && (release || json || merge != nil || cluster.cancel) {
+    if dryRun && (release || json || merge != nil || (cluster.cancel && paths.isEmpty)) {
       throw ValidationError(
         "--dry-run cannot be combined with --release, --merge, --cancel or --json")
     }
@@ -133,10 +132,6 @@ struct GradeCommand: ParsableCommand {
   /// Whether the command grades what `lab serve` has recorded.
   private var gradesSentWork: Bool { paths.isEmpty && merge == nil && !release && !cluster.cancel }
 
-  private var nothingSent: UsageError {
-    UsageError("Name the submissions: lab grade submissions/ \(selection)")
-  }
-
   func run() throws {
     // Not in validate(), which runs before the parser reports a misspelt option.
     guard (week == nil) != (assignment == nil) else {
@@ -151,7 +146,7 @@ struct GradeCommand: ParsableCommand {
     if gradesSentWork, !FileManager.default.fileExists(atPath: gradebook),
       !WorkshopFolder.exists(beside: gradebook)
     {
-      throw nothingSent
+      throw UsageError("Name the submissions: lab grade submissions/ \(selection)")
     }
     do { try perform(options()) } catch let failure as GradingRun.Failure {
       switch failure {
@@ -171,8 +166,6 @@ struct GradeCommand: ParsableCommand {
       if readsUploads, let folder = try WorkshopFolder.existing(beside: open.gradebook) {
         options.uploads = try Reconciliation(of: folder, with: open).uploadedFiles()
       }
-      let sent = try item.weeks.flatMap { try open.gradebook.submissions(sentFor: item, week: $0) }
-      if gradesSentWork, sent.isEmpty, options.uploads.isEmpty { throw nothingSent }
       if !gradesSentWork { open.warnOfMissingUploads() }
       return try GradingRun(item, in: open, options: options, host: .lab)
     }

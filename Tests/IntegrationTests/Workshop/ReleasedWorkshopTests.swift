@@ -40,7 +40,8 @@ struct ReleasedWorkshopTests {
   @Test func `After the upgrade, grading keeps the released results and their diagrams`() throws {
     try term.lab("gradebook --feedback before --assignment day1")
     #expect(try term.lab("grade --assignment day1 --dry-run").contains("Keeping the released results"))
-    let graded = try term.lab("grade --assignment day1 --json")
+    let graded = try term.lab("grade --assignment day1 --json --results results")
+    try term.shell("grep -q receipt-9.tar.gz results/*")
     #expect(graded.contains("Keeping the released results") && !graded.contains("labError"), "\(graded)")
     try term.lab("gradebook --feedback after --assignment day1")
     try term.shell("ls after/*-0[AB].*.html && diff --recursive --exclude '1007*' before after")

@@ -36,7 +36,10 @@ struct RestoreTests {
     try workshop.handIn("1A=3", from: "bo", form: "## Team\nnobody-of-ours")
     try term.write("# none yet\n", to: "private-scenarios.yaml")
     for _ in 1...2 { try term.lab("gradebook backup 'my: class.tar.gz'") }
-    for other in ["course.yaml", "gradebook.sqlite-wal", "workshop/uploads/hw1/ana/receipt-1.tar.gz"] {
+    #expect(
+      try term.lab("gradebook backup gradebook.sqlite-wal", status: 64).contains(
+        /must end in|never overwritten/))
+    for other in ["course.yaml", "workshop/uploads/hw1/ana/receipt-1.tar.gz"] {
       #expect(try term.lab("gradebook backup \(other)", status: 64).contains("never overwritten"))
     }
     #expect(try term.lab("package --output 'my: class.tar.gz'", status: 64).contains("never overwritten"))
@@ -99,6 +102,13 @@ struct RestoreTests {
     for _ in 1...2 { #expect(try laptop.lab("status").contains("The server no longer has receipt 2")) }
     #expect(try laptop.lab("submit hw1 --send").contains("Receipt 3"))
     #expect(try !laptop.lab("status").contains("no longer"))
+  }
+
+  @Test func `Without any upload for an assignment, no rejudging is opened`() throws {
+    #expect(
+      try term.lab("grade --assignment hw2 --rejudge why --unsandboxed", status: 64).contains(
+        "Name the submissions"))
+    #expect(try term.open().gradebook.openRejudgings().isEmpty)
   }
 
   @Test func `The server stops if its gradebook is replaced`() throws {

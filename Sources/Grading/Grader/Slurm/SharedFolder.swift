@@ -50,10 +50,7 @@ package struct SharedFolder {
     let digest = SHA256.hexadecimal(data)
     let file = inputs.appendingPathComponent(digest)
     guard (try? Data(contentsOf: file)) != data else { return digest }
-    let draft = inputs.appendingPathComponent(".\(UUID())")
-    try data.write(to: draft)
-    try FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: draft.path)
-    try FileSystem.rename(draft.path, to: file.path)
+    try data.writePrivately(to: file)
     return digest
   }
 

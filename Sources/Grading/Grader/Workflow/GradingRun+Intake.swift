@@ -72,6 +72,7 @@ extension GradingRun {
     }
     if options.updatesTeams { try warnOfReplacedTeams() }
     let sent = try takeInUploads()
+    if options.paths.isEmpty { try requireSentWork() }
     intake.uploadPaths = Set(selectedUploads.map(\.path.absolutePath))
     var told: Set<String> = []
     return try terms.map { terms in
@@ -144,11 +145,6 @@ extension GradingRun {
 
   func requireSubmissions(in batches: [Batch]) throws {
     guard batches.allSatisfy(\.intake.received.isEmpty) else { return }
-    if options.paths.isEmpty, batches.allSatisfy(\.intake.rows.isEmpty) {
-      throw UsageError(
-        "lab serve has received nothing for \(item.name). Name the submissions: lab grade submissions/ \(item.scope.option)\(open.option)"
-      )
-    }
     Screen.complain(
       batches.allSatisfy(\.intake.rows.isEmpty)
         ? "no submission was found: expected one folder or archive per student, named after the student"

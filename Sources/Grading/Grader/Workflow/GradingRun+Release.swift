@@ -28,6 +28,7 @@ extension GradingRun {
     let all = grades.schedule.assignments(in: item)
     let ended = early == nil ? try endedAssignments(among: all, grades) : all
     let scenarios = try open.privateScenarios()
+    open.gradebook.checkpointOnInterrupt()
     var count = 0
     for suite in suites.map(scenarios.added) {
       let stages = suite.stages.filter { stage in ended.contains { $0.stages.contains(stage.id) } }
@@ -43,7 +44,6 @@ extension GradingRun {
         try open.gradebook.release([], of: attempt, stages: own.stages.sorted())
       }
       let failing = waiting.filter(\.value.hasFailures)
-      if count == 0, !failing.isEmpty { open.gradebook.checkpointOnInterrupt() }
       if !failing.isEmpty { try make(failing, suite) }
       count += failing.count
     }

@@ -44,6 +44,14 @@ extension GradingRun {
     return try uploadIntake.run(selected, splitsWeeks: item.kind != .week)
   }
 
+  func requireSentWork() throws {
+    let recorded = try item.weeks.flatMap { try open.gradebook.submissions(sentFor: item, week: $0) }
+    guard recorded.isEmpty, selectedUploads.isEmpty else { return }
+    throw UsageError(
+      "Nothing was sent for \(item.name). Name the submissions: lab grade submissions/ \(item.scope.option)\(open.option)"
+    )
+  }
+
   /// The terms of each week, for the stages that give points. Throws if a private scenario has gone missing.
   package func uploadTerms() throws -> [GradingTerms] {
     let scenarios = try open.privateScenarios()

@@ -67,6 +67,11 @@ package struct GradingRun {
       }
       let plan = try released.plan(digests, under: batches[index].terms)
       if let remark = plan.remark { Screen.note(Text(verbatim: remark)) }
+      if let folder = options.results {
+        for file in try released.files(of: plan, under: batches[index].terms) {
+          try file.write(into: URL(fileURLWithPath: folder))
+        }
+      }
       for group in plan.groups where failure == nil || failure as? Failure == .errorsInLab {
         do { try grade(group.digests, batches[index].intake, group.terms) } catch { failure = error }
       }

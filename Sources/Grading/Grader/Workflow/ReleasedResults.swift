@@ -62,6 +62,15 @@ package struct ReleasedResults {
     return rest.stages.isEmpty ? nil : rest
   }
 
+  /// The results that a plan keeps, for `--results`.
+  func files(of plan: Plan, under terms: GradingTerms) throws -> [AttemptFile] {
+    let ids = terms.stages.map(\.id).filter(stages.contains)
+    let attempts = try plan.kept.flatMap {
+      try gradebook.countingAttempts(at: $0, week: terms.suite.week, stages: ids).values
+    }
+    return try Set(attempts.map(\.identity)).compactMap(gradebook.attemptFile)
+  }
+
   /// The result of some files in all stages of the terms, including those that were kept.
   func result(at digest: String, under terms: GradingTerms) throws -> FinishedAttempt? {
     let own = try self.terms(for: digest, under: terms)

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Exports
 import Foundation
 import GradebookDatabase
 import Platform
@@ -23,10 +22,9 @@ struct GradebookBackupCommand: ParsableCommand {
     // The settings are not read, because a mistake in them must not prevent a backup.
     let gradebook = try Gradebook(reading: options.file)
     _ = try OutputFile(file, kind: .archive(containing: ClassBackup.noteName), option: "backup")
-    try ProtectedFiles(of: gradebook).checkIsNotOwnFile(file)
     let output = URL(fileURLWithPath: file)
-    guard !["zip", "sqlite", "db", "yaml", "csv", "json"].contains(output.pathExtension.lowercased()) else {
-      throw UsageError("a backup is a tar archive. Give it a name such as class.tar.gz")
+    guard [".tar.gz", ".tgz"].contains(where: file.hasSuffix) else {
+      throw UsageError("the name of a backup must end in .tar.gz or .tgz, as in class.tar.gz")
     }
     Interrupt.catchAll()
     let names = try ClassBackup(of: gradebook).write(to: output)
