@@ -16,14 +16,16 @@ from importlib.util import MAGIC_NUMBER
 from pathlib import Path, PurePath
 from types import CodeType
 
+from labbuild import entry_point
 from labbuild.checks import Finding, findings, imports
+from labbuild.outlines import outlines
 from labbuild.slips import slips
 from labbuild.source import read, text
 from labbuild.typos import typos
 from labbuild.versions import needs_of_files
 
 _ENTRY_POINT = "programs.py"
-# Imported once before the grader forks, instead of at every start of a node. The list is fixed,
+# Imported once before the first fork, instead of at every start of a node. The list is fixed,
 # because importing some other modules has side effects.
 _PRELOADED = {
     *("__future__", "bisect", "copy", "hashlib", "heapq", "json", "logging", "math", "pickle"),
@@ -31,16 +33,6 @@ _PRELOADED = {
 }
 # labkit's other modules are the weeks' contracts, whose codecs are built when they are imported.
 _NOT_PRELOADED = ("labkit._", "labkit.project", "labkit.testing")
-
-
-def _program_names(tree: ast.Module) -> list[str]:
-    for statement in tree.body:
-        match statement:
-            case ast.Assign([ast.Name("PROGRAMS")], ast.Dict(keys)) | ast.AnnAssign(
-                ast.Name("PROGRAMS"), _, ast.Dict(keys)
-            ):
-                return [str(key.value) for key in keys if isinstance(key, ast.Constant)]
-    return []
 
 
 def _labkit() -> dict[str, CodeType | None]:
@@ -51,13 +43,23 @@ def _labkit() -> dict[str, CodeType | None]:
     }
 
 
-def _main_module(root: Path, trees: dict[str, ast.Module]) -> CodeType:
+def _entry_modules(root: Path, trees: dict[str, ast.Module]) -> dict[str, CodeType]:
+    """The main module, and one per program."""
+    programs = dict.fromkeys(entry_point.programs(trees[_ENTRY_POINT]), _ENTRY_POINT[:-3])
+    codes = {}
+    for index, (name, tree) in enumerate(entry_point.split(trees[_ENTRY_POINT]).items()):
+        programs[name] = f"__program{index}__"
+        codes[programs[name] + ".py"] = compile(tree, root / _ENTRY_POINT, "exec")
+    return codes | {"__main__.py": _main_module(root, trees, programs)}
+
+
+def _main_module(root: Path, trees: dict[str, ast.Module], programs: dict[str, str]) -> CodeType:
     modules = [path[:-3].replace("/", ".").removesuffix(".__init__") for path in trees]
     modules.remove(_ENTRY_POINT[:-3])
     used = {module for tree in trees.values() for _, module in imports(tree)}
     weeks = {name for name in used if name.startswith("labkit.")}
     preloaded = used & _PRELOADED | {name for name in weeks if not name.startswith(_NOT_PRELOADED)}
-    manifest = (f"{root}/", _program_names(trees[_ENTRY_POINT]), modules, sorted(preloaded))
+    manifest = (f"{root}/", programs, modules, sorted(preloaded), outlines(trees.values()))
     source = f"from labkit._host.program import Manifest, main\nmain(Manifest{manifest!r})"
     return compile(source, "<main>", "exec")
 
@@ -92,7 +94,7 @@ def main(source_folder: str, output: str, *paths: str) -> None:
             tree = trees[path] = ast.parse(read(root / path))
             codes[path] = compile(tree, root / path, "exec")
             found = findings(tree, paths)
-            if path == _ENTRY_POINT and not _program_names(tree):
+            if path == _ENTRY_POINT and not entry_point.programs(tree):
                 found.append(Finding(1, "entryPoint", "PROGRAMS"))
         except SyntaxError as error:
             found = [Finding(error.lineno or 1, "syntax", f"{type(error).__name__}: {error.msg}")]
@@ -100,10 +102,7 @@ def main(source_folder: str, output: str, *paths: str) -> None:
             found = [Finding(1, "syntax", f"{type(error).__name__}: {error}")]
         errors += [{"path": path, **finding._asdict()} for finding in found]
     if not errors:
-        own = {
-            "__main__.py": _main_module(root, trees),
-            "__sources__.py": _sources_module(root, trees),
-        }
+        own = _entry_modules(root, trees) | {"__sources__.py": _sources_module(root, trees)}
         _write(output, codes | _labkit() | own)
     report = {
         "errors": errors[:20],

@@ -7,7 +7,8 @@ import sys
 
 MIN_VERSION = (3, 10)
 
-if sys.version_info >= MIN_VERSION and hasattr(ctypes, "pythonapi"):
+# A free-threaded build has no stable ABI.
+if sys.version_info >= MIN_VERSION and hasattr(ctypes, "pythonapi") and "t" not in sys.abiflags:
     description = {
         "executable": os.path.realpath(getattr(sys, "_base_executable", sys.executable)),
         "prefix": os.path.realpath(sys.base_prefix),

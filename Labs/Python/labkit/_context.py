@@ -1,28 +1,13 @@
 """How a handler acts on the world."""
 
-import sys
 from collections.abc import Callable, Iterable, Sequence
 from enum import Enum
 from typing import Any, Generic, TypeVar, overload
 
-from labkit import _errors, _sources, _wire
-from labkit._buffers import (
-    CANCEL_TIMER,
-    OUTPUT,
-    PERSIST,
-    RANDOM,
-    REPLY,
-    SEND,
-    SET_TIMER,
-    SOURCE,
-    UPTIME,
-    WALL,
-    WANTS_SOURCES,
-    header,
-    pack_record,
-    result,
-)
+from labkit import _errors, _native
+from labkit._buffers import CANCEL_TIMER, OUTPUT, PERSIST, REPLY, SEND, SET_TIMER
 from labkit._contract import FIELD_ERRORS, Contract
+from labkit._native import next_random, write_effect
 from labkit._reflection import field_names
 from labkit._values import NODE_NUMBERS, NodeId, Token
 
@@ -33,42 +18,35 @@ _O = TypeVar("_O")
 _A = TypeVar("_A")
 _B = TypeVar("_B")
 
-_MAX_CALLERS = 24
-_write = result.write
-
-
-def _record_source() -> None:
-    for line in _sources.callers(sys._getframe())[:_MAX_CALLERS]:
-        path = line.path.encode()
-        _write(pack_record(SOURCE, line.number, 0, len(path), 0) + path)
-
-
-def _record(tag: int, name: bytes, body: bytes, first: int = 0, second: int = 0) -> None:
-    if header[WANTS_SOURCES]:
-        _record_source()
-    _write(pack_record(tag, first, second, len(name), len(body)) + name + body)
-
-
-def _name(function: str, name: str) -> bytes:
-    if not isinstance(name, str):
-        raise _errors.wrong_argument(function, "str", name)
-    return name.encode()
-
-
 # The enum members that have named a timer, so that `timer_fired` gets the member back.
 TIMER_MEMBERS: dict[bytes, Enum] = {}
 
 
-def _timer_name(function: str, name: str | Enum) -> bytes:
-    if isinstance(name, str) or not isinstance(name, Enum):
-        return _name(function, name)
-    text = f"{type(name).__name__}.{name.name}".encode()
-    TIMER_MEMBERS[text] = name
+def _timer_name(function: str, name: str | Enum) -> str:
+    if isinstance(name, str):
+        return name
+    if not isinstance(name, Enum):
+        raise _errors.wrong_argument(function, "str", name)
+    text = f"{type(name).__name__}.{name.name}"
+    TIMER_MEMBERS[text.encode()] = name
     return text
 
 
-def _kind(kind: object) -> str:
-    return str(kind.name if isinstance(kind, Enum) else kind)
+# The classes whose instances cannot have a `kind`, with their names.
+_FIXED_KINDS: dict[type, str] = {}
+
+
+def _kind_of(message: object) -> str:
+    """What traces call a message."""
+    own = type(message)
+    if isinstance(message, type) and field_names(message):
+        raise _errors.class_passed("context.send", message)
+    kind = getattr(message, "kind", None)
+    if kind is not None and not callable(kind):
+        return str(kind.name if isinstance(kind, Enum) else kind)
+    if not (own.__dictoffset__ or hasattr(own, "kind") or hasattr(own, "__getattr__")):
+        _FIXED_KINDS[own] = own.__name__
+    return own.__name__
 
 
 class PartResult(Generic[Reply, Output]):
@@ -105,70 +83,67 @@ class Context(Generic[Reply, Output]):
     @property
     def uptime_ms(self) -> float:
         """The time since this node last started, on the monotonic clock that timers use."""
-        return header[UPTIME] / 1000
+        return _native.uptime_ms()
 
     @property
     def wall_ms(self) -> float:
         """The time since 1970 on the node's wall clock, which can be wrong and can jump."""
-        return header[WALL] / 1000
+        return _native.wall_ms()
 
     def randint(self, low: int, high: int) -> int:
         """A random integer from `low` to `high`, both included."""
         if low > high:
             raise _errors.empty_range(low, high)
-        # The engine seeds this linear congruential generator (Knuth's MMIX) for each handler.
-        state = header[RANDOM]
-        header[RANDOM] = (state * 6364136223846793005 + 1442695040888963407) & _wire.MASK
         try:
-            return low + (state * (high - low + 1) >> 64)
+            return low + (next_random() * (high - low + 1) >> 64)
         except TypeError:
             raise _errors.wrong_argument("randint", "(int, int)", (low, high)) from None
 
     def send(self, message: object, to: NodeId | Iterable[NodeId]) -> None:
         """Sends a copy of a message. It may arrive late, twice, out of order or never."""
-        body = self._write_message(message)
-        if isinstance(message, type) and field_names(message):
-            raise _errors.class_passed("context.send", message)
-        kind = getattr(message, "kind", None)
-        name = (type(message).__name__ if kind is None or callable(kind) else _kind(kind)).encode()
+        write = self._write_message
+        body = write(message)
+        name = _FIXED_KINDS.get(type(message)) or _kind_of(message)
         # Nearly every handler sends to one node, so that case avoids further calls.
-        if type(to) is str and to in NODE_NUMBERS and not header[WANTS_SOURCES]:
-            _write(pack_record(SEND, NODE_NUMBERS[to], 0, len(name), len(body)) + name + body)
+        if type(to) is str and to in NODE_NUMBERS:
+            write_effect(SEND, name, body, NODE_NUMBERS[to], 0)
             return
         for receiver in (to,) if isinstance(to, str) or not isinstance(to, Iterable) else to:
             if not isinstance(receiver, str) or receiver not in NODE_NUMBERS:
                 raise _errors.unknown_receiver(receiver)
-            _record(SEND, name, body, NODE_NUMBERS[receiver])
+            write_effect(SEND, name, body, NODE_NUMBERS[receiver], 0)
 
     def set_timer(self, name: str | Enum, after_ms: float) -> None:
         """Sets a timer that fires once. It replaces a running timer of the same name."""
         try:
-            text = name.encode() if type(name) is str else _timer_name("set_timer", name)
-            # A timer for the rounding error that is left of a deadline must still let time pass.
-            record = pack_record(SET_TIMER, round(after_ms * 1000) or after_ms > 0, 0, len(text), 0)
+            text = name if type(name) is str else _timer_name("set_timer", name)
+            delay = after_ms * 1000
+            if type(delay) is not int:
+                # A timer for the rounding error that is left of a deadline must let time pass.
+                delay = round(delay) or after_ms > 0
+            write_effect(SET_TIMER, text, b"", delay, 0)
         except FIELD_ERRORS:
             raise _errors.wrong_argument("set_timer", "(str, float)", (name, after_ms)) from None
-        if header[WANTS_SOURCES]:
-            _record_source()
-        _write(record + text)
 
     def cancel_timer(self, name: str | Enum) -> None:
         """Cancels a timer, if it is running."""
-        _record(CANCEL_TIMER, _timer_name("cancel_timer", name), b"")
+        write_effect(CANCEL_TIMER, _timer_name("cancel_timer", name), b"", 0, 0)
 
     def persist(self, key: str, value: object) -> None:
         """Atomically replaces what is on disk under `key` with a copy of `value` as it is now."""
-        _record(PERSIST, _name("persist(key=)", key), self._contract.write_persisted(value))
+        if not isinstance(key, str):
+            raise _errors.wrong_argument("persist(key=)", "str", key)
+        write_effect(PERSIST, key, self._contract.write_persisted(value), 0, 0)
 
     def reply(self, reply: Reply, to: Token) -> None:
         """Replies to a client's request, in the handler that received it or in a later one."""
         if not isinstance(to, Token):
             raise _errors.wrong_argument("reply(to=)", "Token", to)
-        _record(REPLY, b"", self._contract.write_reply(reply), to.client, to.operation)
+        write_effect(REPLY, "", self._contract.write_reply(reply), to.client, to.operation)
 
     def output(self, output: Output) -> None:
         """Emits an output for the state machine and the checkers."""
-        _record(OUTPUT, b"", self._contract.write_output(output))
+        write_effect(OUTPUT, "", self._contract.write_output(output), 0, 0)
 
     @overload
     def run(self, handler: "Callable[[Context[_R, _O]], object]", /) -> PartResult[_R, _O]: ...

@@ -2,12 +2,12 @@
 
 import struct
 from collections.abc import Callable
-from operator import attrgetter
+from dataclasses import dataclass, replace
 from typing import Any, NamedTuple, NoReturn
 
 from labkit import _errors
-from labkit._buffers import pack_claims
-from labkit._codec import decode, encode
+from labkit._native import decode, encode, write_claims
+from labkit._reflection import field_names
 from labkit._schema import Codec, NodeOrZero
 from labkit._schema.derivation import field_types
 from labkit._values import NODE_NUMBERS, EntryMark
@@ -15,18 +15,29 @@ from labkit._values import NODE_NUMBERS, EntryMark
 # What packing raises for a field of the wrong type.
 FIELD_ERRORS = (TypeError, KeyError, AttributeError, OverflowError, ValueError, struct.error)
 
-NO_CLAIMS = pack_claims(*[0] * 14)
+# The kinds of field in a status.
+NUMBER, NODE, NODE_SET = range(3)
 
 
-class Contract(NamedTuple):
+def status_fields(kind: type, /, **kinds: int) -> object:
+    """Describes a status for `write_claims`. A field is a number, unless `kinds` names it."""
+    return bytes(kinds.get(name, NUMBER) for name in field_names(kind)), NODE_NUMBERS
+
+
+def no_claims(_: object) -> None:
+    """The engine reads zeros past the end of a result."""
+
+
+@dataclass(frozen=True, slots=True, eq=False, repr=False)
+class Contract:
     """Converts between a week's values and lab's wire format. A wrong value is a `NodeError`."""
 
     read_request: Callable[[bytes], Any]
     write_request: Callable[[Any], bytes]
     write_reply: Callable[[Any], bytes]
     write_output: Callable[[Any], bytes]
-    # Reads a node's status and the end of its log, for `_buffers.pack_claims`.
-    claims: Callable[[Any], bytes]
+    # Writes a node's status and the end of its log into the result.
+    claims: Callable[[Any], None]
     has_status: bool = True
     read_message: Callable[[bytes], Any] = decode
     write_message: Callable[[Any], bytes] = encode
@@ -43,13 +54,13 @@ def derive(
         requests.write,
         _writer(reply, "context.reply"),
         _writer(output, "context.output"),
-        _claims(status) if status else lambda _: NO_CLAIMS,
+        _claims(status) if status else no_claims,
         has_status=status is not None,
     )
     if message is None:
         return contract
     messages = Codec(message, "context.send")
-    return contract._replace(read_message=messages.read, write_message=messages.write)
+    return replace(contract, read_message=messages.read, write_message=messages.write)
 
 
 def _writer(kind: Any, function: str) -> Callable[[Any], bytes]:
@@ -59,23 +70,17 @@ def _writer(kind: Any, function: str) -> Callable[[Any], bytes]:
     return Codec(kind, function).write if kind else refuse
 
 
-def _claims(kind: type) -> Callable[[Any], bytes]:
+def _claims(kind: type) -> Callable[[Any], None]:
     """A status has up to eight fields, each a number or a `NodeOrZero`."""
-    fields, codec = field_types(kind), Codec(kind, "status()", is_result=True)
-    # With a further name, the result is a tuple even for one field.
-    read = attrgetter("__class__", *fields)
-    nodes = [index for index, field in enumerate(fields.values(), 1) if field == NodeOrZero]
-    padding = [0] * (13 - len(fields))
+    codec = Codec(kind, "status()", is_result=True)
+    nodes = {name: NODE for name, field in field_types(kind).items() if field == NodeOrZero}
+    fields = status_fields(kind, **nodes)
 
-    def claims(node: Any) -> bytes:
+    def claims(node: Any) -> None:
         status = node.status()
         try:
             if isinstance(status, kind):
-                numbers: list[Any] = [*read(status), *padding]
-                numbers[0] = 0
-                for index in nodes:
-                    numbers[index] = NODE_NUMBERS[numbers[index]]
-                return pack_claims(*numbers)
+                return write_claims(status, fields)
         except FIELD_ERRORS:
             pass
         raise codec.error(status)

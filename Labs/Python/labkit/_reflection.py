@@ -1,7 +1,6 @@
 """Looks inside a student's objects."""
 
 import dataclasses
-from enum import Enum
 from functools import cache, cached_property
 from typing import Any
 
@@ -50,27 +49,8 @@ def is_plain_class(kind: type) -> bool:
     )
 
 
-@cache
-def _is_frozen(kind: type) -> bool:
+def is_frozen(kind: type) -> bool:
+    """Whether it is a frozen dataclass that caches nothing in its instances."""
     members = (member for base in kind.__mro__ for member in vars(base).values())
-    is_frozen = getattr(vars(kind).get("__dataclass_params__"), "frozen", False)
-    return is_frozen and not any(isinstance(member, cached_property) for member in members)
-
-
-def is_immutable(value: object) -> bool:
-    """Whether neither the value nor anything in it can change."""
-    kind: type = type(value)
-    if kind is list:
-        return False
-    if _is_frozen(kind):
-        # `__post_init__` may have added an attribute that is not a field.
-        if len(getattr(value, "__dict__", ())) > len(field_names(kind)):
-            return False
-        for name in field_names(kind):
-            field = getattr(value, name)
-            if type(field) not in ATOMS and not is_immutable(field):
-                return False
-        return True
-    if isinstance(value, (tuple, frozenset)):
-        return all(map(is_immutable, value))
-    return kind in ATOMS or isinstance(value, Enum)
+    has_option = getattr(vars(kind).get("__dataclass_params__"), "frozen", False)
+    return has_option and not any(isinstance(member, cached_property) for member in members)

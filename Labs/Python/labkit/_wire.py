@@ -1,37 +1,51 @@
 """lab's wire format for requests, replies, outputs and frames (`lab read node-protocol`)."""
 
-from functools import lru_cache
-from typing import NamedTuple
+from enum import IntEnum
+from functools import lru_cache, partial
+from typing import Any, NamedTuple
+
+from labkit._native import finalize, make_format, read_wire, write_wire
 
 MASK = (1 << 64) - 1
 GOLDEN = 0x9E3779B97F4A7C15
-_SINGLE_BYTES = [bytes([value]) for value in range(128)]
 
 
-def unsigned(value: int) -> bytes:
-    if not 0 <= value <= MASK:
-        raise OverflowError(value)
-    if value < 128:
-        return _SINGLE_BYTES[value]
-    digits = []
-    while value >= 128:
-        digits.append(value & 127 | 128)
-        value >>= 7
-    digits.append(value)
-    return bytes(digits)
+class Kind(IntEnum):
+    """The kinds of format, with the parts and arguments that `make_format` takes for them."""
+
+    BYTE = 0
+    INTEGER = 1
+    UNSIGNED = 2
+    TEXT = 3
+    BYTES = 4
+    OPTIONAL = 5
+    """The value's format."""
+    FRAMED = 6
+    """The value's format."""
+    CONVERTED = 7
+    """The format on the wire, and the functions to it and from it."""
+    COUNTED = 8
+    """The element's format, a function from any collection to a tuple, and one from a list."""
+    TERMINATED = 9
+    """As for `COUNTED`."""
+    TUPLE = 10
+    """The fields' formats."""
+    RECORD = 11
+    """The fields' formats, the dataclass, and a function of a tuple or None to set them."""
+    UNION = 12
+    """The tag's format, the tags by class, and the formats by tag."""
 
 
-@lru_cache(maxsize=4096, typed=True)
-def integer(value: int) -> bytes:
-    return unsigned(value << 1 if value >= 0 else ~(value << 1))
+BYTE = make_format(Kind.BYTE)
+INTEGER = make_format(Kind.INTEGER)
+UNSIGNED = make_format(Kind.UNSIGNED)
+TEXT = make_format(Kind.TEXT)
+BYTES = make_format(Kind.BYTES)
 
-
-def raw(value: bytes) -> bytes:
-    return unsigned(len(value)) + value
-
-
-def text(value: str) -> bytes:
-    return raw(value.encode(errors="replace"))
+unsigned = partial(write_wire, UNSIGNED)
+integer = partial(write_wire, INTEGER)
+raw = partial(write_wire, BYTES)
+text = partial(write_wire, TEXT)
 
 
 class Maybe(NamedTuple):
@@ -67,48 +81,23 @@ class Reader:
         return self._offset >= len(self._data)
 
     def byte(self) -> int:
-        self._offset += 1
-        return self._data[self._offset - 1]
+        return int(self._read(BYTE))
 
     def unsigned(self) -> int:
-        data, offset = self._data, self._offset
-        value = shift = 0
-        while (digit := data[offset]) >= 128:
-            value |= (digit & 127) << shift
-            shift += 7
-            offset += 1
-        self._offset = offset + 1
-        return value | digit << shift
+        return int(self._read(UNSIGNED))
 
     def integer(self) -> int:
-        value = self._data[self._offset]
-        if value < 128:
-            self._offset += 1
-        else:
-            value = self.unsigned()
-        return value >> 1 ^ -(value & 1)
+        return int(self._read(INTEGER))
 
     def raw(self) -> bytes:
-        count = self.unsigned()
-        self._offset += count
-        if self._offset > len(self._data):
-            raise IndexError(self._offset)
-        return self._data[self._offset - count : self._offset]
+        return bytes(self._read(BYTES))
 
     def text(self) -> str:
-        start = self._offset + 1
-        end = start + self._data[start - 1]
-        if end - start >= 128 or end > len(self._data):
-            return self.raw().decode(errors="replace")
-        self._offset = end
-        return self._data[start:end].decode(errors="replace")
+        return str(self._read(TEXT))
 
-
-def finalize(value: int) -> int:
-    """SplitMix64's output function."""
-    value = (value ^ value >> 30) * 0xBF58476D1CE4E5B9 & MASK
-    value = (value ^ value >> 27) * 0x94D049BB133111EB & MASK
-    return value ^ value >> 31
+    def _read(self, kind: object) -> Any:
+        value, self._offset = read_wire(kind, self._data, self._offset)
+        return value
 
 
 # Every node applies the same commands at about the same time.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Annotated, Any, NoReturn, TypeAlias
 
@@ -84,7 +84,7 @@ class BroadcastNode(Node[BroadcastMessage, BroadcastValue, NoReturn, BroadcastVa
     """A node of a broadcast protocol. It needs `handle` and `receive`."""
 
     # Every node receives the same messages, and they are immutable.
-    _contract = _CONTRACT._replace(read_message=lru_cache(maxsize=256)(_CONTRACT.read_message))
+    _contract = replace(_CONTRACT, read_message=lru_cache(maxsize=256)(_CONTRACT.read_message))
 
     def start(self, disk: Disk, context: BroadcastContext) -> None:
         """Correct nodes never crash in this unit, so there is nothing to load."""

@@ -70,8 +70,8 @@ class _TestHost(Host):
         self.outputs[node_id] = []
         return _RecordingContext(node_id, contract, self)
 
-    def answer(self) -> int:
-        return super().answer() if self.error is None else 0
+    def answer(self, operation: int, number: int, first: int, second: int, body: bytes) -> bool:
+        return self.error is None and super().answer(operation, number, first, second, body)
 
     def fail(self, error: BaseException) -> None:
         self.error = error

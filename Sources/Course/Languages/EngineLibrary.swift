@@ -2,7 +2,7 @@ import CourseFiles
 import Foundation
 import Platform
 
-/// LabKit as a shared library, which a program in another language loads to get the engine.
+/// LabKit as a shared library, which a program in another language loads to get the engine, and labkit's C code beside it.
 package enum EngineLibrary {
   private static let fileName: String = "libLabKit.so"
 
@@ -33,25 +33,33 @@ package enum EngineLibrary {
     #else
       let processor = "x86_64"
     #endif
-    return "\(processor)-\(try SourceFiles.digest(in: sources()))"
+    return try
+      "\(processor)-\(SourceFiles.digest(in: sources()))-\(SourceFiles.digest(in: PythonExtension.sources()))"
   }
 
   private static func sources() throws -> URL {
     try (CourseFiles.own ?? CourseFiles.folder()).appendingPathComponent("LabKit")
   }
 
-  /// Writes the library into a folder. A `lab` that is not installed links it, which needs the toolchain.
+  /// Writes the libraries into a folder. A `lab` that is not installed builds them, which needs the toolchain.
   package static func write(to folder: URL) throws {
+    try write(fileName, to: folder) { try link($0.objects, to: $1) }
+    try write(PythonExtension.fileName, to: folder) { try PythonExtension.compile(to: $1) }
+  }
+
+  private static func write(_ fileName: String, to folder: URL, build: (LabKitProducts, URL) throws -> Void)
+    throws
+  {
     let target = folder.appendingPathComponent(fileName)
     let installed = InstallLayout.current.libraries.appendingPathComponent(fileName)
     if FileManager.default.fileExists(atPath: installed.path) {
       return try FileManager.default.copyProgram(at: installed, to: target)
     }
-    guard let objects = try LabKitProducts.prebuilt(of: sources())?.objects else {
+    guard let products = try LabKitProducts.prebuilt(of: sources()) else {
       throw LabError(translatable: "\(installed.path) is missing. Install lab again")
     }
-    guard let cache = ProgramCache.current else { return try link(objects, to: target) }
-    let shared = try cache.file(named: "engine-\(version.get())") { try link(objects, to: $0) }
+    guard let cache = ProgramCache.current else { return try build(products, target) }
+    let shared = try cache.file(named: "\(version.get())-\(fileName)") { try build(products, $0) }
     try FileManager.default.copyProgram(at: shared, to: target)
   }
 

@@ -24,6 +24,8 @@ public protocol ProgrammingLanguage: ProgramRuntime {
   func prepare(_ course: any Workspace) throws
   /// The folder in `.lab` with the library that nodes use.
   func library(in course: any Workspace) -> URL
+  /// Compiles the library for confined builds, which cannot write into its folder.
+  func precompileLibrary(in course: any Workspace) throws
   /// Checks and builds a week, without running any of its code.
   ///
   /// - Throws: A `BuildFailure` if the code does not build.

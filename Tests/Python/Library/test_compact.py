@@ -7,10 +7,11 @@ from dataclasses import dataclass
 from enum import Enum
 from marshal import dumps
 from typing import Any, NamedTuple
+from zlib import crc32
 
 import pytest
 
-from labkit import NodeError, _compact, decode, stable_hash
+from labkit import NodeError, decode, stable_hash
 from labkit._codec import encode_compactly
 
 
@@ -37,11 +38,10 @@ VALUES = [
 
 
 @pytest.mark.parametrize("value", VALUES, ids=range(len(VALUES)))
-def test_a_value_is_decoded_with_and_without_the_cache(value):
+def test_a_value_is_encoded_with_and_without_the_cache(value):
     data = encode_compactly(value)
     assert repr(decode(data)) == repr(value)
-    _compact._marshaled.clear()
-    assert repr(decode(data)) == repr(value)
+    assert encode_compactly(value) == data
 
 
 def test_another_process_finds_the_classes():
@@ -52,11 +52,14 @@ def test_another_process_finds_the_classes():
 
 
 def test_data_cannot_name_a_class_of_the_standard_library():
-    for flat in [
-        (_compact.CALL, "io:StringIO"),
-        (_compact.LIST, None, [dumps((_compact.CALL, "io:StringIO"))]),
-    ]:
-        data = _compact.PREFIX + bytes([0xE0 + len(flat)]) + _compact._pack_all(flat)
+    def call(name):
+        return b"\0\xe2\x08\x24" + crc32(name).to_bytes(4, "little")
+
+    assert decode(call(b"collections:Counter")) == Counter()
+    element = dumps((5, "io:StringIO"), 2)
+    spelled_out = b"\0\xe2\x08\x8bio:StringIO"
+    marshaled = b"\0\xe3\x03\0\xc1" + bytes([0xA0 + len(element)]) + element
+    for data in [call(b"_io:StringIO"), spelled_out, marshaled]:
         with pytest.raises(NodeError):
             decode(data)
 

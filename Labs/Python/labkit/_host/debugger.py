@@ -9,7 +9,7 @@ from types import FrameType
 from typing import Any
 
 from labkit import _sources
-from labkit._host.nodes import is_handler_requested
+from labkit._host.nodes import is_event
 from labkit._host.program import Manifest, ProgramHost
 
 _HANDLERS = {"start", "receive", "timer_fired", "handle", "propose", "administer"}
@@ -23,15 +23,15 @@ class DebuggedHost(ProgramHost):
         self._remaining = handler
         self._debugger = pdb.Pdb(skip=["labkit", "labkit.*"])
 
-    def answer(self) -> int:
-        if is_handler_requested():
+    def answer(self, operation: int, number: int, first: int, second: int, body: bytes) -> bool:
+        if is_event(operation):
             self._remaining -= 1
             if self._remaining == 0:
                 sys.settrace(self._await_handler)
-        length = super().answer()
+        has_succeeded = super().answer(operation, number, first, second, body)
         # The engine ends the process without flushing Python's buffers.
         sys.stdout.flush()
-        return length
+        return has_succeeded
 
     def _await_handler(self, frame: FrameType, event: str, _: object) -> Any:
         if not _sources.path_of(frame.f_code) or frame.f_code.co_name not in _HANDLERS:

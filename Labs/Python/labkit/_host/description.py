@@ -7,7 +7,8 @@ from typing import Any
 
 from labkit import _wire
 from labkit._context import Context
-from labkit._reflection import ATOMS, attributes, is_immutable, is_plain_class
+from labkit._native import is_immutable
+from labkit._reflection import ATOMS, attributes, is_plain_class
 
 _TEXT, _LIST, _SET, _DICTIONARY, _RECORD, _VARIANT = (bytes([tag]) for tag in range(6))
 _MAX_PARENTS = 40

@@ -7,7 +7,7 @@ import traceback
 from contextlib import redirect_stderr
 from typing import NoReturn
 
-from labkit import _buffers, _errors, _sources, _wire
+from labkit import _errors, _sources, _wire
 
 _TO_LAB = 4
 _REASON, _EXCEPTION, _NOT_IMPLEMENTED = b"\x1f", b"\x22", b"\xfa"
@@ -24,11 +24,6 @@ def _send(frame: bytes) -> None:
 
 def _line(line: _sources.Line) -> bytes:
     return _wire.text(line.function) + _wire.text(line.path) + _wire.integer(line.number)
-
-
-def _is_buffer_full(error: BaseException) -> bool:
-    # mmap has no exception of its own for this.
-    return type(error) is ValueError and error.args == ("data out of range",)
 
 
 def _summary(error: BaseException) -> str:
@@ -52,10 +47,7 @@ def report(error: BaseException) -> NoReturn:
             task = str(error)[:_MAX_TEXT] or lines[0].function
             _send(_NOT_IMPLEMENTED + _line(lines[0]._replace(function=task)))
         else:
-            is_full = _is_buffer_full(error)
-            _send_exception(
-                _errors.too_many_effects(_buffers.CAPACITY >> 20) if is_full else error, lines
-            )
+            _send_exception(error, lines)
     finally:
         os._exit(1)
 

@@ -9,7 +9,8 @@ from typing import Any
 
 from labkit import _errors
 from labkit._context import Context
-from labkit._reflection import ATOMS, attributes, is_immutable, is_plain_class
+from labkit._native import is_immutable
+from labkit._reflection import ATOMS, attributes, is_plain_class
 
 
 def fingerprint(value: object) -> bytes:

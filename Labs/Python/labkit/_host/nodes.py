@@ -1,16 +1,16 @@
 """Answers the engine's requests by calling the nodes."""
 
 from abc import ABC, abstractmethod
-from struct import Struct
 from typing import Any
 
 from labkit import _errors, _wire
-from labkit._buffers import BODY_OFFSET, pack_mark, request, result
+from labkit._buffers import pack_mark
 from labkit._codec import decode
 from labkit._context import TIMER_MEMBERS, Context
 from labkit._contract import FIELD_ERRORS, Contract, check_entry
 from labkit._host.description import describe, describe_node
 from labkit._host.shared_state import SharedState
+from labkit._native import write_result
 from labkit._node import Node, read_disk
 from labkit._values import NODE_NAMES, NodeId, Token
 
@@ -18,8 +18,6 @@ __tracebackhide__ = True
 
 _START, _MESSAGE, _TIMER, _REQUEST, _ENTRY, _DESCRIBE_NODE, _DESCRIBE_VALUE = range(1, 8)
 _FINGERPRINT, _REPLY = 17, 18
-_unpack_header = Struct("5q").unpack_from
-_seek, _write, _tell = result.seek, result.write, result.tell
 
 
 class Host(ABC):
@@ -50,39 +48,42 @@ class Host(ABC):
     def make_context(self, node_id: NodeId, contract: Contract) -> Context[Any, Any]:
         return Context(node_id, contract)
 
-    def answer(self) -> int:
-        """Answers the request in the buffer, and returns the length of the result."""
+    def answer(self, operation: int, number: int, first: int, second: int, body: bytes) -> bool:
+        """Writes the result of a request, and returns whether that has succeeded."""
         try:
-            operation, number, first, second, length = _unpack_header(request)
-            body = request[BODY_OFFSET : BODY_OFFSET + length]
-            _seek(0)
             if operation > _REQUEST:
-                if operation > _FINGERPRINT:
-                    self.observe(
-                        number, Token(first, second) if operation == _REPLY else None, body
-                    )
-                    return 0
-                if _DESCRIBE_VALUE < operation < _FINGERPRINT:
-                    return _write(self.ask_project(operation, number, first, second, body))
-                return _write(self._read(operation, number, first, body))
+                write_result(self._answer_question(operation, number, first, second, body))
+                return True
             if operation == _START:
                 self._start(number, body)
             node, context, contract = self.nodes[number]
+            # CPython calls a local variable faster than a function in an attribute.
+            read_message, claims = contract.read_message, contract.claims
             if operation == _MESSAGE:
-                node.receive(contract.read_message(body), NODE_NAMES[first], context)
+                node.receive(read_message(body), NODE_NAMES[first], context)
             elif operation == _TIMER:
                 node.timer_fired(
                     TIMER_MEMBERS[body] if body in TIMER_MEMBERS else body.decode(), context
                 )
             elif operation == _REQUEST:
                 node.handle(contract.read_request(body), Token(first, second), context)
-            _write(contract.claims(node))
+            claims(node)
             if self.shared.watched:
                 self.shared.check_objects()
-            return _tell()
+            return True
         except BaseException as error:
             self.fail(error)
-            return 0
+            return False
+
+    def _answer_question(
+        self, operation: int, number: int, first: int, second: int, body: bytes
+    ) -> bytes:
+        if operation > _FINGERPRINT:
+            self.observe(number, Token(first, second) if operation == _REPLY else None, body)
+            return b""
+        if _DESCRIBE_VALUE < operation < _FINGERPRINT:
+            return self.ask_project(operation, number, first, second, body)
+        return self._read(operation, number, first, body)
 
     def _start(self, number: int, body: bytes) -> None:
         reader = _wire.Reader(body)
@@ -118,6 +119,6 @@ class Host(ABC):
             raise
 
 
-def is_handler_requested() -> bool:
-    """Whether the request in the buffer is an event, and not a question about a node."""
-    return bool(_unpack_header(request)[0] <= _REQUEST)
+def is_event(operation: int) -> bool:
+    """Whether it runs a handler, and is not a question about a node."""
+    return operation <= _REQUEST

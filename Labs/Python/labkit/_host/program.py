@@ -7,13 +7,12 @@ import os
 import signal
 import stat
 import sys
-from collections.abc import Callable
 from contextlib import suppress
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from labkit import _sources
-from labkit._host import engine, failure
+from labkit._host import engine, failure, preloading
 from labkit._host.nodes import Host
 from labkit._host.shared_state import SharedState
 from labkit._values import NodeId
@@ -28,9 +27,11 @@ class Manifest(NamedTuple):
     """What the build found out without running the student's code."""
 
     root: str
-    programs: list[str]
+    # The module that has each program.
+    programs: dict[str, str]
     modules: list[str]
     libraries: list[str]
+    dataclasses: list[preloading.Outline]
 
 
 class ProgramHost(Host):
@@ -40,11 +41,9 @@ class ProgramHost(Host):
         super().__init__()
         self._manifest = manifest
         self._imported: list[str] = []
-        self._programs: dict[str, Callable[[NodeId, list[NodeId]], object]] = {}
 
     def make_node(self, program: str, node_id: NodeId, members: list[NodeId]) -> object:
-        if not self._programs:
-            self._programs = __import__("programs").PROGRAMS
+        make = __import__(self._manifest.programs[program]).PROGRAMS[program]
         # A function may import a further module later.
         names = [name for name in self._manifest.modules if name in sys.modules]
         if names != self._imported:
@@ -52,7 +51,7 @@ class ProgramHost(Host):
             self.shared = SharedState(sys.modules[name] for name in names)
         if program == _PROJECT:
             return self._project.make_node(node_id, members)
-        return self._programs[program](node_id, members)
+        return make(node_id, members)
 
     def ask_project(
         self, operation: int, number: int, first: int, second: int, body: bytes
@@ -77,17 +76,25 @@ class _Prints(io.TextIOBase):
         return len(text)
 
 
-def serve(manifest: Manifest, host: Host) -> None:
-    """Hands the process over to the engine, which never returns."""
+def _prepare(manifest: Manifest, host: Host) -> None:
+    """Does all that the forked processes can share."""
     _sources.root = manifest.root
+    preloading.cache_dataclass_methods()
     for name in manifest.libraries:
         # The student's own import reports a missing module, with its line.
         with suppress(ImportError):
             __import__(name)
+    if "LAB_FORKS" in os.environ or "LAB_ZYGOTE" in os.environ:
+        preloading.load_bytecode(sys.argv[0], [*manifest.modules, *manifest.programs.values()])
+        preloading.compile_dataclass_methods(manifest.dataclasses)
+    engine.connect(host.answer)
     # Otherwise the collector would touch, and so copy, every page in each forked process.
     gc.freeze()
     gc.set_threshold(20_000)
-    engine.connect(host.answer)
+
+
+def _serve(manifest: Manifest) -> None:
+    """Hands the process over to the engine, which never returns."""
     engine.library().lab_serve(" ".join(manifest.programs).encode())
 
 
@@ -96,16 +103,22 @@ def main(manifest: Manifest) -> None:
     if "LAB_REPLAY" in os.environ:
         from labkit._host.debugger import DebuggedHost
 
-        return serve(manifest, DebuggedHost(manifest, int(sys.argv[1]) if sys.argv[1:] else 0))
+        _prepare(manifest, DebuggedHost(manifest, int(sys.argv[1]) if sys.argv[1:] else 0))
+        return _serve(manifest)
     # On Ctrl-C, `lab` ends the program. Ending first would look like a crash.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     # `lab` sends SIGABRT to see where a slow handler is.
     signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGABRT])
     faulthandler.enable(2, all_threads=False)
+    _prepare(manifest, ProgramHost(manifest))
+    if "LAB_ZYGOTE" in os.environ:
+        from labkit._host import zygote
+
+        zygote.serve()
     # A live cluster reads prints from a pipe, where the engine's buffer would hold them back.
     if stat.S_ISFIFO(os.fstat(1).st_mode):
         sys.stdout = sys.stderr
     else:
         sys.stdout = sys.stderr = _Prints()
     sys.breakpointhook = lambda *_, **__: None
-    return serve(manifest, ProgramHost(manifest))
+    return _serve(manifest)

@@ -8,13 +8,15 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from enum import Enum
 from operator import is_
-from types import FunctionType, MethodType, ModuleType, SimpleNamespace
+from types import FunctionType, MemberDescriptorType, MethodType, ModuleType, SimpleNamespace
 from typing import Any, NamedTuple
 
 from labkit import _errors
-from labkit._reflection import ATOMS, attributes, is_immutable, is_plain_class
+from labkit._native import is_immutable
+from labkit._reflection import ATOMS, attributes, is_plain_class
 
 _MISSING = object()
+_STATELESS = ATOMS | {MemberDescriptorType, ModuleType, property}
 
 
 class _Watched(NamedTuple):
@@ -59,11 +61,13 @@ class SharedState:
     def _add_namespace(self, owner: str, namespace: Mapping[str, Any]) -> None:
         self._namespaces.append((owner, namespace, dict(namespace)))
         for name, value in list(namespace.items()):
-            if isinstance(value, FunctionType) or not _is_internal(name):
+            if isinstance(value, FunctionType):
+                self._add(name, value)
+            elif type(value) not in _STATELESS and not _is_internal(name):
                 self._add(f"{owner}.{name}", value)
 
     def _add(self, name: str, value: Any) -> None:
-        if type(value) in ATOMS or id(value) in self._seen:
+        if type(value) in _STATELESS or id(value) in self._seen:
             return
         self._seen.add(id(value))
         if isinstance(value, type):
@@ -100,6 +104,10 @@ class SharedState:
 
     def _add_function(self, function: FunctionType) -> None:
         if function.__globals__.get("__name__") not in self._modules:
+            return
+        # Every boot comes here for each method, and most hold nothing.
+        has_defaults = function.__defaults__ or function.__kwdefaults__
+        if not (has_defaults or function.__closure__ or vars(function)):
             return
         code, owner = function.__code__, f"{function.__module__}.{function.__qualname__}"
         parameters = code.co_varnames[: code.co_argcount]

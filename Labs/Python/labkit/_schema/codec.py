@@ -5,11 +5,11 @@ from dataclasses import is_dataclass
 from typing import Any
 
 from labkit import _errors
+from labkit._native import read_wire, write_wire
 from labkit._reflection import field_names
 from labkit._schema.declarations import members
 from labkit._schema.derivation import field_types, format_of
 from labkit._schema.formats import WRITE_ERRORS, Format
-from labkit._wire import Reader
 
 
 class Codec:
@@ -18,25 +18,24 @@ class Codec:
     def __init__(self, kind: Any, function: str, *, is_result: bool = False) -> None:
         self._kind = kind
         self._format = format_of(kind)
-        self._write, self._read = self._format.write, self._format.read
+        self._wire = self._format.wire
         self._function = function
         self._is_result = is_result
 
     def write(self, value: object) -> bytes:
         """Raises a `NodeError` for a value of another type."""
         try:
-            return self._write(value)
+            return write_wire(self._wire, value)
         except WRITE_ERRORS:
             raise self.error(value) from None
 
     def read(self, data: bytes) -> Any:
         """Raises `ValueError` if the data is not one whole value."""
-        reader = Reader(data)
         try:
-            value = self._read(reader)
+            value, end = read_wire(self._wire, data, 0)
         except (IndexError, KeyError):
             raise ValueError(data) from None
-        if not reader.at_end:
+        if end != len(data):
             raise ValueError(data)
         return value
 
@@ -64,7 +63,7 @@ def _mismatch(outer: Format, value: object) -> tuple[str, str, object]:
     with suppress(*WRITE_ERRORS):
         for step, inner, part in outer.parts(value):
             try:
-                inner.write(part)
+                write_wire(inner.wire, part)
             except WRITE_ERRORS:
                 path, expected, culprit = _mismatch(inner, part)
                 return step + path, expected, culprit

@@ -1,5 +1,6 @@
 """The base class of the service's nodes."""
 
+from dataclasses import replace
 from typing import TypeAlias
 
 from labkit._context import Context
@@ -17,6 +18,9 @@ KeyValueContext: TypeAlias = Context[KeyValueReply, RaftOutput]
 class KeyValueNode(LogNode[Message, KeyValueRequest, KeyValueReply]):
     """A node that contains a Raft node, and shows that node's status, log and outputs."""
 
-    _contract = derive(KeyValueRequest, KeyValueReply, RaftOutput)._replace(
-        read_request=read_request, claims=CONTRACT.claims, has_status=True
+    _contract = replace(
+        derive(KeyValueRequest, KeyValueReply, RaftOutput),
+        read_request=read_request,
+        claims=CONTRACT.claims,
+        has_status=True,
     )

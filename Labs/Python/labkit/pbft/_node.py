@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Annotated, TypeAlias
 
@@ -63,7 +63,7 @@ class PBFTNode(Node[PBFTMessage, PBFTNumber, PBFTNumber, PBFTExecution]):
     """A replica or a client. For both, `members` lists the replicas."""
 
     # Every replica receives the same messages, and they are immutable.
-    _contract = _CONTRACT._replace(read_message=lru_cache(maxsize=256)(_CONTRACT.read_message))
+    _contract = replace(_CONTRACT, read_message=lru_cache(maxsize=256)(_CONTRACT.read_message))
 
     @abstractmethod
     def status(self) -> PBFTStatus:

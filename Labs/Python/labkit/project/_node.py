@@ -5,7 +5,7 @@ from typing import Any, NoReturn, TypeAlias
 from labkit import _errors
 from labkit._codec import decode, encode
 from labkit._context import Context
-from labkit._contract import NO_CLAIMS, Contract
+from labkit._contract import Contract, no_claims
 from labkit._node import Node
 from labkit._values import Token
 
@@ -26,9 +26,7 @@ def _write_output(_: object) -> NoReturn:
 class ProjectNode(Node[Any, Any, Any, NoReturn]):
     """A node of your own system. Requests and replies can be anything that you can send."""
 
-    _contract = Contract(
-        decode, encode, _write_reply, _write_output, lambda _: NO_CLAIMS, has_status=False
-    )
+    _contract = Contract(decode, encode, _write_reply, _write_output, no_claims, has_status=False)
 
     def timer_fired(self, timer: Any, context: ProjectContext) -> None:
         """Handles a timer. A node that sets none can leave it out."""

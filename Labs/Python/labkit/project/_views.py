@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
 
-from labkit import _errors, _wire
+from labkit import _errors, _native, _wire
 from labkit._host import engine
 from labkit._node import Disk, read_disk
 from labkit._values import NODE_NUMBERS, NodeId
@@ -99,7 +99,7 @@ class Client:
         if low > high:
             raise _errors.empty_range(low, high)
         self._seed = (self._seed + _wire.GOLDEN) & _wire.MASK
-        return low + (_wire.finalize(self._seed) * (high - low + 1) >> 64)
+        return low + (_native.finalize(self._seed) * (high - low + 1) >> 64)
 
     def choice(self, elements: Sequence[_T]) -> _T:
         """A random element of a sequence, which must not be empty."""

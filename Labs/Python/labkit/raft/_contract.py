@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from functools import lru_cache
+from dataclasses import dataclass, replace
 from typing import Any
 
 from labkit import _errors
-from labkit._buffers import pack_claims
-from labkit._contract import FIELD_ERRORS, check_entry, derive
+from labkit._contract import FIELD_ERRORS, NODE, NODE_SET, check_entry, derive, status_fields
+from labkit._native import write_claims
 from labkit._schema import Codec, UInt64, Via, represent, tags
-from labkit._values import NODE_NUMBERS, EntryMark, NodeId
-from labkit._wire import MASK
+from labkit._values import EntryMark
 from labkit.raft._types import (
     Applied,
     Command,
@@ -60,18 +58,12 @@ tags(_WireOutput, 1)
 represent(RaftOutput, Via(_WireOutput, _to_wire, _from_wire))
 
 
-@lru_cache(maxsize=256)
-def _bits(*nodes: NodeId) -> int:
-    bits = sum(1 << NODE_NUMBERS[node] >> 1 for node in set(nodes))
-    # The field is signed.
-    return bits - (bits >> 63 << 64)
-
-
+_FIELDS = status_fields(RaftStatus, vote=NODE, leader=NODE, members=NODE_SET)
 _NO_ENTRY = EntryMark(0, 0)
 _STATUS = Codec(RaftStatus, "status()", is_result=True)
 
 
-def _claims(node: Any) -> bytes:
+def _claims(node: Any) -> None:
     status = node.status()
     if not isinstance(status, RaftStatus):
         raise _STATUS.error(status)
@@ -81,25 +73,10 @@ def _claims(node: Any) -> bytes:
         raise _errors.wrong_field("status()", f"RaftStatus.{name}", "int", getattr(status, name))
     mark = node.entry(last) if last > snapshot else _NO_ENTRY
     try:
-        return pack_claims(
-            0,
-            status.role,
-            status.term,
-            NODE_NUMBERS[status.vote],
-            NODE_NUMBERS[status.leader],
-            status.commit_index,
-            last,
-            snapshot,
-            _bits(*status.members),
-            snapshot + 1,
-            last + 1,
-            mark is not _NO_ENTRY,
-            mark.term,
-            mark.digest & MASK,
-        )
+        write_claims(status, _FIELDS, snapshot, last, mark.term, mark.digest)
     except FIELD_ERRORS:
         check_entry(last, mark)
         raise _STATUS.error(status) from None
 
 
-CONTRACT = derive(RaftRequest, RaftReply, RaftOutput)._replace(claims=_claims, has_status=True)
+CONTRACT = replace(derive(RaftRequest, RaftReply, RaftOutput), claims=_claims, has_status=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NoReturn, TypeAlias
 
 from labkit._codec import encode_compactly
@@ -32,8 +32,10 @@ class StoreNode(Node[Message, StoreRequest, StoreReply, NoReturn]):
     """A node of the store."""
 
     # Stages 2E and 2F limit the bytes that a node sends and persists.
-    _contract = derive(StoreRequest, StoreReply, status=StoreStatus)._replace(
-        write_message=encode_compactly, write_persisted=encode_compactly
+    _contract = replace(
+        derive(StoreRequest, StoreReply, status=StoreStatus),
+        write_message=encode_compactly,
+        write_persisted=encode_compactly,
     )
 
     @abstractmethod

@@ -5,8 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from labkit import _compact
-from labkit._codec import decode, encode_compactly
+from labkit._codec import COMPACT_PREFIX, decode, encode_compactly
 from labkit._errors import NodeError
 from labkit._probe import stable_repr
 
@@ -48,7 +47,7 @@ class CausalContext:
         """A new copy of the content, or None if the client has read nothing."""
         # A client of a live cluster can send any bytes.
         try:
-            return decode(self._data) if self._data.startswith(_compact.PREFIX) else None
+            return decode(self._data) if self._data.startswith(COMPACT_PREFIX) else None
         except (NodeError, TypeError, AttributeError, RecursionError):
             return None
 

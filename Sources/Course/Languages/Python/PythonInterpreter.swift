@@ -18,7 +18,9 @@ struct PythonInterpreter: Decodable, Sendable {
     if let named = ProcessInfo.processInfo.environment[variable], !named.isEmpty {
       guard let interpreter = PythonInterpreter(command: named) else {
         throw LabError(
-          doctorFinding: "\(variable) is \(named), which is not CPython 3.10 or newer with ctypes")
+          doctorFinding:
+            "\(variable) is \(named), which is not CPython 3.10 or newer with ctypes, or is a free-threaded build"
+        )
       }
       return interpreter
     }

@@ -41,6 +41,12 @@ struct PythonLanguage: ProgrammingLanguage {
 
   func library(in course: any Workspace) -> URL { course.hidden.appendingPathComponent("python") }
 
+  func precompileLibrary(in course: any Workspace) throws {
+    try Tool.output(of: [
+      PythonInterpreter.current().executable, "-I", "-S", "-m", "compileall", library(in: course).path,
+    ])
+  }
+
   func launch(_ program: String, isSandboxed: Bool, usesRandomHashing: Bool) throws -> ProgramLaunch {
     let (interpreter, engine) = (try PythonInterpreter.current(), EngineLibrary.file(for: program))
     let libraries = ["lib", "lib64"].map { "\(interpreter.prefix)/\($0)" }

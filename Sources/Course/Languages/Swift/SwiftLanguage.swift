@@ -63,6 +63,9 @@ struct SwiftLanguage: ProgrammingLanguage {
         inObjectsAt: compilation.objects.map(job.products.appendingPathComponent)))
   }
 
+  /// `prepare` has compiled it.
+  func precompileLibrary(in course: any Workspace) {}
+
   func launch(_ program: String, isSandboxed: Bool, usesRandomHashing: Bool) throws -> ProgramLaunch {
     // The sandbox lacks the backtracer, so a trap there prints only its message.
     var environment = ["SWIFT_BACKTRACE": isSandboxed ? "enable=no" : Self.backtraceSettings]

@@ -50,6 +50,9 @@ package struct Toolchain: Sendable {
   /// The compiler itself, not a proxy for it.
   package var compiler: URL { root.appendingPathComponent("bin/swiftc") }
 
+  /// Its C compiler.
+  package var clang: URL { root.appendingPathComponent("bin/clang") }
+
   /// The compiler as the user would run it, with any wrapper that the PATH names.
   package var usersCompiler: URL { command.lastPathComponent == "swiftc" ? command : compiler }
 

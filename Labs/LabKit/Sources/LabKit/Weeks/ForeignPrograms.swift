@@ -18,8 +18,6 @@ extension NodeProgram {
     }
   }
 
-  // Specialising these for each type would lengthen LabKit's build, and the runtime's own code takes most of a run's time.
-  @_semantics("optimize.sil.specialize.generic.never") @inline(never)
   private static func service<Message: ForeignMessage & GivenMessage>(_ name: String, _ type: Message.Type)
     -> NodeProgram?
   {
@@ -27,6 +25,7 @@ extension NodeProgram {
     return NodeProgram(service: name) { ForeignNode<Message>(id: $0, members: $1, program: name) }
   }
 
+  // Specialising it for each type would lengthen LabKit's build, and the runtime's own code takes most of a run's time.
   @_semantics("optimize.sil.specialize.generic.never") @inline(never)
   private static func corruptible<Message: ForeignMessage>(_ name: String, _ type: Message.Type)
     -> NodeProgram

@@ -29,7 +29,9 @@ struct PythonContractTests {
     let repository = LabProcess.repository.path
     let result = try LabProcess(
       ["-B", repository + "/Tests/Python/check_samples.py", file.path], in: Scratch.folder(),
-      environment: ["PYTHONPATH": repository + "/Labs/Python", "PYTHONUTF8": "1"],
+      environment: [
+        "PYTHONPATH": PythonCourse("week0", isSolved: false).folder.path + "/.lab/python", "PYTHONUTF8": "1",
+      ],
       executable: URL(fileURLWithPath: "/usr/bin/python3")
     ).wait()
     #expect(result.output == "\(samples.samples.count) samples agree\n", "\(result.errors)")

@@ -14,6 +14,7 @@ public func connectForeignRuntime(
 @_cdecl("lab_serve") @_spi(Foreign)
 public func serveForeignPrograms(_ names: UnsafePointer<CChar>) {
   let programs = String(cString: names).split(separator: " ").map { NodeProgram.foreign(named: String($0)) }
+  if ForkServer.isAsked { try? ForeignRuntime.warmUp() }
   NodeHost.run(
     programs.flatMap { $0.name == ProjectManifest.program ? $0.asProject(ForeignProjectCode.init) : [$0] })
 }

@@ -110,7 +110,7 @@ struct ForeignStatus: NodeStatus {
   var fields: SIMD8<Int64> = .zero
 }
 
-private enum ForeignRecord: Int {
+enum ForeignRecord: Int {
   case send = 1
   case setTimer, cancelTimer, persist, reply, output
   /// The source lines of the next effect.
