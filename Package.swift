@@ -63,7 +63,7 @@ func testHelpers(_ path: String, _ imports: [String], settings: [SwiftSetting] =
 let simulation: [Target] = [
   module(
     "Simulation/Runner", ["Checkers", "LabKit", "Localization", "Platform"], settings: uncheckedExclusivity),
-  module("Simulation/Shrinking", ["LabKit", "Localization", "Runner"]),
+  module("Simulation/Shrinking", ["LabKit", "Localization", "Platform", "Runner"]),
   module("Simulation/Workloads", ["Checkers", "LabKit", "Platform", "Runner"]),
   module("Simulation/Checkers", ["LabKit", "Localization"], settings: optimisedInDebug),
   module("Simulation/Histories", ["Checkers", "Localization"]),

@@ -53,7 +53,7 @@ public struct NearestPass: Sendable {
 
   /// The runs that keep the promise, each carried out when it is asked for.
   private func passes(_ failing: SuiteRunner.SeedResult) -> some Sequence<Found> {
-    let pool = ProcessPool(program: runner.program, runtime: runner.runtime)
+    let pool = runner.unoptimised.makePool()
     // A safety limit for very slow code.
     let seconds = 0.3 * Double(maxTries)
     return candidates(failing).prefix(maxTries).lazy.prefix { _ in pool.processorSeconds < seconds }

@@ -5,7 +5,15 @@ import Runner
 /// Sets of things are reduced by Zeller and Hildebrandt's delta debugging (IEEE Transactions on Software Engineering, 2002).
 final class Search {
   let tries: Tries
-  var best: Candidate
+  var best: Candidate {
+    didSet {
+      guard best.cost < lowestCost else { return }
+      lowestCost = best.cost
+      tries.noteProgress()
+    }
+  }
+  /// `best` may cost more while another seed is shrunk.
+  private var lowestCost: Int
 
   private static let maxShortening: Int = 256
   /// A try may have this share of the best run's events, because fewer faults are worth some more events.
@@ -14,6 +22,7 @@ final class Search {
   init(_ tries: Tries, from start: Candidate) {
     self.tries = tries
     best = start
+    lowestCost = start.cost
   }
 
   func run(isContinued: Bool) {
@@ -24,6 +33,8 @@ final class Search {
       adopt { ($0.judgesEarly, $0.judgesSparsely) = (true, true) }
       removeKinds()
       takeSmallerSeed()
+      // Seeds that did not help say nothing about the steps.
+      tries.noteProgress()
     }
     descend()
     restartFromOtherSeeds(isContinued: isContinued)

@@ -34,6 +34,9 @@ extension Shrinker {
     /// What a second failure of a stage gets, because the student is already waiting.
     public var reduced: Effort { Effort(events: (events + 3) / 4) }
 
+    /// A search ends after so much work without a smaller run.
+    var eventsWithoutProgress: Int { max(events / 3, Self.eventsPerSecond) }
+
     /// Other seeds are not tried for a run of so many events. Most of them fit the screen, and the student is waiting.
     var eventsOfShortRun: Int { events > Self.standard.events ? 12 : 30 }
 
@@ -43,6 +46,7 @@ extension Shrinker {
         return result.outcome == .hung ? eventsPerSecond : eventsPerSecond / 20
       }
       return eventsPerStart + eventsPerAdvance * result.advances + max(result.calls, result.eventsSeen)
+        + result.extraWork
     }
   }
 }

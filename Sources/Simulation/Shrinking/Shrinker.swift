@@ -1,3 +1,4 @@
+import Platform
 import Runner
 
 /// Looks for a shorter run that breaks the same property as a failing one.
@@ -10,6 +11,8 @@ public struct Shrinker: Sendable {
   public let seed: UInt64
   /// How much work it may do.
   public let effort: Effort
+  /// Whether Ctrl-C ends the search with the best run so far, instead of ending `lab`.
+  public var defersInterrupt: Bool = false
 
   public init(_ runner: SuiteRunner, _ scenario: Scenario, seed: UInt64, effort: Effort) {
     self.runner = runner
@@ -24,14 +27,23 @@ public struct Shrinker: Sendable {
   public func shrink(from start: Alterations = .none) -> ShrunkRun? {
     guard effort.events > 0 else { return nil }
     let tries = Tries(self)
+    let work = { search(from: start, tries) }
+    guard let (first, best) = defersInterrupt ? Interrupt.deferring(work) : work() else { return nil }
+    // The terminal sends the signal to the programs too.
+    if Interrupt.isDeferred { tries.restart() }
+    return finish(best, tries, first, from: start) { last in
+      Interrupt.isDeferred || tries.isCutShort && (start == .none || last.eventsSeen < first.eventsSeen)
+    }
+  }
+
+  /// The run that it starts from, and the best alterations; nil if that run cannot be shrunk.
+  private func search(from start: Alterations, _ tries: Tries) -> (SuiteRunner.SeedResult, Alterations)? {
     let first = tries.run(start, recording: .traceWithSources)
     guard first.outcome == .failed, first.property != nil else { return nil }
     let search = Search(
       tries, from: Candidate(start.withFullWait, tries.run(start.withFullWait, recording: .trace)))
     search.run(isContinued: start != .none)
-    return finish(search.best.alterations, tries, first, from: start) { last in
-      tries.areUsedUp && (start == .none || last.eventsSeen < first.eventsSeen)
-    }
+    return (first, search.best.alterations)
   }
 
   /// An earlier shrunk run of this seed, if it still fails with the same message. An edit then does not change the screen.
@@ -76,7 +88,7 @@ public struct ShrunkRun: Sendable {
   public let after: RunSize
   /// How much of the effort was used.
   public let work: Int
-  /// Whether the search made progress and then used up its effort.
+  /// Whether the search was interrupted, or made progress and then used up its effort.
   public let isUnfinished: Bool
 }
 

@@ -1,5 +1,6 @@
 import Dispatch
 import Foundation
+import Platform
 import Runner
 
 /// Runs a search's tries, several at once, and counts their work.
@@ -9,6 +10,7 @@ final class Tries: @unchecked Sendable {
   let shrinker: Shrinker
   /// In the unit of `Shrinker.Effort`.
   private(set) var work: Int = 0
+  private var workAtLastProgress: Int = 0
   private var isTooSlow: Bool = false
   private var batches: Int = 0
   private let started: SuspendingClock.Instant = .now
@@ -24,7 +26,18 @@ final class Tries: @unchecked Sendable {
     pools = (0..<max(1, shrinker.runner.workers)).map { shrinker.runner.makePool(worker: $0) }
   }
 
-  var areUsedUp: Bool { work >= shrinker.effort.events || isTooSlow }
+  /// Whether the search must end.
+  var areUsedUp: Bool { isCutShort || work - workAtLastProgress >= shrinker.effort.eventsWithoutProgress }
+
+  /// Whether it must end although it may still make progress.
+  var isCutShort: Bool { work >= shrinker.effort.events || isTooSlow || isStopped }
+
+  private var isStopped: Bool { Interrupt.isDeferred || shrinker.runner.isCancelled() }
+
+  func noteProgress() { workAtLastProgress = work }
+
+  /// Replaces the running programs.
+  func restart() { pools = pools.indices.map { shrinker.runner.makePool(worker: $0) } }
 
   /// Runs one try that is not counted.
   func run(_ alterations: Alterations, recording: Recording, on pool: Int = 0) -> SuiteRunner.SeedResult {
@@ -72,9 +85,7 @@ final class Tries: @unchecked Sendable {
     isTooSlow = pools.reduce(0) { $0 + $1.processorSeconds } > shrinker.effort.maxProcessorSeconds
     guard let tiers = shrinker.runner.tiers else { return }
     tiers.optimise(ifRemaining: elapsed * (shrinker.effort.events - work) / max(1, work))
-    tiers.waitWhileOptimising { true }
-    if pools[0].program != shrinker.runner.bestProgram {
-      pools = pools.indices.map { shrinker.runner.makePool(worker: $0) }
-    }
+    tiers.waitWhileOptimising { !isStopped }
+    if pools[0].program != shrinker.runner.bestProgram { restart() }
   }
 }

@@ -1,9 +1,11 @@
+import Checkers
 import Curriculum
 import LabKit
 import Languages
 import Localization
 import Runner
 import Shrinking
+import Synchronization
 import Testing
 
 @Suite("Shrinking", .courseFolder)
@@ -43,6 +45,23 @@ struct ShrinkingTests {
           [.passed, .failed, .notExercised].contains(result.outcome), "\(result.message?.english ?? "")")
       }
     }
+  }
+
+  @Test func `Expensive runs are charged in full, and a search without progress ends early`() throws {
+    let (student, runner) = try solution()
+    let requirement = try #require(student.suite.requirements.first)
+    let runs = Mutex(0)
+    let scenario = Scenario("fixed", "", points: 0, program: "raft", clusterSizes: [3]) { trial in
+      runs.withLock { $0 += 1 }
+      trial.extraWork += 10_000
+      try trial.always { trial.boot(trial.nodes) }
+      for _ in 0..<50 { _ = trial.request(RaftRequest.propose(Command(id: 1)), to: 1, isStep: false) }
+      try trial.advance(milliseconds: 20)
+      throw Violation(requirement, seen: "n1 broke it.")
+    }
+    let run = try #require(Shrinker(runner, scenario, seed: 1, effort: .standard).shrink())
+    #expect(run.work < Shrinker.Effort.standard.events * 3 / 4 && !run.isUnfinished)
+    #expect(runs.withLock { $0 } < 50 + 8 * runner.workers)
   }
 
   @Test("a smaller run breaks the same property, is smaller, and comes to the same every time")

@@ -115,6 +115,7 @@ final class PlacementRun {
   }
 
   private func ask(_ question: PlacementRequest, at node: Int) throws -> PlacementReply {
+    trial.extraWork += question.work
     let number = trial.request(question, to: node, isStep: false)
     guard try trial.advance(until: { trial.replies[number] != nil }, withinMilliseconds: 10),
       let reply = trial.replies[number]
@@ -168,6 +169,19 @@ final class PlacementRun {
       throw broken(
         requirement, key: offset, servers: differing, at: probes,
         seen(name(offset), shown(left), shown(right)))
+    }
+  }
+}
+
+extension PlacementRequest {
+  /// Its cost in ordinary events. A typical ring hashes and sorts a few hundred virtual nodes per unit of weight.
+  fileprivate var work: Int {
+    switch self {
+    case .begin: 0
+    case .add(_, let weight): 100 * weight
+    case .remove: 100
+    case .owners(let keys): keys.count
+    case .preferenceLists(let keys, let count): keys.count * max(1, count / 2)
     }
   }
 }

@@ -28,11 +28,17 @@ public struct IsolationCheck: Sendable {
     case scattered
   }
 
-  private func run(_ scenario: Scenario, _ seed: UInt64, _ way: Way, recording: Recording = .nothing)
+  private func run(
+    _ scenario: Scenario, _ seed: UInt64, _ way: Way, recording: Recording = .nothing, attempt: Int = 1,
+    mayReuse: Bool = false
+  )
     -> SuiteRunner.SeedResult
   {
-    let runner = runner.running(apart: way != .together && !scenario.isSelfChecked)
-    let pool = runner.makePool(usesRandomHashing: way == .scattered)
+    let runner = runner.running(apart: way != .together && !scenario.isSelfChecked).forAttempt(attempt)
+    let isRandom = way == .scattered
+    let pool =
+      mayReuse
+      ? runner.reusablePool(usesRandomHashing: isRandom) : runner.makePool(usesRandomHashing: isRandom)
     return runner.runSeed(scenario, seed, pool, recording: recording)
   }
 
@@ -41,8 +47,14 @@ public struct IsolationCheck: Sendable {
     let others = Results(2)
     // What the suite ran together is run apart, and the other way round.
     let other: Way = runner.isApart ? .together : .apart
-    DispatchQueue.concurrentPerform(iterations: 2) { number in
-      others[number] = run(scenario, seed, number == 0 ? other : .scattered)
+    @Sendable func runOther(_ number: Int) {
+      others[number] = run(scenario, seed, number == 0 ? other : .scattered, mayReuse: true)
+    }
+    // A program ends with the thread that started it, so those that are kept must start on this one.
+    if runner.mode.isSequential {
+      (0..<2).forEach(runOther)
+    } else {
+      DispatchQueue.concurrentPerform(iterations: 2, execute: runOther)
     }
     guard let way = others[0], let scattered = others[1] else { return nil }
     // An error in lab is no evidence against anyone.
@@ -65,7 +77,7 @@ public struct IsolationCheck: Sendable {
   private func cause(_ scenario: Scenario, _ seed: UInt64, _ digest: UInt64) -> Finding? {
     let ordinary: Way = runner.isApart ? .apart : .together
     let once = run(scenario, seed, ordinary, recording: .trace)
-    let twice = run(scenario, seed, ordinary, recording: .trace)
+    let twice = run(scenario, seed, ordinary, recording: .trace, attempt: 2)
     if once.digest != twice.digest {
       let parting = parting(once, "first", twice, "second", of: scenario)
       return finding(
@@ -76,7 +88,7 @@ public struct IsolationCheck: Sendable {
     }
     let apart = ordinary == .apart ? once : run(scenario, seed, .apart, recording: .trace)
     // A set of two has few orders: one run may well hit the same one.
-    let scattered = (0..<4).lazy.map { _ in run(scenario, seed, .scattered, recording: .trace) }
+    let scattered = (1...4).lazy.map { run(scenario, seed, .scattered, recording: .trace, attempt: $0) }
       .first { $0.digest != apart.digest }
     let together = ordinary == .together ? once : run(scenario, seed, .together, recording: .trace)
     if scattered == nil, together.digest != apart.digest {

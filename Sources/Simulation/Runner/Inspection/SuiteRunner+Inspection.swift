@@ -21,7 +21,8 @@ extension SuiteRunner {
     let isHung = result.outcome == .hung
     let attempts = scenario.isScattered ? Self.triesOfScattered : isHung ? Self.maxStackSamples : 1
     for attempt in 1...attempts {
-      let again = inspect(scenario, seed: seed, alterations: alterations, from: first, expectsHang: isHung)
+      let again = forAttempt(attempt).inspect(
+        scenario, seed: seed, alterations: alterations, from: first, expectsHang: isHung)
       guard again.outcome == result.outcome else { continue }
       if isHung, again.diagnosis == nil, attempt < attempts { continue }
       // No two runs of a scattered scenario are alike, so the inspection fits only its own trace.

@@ -53,7 +53,13 @@ public struct ScenarioResult: Sendable {
   /// What all seeds came to together, if they were judged together.
   public var pooled: Pool.Verdict?
 
-  public var points: Int { outcome == .passed ? scenario.points : pooled?.points ?? 0 }
+  /// Whether only a few seeds ran, which earn no points.
+  public var isProvisional: Bool = false
+
+  public var points: Int {
+    guard !isProvisional else { return 0 }
+    return outcome == .passed ? scenario.points : pooled?.points ?? 0
+  }
 
   public init(scenario: Scenario, outcome: Outcome) {
     self.scenario = scenario

@@ -14,6 +14,7 @@ extension SuiteRunner.SeedResult {
     (probeMicroseconds, subjects) = (trial.probeMicroseconds, trial.subjects)
     (isUnconditional, hasReachedSituation) = (trial.isUnconditional, trial.hasReachedSituation)
     (faultKinds, hasRandomFaults, advances) = (trial.faultKinds, trial.hasRandomFaults, trial.advances)
+    extraWork = trial.extraWork
     if outcome == .failed { (expiredWait, isFoundInTrace) = (trial.expiredWait, trial.isFoundInTrace) }
     if outcome != .passed { (steps, clientOperations) = (trial.steps, trial.clientOperations) }
   }

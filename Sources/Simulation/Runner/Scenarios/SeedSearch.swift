@@ -13,7 +13,11 @@ package struct SeedSearch {
     .failed, .crashed, .hung, .exited, .exhausted, .notImplemented,
   ]
 
+  /// A sandbox has a limit on processor time, so only a program that has used little of it goes on to the next scenario.
+  private static let maxSecondsForReuse: Double = 2
+
   private let runner: SuiteRunner
+  private var inProcess: ProcessPool
   private let confirmer: SuiteRunner
   private let limits: GradingLimits
   /// The processor time that is left for all scenarios.
@@ -28,6 +32,7 @@ package struct SeedSearch {
     runner = trusted.switched(to: .diagnosis(isSandboxed: trusted.mode.isSandboxed, limits: limits))
       .seeded(secret.number(for: [stableHash(week), stableHash("search")]))
     confirmer = runner.running(apart: true)
+    inProcess = runner.makePool()
     self.limits = limits
     remainingSeconds = limits.searchProcessorTime / .seconds(1)
   }
@@ -40,7 +45,9 @@ package struct SeedSearch {
 
   private mutating func searchHere(after trusted: ScenarioResult) -> ScenarioResult {
     let scenario = trusted.scenario
-    let (inProcess, apart) = (runner.makePool(), runner.makePool())
+    if inProcess.processorSeconds > Self.maxSecondsForReuse { inProcess = runner.makePool() }
+    let earlierSeconds = inProcess.processorSeconds
+    let apart = runner.makePool()
     let whole = RunBudget.Allowance(limits)
     var allowance = whole
     let available = min(whole.processorSeconds, remainingSeconds)
@@ -58,7 +65,7 @@ package struct SeedSearch {
       }
       let needsConfirmation = isSearched && (Self.failures.contains(run.outcome) || run.outcome == .labError)
       if needsConfirmation { run = confirmer.runSeed(scenario, seed, apart, within: whole) }
-      used = inProcess.processorSeconds + apart.processorSeconds
+      used = inProcess.processorSeconds - earlierSeconds + apart.processorSeconds
       guard run.outcome != .incomplete else {
         result.remark = "the search ran out of processor time after \(number) of \(scenario.seeds) seeds"
         break

@@ -29,7 +29,7 @@ extension SuiteRunner {
       let value = try look(trial)
       seen.value.withLock { $0 = value }
     }
-    let result = runSeed(scenario, baseSeed, ProcessPool(program: self.program, runtime: runtime))
+    let result = runSeed(scenario, baseSeed, unoptimised.makePool())
     if let value = seen.value.withLock({ $0 }) { return .made(value) }
     return .prevented(result.outcome, message: result.message ?? result.outcome.words)
   }

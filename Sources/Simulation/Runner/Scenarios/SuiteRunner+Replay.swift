@@ -36,14 +36,15 @@ extension SuiteRunner {
     _ scenario: Scenario, _ seed: UInt64, recording: Recording, _ alterations: Alterations,
     scrutiny: HostedProcess.Scrutiny
   ) -> SeedResult {
-    let pool = makePool()
-    pool.scrutiny = scrutiny
-    var result = runSeed(scenario, seed, pool, recording: recording, alterations: alterations)
+    func run(attempt: Int) -> SeedResult {
+      let pool = forAttempt(attempt).makePool()
+      pool.scrutiny = scrutiny
+      return runSeed(scenario, seed, pool, recording: recording, alterations: alterations)
+    }
+    var result = run(attempt: 1)
     guard scenario.isScattered else { return result }
-    for _ in 1..<Self.triesOfScattered where result.outcome == .passed {
-      // A process keeps the order that its sets have.
-      pool.discard()
-      result = runSeed(scenario, seed, pool, recording: recording, alterations: alterations)
+    for attempt in 2...Self.triesOfScattered where result.outcome == .passed {
+      result = run(attempt: attempt)
     }
     return result
   }

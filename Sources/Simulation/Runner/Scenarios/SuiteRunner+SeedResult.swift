@@ -36,6 +36,8 @@ extension SuiteRunner {
     public var isFoundInTrace: Bool = false
     /// How often the world was asked to advance, each of which is an exchange with the program.
     public var advances: Int = 0
+    /// What unusually expensive requests have cost, in ordinary events.
+    public var extraWork: Int = 0
     /// The long wait after which the run failed, if there was one.
     public var expiredWait: LongWait?
     /// All that was sent to the program, if the trace was recorded and the nodes ran together.

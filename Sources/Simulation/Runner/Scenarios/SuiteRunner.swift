@@ -16,6 +16,9 @@ public struct SuiteRunner: Sendable {
   public let workers: Int
   /// Keeps programs running from one scenario to the next.
   private let kept: KeptPools?
+  private var zygotes: Zygotes = Zygotes()
+  /// Asked between seeds, on any thread. Once it is true, results are incomplete and must be discarded.
+  package var isCancelled: @Sendable () -> Bool = { false }
   private let seedEnded: (@Sendable (_ count: Int) -> Void)?
 
   var isApart: Bool { mode.isApart }
@@ -41,8 +44,18 @@ public struct SuiteRunner: Sendable {
 
   /// A runner of the same program in another mode. It reports no progress.
   public func switched(to mode: RunMode) -> SuiteRunner {
-    SuiteRunner(
+    var runner = SuiteRunner(
       program: program, runtime: runtime, baseSeed: baseSeed, mode: mode, workers: workers, tiers: tiers)
+    runner.zygotes = zygotes
+    runner.isCancelled = isCancelled
+    return runner
+  }
+
+  /// This runner for a repeated attempt. After the first, its processes have other addresses and random hash orders.
+  func forAttempt(_ number: Int) -> SuiteRunner {
+    var runner = self
+    if number > 1 { runner.zygotes = Zygotes() }
+    return runner
   }
 
   /// This runner with another base seed.
@@ -112,8 +125,8 @@ public struct SuiteRunner: Sendable {
     let workers = min(workers, queue.remaining, limit)
     let whole = mode.limits.map(RunBudget.Allowance.init)
     Self.sideBySide(workers) { worker in
-      var pool = kept?.pool(of: worker, makePool) ?? makePool(worker: worker)
-      while deadline.map({ SuspendingClock.now < $0 }) ?? true {
+      var pool = reusablePool(worker: worker)
+      while !isCancelled(), deadline.map({ SuspendingClock.now < $0 }) ?? true {
         // The compiler gains more from a core than unoptimised seeds do.
         if worker > 0, worker == workers - 1 {
           tiers?.waitWhileOptimising { queue.remaining > 0 && limit == .max }
@@ -150,7 +163,11 @@ public struct SuiteRunner: Sendable {
     }
   }
 
-  private func makePool(worker: Int) -> ProcessPool { makePool(worker: worker, usesRandomHashing: false) }
+  /// In a sequential mode, the programs that are kept running; otherwise new ones.
+  func reusablePool(worker: Int = 0, usesRandomHashing: Bool = false) -> ProcessPool {
+    let make = { makePool(worker: worker, usesRandomHashing: usesRandomHashing) }
+    return kept?.pool(usesRandomHashing: usesRandomHashing, make) ?? make()
+  }
 
   /// Programs for one worker.
   public func makePool(worker: Int = 0, usesRandomHashing: Bool = false) -> ProcessPool {
@@ -158,6 +175,7 @@ public struct SuiteRunner: Sendable {
       program: bestProgram, runtime: runtime, usesRandomHashing: usesRandomHashing, worker: worker)
     pool.isSandboxed = mode.isSandboxed
     pool.forks = mode.secret != nil
+    pool.zygotes = zygotes
     return pool
   }
 

@@ -101,6 +101,8 @@ public final class Trial {
   private(set) var isFoundInTrace: Bool = false
   /// How often the world was asked to advance.
   private(set) var advances: Int = 0
+  /// What unusually expensive requests have cost, in ordinary events. Shrinking is charged for it.
+  public var extraWork: Int = 0
   var longWaits: [LongWait] = []
   /// Whether a long wait began after more events than the run's limit allows.
   var hasWaitedTooLate: Bool = false

@@ -47,11 +47,12 @@ public final class HostedProcess {
   ///   - forks: whether every boot of a node has a process of its own.
   ///   - variables: what it finds in its environment beside the usual.
   ///   - previewsTrace: whether a world in it sends its newest records before each handler.
+  ///   - zygotes: where an interpreter outside a sandbox is forked from, and `zygoteNumber` from which of them.
   public init(
     program: String, runtime: any ProgramRuntime, variables: [String: String] = [:],
     usesRandomHashing: Bool = false,
     tunables: String? = nil, launcher: [String] = [], isSandboxed: Bool = false, forks: Bool = false,
-    scrutiny: Scrutiny = .none, previewsTrace: Bool = false
+    scrutiny: Scrutiny = .none, previewsTrace: Bool = false, zygotes: Zygotes? = nil, zygoteNumber: Int = 0
   ) throws {
     self.forks = forks
     self.scrutiny = scrutiny
@@ -62,13 +63,15 @@ public final class HostedProcess {
     // With LD_BIND_NOW, symbols are resolved once before the forks instead of in each boot.
     if forks { environment.merge(["LAB_FORKS": "1", "LD_BIND_NOW": "1"]) { $1 } }
     environment["LAB_TEMPLATES"] = "1"
+    environment["GLIBC_TUNABLES"] = ProcessInfo.processInfo.environment["GLIBC_TUNABLES"]
+    environment.merge(variables) { $1 }
+    if let tunables { environment["GLIBC_TUNABLES"] = tunables }
+    // What follows is read only after a fork.
+    let startEnvironment = environment
     if previewsTrace {
       environment["LAB_PREVIEW"] = "1"
       previewed = PreviewedTrace()
     }
-    environment["GLIBC_TUNABLES"] = ProcessInfo.processInfo.environment["GLIBC_TUNABLES"]
-    environment.merge(variables) { $1 }
-    if let tunables { environment["GLIBC_TUNABLES"] = tunables }
     var (limits, prints) = (ChildProcess.Limits(), PrintDestination.nowhere)
     switch scrutiny {
     case .none: break
@@ -90,9 +93,14 @@ public final class HostedProcess {
         executable: Sandbox.nodeProgram, interpreter: launch.interpreter, environment: [:], limits: limits,
         in: sandbox, forks: forks, prints: prints)
     } else {
+      let launcher = try (StudentUser.current()?.launcher ?? []) + launcher
+      let isForked = !launch.interpreter.isEmpty && !forks
+      let words = launcher + launch.interpreter + [program]
+      let zygote =
+        isForked ? try zygotes?.zygote(zygoteNumber, running: words, environment: startEnvironment) : nil
       process = try ChildProcess(
         executable: program, interpreter: launch.interpreter, environment: environment, limits: limits,
-        under: (StudentUser.current()?.launcher ?? []) + launcher, forks: forks, prints: prints)
+        under: launcher, forks: forks, prints: prints, zygote: zygote)
     }
     programPID = process.pid
     var reader = WireReader(try receive())

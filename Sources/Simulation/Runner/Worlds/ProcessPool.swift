@@ -15,12 +15,14 @@ public final class ProcessPool {
   var scrutiny = HostedProcess.Scrutiny.none
   /// Whether the trace is to include the event in whose handler a program ends. It costs a frame per handler.
   var previewsTrace: Bool = false
+  /// Nil to start every process from scratch.
+  var zygotes: Zygotes?
   private var discardedSeconds = 0.0
   private var running: [HostedProcess] = []
   /// Those with random hashing, for scenarios that ask for it.
   private var scattered: [HostedProcess] = []
 
-  /// With `usesRandomHashing`, sets and dictionaries have another order in every process, as outside `lab`.
+  /// With `usesRandomHashing`, sets and dictionaries have another order than in ordinary runs, as outside `lab`.
   /// `tunables` is what the C library is told in `GLIBC_TUNABLES`, instead of what `lab` was told itself.
   public init(
     program: String, runtime: any ProgramRuntime, usesRandomHashing: Bool = false, tunables: String? = nil,
@@ -36,11 +38,13 @@ public final class ProcessPool {
   func processes(_ count: Int, areScattered: Bool = false) throws -> [HostedProcess] {
     let list = areScattered ? \ProcessPool.scattered : \ProcessPool.running
     while self[keyPath: list].count < count {
+      let zygoteNumber = areScattered ? scattered.count : 0
       self[keyPath: list].append(
         try HostedProcess(
           program: program, runtime: runtime, usesRandomHashing: usesRandomHashing || areScattered,
           tunables: tunables,
-          isSandboxed: isSandboxed, forks: forks, scrutiny: scrutiny, previewsTrace: previewsTrace))
+          isSandboxed: isSandboxed, forks: forks, scrutiny: scrutiny, previewsTrace: previewsTrace,
+          zygotes: zygotes, zygoteNumber: zygoteNumber))
     }
     return self[keyPath: list]
   }
@@ -62,12 +66,13 @@ public final class ProcessPool {
 final class KeptPools: @unchecked Sendable {
   // Every access to the pools holds the lock; each pool itself is used by the one worker that it belongs to.
   private let lock = NSLock()
-  private var pools: [Int: ProcessPool] = [:]
+  /// By whether they use random hashing.
+  private var pools: [Bool: ProcessPool] = [:]
 
-  func pool(of worker: Int, _ make: (Int) -> ProcessPool) -> ProcessPool {
+  func pool(usesRandomHashing: Bool, _ make: () -> ProcessPool) -> ProcessPool {
     lock.withLock {
-      let pool = pools[worker] ?? make(worker)
-      pools[worker] = pool
+      let pool = pools[usesRandomHashing] ?? make()
+      pools[usesRandomHashing] = pool
       return pool
     }
   }

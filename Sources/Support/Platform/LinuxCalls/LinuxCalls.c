@@ -5,10 +5,12 @@
 #include <sched.h>
 #include <signal.h>
 #include <spawn.h>
+#include <stdatomic.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/vfs.h>
 #include <unistd.h>
@@ -25,7 +27,19 @@ unsigned lab_file_system_type(const char *path) {
 static int interrupt_pipe[2] = {-1, -1};
 static volatile sig_atomic_t interrupted = 0;
 
+enum { NOT_DEFERRING, DEFERRING, DEFERRED };
+static atomic_int deferral = NOT_DEFERRING;
+
+void lab_defer_interrupt(int defers) {
+  int expected = defers ? NOT_DEFERRING : DEFERRING;
+  atomic_compare_exchange_strong(&deferral, &expected, defers ? DEFERRING : NOT_DEFERRING);
+}
+
+int lab_has_deferred_interrupt(void) { return deferral == DEFERRED; }
+
 static void on_interrupt(int number) {
+  int expected = DEFERRING;
+  if (number == SIGINT && atomic_compare_exchange_strong(&deferral, &expected, DEFERRED)) return;
   int saved = errno;
   unsigned char byte = (unsigned char)number;
   interrupted = 1;
@@ -107,4 +121,25 @@ int lab_fix_addresses(void) {
 
 void lab_restore_addresses(int before) {
   if (before >= 0) personality((unsigned long)before);
+}
+
+void lab_share_processors(int process) {
+  cpu_set_t usable;
+  if (sched_getaffinity(0, sizeof usable, &usable) == 0) sched_setaffinity(process, sizeof usable, &usable);
+}
+
+long lab_send_with_descriptors(int socket, const void *bytes, long length, const int *descriptors, int count) {
+  size_t size = (size_t)count * sizeof(int);
+  _Alignas(struct cmsghdr) char control[CMSG_SPACE(size)];
+  memset(control, 0, sizeof control);
+  struct iovec data = {.iov_base = (void *)bytes, .iov_len = (size_t)length};
+  struct msghdr message = {.msg_iov = &data, .msg_iovlen = 1};
+  if (count > 0) {
+    message.msg_control = control;
+    message.msg_controllen = sizeof control;
+    struct cmsghdr *header = CMSG_FIRSTHDR(&message);
+    *header = (struct cmsghdr){.cmsg_len = CMSG_LEN(size), .cmsg_level = SOL_SOCKET, .cmsg_type = SCM_RIGHTS};
+    memcpy(CMSG_DATA(header), descriptors, size);
+  }
+  return TEMP_FAILURE_RETRY(sendmsg(socket, &message, MSG_NOSIGNAL));
 }

@@ -55,6 +55,8 @@ public final class ChildProcess {
   private let note: UnsafeMutablePointer<UInt64>
   /// Where a program that forks for every boot is told to; nil for one that does not.
   private let forkServer: ForkControl?
+  /// Its parent, unless that is `lab`.
+  private let zygote: Zygote?
   private var ending: Ending?
   /// What was read from the program: frames not handed on yet lie from `taken` to `filled`.
   private var inbox = [UInt8](repeating: 0, count: 1 << 16)
@@ -82,10 +84,11 @@ public final class ChildProcess {
   ///   - launcher: words before the program's own, such as a debugger's.
   ///   - sandbox: where the program runs, if not among all others.
   ///   - forks: whether the program forks for every boot of a node.
+  ///   - zygote: a running copy of the program to fork, instead of starting another.
   public init(
     executable: String, interpreter: [String] = [], environment: [String: String], limits: Limits = Limits(),
     under launcher: [String] = [], in sandbox: Sandbox? = nil, forks: Bool = false,
-    prints destination: PrintDestination = .withErrors
+    prints destination: PrintDestination = .withErrors, zygote: Zygote? = nil
   ) throws {
     signal(SIGPIPE, SIG_IGN)
     self.limits = limits
@@ -114,13 +117,21 @@ public final class ChildProcess {
     output = fromChild.read
     printed = prints.read
     polled = [fromChild.read, prints.read].map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
+    let environment = environment.merging(["LAB_HOSTED": "1"]) { $1 }
+    let standardOutput = capture?.descriptor ?? prints.write
+    // If the zygote has failed, an ordinary start shows why.
+    let forked = zygote?.fork(
+      descriptors: [standardOutput, prints.write] + descriptors, environment: environment)
+    self.zygote = forked == nil ? nil : zygote
     do {
       // The filter is the last of them.
       let inside = try sandbox?.launcher(filter: Int32(2 + descriptors.count)) ?? []
-      pid = try ProcessStart.start(
-        launcher + inside + interpreter + [executable],
-        environment: environment.merging(["LAB_HOSTED": "1"]) { $1 },
-        printingTo: capture?.descriptor ?? prints.write, descriptors: descriptors, errors: prints.write)
+      pid =
+        try forked
+        ?? ProcessStart.start(
+          launcher + inside + interpreter + [executable],
+          environment: environment, printingTo: standardOutput, descriptors: descriptors, errors: prints.write
+        )
     } catch {
       for descriptor in [toChild.write, fromChild.read, prints.read] { close(descriptor) }
       munmap(page, 4096)
@@ -162,6 +173,7 @@ public final class ChildProcess {
   /// Waits for the process's end.
   public func wait() -> Ending {
     if let ending { return ending }
+    if let status = zygote?.status(of: pid, waits: true) { return ended(status) }
     var status: Int32 = 0
     while waitpid(pid, &status, 0) < 0 && errno == EINTR {}
     return ended(status)
@@ -170,6 +182,7 @@ public final class ChildProcess {
   /// How the process ended, if it has.
   public func endingIfEnded() -> Ending? {
     if let ending { return ending }
+    if let zygote { return zygote.status(of: pid, waits: false).map(ended) }
     var status: Int32 = 0
     return waitpid(pid, &status, WNOHANG) == pid ? ended(status) : nil
   }

@@ -7,13 +7,7 @@ final class ForkControl {
   private(set) var programsEnd: Int32
 
   init() throws {
-    var ends: [Int32] = [0, 0]
-    let kind = Int32(SOCK_STREAM.rawValue) | Int32(SOCK_CLOEXEC.rawValue)
-    guard socketpair(AF_UNIX, kind, 0, &ends) == 0 else {
-      throw LabError("cannot make a socket: \(String(cString: strerror(errno)))")
-    }
-    ownEnd = ends[0]
-    programsEnd = ends[1]
+    (ownEnd, programsEnd) = try ProcessStart.makeSocketPair(SOCK_STREAM)
   }
 
   deinit {

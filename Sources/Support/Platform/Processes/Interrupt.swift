@@ -26,6 +26,16 @@ package enum Interrupt {
     farewells.withLock { $0.append(farewell) }
   }
 
+  /// Runs work that polls `isDeferred`. Meanwhile, a first Ctrl-C does not end `lab`.
+  package static func deferring<Value>(_ work: () -> Value) -> Value {
+    lab_defer_interrupt(1)
+    defer { lab_defer_interrupt(0) }
+    return work()
+  }
+
+  /// Whether a Ctrl-C was deferred. The command then shows what it has, and exits with 130.
+  package static var isDeferred: Bool { lab_has_deferred_interrupt() != 0 }
+
   /// Waits for the end if an interrupt has come: what happens to the programs then is no result.
   package static func stopHereIfPending() {
     while lab_is_interrupted() != 0 { usleep(10_000) }

@@ -20,6 +20,15 @@ enum ProcessStart {
     return (ends[0], ends[1])
   }
 
+  /// Two connected sockets, which a program has only if it is given them.
+  static func makeSocketPair(_ type: __socket_type) throws -> (own: Int32, other: Int32) {
+    var ends: [Int32] = [0, 0]
+    guard socketpair(AF_UNIX, Int32(type.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0 else {
+      throw LabError("cannot make a socket: \(String(cString: strerror(errno)))")
+    }
+    return (ends[0], ends[1])
+  }
+
   /// Starts a program that prints into a descriptor and finds `descriptors` as 3, 4 and so on.
   ///
   /// - Parameters:

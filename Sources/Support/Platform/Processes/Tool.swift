@@ -55,14 +55,15 @@ package enum Tool {
     return answer
   }
 
-  /// Unlike a pipe, it never makes the command wait for a reader.
-  private static func memoryFile() throws -> FileHandle {
+  /// A file for a command's output. Unlike a pipe, it never makes the command wait for a reader.
+  package static func memoryFile() throws -> FileHandle {
     let file = lab_shared_memory("lab-output")
     guard file >= 0 else { throw LabError("cannot make shared memory: \(String(cString: strerror(errno)))") }
     return FileHandle(fileDescriptor: file, closeOnDealloc: true)
   }
 
-  private static func text(of file: FileHandle) throws -> String {
+  /// All that was written to such a file.
+  package static func text(of file: FileHandle) throws -> String {
     try file.seek(toOffset: 0)
     return String(decoding: try file.readToEnd() ?? Data(), as: UTF8.self)
   }

@@ -53,3 +53,15 @@ int lab_system_call_filter(int is_for_builds, int is_for_interpreter);
 
 /// Whether this process can start a child in a new user namespace, or enter one itself.
 int lab_can_make_user_namespace(void);
+
+/// While `defers` is set, the first SIGINT is only noted. Any later one interrupts as usual.
+void lab_defer_interrupt(int defers);
+
+/// Whether such a signal has been noted.
+int lab_has_deferred_interrupt(void);
+
+/// Gives a process the processors that the calling thread may use, as if that thread had started it.
+void lab_share_processors(int process);
+
+/// Sends one message with copies of some descriptors over a Unix socket. Returns its length, or -1 with errno.
+long lab_send_with_descriptors(int socket, const void *bytes, long length, const int *descriptors, int count);
