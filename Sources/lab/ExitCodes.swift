@@ -11,6 +11,7 @@ enum ExitCodes {
   static let errorInLab = code(for: .labError)
   /// The same command goes on where it was.
   static let resumable = ExitCode(75)
+  static let interrupted = ExitCode(130)
 
   static func code(for outcome: Outcome) -> ExitCode { ExitCode(outcome.exitCode) }
 }

@@ -12,7 +12,7 @@ extension SuiteSession {
 
   /// The scenarios of a stage whose first seed is run in other ways as well: others with every base seed.
   func checked(_ scenarios: [Scenario]) -> Set<String> {
-    guard checksIsolation else { return [] }
+    guard checksIsolation, !isQuick else { return [] }
     var stream = RandomStream(seed: Mixing.combine(runner.baseSeed, stableHash(scenarios.first?.id ?? "")))
     let isEnough = seeds.map { $0 == 1 || $0 >= Self.fewestSeedsForCheck } ?? true
     let eligible = scenarios.filter { isEnough && $0.ordinarySeeds >= Self.fewestSeedsForCheck }

@@ -3,7 +3,7 @@ import Runner
 /// Looking for the likeliest failure before the scenarios run in order. No seed runs twice for it.
 extension SuiteSession {
   /// A scenario with at most so many seeds has long runs, and waits for its turn.
-  private static let maxSeedsOfSlowScenario: Int = 10
+  static let maxSeedsOfSlowScenario: Int = 10
 
   private static let seedsOfSample: Int = 4
 
@@ -19,7 +19,7 @@ extension SuiteSession {
 
   /// Runs the seeds that failed last time, then a few seeds of every scenario, up to the first failure, which it returns.
   func preview(_ selection: [Suite.Selection], _ runs: ScenarioRuns) throws -> ScenarioResult? {
-    for limit in [0, max(2, runner.workers)] {
+    for limit in isQuick ? [0] : [0, max(2, runner.workers)] {
       var unwritten: Set<String> = []
       for selected in selection {
         let stage = selected.stage

@@ -16,6 +16,8 @@ public struct SuiteSession {
   public var checksIsolation = false
   /// Whether a few seeds of every scenario run first, so that most failures are found early.
   public var previews = false
+  /// Whether each scenario runs only a few seeds, for a provisional result.
+  public var isQuick: Bool = false
   /// By scenario, the seed that failed last time. It runs before all others.
   public var earlierFailures: [String: UInt64] = [:]
   /// The scenarios that passed last time. Once another has failed, they run only their first seeds.
@@ -86,6 +88,7 @@ public struct SuiteSession {
         if checksIsolation, scenario.id != early?.scenario.id, !result.isPostponed {
           result = doubted(result, checksIsolation: checked.contains(scenario.id))
         }
+        if isQuick { result = Self.provisional(result) }
         ended.append(result)
         try tell(.scenarioEnded(stage, result))
         if endsAfter(result) { return results + [StageResult(stage: stage, scenarios: ended)] }
@@ -112,7 +115,8 @@ public struct SuiteSession {
 
   /// How many seeds a scenario runs, if not its own number.
   func seeds(of scenario: Scenario, in selected: Suite.Selection) -> Int? {
-    seeds.map { selected.isPart ? $0 : scenario.seeds(whereOthersRun: $0) }
+    if isQuick { return Self.quickSeeds(of: scenario) }
+    return seeds.map { selected.isPart ? $0 : scenario.seeds(whereOthersRun: $0) }
   }
 
   /// Whether the first scenario finds its function written. Nobody owes a bonus: one that is not begun is no failure.

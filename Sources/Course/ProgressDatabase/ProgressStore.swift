@@ -126,6 +126,13 @@ public struct ProgressStore: Sendable {
     }
   }
 
+  /// Records that a run was interrupted although its process continues.
+  public func abandonRun(_ id: Int64) throws {
+    try write {
+      try $0.execute(sql: "UPDATE run SET processID = 0 WHERE id = ? AND outcome IS NULL", arguments: [id])
+    }
+  }
+
   /// The newest runs, the newest first. A run whose process is gone without an end is "interrupted".
   public func recentRuns(limit: Int) throws -> [RunSummary] {
     try read { database in

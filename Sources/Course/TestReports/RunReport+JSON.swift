@@ -8,7 +8,7 @@ import TerminalOutput
 extension RunReport: Encodable {
   private enum Key: String, CodingKey {
     case schema, week, labVersion, run, outcome, points, maxPoints, bonusPoints, maxBonusPoints, seed, mode,
-      wallSeconds, buildErrors, warnings, stages, shrunk
+      wallSeconds, buildErrors, warnings, stages, shrunk, isProvisional
   }
 
   public func encode(to encoder: any Encoder) throws {
@@ -28,6 +28,7 @@ extension RunReport: Encodable {
     try container.encode(seconds(wallMilliseconds), forKey: .wallSeconds)
     try container.encode(buildErrors.map(Screen.harmless), forKey: .buildErrors)
     try container.encode(warnings.map(Screen.harmless), forKey: .warnings)
+    try container.encode(isProvisional, forKey: .isProvisional)
     try container.encode(stages, forKey: .stages)
     try container.encode(shrunk.map(ShrunkReport.init), forKey: .shrunk)
   }

@@ -24,6 +24,8 @@ public struct RunReport: Sendable {
   /// What was noticed and costs no points.
   public var warnings: [String] = []
   public var wallMilliseconds = 0
+  /// Whether only a few seeds per scenario ran, which earn no points.
+  public var isProvisional: Bool = false
 
   public var points: Int { sum(\.points, isBonus: false) }
   public var maxPoints: Int { sum(\.maxPoints, isBonus: false) }
@@ -33,9 +35,9 @@ public struct RunReport: Sendable {
   /// "85 of 100 points", and those of a bonus if there is one.
   public var pointsInWords: Text {
     let results = stages.flatMap(\.result.scenarios)
-    if results.contains(where: \.scenario.isSelfChecked) {
-      return "\(results.count { $0.outcome == .passed }) of \(results.count) scenarios passed"
-    }
+    let passed: Text = "\(results.count { $0.outcome == .passed }) of \(results.count) scenarios passed"
+    if isProvisional { return "Provisional: \(passed)" }
+    if results.contains(where: \.scenario.isSelfChecked) { return passed }
     return Screen.points(points, of: maxPoints, bonus: bonusPoints, of: maxBonusPoints)
   }
 

@@ -78,7 +78,8 @@ public struct TestScreen: Sendable {
       "\(result.seedsRun) seeds, \(result.virtualMilliseconds / 1_000) virtual s in \(Screen.seconds(result.wallMilliseconds))"
     let end =
       result.outcome == .passed ? rate : result.isPostponed ? "passed before" : result.outcome.words + share
-    let points = (result.isPostponed ? "–" : "\(result.points)") + "/\(result.scenario.points)"
+    let points =
+      (result.isPostponed || result.isProvisional ? "–" : "\(result.points)") + "/\(result.scenario.points)"
     let before: Text =
       result.scenario.isSelfChecked
       ? "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 20)) "
@@ -89,6 +90,17 @@ public struct TestScreen: Sendable {
     let title = Screen.pad(
       verbatim: room.map(whole.shortened(toColumns:)) ?? whole.localized, min(room ?? 52, 52))
     return before + "\(title) " + paint(end, .grey)
+  }
+
+  /// A failure's sentence, as soon as it is known. It is progress, because the failure's screen follows.
+  public func announce(_ failure: ScenarioResult) {
+    guard !isSilent else { return }
+    progress.erase()
+    let sentence = Screen.harmless(failure.message ?? failure.outcome.words).mappingValues(sources.locating)
+    let lines = StoryLine.wrapped(
+      "First failure, in \(failure.scenario.id): \(sentence)", columns: Screen.storyColumns(on: .error),
+      atMost: 4)
+    Screen.say(lines, on: .error)
   }
 
   /// Says how to see the prints of a run that passed, if it had any.

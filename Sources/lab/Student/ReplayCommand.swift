@@ -55,6 +55,7 @@ struct ReplayCommand: ParsableCommand {
     let failure = try RecordedFailure(record, in: suite, isWhole: whole)
     let replay = Replay(step: step, debug: debug, at: at, events: events, compare: compare)
     let result = try replay.run(failure, in: course)
+    if Interrupt.isDeferred { throw ExitCodes.interrupted }
     if result.outcome != .passed { throw ExitCode(1) }
   }
 

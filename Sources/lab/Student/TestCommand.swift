@@ -33,7 +33,9 @@ struct TestCommand: ParsableCommand {
       "How much to shrink the failure that is explained. The time is converted to a fixed amount of work, regardless of CPU speed; 0s skips it.",
       valueName: "time"))
   var shrinkFor: SoakTime = SoakTime(duration: .seconds(5))
-  @Flag(help: "Run again whenever a source file changes.") var watch = false
+  @Flag(help: "Run only a few seeds per scenario. The result is provisional, and records no points.")
+  var quick = false
+  @Flag(help: "Run again whenever a source file changes: first a few seeds, then all.") var watch = false
   @Flag(help: "Run every stage, even if it is not assigned or a prerequisite stage fails.") var all = false
   @Flag(help: "Give each node a process of its own.") var apart = false
   @Flag(help: "Show what your code prints in the first seed of each scenario.") var prints = false
@@ -49,6 +51,9 @@ struct TestCommand: ParsableCommand {
     }
     if soak != nil && seeds != nil {
       throw ValidationError(translating: "--for runs seeds until the time is up: leave --seeds out")
+    }
+    if quick && (seeds != nil || soak != nil) {
+      throw ValidationError(translating: "--quick chooses the number of seeds: leave --seeds and --for out")
     }
     if prints && soak != nil { throw ValidationError(translating: "--prints and --for do not go together") }
     if watch && soak != nil { throw ValidationError(translating: "--watch and --for do not go together") }
@@ -92,6 +97,7 @@ struct TestCommand: ParsableCommand {
     run.names = names.isEmpty && !all ? Hunt.of(course).map { [$0.stage] } ?? [] : names
     run.baseSeed = try Lab.parse(seed: seed)
     run.seeds = seeds
+    run.isQuick = quick
     run.runsAll = all
     run.isApart = apart
     run.showsPrints = prints
@@ -105,11 +111,14 @@ struct TestCommand: ParsableCommand {
     {
       run.versionCheck = check
     }
-    if watch { return try Watch(run: run, screen: screen).loop() }
+    if watch {
+      try Watch(run: run, screen: screen).loop()
+      throw Interrupt.isDeferred ? ExitCodes.interrupted : ExitCode.success
+    }
     let report = try run.perform(on: screen)
     if json { try Screen.write(try report.json(), to: .output) }
     if let junit { try write(report.junit(), to: junit) }
-    let code = ExitCodes.code(for: report.outcome)
+    let code = Interrupt.isDeferred ? ExitCodes.interrupted : ExitCodes.code(for: report.outcome)
     if code != .success { throw code }
   }
 

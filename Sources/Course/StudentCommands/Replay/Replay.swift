@@ -100,9 +100,10 @@ package struct Replay {
     defer { tiers.cancel() }
     let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: failure.seed, tiers: tiers)
     let progress = ProgressLine()
-    progress.begin("shrinking the failing run of \(failure.scenario.id)")
-    let run = Shrinker(runner, failure.scenario, seed: failure.seed, effort: .standard).shrink(
-      from: start)
+    progress.begin("shrinking \(failure.scenario.id); Ctrl-C shows the best run so far")
+    var shrinker = Shrinker(runner, failure.scenario, seed: failure.seed, effort: .standard)
+    shrinker.defersInterrupt = true
+    let run = shrinker.shrink(from: start)
     progress.erase()
     Interrupt.stopHereIfPending()
     guard let run else { return nil }

@@ -25,19 +25,22 @@ package struct Explanation {
   /// - Parameters:
   ///   - start: An earlier result of shrinking to continue from.
   ///   - earlier: The seed's shrunk run from before an edit, which is used if it still fails in the same way.
+  ///   - defersInterrupt: Whether Ctrl-C ends only the shrinking.
   package init?(
     _ result: ScenarioResult, runner: SuiteRunner, effort: Shrinker.Effort, from start: Alterations = .none,
-    reusing earlier: ShrunkRecord? = nil
+    reusing earlier: ShrunkRecord? = nil, defersInterrupt: Bool = false
   ) {
     guard let seed = result.seedToShow,
       [.failed, .notExercised].contains(result.outcome) || result.outcome.isEndOfProgram
     else { return nil }
     let scenario = result.scenario
     let isShrunk = result.outcome == .failed && scenario.isShrunk
-    let shrinker = Shrinker(runner, scenario, seed: seed, effort: isShrunk ? effort : .none)
+    var shrinker = Shrinker(runner, scenario, seed: seed, effort: isShrunk ? effort : .none)
+    shrinker.defersInterrupt = defersInterrupt
     shrunk = earlier.flatMap(shrinker.reuse) ?? shrinker.shrink(from: start)
     alterations = shrunk?.alterations ?? start
     Interrupt.stopHereIfPending()
+    guard !runner.isCancelled() else { return nil }
     // Unoptimised code has exact lines, but it is too slow to time a handler or to repeat a very long run.
     let runner = result.outcome == .hung || !scenario.isShrunk ? runner : runner.unoptimised
     let found =

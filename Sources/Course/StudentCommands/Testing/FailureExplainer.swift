@@ -39,7 +39,8 @@ struct FailureExplainer {
       return nil
     }
     var explanation = try self.explanation(of: best, effort: run.shrinkEffort)
-    if let events = explanation?.run.eventsSeen, events > Self.maxEventsOfShortRun, best.outcome == .failed,
+    if !Interrupt.isDeferred, let events = explanation?.run.eventsSeen, events > Self.maxEventsOfShortRun,
+      best.outcome == .failed,
       let next = ordered.dropFirst().first, next.directness == best.directness, next.scenario.isShrunk,
       let other = try self.explanation(of: next, effort: run.shrinkEffort.reduced),
       other.run.eventsSeen < events
@@ -57,12 +58,12 @@ struct FailureExplainer {
   /// Shrinks and inspects a failure, and records its shrunk run.
   private mutating func explanation(of result: ScenarioResult, effort: Shrinker.Effort) throws -> Explanation?
   {
-    screen.progress.begin("shrinking the failing run of \(result.scenario.id)")
+    screen.progress.begin("shrinking \(result.scenario.id); Ctrl-C shows the best run so far")
     // A seed that is named gives the same screen whatever happened before.
     let isRepeated = run.baseSeed == nil && run.shrinkEffort == .standard
     let explanation = Explanation(
       result, runner: runner, effort: effort,
-      reusing: isRepeated ? recorder.earlierShrunkRuns[result.scenario.id] : nil)
+      reusing: isRepeated ? recorder.earlierShrunkRuns[result.scenario.id] : nil, defersInterrupt: true)
     Interrupt.stopHereIfPending()
     if let smaller = explanation?.shrunk {
       shrunk[result.scenario.id] = smaller
@@ -91,7 +92,7 @@ struct FailureExplainer {
 
   /// How many of a scenario's first seeds fail.
   private func share(of scenario: Scenario) -> (failed: Int, run: Int)? {
-    guard scenario.isShrunk, !scenario.isScattered, run.seeds != 1 else { return nil }
+    guard scenario.isShrunk, !scenario.isScattered, run.seeds != 1, !Interrupt.isDeferred else { return nil }
     let pool = runner.makePool()
     var (failed, count, events) = (0, 0, 0)
     while count < run.seeds ?? scenario.seeds, events < Self.eventsForShare {

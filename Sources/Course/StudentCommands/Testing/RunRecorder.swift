@@ -20,6 +20,8 @@ package final class RunRecorder {
   private let started = ContinuousClock.now
   /// The numbers of the failures recorded, by scenario.
   private var failures: [String: Int64] = [:]
+  /// Whether failures are kept for `lab replay`.
+  var keepsFailures: Bool = true
   private var recorded: Set<String> = []
   /// By scenario, the shrunk run of its previous failure, if the same seed has failed again.
   private(set) var earlierShrunkRuns: [String: ShrunkRecord] = [:]
@@ -42,13 +44,16 @@ package final class RunRecorder {
   package func record(_ result: ScenarioResult, in stage: Stage) throws {
     // A failure that was found early is recorded then, in case the run is interrupted.
     guard recorded.insert(result.scenario.id).inserted else { return }
+    // A scenario with very few seeds has run them all, so its record would change the points.
+    let hasAllSeeds = result.seedsRun >= result.scenario.ordinarySeeds || result.pooled != nil
+    if result.isProvisional, hasAllSeeds, result.seedToShow == nil { return }
     try store.record(ScenarioRecord(result, in: stage), run: run)
     if failures[result.scenario.id] == nil { try recordFailure(result) }
   }
 
   /// Keeps a failure at once, before its scenario has ended.
   func recordFailure(_ result: ScenarioResult) throws {
-    guard let seed = result.seedToShow else { return }
+    guard keepsFailures, let seed = result.seedToShow else { return }
     if let earlier = try store.latestFailure(of: result.scenario.id), earlier.week == suite.week,
       earlier.seed == seed
     {
@@ -94,11 +99,14 @@ package final class RunRecorder {
     report.wallMilliseconds = Int((ContinuousClock.now - started) / .milliseconds(1))
     // A run has one pair of points in the records: those of a bonus where nothing else was asked for.
     let isBonusAlone = report.maxPoints == 0
+    let maxPoints = isBonusAlone ? report.maxBonusPoints : report.maxPoints
     try store.finishRun(
       run, outcome: report.outcome.rawValue, points: isBonusAlone ? report.bonusPoints : report.points,
-      maxPoints: isBonusAlone ? report.maxBonusPoints : report.maxPoints,
+      maxPoints: report.isProvisional ? 0 : maxPoints,
       wallMilliseconds: report.wallMilliseconds)
   }
+
+  func abandon() throws { try store.abandonRun(run) }
 
   /// By scenario, the verdict that still stands.
   func earlierVerdicts() throws -> [String: ScenarioStatus] {

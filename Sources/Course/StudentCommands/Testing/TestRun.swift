@@ -18,6 +18,8 @@ package struct TestRun {
   /// Drawn if there is none.
   package var baseSeed: UInt64?
   package var seeds: Int?
+  /// Whether each scenario runs only a few seeds, which earn no points.
+  package var isQuick: Bool = false
   package var runsAll = false
   package var isApart = false
   /// Whether to list what each scenario's first seed prints.
@@ -35,6 +37,13 @@ package struct TestRun {
   /// Called when a run has been recorded and shown.
   package var didFinish: () -> Void = {}
 
+  /// Once it is true, `perform` throws a `CancellationError`.
+  var isCancelled: @Sendable () -> Bool = { false }
+  /// False if an earlier run's failure is on the screen, and `lab replay` must still show that one.
+  var explainsFailure: Bool = true
+  /// Whether a run with all seeds follows by itself.
+  var isContinued: Bool = false
+
   /// What the student's optimised code may use per scenario.
   private static let processorBudget = Duration.seconds(60)
 
@@ -49,11 +58,12 @@ package struct TestRun {
     for line in try course.bringUpToDate() { Screen.note(line) }
     let seed = baseSeed ?? UInt64.random(in: .min ... .max)
     let recorder = try RunRecorder(
-      course: course, suite: suite, names: names, seed: seed, isApart: isApart,
+      course: course, suite: suite, names: names + (isQuick ? ["--quick"] : []), seed: seed, isApart: isApart,
       sourceDigest: try WeekBuild(suite, in: course).sourceDigest())
+    recorder.keepsFailures = explainsFailure
     defer { didFinish() }
     // First of all, so that nothing can lose it.
-    Screen.note("seed \(Screen.seed(seed))")
+    if explainsFailure { Screen.note("seed \(Screen.seed(seed))") }
 
     var tiers: TieredBuild?
     defer { tiers?.cancel() }
@@ -71,6 +81,7 @@ package struct TestRun {
       Interrupt.stopHereIfPending()
       var report = recorder.report(of: [])
       report.outcome = .didNotBuild
+      report.isProvisional = isQuick
       let errors: [Text] = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
       report.buildErrors = errors.map(\.english)
       try recorder.finish(&report)
@@ -84,15 +95,18 @@ package struct TestRun {
     // A process per node takes about twelve times as long.
     let factor = (isApart ? 12 : 1) * suite.language.processorTimeFactor
     let budget = seeds == nil && soakDuration == nil ? Self.processorBudget * factor : nil
-    let runner = SuiteRunner(
+    var runner = SuiteRunner(
       program: program, baseSeed: seed, mode: .student(isApart: isApart, budget: budget), tiers: tiers
     ) {
       [screen] in screen.progress.advance(to: $0)
     }
+    runner.isCancelled = isCancelled
     let results = try loaded.results(with: runner, recorder, screen)
     var explainer = FailureExplainer(of: loaded, runner: runner, recorder: recorder, screen: screen)
-    let story = soakDuration == nil ? try explainer.explain(results) : nil
+    let story = soakDuration == nil && explainsFailure ? try explainer.explain(results) : nil
+    try stopIfCancelled(recorder)
     var report = recorder.report(of: results)
+    report.isProvisional = isQuick
     report.warnings = (warnings + report.stages.flatMap(\.scenarios).compactMap(\.result.namedRemark)).map(
       \.english)
     report.shrunk = story.flatMap { explainer.shrunk[$0.scenario] }
@@ -102,9 +116,21 @@ package struct TestRun {
     return report
   }
 
+  private func stopIfCancelled(_ recorder: RunRecorder) throws {
+    guard isCancelled() else { return }
+    try recorder.abandon()
+    throw CancellationError()
+  }
+
   private func next(after report: RunReport, explained story: FailureStory?, _ runner: SuiteRunner) throws
     -> Text
   {
+    if isQuick, report.outcome == .passed {
+      let selection = names.isEmpty ? suite.week : names.joined(separator: " ")
+      return isContinued
+        ? "Now with all seeds:"
+        : "Only a few seeds ran, so this does not count yet. Next: lab test \(selection)"
+    }
     if var hunt = Hunt.of(course) {
       return try hunt.next(
         after: report, of: suite, hasAllSeeds: seeds == nil && soakDuration == nil, runner: runner)
@@ -150,21 +176,33 @@ package struct TestRun {
   ) throws -> [StageResult] {
     let suite = suiteToRun()
     guard let soakDuration else {
+      var hasAnnounced = false
+      func announce(_ result: ScenarioResult) {
+        guard !hasAnnounced, result.failingSeed != nil, result.outcome != .notImplemented else { return }
+        hasAnnounced = true
+        screen.announce(result)
+      }
       var session = SuiteSession(suite: suite, runner: runner, only: names, seeds: seeds, runsAll: runsAll) {
         event in
         Interrupt.stopHereIfPending()
-        if case .failureFound(let stage, let result) = event { try recorder.record(result, in: stage) }
+        try stopIfCancelled(recorder)
+        if case .failureFound(let stage, let result) = event {
+          try recorder.record(result, in: stage)
+          announce(result)
+        }
         guard case .scenarioEnded(let stage, let result) = event else { return screen.show(event) }
         if !result.isPostponed { try recorder.record(result, in: stage) }
         screen.show(event)
+        announce(result)
         if showsPrints { try listPrints(of: result.scenario, runner, screen) }
       }
       session.checksIsolation = true
+      session.isQuick = isQuick
       session.previews = true
       // A seed that is named gives the same run whatever happened before.
       let verdicts = baseSeed == nil ? try recorder.earlierVerdicts() : [:]
       session.earlierFailures = verdicts.compactMapValues(\.failingSeed)
-      if !isForDocument, !runsAll, seeds == nil {
+      if !isForDocument, !runsAll, !isQuick, seeds == nil {
         session.postponable = Set(verdicts.filter { $0.value.outcome == .passed }.keys).subtracting(names)
       }
       return try session.run()

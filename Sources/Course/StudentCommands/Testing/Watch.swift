@@ -24,10 +24,18 @@ package struct Watch {
     var current = run
     while true {
       if Screen.moves && Screen.isTerminal(.output) { Screen.say(verbatim: "\u{1B}[H\u{1B}[2J") }
-      let digest = try sources()
-      let report = try current.perform(on: screen)
+      let sources = try SourceMonitor(WeekBuild(run.suite, in: run.course))
+      current.isCancelled = { sources.hasChanged }
+      let report: RunReport
+      do { report = try perform(current) } catch is CancellationError {
+        screen.progress.erase()
+        if Interrupt.isDeferred { return }
+        Screen.note("the sources changed; starting again")
+        continue
+      }
+      if Interrupt.isDeferred { return }
       waiting: while true {
-        switch try wait(since: digest, report) {
+        switch try wait(for: sources, report) {
         case .again: break waiting
         case .everything:
           current.names = []
@@ -43,6 +51,30 @@ package struct Watch {
     }
   }
 
+  /// Shows a quick result and continues with all seeds, unless the student has chosen the seeds.
+  private func perform(_ run: TestRun) throws -> RunReport {
+    guard run.seeds == nil, !run.isQuick else { return try run.perform(on: screen) }
+    var quick = run
+    quick.isQuick = true
+    quick.isContinued = true
+    let first = try quick.perform(on: screen)
+    guard first.outcome != .didNotBuild, !Interrupt.isDeferred else { return first }
+    var full = run
+    full.showsPrints = false
+    if first.failures.allSatisfy({ $0.result.outcome == .notImplemented }) {
+      return try full.perform(on: screen)
+    }
+    // The student is reading the failure, so it must not scroll away.
+    full.explainsFailure = false
+    let silent = TestScreen(on: screen.stream, isSilent: true)
+    defer { silent.progress.erase() }
+    let report = try full.perform(on: silent)
+    let known = Set(first.failures.map(\.result.scenario.id))
+    let further = report.failures.map(\.result.scenario.id).filter { !known.contains($0) }
+    if !further.isEmpty { screen.say("With all seeds, these fail too: \(further.joined(separator: ", "))") }
+    return report
+  }
+
   /// A hint on the stage that failed. If none did, or the run only reached unwritten code, it is on the next stage.
   private func hint(after report: RunReport, of run: TestRun) throws -> [Text] {
     let failing = report.stages.map(\.result).first {
@@ -55,7 +87,7 @@ package struct Watch {
     return try Hints.lines(on: agenda.nextForHint(from: run.suite.week), of: agenda, run.suite, run.course)
   }
 
-  private func wait(since digest: String, _ report: RunReport) throws -> Wish {
+  private func wait(for sources: SourceMonitor, _ report: RunReport) throws -> Wish {
     let keys = Keys()
     let points = report.outcome == .didNotBuild ? "did not build" : report.pointsInWords
     let choices: Text = keys == nil ? "" : " · r again · a all · f failing · h hint · q quit"
@@ -71,13 +103,7 @@ package struct Watch {
       case "q": return .leave
       default: if keys == nil { Thread.sleep(forTimeInterval: 0.3) }
       }
-      // A file that an editor has just moved away is no change yet.
-      guard let now = try? sources(), now != digest else { continue }
-      // An editor may still be writing.
-      Thread.sleep(forTimeInterval: 0.1)
-      if (try? sources()) == now { return .again }
+      if sources.hasChanged { return .again }
     }
   }
-
-  private func sources() throws -> String { try WeekBuild(run.suite, in: run.course).sourceDigest() }
 }

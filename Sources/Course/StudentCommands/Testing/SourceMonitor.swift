@@ -1,0 +1,41 @@
+import Builds
+import Foundation
+import Synchronization
+
+/// Notices that a week's sources have been saved with changes. Any thread may ask, as often as it likes.
+final class SourceMonitor: Sendable {
+  private struct State {
+    var hasChanged: Bool = false
+    var nextCheck: ContinuousClock.Instant = .now
+  }
+
+  private static let interval: Duration = .milliseconds(250)
+
+  private let build: WeekBuild
+  private let digest: String
+  private let state: Mutex<State> = Mutex(State())
+
+  init(_ build: WeekBuild) throws {
+    self.build = build
+    digest = try build.sourceDigest()
+  }
+
+  /// Once it is true, it stays true.
+  var hasChanged: Bool {
+    state.withLock { state in
+      if !state.hasChanged, state.nextCheck <= .now {
+        state.hasChanged = differs()
+        state.nextCheck = .now + Self.interval
+      }
+      return state.hasChanged
+    }
+  }
+
+  private func differs() -> Bool {
+    // A file that an editor has just moved away is no change yet.
+    guard let now = try? build.sourceDigest(), now != digest else { return false }
+    // An editor may still be writing.
+    Thread.sleep(forTimeInterval: 0.1)
+    return (try? build.sourceDigest()) == now
+  }
+}
