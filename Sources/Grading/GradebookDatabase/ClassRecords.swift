@@ -65,7 +65,21 @@ public struct ClassRecords: Sendable {
   /// The digests of untouched starters.
   public var starters: Set<String> = []
 
+  /// What the students who were left out of these records have submitted for.
+  public var otherScopes: Set<Scope> = []
+
   public init() {}
+
+  /// The records of some students. Set `otherScopes` first, and their grades are the same as in the whole class.
+  public func only(_ ids: [String]) -> ClassRecords {
+    var records = self
+    records.students = students.filter { ids.contains($0.id) }
+    records.submissions = submissions.filter { ids.contains($0.student) }
+    records.extensions = extensions.filter { ids.contains($0.student) }
+    records.adjustments = adjustments.filter { ids.contains($0.student) }
+    records.overrides = overrides.filter { ids.contains($0.student) }
+    return records
+  }
 }
 
 extension Gradebook {
@@ -87,24 +101,45 @@ extension Gradebook {
       for row in try Row.fetchAll(database, sql: "SELECT digest, version FROM sourceVersion") {
         records.sourceVersions[row[0], default: []].append(row[1])
       }
-      records.results = try results(
-        "SELECT id FROM countingAttempt \(CountingAttempt.newestFirst)", [], in: database)
-      for rejudging in rejudgings {
-        let newer = try results(
-          """
-          SELECT MAX(attempt.id) FROM attempt JOIN attemptEnd ON attemptEnd.attempt = attempt.id
-          WHERE rejudging = ? AND outcome <> 'labError' GROUP BY digest, onlyStages ORDER BY 1 DESC
-          """, [rejudging.id], in: database)
-        records.results.merge(newer) { $1 + $0 }
-      }
-      let ended = try Row.fetchAll(
-        database,
-        sql:
-          "SELECT DISTINCT week, digest FROM attempt JOIN attemptEnd ON attempt = id WHERE outcome = 'labError'"
-      )
-      records.labErrors = Set(ended.map { ClassRecords.Work(week: $0[0], digest: $0[1]) })
+      try readResults(where: "1", [], assuming: rejudgings, into: &records, in: database)
     }
     return records
+  }
+
+  /// Reads the results of some files again, without those of the rest of the class.
+  public func updateResults(
+    of work: ClassRecords.Work, in records: inout ClassRecords, assuming rejudgings: [Rejudging]
+  )
+    throws
+  {
+    records.results[work] = nil
+    try read {
+      try readResults(
+        where: "week = ? AND digest = ?", [work.week, work.digest], assuming: rejudgings, into: &records,
+        in: $0)
+    }
+  }
+
+  private func readResults(
+    where condition: String, _ arguments: StatementArguments, assuming rejudgings: [Rejudging],
+    into records: inout ClassRecords, in database: Database
+  ) throws {
+    let counting = "SELECT id FROM countingAttempt WHERE \(condition) \(CountingAttempt.newestFirst)"
+    records.results.merge(try results(counting, arguments, in: database)) { $1 }
+    for rejudging in rejudgings {
+      let newer = try results(
+        """
+        SELECT MAX(attempt.id) FROM attempt JOIN attemptEnd ON attemptEnd.attempt = attempt.id
+        WHERE \(condition) AND rejudging = ? AND outcome <> 'labError' GROUP BY digest, onlyStages ORDER BY 1 DESC
+        """, arguments + [rejudging.id], in: database)
+      records.results.merge(newer) { $1 + $0 }
+    }
+    let ended = try Row.fetchAll(
+      database,
+      sql:
+        "SELECT DISTINCT week, digest FROM attempt JOIN attemptEnd ON attempt = id WHERE \(condition) AND outcome = 'labError'",
+      arguments: arguments)
+    records.labErrors.formUnion(ended.map { ClassRecords.Work(week: $0[0], digest: $0[1]) })
   }
 
   private func results(

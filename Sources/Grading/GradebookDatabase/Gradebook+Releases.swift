@@ -81,4 +81,9 @@ extension Gradebook {
       return Dictionary(rows.map { ($0[0], [$0[1]]) }) { $0.union($1) }
     }
   }
+
+  /// The stages that are released for any attempt.
+  public func releasedStageIDs() throws -> Set<String> {
+    try read { try String.fetchSet($0, sql: "SELECT DISTINCT stage FROM releasedStage") }
+  }
 }

@@ -99,4 +99,9 @@ extension Gradebook {
       return []
     }
   }
+
+  /// The ids of all scenarios of a stage that were ever graded.
+  public func scenariosEverUsed(in stage: String) throws -> Set<String> {
+    try read { try String.fetchSet($0, sql: "SELECT name FROM scenario WHERE stage = ?", arguments: [stage]) }
+  }
 }

@@ -106,9 +106,6 @@ public struct GradingTerms: Sendable {
 
   /// Two programs that are the same judge in the same way.
   package static let suiteVersion = Result { () throws -> String in
-    let program = try Data(
-      contentsOf: URL(fileURLWithPath: CurrentProcess.programPath), options: .alwaysMapped)
-    // Data's iterator is much slower than the buffer's.
-    return "\(CourseVersion.lab)-\(String(program.withUnsafeBytes { stableHash($0) }, radix: 16))"
+    "\(CourseVersion.lab)-\(String(try CurrentProcess.programDigest(), radix: 16))"
   }
 }

@@ -56,6 +56,21 @@ package struct WorkResult: Codable, Sendable, Equatable {
     }
   }
 
+  /// What a few seeds of the public scenarios gave. It is never a grade.
+  package struct Provisional: Codable, Sendable, Equatable {
+    /// Whether the code builds.
+    package var builds: Bool = true
+    /// How many scenarios there are.
+    package var scenarios: Int = 0
+    /// How many of them passed.
+    package var passed: Int = 0
+    /// The ids of those that ran and did not pass.
+    package var failedScenarios: [String] = []
+
+    /// Creates a result without any scenario.
+    package init() {}
+  }
+
   /// The week or assignment.
   package let name: String
   /// Their latest receipt; nil if the work came from a teammate or as a file.
@@ -64,6 +79,8 @@ package struct WorkResult: Codable, Sendable, Equatable {
   package var details: ReceiptDetails?
   /// True if the grade waits for a decision of the instructor.
   package var isHeld: Bool?
+  /// Set only while the latest receipt waits for its grade.
+  package var provisional: Provisional?
   /// Unless it is `shown`, the remaining properties are empty.
   package var state: State
   /// The points, after any late penalty; nil if they are not known.

@@ -25,6 +25,7 @@ extension WorkshopStatus {
     let failedScenarios: [String]
     @Explicit var page: String?
     let isHeld: Bool
+    @Explicit var provisional: WorkResult.Provisional?
   }
 
   /// The same facts for scripts.
@@ -41,7 +42,7 @@ extension WorkshopStatus {
           received: work.receipt?.received.formatted(.iso8601), points: work.points,
           maxPoints: work.maxPoints,
           failedScenarios: work.failures.map(\.scenario), page: pages[work.name],
-          isHeld: work.isHeld == true || work.details?.held.isEmpty == false)
+          isHeld: work.isHeld == true || work.details?.held.isEmpty == false, provisional: work.provisional)
       }, lostReceipts: lostReceipts.map(\.number))
   }
 }

@@ -55,6 +55,7 @@ extension WorkshopStatus {
         $0.wrapped(indent: 4)
       }
     }
+    details += (work.provisional?.lines ?? []).flatMap { $0.wrapped(indent: 4) }
     details += work.notes.flatMap { $0.localized.split(separator: "\n").map(Text.init(verbatim:)) }
       .flatMap { $0.wrapped(indent: 4) }
     let reasons = work.failures.map(\.reason).reduce(into: [Text?]()) {
@@ -70,6 +71,15 @@ extension WorkshopStatus {
     if reasons.count > Self.maxReasons { details.append("and \(reasons.count - Self.maxReasons) more") }
     if let page = pages[work.name] { details.append("Feedback: \(BrowserAddress.current.of(path: page))") }
     return [Text(verbatim: work.name + ": ") + state] + details.map { Text(verbatim: "  ") + $0 }
+  }
+}
+
+extension WorkResult.Provisional {
+  fileprivate var lines: [Text] {
+    guard builds else { return ["Provisional, not a grade: the code does not build on the server."] }
+    let summary: Text = "Provisional, not a grade: \(passed) of \(scenarios) scenarios passed a few seeds."
+    guard let first = failedScenarios.first else { return [summary] }
+    return [summary, "To see the first failure: lab test \(first)"]
   }
 }
 

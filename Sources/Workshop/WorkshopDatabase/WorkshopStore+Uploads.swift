@@ -130,12 +130,18 @@ extension WorkshopStore {
 }
 
 extension Upload {
+  /// Each student's newest upload for a piece of work. Both lists have the oldest first.
+  package static func newest(among uploads: [Upload]) -> [Upload] {
+    let numbers = Set(
+      Dictionary(uploads.map { ([$0.student, $0.receipt.work], $0.receipt.number) }) { $1 }.values)
+    return uploads.filter { numbers.contains($0.receipt.number) }
+  }
+
   /// Each student's newest upload for a piece of work first, because somebody is waiting for its result.
   ///
   /// - Parameter uploads: The oldest first.
   package static func inGradingOrder(_ uploads: [Upload]) -> [Upload] {
-    let newest = Set(
-      Dictionary(uploads.map { ([$0.student, $0.receipt.work], $0.receipt.number) }) { $1 }.values)
+    let newest = Set(Self.newest(among: uploads).map(\.receipt.number))
     return uploads.filter { newest.contains($0.receipt.number) }
       + uploads.filter { !newest.contains($0.receipt.number) }
   }

@@ -16,6 +16,7 @@ struct GradeOneCommand: ParsableCommand {
   @Argument var digest: String
   @Option var gradebook: String
   @Option(transform: GradingParameters.init(json:)) var terms: GradingParameters?
+  @Flag(help: "Print a provisional result as JSON, and record nothing.") var quick = false
   @OptionGroup var released: SeparateTermsOptions
 
   func run() throws {
@@ -23,6 +24,7 @@ struct GradeOneCommand: ParsableCommand {
     CurrentProcess.endWithParent()
     let parameters = try terms ?? released.parameters()
     let open = try OpenGradebook(Gradebook(file: gradebook), warns: false)
+    if quick { return try check(parameters, in: open.gradebook) }
     let terms = try GradingTerms(
       parameters, course: Lab.suites, adding: open.privateScenarios(),
       key: open.gradebook.seedKey(week: parameters.week, digest: digest), settings: open.settings.text)
@@ -39,5 +41,13 @@ struct GradeOneCommand: ParsableCommand {
       case .running: Thread.sleep(forTimeInterval: 1)
       }
     }
+  }
+
+  private func check(_ parameters: GradingParameters, in gradebook: Gradebook) throws {
+    let sources = try gradebook.files(of: digest)
+    let bench = try GradingBench.shared(
+      for: Lab.suite(parameters.week).written(like: sources.keys), isSandboxed: parameters.isSandboxed)
+    let check = try QuickCheck(of: sources, stages: parameters.onlyStages, on: bench)
+    try FileHandle.standardOutput.write(contentsOf: JSONEncoder().encode(check))
   }
 }

@@ -150,6 +150,13 @@ struct WorkshopLoadTests {
       Thread.sleep(forTimeInterval: 1)
     }
     let ungraded = try workshop.client.send(.board, token: workshop.boardToken).json["ungraded"] as? Int
+    // Paused, the workers add no results while these are counted.
+    let workers = ProcessTree.members(under: workshop.process.pid).dropFirst()
+    for worker in workers { kill(worker, SIGSTOP) }
+    let provisional = try tokens.values.count {
+      try client.send(.results, token: $0).decoded(ParticipantResults.self).work.first?.provisional != nil
+    }
+    for worker in workers { kill(worker, SIGCONT) }
     try expectEachReceiptOnce(crowd, count: 300, in: workshop)
     let details = detailSeconds.withLock { $0.sorted() }
     let waits = receiptSeconds.withLock { $0.sorted() }
@@ -157,7 +164,7 @@ struct WorkshopLoadTests {
       "\(delays.count) of \(300 * rounds) reports seen, after a median of \(delays.sorted()[delays.count / 2]) s and at most "
         + "\(delays.max() ?? 0) s; receipts after a median of \(waits[waits.count / 2]) s and at most \(waits.last ?? 0) s; "
         + "their details after a median of \(details[details.count / 2]) s and at most \(details.last ?? 0) s; "
-        + "\(ungraded ?? 0) not graded at the end")
+        + "\(ungraded ?? 0) not graded at the end, of which \(provisional) have a provisional result")
     #expect(refused.withLock { $0 } == 0 && delays.count == 300 * rounds && delays.allSatisfy { $0 <= 2 })
   }
 

@@ -3,6 +3,7 @@ import Decisions
 import Foundation
 import GradePolicy
 import GradebookDatabase
+import Platform
 import Runner
 import Settings
 import SharedRecords
@@ -56,6 +57,35 @@ struct GradebookSpeedTests {
     for name in ["1B", "3A"] { try term.lab("gradebook extend all \(name) '1 day' --reason outage") }
     #expect(open.schedule.assignments.count == 18)
     return term
+  }
+
+  @Test func `A further submission costs about the same in a class of 3,000 as in one of 30`() throws {
+    let terms = try [term(students: 30), term(students: 3_000)]
+    let starter = LabProcess.repository.path + "/Labs/week1-raft/Python/src"
+    for round in 1...2 {
+      let costs = try terms.map { term in
+        try term.shell(
+          "for id in $(seq 20260001 20260021); do mkdir -p s\(round)/$id && cp -r '\(starter)' s\(round)/$id && "
+            + "echo \"ID = $id\(round)\" >>s\(round)/$id/src/raft/node.py; done")
+        let lab = try LabProcess(
+          ["grade", "s\(round)", "--week", "week1", "--received", "2026-01-0\(round)", "--jobs", "1"],
+          in: term.folder)
+        // From the first result's line to the 20th. That leaves out what the command does once.
+        let times = [1, 20].map { count in
+          _ = LabProcess.waitUntil(seconds: 900, stepMicroseconds: 100_000) {
+            lab.outputSoFar.matches(of: /(?m)^2026/).count >= count || !lab.isRunning
+          }
+          return ProcessorTime.seconds(withChildrenOf: lab.pid)
+        }
+        let result = lab.wait()
+        #expect(result.status == 0, "\(result.errors)")
+        return (times[1] - times[0]) / 19
+      }
+      print(
+        "A submission: \(costs[0]) s in a class of 30, \(costs[1]) s in one of 3,000, ratio \(costs[1] / costs[0])"
+      )
+      #expect(costs[1] / costs[0] <= 1.2)
+    }
   }
 
   @Test func `Ten times the students take at most twelve times as long`() throws {

@@ -38,7 +38,8 @@ struct StudentGrader {
     self.now = now
     // Another assignment's files do not show that this one's were downloaded.
     let read = Set(
-      records.submissions.map(\.scope) + records.holds.filter { $0.kind != .assignment }.map(\.scope))
+      records.submissions.map(\.scope) + records.holds.filter { $0.kind != .assignment }.map(\.scope)
+    ).union(records.otherScopes)
     let unmatched = Set(records.holds.filter(\.mayBeAnyones).map(\.scope))
     parts = schedule.assignments.map { assignment in
       assignment.parts.compactMap { part in

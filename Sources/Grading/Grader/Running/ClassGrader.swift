@@ -23,6 +23,9 @@ public struct ClassGrader {
   package var program = CurrentProcess.executable
   /// The processor of the first worker, where other graders share the machine.
   package var firstProcessor = 0
+  /// The descriptor that the workers print to.
+  package var output: Int32 = 1
+
   public init(
     jobs: Int, patience: @escaping (_ name: String) -> Duration,
     arguments: @escaping (_ name: String) -> [String]
@@ -44,7 +47,7 @@ public struct ClassGrader {
         let number = (0...).first { number in !workers.contains { $0.number == number } } ?? 0
         let process = try Subprocess(
           [program.path] + arguments(name),
-          adding: [OneProcessor.numberVariable: "\(firstProcessor + number)"])
+          adding: [OneProcessor.numberVariable: "\(firstProcessor + number)"], output: output)
         let end = SuspendingClock.now + patience(name)
         workers.append(Worker(name: name, number: number, process: process, end: end))
       }

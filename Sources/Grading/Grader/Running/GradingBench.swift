@@ -8,6 +8,7 @@ import Languages
 import Platform
 import Runner
 import Submissions
+import Synchronization
 
 /// A folder in which submissions are built, each from a fresh copy of a build of the course's own files.
 ///
@@ -69,6 +70,16 @@ public struct GradingBench: Sendable {
     }
   }
 
+  /// When each template was last prepared by `prepareUnlessRecent`.
+  private static let preparations: Mutex<[URL: ContinuousClock.Instant]> = Mutex([:])
+
+  /// For a server: prepares at most once a minute, because that costs about as much as a small submission.
+  func prepareUnlessRecent() throws {
+    if let last = Self.preparations.withLock({ $0[template] }), last + .seconds(60) > .now { return }
+    try prepare()
+    Self.preparations.withLock { $0[template] = .now }
+  }
+
   private func createFolder() throws {
     try FileManager.default.createDirectory(
       at: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o755])
@@ -87,6 +98,7 @@ public struct GradingBench: Sendable {
       try? FileManager.default.removeItem(at: draft)
       let course = try GradedPackage.write(GradedPackage.starter(of: suite), for: suite, to: draft)
       _ = try SandboxedBuild(suite, in: course, configuration).run()
+      try suite.language.precompileLibrary(in: course)
       try FileManager.default.moveItem(at: draft, to: template)
     }
   }

@@ -116,13 +116,15 @@ public struct SubmissionGrader {
       "\($0.scenario.id): \($0.message?.english ?? "no message")"
     }
     let compared = stages.filter { errors.isEmpty && $0.scenarios.contains { $0.outcome == .passed } }
+    // Without the secret, because nodes that are given other random numbers do other things.
+    let comparer = runner.switched(to: .diagnosis(isSandboxed: bench.isSandboxed, limits: limits).sequential)
     // An unwritten bonus is not a failure.
     let outcomes = stages.flatMap { stage in
       stage.scenarios.map(\.outcome).filter { !stage.stage.isBonus || $0 != .notImplemented }
     }
     return (
       outcomes,
-      results.compactMap(\.namedRemark?.english) + compared.compactMap { comparison(in: $0.stage, runner) },
+      results.compactMap(\.namedRemark?.english) + compared.compactMap { comparison(in: $0.stage, comparer) },
       errors
     )
   }
@@ -139,9 +141,7 @@ public struct SubmissionGrader {
   /// Runs a seed that scores nothing in one process and apart. Where the traces part, the nodes may share something: it is for
   /// the instructor to see, for there are innocent reasons.
   private func comparison(in stage: Stage, _ runner: SuiteRunner) -> String? {
-    // Without the secret, because nodes that are given other random numbers do other things.
-    let runner = runner.switched(to: .diagnosis(isSandboxed: bench.isSandboxed, limits: limits)).seeded(
-      .random(in: .min ... .max))
+    let runner = runner.seeded(.random(in: .min ... .max))
     guard let scenario = stage.scenarios.first(where: { !$0.isScattered && $0.pool == nil }) else {
       return nil
     }

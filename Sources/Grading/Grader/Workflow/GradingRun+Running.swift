@@ -18,27 +18,19 @@ extension GradingRun {
     let progress = ProgressLine()
     defer { progress.erase() }
     let submissions = Dictionary(grouping: intake.received, by: \.digest)
-    let rejudgings = try open.gradebook.openRejudgings().filter { $0.id == terms.rejudging }
+    var running = options.printsJSON ? nil : try RunningGrades(of: item, under: terms, in: open)
     var troubles = 0
     func report(_ endings: [SlurmGrader.Ending]) throws {
       progress.erase()
-      let rows = options.printsJSON ? [] : try open.grades(of: item, assuming: rejudgings).rows
-      let grades = Dictionary(
-        rows.map { row in
-          (
-            row.student.id,
-            Grade(
-              name: item.name, combining: row.pieces(of: item).filter { $0.part.week == terms.suite.week })
-          )
-        }
-      ) { $1 }
       for (digest, trouble) in endings {
         let attempt = try terms.result(at: digest, in: open.gradebook)
         if let results = options.results, trouble == nil, let identity = attempt?.identity {
           try open.gradebook.attemptFile(identity)?.write(into: URL(fileURLWithPath: results))
         }
         if trouble != nil { troubles += 1 }
-        for student in options.printsJSON ? [] : submissions[digest]?.map(\.student) ?? [] {
+        let students = submissions[digest]?.map(\.student) ?? []
+        guard let grades = try running?.grades(of: students) else { continue }
+        for student in students {
           Screen.say(verbatim: GradedLine(student, attempt, trouble, grade: grades[student]).text)
         }
       }

@@ -70,14 +70,36 @@ extension GradingRun {
   /// - Parameter processor: Differs between the workers that run at the same time.
   package func grade(upload digest: String, terms: GradingTerms, processor: Int) throws {
     guard let terms = try ReleasedResults(in: open.gradebook).terms(for: digest, under: terms) else { return }
+    let language = try prepareBench(for: digest, terms)
+    try runWorker(
+      [digest] + workerOptions(for: terms), processor: processor,
+      within: GradingLimits(seeds: terms.seeds, language: language).submissionWallTime)
+  }
+
+  /// Runs a few seeds of the public scenarios in a worker process. Nothing is recorded.
+  package func quickCheck(ofUpload digest: String, terms: GradingTerms, processor: Int) throws -> QuickCheck {
+    _ = try prepareBench(for: digest, terms)
+    let output = try Tool.memoryFile()
+    try runWorker(
+      [digest, "--quick"] + workerOptions(for: terms), processor: processor, within: .seconds(120),
+      output: output.fileDescriptor)
+    return try JSONDecoder().decode(QuickCheck.self, from: Data(Tool.text(of: output).utf8))
+  }
+
+  /// Returns the language of the sources.
+  private func prepareBench(for digest: String, _ terms: GradingTerms) throws -> any ProgrammingLanguage {
     let suite = terms.suite.written(like: try open.gradebook.paths(of: digest))
-    try GradingBench.shared(for: suite, isSandboxed: options.isSandboxed).prepare()
-    let arguments = try workerOptions(for: terms)
-    let timeout = GradingLimits(seeds: terms.seeds, language: suite.language).submissionWallTime
-    var grader = ClassGrader(
-      jobs: 1, patience: { _ in timeout }, arguments: { ["grade-one", $0] + arguments })
+    try GradingBench.shared(for: suite, isSandboxed: options.isSandboxed).prepareUnlessRecent()
+    return suite.language
+  }
+
+  private func runWorker(_ arguments: [String], processor: Int, within timeout: Duration, output: Int32 = 1)
+    throws
+  {
+    var grader = ClassGrader(jobs: 1, patience: { _ in timeout }, arguments: { [$0] + arguments })
     grader.firstProcessor = processor
-    try grader.run([digest]) { _, error in
+    grader.output = output
+    try grader.run(["grade-one"]) { _, error in
       if let error { throw LabError(error) }
     }
   }

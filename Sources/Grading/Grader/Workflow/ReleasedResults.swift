@@ -27,7 +27,7 @@ package struct ReleasedResults {
   /// Reads which stages are released.
   package init(in gradebook: Gradebook) throws {
     self.gradebook = gradebook
-    stages = Set(try gradebook.releasedStages().values.joined())
+    stages = try gradebook.releasedStageIDs()
   }
 
   /// Groups submissions by the stages that are left to grade.

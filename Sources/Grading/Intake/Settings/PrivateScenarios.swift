@@ -51,7 +51,11 @@ public struct PrivateScenarios: Sendable {
   public static func requireAllThatWereUsed(in stages: [Stage], of suite: Suite, _ gradebook: Gradebook)
     throws
   {
-    let missing = try stages.flatMap { stage in
+    // Finding the latest attempt reads those of the whole class, and the server asks this for every upload.
+    let changed = try stages.filter {
+      try !gradebook.scenariosEverUsed(in: $0.id).isSubset(of: $0.scenarios.map(\.id))
+    }
+    let missing = try changed.flatMap { stage in
       try gradebook.scenariosLastUsed(withPrivateOnesIn: stage.id, week: suite.week)
         .filter { id in !stage.scenarios.contains { $0.id == id } }
     }

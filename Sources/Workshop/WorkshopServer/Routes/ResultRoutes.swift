@@ -41,6 +41,7 @@ final class ResultRoutes: Sendable {
         let latest = uploads.last { state.open.work(of: $0)?.name == item.name }
         let pages = try Self.pages(for: item, state, &snapshot)
         var result = try Self.result(in: pages, of: participant.student, latest: latest, asOf: snapshot.time)
+        if result.state == .waiting, let latest { result.provisional = classroom.provisionalResults[latest] }
         result.details = try latest.map { try ReceiptDetails(of: $0, in: classroom) }
         return result
       }
@@ -134,8 +135,13 @@ extension FeedbackPages {
   /// The parts of the item whose results a participant may see now.
   fileprivate func shownPieces(of row: ClassGrades.Row) -> [PartGrade] {
     row.pieces(of: item).filter { piece in
-      (grades.settings.results ?? (piece.classDue == nil ? .atOnce : .afterRelease)) == .atOnce
+      grades.settings.showsResultsAtOnce(due: piece.classDue)
         || isReleased(piece)
     }
   }
+}
+
+extension CourseSettings {
+  /// Whether participants see their results in work with this deadline before a release.
+  func showsResultsAtOnce(due: Date?) -> Bool { results.map { $0 == .atOnce } ?? (due == nil) }
 }

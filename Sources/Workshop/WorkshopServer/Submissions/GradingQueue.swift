@@ -44,10 +44,16 @@ final class GradingQueue: Sendable {
     _ = try recordNext()
   }
 
-  /// Starts one thread that records, and one per job that grades.
+  /// Starts one thread that records, one per job that grades, and one for provisional results.
   func start() {
     repeatForever(wakingOn: classroom.arrivals) { [self] in try recordNext() }
-    for processor in 0..<jobs { repeatForever { [self] in try gradeNext(on: processor) } }
+    guard jobs > 0 else { return }
+    // Neither kind of work may wait for the other without end, so one thread keeps to each.
+    repeatForever { [self] in try gradeNext(on: 0) }
+    repeatForever { [self] in try checkNext(on: jobs) }
+    for processor in 1..<jobs {
+      repeatForever { [self] in try checkNext(on: processor) || gradeNext(on: processor) }
+    }
   }
 
   /// - Parameter step: Returns whether it found work.
@@ -73,7 +79,7 @@ final class GradingQueue: Sendable {
     // Reading the class takes longer than reading an upload, so a rush is recorded together. An error is then found one by one.
     let untried = pending.filter { !classroom.warnings.has(.upload($0.receipt.number)) }
     if untried.count > 1, (try? record(untried, state)) != nil { return true }
-    return work(onFirstOf: pending) { upload in
+    return try work(onFirstOf: pending) { upload in
       try record([upload], state)
       return true
     }
@@ -97,14 +103,47 @@ final class GradingQueue: Sendable {
     for remark in Set(reports.values.flatMap(\.remarks)).sorted() { Screen.warn(Text(verbatim: remark)) }
   }
 
-  private func gradeNext(on processor: Int) throws -> Bool {
+  /// The recorded uploads that are not graded yet, the oldest first.
+  private func waitingUploads() throws -> [Upload] {
     // The worker reads the settings again, and would fail.
-    guard !classroom.warnings.has(.settings) else { return false }
-    let uploads = try classroom.store.ungradedUploads().filter { $0.recorded != nil }
-    let senders = Set(uploads.map(\.student))
-    let limits = try Dictionary(uniqueKeysWithValues: senders.map { ($0, try classroom.hourlyLimit(of: $0)) })
-    let due = uploads.filter { limits[$0.student]?.delay(of: $0.receipt, at: Date()) == nil }
-    return work(onFirstOf: Upload.inGradingOrder(due)) { upload in
+    guard !classroom.warnings.has(.settings) else { return [] }
+    return try classroom.store.ungradedUploads().filter { $0.recorded != nil }
+  }
+
+  private func isDue(_ upload: Upload) throws -> Bool {
+    try classroom.hourlyLimit(of: upload.student).delay(of: upload.receipt, at: Date()) == nil
+  }
+
+  /// Makes a provisional result. An error is left to the grading, which meets it too and reports it.
+  private func checkNext(on processor: Int) throws -> Bool {
+    let state = classroom.state
+    let next = try classroom.provisionalResults.take(
+      firstOf: Upload.newest(among: waitingUploads()), where: isDue)
+    guard let upload = next else { return false }
+    guard let item = state.open.work(of: upload), !upload.digests.isEmpty else { return true }
+    let assignments = state.open.schedule(with: item.scope.week).assignments(in: item)
+    if assignments.allSatisfy({ state.settings.showsResultsAtOnce(due: $0.rules.due) }) {
+      classroom.provisionalResults[upload] = try? provisionalResult(of: upload, state, on: processor)
+    }
+    return true
+  }
+
+  private func provisionalResult(of upload: Upload, _ state: Classroom.State, on processor: Int) throws
+    -> WorkResult.Provisional
+  {
+    let run = try run(for: upload, state)
+    return try run.uploadTerms().reduce(into: WorkResult.Provisional()) { result, terms in
+      guard let digest = upload.digests[terms.suite.week] else { return }
+      let check = try run.quickCheck(ofUpload: digest, terms: terms, processor: processor)
+      result.builds = result.builds && check.builds
+      result.scenarios += check.total
+      result.passed += check.passed
+      result.failedScenarios += check.failed
+    }
+  }
+
+  private func gradeNext(on processor: Int) throws -> Bool {
+    try work(onFirstOf: Upload.inGradingOrder(waitingUploads()), where: isDue) { upload in
       let state = classroom.state
       let run = try run(for: upload, state)
       guard let terms = checkedTerms(of: run, state) else { return false }
@@ -141,9 +180,14 @@ final class GradingQueue: Sendable {
   /// Runs a step on the first upload that is free, and returns whether there was one.
   ///
   /// - Parameter step: Returns false if it must be tried again later.
-  private func work(onFirstOf uploads: [Upload], _ step: (Upload) throws -> Bool) -> Bool {
-    let chosen = blockedUntil.withLock { blocked in
-      let upload = uploads.first { blocked[$0.receipt.number] ?? .distantPast < Date() }
+  private func work(
+    onFirstOf uploads: [Upload], where isReady: (Upload) throws -> Bool = { _ in true },
+    _ step: (Upload) throws -> Bool
+  ) throws -> Bool {
+    let chosen = try blockedUntil.withLock { blocked in
+      let upload = try uploads.first {
+        try blocked[$0.receipt.number] ?? .distantPast < Date() && isReady($0)
+      }
       if let upload { blocked[upload.receipt.number] = .distantFuture }
       return upload
     }

@@ -1,0 +1,24 @@
+import Synchronization
+import WorkshopAPI
+import WorkshopDatabase
+
+/// The provisional results of the uploads that wait for their grades. They are kept only in memory, so that none can
+/// become a grade.
+final class ProvisionalResults: Sendable {
+  /// By receipt. The value is nil while a check runs, and if it gave no result.
+  private let results: Mutex<[Int64: WorkResult.Provisional?]> = Mutex([:])
+
+  subscript(upload: Upload) -> WorkResult.Provisional? {
+    get { results.withLock { $0[upload.receipt.number] ?? nil } }
+    set { results.withLock { $0[upload.receipt.number] = .some(newValue) } }
+  }
+
+  /// Returns the first upload that has not been taken before and meets a condition.
+  func take(firstOf uploads: [Upload], where isReady: (Upload) throws -> Bool) throws -> Upload? {
+    try results.withLock { results in
+      let upload = try uploads.first { try !results.keys.contains($0.receipt.number) && isReady($0) }
+      if let upload { results[upload.receipt.number] = .some(nil) }
+      return upload
+    }
+  }
+}
