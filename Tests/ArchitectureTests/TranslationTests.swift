@@ -117,6 +117,8 @@ struct TranslationTests {
     let (catalog, messages) = try (catalog(in: "Labs"), pythonMessages())
     #expect(messages.count > 10)
     #expect(messages.filter { catalog[$0] == nil } == [])
+    // lab refuses a program's template that repeats a placeholder.
+    #expect(messages.filter { $0.contains(/(\{\d\}).*\1/) } == [])
   }
 
   private func matches(of pattern: NSRegularExpression, in text: String) -> Set<String> {

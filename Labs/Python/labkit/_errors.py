@@ -69,7 +69,8 @@ def unused_effect(function: str) -> NodeError:
 
 
 def class_passed(function: str, kind: type) -> NodeError:
-    return NodeError("{0} got the class {1}. Pass an instance: {1}(...)", function, kind.__name__)
+    name = kind.__name__
+    return NodeError("{0} got the class {1}. Pass an instance: {2}(...)", function, name, name)
 
 
 def not_constructible(kind: type, alternative: str) -> NodeError:

@@ -11,7 +11,8 @@ extension RunReport {
     var lines = [#"<?xml version="1.0" encoding="UTF-8"?>"#]
     let all = stages.map(\.result).flatMap(\.scenarios)
     let head = counts(of: all, milliseconds: wallMilliseconds)
-    lines.append("<testsuites name=\"\(escaped("lab \(week)"))\"\(head)>")
+    let title = "lab \(week)" + (isProvisional ? " --quick" : "")
+    lines.append("<testsuites name=\"\(escaped(title))\"\(head)>")
     if !buildErrors.isEmpty {
       lines.append(
         "  <testsuite name=\"\(escaped(week))\" tests=\"1\" failures=\"0\" errors=\"1\" skipped=\"0\">")

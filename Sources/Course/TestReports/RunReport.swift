@@ -41,6 +41,14 @@ public struct RunReport: Sendable {
     return Screen.points(points, of: maxPoints, bonus: bonusPoints, of: maxBonusPoints)
   }
 
+  /// What follows `pointsInWords` if postponed scenarios keep their points.
+  package var keptPointsInWords: Text {
+    let kept = stages.flatMap(\.scenarios).filter(\.result.isPostponed).reduce(0) {
+      $0 + $1.result.scenario.points
+    }
+    return kept > 0 ? " (and \(kept) from before)" : ""
+  }
+
   private func sum(_ points: (StageResult) -> Int, isBonus: Bool) -> Int {
     stages.filter { $0.result.stage.isBonus == isBonus }.reduce(0) { $0 + points($1.result) }
   }

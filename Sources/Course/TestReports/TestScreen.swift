@@ -96,7 +96,9 @@ public struct TestScreen: Sendable {
   public func announce(_ failure: ScenarioResult) {
     guard !isSilent else { return }
     progress.erase()
-    let sentence = Screen.harmless(failure.message ?? failure.outcome.words).mappingValues(sources.locating)
+    let message = Screen.harmless(failure.message ?? failure.outcome.words).mappingValues(sources.locating)
+    // A traceback follows on further lines.
+    let sentence = Text(verbatim: message.localized.prefix { !$0.isNewline })
     let lines = StoryLine.wrapped(
       "First failure, in \(failure.scenario.id): \(sentence)", columns: Screen.storyColumns(on: .error),
       atMost: 4)
@@ -143,10 +145,7 @@ public struct TestScreen: Sendable {
     }
     if let story { show(story) }
     let colour: Screen.Colour = report.outcome == .passed ? .green : .red
-    let kept = report.stages.flatMap(\.scenarios).filter(\.result.isPostponed).reduce(0) {
-      $0 + $1.result.scenario.points
-    }
-    let points = paint(report.pointsInWords, colour) + (kept > 0 ? " (and \(kept) from before)" : "")
+    let points = paint(report.pointsInWords, colour) + report.keptPointsInWords
     say("\n\(points) in \(Screen.seconds(report.wallMilliseconds)), seed \(Screen.seed(report.seed))")
     say(next)
   }

@@ -28,6 +28,7 @@ final class Search {
   func run(isContinued: Bool) {
     // A scattered scenario starts new processes for every run, which takes too long to try hundreds of seeds.
     guard !tries.shrinker.scenario.isScattered else { return descend() }
+    let startCost = best.cost
     if !isContinued {
       // Ends the run where its history first contradicts itself.
       adopt { ($0.judgesEarly, $0.judgesSparsely) = (true, true) }
@@ -37,6 +38,8 @@ final class Search {
       tries.noteProgress()
     }
     descend()
+    // If neither a smaller seed nor a single step has helped, the run is a fixed script.
+    guard isContinued || best.cost < startCost else { return }
     restartFromOtherSeeds(isContinued: isContinued)
   }
 

@@ -47,20 +47,29 @@ struct ShrinkingTests {
     }
   }
 
-  @Test func `Expensive runs are charged in full, and a search without progress ends early`() throws {
+  @Test(arguments: [false, true])
+  func `Expensive runs are charged in full, and a search without progress ends early`(hasSmallerSeed: Bool)
+    throws
+  {
     let (student, runner) = try solution()
     let requirement = try #require(student.suite.requirements.first)
     let runs = Mutex(0)
+    let failing = hasSmallerSeed ? [1, SuiteRunner.seed(1, base: 1)] : [1]
     let scenario = Scenario("fixed", "", points: 0, program: "raft", clusterSizes: [3]) { trial in
       runs.withLock { $0 += 1 }
       trial.extraWork += 10_000
       try trial.always { trial.boot(trial.nodes) }
-      for _ in 0..<50 { _ = trial.request(RaftRequest.propose(Command(id: 1)), to: 1, isStep: false) }
+      for _ in 0..<(trial.seed == 1 ? 80 : 50) {
+        _ = trial.request(RaftRequest.propose(Command(id: 1)), to: 1, isStep: false)
+      }
       try trial.advance(milliseconds: 20)
+      guard failing.contains(trial.seed) else { return }
       throw Violation(requirement, seen: "n1 broke it.")
     }
     let run = try #require(Shrinker(runner, scenario, seed: 1, effort: .standard).shrink())
-    #expect(run.work < Shrinker.Effort.standard.events * 3 / 4 && !run.isUnfinished)
+    #expect((run.after.events < run.before.events) == hasSmallerSeed)
+    #expect(
+      run.work < Shrinker.Effort.standard.events * (hasSmallerSeed ? 75 : 40) / 100 && !run.isUnfinished)
     #expect(runs.withLock { $0 } < 50 + 8 * runner.workers)
   }
 

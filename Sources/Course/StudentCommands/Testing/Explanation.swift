@@ -45,7 +45,7 @@ package struct Explanation {
     let runner = result.outcome == .hung || !scenario.isShrunk ? runner : runner.unoptimised
     let found =
       shrunk?.result ?? runner.replay(scenario, seed: seed, recorded: result.outcome, alterations: start)
-    guard found.outcome == result.outcome else { return nil }
+    guard found.outcome == result.outcome, !runner.isCancelled() else { return nil }
     run = runner.inspected(found, of: scenario, seed: seed, alterations: alterations)
     experiments = Experiments(on: run, of: scenario, seed: seed, alterations, runner: runner)
     self.result = result

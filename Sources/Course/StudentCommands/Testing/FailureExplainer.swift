@@ -58,7 +58,11 @@ struct FailureExplainer {
   /// Shrinks and inspects a failure, and records its shrunk run.
   private mutating func explanation(of result: ScenarioResult, effort: Shrinker.Effort) throws -> Explanation?
   {
-    screen.progress.begin("shrinking \(result.scenario.id); Ctrl-C shows the best run so far")
+    let isShrunk = result.outcome == .failed && result.scenario.isShrunk && effort.events > 0
+    screen.progress.begin(
+      isShrunk
+        ? "shrinking \(result.scenario.id); Ctrl-C shows the best run so far"
+        : "inspecting the failing run of \(result.scenario.id)")
     // A seed that is named gives the same screen whatever happened before.
     let isRepeated = run.baseSeed == nil && run.shrinkEffort == .standard
     let explanation = Explanation(

@@ -125,11 +125,14 @@ package struct TestRun {
   private func next(after report: RunReport, explained story: FailureStory?, _ runner: SuiteRunner) throws
     -> Text
   {
+    if Interrupt.isDeferred, report.shrunk != nil, let number = story?.failure {
+      return "Shrinking was interrupted. To continue it: lab replay \(number)"
+    }
     if isQuick, report.outcome == .passed {
       let selection = names.isEmpty ? suite.week : names.joined(separator: " ")
       return isContinued
         ? "Now with all seeds:"
-        : "Only a few seeds ran, so this does not count yet. Next: lab test \(selection)"
+        : "Few seeds ran, so no points were recorded. For all seeds: lab test \(selection)"
     }
     if var hunt = Hunt.of(course) {
       return try hunt.next(

@@ -69,9 +69,11 @@ package struct Watch {
     let silent = TestScreen(on: screen.stream, isSilent: true)
     defer { silent.progress.erase() }
     let report = try full.perform(on: silent)
+    silent.progress.erase()
     let known = Set(first.failures.map(\.result.scenario.id))
     let further = report.failures.map(\.result.scenario.id).filter { !known.contains($0) }
-    if !further.isEmpty { screen.say("With all seeds, these fail too: \(further.joined(separator: ", "))") }
+    screen.say("With all seeds: \(report.pointsInWords + report.keptPointsInWords)")
+    if !further.isEmpty { screen.say("These fail too: \(further.joined(separator: ", "))") }
     return report
   }
 
@@ -89,7 +91,9 @@ package struct Watch {
 
   private func wait(for sources: SourceMonitor, _ report: RunReport) throws -> Wish {
     let keys = Keys()
-    let points = report.outcome == .didNotBuild ? "did not build" : report.pointsInWords
+    // A provisional result stands right above, and would push the keys off the line.
+    var points: Text = report.isProvisional ? "provisional" : report.pointsInWords
+    if report.outcome == .didNotBuild { points = "did not build" }
     let choices: Text = keys == nil ? "" : " · r again · a all · f failing · h hint · q quit"
     let line: Text = "\(points) · watching \(run.suite.week)/\(choices)"
     if Screen.moves { screen.progress.begin(line) } else { Screen.note(line) }

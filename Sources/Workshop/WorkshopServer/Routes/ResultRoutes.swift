@@ -41,7 +41,9 @@ final class ResultRoutes: Sendable {
         let latest = uploads.last { state.open.work(of: $0)?.name == item.name }
         let pages = try Self.pages(for: item, state, &snapshot)
         var result = try Self.result(in: pages, of: participant.student, latest: latest, asOf: snapshot.time)
-        if result.state == .waiting, let latest { result.provisional = classroom.provisionalResults[latest] }
+        if result.state == .waiting, let latest, !latest.isGraded {
+          result.provisional = classroom.provisionalResults[latest]
+        }
         result.details = try latest.map { try ReceiptDetails(of: $0, in: classroom) }
         return result
       }

@@ -20,7 +20,11 @@ final class GradingQueue: Sendable {
   private static let retrySeconds: TimeInterval = 30
   private static let pollSeconds: TimeInterval = 0.2
 
-  private let classroom: Classroom
+  /// Provisional checks are woken for each upload, and look this often for those that the hourly limit has delayed.
+  private static let checkPollSeconds: TimeInterval = 10
+
+  let classroom: Classroom
+  private let recordings: DispatchSemaphore = DispatchSemaphore(value: 0)
   private let host: GradingHost
   private let jobs: Int
   private let isSandboxed: Bool
@@ -50,7 +54,7 @@ final class GradingQueue: Sendable {
     guard jobs > 0 else { return }
     // Neither kind of work may wait for the other without end, so one thread keeps to each.
     repeatForever { [self] in try gradeNext(on: 0) }
-    repeatForever { [self] in try checkNext(on: jobs) }
+    repeatForever(wakingOn: recordings, orAfter: Self.checkPollSeconds) { [self] in try checkNext(on: jobs) }
     for processor in 1..<jobs {
       repeatForever { [self] in try checkNext(on: processor) || gradeNext(on: processor) }
     }
@@ -59,13 +63,14 @@ final class GradingQueue: Sendable {
   /// - Parameter step: Returns whether it found work.
   private func repeatForever(
     wakingOn signal: DispatchSemaphore = DispatchSemaphore(value: 0),
+    orAfter seconds: TimeInterval = GradingQueue.pollSeconds,
     _ step: @escaping @Sendable () throws -> Bool
   ) {
     Thread.detachNewThread { [classroom] in
       while true {
         var foundWork = false
         classroom.warnings.attempt(.queue) { foundWork = try step() }
-        if !foundWork { _ = signal.wait(timeout: .now() + Self.pollSeconds) }
+        if !foundWork { _ = signal.wait(timeout: .now() + seconds) }
       }
     }
   }
@@ -100,46 +105,19 @@ final class GradingQueue: Sendable {
         upload, digests: Dictionary(recorded.map { ($0.scope.week, $0.digest) }) { $1 }, at: Date())
       log(upload, "received")
     }
+    recordings.signal()
     for remark in Set(reports.values.flatMap(\.remarks)).sorted() { Screen.warn(Text(verbatim: remark)) }
   }
 
   /// The recorded uploads that are not graded yet, the oldest first.
-  private func waitingUploads() throws -> [Upload] {
+  func waitingUploads() throws -> [Upload] {
     // The worker reads the settings again, and would fail.
     guard !classroom.warnings.has(.settings) else { return [] }
     return try classroom.store.ungradedUploads().filter { $0.recorded != nil }
   }
 
-  private func isDue(_ upload: Upload) throws -> Bool {
+  func isDue(_ upload: Upload) throws -> Bool {
     try classroom.hourlyLimit(of: upload.student).delay(of: upload.receipt, at: Date()) == nil
-  }
-
-  /// Makes a provisional result. An error is left to the grading, which meets it too and reports it.
-  private func checkNext(on processor: Int) throws -> Bool {
-    let state = classroom.state
-    let next = try classroom.provisionalResults.take(
-      firstOf: Upload.newest(among: waitingUploads()), where: isDue)
-    guard let upload = next else { return false }
-    guard let item = state.open.work(of: upload), !upload.digests.isEmpty else { return true }
-    let assignments = state.open.schedule(with: item.scope.week).assignments(in: item)
-    if assignments.allSatisfy({ state.settings.showsResultsAtOnce(due: $0.rules.due) }) {
-      classroom.provisionalResults[upload] = try? provisionalResult(of: upload, state, on: processor)
-    }
-    return true
-  }
-
-  private func provisionalResult(of upload: Upload, _ state: Classroom.State, on processor: Int) throws
-    -> WorkResult.Provisional
-  {
-    let run = try run(for: upload, state)
-    return try run.uploadTerms().reduce(into: WorkResult.Provisional()) { result, terms in
-      guard let digest = upload.digests[terms.suite.week] else { return }
-      let check = try run.quickCheck(ofUpload: digest, terms: terms, processor: processor)
-      result.builds = result.builds && check.builds
-      result.scenarios += check.total
-      result.passed += check.passed
-      result.failedScenarios += check.failed
-    }
   }
 
   private func gradeNext(on processor: Int) throws -> Bool {
@@ -202,7 +180,7 @@ final class GradingQueue: Sendable {
     return true
   }
 
-  private func run(for upload: Upload, _ state: Classroom.State) throws -> GradingRun {
+  func run(for upload: Upload, _ state: Classroom.State) throws -> GradingRun {
     var options = GradingOptions()
     options.isSandboxed = isSandboxed
     return try GradingRun(state.open.requiredWork(of: upload), in: state.open, options: options, host: host)

@@ -14,11 +14,17 @@ final class ProvisionalResults: Sendable {
   }
 
   /// Returns the first upload that has not been taken before and meets a condition.
-  func take(firstOf uploads: [Upload], where isReady: (Upload) throws -> Bool) throws -> Upload? {
+  ///
+  /// - Parameter isUnwanted: Whether an upload gets no result. It is then not looked at again.
+  func take(
+    firstOf uploads: [Upload], where isReady: (Upload) throws -> Bool, dropping isUnwanted: (Upload) -> Bool
+  ) throws -> Upload? {
     try results.withLock { results in
-      let upload = try uploads.first { try !results.keys.contains($0.receipt.number) && isReady($0) }
-      if let upload { results[upload.receipt.number] = .some(nil) }
-      return upload
+      for upload in uploads where try !results.keys.contains(upload.receipt.number) && isReady(upload) {
+        results[upload.receipt.number] = .some(nil)
+        if !isUnwanted(upload) { return upload }
+      }
+      return nil
     }
   }
 }

@@ -19,6 +19,7 @@ struct PythonStudentTests {
     ("from messages import Message", 3, "from cafe.messages import"),
     ("breakpoint()", 0, "lab replay --debug"),
     ("while True: context.cancel_timer('a')", 1, "endless loop"),
+    ("context.send(Token, 'n2')", 1, "got the class Token"),
     ("context.send(1, None)", 1, "cannot send to None"), ("while True: pass", 1, "It was running"),
   ])
   func `An error is shown with its line`(statement: String, status: Int32, text: String) throws {
