@@ -127,7 +127,7 @@ def main(old: str, new: str, *parts: str) -> None:
             if part.startswith("grading-"):
                 compare_grading(labs, part.removeprefix("grading-"))
             else:
-                for stage in STAGES:
+                for stage in STAGES if part == "python" else ["1A"]:
                     compare_stage(labs, part, stage)
 
 

@@ -107,7 +107,6 @@ PyObject *PyDict_Values(PyObject *);
 int PyList_Append(PyObject *, PyObject *);
 PyObject *PyList_GetItem(PyObject *, ssize_t);
 PyObject *PyList_New(ssize_t);
-int PyList_SetItem(PyObject *, ssize_t, PyObject *);
 ssize_t PyList_Size(PyObject *);
 PyObject *PyTuple_GetItem(PyObject *, ssize_t);
 PyObject *PyTuple_New(ssize_t);

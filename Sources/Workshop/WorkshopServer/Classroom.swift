@@ -32,7 +32,7 @@ final class Classroom: Sendable {
   let arrivals: DispatchSemaphore = DispatchSemaphore(value: 0)
   /// By student, the stages in which their graded work has full points.
   let fullStages: Mutex<[String: Set<String>]> = Mutex([:])
-  let provisionalResults: ProvisionalResults = ProvisionalResults()
+  let provisionalResults = ProvisionalResults()
   private let current: Mutex<State>
   /// Held while the class is read or changed, so that an older reading never replaces a newer one.
   private let updating: Mutex<Void> = Mutex(())

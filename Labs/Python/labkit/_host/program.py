@@ -9,6 +9,7 @@ import stat
 import sys
 from contextlib import suppress
 from functools import cached_property
+from types import ModuleType
 from typing import TYPE_CHECKING, NamedTuple
 
 from labkit import _sources
@@ -43,7 +44,7 @@ class ProgramHost(Host):
         self._imported: list[str] = []
 
     def make_node(self, program: str, node_id: NodeId, members: list[NodeId]) -> object:
-        make = __import__(self._manifest.programs[program]).PROGRAMS[program]
+        make = self._import(program).PROGRAMS[program]
         # A function may import a further module later.
         names = [name for name in self._manifest.modules if name in sys.modules]
         if names != self._imported:
@@ -52,6 +53,12 @@ class ProgramHost(Host):
         if program == _PROJECT:
             return self._project.make_node(node_id, members)
         return make(node_id, members)
+
+    def _import(self, program: str) -> ModuleType:
+        with suppress(ImportError, AttributeError):
+            return __import__(self._manifest.programs[program])
+        # Modules that import each other may work only in the order of the whole entry point.
+        return __import__("programs")
 
     def ask_project(
         self, operation: int, number: int, first: int, second: int, body: bytes

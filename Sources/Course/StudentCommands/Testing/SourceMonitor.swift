@@ -13,7 +13,7 @@ final class SourceMonitor: Sendable {
 
   private let build: WeekBuild
   private let digest: String
-  private let state: Mutex<State> = Mutex(State())
+  private let state = Mutex(State())
 
   init(_ build: WeekBuild) throws {
     self.build = build

@@ -24,7 +24,7 @@ final class GradingQueue: Sendable {
   private static let checkPollSeconds: TimeInterval = 10
 
   let classroom: Classroom
-  private let recordings: DispatchSemaphore = DispatchSemaphore(value: 0)
+  private let recordings = DispatchSemaphore(value: 0)
   private let host: GradingHost
   private let jobs: Int
   private let isSandboxed: Bool

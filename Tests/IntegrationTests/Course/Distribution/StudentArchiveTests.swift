@@ -182,7 +182,7 @@ struct StudentArchiveTests {
     let line = """
       set -e
       for library in '\(lab.path)'/lib/lab/*.so; do
-        [ "${library##*/}" != libLabKit.so ] || continue
+        case ${library##*/} in libLabKit.so | _labkit.abi3.so) continue ;; esac
         original='\(try Toolchain.current().root.path)'/lib/swift/linux/${library##*/}
         objcopy -O binary "$library" shipped
         objcopy -O binary "$original" original

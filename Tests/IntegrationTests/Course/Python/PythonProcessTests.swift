@@ -51,6 +51,14 @@ struct PythonProcessTests {
     #expect(try course.lab("test", "1E", "--quick").output.contains("ZeroDivisionError"))
   }
 
+  @Test func `Modules that import each other, and stray copies, still work`() throws {
+    let course = try PythonCourse("week1")
+    try course.insert("import raft.keyvalue_server", before: "from labkit import", in: "src/raft/node.py")
+    try #require(try course.shell("cp src/raft/log.py 'src/raft/log (1).old.py'").status == 0)
+    let result = try course.lab("test", "1A.elect", "--quick")
+    #expect(result.status == 0, "\(result.output)")
+  }
+
   @Test func `No interpreter outlives a lab that is killed`() throws {
     let course = try PythonCourse("week0")
     try course.insert("while True: pass", before: "context.send(", in: "src/cafe/server.py")
