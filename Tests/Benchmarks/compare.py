@@ -94,7 +94,7 @@ def compare_stage(labs: list[Installation], language: str, stage: str) -> None:
         copy_solution(week, language, lab.folder / week)
         lab.run("test", stage, "--seeds", "2")
         if language == "swift":
-            lab.run("test", stage, "--for", "3s")
+            lab.run("test", "1A.elect", "--for", "1s")
     rounds = 3 if week in ("week0", "week1") else 1
     old, new = alternate(labs, rounds, lambda lab: lab.run("test", stage, "--seed", "1"))
     show(f"{language} {stage}", old, new)

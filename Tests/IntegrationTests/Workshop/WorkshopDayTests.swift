@@ -85,7 +85,9 @@ struct WorkshopDayTests {
     _ = try status(in: python.folder, with: "day1: 5점 중 5점", workshop)
     let json = try LabProcess.run("status", "--json", in: python.folder).output
     #expect(
-      json.contains(/"points" : 5,\s+"receipt" : 3,\s+"received" : "2.*Z",\s+"state" : "shown"/), "\(json)")
+      json.contains(
+        /"points" : 5,\s+"provisional" : null,\s+"receipt" : 3,\s+"received" : "2.*Z",\s+"state" : "shown"/),
+      "\(json)")
 
     try term.lab("gradebook --export csv grades.csv")
     let grades = try term.read("grades.csv")
