@@ -43,6 +43,7 @@ private struct Submission: Encodable {
   let points, maxPoints, bonusPoints, maxBonusPoints: Int
   @Explicit var seed: String?
   let mode = "apart"
+  let isProvisional = false
   let wallSeconds: Double
   let buildErrors, warnings: [String]
   let stages: [Stage]
