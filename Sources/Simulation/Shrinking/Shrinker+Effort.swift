@@ -34,7 +34,7 @@ extension Shrinker {
     /// What a second failure of a stage gets, because the student is already waiting.
     public var reduced: Effort { Effort(events: (events + 3) / 4) }
 
-    /// A search ends after so much work without a smaller run.
+    /// A search ends after this much work without progress.
     var eventsWithoutProgress: Int { max(events / 3, Self.eventsPerSecond) }
 
     /// Other seeds are not tried for a run of so many events. Most of them fit the screen, and the student is waiting.

@@ -73,7 +73,7 @@ public struct GradingBench: Sendable {
   /// When each template was last prepared by `prepareUnlessRecent`.
   private static let preparations: Mutex<[URL: ContinuousClock.Instant]> = Mutex([:])
 
-  /// For a server: prepares at most once a minute, because that costs about as much as a small submission.
+  /// For a server: prepares at most once per minute, because that costs about as much as a small submission.
   func prepareUnlessRecent() throws {
     if let last = Self.preparations.withLock({ $0[template] }), last + .seconds(60) > .now { return }
     try prepare()

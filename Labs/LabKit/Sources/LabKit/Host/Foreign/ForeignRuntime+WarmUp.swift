@@ -1,7 +1,7 @@
 extension ForeignRuntime {
   private static let warmUpBytes: Int = 512
 
-  /// Runs a stand-in for a node, so that Swift looks up its types and conformances before the forks and not in each boot.
+  /// Runs a dummy node, so that Swift looks up its types and conformances before the forks and not in each boot.
   static func warmUp() throws {
     let words = warmUpBytes / 8
     let request = UnsafeMutablePointer<Int>.allocate(capacity: words)
