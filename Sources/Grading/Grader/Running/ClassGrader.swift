@@ -25,6 +25,8 @@ public struct ClassGrader {
   package var firstProcessor = 0
   /// The descriptor that the workers print to.
   package var output: Int32 = 1
+  /// Whether the workers run with a lower scheduling priority than this process.
+  package var hasLowPriority: Bool = false
 
   public init(
     jobs: Int, patience: @escaping (_ name: String) -> Duration,
@@ -46,7 +48,7 @@ public struct ClassGrader {
       while workers.count < jobs, let name = waiting.popFirst() {
         let number = (0...).first { number in !workers.contains { $0.number == number } } ?? 0
         let process = try Subprocess(
-          [program.path] + arguments(name),
+          (hasLowPriority ? ["/usr/bin/env", "nice"] : []) + [program.path] + arguments(name),
           adding: [OneProcessor.numberVariable: "\(firstProcessor + number)"], output: output)
         let end = SuspendingClock.now + patience(name)
         workers.append(Worker(name: name, number: number, process: process, end: end))

@@ -70,14 +70,15 @@ public struct GradingBench: Sendable {
     }
   }
 
-  /// When each template was last prepared by `prepareUnlessRecent`.
-  private static let preparations: Mutex<[URL: ContinuousClock.Instant]> = Mutex([:])
+  /// By week and language, when `prepareSharedUnlessRecent` last prepared the bench.
+  private static let preparations: Mutex<[[String]: ContinuousClock.Instant]> = Mutex([:])
 
   /// For a server: prepares at most once per minute, because that costs about as much as a small submission.
-  func prepareUnlessRecent() throws {
-    if let last = Self.preparations.withLock({ $0[template] }), last + .seconds(60) > .now { return }
-    try prepare()
-    Self.preparations.withLock { $0[template] = .now }
+  static func prepareSharedUnlessRecent(for suite: Suite, isSandboxed: Bool) throws {
+    let key = [suite.week, suite.language.id]
+    if let last = preparations.withLock({ $0[key] }), last + .seconds(60) > .now { return }
+    try shared(for: suite, isSandboxed: isSandboxed).prepare()
+    preparations.withLock { $0[key] = .now }
   }
 
   private func createFolder() throws {

@@ -89,7 +89,7 @@ extension GradingRun {
   /// Returns the language of the sources.
   private func prepareBench(for digest: String, _ terms: GradingTerms) throws -> any ProgrammingLanguage {
     let suite = terms.suite.written(like: try open.gradebook.paths(of: digest))
-    try GradingBench.shared(for: suite, isSandboxed: options.isSandboxed).prepareUnlessRecent()
+    try GradingBench.prepareSharedUnlessRecent(for: suite, isSandboxed: options.isSandboxed)
     return suite.language
   }
 
@@ -99,6 +99,8 @@ extension GradingRun {
     var grader = ClassGrader(jobs: 1, patience: { _ in timeout }, arguments: { [$0] + arguments })
     grader.firstProcessor = processor
     grader.output = output
+    // People wait for the server's responses, and the workers would take every core.
+    grader.hasLowPriority = true
     try grader.run(["grade-one"]) { _, error in
       if let error { throw LabError(error) }
     }

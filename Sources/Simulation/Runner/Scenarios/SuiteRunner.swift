@@ -16,7 +16,7 @@ public struct SuiteRunner: Sendable {
   public let workers: Int
   /// Keeps programs running from one scenario to the next.
   private let kept: KeptPools?
-  private var zygotes: Zygotes = Zygotes()
+  private var zygotes = Zygotes()
   /// Asked between seeds, on any thread. Once it is true, results are incomplete and must be discarded.
   package var isCancelled: @Sendable () -> Bool = { false }
   private let seedEnded: (@Sendable (_ count: Int) -> Void)?

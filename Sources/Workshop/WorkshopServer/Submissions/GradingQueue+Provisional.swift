@@ -2,20 +2,25 @@ import Curriculum
 import Decisions
 import Grader
 import Intake
+import Localization
 import Settings
 import SharedRecords
 import WorkshopAPI
 import WorkshopDatabase
 
 extension GradingQueue {
-  /// Makes a provisional result. An error is left to the grading, which meets it too and reports it.
+  /// Makes a provisional result. An error is only logged, because the grading still follows.
   func checkNext(on processor: Int) throws -> Bool {
     let state = classroom.state
     let next = try classroom.provisionalResults.take(
       firstOf: Upload.newest(among: waitingUploads()), where: isDue,
       dropping: { !showsResultAtOnce(of: $0, state) })
     guard let upload = next else { return false }
-    classroom.provisionalResults[upload] = try? provisionalResult(of: upload, state, on: processor)
+    do {
+      classroom.provisionalResults[upload] = try provisionalResult(of: upload, state, on: processor)
+    } catch {
+      log(upload, "no provisional result: \(Text(describing: error).english)")
+    }
     return true
   }
 

@@ -186,7 +186,7 @@ final class GradingQueue: Sendable {
     return try GradingRun(state.open.requiredWork(of: upload), in: state.open, options: options, host: host)
   }
 
-  private func log(_ upload: Upload, _ event: String) {
+  func log(_ upload: Upload, _ event: String) {
     let time = TimeWords.text(Date(), in: classroom.state.settings.timeZone)
     Screen.note(
       Text(
