@@ -1,9 +1,9 @@
 import Curriculum
 import Diagnosis
-import Diagrams
 import Foundation
 import Languages
 import Platform
+import Stories
 import Synchronization
 
 /// The picture behind one of the five mistakes of a stage's handout: a failing run of code that makes it.

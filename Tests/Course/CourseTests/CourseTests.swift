@@ -1,10 +1,10 @@
+import Builds
 import CourseFolder
 import Curriculum
 import Foundation
 import Glibc
 import Languages
 import Localization
-import ReferenceSolutions
 import TestSupport
 import Testing
 import Weeks

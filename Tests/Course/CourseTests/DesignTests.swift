@@ -1,7 +1,7 @@
+import Builds
 import Curriculum
 import Foundation
 import Languages
-import ReferenceSolutions
 import Runner
 import TestSupport
 import Testing

@@ -1,7 +1,7 @@
 import Curriculum
 import Diagnosis
 import LabKit
-import Stepper
+import Stories
 import TerminalOutput
 import TestSupport
 import Testing

@@ -1,9 +1,9 @@
+import Builds
 import Curriculum
 import Diagnosis
 import Foundation
 import Languages
 import Platform
-import ReferenceSolutions
 import Runner
 import Shrinking
 import StudentCommands

@@ -1,8 +1,8 @@
+import Builds
 import Curriculum
 import Diagnosis
 import Foundation
 import Languages
-import ReferenceSolutions
 import TestSupport
 import Testing
 import WeekDiagrams
