@@ -74,7 +74,8 @@ let simulation: [Target] = [
 
 let explanation: [Target] = [
   module("Explanation/Diagnosis", ["Checkers", "LabKit", "Localization", "Runner", "TerminalOutput"]),
-  module("Explanation/Stories", ["Checkers", "Diagnosis", "HTMLPages", "LabKit", "Runner", "TerminalOutput"],
+  module(
+    "Explanation/Stories", ["Checkers", "Diagnosis", "HTMLPages", "LabKit", "Runner", "TerminalOutput"],
     settings: unoptimised),
 ]
 
@@ -116,11 +117,11 @@ let weeks: [Target] = [
 ]
 
 let weekRegistry: Target = module(
-    "Weeks",
-    [
-      "Byzantine", "Curriculum", "Localization", "Settings", "Week0", "Week1", "Week2", "Week3", "Week4",
-      "WeekSupport",
-    ], exclude: weeks.map(\.name), settings: unoptimised)
+  "Weeks",
+  [
+    "Byzantine", "Curriculum", "Localization", "Settings", "Week0", "Week1", "Week2", "Week3", "Week4",
+    "WeekSupport",
+  ], exclude: weeks.map(\.name), settings: unoptimised)
 
 let course: [Target] = [
   module(
@@ -134,9 +135,16 @@ let course: [Target] = [
     settings: unoptimised),
   module(
     "Course/Languages", ["CourseFiles", "LabKit", "Localization", "Platform", "Runner"]),
-  module("Course/Builds", ["Checkers", "CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner"],
+  module(
+    "Course/Builds", ["Checkers", "CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner"],
     settings: unoptimised),
-  module("Course/StudentCommands", ["Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Histories", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords", "Shrinking", "Stories", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams"], settings: unoptimised),
+  module(
+    "Course/StudentCommands",
+    [
+      "Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Histories", "LabKit",
+      "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner", "Settings",
+      "SharedRecords", "Shrinking", "Stories", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams",
+    ], settings: unoptimised),
   module(
     "Course/TestReports",
     [
@@ -157,7 +165,9 @@ let course: [Target] = [
     ]),
   module("Course/SharedRecords", ["Localization"]),
   module("Course/Charts", ["HTMLPages", "Localization", "Runner", "TerminalOutput"], settings: unoptimised),
-  module("Course/WeekDiagrams", ["Checkers", "Curriculum", "Diagnosis", "Languages", "Platform", "Runner", "Stories"],
+  module(
+    "Course/WeekDiagrams",
+    ["Checkers", "Curriculum", "Diagnosis", "Languages", "Platform", "Runner", "Stories"],
     settings: unoptimised),
   module(
     "Course/Projects",
@@ -165,8 +175,19 @@ let course: [Target] = [
       "Checkers", "Cluster", "CourseFolder", "Curriculum", "HTTPSupport", "LabKit", "Languages",
       "Localization", "Platform", "Runner", "TerminalOutput", "Workloads",
     ]),
-  module("Course/Verification", ["Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams"], settings: unoptimised),
-  module("Course/Distribution", ["Builds", "CourseFiles", "CourseFolder", "Curriculum", "HTMLPages", "Languages", "Localization", "Platform", "ProgressDatabase", "TerminalOutput", "WeekDiagrams"], settings: unoptimised),
+  module(
+    "Course/Verification",
+    [
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization",
+      "ModelChecker", "Platform", "ProgressDatabase", "Runner", "SharedRecords", "Shrinking", "Stories",
+      "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams",
+    ], settings: unoptimised),
+  module(
+    "Course/Distribution",
+    [
+      "Builds", "CourseFiles", "CourseFolder", "Curriculum", "HTMLPages", "Languages", "Localization",
+      "Platform", "ProgressDatabase", "TerminalOutput", "WeekDiagrams",
+    ], settings: unoptimised),
 ]
 
 let grading: [Target] = [
@@ -189,7 +210,13 @@ let grading: [Target] = [
       "Curriculum", "GradePolicy", "GradebookDatabase", "Intake", "Languages", "Platform", "Rosters",
       "Runner", "Settings", "SharedRecords", "TerminalOutput",
     ], settings: unoptimised),
-  module("Grading/Exports", ["Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GradePolicy", "GradebookDatabase", "HTMLPages", "Intake", "Languages", "Localization", "Platform", "Rosters", "Runner", "Settings", "SharedRecords", "Stories", "Submissions", "TerminalOutput", "TestReports"]),
+  module(
+    "Grading/Exports",
+    [
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GradePolicy",
+      "GradebookDatabase", "HTMLPages", "Intake", "Languages", "Localization", "Platform", "Rosters",
+      "Runner", "Settings", "SharedRecords", "Stories", "Submissions", "TerminalOutput", "TestReports",
+    ]),
   module(
     "Grading/Grader",
     [
@@ -198,7 +225,14 @@ let grading: [Target] = [
       "Rosters", "Runner", "Settings", "SharedRecords", "Shrinking", "Submissions", "TerminalOutput",
       "WeekDiagrams",
     ], settings: unoptimised),
-  module("Grading/Interviews", ["Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "GradePolicy", "GradebookDatabase", "Grader", "HTMLPages", "LabKit", "Languages", "Localization", "Platform", "Runner", "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "WeekDiagrams"], settings: unoptimised),
+  module(
+    "Grading/Interviews",
+    [
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "GradePolicy",
+      "GradebookDatabase", "Grader", "HTMLPages", "LabKit", "Languages", "Localization", "Platform", "Runner",
+      "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput",
+      "WeekDiagrams",
+    ], settings: unoptimised),
 ]
 
 let live: [Target] = [
@@ -219,7 +253,14 @@ let workshop: [Target] = [
       "CourseFolder", "Curriculum", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner",
       "Settings", "StudentCommands", "TerminalOutput", "TestReports", "WorkshopAPI",
     ], settings: unoptimised),
-  module("Workshop/WorkshopServer", ["Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTMLPages", "HTTPSupport", "Intake", "Languages", "Localization", "NIOHTTP1", "Platform", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords", "Submissions", "TerminalOutput", "WorkshopAPI"], settings: unoptimised),
+  module(
+    "Workshop/WorkshopServer",
+    [
+      "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports", "GRDB", "GradePolicy",
+      "GradebookDatabase", "Grader", "HTMLPages", "HTTPSupport", "Intake", "Languages", "Localization",
+      "NIOHTTP1", "Platform", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",
+      "Submissions", "TerminalOutput", "WorkshopAPI",
+    ], settings: unoptimised),
 ]
 
 let support: [Target] = [
@@ -266,22 +307,46 @@ let testTargets: [Target] = [
       "Checkers", "Curriculum", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "Runner",
       "TestSupport", "Workloads",
     ]),
-  tests("Explanation/ExplanationTests", ["Checkers", "Curriculum", "Diagnosis", "LabKit", "Localization", "Runner", "Stories", "TerminalOutput", "TestSupport", "WeekDiagrams", "Weeks"], exclude: ["Cases", "Screens"]),
-  tests("Course/CourseTests", ["Builds", "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Distribution", "GRDB", "LabKit", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner", "SQLiteSupport", "SharedRecords", "Stories", "TerminalOutput", "TestReports", "TestSupport", "Verification", "WeekDiagrams", "Weeks"]),
+  tests(
+    "Explanation/ExplanationTests",
+    [
+      "Checkers", "Curriculum", "Diagnosis", "LabKit", "Localization", "Runner", "Stories", "TerminalOutput",
+      "TestSupport", "WeekDiagrams", "Weeks",
+    ], exclude: ["Cases", "Screens"]),
+  tests(
+    "Course/CourseTests",
+    [
+      "Builds", "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Distribution", "GRDB",
+      "LabKit", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner", "SQLiteSupport",
+      "SharedRecords", "Stories", "TerminalOutput", "TestReports", "TestSupport", "Verification",
+      "WeekDiagrams", "Weeks",
+    ]),
   tests(
     "Weeks/WeeksTests",
     [
       "CheckerSupport", "Checkers", "Curriculum", "LabKit", "Localization", "Runner", "Week1", "Week4",
       "Weeks",
     ]),
-  tests("Grading/GradingTests", ["Builds", "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "Languages", "Localization", "Platform", "ProgressDatabase", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords", "Submissions", "TestSupport", "Verification", "WeekDiagrams", "Weeks"]),
+  tests(
+    "Grading/GradingTests",
+    [
+      "Builds", "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports",
+      "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "Languages", "Localization", "Platform",
+      "ProgressDatabase", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords", "Submissions",
+      "TestSupport", "Verification", "WeekDiagrams", "Weeks",
+    ]),
   tests(
     "Live/ClusterTests",
     [
       "Checkers", "Cluster", "HTTPSupport", "Kafka", "LabKit", "Languages", "Localization", "NIOHTTP1",
       "Platform", "Week3", "Weeks",
     ]),
-  tests("Workshop/WorkshopTests", ["Curriculum", "Decisions", "Grader", "Intake", "Localization", "Platform", "ProgressDatabase", "Runner", "SharedRecords", "TestSupport", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer"]),
+  tests(
+    "Workshop/WorkshopTests",
+    [
+      "Curriculum", "Decisions", "Grader", "Intake", "Localization", "Platform", "ProgressDatabase", "Runner",
+      "SharedRecords", "TestSupport", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer",
+    ]),
   tests("Support/SupportTests", ["Localization", "Platform", "Runner", "TerminalOutput", "TestReports"]),
   tests("ArchitectureTests", ["Curriculum", "Localization", "Platform", "TestSupport", "Weeks"]),
   // The executable itself, from the outside.
@@ -295,7 +360,16 @@ let testTargets: [Target] = [
     ], exclude: ["Help", "Releases"]),
   // Every test that needs a compiler, a sandbox, a browser or a server. `Tests/run --quick` runs the other targets.
   // The excluded folders have hostile student code, which the tests build in a sandbox.
-  tests("IntegrationTests", ["ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTTPSupport", "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1", "NIOPosix", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopServer", "lab"], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
+  tests(
+    "IntegrationTests",
+    [
+      "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
+      "Diagnosis", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTTPSupport",
+      "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
+      "NIOPosix", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords", "Shrinking",
+      "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
+      "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopServer", "lab",
+    ], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
 ]
 
 let package = Package(
@@ -309,7 +383,16 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-nio", from: "2.80.0"),
   ],
   targets: [
-    program("lab", ["ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader", "Histories", "Intake", "Interviews", "Kafka", "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Projects", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer"], settings: unoptimised),
+    program(
+      "lab",
+      [
+        "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum",
+        "Decisions", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader", "Histories",
+        "Intake", "Interviews", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
+        "ProgressDatabase", "Projects", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",
+        "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports",
+        "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer",
+      ], settings: unoptimised),
     weekRegistry,
   ] + [simulation, explanation, weeks, course, grading, live, workshop, support, labs, testTargets].joined(),
   swiftLanguageModes: [.v6]

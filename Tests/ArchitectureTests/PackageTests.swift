@@ -54,7 +54,9 @@ struct PackageTests {
   @Test func `A group imports only the groups that it builds on`() throws {
     for module in modules {
       guard let group = module.group else { continue }
-      let allowed = try #require(Self.groups.first { $0.key == group }?.value, "\(module.path) is in no group").union([group])
+      let allowed = try #require(
+        Self.groups.first { $0.key == group }?.value, "\(module.path) is in no group"
+      ).union([group])
       let used = modules.filter { module.declared.contains($0.name) }.compactMap(\.group)
       #expect(Set(used).subtracting(allowed) == [], "\(module.name)")
     }

@@ -84,7 +84,8 @@ public final class HostedProcess {
       (environment["LAB_INSPECT"], limits.printsStackWhenHung, prints) = ("\(first)", expectsHang, .captured)
     case .timing: limits.graceMilliseconds = Self.graceSeconds * 1_000
     }
-    let forkRequests: ForkRequests? = forks ? (ForkRequest.boot.rawValue, ForkRequest.end.rawValue, ForkRequest.ask.rawValue) : nil
+    let forkRequests: ForkRequests? =
+      forks ? (ForkRequest.boot.rawValue, ForkRequest.end.rawValue, ForkRequest.ask.rawValue) : nil
     if isSandboxed {
       environment["LAB_HOSTED"] = "1"
       var sandbox = Sandbox.forNode(program: program, environment: environment, mounts: launch.mounts)
