@@ -37,7 +37,9 @@ struct ProvisionalResultTests {
     #expect(try hasStatus("Provisional, not a grade: 5 of 5 scenarios", in: ana))
     #expect(try hasStatus("To see the first failure: lab test 0", in: ben))
     let server = workshop.process.pid
-    let priorities = ProcessTree.members(under: server).map { getpriority(Int32(PRIO_PROCESS.rawValue), id_t($0)) }
+    let priorities = ProcessTree.members(under: server).map {
+      getpriority(Int32(PRIO_PROCESS.rawValue), id_t($0))
+    }
     #expect(priorities.max() == min(19, priorities[0] + 10))
     let token = try workshop.token(of: "ben")
     func result() throws -> WorkResult? {
