@@ -299,7 +299,7 @@ let testTargets: [Target] = [
       "Weeks",
     ]),
   testHelpers("Simulation/CheckerSupport", ["Checkers"], settings: []),
-  tests("Simulation/CheckersTests", ["CheckerSupport", "Checkers"], settings: optimisedInDebug),
+  tests("Simulation/CheckersTests", ["CheckerSupport", "Checkers", "Platform"], settings: optimisedInDebug),
   tests("Simulation/HistoriesTests", ["Checkers", "Histories", "TestSupport"]),
   tests(
     "Simulation/RunnerTests",
@@ -307,12 +307,7 @@ let testTargets: [Target] = [
       "Checkers", "Curriculum", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "Runner",
       "TestSupport", "Workloads",
     ]),
-  tests(
-    "Explanation/ExplanationTests",
-    [
-      "Checkers", "Curriculum", "Diagnosis", "LabKit", "Localization", "Runner", "Stories", "TerminalOutput",
-      "TestSupport", "WeekDiagrams", "Weeks",
-    ], exclude: ["Cases", "Screens"]),
+  tests("Explanation/ExplanationTests", ["Checkers", "Curriculum", "Diagnosis", "LabKit", "Localization", "Platform", "Runner", "Stories", "TerminalOutput", "TestSupport", "WeekDiagrams", "Weeks"], exclude: ["Cases", "Screens"]),
   tests(
     "Course/CourseTests",
     [
@@ -321,12 +316,7 @@ let testTargets: [Target] = [
       "SharedRecords", "Stories", "TerminalOutput", "TestReports", "TestSupport", "Verification",
       "WeekDiagrams", "Weeks",
     ]),
-  tests(
-    "Weeks/WeeksTests",
-    [
-      "CheckerSupport", "Checkers", "Curriculum", "LabKit", "Localization", "Runner", "Week1", "Week4",
-      "Weeks",
-    ]),
+  tests("Weeks/WeeksTests", ["CheckerSupport", "Checkers", "Curriculum", "LabKit", "Localization", "Runner", "TestSupport", "Week1", "Week4", "Weeks"]),
   tests(
     "Grading/GradingTests",
     [

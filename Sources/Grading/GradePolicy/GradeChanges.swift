@@ -16,10 +16,12 @@ public struct GradeChanges: Sendable {
     public let new: String
 
     /// Whether it lost points.
-    public var isDrop: Bool { 
-guard let before = Decimals.hundredths(old.lastKnown), let after = Decimals.hundredths(new) else { return false }
-return after < before
-}
+    public var isDrop: Bool {
+      guard let before = Decimals.hundredths(old.lastKnown), let after = Decimals.hundredths(new) else {
+        return false
+      }
+      return after < before
+    }
   }
 
   /// The name of a student's total.
@@ -55,7 +57,7 @@ return after < before
     for (index, row) in grades.rows.enumerated() {
       let old = reported[row.student.id] ?? [:]
       var changed: [Entry] = []
-var first: [Entry] = []
+      var first: [Entry] = []
       var own: [String: ReportedGrade] = [:]
       func compare(_ name: String, _ item: GradeItem?, _ value: String, isKnown: Bool) -> Entry? {
         guard let lastKnown = isKnown ? value : old[name]?.lastKnown, old[name]?.value != value else {
@@ -80,7 +82,7 @@ var first: [Entry] = []
       if !own.isEmpty { updates[row.student.id] = own }
       if !changed.isEmpty {
         if let total, old[Self.total] != nil { changed.append(total) }
-students.append((row, changed))
+        students.append((row, changed))
       } else if let total, let value, let before = old[Self.total], before.lastKnown != value {
         if first.isEmpty || isNewlyExcused {
           students.append((row, first + [total]))

@@ -78,8 +78,8 @@ extension Grade {
     guard countedPoints < maxPoints else { return }
     guard countedPoints > 0 else {
       state = .excused
-parts = []
-stages = []
+      parts = []
+      stages = []
       return
     }
     let sum = sum { _ in true }

@@ -22,8 +22,8 @@ public struct StageGrade: Sendable, Equatable {
   ) {
     self.attempt = attempt
     id = outline.id
-self.title = title
-suitePoints = outline.maxPoints
+    self.title = title
+    suitePoints = outline.maxPoints
     self.worth = worth
     self.digest = digest
     hundredths = worth.hundredths(for: earned, of: outline.maxPoints)

@@ -15,11 +15,14 @@ import WeekDiagrams
 import Weeks
 
 /// In Python, whose changes need no compiler.
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct InterviewTests {
   private let folder: URL
 
-  init() throws { folder = try Scratch.folder() }
+  init() throws {
+folder = try Scratch.folder()
+try FixedSeeds.installKeys(in: folder)
+}
 
   private func shell(_ line: String) throws {
     let result = try LabProcess.shell(line, in: folder)
@@ -61,7 +64,7 @@ struct InterviewTests {
       try $0.questions(from: open.gradebook)
     }
     #expect(sheets.count == 10 && Set(sheets.map { $0.map(\.shown) }).count == 10)
-    // The class's key is random, and a search may use up its tries.
+    // A search may use up its tries.
     #expect(sheets.count { $0.map(\.kind) == [.whichRule, .nextStep, .whereToLook] } >= 5)
 
     try bench.withProgram(of: sources) { program in

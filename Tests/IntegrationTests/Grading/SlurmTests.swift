@@ -43,13 +43,13 @@ struct SlurmTests {
   }
 
   @Test(
-    .enabled(
-      if: SandboxProbe.isThere && LoopbackSlurm.isAvailable,
-      "needs a sandbox, Slurm, and a host name that resolves to loopback"))
+    .needsSandbox, .enabled(if: LoopbackSlurm.isAvailable,
+      "needs Slurm, and a host name that resolves to loopback"))
   func `Twelve submissions get the scores of a local run, although a task is killed and Slurm restarts`()
     throws
   {
-    let slurm = try LoopbackSlurm()
+    try FixedSeeds.installKeys(in: folder)
+let slurm = try LoopbackSlurm()
     // The cluster allows arrays of four, and each of these would break a job or hide it.
     let variables = [
       "SBATCH_PARTITION", "SBATCH_JOB_NAME", "SBATCH_TIMELIMIT", "SBATCH_CLUSTERS", "SBATCH_ACCOUNT",

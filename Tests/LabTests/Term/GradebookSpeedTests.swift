@@ -10,7 +10,7 @@ import SharedRecords
 import TestSupport
 import Testing
 
-@Suite(.enabled(if: ProcessInfo.processInfo.environment["LAB_BENCH"] != nil, "set LAB_BENCH to measure"))
+@Suite(.benchmark)
 struct GradebookSpeedTests {
   /// A term with the 18 deadlines of the released course. Everybody has submitted other code for each, a fifth of it late, and
   /// has two extensions.

@@ -44,7 +44,7 @@ struct Deadline {
     hardStop = later(by: rules.hardStopSeconds)
     let hasPenalty = rules.percentADay > 0 && rules.maxPenaltyPercent > 0
     let penaltyStart = hasPenalty ? later(by: rules.graceSeconds) : nil
- lastFreeMoment = [hardStop, penaltyStart].compactMap { $0 }.min()
+    lastFreeMoment = [hardStop, penaltyStart].compactMap { $0 }.min()
   }
 
   /// Notes whether the student submitted for this deadline. If so, the unknown time of a later file does not hold the grade.
@@ -55,7 +55,8 @@ struct Deadline {
       let namesItsStages = submission.scope.stages != nil
       return namesItsStages || time(of: submission) > previousDue
     }
-    takesLaterDueAsTime = submissions.contains(where: isForLaterDeadline) && submissions.contains(where: isForThisDeadline)
+    takesLaterDueAsTime =
+      submissions.contains(where: isForLaterDeadline) && submissions.contains(where: isForThisDeadline)
   }
 
   /// Whether the time of a submission is only an upper bound.
@@ -66,7 +67,7 @@ struct Deadline {
   /// Canvas's "on time" says nothing about an earlier deadline.
   private func isForLaterDeadline(_ submission: Submission) -> Bool {
     guard submission.timeSource == .canvasOnTime, let classDue else { return false }
- return time(of: submission) > classDue
+    return time(of: submission) > classDue
   }
 
   /// When a submission came in, or the latest that it can have. In whole seconds, as due dates are.
@@ -79,7 +80,7 @@ struct Deadline {
   /// Whether a submission certainly came after the hard stop.
   func excludes(_ submission: Submission) -> Bool {
     guard let hardStop, !isUncertain(submission) else { return false }
- return time(of: submission) > hardStop
+    return time(of: submission) > hardStop
   }
 
   /// Whether the grade depends on a time that is not known.
@@ -90,7 +91,7 @@ struct Deadline {
     let latest = time(of: submission)
     // A late file cannot have been downloaded before the due date, so such a time is not even an upper bound.
     let isImpossible = submission.timeSource == .canvasLate && latest <= firstDue
- return isImpossible || latest > lastFreeMoment
+    return isImpossible || latest > lastFreeMoment
   }
 
   /// The due dates that a platform may have compared a submission with.

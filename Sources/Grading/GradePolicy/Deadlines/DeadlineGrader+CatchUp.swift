@@ -32,8 +32,8 @@ extension DeadlineGrader {
     if rules.counts == .latest { return earlier.last }
     func points(of other: Submission) -> Int {
       // One that is not graded yet ranks below all that are.
- guard let result = result(in: stage, of: other) else { return -1 }
- return result.pointsByStage[stage] ?? 0
+      guard let result = result(in: stage, of: other) else { return -1 }
+      return result.pointsByStage[stage] ?? 0
     }
     return earlier.max { points(of: $0) < points(of: $1) }
   }

@@ -55,8 +55,12 @@ extension DeadlineGrader {
   }
 
   /// Records what the other submissions would give, or may still give.
-  private func noteAlternatives(to chosen: inout PartGrade, among all: [PartGrade], candidates: ArraySlice<PartGrade>) {
-    if let latest = all.last, latest.isGraded, latest.grade.submission?.digest != chosen.grade.submission?.digest {
+  private func noteAlternatives(
+    to chosen: inout PartGrade, among all: [PartGrade], candidates: ArraySlice<PartGrade>
+  ) {
+    if let latest = all.last, latest.isGraded,
+      latest.grade.submission?.digest != chosen.grade.submission?.digest
+    {
       chosen.weakerLater = latest.grade.submission
     }
     let couldBeHigher = !chosen.hasFullPoints || chosen.hasLatePenalty

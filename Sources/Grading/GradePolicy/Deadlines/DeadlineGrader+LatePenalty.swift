@@ -19,7 +19,8 @@ extension DeadlineGrader {
     // Days are counted from the end of the grace period, and a started day counts in full.
     let graceEnd = TimeWords.adding(rules.graceSeconds, to: due, in: settings.timeZone)
     guard received > graceEnd else {
-      grade.notes.append("\(lateness), within the grace of \(TimeWords.duration(seconds: rules.graceSeconds))")
+      grade.notes.append(
+        "\(lateness), within the grace of \(TimeWords.duration(seconds: rules.graceSeconds))")
       return
     }
     let lateDays = TimeWords.daysBegun(from: graceEnd, to: received, in: settings.timeZone)

@@ -10,10 +10,10 @@ extension DeadlineGrader {
     var piece = blank
     let first = first(like: submission)
     piece.grade.submission = submission
-    if deadline.needsExactTime(of: first) { 
-piece.grade.doubts = [.time]
-piece.grade.untimed = [first]
- }
+    if deadline.needsExactTime(of: first) {
+      piece.grade.doubts = [.time]
+      piece.grade.untimed = [first]
+    }
     if first.timeSource == .canvasLate {
       piece.grade.notes.append("Canvas marks it as late, by an unknown amount")
     }
@@ -41,7 +41,9 @@ piece.grade.untimed = [first]
   }
 
   /// Each stage counts from the newest result that has it.
-  private func addStages(of submission: Submission, from results: [ClassRecords.Result], to piece: inout PartGrade) {
+  private func addStages(
+    of submission: Submission, from results: [ClassRecords.Result], to piece: inout PartGrade
+  ) {
     let provided = providedStages(of: submission)
     for (index, result) in results.enumerated() {
       for outline in result.stages where deadline.part.has(stage: outline.id) {
@@ -56,7 +58,8 @@ piece.grade.untimed = [first]
     }
   }
 
-  private func addCatchUpStage(_ outline: StageOutline, of submission: Submission, to piece: inout PartGrade) {
+  private func addCatchUpStage(_ outline: StageOutline, of submission: Submission, to piece: inout PartGrade)
+  {
     guard let own = ownSubmission(for: outline.id, before: submission) else {
       add(outline, from: nil, digest: nil, to: &piece.grade)
       piece.grade.notes.append("\(outline.id) is catch-up code, which earns no points")
@@ -66,10 +69,12 @@ piece.grade.untimed = [first]
     let ownOutline = ownResult?.stages.first { $0.id == outline.id } ?? outline
     add(ownOutline, from: ownResult, digest: own.digest, to: &piece.grade)
     if let ownResult, !piece.results.contains(ownResult) { piece.results.append(ownResult) }
-    piece.grade.notes.append("\(outline.id) is catch-up code, so its points are those of an earlier submission")
+    piece.grade.notes.append(
+      "\(outline.id) is catch-up code, so its points are those of an earlier submission")
   }
 
-  private func versionDoubt(about submission: Submission, in results: [ClassRecords.Result]) -> VersionDoubt? {
+  private func versionDoubt(about submission: Submission, in results: [ClassRecords.Result]) -> VersionDoubt?
+  {
     let failures = results.compactMap(\.toolchainFailure)
     return failures.compactMap { VersionDoubt($0, of: submission, records, settings) }.first
   }

@@ -29,7 +29,7 @@ struct ManualChanges {
       // It is about the work that was last due when it was made.
       let time = Date(milliseconds: adjustment.milliseconds)
       let lastDue = open.last { (pieces[$0].classDue ?? .distantFuture) <= time }
- guard let index = lastDue ?? open.first else {
+      guard let index = lastDue ?? open.first else {
         let points = Decimals.text(hundredths: adjustment.hundredths)
         if let last = all.last {
           pieces[last].grade.notes.append("an adjustment of \(points) does not apply: \(adjustment.reason)")
@@ -76,12 +76,12 @@ struct ManualChanges {
           words: "\(override.scope.name) is set to \(Decimals.text(hundredths: hundredths)): \(cause)",
           hundredths: share - piece.points))
       piece.grade.state = .graded
-piece.grade.untimed = []
-piece.isFixed = true
+      piece.grade.untimed = []
+      piece.isFixed = true
     case .excused:
       piece.grade.state = .excused
-piece.grade.parts = []
-piece.isFixed = true
+      piece.grade.parts = []
+      piece.isFixed = true
       piece.grade.notes = [
         override.reason.isEmpty
           ? "excused from this work in the table of marks (\(override.who))"
@@ -90,9 +90,9 @@ piece.isFixed = true
     case .cleared, .unmarked, .accepted, .choice: break
     }
     if piece.isFixed {
-piece.grade.doubts = []
-piece.versionDoubts = []
-}
+      piece.grade.doubts = []
+      piece.versionDoubts = []
+    }
     pieces[index] = piece
   }
 

@@ -17,7 +17,7 @@ extension [Override] {
     reduce(into: []) { digests, override in
       guard case .accepted(let digest) = override.kind else { return }
       // Without a digest, it takes back all earlier acceptances.
- if let digest { digests.insert(digest) } else { digests = [] }
+      if let digest { digests.insert(digest) } else { digests = [] }
     }
   }
 }

@@ -17,7 +17,7 @@ extension Schedule {
     let accommodation = standing.filter(\.isAccommodation).compactMap(\.seconds).max() ?? 0
     let dates = standing.flatMap { granted -> [(date: Date, cause: Extension)] in
       let addedSeconds = granted.isAccommodation ? 0 : accommodation
- let seconds = granted.seconds.map { $0 + addedSeconds }
+      let seconds = granted.seconds.map { $0 + addedSeconds }
       let moved = seconds.map { TimeWords.adding($0, to: classDue, in: settings.timeZone) }
       return [moved, givenDate(of: granted, for: assignment)].compactMap { $0 }.map { ($0, granted) }
     }
@@ -47,8 +47,8 @@ extension Schedule {
     // For a whole week, a date extends the last deadline before it, and a duration's date the week's last deadline.
     let dues = assignments.filter { $0.overlaps(granted.scope) }.compactMap(\.rules.due)
     let isDuration = granted.seconds != nil
- let extendedDue = isDuration ? dues.last : dues.last { $0 <= given }
- return extendedDue == assignment.rules.due ? given : nil
+    let extendedDue = isDuration ? dues.last : dues.last { $0 <= given }
+    return extendedDue == assignment.rules.due ? given : nil
   }
 }
 

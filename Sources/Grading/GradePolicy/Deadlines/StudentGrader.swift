@@ -70,14 +70,14 @@ struct StudentGrader {
     var grades: [[PartGrade]] = parts.map { _ in [] }
     var freeDays = schedule.settings.freeDays
     // A round is named after the position of the extension that it adds.
- let withoutExtensions = -1
- let rounds = [withoutExtensions] + Set(standing.joined().map(\.offset)).sorted()
- for round in rounds {
+    let withoutExtensions = -1
+    let rounds = [withoutExtensions] + Set(standing.joined().map(\.offset)).sorted()
+    for round in rounds {
       for (index, assignment) in schedule.assignments.enumerated() {
         let former = grades[index]
         let isExtended = standing[index].contains { $0.offset == round }
         let mayChange = round == withoutExtensions || isExtended || freeDays > 0
- guard mayChange else { continue }
+        guard mayChange else { continue }
         let extended = schedule.extendedDue(
           of: assignment, by: standing[index].filter { $0.offset <= round }.map(\.element))
         freeDays += freeDaysSpent(on: former)

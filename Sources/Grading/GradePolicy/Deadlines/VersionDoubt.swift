@@ -46,10 +46,10 @@ public struct VersionDoubt: Sendable, Equatable {
       let newer = suggestions.first(where: { $0.version == needed })
     else { return nil }
     self.submission = submission
-language = failure.language
-self.version = version
-neededVersion = needed
-cause = newer.cause
+    language = failure.language
+    self.version = version
+    neededVersion = needed
+    cause = newer.cause
   }
 
   /// The name of the programming language.
