@@ -167,7 +167,10 @@ let course: [Target] = [
   module("Course/Charts", ["HTMLPages", "Localization", "Runner", "TerminalOutput"], settings: unoptimised),
   module(
     "Course/WeekDiagrams",
-    ["Checkers", "Curriculum", "Diagnosis", "Languages", "Platform", "Runner", "Stories"],
+    [
+      "Checkers", "CourseFiles", "Curriculum", "Diagnosis", "Languages", "Localization", "Platform", "Runner",
+      "Stories",
+    ],
     settings: unoptimised),
   module(
     "Course/Projects",
@@ -307,7 +310,12 @@ let testTargets: [Target] = [
       "Checkers", "Curriculum", "LabKit", "Languages", "Localization", "ModelChecker", "Platform", "Runner",
       "TestSupport", "Workloads",
     ]),
-  tests("Explanation/ExplanationTests", ["Checkers", "Curriculum", "Diagnosis", "LabKit", "Localization", "Platform", "Runner", "Stories", "TerminalOutput", "TestSupport", "WeekDiagrams", "Weeks"], exclude: ["Cases", "Screens"]),
+  tests(
+    "Explanation/ExplanationTests",
+    [
+      "Checkers", "Curriculum", "Diagnosis", "LabKit", "Localization", "Platform", "Runner", "Stories",
+      "TerminalOutput", "TestSupport", "WeekDiagrams", "Weeks",
+    ], exclude: ["Cases", "Screens"]),
   tests(
     "Course/CourseTests",
     [
@@ -316,7 +324,12 @@ let testTargets: [Target] = [
       "SharedRecords", "Stories", "TerminalOutput", "TestReports", "TestSupport", "Verification",
       "WeekDiagrams", "Weeks",
     ]),
-  tests("Weeks/WeeksTests", ["CheckerSupport", "Checkers", "Curriculum", "LabKit", "Localization", "Runner", "TestSupport", "Week1", "Week4", "Weeks"]),
+  tests(
+    "Weeks/WeeksTests",
+    [
+      "CheckerSupport", "Checkers", "Curriculum", "LabKit", "Localization", "Runner", "TestSupport", "Week1",
+      "Week4", "Weeks",
+    ]),
   tests(
     "Grading/GradingTests",
     [

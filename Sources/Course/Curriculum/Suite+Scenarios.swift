@@ -6,8 +6,8 @@ extension Suite {
   public func adding(_ scenarios: [Scenario]) -> Suite {
     let stages = stages.map { stage in
       var stage = stage
- stage.scenarios += scenarios.filter { $0.id.hasPrefix(stage.id + ".") }
- return stage
+      stage.scenarios += scenarios.filter { $0.id.hasPrefix(stage.id + ".") }
+      return stage
     }
     return Suite(
       week: week, folder: folder, title: title, product: product, modules: modules, stages: stages,

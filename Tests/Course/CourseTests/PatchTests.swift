@@ -44,7 +44,9 @@ struct PatchTests {
     let sample = try String(contentsOfFile: repository.path + "/Tests/Harness/sample.txt", encoding: .utf8)
     var uncovered = Set(Suites.all.flatMap(\.stages).map(\.id))
     for suite in suites {
-      let line = sample.split(separator: "\n").first { $0.hasPrefix("\(suite.week) \(suite.language.id) mutants ") }
+      let line = sample.split(separator: "\n").first {
+        $0.hasPrefix("\(suite.week) \(suite.language.id) mutants ")
+      }
       let mutants = Design.all(of: suite, in: repository).flatMap(\.mutants)
       for name in try #require(line).split(separator: " ").dropFirst(3) {
         let patch = try #require(mutants.first { $0.name == name }?.patch, "\(name)")

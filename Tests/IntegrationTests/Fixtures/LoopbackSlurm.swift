@@ -24,8 +24,8 @@ final class LoopbackSlurm {
 
   init() throws {
     let path = folder.path
-let user = NSUserName()
-let port = try Ports.reserve()
+    let user = NSUserName()
+    let port = try Ports.reserve()
     for (name, mode) in [("", 0o755), ("key", 0o700), ("state", 0o700), ("spool", 0o755)] {
       try FileManager.default.createDirectory(
         atPath: "\(path)/\(name)", withIntermediateDirectories: true, attributes: [.posixPermissions: mode])

@@ -22,7 +22,7 @@ struct AssignmentGradingTests {
     let server = "week0/Sources/Cafe/Server.swift"
     try student.write(student.read(server).replacing("text: text", with: "text: \"\""), to: server)
     try FixedSeeds.installKeys(in: term.folder)
-try student.lab("submit hw1")
+    try student.lab("submit hw1")
     try term.write(
       Data(contentsOf: URL(fileURLWithPath: student.path("hw1-submission.tar.gz"))),
       to: "in/ana-hw1-submission.tar.gz")

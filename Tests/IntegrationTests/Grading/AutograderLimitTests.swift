@@ -17,7 +17,7 @@ struct AutograderLimitTests {
   {
     let term = try Term(settings: "weeks: {\(week): {\(rules)}}")
     try FixedSeeds.installKeys(in: term.folder)
-try term.lab(
+    try term.lab(
       "gradebook --gradescope-autograder root/source --week \(week) --autograder-timeout \(minutes)")
     let files = FileManager.default
     try files.copyItem(

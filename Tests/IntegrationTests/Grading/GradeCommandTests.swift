@@ -15,7 +15,7 @@ struct GradeCommandTests {
   private func handIn(_ student: String, _ files: [String: Data]) throws {
     try CafeCode.write(files, to: folder.appendingPathComponent("submissions/" + student))
     try Data("weeks:\n  week0:\n".utf8).write(to: folder.appendingPathComponent("course.yaml"))
-try FixedSeeds.installKeys(in: folder)
+    try FixedSeeds.installKeys(in: folder)
   }
 
   private func grade(week: String = "week0", seeds: Int = 1, _ more: String...) throws -> LabProcess {

@@ -10,10 +10,12 @@ struct GradingAsRootTests {
   @Test func `Gradescope's scripts grade in a sandbox`() throws { try grade(hasSandbox: true) }
 
   @Test(.enabled(if: geteuid() == 0, "only root can run student code as another user"))
-  func `Without a sandbox, Gradescope's scripts run student code as nobody`() throws { try grade(hasSandbox: false) }
+  func `Without a sandbox, Gradescope's scripts run student code as nobody`() throws {
+    try grade(hasSandbox: false)
+  }
 
   private func grade(hasSandbox: Bool) throws {
-let folder = try Scratch.folder()
+    let folder = try Scratch.folder()
     // The student's code reports who it is, and whether it can reach the seeds and the results.
     let report = folder.path + "-report"
     let lookAround = """
@@ -30,8 +32,8 @@ let folder = try Scratch.folder()
       CafeCode.solution(replacing: [
         "import LabKit": lookAround, "[NodeID]) {}": "[NodeID]) { lookAround() }",
       ]), to: folder.appendingPathComponent("submissions/bob"))
-try Term(in: folder).write("weeks:\n  week0:\n", to: "course.yaml")
-try FixedSeeds.installKeys(in: folder)
+    try Term(in: folder).write("weeks:\n  week0:\n", to: "course.yaml")
+    try FixedSeeds.installKeys(in: folder)
     let said = try LabProcess.run(
       "gradebook", "--gradescope-autograder", "autograder/source", "--week", "week0", in: folder)
     #expect(said.status == 0, "\(said.errors)")

@@ -34,8 +34,10 @@ struct GradingLimitTests {
           $0.boot($0.nodes)
           try $0.advance(milliseconds: milliseconds)
         }
-        return SuiteRunner(program: program.path, baseSeed: 1, mode: .grading(SecretKey.fixed, limits: limits))
-          .run(scenario, seeds: seeds).outcome
+        return SuiteRunner(
+          program: program.path, baseSeed: 1, mode: .grading(SecretKey.fixed, limits: limits)
+        )
+        .run(scenario, seeds: seeds).outcome
       }
       #expect(outcome(nodes: 3, milliseconds: 2_000) == .passed)
       #expect(outcome(nodes: 3, milliseconds: 60_000, wallSeconds: 1) == .labError)

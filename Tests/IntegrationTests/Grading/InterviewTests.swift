@@ -20,9 +20,9 @@ struct InterviewTests {
   private let folder: URL
 
   init() throws {
-folder = try Scratch.folder()
-try FixedSeeds.installKeys(in: folder)
-}
+    folder = try Scratch.folder()
+    try FixedSeeds.installKeys(in: folder)
+  }
 
   private func shell(_ line: String) throws {
     let result = try LabProcess.shell(line, in: folder)

@@ -12,8 +12,8 @@ struct MixedClassTests {
 
   init() throws {
     course = try PythonCourse("week0")
-try FixedSeeds.installKeys(in: course.folder)
-try shell(#"printf '## Collaborators\nnone\n## Tools used\nnone\n## Hours\n1\n' > week0/SUBMISSION.md"#)
+    try FixedSeeds.installKeys(in: course.folder)
+    try shell(#"printf '## Collaborators\nnone\n## Tools used\nnone\n## Hours\n1\n' > week0/SUBMISSION.md"#)
     try shell("mkdir class && echo 'weeks: {week0: {}}' > course.yaml")
   }
 

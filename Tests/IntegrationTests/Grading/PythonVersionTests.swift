@@ -49,7 +49,7 @@ struct PythonVersionTests {
     }
     try term.write(#"{"toolchain": "Python 3.99.0"}"#, to: "in/packed/manifest.json")
     try FixedSeeds.installKeys(in: term.folder)
-let said = try term.lab("grade in --week week0 " + flag)
+    let said = try term.lab("grade in --week week0 " + flag)
     let points = try term.points(in: "week0")
     for (id, _, needs) in cases {
       let isHeld = needs.flatMap(LanguageVersion.init(in:)).map { $0 > own }

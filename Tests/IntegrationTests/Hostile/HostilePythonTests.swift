@@ -38,7 +38,8 @@ final class HostilePythonTests {
   }
 
   private func run(
-    _ id: String, _ sources: [String: Data], on bench: GradingBench, mode: RunMode = .grading(SecretKey.fixed),
+    _ id: String, _ sources: [String: Data], on bench: GradingBench,
+    mode: RunMode = .grading(SecretKey.fixed),
     seeds: Int = 1
   ) throws -> ScenarioResult {
     let scenario = try #require(bench.suite.stages.flatMap(\.scenarios).first { $0.id == id })

@@ -16,7 +16,7 @@ final class LiveShopTests {
   private var kcat: String { "timeout 60 kcat -b 127.0.0.1:\(port + 9)" }
 
   init() throws {
-port = try Ports.reserve()
+    port = try Ports.reserve()
     let arguments = [
       "cluster", "up", "week3", "--solution", "--port", "\(port)", "--kafka-port", "\(port + 9)",
     ]

@@ -32,7 +32,7 @@ struct ProvisionalResultTests {
     let settings = "results: at_once\nweeks: {week0: {}}\n"
     let term = try Term(settings: settings, roster: "id,name\nana,Ana\nben,Ben\n")
     try FixedSeeds.installKeys(in: term.folder)
-let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
+    let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     let ana = try send(Self.slow, as: "ana", to: workshop)
     let ben = try send("self.orders.append('extra')", as: "ben", to: workshop)
     #expect(try hasStatus("Provisional, not a grade: 5 of 5 scenarios", in: ana))

@@ -44,7 +44,7 @@ struct WorkshopCourseTests {
     let settings = "results: at_once\nseeds: 1\nassignments: {hw1: {stages: [0A]}, hw2: {stages: [0C]}}\n"
     let term = try Term(settings: "submissions_per_hour: 1\n" + settings)
     try FixedSeeds.installKeys(in: term.folder)
-let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
+    let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     let laptop = Term(in: try PythonCourse("week0").folder)
     try RunningWorkshop.fillInForm(of: "week0", in: laptop.folder)
     try laptop.lab("join \(workshop.url) \(workshop.code(of: "ana"))")

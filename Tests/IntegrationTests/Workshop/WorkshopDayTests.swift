@@ -34,7 +34,7 @@ struct WorkshopDayTests {
   {
     let term = try Term(settings: Self.settings(results: "at_once"), roster: Self.roster)
     try FixedSeeds.installKeys(in: term.folder)
-let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
+    let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     #expect(try term.read("join-codes.csv").contains(/id,name,code\r\n(.*\r\n){2}cy,'=Cy,\w{5}-\w{5}\r\n/))
 
     let swift = try CafeCode.course(with: CafeCode.wrongEcho())
@@ -101,7 +101,7 @@ let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     let settings = Self.settings(results: "after_release") + "feedback: full\n"
     let term = try Term(settings: settings, roster: Self.roster)
     try FixedSeeds.installKeys(in: term.folder)
-let workshop = try RunningWorkshop(term)
+    let workshop = try RunningWorkshop(term)
     let course = try PythonCourse("week0")
     try course.insert("return", before: "context.send(EchoResponse", in: "src/cafe/server.py")
     try RunningWorkshop.fillInForm(of: "week0", in: course.folder)

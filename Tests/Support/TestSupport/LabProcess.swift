@@ -38,7 +38,7 @@ package struct LabProcess {
   ) throws {
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     let isSeeded = addsSeed && executable.lastPathComponent == "lab"
- let words = launcher + [executable.path] + (isSeeded ? FixedSeeds.added(to: arguments) : arguments)
+    let words = launcher + [executable.path] + (isSeeded ? FixedSeeds.added(to: arguments) : arguments)
     process.executableURL = URL(fileURLWithPath: words[0])
     process.arguments = Array(words.dropFirst())
     process.currentDirectoryURL = directory
@@ -101,7 +101,8 @@ package struct LabProcess {
     -> Result
   {
     try LabProcess(
-      ["-c", FixedSeeds.added(to: line)], in: directory, environment: environment, executable: URL(fileURLWithPath: "/bin/sh")
+      ["-c", FixedSeeds.added(to: line)], in: directory, environment: environment,
+      executable: URL(fileURLWithPath: "/bin/sh")
     ).wait()
   }
 

@@ -57,7 +57,7 @@ struct GuideTests {
         continue
       }
       if step.command.hasPrefix("lab grade ") { try FixedSeeds.installKeys(in: folder) }
-let result = try InstalledLab.shell(step.command, with: lab, in: folder)
+      let result = try InstalledLab.shell(step.command, with: lab, in: folder)
       #expect(result.status == 0, "\(step.command): \(result.output)\(result.errors)")
       // What the two bugs cost depends on the gradebook's key.
       let lines = step.lines.filter { !$0.contains(/^100[34]|median/) }

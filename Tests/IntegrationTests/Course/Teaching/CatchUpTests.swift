@@ -107,7 +107,7 @@ struct CatchUpTests {
       if CatchUpMarker.stages(ofPath: path).isEmpty { try term.write(content, to: "in/bo/week1/" + path) }
     }
     try FixedSeeds.installKeys(in: term.folder)
-let grade = "grade in --assignment 1A --seeds 1 --received 2020-09-14 --unsandboxed"
+    let grade = "grade in --assignment 1A --seeds 1 --received 2020-09-14 --unsandboxed"
     #expect(try term.lab(grade).matches(of: /(\w+) is graded in 1A/).map(\.1) == ["bo"])
     #expect(try term.points()["ana"] == "0")
     try term.lab("gradebook set bo --assignment 1A 0 --reason provided")
