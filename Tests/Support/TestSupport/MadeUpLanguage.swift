@@ -1,6 +1,7 @@
 import CourseFiles
 import Foundation
 import Localization
+import Platform
 import Testing
 
 /// English in Cyrillic letters, for every template of the catalogs. A Latin word in its output is data, or was not translated.
@@ -40,7 +41,7 @@ package struct MadeUpLanguage: Sendable {
         + "\""
     }
     let folder = try Scratch.folder().appendingPathComponent("files")
-    try FileManager.default.copyItem(at: CourseFiles.folder().resolvingSymlinksInPath(), to: folder)
+    try FileManager.default.copySources(at: CourseFiles.folder().resolvingSymlinksInPath(), to: folder)
     // The runner's catalog takes precedence over the weeks'.
     try translator.catalog.map { "msgid \(quoted($0))\nmsgstr \(quoted($1))\n" }.joined()
       .write(to: folder.appendingPathComponent("Messages/ko.po"), atomically: true, encoding: .utf8)

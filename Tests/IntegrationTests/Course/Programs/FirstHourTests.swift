@@ -135,7 +135,7 @@ struct VisibleTestsTests {
     // Nothing is rebuilt file by file here, and a whole module at once takes half the time.
     let flags = ["-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
     process.arguments =
-      ["swift", command, "--scratch-path", scratch, "-debug-info-format", "none", "--disable-index-store"]
+      ["swift", command, "--scratch-path", scratch, "-debug-info-format", "none"]
       + flags.flatMap { ["-Xswiftc", $0] } + options
     // A backtracer that outlives its program would hold the pipe open.
     process.environment = ProcessInfo.processInfo.environment.merging(["SWIFT_BACKTRACE": "enable=no"]) { $1 }
