@@ -19,10 +19,7 @@ import Weeks
 struct InterviewTests {
   private let folder: URL
 
-  init() throws {
-    folder = try Scratch.folder()
-    try FixedSeeds.installKeys(in: folder)
-  }
+  init() throws { folder = try Scratch.folder() }
 
   private func shell(_ line: String) throws {
     let result = try LabProcess.shell(line, in: folder)
@@ -53,6 +50,7 @@ struct InterviewTests {
     try shell(
       "echo '1A.secret: {title: hidden, based_on: 1A.reelect, points: 5, faults: [isolate leader, repair]}' > private-scenarios.yaml"
     )
+    try FixedSeeds.installKeys(in: folder)
     try lab("grade class --assignment hw1 --seeds 1")
     let open = try OpenGradebook(
       Gradebook(reading: folder.path + "/gradebook.sqlite"), suites: Suites.all, warns: false)
@@ -109,6 +107,7 @@ struct InterviewTests {
   @Test func `No question changes a line of the starter`() throws {
     try submit("week0-lost-reply", as: ["ada", "bob", "cy"])
     try shell("echo 'assignments: {hw0: {stages: [0B]}}' > course.yaml")
+    try FixedSeeds.installKeys(in: folder)
     try lab("grade class --assignment hw0 --seeds 1")
     let open = try Term(in: folder).open()
     let suite = Week.week0.suite.written(like: ["src/cafe/server.py"])
@@ -163,6 +162,7 @@ struct InterviewTests {
       sed -i 's/context.reply(/max(0, 0) and context.reply(/' class/fay/src/cafe/*.py
       """)
     #expect(try lab("gradebook --interview sheets --assignment hw0", status: 64).contains("gradebook"))
+    try FixedSeeds.installKeys(in: folder)
     try lab("grade class --assignment hw0 --seeds 1")
     #expect(try lab("gradebook --interview sheets", status: 64).contains("--assignment NAME"))
     #expect(try lab("gradebook --interview sheets --assignment hw0").contains("Wrote 5 sheets"))
