@@ -5,6 +5,7 @@ import Foundation
 import Languages
 import ModelChecker
 import Platform
+import ReferenceSolutions
 import Runner
 import StudentCommands
 import TerminalOutput

@@ -2,6 +2,7 @@ import Builds
 import Curriculum
 import Languages
 import Platform
+import ReferenceSolutions
 import Runner
 import TerminalOutput
 

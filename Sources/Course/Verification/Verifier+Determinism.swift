@@ -1,6 +1,7 @@
 import Builds
 import Curriculum
 import Languages
+import ReferenceSolutions
 import Runner
 import TerminalOutput
 import TestReports

@@ -3,6 +3,7 @@ import Curriculum
 import Foundation
 import Languages
 import Platform
+import ReferenceSolutions
 import Runner
 import TerminalOutput
 

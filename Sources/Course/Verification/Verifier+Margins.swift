@@ -2,6 +2,7 @@ import Builds
 import Curriculum
 import Foundation
 import Languages
+import ReferenceSolutions
 import Runner
 import TerminalOutput
 

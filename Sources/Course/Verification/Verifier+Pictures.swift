@@ -4,6 +4,7 @@ import Curriculum
 import Diagnosis
 import Foundation
 import Languages
+import ReferenceSolutions
 import Runner
 import Shrinking
 import TerminalOutput

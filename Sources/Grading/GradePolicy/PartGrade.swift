@@ -27,8 +27,6 @@ public struct PartGrade: Sendable, Equatable {
   public var versionDoubts: [VersionDoubt] = []
 
   var points: Int { grade.sum { _ in true } }
-  var isGraded: Bool { grade.state == .graded }
-  var hasLatePenalty: Bool { grade.parts.contains { $0.kind == .late } }
 
   /// Whether its stages earned all that they can, before lateness.
   var hasFullPoints: Bool {
@@ -52,14 +50,13 @@ extension Grade {
       notes = pieces.first?.grade.notes ?? []
       return
     }
-    // One part that is held or pending makes the sum so.
-    let held = grades.first { $0.state == .held }
-    let pending = grades.first(where: \.isPending)
-    let graded = grades.first { $0.state == .graded }
-    if let decisive = held ?? pending ?? graded { state = decisive.state }
+    if let other = grades.first(where: { $0.state == .held }) ?? grades.first(where: \.isPending)
+      ?? grades.first(where: { $0.state == .graded })
+    {
+      state = other.state
+    }
     if let last = grades.last(where: { $0.submission != nil }) {
-      submission = last.submission
-      result = last.result
+      (submission, result) = (last.submission, last.result)
     }
     stages = grades.flatMap(\.stages).sorted { $0.id < $1.id }
     parts = Self.parts(of: counted)
@@ -77,9 +74,7 @@ extension Grade {
   private mutating func scale(from countedPoints: Int) {
     guard countedPoints < maxPoints else { return }
     guard countedPoints > 0 else {
-      state = .excused
-      parts = []
-      stages = []
+      (state, parts, stages) = (.excused, [], [])
       return
     }
     let sum = sum { _ in true }
@@ -87,7 +82,7 @@ extension Grade {
       Part(
         kind: .excused,
         words: "scaled from \(countedPoints) to \(maxPoints) points, because some stages are excused",
-        hundredths: sum.scaled(by: maxPoints, over: countedPoints) - sum))
+        hundredths: (2 * sum * maxPoints + countedPoints) / (2 * countedPoints) - sum))
   }
 
   private static func parts(of pieces: [PartGrade]) -> [Part] {
@@ -106,12 +101,11 @@ extension Grade {
         merged.append(part)
       }
     }
-    // A deduction that moved between these parts cancels out.
-    merged.removeAll { $0.kind == .carried && $0.hundredths == 0 }
-    let stages = all.filter { $0.kind == .stage || $0.kind == .bonus }
-    let penalties = all.filter { $0.kind == .late }
-    let adjustments = all.filter { $0.kind == .adjustment }
-    return stages.sorted { $0.words.english < $1.words.english } + penalties + adjustments + merged
+    return all.filter { $0.kind == .stage || $0.kind == .bonus }.sorted {
+      $0.words.english < $1.words.english
+    }
+      + all.filter { $0.kind == .late } + all.filter { $0.kind == .adjustment }
+      + merged.filter { $0.kind != .carried || $0.hundredths != 0 }
   }
 
   /// Each note says which stages it is about, unless all parts of one assignment have it.

@@ -1,4 +1,3 @@
-import Builds
 import Checkers
 import CourseFolder
 import Curriculum
@@ -8,6 +7,7 @@ import Grader
 import LabKit
 import Languages
 import Localization
+import Mutator
 import Runner
 import SharedRecords
 import Submissions

@@ -5,6 +5,7 @@ import Grader
 import HTTPSupport
 import Localization
 import Platform
+import WorkshopDatabase
 
 /// `lab serve`: answers participants and the board, and grades what is sent.
 package struct WorkshopServer {

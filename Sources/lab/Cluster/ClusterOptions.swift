@@ -7,6 +7,7 @@ import Foundation
 import Languages
 import Platform
 import Projects
+import ReferenceSolutions
 import StudentCommands
 import TerminalOutput
 import Weeks

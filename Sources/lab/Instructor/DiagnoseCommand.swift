@@ -1,5 +1,4 @@
 import ArgumentParser
-import Builds
 import Curriculum
 import Decisions
 import Foundation
@@ -8,6 +7,7 @@ import GradebookDatabase
 import Grader
 import Languages
 import Platform
+import ReferenceSolutions
 import Runner
 import Submissions
 import TerminalOutput

@@ -1,4 +1,3 @@
-import Builds
 import Curriculum
 import Decisions
 import Foundation
@@ -7,6 +6,7 @@ import GradebookDatabase
 import Intake
 import Languages
 import Platform
+import ReferenceSolutions
 import Settings
 import Submissions
 import TerminalOutput

@@ -12,6 +12,7 @@ import Platform
 import Settings
 import Submissions
 import TerminalOutput
+import WorkshopDatabase
 import WorkshopServer
 
 struct ServeCommand: ParsableCommand {

@@ -1,11 +1,10 @@
-import Builds
 import CourseFolder
 import Curriculum
 import Foundation
 import Glibc
 import Languages
 import Localization
-import Platform
+import ReferenceSolutions
 import TestSupport
 import Testing
 import Weeks
@@ -38,7 +37,7 @@ struct CourseTests {
     let copy = files.temporaryDirectory.appendingPathComponent("lab-files-\(UUID())")
     try files.createDirectory(at: copy, withIntermediateDirectories: true)
     for part in ["LabKit", "week1-raft"] {
-      try files.copySources(
+      try files.copyItem(
         at: Self.repository.appendingPathComponent("Labs/\(part)"), to: copy.appendingPathComponent(part))
     }
     let file = copy.appendingPathComponent(name)

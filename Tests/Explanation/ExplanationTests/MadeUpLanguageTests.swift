@@ -1,5 +1,6 @@
 import Curriculum
 import Diagnosis
+import Diagrams
 import Stories
 import TerminalOutput
 import TestSupport

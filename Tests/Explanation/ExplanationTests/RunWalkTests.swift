@@ -1,8 +1,7 @@
 import Curriculum
 import Diagnosis
 import LabKit
-import Platform
-import Stories
+import Stepper
 import TerminalOutput
 import TestSupport
 import Testing
@@ -188,7 +187,7 @@ struct RunWalkTests {
       for change in event.changes where event.node == 2 && change.field == "term" { term = change.after }
       return term
     }
-    let start = ProcessorTime.seconds()
+    let start = ContinuousClock.now
     let numbers = Array(stride(from: 11_990, through: 10, by: -70))
     for number in numbers + numbers.reversed() {
       _ = walk.perform(.event(number), columns: 80)
@@ -198,7 +197,7 @@ struct RunWalkTests {
     _ = walk.perform(.event(1), columns: 80)
     for _ in 2...12_000 { _ = walk.perform(.next, columns: 80) }
     #expect(walk.position == 11_999)
-    #expect((ProcessorTime.seconds() - start) / Double(12_000 + 4 * numbers.count) < 0.005)
+    #expect((ContinuousClock.now - start) / (12_000 + 4 * numbers.count) < .milliseconds(5))
   }
 
   @Test("a state has every field that some node changes, and messages of one name and sender in one line")

@@ -2,6 +2,7 @@ import Builds
 import Foundation
 import Languages
 import Platform
+import ReferenceSolutions
 import TestSupport
 import Weeks
 

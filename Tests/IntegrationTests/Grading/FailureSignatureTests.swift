@@ -4,6 +4,7 @@ import CourseFolder
 import Curriculum
 import Foundation
 import Languages
+import ReferenceSolutions
 import Runner
 import Testing
 import Verification

@@ -3,10 +3,9 @@ import Grader
 import Languages
 import Platform
 import Runner
-import TestSupport
 import Testing
 
-@Suite(.needsSandbox)
+@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
 struct GradingLimitTests {
   /// In clusters of 3 nodes the server's timer sleeps, in those of 5 it computes, and in those of 7 it is killed.
   private static let timer = """
@@ -34,10 +33,8 @@ struct GradingLimitTests {
           $0.boot($0.nodes)
           try $0.advance(milliseconds: milliseconds)
         }
-        return SuiteRunner(
-          program: program.path, baseSeed: 1, mode: .grading(SecretKey.fixed, limits: limits)
-        )
-        .run(scenario, seeds: seeds).outcome
+        return SuiteRunner(program: program.path, baseSeed: 1, mode: .grading(SecretKey(), limits: limits))
+          .run(scenario, seeds: seeds).outcome
       }
       #expect(outcome(nodes: 3, milliseconds: 2_000) == .passed)
       #expect(outcome(nodes: 3, milliseconds: 60_000, wallSeconds: 1) == .labError)

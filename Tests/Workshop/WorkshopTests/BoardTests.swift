@@ -1,10 +1,11 @@
+import Board
 import Curriculum
 import Foundation
 import Localization
 import Testing
 import Weeks
 import WorkshopAPI
-import WorkshopServer
+import WorkshopDatabase
 
 struct BoardTests {
   private let now: Date = Date(timeIntervalSince1970: 1_800_000_000)

@@ -2,6 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 import WorkshopAPI
+import WorkshopDatabase
 import WorkshopServer
 
 struct WorkshopStoreTests {

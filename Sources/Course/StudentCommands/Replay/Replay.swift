@@ -6,6 +6,7 @@ import Platform
 import ProgressDatabase
 import Runner
 import Shrinking
+import Stepper
 import Stories
 import TerminalOutput
 import WeekDiagrams

@@ -2,7 +2,7 @@ import Diagnosis
 import Foundation
 import Platform
 import Runner
-import Stories
+import Stepper
 import TerminalOutput
 import WeekDiagrams
 

@@ -3,6 +3,7 @@ import Checkers
 import Curriculum
 import Foundation
 import Languages
+import ReferenceSolutions
 import Runner
 import TerminalOutput
 

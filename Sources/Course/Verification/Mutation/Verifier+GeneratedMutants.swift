@@ -4,6 +4,8 @@ import Curriculum
 import Foundation
 import LabKit
 import Languages
+import Mutator
+import ReferenceSolutions
 import Runner
 import TerminalOutput
 

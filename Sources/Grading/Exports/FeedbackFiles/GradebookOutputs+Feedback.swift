@@ -1,5 +1,6 @@
 import CourseFolder
 import Decisions
+import Feedback
 import Foundation
 import GradePolicy
 import GradebookDatabase

@@ -1,4 +1,5 @@
 import Decisions
+import Feedback
 import Foundation
 import GradePolicy
 import GradebookDatabase

@@ -43,20 +43,17 @@ struct Deadline {
     self.due = due
     hardStop = later(by: rules.hardStopSeconds)
     let hasPenalty = rules.percentADay > 0 && rules.maxPenaltyPercent > 0
-    let penaltyStart = hasPenalty ? later(by: rules.graceSeconds) : nil
-    lastFreeMoment = [hardStop, penaltyStart].compactMap { $0 }.min()
+    lastFreeMoment = [hardStop, hasPenalty ? later(by: rules.graceSeconds) : nil].compactMap { $0 }.min()
   }
 
   /// Notes whether the student submitted for this deadline. If so, the unknown time of a later file does not hold the grade.
   mutating func consider(_ submissions: [Submission]) {
-    let previousDue = weekDues.last { $0 < (classDue ?? .distantFuture) } ?? .distantPast
-    func isForThisDeadline(_ submission: Submission) -> Bool {
-      if isForLaterDeadline(submission) { return false }
-      let namesItsStages = submission.scope.stages != nil
-      return namesItsStages || time(of: submission) > previousDue
-    }
+    let previous = weekDues.last { $0 < classDue ?? .distantFuture } ?? .distantPast
     takesLaterDueAsTime =
-      submissions.contains(where: isForLaterDeadline) && submissions.contains(where: isForThisDeadline)
+      submissions.contains(where: isForLaterDeadline)
+      && submissions.contains {
+        !isForLaterDeadline($0) && ($0.scope.stages != nil || time(of: $0) > previous)
+      }
   }
 
   /// Whether the time of a submission is only an upper bound.
@@ -66,8 +63,7 @@ struct Deadline {
 
   /// Canvas's "on time" says nothing about an earlier deadline.
   private func isForLaterDeadline(_ submission: Submission) -> Bool {
-    guard submission.timeSource == .canvasOnTime, let classDue else { return false }
-    return time(of: submission) > classDue
+    submission.timeSource == .canvasOnTime && time(of: submission) > classDue ?? .distantFuture
   }
 
   /// When a submission came in, or the latest that it can have. In whole seconds, as due dates are.
@@ -79,8 +75,7 @@ struct Deadline {
 
   /// Whether a submission certainly came after the hard stop.
   func excludes(_ submission: Submission) -> Bool {
-    guard let hardStop, !isUncertain(submission) else { return false }
-    return time(of: submission) > hardStop
+    !isUncertain(submission) && time(of: submission) > hardStop ?? .distantFuture
   }
 
   /// Whether the grade depends on a time that is not known.
@@ -90,8 +85,7 @@ struct Deadline {
     }
     let latest = time(of: submission)
     // A late file cannot have been downloaded before the due date, so such a time is not even an upper bound.
-    let isImpossible = submission.timeSource == .canvasLate && latest <= firstDue
-    return isImpossible || latest > lastFreeMoment
+    return latest > lastFreeMoment || (submission.timeSource == .canvasLate && latest <= firstDue)
   }
 
   /// The due dates that a platform may have compared a submission with.

@@ -17,10 +17,6 @@ struct ManualChanges {
       if let mark = own.last(where: \.kind.decidesMark) { apply(mark, at: index, to: &pieces) }
       if let decision = own.last(where: \.kind.decidesGrade) { apply(decision, at: index, to: &pieces) }
     }
-    applyAdjustments(to: &pieces)
-  }
-
-  private func applyAdjustments(to pieces: inout [PartGrade]) {
     // For each part with a deduction, the others that the deduction is about too.
     var reach: [Int: Set<Int>] = [:]
     for adjustment in adjustments {
@@ -28,8 +24,8 @@ struct ManualChanges {
       let open = all.filter { !pieces[$0].isFixed }
       // It is about the work that was last due when it was made.
       let time = Date(milliseconds: adjustment.milliseconds)
-      let lastDue = open.last { (pieces[$0].classDue ?? .distantFuture) <= time }
-      guard let index = lastDue ?? open.first else {
+      guard let index = open.last(where: { pieces[$0].classDue ?? .distantFuture <= time }) ?? open.first
+      else {
         let points = Decimals.text(hundredths: adjustment.hundredths)
         if let last = all.last {
           pieces[last].grade.notes.append("an adjustment of \(points) does not apply: \(adjustment.reason)")
@@ -56,7 +52,7 @@ struct ManualChanges {
       piece.grade.notes.append(
         "\(Decimals.text(hundredths: hundredths)) of \(before) points, scaled to the maximum of \(piece.part.maxPoints)"
       )
-      return hundredths.scaled(by: piece.part.maxPoints, over: before)
+      return (2 * hundredths * piece.part.maxPoints + before) / (2 * before)
     }
     switch override.kind {
     case .mark(let given):
@@ -75,13 +71,9 @@ struct ManualChanges {
           kind: .set,
           words: "\(override.scope.name) is set to \(Decimals.text(hundredths: hundredths)): \(cause)",
           hundredths: share - piece.points))
-      piece.grade.state = .graded
-      piece.grade.untimed = []
-      piece.isFixed = true
+      (piece.grade.state, piece.grade.doubts, piece.grade.untimed, piece.isFixed) = (.graded, [], [], true)
     case .excused:
-      piece.grade.state = .excused
-      piece.grade.parts = []
-      piece.isFixed = true
+      (piece.grade.state, piece.grade.doubts, piece.grade.parts, piece.isFixed) = (.excused, [], [], true)
       piece.grade.notes = [
         override.reason.isEmpty
           ? "excused from this work in the table of marks (\(override.who))"
@@ -89,10 +81,7 @@ struct ManualChanges {
       ]
     case .cleared, .unmarked, .accepted, .choice: break
     }
-    if piece.isFixed {
-      piece.grade.doubts = []
-      piece.versionDoubts = []
-    }
+    if piece.isFixed { piece.versionDoubts = [] }
     pieces[index] = piece
   }
 

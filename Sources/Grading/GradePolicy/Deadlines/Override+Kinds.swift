@@ -16,8 +16,7 @@ extension [Override] {
   package var acceptedDigests: Set<String> {
     reduce(into: []) { digests, override in
       guard case .accepted(let digest) = override.kind else { return }
-      // Without a digest, it takes back all earlier acceptances.
-      if let digest { digests.insert(digest) } else { digests = [] }
+      digests = digest.map { digests.union([$0]) } ?? []
     }
   }
 }

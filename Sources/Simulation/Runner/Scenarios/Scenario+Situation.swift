@@ -13,7 +13,7 @@ extension Scenario {
 
 extension Trial {
   /// Records that the trace shows the scenario's situation.
-  public func reachSituation() { handOverState.hasReachedSituation = true }
+  public func reachSituation() { hasReachedSituation = true }
 }
 
 extension ScenarioResult {

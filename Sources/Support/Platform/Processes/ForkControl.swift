@@ -1,16 +1,12 @@
 import Glibc
-
-/// The bytes with which a program is asked to fork, to end the forked process, and whether that has ended.
-public typealias ForkRequests = (boot: UInt8, end: UInt8, ask: UInt8)
+import LabKit
 
 /// `lab`'s end of the socket on which a program is told to fork (`ForkRequest`).
 final class ForkControl {
-  private let requests: ForkRequests
   private let ownEnd: Int32
   private(set) var programsEnd: Int32
 
-  init(_ requests: ForkRequests) throws {
-    self.requests = requests
+  init() throws {
     (ownEnd, programsEnd) = try ProcessStart.makeSocketPair(SOCK_STREAM)
   }
 
@@ -25,23 +21,23 @@ final class ForkControl {
     programsEnd = -1
   }
 
-  func bootNode() { request(requests.boot) }
+  func bootNode() { request(.boot) }
 
   /// Ends the node's process, if there is one; nil if the program itself has gone.
   func endNode() -> ChildProcess.Ending? {
-    request(requests.end)
+    request(.end)
     return answer()?.ending
   }
 
   /// How the node's process ended, if it has.
   func endingOfNode() -> ChildProcess.Ending? {
-    request(requests.ask)
+    request(.ask)
     guard let answer = answer(), answer.hasEnded else { return nil }
     return answer.ending
   }
 
-  private func request(_ request: UInt8) {
-    var byte = request
+  private func request(_ request: ForkRequest) {
+    var byte = request.rawValue
     _ = write(ownEnd, &byte, 1)
   }
 

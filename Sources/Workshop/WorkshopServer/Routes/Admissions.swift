@@ -7,6 +7,7 @@ import Rosters
 import Synchronization
 import TerminalOutput
 import WorkshopAPI
+import WorkshopDatabase
 
 /// Exchanges codes for tokens.
 final class Admissions: Sendable {

@@ -1,3 +1,4 @@
+import Board
 import Decisions
 import Foundation
 import GradebookDatabase
@@ -9,6 +10,7 @@ import Settings
 import SharedRecords
 import Synchronization
 import TerminalOutput
+import WorkshopDatabase
 
 /// The board and the projector's view: two pages without any data, and the data that their scripts fetch with a token.
 struct BoardRoutes: Sendable {

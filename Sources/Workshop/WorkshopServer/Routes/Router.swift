@@ -4,6 +4,7 @@ import HTTPSupport
 import Localization
 import NIOHTTP1
 import WorkshopAPI
+import WorkshopDatabase
 
 /// Checks who sent a request, and passes it to its route.
 struct Router: Sendable {

@@ -6,6 +6,7 @@ import Localization
 import Settings
 import SharedRecords
 import WorkshopAPI
+import WorkshopDatabase
 
 extension GradingQueue {
   /// Makes a provisional result. An error is only logged, because the grading still follows.

@@ -10,6 +10,7 @@ import SharedRecords
 import Synchronization
 import TerminalOutput
 import WorkshopAPI
+import WorkshopDatabase
 
 /// Moves uploads into the gradebook and grades them.
 ///

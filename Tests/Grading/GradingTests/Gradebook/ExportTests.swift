@@ -1,4 +1,5 @@
 import Exports
+import Feedback
 import Foundation
 import GradePolicy
 import GradebookDatabase

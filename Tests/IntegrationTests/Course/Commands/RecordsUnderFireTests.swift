@@ -2,7 +2,6 @@ import Curriculum
 import Foundation
 import GRDB
 import Glibc
-import Platform
 import ProgressDatabase
 import TestSupport
 import Testing
@@ -189,7 +188,7 @@ struct UnprivilegedUser {
     try Process.run(URL(fileURLWithPath: "/bin/cp"), arguments: [LabProcess.executable.path, tools.path])
       .waitUntilExit()
     for part in ["LabKit", "week1-raft"] {
-      try files.copySources(
+      try files.copyItem(
         at: LabProcess.repository.appendingPathComponent("Labs/\(part)"),
         to: tools.appendingPathComponent(part))
     }

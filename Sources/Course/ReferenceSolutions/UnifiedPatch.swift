@@ -75,7 +75,8 @@ public struct UnifiedPatch {
       }
       var lines = String(decoding: data, as: UTF8.self).components(separatedBy: "\n")
       let places = lines.indices.filter { start in
-        lines[start...].starts(with: hunk.before)
+        start + hunk.before.count <= lines.count
+          && Array(lines[start..<(start + hunk.before.count)]) == hunk.before
       }
       guard places.count == 1, let place = places.first else {
         throw LabError(

@@ -5,6 +5,7 @@ import Languages
 import Localization
 import Runner
 import WorkshopAPI
+import WorkshopDatabase
 
 /// One participant's line on the board.
 package struct BoardRow: Encodable, Sendable {
