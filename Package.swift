@@ -70,63 +70,60 @@ let simulation: [Target] = [
   module(
     "Simulation/ModelChecker", ["Checkers", "LabKit", "Localization", "Platform", "Runner"],
     settings: uncheckedExclusivity),
-  program("Simulation/checkers-benchmark", ["Checkers", "Histories", "Platform"]),
 ]
 
 let explanation: [Target] = [
   module("Explanation/Diagnosis", ["Checkers", "LabKit", "Localization", "Runner", "TerminalOutput"]),
   module(
-    "Explanation/Stories", ["Checkers", "Diagnosis", "LabKit", "Runner", "TerminalOutput"],
+    "Explanation/Stories", ["Checkers", "Diagnosis", "HTMLPages", "LabKit", "Runner", "TerminalOutput"],
     settings: unoptimised),
-  module("Explanation/Stepper", ["Diagnosis", "LabKit", "Stories", "TerminalOutput"], settings: unoptimised),
-  module(
-    "Explanation/Diagrams", ["Checkers", "Diagnosis", "HTMLPages", "TerminalOutput"], settings: unoptimised),
 ]
 
 // A module per week, so that they compile in parallel and cannot depend on each other.
 let weeks: [Target] = [
   module(
-    "Course/Weeks/Week0",
+    "Weeks/Week0",
     ["Checkers", "Curriculum", "LabKit", "Localization", "Runner", "WeekSupport", "Workloads"]),
   module(
-    "Course/Weeks/Week1",
+    "Weeks/Week1",
     [
       "Checkers", "Cluster", "Curriculum", "Diagnosis", "HTTPSupport", "LabKit", "Localization", "NIOHTTP1",
       "Platform", "Runner", "TerminalOutput", "WeekSupport", "Workloads",
     ], settings: uncheckedExclusivity),
   module(
-    "Course/Weeks/Week2",
+    "Weeks/Week2",
     [
       "Charts", "Checkers", "Cluster", "Curriculum", "HTTPSupport", "Histories", "LabKit", "Localization",
       "NIOHTTP1", "Platform", "Runner", "WeekSupport", "Workloads",
     ]),
   module(
-    "Course/Weeks/Week3",
+    "Weeks/Week3",
     [
       "Checkers", "Cluster", "Curriculum", "HTTPSupport", "Histories", "Kafka", "LabKit", "Localization",
       "NIOHTTP1", "Platform", "Runner", "WeekSupport", "Workloads",
     ]),
   module(
-    "Course/Weeks/Week4",
+    "Weeks/Week4",
     [
       "Charts", "Checkers", "Cluster", "Curriculum", "HTTPSupport", "Histories", "LabKit", "Localization",
       "NIOHTTP1", "Platform", "Runner", "WeekSupport", "Workloads",
     ]),
   module(
-    "Course/Weeks/Byzantine",
+    "Weeks/Byzantine",
     ["Checkers", "Curriculum", "LabKit", "Localization", "Runner", "WeekSupport", "Workloads"]),
   module(
-    "Course/Weeks/WeekSupport",
+    "Weeks/WeekSupport",
     ["Checkers", "Cluster", "Curriculum", "LabKit", "Platform", "Runner", "Workloads"]),
 ]
 
+let weekRegistry: Target = module(
+  "Weeks",
+  [
+    "Byzantine", "Curriculum", "Localization", "Settings", "Week0", "Week1", "Week2", "Week3", "Week4",
+    "WeekSupport",
+  ], exclude: weeks.map(\.name), settings: unoptimised)
+
 let course: [Target] = [
-  module(
-    "Course/Weeks",
-    [
-      "Byzantine", "Curriculum", "Localization", "Settings", "Week0", "Week1", "Week2", "Week3", "Week4",
-      "WeekSupport",
-    ], exclude: weeks.map(\.name), settings: unoptimised),
   module(
     "Course/Curriculum",
     [
@@ -139,20 +136,14 @@ let course: [Target] = [
   module(
     "Course/Languages", ["CourseFiles", "LabKit", "Localization", "Platform", "Runner"]),
   module(
-    "Course/Builds", ["CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner"],
-    settings: unoptimised),
-  module(
-    "Course/Mutator",
-    ["Builds", "Checkers", "CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner"],
+    "Course/Builds", ["Checkers", "CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner"],
     settings: unoptimised),
   module(
     "Course/StudentCommands",
     [
-      "Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "Histories",
-      "LabKit", "Languages", "Localization", "ModelChecker", "Mutator", "Platform", "ProgressDatabase",
-      "Runner",
-      "Settings", "SharedRecords", "Shrinking", "Stepper", "Stories", "Submissions", "TerminalOutput",
-      "TestReports", "WeekDiagrams",
+      "Builds", "Checkers", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "Histories", "LabKit",
+      "Languages", "Localization", "ModelChecker", "Platform", "ProgressDatabase", "Runner", "Settings",
+      "SharedRecords", "Shrinking", "Stories", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams",
     ], settings: unoptimised),
   module(
     "Course/TestReports",
@@ -163,11 +154,23 @@ let course: [Target] = [
   module(
     "Course/ProgressDatabase", ["GRDB", "Localization", "Platform", "SQLiteSupport", "SharedRecords"],
     settings: unoptimised),
+  module(
+    "Course/Settings",
+    ["Checkers", "Curriculum", "Languages", "Localization", "Platform", "Runner", "SharedRecords", "Yams"]),
+  module(
+    "Course/Submissions",
+    [
+      "CZlib", "CourseFiles", "CourseFolder", "Curriculum", "Languages", "Localization", "Platform",
+      "SharedRecords",
+    ]),
   module("Course/SharedRecords", ["Localization"]),
   module("Course/Charts", ["HTMLPages", "Localization", "Runner", "TerminalOutput"], settings: unoptimised),
   module(
     "Course/WeekDiagrams",
-    ["Checkers", "Curriculum", "Diagnosis", "Diagrams", "Languages", "Platform", "Runner"],
+    [
+      "Checkers", "CourseFiles", "Curriculum", "Diagnosis", "Languages", "Localization", "Platform", "Runner",
+      "Stories",
+    ],
     settings: unoptimised),
   module(
     "Course/Projects",
@@ -176,41 +179,21 @@ let course: [Target] = [
       "Localization", "Platform", "Runner", "TerminalOutput", "Workloads",
     ]),
   module(
-    "Course/ReferenceSolutions", ["CourseFolder", "Curriculum", "Languages", "Platform"],
-    settings: unoptimised),
-  module(
     "Course/Verification",
     [
       "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization",
-      "ModelChecker", "Mutator", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner",
-      "SharedRecords",
-      "Shrinking", "Stories", "StudentCommands", "TerminalOutput", "TestReports", "WeekDiagrams",
+      "ModelChecker", "Platform", "ProgressDatabase", "Runner", "SharedRecords", "Shrinking", "Stories",
+      "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams",
     ], settings: unoptimised),
   module(
     "Course/Distribution",
     [
-      "CourseFiles", "CourseFolder", "Curriculum", "HTMLPages", "Languages", "Localization", "Platform",
-      "ProgressDatabase", "ReferenceSolutions", "TerminalOutput", "WeekDiagrams",
-    ], settings: unoptimised),
-  module(
-    "Course/Demonstrations",
-    [
-      "CourseFolder", "Curriculum", "Languages", "Platform", "ProgressDatabase", "ReferenceSolutions",
-      "Runner",
-      "SharedRecords", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "Verification",
+      "Builds", "CourseFiles", "CourseFolder", "Curriculum", "HTMLPages", "Languages", "Localization",
+      "Platform", "ProgressDatabase", "TerminalOutput", "WeekDiagrams",
     ], settings: unoptimised),
 ]
 
 let grading: [Target] = [
-  module(
-    "Grading/Submissions",
-    [
-      "CZlib", "CourseFiles", "CourseFolder", "Curriculum", "Languages", "Localization", "Platform",
-      "SharedRecords",
-    ]),
-  module(
-    "Grading/Settings",
-    ["Checkers", "Curriculum", "Languages", "Localization", "Platform", "Runner", "SharedRecords", "Yams"]),
   module(
     "Grading/GradebookDatabase",
     ["CZlib", "GRDB", "Localization", "Platform", "SQLiteSupport", "SharedRecords", "Yams"]),
@@ -231,18 +214,11 @@ let grading: [Target] = [
       "Runner", "Settings", "SharedRecords", "TerminalOutput",
     ], settings: unoptimised),
   module(
-    "Grading/Feedback",
-    [
-      "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Diagrams", "GradePolicy", "GradebookDatabase",
-      "HTMLPages", "Intake", "Localization", "Platform", "Runner", "Settings", "SharedRecords", "Submissions",
-    ]),
-  module(
     "Grading/Exports",
     [
-      "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Diagrams", "Feedback",
-      "GradePolicy", "GradebookDatabase", "HTMLPages", "Intake", "Languages", "Localization", "Platform",
-      "ReferenceSolutions", "Rosters", "Runner", "Settings", "SharedRecords", "Submissions", "TerminalOutput",
-      "TestReports",
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GradePolicy",
+      "GradebookDatabase", "HTMLPages", "Intake", "Languages", "Localization", "Platform", "Rosters",
+      "Runner", "Settings", "SharedRecords", "Stories", "Submissions", "TerminalOutput", "TestReports",
     ]),
   module(
     "Grading/Grader",
@@ -255,10 +231,10 @@ let grading: [Target] = [
   module(
     "Grading/Interviews",
     [
-      "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "GradePolicy",
-      "GradebookDatabase", "Grader", "HTMLPages", "LabKit", "Languages", "Localization", "Mutator",
-      "Platform", "Runner", "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands",
-      "Submissions", "TerminalOutput", "WeekDiagrams",
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "GradePolicy",
+      "GradebookDatabase", "Grader", "HTMLPages", "LabKit", "Languages", "Localization", "Platform", "Runner",
+      "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput",
+      "WeekDiagrams",
     ], settings: unoptimised),
 ]
 
@@ -281,23 +257,17 @@ let workshop: [Target] = [
       "Settings", "StudentCommands", "TerminalOutput", "TestReports", "WorkshopAPI",
     ], settings: unoptimised),
   module(
-    "Workshop/WorkshopDatabase", ["GRDB", "Platform", "SQLiteSupport", "WorkshopAPI"], settings: unoptimised),
-  module(
-    "Workshop/Board",
-    ["Checkers", "Curriculum", "Languages", "Localization", "Runner", "WorkshopAPI", "WorkshopDatabase"],
-    settings: unoptimised),
-  module(
     "Workshop/WorkshopServer",
     [
-      "Board", "CourseFolder", "Curriculum", "Decisions", "Exports", "Feedback", "GradePolicy",
-      "GradebookDatabase", "Grader", "HTMLPages", "HTTPSupport", "Intake", "Localization", "NIOHTTP1",
-      "Platform", "Rosters", "Settings", "SharedRecords", "Submissions", "TerminalOutput", "WorkshopAPI",
-      "WorkshopDatabase",
+      "Checkers", "CourseFolder", "Curriculum", "Decisions", "Exports", "GRDB", "GradePolicy",
+      "GradebookDatabase", "Grader", "HTMLPages", "HTTPSupport", "Intake", "Languages", "Localization",
+      "NIOHTTP1", "Platform", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",
+      "Submissions", "TerminalOutput", "WorkshopAPI",
     ], settings: unoptimised),
 ]
 
 let support: [Target] = [
-  module("Support/Platform", ["LabKit", "LinuxCalls", "Localization"], exclude: ["LinuxCalls"]),
+  module("Support/Platform", ["LinuxCalls", "Localization"], exclude: ["LinuxCalls"]),
   module("Support/Platform/LinuxCalls", []),
   module("Support/Localization", []),
   module("Support/TerminalOutput", ["CourseFiles", "Localization", "Platform"]),
@@ -332,7 +302,7 @@ let testTargets: [Target] = [
       "Weeks",
     ]),
   testHelpers("Simulation/CheckerSupport", ["Checkers"], settings: []),
-  tests("Simulation/CheckersTests", ["CheckerSupport", "Checkers"], settings: optimisedInDebug),
+  tests("Simulation/CheckersTests", ["CheckerSupport", "Checkers", "Platform"], settings: optimisedInDebug),
   tests("Simulation/HistoriesTests", ["Checkers", "Histories", "TestSupport"]),
   tests(
     "Simulation/RunnerTests",
@@ -343,31 +313,30 @@ let testTargets: [Target] = [
   tests(
     "Explanation/ExplanationTests",
     [
-      "Checkers", "Curriculum", "Diagnosis", "Diagrams", "LabKit", "Localization", "Runner", "Stepper",
-      "Stories", "TerminalOutput", "TestSupport", "WeekDiagrams", "Weeks",
+      "Checkers", "Curriculum", "Diagnosis", "LabKit", "Localization", "Platform", "Runner", "Stories",
+      "TerminalOutput", "TestSupport", "WeekDiagrams", "Weeks",
     ], exclude: ["Cases", "Screens"]),
   tests(
     "Course/CourseTests",
     [
-      "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Diagrams", "Distribution", "GRDB",
-      "LabKit",
-      "Languages", "Localization", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner",
-      "SQLiteSupport", "SharedRecords", "TerminalOutput", "TestReports", "TestSupport", "Verification",
+      "Builds", "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Distribution", "GRDB",
+      "LabKit", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner", "SQLiteSupport",
+      "SharedRecords", "Stories", "TerminalOutput", "TestReports", "TestSupport", "Verification",
       "WeekDiagrams", "Weeks",
     ]),
   tests(
-    "Course/WeeksTests",
+    "Weeks/WeeksTests",
     [
-      "CheckerSupport", "Checkers", "Curriculum", "LabKit", "Localization", "Runner", "Week1", "Week4",
-      "Weeks",
+      "CheckerSupport", "Checkers", "Curriculum", "LabKit", "Localization", "Runner", "TestSupport", "Week1",
+      "Week4", "Weeks",
     ]),
   tests(
     "Grading/GradingTests",
     [
-      "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports", "Feedback",
-      "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "Languages", "Localization",
-      "Platform", "ProgressDatabase", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport", "Settings",
-      "SharedRecords", "Submissions", "TestSupport", "Verification", "WeekDiagrams", "Weeks",
+      "Builds", "CZlib", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Exports",
+      "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "Intake", "Languages", "Localization", "Platform",
+      "ProgressDatabase", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords", "Submissions",
+      "TestSupport", "Verification", "WeekDiagrams", "Weeks",
     ]),
   tests(
     "Live/ClusterTests",
@@ -378,9 +347,8 @@ let testTargets: [Target] = [
   tests(
     "Workshop/WorkshopTests",
     [
-      "Board", "Curriculum", "Decisions", "Grader", "Intake", "Localization", "Platform", "ProgressDatabase",
-      "Runner", "SharedRecords", "TestSupport", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopDatabase",
-      "WorkshopServer",
+      "Curriculum", "Decisions", "Grader", "Intake", "Localization", "Platform", "ProgressDatabase", "Runner",
+      "SharedRecords", "TestSupport", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer",
     ]),
   tests("Support/SupportTests", ["Localization", "Platform", "Runner", "TerminalOutput", "TestReports"]),
   tests("ArchitectureTests", ["Curriculum", "Localization", "Platform", "TestSupport", "Weeks"]),
@@ -399,13 +367,11 @@ let testTargets: [Target] = [
     "IntegrationTests",
     [
       "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
-      "Diagnosis", "Diagrams", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader",
-      "HTTPSupport", "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore",
-      "NIOHTTP1",
-      "NIOPosix", "Platform", "ProgressDatabase", "ReferenceSolutions", "Runner", "Settings", "SharedRecords",
-      "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports",
-      "TestSupport", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopDatabase",
-      "WorkshopServer", "lab",
+      "Diagnosis", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTTPSupport",
+      "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
+      "NIOPosix", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords", "Shrinking",
+      "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
+      "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopServer", "lab",
     ], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
 ]
 
@@ -424,14 +390,13 @@ let package = Package(
       "lab",
       [
         "ArgumentParser", "Builds", "Charts", "Checkers", "Cluster", "CourseFolder", "Curriculum",
-        "Decisions", "Demonstrations", "Diagrams", "Distribution", "Exports", "GradePolicy",
-        "GradebookDatabase", "Grader",
-        "Histories", "Intake", "Interviews", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
-        "ProgressDatabase", "Projects", "ReferenceSolutions", "Rosters", "Runner", "SQLiteSupport",
-        "Settings", "SharedRecords", "Shrinking", "Stories", "StudentCommands", "Submissions",
-        "TerminalOutput", "TestReports", "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI",
-        "WorkshopClient", "WorkshopDatabase", "WorkshopServer",
-      ], settings: unoptimised)
+        "Decisions", "Distribution", "Exports", "GradePolicy", "GradebookDatabase", "Grader", "Histories",
+        "Intake", "Interviews", "Kafka", "Languages", "Localization", "ModelChecker", "Platform",
+        "ProgressDatabase", "Projects", "Rosters", "Runner", "SQLiteSupport", "Settings", "SharedRecords",
+        "Shrinking", "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports",
+        "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer",
+      ], settings: unoptimised),
+    weekRegistry,
   ] + [simulation, explanation, weeks, course, grading, live, workshop, support, labs, testTargets].joined(),
   swiftLanguageModes: [.v6]
 )

@@ -1,7 +1,7 @@
 import ArgumentParser
+import Builds
 import CourseFolder
 import Distribution
-import ReferenceSolutions
 
 /// The subcommands, grouped by who uses them.
 extension Lab {

@@ -3,28 +3,17 @@ import Testing
 
 @Suite("The modules and their groups")
 struct PackageTests {
-  /// From the top down. A module imports only modules of lower layers.
-  private static let layers: [Set<String>] = [
-    ["lab", "checkers-benchmark"], ["WorkshopServer", "WorkshopClient"], ["Board"], ["WorkshopDatabase"],
-    ["WorkshopAPI"], ["Demonstrations"], ["Weeks", "Projects", "Verification", "Distribution", "Interviews"],
-    ["Week0", "Week1", "Week2", "Week3", "Week4", "Byzantine"], ["WeekSupport", "Grader", "StudentCommands"],
-    ["Exports", "Cluster"], ["Feedback"], ["Decisions"], ["Intake"], ["Rosters"],
-    ["GradePolicy", "TestReports", "Mutator"],
-    ["Settings", "Submissions", "Builds", "ReferenceSolutions"], ["CourseFolder", "WeekDiagrams"],
-    ["Curriculum", "Stepper"], ["Languages", "Charts", "Stories", "Diagrams"],
-    ["Diagnosis", "ModelChecker", "Shrinking", "Workloads"],
-    ["Runner", "Histories", "Kafka", "ProgressDatabase", "GradebookDatabase", "TerminalOutput", "HTMLPages"],
-    ["Checkers", "CourseFiles", "SQLiteSupport", "HTTPSupport"], ["Platform", "SharedRecords"],
-    ["LabKit", "CZlib", "LinuxCalls", "Localization"],
-  ]
-
-  /// The other groups whose modules a group may import.
-  private static let groups: [String: Set<String>] = [
-    "Support": [], "Simulation": ["Support"], "Explanation": ["Simulation", "Support"],
-    "Live": ["Simulation", "Support"], "Grading": ["Course", "Explanation", "Simulation", "Support"],
-    "Course": ["Grading", "Live", "Explanation", "Simulation", "Support"],
+  /// The other groups whose modules a group may import. Each comes after those.
+  private static let groups: KeyValuePairs<String, Set<String>> = [
+    "Support": [],
+    "Simulation": ["Support"],
+    "Explanation": ["Simulation", "Support"],
+    "Live": ["Simulation", "Support"],
+    "Course": ["Live", "Explanation", "Simulation", "Support"],
+    "Weeks": ["Course", "Live", "Explanation", "Simulation", "Support"],
+    "Grading": ["Course", "Explanation", "Simulation", "Support"],
     "Workshop": ["Course", "Grading", "Simulation", "Support"],
-    "lab": ["Workshop", "Course", "Grading", "Live", "Explanation", "Simulation", "Support"],
+    "lab": ["Workshop", "Grading", "Weeks", "Course", "Live", "Explanation", "Simulation", "Support"],
   ]
 
   private let modules: [Module]
@@ -51,18 +40,23 @@ struct PackageTests {
     }
   }
 
-  @Test func `Imports run downwards`() throws {
-    func layer(of name: String) -> Int? { Self.layers.firstIndex { $0.contains(name) } }
-    for module in modules where module.group != nil {
-      let own = try #require(layer(of: module.name), "\(module.name) is in no layer")
-      #expect(module.declared.filter { (layer(of: $0) ?? .max) <= own } == [], "\(module.name)")
+  @Test func `The groups have no cycle`() {
+    for (index, group) in Self.groups.enumerated() {
+      #expect(group.value.subtracting(Self.groups.prefix(index).map(\.key)) == [], "\(group.key)")
     }
+  }
+
+  @Test func `Support does not depend on the engine`() {
+    let needed = closure(of: Set(modules.filter { $0.group == "Support" }.map(\.name)))
+    #expect(needed.filter { $0.group != "Support" }.map(\.name) == ["CourseFiles"])
   }
 
   @Test func `A group imports only the groups that it builds on`() throws {
     for module in modules {
       guard let group = module.group else { continue }
-      let allowed = try #require(Self.groups[group], "\(module.path) is in no group").union([group])
+      let allowed = try #require(
+        Self.groups.first { $0.key == group }?.value, "\(module.path) is in no group"
+      ).union([group])
       let used = modules.filter { module.declared.contains($0.name) }.compactMap(\.group)
       #expect(Set(used).subtracting(allowed) == [], "\(module.name)")
     }
@@ -76,11 +70,11 @@ struct PackageTests {
       ])
   }
 
-  @Test func `Student commands need no grading module but the submissions and the settings`() throws {
+  @Test func `Student commands need no grading module`() throws {
     let imported = try SourceFile.all(in: "Sources/lab/Student").flatMap(\.imports).map(String.init)
     #expect(imported.contains("StudentCommands"))
     let grading = closure(of: Set(imported)).filter { $0.group == "Grading" }
-    #expect(Set(grading.map(\.name)) == ["Settings", "Submissions"])
+    #expect(grading.map(\.name) == [])
   }
 
   @Test func `The architecture page names every module`() throws {

@@ -18,20 +18,19 @@ struct TranslationTests {
     "Sources/Course/Languages",
     "Sources/Course/Projects/ProjectFolder.swift",
     "Sources/Course/Projects/Testing",
-    "Sources/Course/ReferenceSolutions",
+    "Sources/Course/Settings/Typed/TimeWords.swift",
     "Sources/Course/SharedRecords/StageWorth.swift",
     "Sources/Course/StudentCommands",
+    "Sources/Course/Submissions",
     "Sources/Course/TestReports",
     "Sources/Course/WeekDiagrams",
-    "Sources/Course/Weeks/Maturity.swift",
-    "Sources/Course/Weeks/WeekSupport",
     "Sources/Explanation",
-    "Sources/Grading/Feedback/GradeExplanation.swift",
-    "Sources/Grading/Feedback/StudentFeedback+Markdown.swift",
-    "Sources/Grading/Feedback/StudentFeedback+Page.swift",
-    "Sources/Grading/Feedback/StudentFeedback.swift",
-    "Sources/Grading/GradePolicy/PartGrade.swift",
+    "Sources/Grading/Exports/Feedback/GradeExplanation.swift",
+    "Sources/Grading/Exports/Feedback/StudentFeedback+Markdown.swift",
+    "Sources/Grading/Exports/Feedback/StudentFeedback+Page.swift",
+    "Sources/Grading/Exports/Feedback/StudentFeedback.swift",
     "Sources/Grading/GradePolicy/Deadlines",
+    "Sources/Grading/GradePolicy/PartGrade.swift",
     "Sources/Grading/Grader/Running/PartialResult.swift",
     "Sources/Grading/Grader/Running/SubmissionGrader.swift",
     "Sources/Grading/Intake/ReceivedTime.swift",
@@ -39,8 +38,6 @@ struct TranslationTests {
     "Sources/Grading/Interviews/Question+NextStep.swift",
     "Sources/Grading/Interviews/Question.swift",
     "Sources/Grading/Interviews/Sheet.swift",
-    "Sources/Grading/Settings/Typed/TimeWords.swift",
-    "Sources/Grading/Submissions",
     "Sources/Live/Cluster/Chaos",
     "Sources/Live/Cluster/Control",
     "Sources/Live/Cluster/LiveCluster.swift",
@@ -57,6 +54,8 @@ struct TranslationTests {
     "Sources/Support/Platform/UsageError.swift",
     "Sources/Support/SQLiteSupport/RecordsError.swift",
     "Sources/Support/TerminalOutput",
+    "Sources/Weeks/Maturity.swift",
+    "Sources/Weeks/WeekSupport",
     "Sources/Workshop/WorkshopAPI/Refusal.swift",
     "Sources/Workshop/WorkshopClient",
     "Sources/lab/Cluster",
@@ -84,7 +83,7 @@ struct TranslationTests {
     [("Labs", runnerSources)]
     + Suites.all.map { suite in
       let module = "Weeks/" + suite.week.capitalized
-      return ("Labs/" + suite.folder, ["Sources/Course/" + module, "Labs/LabKit/Sources/LabKit/" + module])
+      return ("Labs/" + suite.folder, ["Sources/" + module, "Labs/LabKit/Sources/LabKit/" + module])
     }
 
   private func catalog(in folder: String) throws -> [String: String] {

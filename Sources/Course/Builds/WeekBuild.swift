@@ -136,8 +136,9 @@ public struct WeekBuild: Sendable {
     let environment = ["PATH=/usr/bin:/bin", "HOME=\(products.path)", "TMPDIR=\(products.path)"]
     let launcher = user.map { $0.launcher + ["/usr/bin/env", "-i"] + environment } ?? []
     func run(_ words: [String]) throws -> (succeeded: Bool, output: String) {
+      let start = Int(try log.offset())
       let succeeded = try Tool.run(launcher + words, printingTo: log, isCancelled: isCancelled)
-      return (succeeded, String(decoding: try Data(contentsOf: logFile), as: UTF8.self))
+      return (succeeded, String(decoding: try Data(contentsOf: logFile).dropFirst(start), as: UTF8.self))
     }
     return try work(
       BuildJob(

@@ -5,9 +5,9 @@ extension Suite {
   /// This suite with more scenarios, each in the stage that its id begins with.
   public func adding(_ scenarios: [Scenario]) -> Suite {
     let stages = stages.map { stage in
-      Stage(
-        stage.id, stage.title, needs: stage.needs, hours: 0, minutes: stage.minutes, isBonus: stage.isBonus,
-        scenarios: stage.scenarios + scenarios.filter { $0.id.hasPrefix(stage.id + ".") }, chart: stage.chart)
+      var stage = stage
+      stage.scenarios += scenarios.filter { $0.id.hasPrefix(stage.id + ".") }
+      return stage
     }
     return Suite(
       week: week, folder: folder, title: title, product: product, modules: modules, stages: stages,

@@ -15,7 +15,7 @@ public struct Stage: Sendable {
   public let minutes: Int
   /// Whether its points count apart, on top of the week's own.
   public let isBonus: Bool
-  public fileprivate(set) var scenarios: [Scenario]
+  public internal(set) var scenarios: [Scenario]
   /// What `lab chart` draws of the student's code in this stage, if it draws anything.
   public let chart: ChartPlan?
   /// What `lab explore` searches in this stage, if anything.

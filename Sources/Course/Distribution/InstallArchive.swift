@@ -1,8 +1,8 @@
+import Builds
 import CourseFolder
 import Foundation
 import Languages
 import Platform
-import ReferenceSolutions
 
 /// The one file that `lab` is installed from: the program with its libraries and the course files. Only the instructor's has the solutions.
 package struct InstallArchive {

@@ -1,6 +1,6 @@
+import Builds
 import Foundation
 import Platform
-import ReferenceSolutions
 
 /// Installs the running `lab` under a prefix, or replaces an earlier installation there.
 package struct Installer {

@@ -43,7 +43,7 @@ package enum EngineLibrary {
 
   /// Writes the libraries into a folder. A `lab` that is not installed builds them, which needs the toolchain.
   package static func write(to folder: URL) throws {
-    try write(fileName, to: folder) { try link($0.objects, to: $1) }
+    try write(fileName, to: folder) { try link($0, to: $1) }
     try write(PythonExtension.fileName, to: folder) { try PythonExtension.compile(to: $1) }
   }
 
@@ -63,7 +63,13 @@ package enum EngineLibrary {
     try FileManager.default.copyProgram(at: shared, to: target)
   }
 
-  private static func link(_ objects: [URL], to target: URL) throws {
+  private static func link(_ products: LabKitProducts, to target: URL) throws {
+    // The compiler writes a file beside the objects, and their folder may be another user's.
+    let scratch = FileManager.default.temporaryDirectory.appendingPathComponent("lab-link-\(UUID())")
+    FileSystem.makePrivateFolder(scratch.path)
+    defer { try? FileManager.default.removeItem(at: scratch) }
+    try products.copy(to: scratch)
+    let objects = products.objects.map { scratch.appendingPathComponent($0.lastPathComponent) }
     let besideRuntime = ["-no-toolchain-stdlib-rpath", "-Xlinker", "-rpath", "-Xlinker", "$ORIGIN"]
     try Tool.output(
       of: [

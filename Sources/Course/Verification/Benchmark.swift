@@ -5,7 +5,6 @@ import Foundation
 import Languages
 import ModelChecker
 import Platform
-import ReferenceSolutions
 import Runner
 import StudentCommands
 import TerminalOutput

@@ -1,7 +1,7 @@
+import Builds
 import CourseFolder
 import Curriculum
 import Foundation
-import ReferenceSolutions
 
 /// Works through patches of the solution side by side, each worker in a course folder of its own: a build keeps one processor
 /// busy, and there are more.

@@ -2,7 +2,6 @@ import Builds
 import Curriculum
 import Languages
 import Platform
-import ReferenceSolutions
 import Runner
 import TerminalOutput
 

@@ -4,7 +4,6 @@ import Curriculum
 import Foundation
 import Languages
 import Platform
-import ReferenceSolutions
 import Runner
 import StudentCommands
 import TerminalOutput

@@ -1,7 +1,6 @@
 import Builds
 import Curriculum
 import Languages
-import ReferenceSolutions
 import Runner
 import TerminalOutput
 import TestReports

@@ -3,7 +3,6 @@ import Curriculum
 import Foundation
 import Languages
 import Platform
-import ReferenceSolutions
 import Runner
 import TerminalOutput
 

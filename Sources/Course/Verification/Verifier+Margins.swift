@@ -2,7 +2,6 @@ import Builds
 import Curriculum
 import Foundation
 import Languages
-import ReferenceSolutions
 import Runner
 import TerminalOutput
 

@@ -4,7 +4,6 @@ import Curriculum
 import Diagnosis
 import Foundation
 import Languages
-import ReferenceSolutions
 import Runner
 import Shrinking
 import TerminalOutput

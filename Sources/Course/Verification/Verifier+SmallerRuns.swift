@@ -3,7 +3,6 @@ import Curriculum
 import LabKit
 import Languages
 import Platform
-import ReferenceSolutions
 import Runner
 import TerminalOutput
 

@@ -1,9 +1,9 @@
 import Curriculum
 import Diagnosis
-import Diagrams
 import Foundation
 import Languages
 import Platform
+import Stories
 import Synchronization
 
 /// The picture behind one of the five mistakes of a stage's handout: a failing run of code that makes it.
@@ -57,7 +57,7 @@ public struct MistakePicture: Sendable {
     {
       return
     }
-    let pages = try pages(of: suite)
+    let pages = try cachedPages(of: suite, drawer: drawer)
     guard !pages.isEmpty else { return }
     try files.createDirectory(at: folder, withIntermediateDirectories: true)
     for (name, html) in pages {
@@ -70,12 +70,15 @@ public struct MistakePicture: Sendable {
 
   /// A week's diagrams in the selected language: each page's HTML by its file name.
   package static func pages(of suite: Suite) throws -> [String: String] {
-    let pictures = try suite.stages.flatMap { try all(of: $0, in: suite) }
-    let pages = Mutex<[String: Result<String, any Error>]>([:])
-    DispatchQueue.concurrentPerform(iterations: pictures.count) { index in
-      let page = Result { try SpaceTimeDiagram.html(pictures[index].trace.picture) }
-      pages.withLock { $0[pictures[index].page] = page }
+    let stages = Mutex<[Result<[(String, String)], any Error>]>([])
+    DispatchQueue.concurrentPerform(iterations: suite.stages.count) { index in
+      let pages = Result {
+        try all(of: suite.stages[index], in: suite).map {
+          ($0.page, try SpaceTimeDiagram.html($0.trace.picture))
+        }
+      }
+      stages.withLock { $0.append(pages) }
     }
-    return try pages.withLock { $0 }.mapValues { try $0.get() }
+    return Dictionary(uniqueKeysWithValues: try stages.withLock { $0 }.flatMap { try $0.get() })
   }
 }

@@ -1,12 +1,11 @@
+import Builds
 import Curriculum
 import Decisions
-import Feedback
 import Foundation
 import GradePolicy
 import GradebookDatabase
 import Intake
 import Platform
-import ReferenceSolutions
 import Rosters
 import Settings
 import SharedRecords

@@ -3,7 +3,8 @@ import Settings
 extension CourseTotal {
   /// A student's total in hundredths. Excused work does not count, and the rest is scaled up to the full total.
   func hundredths(of row: ClassGrades.Row) -> Int {
-    var (sum, counted): (Double, Double) = (0, 0)
+    var sum: Double = 0
+    var counted: Double = 0
     for (item, grade) in zip(items, row.cells) where grade.state != .excused {
       counted += share(of: item.parts)
       guard let hundredths = grade.hundredths, let first = item.parts.first else { continue }

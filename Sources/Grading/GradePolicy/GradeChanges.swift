@@ -16,7 +16,12 @@ public struct GradeChanges: Sendable {
     public let new: String
 
     /// Whether it lost points.
-    public var isDrop: Bool { Decimals.hundredths(new) ?? .max < Decimals.hundredths(old.lastKnown) ?? .min }
+    public var isDrop: Bool {
+      guard let before = Decimals.hundredths(old.lastKnown), let after = Decimals.hundredths(new) else {
+        return false
+      }
+      return after < before
+    }
   }
 
   /// The name of a student's total.
@@ -51,7 +56,8 @@ public struct GradeChanges: Sendable {
       ? Set(schedule.weeks.map(\.name)).subtracting(schedule.assignments.map(\.name)) : []
     for (index, row) in grades.rows.enumerated() {
       let old = reported[row.student.id] ?? [:]
-      var (changed, first): ([Entry], [Entry]) = ([], [])
+      var changed: [Entry] = []
+      var first: [Entry] = []
       var own: [String: ReportedGrade] = [:]
       func compare(_ name: String, _ item: GradeItem?, _ value: String, isKnown: Bool) -> Entry? {
         guard let lastKnown = isKnown ? value : old[name]?.lastKnown, old[name]?.value != value else {
@@ -75,7 +81,8 @@ public struct GradeChanges: Sendable {
       let total = compare(Self.total, nil, value ?? Self.unknown, isKnown: value != nil)
       if !own.isEmpty { updates[row.student.id] = own }
       if !changed.isEmpty {
-        students.append((row, changed + [total].compactMap { old[Self.total] == nil ? nil : $0 }))
+        if let total, old[Self.total] != nil { changed.append(total) }
+        students.append((row, changed))
       } else if let total, let value, let before = old[Self.total], before.lastKnown != value {
         if first.isEmpty || isNewlyExcused {
           students.append((row, first + [total]))

@@ -27,6 +27,8 @@ public struct PartGrade: Sendable, Equatable {
   public var versionDoubts: [VersionDoubt] = []
 
   var points: Int { grade.sum { _ in true } }
+  var isGraded: Bool { grade.state == .graded }
+  var hasLatePenalty: Bool { grade.parts.contains { $0.kind == .late } }
 
   /// Whether its stages earned all that they can, before lateness.
   var hasFullPoints: Bool {
@@ -50,13 +52,14 @@ extension Grade {
       notes = pieces.first?.grade.notes ?? []
       return
     }
-    if let other = grades.first(where: { $0.state == .held }) ?? grades.first(where: \.isPending)
-      ?? grades.first(where: { $0.state == .graded })
-    {
-      state = other.state
-    }
+    // One part that is held or pending makes the sum so.
+    let held = grades.first { $0.state == .held }
+    let pending = grades.first(where: \.isPending)
+    let graded = grades.first { $0.state == .graded }
+    if let decisive = held ?? pending ?? graded { state = decisive.state }
     if let last = grades.last(where: { $0.submission != nil }) {
-      (submission, result) = (last.submission, last.result)
+      submission = last.submission
+      result = last.result
     }
     stages = grades.flatMap(\.stages).sorted { $0.id < $1.id }
     parts = Self.parts(of: counted)
@@ -74,7 +77,9 @@ extension Grade {
   private mutating func scale(from countedPoints: Int) {
     guard countedPoints < maxPoints else { return }
     guard countedPoints > 0 else {
-      (state, parts, stages) = (.excused, [], [])
+      state = .excused
+      parts = []
+      stages = []
       return
     }
     let sum = sum { _ in true }
@@ -82,7 +87,7 @@ extension Grade {
       Part(
         kind: .excused,
         words: "scaled from \(countedPoints) to \(maxPoints) points, because some stages are excused",
-        hundredths: (2 * sum * maxPoints + countedPoints) / (2 * countedPoints) - sum))
+        hundredths: sum.scaled(by: maxPoints, over: countedPoints) - sum))
   }
 
   private static func parts(of pieces: [PartGrade]) -> [Part] {
@@ -101,11 +106,12 @@ extension Grade {
         merged.append(part)
       }
     }
-    return all.filter { $0.kind == .stage || $0.kind == .bonus }.sorted {
-      $0.words.english < $1.words.english
-    }
-      + all.filter { $0.kind == .late } + all.filter { $0.kind == .adjustment }
-      + merged.filter { $0.kind != .carried || $0.hundredths != 0 }
+    // A deduction that moved between these parts cancels out.
+    merged.removeAll { $0.kind == .carried && $0.hundredths == 0 }
+    let stages = all.filter { $0.kind == .stage || $0.kind == .bonus }
+    let penalties = all.filter { $0.kind == .late }
+    let adjustments = all.filter { $0.kind == .adjustment }
+    return stages.sorted { $0.words.english < $1.words.english } + penalties + adjustments + merged
   }
 
   /// Each note says which stages it is about, unless all parts of one assignment have it.

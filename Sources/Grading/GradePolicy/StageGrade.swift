@@ -21,7 +21,9 @@ public struct StageGrade: Sendable, Equatable {
     _ outline: StageOutline, title: Text, worth: StageWorth, earned: Int, digest: String?, attempt: String?
   ) {
     self.attempt = attempt
-    (id, self.title, suitePoints) = (outline.id, title, outline.maxPoints)
+    id = outline.id
+    self.title = title
+    suitePoints = outline.maxPoints
     self.worth = worth
     self.digest = digest
     hundredths = worth.hundredths(for: earned, of: outline.maxPoints)

@@ -1,3 +1,4 @@
+import Builds
 import Checkers
 import CourseFolder
 import Curriculum
@@ -7,7 +8,6 @@ import Grader
 import LabKit
 import Languages
 import Localization
-import Mutator
 import Runner
 import SharedRecords
 import Submissions

@@ -1,8 +1,8 @@
+import Builds
 import Checkers
 import Curriculum
 import Diagnosis
 import Languages
-import Mutator
 import Runner
 import Shrinking
 import Stories

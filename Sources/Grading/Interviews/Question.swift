@@ -1,6 +1,6 @@
+import Builds
 import Checkers
 import Languages
-import Mutator
 import Runner
 import TerminalOutput
 

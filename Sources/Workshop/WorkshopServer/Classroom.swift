@@ -7,7 +7,6 @@ import Platform
 import Settings
 import Synchronization
 import WorkshopAPI
-import WorkshopDatabase
 
 /// The class and the settings as the server last read them. Other commands and the instructor's editor change them while it runs.
 final class Classroom: Sendable {

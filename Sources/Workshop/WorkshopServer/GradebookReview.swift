@@ -7,7 +7,6 @@ import Platform
 import Settings
 import SharedRecords
 import Synchronization
-import WorkshopDatabase
 
 /// Follows the gradebook for the board: what is held, what must be graded again, and who has full points.
 struct GradebookReview {

@@ -5,7 +5,6 @@ import Grader
 import HTTPSupport
 import Localization
 import Platform
-import WorkshopDatabase
 
 /// `lab serve`: answers participants and the board, and grades what is sent.
 package struct WorkshopServer {

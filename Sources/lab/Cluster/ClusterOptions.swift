@@ -7,7 +7,6 @@ import Foundation
 import Languages
 import Platform
 import Projects
-import ReferenceSolutions
 import StudentCommands
 import TerminalOutput
 import Weeks

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Builds
 import Curriculum
 import Decisions
 import Foundation
@@ -7,7 +8,6 @@ import GradebookDatabase
 import Grader
 import Languages
 import Platform
-import ReferenceSolutions
 import Runner
 import Submissions
 import TerminalOutput

@@ -1,3 +1,4 @@
+import Builds
 import Curriculum
 import Decisions
 import Foundation
@@ -6,7 +7,6 @@ import GradebookDatabase
 import Intake
 import Languages
 import Platform
-import ReferenceSolutions
 import Settings
 import Submissions
 import TerminalOutput

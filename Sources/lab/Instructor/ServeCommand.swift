@@ -12,7 +12,6 @@ import Platform
 import Settings
 import Submissions
 import TerminalOutput
-import WorkshopDatabase
 import WorkshopServer
 
 struct ServeCommand: ParsableCommand {

@@ -1,8 +1,8 @@
 import Checkers
-import Diagrams
 import Foundation
 import Histories
 import Platform
+import Stories
 import TerminalOutput
 
 extension CheckHistoryCommand {

@@ -1,11 +1,11 @@
 import ArgumentParser
+import Builds
 import Curriculum
-import Demonstrations
 import Foundation
 import Languages
 import Platform
-import ReferenceSolutions
 import TerminalOutput
+import Verification
 import Weeks
 
 struct DemoCommand: ParsableCommand {

@@ -1,10 +1,10 @@
 import ArgumentParser
+import Builds
 import CourseFolder
 import Curriculum
 import Foundation
 import Languages
 import Platform
-import ReferenceSolutions
 import StudentCommands
 import TerminalOutput
 import WeekDiagrams

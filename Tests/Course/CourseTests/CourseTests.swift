@@ -1,10 +1,11 @@
+import Builds
 import CourseFolder
 import Curriculum
 import Foundation
 import Glibc
 import Languages
 import Localization
-import ReferenceSolutions
+import Platform
 import TestSupport
 import Testing
 import Weeks
@@ -37,7 +38,7 @@ struct CourseTests {
     let copy = files.temporaryDirectory.appendingPathComponent("lab-files-\(UUID())")
     try files.createDirectory(at: copy, withIntermediateDirectories: true)
     for part in ["LabKit", "week1-raft"] {
-      try files.copyItem(
+      try files.copySources(
         at: Self.repository.appendingPathComponent("Labs/\(part)"), to: copy.appendingPathComponent(part))
     }
     let file = copy.appendingPathComponent(name)

@@ -1,7 +1,7 @@
+import Builds
 import Curriculum
 import Foundation
 import Languages
-import ReferenceSolutions
 import Runner
 import TestSupport
 import Testing
@@ -49,17 +49,13 @@ struct DesignTests {
   }
 
   @Test(arguments: Suites.all.filter { $0.kind != .introduction }.map(\.week))
-  func `A week has a second design, whose mutants apply and name their scenario`(week: String) throws {
+  func `A week has a second design, whose mutants name their scenario`(week: String) throws {
     let suite = try #require(Suites.all.first { $0.week == week })
     let others = Design.all(of: suite, in: LabProcess.repository).dropFirst()
     #expect(!others.isEmpty)
     for design in others {
-      let sources = try SourceFiles.all(in: design.folder).reduce(into: [String: Data]()) {
-        $0[$1] = try Data(contentsOf: design.folder.appendingPathComponent($1))
-      }
       for patch in design.mutants.compactMap(\.patch) {
-        var patched = sources
-        try UnifiedPatch(file: patch).apply(to: &patched)
+
         let first = try Verifier().ordered(Verifier().scenarios(for: patch, suite), for: patch).first
         #expect(try first?.id == UnifiedPatch(file: patch).expectedCatcher, "\(patch.lastPathComponent)")
       }

@@ -1,10 +1,10 @@
+import Builds
 import Checkers
 import Curriculum
 import Diagnosis
-import Diagrams
 import Foundation
-import ReferenceSolutions
 import Runner
+import Stories
 import TestSupport
 import Testing
 import WeekDiagrams

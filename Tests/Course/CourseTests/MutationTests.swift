@@ -1,6 +1,6 @@
+import Builds
 import Foundation
 import Languages
-import ReferenceSolutions
 import Testing
 import Verification
 

@@ -10,7 +10,7 @@ import Weeks
 struct RequirementListTests {
   private func sources(of suite: Curriculum.Suite) throws -> String {
     let folder = LabProcess.repository.appendingPathComponent(
-      "Sources/Course/Weeks/" + suite.week.capitalized)
+      "Sources/Weeks/" + suite.week.capitalized)
     return try SourceFiles.all(in: folder)
       .map { try String(contentsOf: folder.appendingPathComponent($0), encoding: .utf8) }.joined()
   }

@@ -1,6 +1,6 @@
+import Builds
 import Foundation
 import Platform
-import ReferenceSolutions
 import Testing
 
 @Suite("Unified patches")

@@ -1,6 +1,5 @@
 import Curriculum
 import Diagnosis
-import Diagrams
 import Stories
 import TerminalOutput
 import TestSupport

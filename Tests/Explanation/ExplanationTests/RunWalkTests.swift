@@ -1,7 +1,8 @@
 import Curriculum
 import Diagnosis
 import LabKit
-import Stepper
+import Platform
+import Stories
 import TerminalOutput
 import TestSupport
 import Testing
@@ -187,7 +188,7 @@ struct RunWalkTests {
       for change in event.changes where event.node == 2 && change.field == "term" { term = change.after }
       return term
     }
-    let start = ContinuousClock.now
+    let start = ProcessorTime.seconds()
     let numbers = Array(stride(from: 11_990, through: 10, by: -70))
     for number in numbers + numbers.reversed() {
       _ = walk.perform(.event(number), columns: 80)
@@ -197,7 +198,7 @@ struct RunWalkTests {
     _ = walk.perform(.event(1), columns: 80)
     for _ in 2...12_000 { _ = walk.perform(.next, columns: 80) }
     #expect(walk.position == 11_999)
-    #expect((ContinuousClock.now - start) / (12_000 + 4 * numbers.count) < .milliseconds(5))
+    #expect((ProcessorTime.seconds() - start) / Double(12_000 + 4 * numbers.count) < 0.005)
   }
 
   @Test("a state has every field that some node changes, and messages of one name and sender in one line")

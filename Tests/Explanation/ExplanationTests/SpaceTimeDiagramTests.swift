@@ -1,8 +1,8 @@
 import Checkers
 import Curriculum
 import Diagnosis
-import Diagrams
 import Foundation
+import Stories
 import TestSupport
 import Testing
 import Weeks

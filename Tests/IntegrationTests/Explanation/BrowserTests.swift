@@ -1,8 +1,8 @@
 import Curriculum
 import Diagnosis
-import Diagrams
 import Foundation
 import Localization
+import Stories
 import TestSupport
 import Testing
 import Weeks

@@ -1,9 +1,9 @@
+import Builds
 import Curriculum
 import Diagnosis
 import Foundation
 import Languages
 import Platform
-import ReferenceSolutions
 import Runner
 import Shrinking
 import StudentCommands
@@ -29,7 +29,7 @@ struct StudentCaseTests {
     let student = try StudentCourse.starter(of: suite)
     let sources = student.course.folder(of: suite).appendingPathComponent(suite.language.layout.sourceFolder)
     try FileManager.default.removeItem(at: sources)
-    try FileManager.default.copyItem(at: solution, to: sources)
+    try FileManager.default.copySources(at: solution, to: sources)
     try Tool.output(of: ["chmod", "-R", "u+w", sources.path])
     return student
   }

@@ -1,5 +1,5 @@
+import Builds
 import Foundation
-import ReferenceSolutions
 import Synchronization
 import Testing
 

@@ -23,7 +23,9 @@ final class LoopbackSlurm {
   var environment: [String: String] { ["SLURM_CONF": folder.path + "/slurm.conf"] }
 
   init() throws {
-    let (path, user, port) = (folder.path, NSUserName(), Int.random(in: 11_000..<15_000) * 2)
+    let path = folder.path
+    let user = NSUserName()
+    let port = try Ports.reserve()
     for (name, mode) in [("", 0o755), ("key", 0o700), ("state", 0o700), ("spool", 0o755)] {
       try FileManager.default.createDirectory(
         atPath: "\(path)/\(name)", withIntermediateDirectories: true, attributes: [.posixPermissions: mode])

@@ -2,7 +2,6 @@ import Builds
 import Foundation
 import Languages
 import Platform
-import ReferenceSolutions
 import TestSupport
 import Weeks
 

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 import Weeks
 
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct AssignmentGradingTests {
   @Test func `An assignment of two weeks is packed, graded, released and explained`() throws {
     let settings = "time_zone: UTC\nassignments:\n  hw1: {stages: [0A, 1A], due: 2020-09-13}\n"
@@ -21,6 +21,7 @@ struct AssignmentGradingTests {
     }
     let server = "week0/Sources/Cafe/Server.swift"
     try student.write(student.read(server).replacing("text: text", with: "text: \"\""), to: server)
+    try FixedSeeds.installKeys(in: term.folder)
     try student.lab("submit hw1")
     try term.write(
       Data(contentsOf: URL(fileURLWithPath: student.path("hw1-submission.tar.gz"))),

@@ -4,7 +4,7 @@ import Platform
 import TestSupport
 import Testing
 
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct AutograderLimitTests {
   private struct Results: Decodable {
     let score: Double
@@ -16,6 +16,7 @@ struct AutograderLimitTests {
     -> Results
   {
     let term = try Term(settings: "weeks: {\(week): {\(rules)}}")
+    try FixedSeeds.installKeys(in: term.folder)
     try term.lab(
       "gradebook --gradescope-autograder root/source --week \(week) --autograder-timeout \(minutes)")
     let files = FileManager.default

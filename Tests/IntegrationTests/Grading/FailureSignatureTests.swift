@@ -4,7 +4,6 @@ import CourseFolder
 import Curriculum
 import Foundation
 import Languages
-import ReferenceSolutions
 import Runner
 import Testing
 import Verification

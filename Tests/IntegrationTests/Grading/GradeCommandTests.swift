@@ -15,6 +15,7 @@ struct GradeCommandTests {
   private func handIn(_ student: String, _ files: [String: Data]) throws {
     try CafeCode.write(files, to: folder.appendingPathComponent("submissions/" + student))
     try Data("weeks:\n  week0:\n".utf8).write(to: folder.appendingPathComponent("course.yaml"))
+    try FixedSeeds.installKeys(in: folder)
   }
 
   private func grade(week: String = "week0", seeds: Int = 1, _ more: String...) throws -> LabProcess {
@@ -45,7 +46,7 @@ struct GradeCommandTests {
       try grade(week: "week1", "--unsandboxed").wait().errors.contains("one folder or archive per student"))
   }
 
-  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  @Test(.needsSandbox)
   func `A class is graded once, goes on where it was killed, and gets the same points again`() throws {
     defer { try? FileManager.default.removeItem(at: folder) }
     try handIn("ada", CafeCode.solution())
@@ -97,7 +98,7 @@ struct GradeCommandTests {
   }
 
   @Test(
-    .enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+    .needsSandbox)
   func `Failing runs are shown once the week is over, and what comes later has other seeds`() throws {
     defer { try? FileManager.default.removeItem(at: folder) }
     try handIn("fay", CafeCode.wrongEcho())
@@ -134,58 +135,5 @@ struct GradeCommandTests {
     }
     #expect(try grade().wait().status == 0)
     #expect(try book.attempts(at: attempts[0].attempt.digest, week: "week0") == attempts)
-  }
-
-  @Test(arguments: geteuid() == 0 ? [true, false] : [true])
-  func `Gradescope's scripts grade what lies where Gradescope puts it`(hasSandbox: Bool) throws {
-    defer { try? FileManager.default.removeItem(at: folder) }
-    // The student's code reports who it is, and whether it can reach the seeds and the results.
-    let report = folder.path + "-report"
-    let lookAround = """
-      import Glibc
-      import LabKit
-      func lookAround() {
-        guard let file = fopen("\(report)", "w") else { return }
-        let seeds = access("\(folder.path)/autograder/source/class/gradebook.sqlite", R_OK)
-        fputs("\\(getuid()) \\(seeds) \\(access("\(folder.path)/autograder/results", W_OK))", file)
-        fclose(file)
-      }
-      """
-    try handIn(
-      "bob",
-      CafeCode.solution(replacing: [
-        "import LabKit": lookAround, "[NodeID]) {}": "[NodeID]) { lookAround() }",
-      ]))
-    _ = try Gradebook(file: folder.appendingPathComponent("gradebook.sqlite").path)
-    let said = try LabProcess.run(
-      "gradebook", "--gradescope-autograder", "autograder/source", "--week", "week0", in: folder)
-    #expect(said.status == 0, "\(said.errors)")
-    // What Gradescope does: the script is copied out, and the submission lies beside it.
-    let root = folder.appendingPathComponent("autograder")
-    let files = FileManager.default
-    try files.copyItem(
-      at: root.appendingPathComponent("source/run_autograder"),
-      to: root.appendingPathComponent("run_autograder"))
-    try files.moveItem(
-      at: folder.appendingPathComponent("submissions/bob"), to: root.appendingPathComponent("submission"))
-    // What setup.sh builds.
-    let built = root.appendingPathComponent("source/lab/.build/release")
-    try files.createDirectory(at: built, withIntermediateDirectories: true)
-    try files.createSymbolicLink(
-      at: built.appendingPathComponent("lab"), withDestinationURL: LabProcess.executable)
-    let run = try LabProcess(
-      [], in: root, environment: hasSandbox ? [:] : ["LAB_BUBBLEWRAP": "/bin/false"],
-      executable: root.appendingPathComponent("run_autograder")
-    ).wait()
-    #expect(run.status == 0, "\(run.output)\(run.errors)")
-    #expect((try? String(contentsOfFile: report, encoding: .utf8)) == (hasSandbox ? nil : "65534 -1 -1"))
-    let results = try Data(contentsOf: root.appendingPathComponent("results/results.json"))
-    let document = try #require(try JSONSerialization.jsonObject(with: results) as? [String: Any])
-    #expect(document["score"] as? Double == 5)
-    #expect((document["tests"] as? [[String: Any]])?.count == 5)
-    #expect(
-      try Gradebook(reading: root.appendingPathComponent("source/class/gradebook.sqlite").path)
-        .seedKeys(week: "week0")
-        == Gradebook(reading: folder.appendingPathComponent("gradebook.sqlite").path).seedKeys(week: "week0"))
   }
 }

@@ -3,9 +3,10 @@ import Grader
 import Languages
 import Platform
 import Runner
+import TestSupport
 import Testing
 
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct GradingLimitTests {
   /// In clusters of 3 nodes the server's timer sleeps, in those of 5 it computes, and in those of 7 it is killed.
   private static let timer = """
@@ -33,8 +34,10 @@ struct GradingLimitTests {
           $0.boot($0.nodes)
           try $0.advance(milliseconds: milliseconds)
         }
-        return SuiteRunner(program: program.path, baseSeed: 1, mode: .grading(SecretKey(), limits: limits))
-          .run(scenario, seeds: seeds).outcome
+        return SuiteRunner(
+          program: program.path, baseSeed: 1, mode: .grading(SecretKey.fixed, limits: limits)
+        )
+        .run(scenario, seeds: seeds).outcome
       }
       #expect(outcome(nodes: 3, milliseconds: 2_000) == .passed)
       #expect(outcome(nodes: 3, milliseconds: 60_000, wallSeconds: 1) == .labError)

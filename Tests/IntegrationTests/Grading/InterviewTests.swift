@@ -15,7 +15,7 @@ import WeekDiagrams
 import Weeks
 
 /// In Python, whose changes need no compiler.
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct InterviewTests {
   private let folder: URL
 
@@ -50,6 +50,7 @@ struct InterviewTests {
     try shell(
       "echo '1A.secret: {title: hidden, based_on: 1A.reelect, points: 5, faults: [isolate leader, repair]}' > private-scenarios.yaml"
     )
+    try FixedSeeds.installKeys(in: folder)
     try lab("grade class --assignment hw1 --seeds 1")
     let open = try OpenGradebook(
       Gradebook(reading: folder.path + "/gradebook.sqlite"), suites: Suites.all, warns: false)
@@ -61,7 +62,7 @@ struct InterviewTests {
       try $0.questions(from: open.gradebook)
     }
     #expect(sheets.count == 10 && Set(sheets.map { $0.map(\.shown) }).count == 10)
-    // The class's key is random, and a search may use up its tries.
+    // A search may use up its tries.
     #expect(sheets.count { $0.map(\.kind) == [.whichRule, .nextStep, .whereToLook] } >= 5)
 
     try bench.withProgram(of: sources) { program in
@@ -106,6 +107,7 @@ struct InterviewTests {
   @Test func `No question changes a line of the starter`() throws {
     try submit("week0-lost-reply", as: ["ada", "bob", "cy"])
     try shell("echo 'assignments: {hw0: {stages: [0B]}}' > course.yaml")
+    try FixedSeeds.installKeys(in: folder)
     try lab("grade class --assignment hw0 --seeds 1")
     let open = try Term(in: folder).open()
     let suite = Week.week0.suite.written(like: ["src/cafe/server.py"])
@@ -160,6 +162,7 @@ struct InterviewTests {
       sed -i 's/context.reply(/max(0, 0) and context.reply(/' class/fay/src/cafe/*.py
       """)
     #expect(try lab("gradebook --interview sheets --assignment hw0", status: 64).contains("gradebook"))
+    try FixedSeeds.installKeys(in: folder)
     try lab("grade class --assignment hw0 --seeds 1")
     #expect(try lab("gradebook --interview sheets", status: 64).contains("--assignment NAME"))
     #expect(try lab("gradebook --interview sheets --assignment hw0").contains("Wrote 5 sheets"))

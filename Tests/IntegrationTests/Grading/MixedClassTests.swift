@@ -4,7 +4,7 @@ import Platform
 import TestSupport
 import Testing
 
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct MixedClassTests {
   /// Ada's solved week in Python. Her folder is also the instructor's.
   private let course: PythonCourse
@@ -12,6 +12,7 @@ struct MixedClassTests {
 
   init() throws {
     course = try PythonCourse("week0")
+    try FixedSeeds.installKeys(in: course.folder)
     try shell(#"printf '## Collaborators\nnone\n## Tools used\nnone\n## Hours\n1\n' > week0/SUBMISSION.md"#)
     try shell("mkdir class && echo 'weeks: {week0: {}}' > course.yaml")
   }

@@ -10,9 +10,10 @@ import Testing
 import Weeks
 
 struct PrivateGradingTests {
-  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  @Test(.needsSandbox)
   func `A private scenario costs a mutant points, unless the solution fails it too`() throws {
     let folder = try Scratch.folder()
+    try FixedSeeds.installKeys(in: folder)
     let sources = folder.appendingPathComponent("submissions/eve/Sources/Raft")
     try FileManager.default.copySources(
       at: LabProcess.repository.appendingPathComponent("Solutions/week1-raft/Sources/Raft"), to: sources)

@@ -48,6 +48,7 @@ struct PythonVersionTests {
       try term.write(term.read(file).replacing("class Server(", with: code + "\nclass Server("), to: file)
     }
     try term.write(#"{"toolchain": "Python 3.99.0"}"#, to: "in/packed/manifest.json")
+    try FixedSeeds.installKeys(in: term.folder)
     let said = try term.lab("grade in --week week0 " + flag)
     let points = try term.points(in: "week0")
     for (id, _, needs) in cases {

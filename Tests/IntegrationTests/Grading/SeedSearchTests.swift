@@ -14,7 +14,7 @@ import struct Checkers.Violation
 
 @Suite(
   "The search for failing seeds",
-  .enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  .needsSandbox)
 struct SeedSearchTests {
   /// Counts the runs of a scenario. The search runs them one after the other.
   private final class Counter: @unchecked Sendable {
@@ -47,7 +47,7 @@ struct SeedSearchTests {
         var limits = GradingLimits()
         limits.searchProcessorTime = .seconds(seconds)
         let runner = SuiteRunner(
-          program: program.path, baseSeed: 1, mode: .grading(SecretKey(), limits: limits, searches: true))
+          program: program.path, baseSeed: 1, mode: .grading(SecretKey.fixed, limits: limits, searches: true))
         let own = Suite(
           week: "w", folder: "", title: "", product: "", modules: [],
           stages: [Stage("0", "", needs: [], hours: 1, scenarios: [scenario])])

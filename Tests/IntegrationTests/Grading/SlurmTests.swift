@@ -43,12 +43,14 @@ struct SlurmTests {
   }
 
   @Test(
+    .needsSandbox,
     .enabled(
-      if: SandboxProbe.isThere && LoopbackSlurm.isAvailable,
-      "needs a sandbox, Slurm, and a host name that resolves to loopback"))
+      if: LoopbackSlurm.isAvailable,
+      "needs Slurm, and a host name that resolves to loopback"))
   func `Twelve submissions get the scores of a local run, although a task is killed and Slurm restarts`()
     throws
   {
+    try FixedSeeds.installKeys(in: folder)
     let slurm = try LoopbackSlurm()
     // The cluster allows arrays of four, and each of these would break a job or hide it.
     let variables = [

@@ -7,7 +7,7 @@ import Testing
 import Weeks
 
 /// Code that does its worst while it is built.
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct HostileBuildTests {
   /// Builds week 1's starter with one more file, within few seconds and little memory, and returns why that failed.
   private func errors(with source: String, processorSeconds: Int) throws -> [String] {

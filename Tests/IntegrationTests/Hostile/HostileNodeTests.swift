@@ -1,19 +1,16 @@
 import Builds
 import Curriculum
+import Foundation
 import Grader
 import Languages
 import Platform
 import Runner
+import TestSupport
+import Testing
 import Weeks
 
 import struct Checkers.Requirement
 import struct Checkers.Violation
-import Foundation
-import Grader
-import Platform
-import Runner
-import Testing
-import Weeks
 
 /// Code that does its worst where it is graded. Each file in `Nodes` says what it tries and how its run must end.
 struct HostileNodeTests {
@@ -38,7 +35,7 @@ struct HostileNodeTests {
     }
   }
 
-  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  @Test(.needsSandbox)
   func `No attack gets out of its sandbox, outlives a crash, or brings the grader down`() throws {
     let attacks = try attacks()
     #expect(attacks.count >= 30)
@@ -49,7 +46,7 @@ struct HostileNodeTests {
     for file in try FileManager.default.contentsOfDirectory(atPath: Self.folder.path) {
       sources["Sources/Raft/\(file)"] = try Data(contentsOf: Self.folder.appendingPathComponent(file))
     }
-    let secret = SecretKey()
+    let secret = SecretKey.fixed
     try bench.withCourse(of: sources) { course in
       let programs = attacks.map { "  NodeProgram(\"\($0.name)\", Attacker<\($0.name)>.self)" }
       let main = "import LabKit\nimport Raft\n\nNodeHost.run(\n" + programs.joined(separator: ",\n") + ")\n"

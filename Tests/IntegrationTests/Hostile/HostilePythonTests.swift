@@ -11,7 +11,7 @@ import Testing
 import Weeks
 
 /// The fixtures in `Tests/Python/Hostile` pass the build's checks, so only the grader's isolation stops them.
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 final class HostilePythonTests {
   /// Open to every user, so that only the sandbox protects it.
   private let folder: URL = URL(fileURLWithPath: "/var/tmp/lab-hostile-\(UUID())")
@@ -38,7 +38,8 @@ final class HostilePythonTests {
   }
 
   private func run(
-    _ id: String, _ sources: [String: Data], on bench: GradingBench, mode: RunMode = .grading(SecretKey()),
+    _ id: String, _ sources: [String: Data], on bench: GradingBench,
+    mode: RunMode = .grading(SecretKey.fixed),
     seeds: Int = 1
   ) throws -> ScenarioResult {
     let scenario = try #require(bench.suite.stages.flatMap(\.scenarios).first { $0.id == id })
@@ -60,7 +61,7 @@ final class HostilePythonTests {
         .write(to: course.folder(of: bench.suite).appendingPathComponent("src/programs.py"))
       let program = try SandboxedBuild(bench.suite, in: course, .release).run()
       for attack in attacks {
-        let result = SuiteRunner(program: program.path, baseSeed: 1, mode: .grading(SecretKey()))
+        let result = SuiteRunner(program: program.path, baseSeed: 1, mode: .grading(SecretKey.fixed))
           .run(HostileNodeTests.scenario(for: attack.name), seeds: 1)
         let end = "\(attack.name): \(result.outcome) \(result.message?.english ?? "")"
         #expect(attack.outcomes.contains(result.outcome.rawValue) && !end.contains("ESCAPED"), "\(end)")

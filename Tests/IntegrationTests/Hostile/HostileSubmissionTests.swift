@@ -11,7 +11,7 @@ import Weeks
 
 /// Submissions that do their worst by what is handed in. Each folder's `HOSTILE.txt` says what it tries, and what must
 /// become of it.
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct HostileSubmissionTests {
   /// Made by whatever runs that must not.
   private static let canary = "/var/tmp/lab-hostile-ran"

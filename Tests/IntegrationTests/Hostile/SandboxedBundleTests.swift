@@ -7,7 +7,7 @@ import Testing
 struct SandboxedBundleTests {
   @Test(
     "git reads a bundle in a sandbox, too, and refuses a damaged one there",
-    .enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+    .needsSandbox)
   func sandboxed() throws {
     let read = try SampleBundle.read("git bundle create -q a.bundle HEAD", isSandboxed: true)
     #expect(read.files == ["Sources/Raft/Raft.swift": Data("struct Raft {}\n".utf8)])

@@ -10,8 +10,6 @@ import Testing
 /// The live cluster from the outside: the command, its ports, its processes.
 @Suite("lab cluster", .serialized, .timeLimit(.minutes(30)))
 struct ClusterCommandTests {
-  /// The first of ten ports, below those that the system gives to connections.
-  private static func ports() -> Int { 10_000 + Int.random(in: 0..<2_200) * 10 }
 
   /// A cluster of five nodes that a test has started.
   private final class Cluster {
@@ -23,7 +21,7 @@ struct ClusterCommandTests {
     init(isBuilt: Bool = true) throws {
       course = try PreparedCourse.copy()
       if !isBuilt { try FileManager.default.removeItem(at: course.appendingPathComponent(".lab/bin")) }
-      port = ClusterCommandTests.ports()
+      port = try Ports.reserve()
       process = try LabProcess(
         ["cluster", "up", "week1", "--port", "\(port)"], in: course,
         environment: LabProcess.withoutProgramCache)
@@ -141,7 +139,7 @@ struct ClusterCommandTests {
     let course = try PreparedCourse.copy()
     // It is interrupted while it builds.
     try FileManager.default.removeItem(at: course.appendingPathComponent(".lab/bin"))
-    let port = Self.ports()
+    let port = try Ports.reserve()
     let process = try LabProcess(
       ["cluster", "up", "week1", "--port", "\(port)", "--detach"], in: course,
       environment: LabProcess.withoutProgramCache)
@@ -227,7 +225,7 @@ struct ClusterCommandTests {
     // In real time no run is like another: five of six show the bug.
     let isSeen = try (1...6).contains { seed in
       let result = try LabProcess.run(
-        "chaos", "week1", "--port", "\(Self.ports())", "--duration", "16s",
+        "chaos", "week1", "--port", "\(Ports.reserve())", "--duration", "16s",
         "--interval", "2s",
         "--kill-probability", "0", "--seed", "\(seed)", in: course)
       return result.status == 1 && result.output.contains("Linearizability: ")
@@ -238,7 +236,7 @@ struct ClusterCommandTests {
   @Test("a monkey hurts it while clients use it, and what they saw is judged")
   func chaos() throws {
     let course = try PreparedCourse.copy()
-    let port = Self.ports()
+    let port = try Ports.reserve()
     let result = try LabProcess.run(
       "chaos", "week1", "--port", "\(port)", "--duration", "9s", "--interval", "3s", "--seed", "5",
       "--history", "history.edn", in: course

@@ -11,11 +11,12 @@ import Testing
     if: FileManager.default.isExecutableFile(atPath: "/usr/bin/kcat"),
     "skipped: it needs kcat"))
 final class LiveShopTests {
-  private let port = 10_000 + Int.random(in: 0..<2_200) * 10
+  private let port: Int
   private let cluster: LabProcess
   private var kcat: String { "timeout 60 kcat -b 127.0.0.1:\(port + 9)" }
 
   init() throws {
+    port = try Ports.reserve()
     let arguments = [
       "cluster", "up", "week3", "--solution", "--port", "\(port)", "--kafka-port", "\(port + 9)",
     ]

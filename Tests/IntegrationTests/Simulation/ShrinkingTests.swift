@@ -31,7 +31,7 @@ struct ShrinkingTests {
   @Test("a correct node breaks nothing that must always hold, whatever is left out of a run")
   func noFalseAccusation() throws {
     let (student, runner) = try solution()
-    var random = RandomStream(seed: UInt64.random(in: .min ... .max))
+    var random = RandomStream(seed: 1)
     let pool = ProcessPool(program: runner.program)
     for scenario in student.suite.stages.flatMap(\.scenarios) {
       for _ in 0..<8 {

@@ -4,6 +4,7 @@ import Glibc
 import LabKit
 import Languages
 import Localization
+import Platform
 import Runner
 import Testing
 import Weeks
@@ -90,7 +91,7 @@ struct TrapTests {
   func trapIsTold(_ configuration: WeekBuild.Configuration) throws {
     let program = try program(configuration)
     for trap in Self.traps {
-      let started = ContinuousClock.now
+      let started = ProcessorTime.seconds(withChildrenOf: CurrentProcess.id)
       let result = run(trap, program, isApart: trap.number % 2 == 0)
       let code = trap.number == 6 ? Self.deeper : trap.code
       let place = "Sources/Cafe/Client+Traps.swift:\(Self.line(of: code))"
@@ -100,7 +101,7 @@ struct TrapTests {
         result.message?.english.hasSuffix(": \(trap.said), \(place)") == true,
         "\(trap.code): \(result.message ?? "")"
       )
-      #expect(ContinuousClock.now - started < .seconds(10), "\(trap.code)")
+      #expect(ProcessorTime.seconds(withChildrenOf: CurrentProcess.id) - started < 10, "\(trap.code)")
     }
   }
 }

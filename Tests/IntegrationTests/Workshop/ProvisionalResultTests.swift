@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 import WorkshopAPI
 
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct ProvisionalResultTests {
   /// Its grading takes minutes, and a few seeds do not.
   private static let slow: String = "sum(range(1_500_000))"
@@ -31,6 +31,7 @@ struct ProvisionalResultTests {
   @Test func `A provisional result comes while the grader is busy, and is no grade`() throws {
     let settings = "results: at_once\nweeks: {week0: {}}\n"
     let term = try Term(settings: settings, roster: "id,name\nana,Ana\nben,Ben\n")
+    try FixedSeeds.installKeys(in: term.folder)
     let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     let ana = try send(Self.slow, as: "ana", to: workshop)
     let ben = try send("self.orders.append('extra')", as: "ben", to: workshop)

@@ -5,7 +5,7 @@ import Testing
 import WorkshopAPI
 
 /// The workshop and the participant's folder that release 090f2ce1 wrote.
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct ReleasedWorkshopTests {
   private let term: Term
 

@@ -5,7 +5,7 @@ import Settings
 import TestSupport
 import Testing
 import WorkshopAPI
-import WorkshopDatabase
+import WorkshopServer
 
 struct ServedTermTests {
   /// Puts a file into the running server's queue, as its route does but with the term's time. Returns where the server keeps it.

@@ -39,10 +39,11 @@ struct WorkshopCourseTests {
     }
   }
 
-  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  @Test(.needsSandbox)
   func `The hourly limit delays grading, and an added stage is graded`() throws {
     let settings = "results: at_once\nseeds: 1\nassignments: {hw1: {stages: [0A]}, hw2: {stages: [0C]}}\n"
     let term = try Term(settings: "submissions_per_hour: 1\n" + settings)
+    try FixedSeeds.installKeys(in: term.folder)
     let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     let laptop = Term(in: try PythonCourse("week0").folder)
     try RunningWorkshop.fillInForm(of: "week0", in: laptop.folder)

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 import WorkshopAPI
 
-@Suite(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+@Suite(.needsSandbox)
 struct WorkshopDayTests {
   private static let roster: String = "id,name\nana,<img src=x onerror=alert(1)>\nbo,김보라\ncy,=Cy\n"
 
@@ -33,6 +33,7 @@ struct WorkshopDayTests {
   @Test func `In Swift and Python, participants join, fail, ask, pass, hand in and see their result`() throws
   {
     let term = try Term(settings: Self.settings(results: "at_once"), roster: Self.roster)
+    try FixedSeeds.installKeys(in: term.folder)
     let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     #expect(try term.read("join-codes.csv").contains(/id,name,code\r\n(.*\r\n){2}cy,'=Cy,\w{5}-\w{5}\r\n/))
 
@@ -99,6 +100,7 @@ struct WorkshopDayTests {
   @Test func `In a course, results wait for the release, and changes reach participants`() throws {
     let settings = Self.settings(results: "after_release") + "feedback: full\n"
     let term = try Term(settings: settings, roster: Self.roster)
+    try FixedSeeds.installKeys(in: term.folder)
     let workshop = try RunningWorkshop(term)
     let course = try PythonCourse("week0")
     try course.insert("return", before: "context.send(EchoResponse", in: "src/cafe/server.py")

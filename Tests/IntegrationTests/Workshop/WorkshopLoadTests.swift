@@ -99,7 +99,7 @@ struct WorkshopLoadTests {
     print("\(students * uploads) receipts through \(kills) kills")
   }
 
-  @Test(.enabled(if: isBenchmark, "set LAB_BENCH to measure"))
+  @Test(.benchmark)
   func `300 participants report every 10 s and hand in within a minute, and the board keeps up`() throws {
     let (workshop, tokens) = try workshop(students: 300, options: [])
     let (crowd, client, rounds) = (Crowd(), workshop.client, 9)
@@ -168,7 +168,7 @@ struct WorkshopLoadTests {
     #expect(refused.withLock { $0 } == 0 && delays.count == 300 * rounds && delays.allSatisfy { $0 <= 2 })
   }
 
-  @Test(.enabled(if: isBenchmark, "set LAB_BENCH to measure"))
+  @Test(.benchmark)
   func `lab test takes no longer when the server is down or does not answer`() throws {
     let (up, down, frozen) = try (RunningWorkshop(Term()), RunningWorkshop(Term()), RunningWorkshop(Term()))
     let courses = try [nil, up, down, frozen].map { workshop in

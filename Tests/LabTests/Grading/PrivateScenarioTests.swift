@@ -1,5 +1,7 @@
+import Curriculum
 import Foundation
 import Intake
+import Runner
 import Settings
 import TestSupport
 import Testing
@@ -21,5 +23,11 @@ struct PrivateScenarioTests {
         SampleFiles.privateScenarios.replacing(old, with: new), file: "p", course: Suites.all)
     }
     #expect(error?.description.hasPrefix("p:" + message) == true, "\(error?.description ?? "")")
+  }
+
+  @Test func `A stage keeps its plans for lab explore when it gets private scenarios`() throws {
+    let scenarios = try PrivateScenarios(SampleFiles.privateScenarios, file: "p", course: Suites.all)
+    let stage = try scenarios.added(to: Suites.week1).stage(named: "1A")
+    #expect(stage.scenarios.last?.id == "1A.exile" && stage.exploration != nil)
   }
 }

@@ -10,7 +10,7 @@ import SharedRecords
 import TestSupport
 import Testing
 
-@Suite(.enabled(if: ProcessInfo.processInfo.environment["LAB_BENCH"] != nil, "set LAB_BENCH to measure"))
+@Suite(.benchmark)
 struct GradebookSpeedTests {
   /// A term with the 18 deadlines of the released course. Everybody has submitted other code for each, a fifth of it late, and
   /// has two extensions.
@@ -62,11 +62,12 @@ struct GradebookSpeedTests {
   @Test func `A further submission costs about the same in a class of 3,000 as in one of 30`() throws {
     let terms = try [term(students: 30), term(students: 3_000)]
     let starter = LabProcess.repository.path + "/Labs/week1-raft/Python/src"
+    // The code has a syntax error, so that what remains is the work that could grow with the class.
     for round in 1...2 {
       let costs = try terms.map { term in
         try term.shell(
           "for id in $(seq 20260001 20260021); do mkdir -p s\(round)/$id && cp -r '\(starter)' s\(round)/$id && "
-            + "echo \"ID = $id\(round)\" >>s\(round)/$id/src/raft/node.py; done")
+            + "echo \"ID = ($id\(round)\" >>s\(round)/$id/src/raft/node.py; done")
         let lab = try LabProcess(
           ["grade", "s\(round)", "--week", "week1", "--received", "2026-01-0\(round)", "--jobs", "1"],
           in: term.folder)

@@ -1,5 +1,6 @@
 import CheckerSupport
 import Checkers
+import Platform
 import Testing
 
 private func write(
@@ -119,11 +120,10 @@ struct SessionGuaranteeTests {
   @Test("are decided of 100,000 operations in seconds", arguments: [2, 10, 50])
   func many(_ clients: Int) throws {
     let history = try busyStore(clients: clients, operations: 100_000)
-    let time = ContinuousClock().measure {
-      #expect(SessionGuarantees(Set(SessionGuarantee.allCases)).check(history) == .holds)
-    }
-    // Quadratic memory or time would take minutes; a machine may be busy.
-    #expect(time < .seconds(60))
+    let start = ProcessorTime.seconds()
+    #expect(SessionGuarantees(Set(SessionGuarantee.allCases)).check(history) == .holds)
+    // Quadratic memory or time would take minutes.
+    #expect(ProcessorTime.seconds() - start < 60)
   }
 
   @Test("of a large store break where one read is out of date")

@@ -206,14 +206,11 @@ struct LinearizabilityTests {
 
   @Test("judges 4,000 operations of 20 clients on 5 keys, and finds one wrong answer among them")
   func large() throws {
-    for (title, lost) in [("no operation unknown", 0), ("one operation in 50 unknown", 2)] {
+    for lost in [0, 2] {
       var generator = Generator(seed: 3)
       var operations = largeHistory(lostInHundred: lost, &generator)
       let history = try History(operations)
-      let clock = ContinuousClock()
-      var verdict = Verdict.holds
-      let time = clock.measure { verdict = Linearizability(KeyValueModel()).check(history) }
-      print("4,000 operations, \(title), at first: \(time)")
+      var verdict = Linearizability(KeyValueModel()).check(history)
       #expect(verdict == .holds)
 
       let reads = operations.indices.filter {
@@ -221,11 +218,7 @@ struct LinearizabilityTests {
       }
       operations[reads[reads.count / 2]].outcome = .ok(.value("never written"))
       let wrong = try History(operations)
-      let steady =
-        clock.measure { for _ in 0..<20 { _ = Linearizability(KeyValueModel()).check(history) } } / 20
-      print("4,000 operations, \(title), steady: \(steady)")
-      let wrongTime = clock.measure { verdict = Linearizability(KeyValueModel()).check(wrong) }
-      print("4,000 operations, \(title), one wrong: \(wrongTime)")
+      verdict = Linearizability(KeyValueModel()).check(wrong)
       guard case .violated(let violation) = verdict else { Issue.record("\(verdict)"); continue }
       #expect(violation.evidence.contains("never written"))
     }

@@ -30,12 +30,15 @@ package struct LabProcess {
   private let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-said-\(UUID())")
 
   /// Starts it; what it prints goes to files, so that nothing has to be read meanwhile.
+  ///
+  /// - Parameter addsSeed: False for a test of what `lab test` recalls, because with `--seed` it ignores earlier runs.
   package init(
     _ arguments: [String], in directory: URL, environment: [String: String] = [:],
-    executable: URL = Self.executable, launcher: [String] = []
+    executable: URL = Self.executable, launcher: [String] = [], addsSeed: Bool = true
   ) throws {
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-    let words = launcher + [executable.path] + arguments
+    let isSeeded = addsSeed && executable.lastPathComponent == "lab"
+    let words = launcher + [executable.path] + (isSeeded ? FixedSeeds.added(to: arguments) : arguments)
     process.executableURL = URL(fileURLWithPath: words[0])
     process.arguments = Array(words.dropFirst())
     process.currentDirectoryURL = directory
@@ -98,7 +101,8 @@ package struct LabProcess {
     -> Result
   {
     try LabProcess(
-      ["-c", line], in: directory, environment: environment, executable: URL(fileURLWithPath: "/bin/sh")
+      ["-c", FixedSeeds.added(to: line)], in: directory, environment: environment,
+      executable: URL(fileURLWithPath: "/bin/sh")
     ).wait()
   }
 

@@ -1,6 +1,7 @@
 import CourseFiles
 import Foundation
 import Localization
+import Platform
 import Testing
 
 /// English in Cyrillic letters, for every template of the catalogs. A Latin word in its output is data, or was not translated.
@@ -40,7 +41,7 @@ package struct MadeUpLanguage: Sendable {
         + "\""
     }
     let folder = try Scratch.folder().appendingPathComponent("files")
-    try FileManager.default.copyItem(at: CourseFiles.folder().resolvingSymlinksInPath(), to: folder)
+    try FileManager.default.copySources(at: CourseFiles.folder().resolvingSymlinksInPath(), to: folder)
     // The runner's catalog takes precedence over the weeks'.
     try translator.catalog.map { "msgid \(quoted($0))\nmsgstr \(quoted($1))\n" }.joined()
       .write(to: folder.appendingPathComponent("Messages/ko.po"), atomically: true, encoding: .utf8)
@@ -75,7 +76,7 @@ package struct MadeUpLanguage: Sendable {
   /// The lines with Latin words that are not among `data`, each after those words.
   package static func untranslated(in text: String, data: Set<String>) throws -> [String] {
     let pattern = try NSRegularExpression(pattern: neutral)
-    return Set(text.components(separatedBy: "\n")).sorted().compactMap { line in
+    return Set(text.pieces(around: "\n")).sorted().compactMap { line in
       let rest = pattern.stringByReplacingMatches(
         in: line, range: NSRange(line.startIndex..., in: line), withTemplate: " ")
       let unknown = words(in: rest).subtracting(data).filter { word in
@@ -88,12 +89,12 @@ package struct MadeUpLanguage: Sendable {
 
   /// What a page shows: the text between its tags, its labels, and the descriptions in its script's data.
   package static func text(ofPage html: String) throws -> String {
-    let pieces = html.components(separatedBy: "<script")
+    let pieces = html.pieces(around: "<script")
     var texts: [String] = []
-    for element in pieces[0].components(separatedBy: "<")
+    for element in pieces[0].pieces(around: "<")
     where !["style", "kbd"].contains(where: element.hasPrefix) {
       texts.append(String(element.drop { $0 != ">" }.dropFirst()))
-      let parts = element.components(separatedBy: "\"")
+      let parts = element.pieces(around: "\"")
       for (name, value) in zip(parts, parts.dropFirst())
       where ["label=", "description=", "placeholder="].contains(where: name.hasSuffix) {
         texts.append(value)
@@ -104,7 +105,7 @@ package struct MadeUpLanguage: Sendable {
       texts += try descriptions(in: JSONSerialization.jsonObject(with: Data(json)), key: "")
     }
     return ["&lt;", "&gt;", "&quot;", "&amp;"].reduce(texts.joined(separator: "\n")) {
-      $0.replacingOccurrences(of: $1, with: " ")
+      $0.pieces(around: $1).joined(separator: " ")
     }
   }
 

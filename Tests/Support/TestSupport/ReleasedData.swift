@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// The data that releases wrote. Where none is named, it is 330e7f4.
 package enum ReleasedData {
@@ -8,7 +9,7 @@ package enum ReleasedData {
   /// A copy of the instructor's folder: a gradebook, its settings and its roster.
   package static func instructorFolder(of release: String = "330e7f4") throws -> URL {
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent("lab-release-\(UUID())")
-    try FileManager.default.copyItem(
+    try FileManager.default.copySources(
       at: Self.folder.deletingLastPathComponent().appendingPathComponent(release + "/gradebook"), to: folder)
     return folder
   }

@@ -1,11 +1,10 @@
-import Board
 import Curriculum
 import Foundation
 import Localization
 import Testing
 import Weeks
 import WorkshopAPI
-import WorkshopDatabase
+import WorkshopServer
 
 struct BoardTests {
   private let now: Date = Date(timeIntervalSince1970: 1_800_000_000)

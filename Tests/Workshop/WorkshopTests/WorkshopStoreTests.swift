@@ -2,7 +2,6 @@ import Foundation
 import TestSupport
 import Testing
 import WorkshopAPI
-import WorkshopDatabase
 import WorkshopServer
 
 struct WorkshopStoreTests {

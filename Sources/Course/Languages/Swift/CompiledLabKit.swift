@@ -68,10 +68,8 @@ package struct CompiledLabKit: Sendable {
     try Data("import LabKit\n".utf8).write(to: probe)
     defer { for file in [probe, cache] { try? FileManager.default.removeItem(at: file) } }
     let words = [try Toolchain.current().usersCompiler.path, "-typecheck", "-I", folder.path, probe.path]
-    // Without a home to keep the compiler's module cache in, the check would fail for that reason.
-    let hasHome = FileSystem.isWritable(InstallLayout.home.path)
-    guard try Tool.run(words + (hasHome ? [] : ["-module-cache-path", cache.path]), printingTo: nil)
-    else { return false }
+    let cachePath = (SwiftLanguage.sharedModuleCache ?? cache).path
+    guard try Tool.run(words + ["-module-cache-path", cachePath], printingTo: nil) else { return false }
     try wrapModule(in: folder)
     return true
   }

@@ -38,15 +38,20 @@ struct SwiftLanguage: ProgrammingLanguage {
     try sources.removeOutdatedObjects()
     let compilation = WeekCompilation(
       suite: job.suite, configuration: job.configuration, sources: digests.keys.sorted(),
-      labKit: try CompiledLabKit(in: job.course), place: job.place)
+      labKit: try CompiledLabKit(in: job.course), place: job.place,
+      sharedModuleCache: job.isConfined ? nil : Self.sharedModuleCache)
     try compilation.prepare(in: job.course)
     for module in job.suite.modules {
       try job.handOver(job.products.appendingPathComponent("\(module).build"))
     }
     let toolchain = try Toolchain.current()
-    for command in compilation.commands {
-      let result = try job.run(
-        [(job.isConfined ? toolchain.compiler : toolchain.usersCompiler).path] + command)
+    let compiler = (job.isConfined ? toolchain.compiler : toolchain.usersCompiler).path
+    let commands = compilation.commands
+    for command in commands {
+      // lld is faster. If it fails, the default linker decides and reports, as it does in grading.
+      let triesLLD = command == commands.last && !job.isConfined && toolchain.hasLLD
+      if triesLLD, try job.run([compiler] + command + ["-use-ld=lld"]).succeeded { continue }
+      let result = try job.run([compiler] + command)
       guard !result.succeeded else { continue }
       let log = BuildLog(text: result.output, folder: URL(fileURLWithPath: "\(job.place)/\(job.suite.week)"))
       var failure = BuildFailure(errors: log.errors, logFile: job.logFile)
@@ -62,6 +67,9 @@ struct SwiftLanguage: ProgrammingLanguage {
       forbiddenUses: try ForbiddenSymbols.uses(
         inObjectsAt: compilation.objects.map(job.products.appendingPathComponent)))
   }
+
+  /// The compiler keeps the modules of different toolchains and options apart. Nil if the user has no cache.
+  static var sharedModuleCache: URL? { InstallLayout.cacheFolder("ModuleCache") }
 
   /// `prepare` has compiled it.
   func precompileLibrary(in course: any Workspace) {}

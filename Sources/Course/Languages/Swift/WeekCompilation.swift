@@ -13,6 +13,8 @@ struct WeekCompilation {
   let labKit: CompiledLabKit
   /// The course's folder, as the compiler sees it.
   let place: String
+  /// The cache of Clang modules that the user's builds share; nil for one of this build's own.
+  let sharedModuleCache: URL?
 
   /// The object file of a source, in the folder of products: `Raft.build/Raft.swift.o`. Nil for what is no source of a module.
   static func object(of source: String) -> String? {
@@ -94,7 +96,7 @@ struct WeekCompilation {
     [
       "-swift-version", "6", "-package-name", suite.week,
       configuration == .debug ? "-g" : "-gline-tables-only", "-j", jobs, "-I", products, "-I",
-      "\(place)/\(labKit.path)", "-module-cache-path", "\(products)/ModuleCache",
+      "\(place)/\(labKit.path)", "-module-cache-path", sharedModuleCache?.path ?? "\(products)/ModuleCache",
       // Without it nobody can say which functions were at work when an optimised program trapped.
       "-Xcc", "-fno-omit-frame-pointer",
       // What traps in one configuration traps in the other, with the same words.

@@ -1,7 +1,7 @@
+import Builds
 import Curriculum
 import Foundation
 import Languages
-import Mutator
 import Platform
 import Runner
 import TerminalOutput

@@ -1,8 +1,8 @@
+import Builds
 import CourseFolder
 import Curriculum
 import Foundation
 import Languages
-import Mutator
 import Platform
 import ProgressDatabase
 import Runner

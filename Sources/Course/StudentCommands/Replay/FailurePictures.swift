@@ -2,11 +2,11 @@ import Checkers
 import CourseFolder
 import Curriculum
 import Diagnosis
-import Diagrams
 import Foundation
 import Histories
 import Languages
 import Runner
+import Stories
 import WeekDiagrams
 
 /// Failing runs as files, in `.lab/failures/` of a course folder: `12-1C.churn.html` is the picture of failure 12, and the

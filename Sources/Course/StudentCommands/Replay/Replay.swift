@@ -6,7 +6,6 @@ import Platform
 import ProgressDatabase
 import Runner
 import Shrinking
-import Stepper
 import Stories
 import TerminalOutput
 import WeekDiagrams

@@ -2,7 +2,7 @@ import Diagnosis
 import Foundation
 import Platform
 import Runner
-import Stepper
+import Stories
 import TerminalOutput
 import WeekDiagrams
 

@@ -1,8 +1,8 @@
+import Builds
 import CourseFolder
 import Curriculum
 import Foundation
 import Languages
-import ReferenceSolutions
 
 /// A complete, correct solution of a week, with its own mutants.
 package struct Design: Sendable, Hashable {

@@ -1,8 +1,8 @@
+import Builds
 import Curriculum
 import Foundation
 import Languages
 import Platform
-import ReferenceSolutions
 import Runner
 
 /// The programs that `--design`, `--only`, `--mistakes` and `--shard` select.

@@ -1,9 +1,9 @@
+import Builds
 import Checkers
 import Curriculum
 import Foundation
 import LabKit
 import Platform
-import ReferenceSolutions
 
 /// How the planted bugs of a week fail: a file beside their patches, which `lab verify --signatures --write` makes.
 public struct PlantedBugs: Codable, Sendable, Equatable {

@@ -1,7 +1,7 @@
+import Builds
 import Curriculum
 import Foundation
 import Platform
-import ReferenceSolutions
 
 /// Which of a design's mutants makes each common mistake of the handouts, such as `1C.3`.
 ///

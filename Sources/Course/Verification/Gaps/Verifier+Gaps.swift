@@ -3,7 +3,6 @@ import Checkers
 import Curriculum
 import Foundation
 import Languages
-import ReferenceSolutions
 import Runner
 import TerminalOutput
 

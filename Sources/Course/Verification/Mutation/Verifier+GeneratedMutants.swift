@@ -4,8 +4,6 @@ import Curriculum
 import Foundation
 import LabKit
 import Languages
-import Mutator
-import ReferenceSolutions
 import Runner
 import TerminalOutput
 

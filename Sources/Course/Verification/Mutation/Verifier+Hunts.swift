@@ -1,7 +1,7 @@
+import Builds
 import Curriculum
 import LabKit
 import Languages
-import Mutator
 import Runner
 import StudentCommands
 import TerminalOutput

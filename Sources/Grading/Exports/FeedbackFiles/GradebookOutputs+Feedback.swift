@@ -1,6 +1,5 @@
 import CourseFolder
 import Decisions
-import Feedback
 import Foundation
 import GradePolicy
 import GradebookDatabase

@@ -1,8 +1,8 @@
+import Builds
 import Curriculum
 import Foundation
 import GradePolicy
 import GradebookDatabase
-import ReferenceSolutions
 import Settings
 import SharedRecords
 import Submissions

@@ -1,13 +1,12 @@
 import Decisions
 import Diagnosis
-import Diagrams
-import Feedback
 import Foundation
 import GradePolicy
 import HTMLPages
 import Platform
 import Settings
 import SharedRecords
+import Stories
 
 /// What to reteach: a section of the class report, and pages without names for a projector.
 struct ReteachingPages {

@@ -1,5 +1,4 @@
 import Decisions
-import Feedback
 import Foundation
 import GradePolicy
 import GradebookDatabase

@@ -43,17 +43,20 @@ struct Deadline {
     self.due = due
     hardStop = later(by: rules.hardStopSeconds)
     let hasPenalty = rules.percentADay > 0 && rules.maxPenaltyPercent > 0
-    lastFreeMoment = [hardStop, hasPenalty ? later(by: rules.graceSeconds) : nil].compactMap { $0 }.min()
+    let penaltyStart = hasPenalty ? later(by: rules.graceSeconds) : nil
+    lastFreeMoment = [hardStop, penaltyStart].compactMap { $0 }.min()
   }
 
   /// Notes whether the student submitted for this deadline. If so, the unknown time of a later file does not hold the grade.
   mutating func consider(_ submissions: [Submission]) {
-    let previous = weekDues.last { $0 < classDue ?? .distantFuture } ?? .distantPast
+    let previousDue = weekDues.last { $0 < (classDue ?? .distantFuture) } ?? .distantPast
+    func isForThisDeadline(_ submission: Submission) -> Bool {
+      if isForLaterDeadline(submission) { return false }
+      let namesItsStages = submission.scope.stages != nil
+      return namesItsStages || time(of: submission) > previousDue
+    }
     takesLaterDueAsTime =
-      submissions.contains(where: isForLaterDeadline)
-      && submissions.contains {
-        !isForLaterDeadline($0) && ($0.scope.stages != nil || time(of: $0) > previous)
-      }
+      submissions.contains(where: isForLaterDeadline) && submissions.contains(where: isForThisDeadline)
   }
 
   /// Whether the time of a submission is only an upper bound.
@@ -63,7 +66,8 @@ struct Deadline {
 
   /// Canvas's "on time" says nothing about an earlier deadline.
   private func isForLaterDeadline(_ submission: Submission) -> Bool {
-    submission.timeSource == .canvasOnTime && time(of: submission) > classDue ?? .distantFuture
+    guard submission.timeSource == .canvasOnTime, let classDue else { return false }
+    return time(of: submission) > classDue
   }
 
   /// When a submission came in, or the latest that it can have. In whole seconds, as due dates are.
@@ -75,7 +79,8 @@ struct Deadline {
 
   /// Whether a submission certainly came after the hard stop.
   func excludes(_ submission: Submission) -> Bool {
-    !isUncertain(submission) && time(of: submission) > hardStop ?? .distantFuture
+    guard let hardStop, !isUncertain(submission) else { return false }
+    return time(of: submission) > hardStop
   }
 
   /// Whether the grade depends on a time that is not known.
@@ -85,7 +90,8 @@ struct Deadline {
     }
     let latest = time(of: submission)
     // A late file cannot have been downloaded before the due date, so such a time is not even an upper bound.
-    return latest > lastFreeMoment || (submission.timeSource == .canvasLate && latest <= firstDue)
+    let isImpossible = submission.timeSource == .canvasLate && latest <= firstDue
+    return isImpossible || latest > lastFreeMoment
   }
 
   /// The due dates that a platform may have compared a submission with.

@@ -24,14 +24,18 @@ extension DeadlineGrader {
   func ownSubmission(for stage: String, before submission: Submission) -> Submission? {
     // The late penalty is that of the first time that the files were sent, so later work must not be added to them.
     let limit = deadline.time(of: first(like: submission))
-    let earlier = submissions.filter {
-      deadline.time(of: $0) <= limit && !providedStages(of: $0).contains(stage)
-        && result(in: stage, of: $0)?.outcome != AttemptEnd.refused
+    let earlier = submissions.filter { other in
+      let isOwnCode = !providedStages(of: other).contains(stage)
+      let isReadable = result(in: stage, of: other)?.outcome != AttemptEnd.refused
+      return isOwnCode && isReadable && deadline.time(of: other) <= limit
     }
+    if rules.counts == .latest { return earlier.last }
     func points(of other: Submission) -> Int {
-      result(in: stage, of: other).map { $0.pointsByStage[stage] ?? 0 } ?? -1
+      // One that is not graded yet ranks below all that are.
+      guard let result = result(in: stage, of: other) else { return -1 }
+      return result.pointsByStage[stage] ?? 0
     }
-    return deadline.rules.counts == .latest ? earlier.last : earlier.max { points(of: $0) < points(of: $1) }
+    return earlier.max { points(of: $0) < points(of: $1) }
   }
 
   /// A submission that a provided stage counts from, and that has no result yet.

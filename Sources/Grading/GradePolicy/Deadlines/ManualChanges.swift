@@ -17,6 +17,10 @@ struct ManualChanges {
       if let mark = own.last(where: \.kind.decidesMark) { apply(mark, at: index, to: &pieces) }
       if let decision = own.last(where: \.kind.decidesGrade) { apply(decision, at: index, to: &pieces) }
     }
+    applyAdjustments(to: &pieces)
+  }
+
+  private func applyAdjustments(to pieces: inout [PartGrade]) {
     // For each part with a deduction, the others that the deduction is about too.
     var reach: [Int: Set<Int>] = [:]
     for adjustment in adjustments {
@@ -24,8 +28,8 @@ struct ManualChanges {
       let open = all.filter { !pieces[$0].isFixed }
       // It is about the work that was last due when it was made.
       let time = Date(milliseconds: adjustment.milliseconds)
-      guard let index = open.last(where: { pieces[$0].classDue ?? .distantFuture <= time }) ?? open.first
-      else {
+      let lastDue = open.last { (pieces[$0].classDue ?? .distantFuture) <= time }
+      guard let index = lastDue ?? open.first else {
         let points = Decimals.text(hundredths: adjustment.hundredths)
         if let last = all.last {
           pieces[last].grade.notes.append("an adjustment of \(points) does not apply: \(adjustment.reason)")
@@ -52,7 +56,7 @@ struct ManualChanges {
       piece.grade.notes.append(
         "\(Decimals.text(hundredths: hundredths)) of \(before) points, scaled to the maximum of \(piece.part.maxPoints)"
       )
-      return (2 * hundredths * piece.part.maxPoints + before) / (2 * before)
+      return hundredths.scaled(by: piece.part.maxPoints, over: before)
     }
     switch override.kind {
     case .mark(let given):
@@ -71,9 +75,13 @@ struct ManualChanges {
           kind: .set,
           words: "\(override.scope.name) is set to \(Decimals.text(hundredths: hundredths)): \(cause)",
           hundredths: share - piece.points))
-      (piece.grade.state, piece.grade.doubts, piece.grade.untimed, piece.isFixed) = (.graded, [], [], true)
+      piece.grade.state = .graded
+      piece.grade.untimed = []
+      piece.isFixed = true
     case .excused:
-      (piece.grade.state, piece.grade.doubts, piece.grade.parts, piece.isFixed) = (.excused, [], [], true)
+      piece.grade.state = .excused
+      piece.grade.parts = []
+      piece.isFixed = true
       piece.grade.notes = [
         override.reason.isEmpty
           ? "excused from this work in the table of marks (\(override.who))"
@@ -81,7 +89,10 @@ struct ManualChanges {
       ]
     case .cleared, .unmarked, .accepted, .choice: break
     }
-    if piece.isFixed { piece.versionDoubts = [] }
+    if piece.isFixed {
+      piece.grade.doubts = []
+      piece.versionDoubts = []
+    }
     pieces[index] = piece
   }
 

@@ -16,7 +16,8 @@ extension [Override] {
   package var acceptedDigests: Set<String> {
     reduce(into: []) { digests, override in
       guard case .accepted(let digest) = override.kind else { return }
-      digests = digest.map { digests.union([$0]) } ?? []
+      // Without a digest, it takes back all earlier acceptances.
+      if let digest { digests.insert(digest) } else { digests = [] }
     }
   }
 }

@@ -14,9 +14,10 @@ extension Schedule {
   {
     guard let classDue = assignment.rules.due else { return nil }
     let standing = standingExtensions(of: assignment, among: extensions).map(\.element)
-    let accommodation = standing.filter { $0.scope == .course }.compactMap(\.seconds).max() ?? 0
+    let accommodation = standing.filter(\.isAccommodation).compactMap(\.seconds).max() ?? 0
     let dates = standing.flatMap { granted -> [(date: Date, cause: Extension)] in
-      let seconds = granted.seconds.map { $0 + (granted.scope == .course ? 0 : accommodation) }
+      let addedSeconds = granted.isAccommodation ? 0 : accommodation
+      let seconds = granted.seconds.map { $0 + addedSeconds }
       let moved = seconds.map { TimeWords.adding($0, to: classDue, in: settings.timeZone) }
       return [moved, givenDate(of: granted, for: assignment)].compactMap { $0 }.map { ($0, granted) }
     }
@@ -27,19 +28,31 @@ extension Schedule {
   public func standingExtensions(of assignment: GradeItem, among extensions: some Collection<Extension>)
     -> [(offset: Int, element: Extension)]
   {
-    extensions.enumerated().reduce(into: []) { standing, next in
-      guard assignment.overlaps(next.element.scope) else { return }
-      guard next.element.isRevocation else { return standing.append(next) }
-      standing.removeAll { ($0.element.scope == .course) == (next.element.scope == .course) }
+    var standing: [(offset: Int, element: Extension)] = []
+    for (position, next) in extensions.enumerated() where assignment.overlaps(next.scope) {
+      if next.isRevocation {
+        // Accommodations and other extensions are taken back separately.
+        standing.removeAll { $0.element.isAccommodation == next.isAccommodation }
+      } else {
+        standing.append((position, next))
+      }
     }
+    return standing
   }
 
   /// A duration moves with the class's due dates, but the date that the student was given always stays valid.
   private func givenDate(of granted: Extension, for assignment: GradeItem) -> Date? {
     guard let given = granted.dueMilliseconds.map(Date.init(milliseconds:)) else { return nil }
     guard granted.scope.stages == nil else { return given }
-    // In a week, it extends the last deadline before it.
+    // For a whole week, a date extends the last deadline before it, and a duration's date the week's last deadline.
     let dues = assignments.filter { $0.overlaps(granted.scope) }.compactMap(\.rules.due)
-    return dues.last { granted.seconds != nil || $0 <= given } == assignment.rules.due ? given : nil
+    let isDuration = granted.seconds != nil
+    let extendedDue = isDuration ? dues.last : dues.last { $0 <= given }
+    return extendedDue == assignment.rules.due ? given : nil
   }
+}
+
+extension Extension {
+  /// Whether it applies to every deadline of the course.
+  fileprivate var isAccommodation: Bool { scope == .course }
 }

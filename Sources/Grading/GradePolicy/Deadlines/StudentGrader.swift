@@ -69,23 +69,32 @@ struct StudentGrader {
     let standing = schedule.assignments.map { schedule.standingExtensions(of: $0, among: own.extensions) }
     var grades: [[PartGrade]] = parts.map { _ in [] }
     var freeDays = schedule.settings.freeDays
-    for round in [-1] + Set(standing.joined().map(\.offset)).sorted() {
+    // A round is named after the position of the extension that it adds.
+    let withoutExtensions = -1
+    let rounds = [withoutExtensions] + Set(standing.joined().map(\.offset)).sorted()
+    for round in rounds {
       for (index, assignment) in schedule.assignments.enumerated() {
         let former = grades[index]
         let isExtended = standing[index].contains { $0.offset == round }
-        guard round < 0 || isExtended || freeDays > 0 else { continue }
+        let mayChange = round == withoutExtensions || isExtended || freeDays > 0
+        guard mayChange else { continue }
         let extended = schedule.extendedDue(
           of: assignment, by: standing[index].filter { $0.offset <= round }.map(\.element))
-        freeDays += former.map(\.grade.freeDaysSpent).max() ?? 0
+        freeDays += freeDaysSpent(on: former)
         grades[index] = parts[index].enumerated().map { offset, part in
           grade(
             part, of: assignment, extended: extended, freeDays: freeDays,
             former: former.isEmpty ? nil : former[offset].grade.submission, own)
         }
-        freeDays -= grades[index].map(\.grade.freeDaysSpent).max() ?? 0
+        freeDays -= freeDaysSpent(on: grades[index])
       }
     }
     return grades
+  }
+
+  /// The parts of one assignment share their free days.
+  private func freeDaysSpent(on assignment: [PartGrade]) -> Int {
+    assignment.map(\.grade.freeDaysSpent).max() ?? 0
   }
 
   private func grade(

@@ -45,8 +45,11 @@ public struct VersionDoubt: Sendable, Equatable {
       let needed = suggestions.compactMap(\.version).max(), needed > version,
       let newer = suggestions.first(where: { $0.version == needed })
     else { return nil }
-    (self.submission, language, self.version) = (submission, failure.language, version)
-    (neededVersion, cause) = (needed, newer.cause)
+    self.submission = submission
+    language = failure.language
+    self.version = version
+    neededVersion = needed
+    cause = newer.cause
   }
 
   /// The name of the programming language.

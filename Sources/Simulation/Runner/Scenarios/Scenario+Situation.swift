@@ -13,7 +13,7 @@ extension Scenario {
 
 extension Trial {
   /// Records that the trace shows the scenario's situation.
-  public func reachSituation() { hasReachedSituation = true }
+  public func reachSituation() { handOverState.hasReachedSituation = true }
 }
 
 extension ScenarioResult {

@@ -13,9 +13,13 @@ extension SuiteRunner.SeedResult {
     (trace, requestBodies, tally) = (trial.recording ?? [], trial.requestBodies, trial.tally)
     (probeMicroseconds, subjects) = (trial.probeMicroseconds, trial.subjects)
     (isUnconditional, hasReachedSituation) = (trial.isUnconditional, trial.hasReachedSituation)
-    (faultKinds, hasRandomFaults, advances) = (trial.faultKinds, trial.hasRandomFaults, trial.advances)
+    (faultKinds, hasRandomFaults, advances) = (
+      trial.shrinking.faultKinds, trial.hasRandomFaults, trial.shrinking.advances
+    )
     extraWork = trial.extraWork
-    if outcome == .failed { (expiredWait, isFoundInTrace) = (trial.expiredWait, trial.isFoundInTrace) }
+    if outcome == .failed {
+      (expiredWait, isFoundInTrace) = (trial.expiredWait, trial.shrinking.isFoundInTrace)
+    }
     if outcome != .passed { (steps, clientOperations) = (trial.steps, trial.clientOperations) }
   }
 }

@@ -84,6 +84,8 @@ public final class HostedProcess {
       (environment["LAB_INSPECT"], limits.printsStackWhenHung, prints) = ("\(first)", expectsHang, .captured)
     case .timing: limits.graceMilliseconds = Self.graceSeconds * 1_000
     }
+    let forkRequests: ForkRequests? =
+      forks ? (ForkRequest.boot.rawValue, ForkRequest.end.rawValue, ForkRequest.ask.rawValue) : nil
     if isSandboxed {
       environment["LAB_HOSTED"] = "1"
       var sandbox = Sandbox.forNode(program: program, environment: environment, mounts: launch.mounts)
@@ -91,7 +93,7 @@ public final class HostedProcess {
       sandbox.isForInterpreter = !launch.interpreter.isEmpty
       process = try ChildProcess(
         executable: Sandbox.nodeProgram, interpreter: launch.interpreter, environment: [:], limits: limits,
-        in: sandbox, forks: forks, prints: prints)
+        in: sandbox, forkRequests: forkRequests, prints: prints)
     } else {
       let launcher = try (StudentUser.current()?.launcher ?? []) + launcher
       let isForked = !launch.interpreter.isEmpty && !forks
@@ -100,7 +102,7 @@ public final class HostedProcess {
         isForked ? try zygotes?.zygote(zygoteNumber, running: words, environment: startEnvironment) : nil
       process = try ChildProcess(
         executable: program, interpreter: launch.interpreter, environment: environment, limits: limits,
-        under: launcher, forks: forks, prints: prints, zygote: zygote)
+        under: launcher, forkRequests: forkRequests, prints: prints, zygote: zygote)
     }
     programPID = process.pid
     var reader = WireReader(try receive())

@@ -35,6 +35,13 @@ package struct InstallLayout: Sendable {
     return home.appendingPathComponent(".cache/lab")
   }
 
+  /// A folder in `cache`, which is created if needed; nil if it cannot be written.
+  package static func cacheFolder(_ path: String) -> URL? {
+    let folder = cache.appendingPathComponent(path)
+    try? FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    return FileSystem.isWritable(folder.path) ? folder : nil
+  }
+
   /// The user's home folder, as the shell has it.
   package static var home: URL {
     guard let home = ProcessInfo.processInfo.environment["HOME"], home.hasPrefix("/") else {

@@ -83,18 +83,18 @@ public final class ChildProcess {
   ///   - interpreter: the command that runs the program, if it is not an executable.
   ///   - launcher: words before the program's own, such as a debugger's.
   ///   - sandbox: where the program runs, if not among all others.
-  ///   - forks: whether the program forks for every boot of a node.
+  ///   - forkRequests: nil unless the program forks for every boot of a node.
   ///   - zygote: a running copy of the program to fork, instead of starting another.
   public init(
     executable: String, interpreter: [String] = [], environment: [String: String], limits: Limits = Limits(),
-    under launcher: [String] = [], in sandbox: Sandbox? = nil, forks: Bool = false,
+    under launcher: [String] = [], in sandbox: Sandbox? = nil, forkRequests: ForkRequests? = nil,
     prints destination: PrintDestination = .withErrors, zygote: Zygote? = nil
   ) throws {
     signal(SIGPIPE, SIG_IGN)
     self.limits = limits
     let capture = try PrintCapture(destination)
     self.capture = capture
-    let control = forks ? try ForkControl() : nil
+    let control = try forkRequests.map(ForkControl.init)
     forkServer = control
     let filter = try sandbox?.makeFilter()
     defer { if let filter { close(filter) } }

@@ -1,12 +1,16 @@
 import Glibc
-import LabKit
+
+/// The bytes with which a program is asked to fork, to end the forked process, and whether that has ended.
+public typealias ForkRequests = (boot: UInt8, end: UInt8, ask: UInt8)
 
 /// `lab`'s end of the socket on which a program is told to fork (`ForkRequest`).
 final class ForkControl {
+  private let requests: ForkRequests
   private let ownEnd: Int32
   private(set) var programsEnd: Int32
 
-  init() throws {
+  init(_ requests: ForkRequests) throws {
+    self.requests = requests
     (ownEnd, programsEnd) = try ProcessStart.makeSocketPair(SOCK_STREAM)
   }
 
@@ -21,23 +25,23 @@ final class ForkControl {
     programsEnd = -1
   }
 
-  func bootNode() { request(.boot) }
+  func bootNode() { request(requests.boot) }
 
   /// Ends the node's process, if there is one; nil if the program itself has gone.
   func endNode() -> ChildProcess.Ending? {
-    request(.end)
+    request(requests.end)
     return answer()?.ending
   }
 
   /// How the node's process ended, if it has.
   func endingOfNode() -> ChildProcess.Ending? {
-    request(.ask)
+    request(requests.ask)
     guard let answer = answer(), answer.hasEnded else { return nil }
     return answer.ending
   }
 
-  private func request(_ request: ForkRequest) {
-    var byte = request.rawValue
+  private func request(_ request: UInt8) {
+    var byte = request
     _ = write(ownEnd, &byte, 1)
   }
 

@@ -53,6 +53,9 @@ package struct Toolchain: Sendable {
   /// Its C compiler.
   package var clang: URL { root.appendingPathComponent("bin/clang") }
 
+  /// Whether it has LLVM's linker.
+  package var hasLLD: Bool { FileManager.default.isExecutableFile(atPath: root.path + "/bin/ld.lld") }
+
   /// The compiler as the user would run it, with any wrapper that the PATH names.
   package var usersCompiler: URL { command.lastPathComponent == "swiftc" ? command : compiler }
 

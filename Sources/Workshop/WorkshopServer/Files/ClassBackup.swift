@@ -3,7 +3,6 @@ import GradebookDatabase
 import Intake
 import Platform
 import Rosters
-import WorkshopDatabase
 
 /// One private archive of everything that a class needs. Unpacking it is the restore.
 package struct ClassBackup {

@@ -3,7 +3,6 @@ import Foundation
 import GradebookDatabase
 import Platform
 import TerminalOutput
-import WorkshopDatabase
 
 /// Keeps the server's participants and their codes in step with the gradebook's students.
 extension WorkshopFolder {

@@ -6,7 +6,6 @@ import Platform
 import Settings
 import Submissions
 import WorkshopAPI
-import WorkshopDatabase
 
 /// The files in `workshop/uploads/`, which the intake and the instructor read.
 extension WorkshopFolder {

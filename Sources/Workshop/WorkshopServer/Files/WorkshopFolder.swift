@@ -4,7 +4,6 @@ import Intake
 import Platform
 import Rosters
 import Submissions
-import WorkshopDatabase
 
 /// The server's files beside the gradebook: `join-codes.csv`, and `workshop/` with its database, uploads and catch-up code.
 package struct WorkshopFolder: Sendable {

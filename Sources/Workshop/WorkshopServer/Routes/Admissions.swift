@@ -7,7 +7,6 @@ import Rosters
 import Synchronization
 import TerminalOutput
 import WorkshopAPI
-import WorkshopDatabase
 
 /// Exchanges codes for tokens.
 final class Admissions: Sendable {

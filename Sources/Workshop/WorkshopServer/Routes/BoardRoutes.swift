@@ -1,4 +1,3 @@
-import Board
 import Decisions
 import Foundation
 import GradebookDatabase
@@ -10,7 +9,6 @@ import Settings
 import SharedRecords
 import Synchronization
 import TerminalOutput
-import WorkshopDatabase
 
 /// The board and the projector's view: two pages without any data, and the data that their scripts fetch with a token.
 struct BoardRoutes: Sendable {

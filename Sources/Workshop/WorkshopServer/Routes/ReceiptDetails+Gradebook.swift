@@ -5,7 +5,6 @@ import GradebookDatabase
 import Settings
 import SharedRecords
 import WorkshopAPI
-import WorkshopDatabase
 
 extension ReceiptDetails {
   /// Reads what the intake and the settings have made of an upload.

@@ -1,5 +1,5 @@
 import Decisions
-import Feedback
+import Exports
 import Foundation
 import GradePolicy
 import GradebookDatabase
@@ -9,7 +9,6 @@ import Settings
 import SharedRecords
 import Synchronization
 import WorkshopAPI
-import WorkshopDatabase
 
 /// Tells a participant what the settings allow about their own grades.
 final class ResultRoutes: Sendable {

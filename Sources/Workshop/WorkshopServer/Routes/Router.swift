@@ -4,7 +4,6 @@ import HTTPSupport
 import Localization
 import NIOHTTP1
 import WorkshopAPI
-import WorkshopDatabase
 
 /// Checks who sent a request, and passes it to its route.
 struct Router: Sendable {

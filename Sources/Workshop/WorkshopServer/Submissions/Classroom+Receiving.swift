@@ -7,7 +7,6 @@ import Settings
 import SharedRecords
 import Submissions
 import WorkshopAPI
-import WorkshopDatabase
 
 extension Classroom {
   /// Stores an archive, and returns its receipt.

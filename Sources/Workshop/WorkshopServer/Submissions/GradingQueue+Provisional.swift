@@ -6,7 +6,6 @@ import Localization
 import Settings
 import SharedRecords
 import WorkshopAPI
-import WorkshopDatabase
 
 extension GradingQueue {
   /// Makes a provisional result. An error is only logged, because the grading still follows.

@@ -10,7 +10,6 @@ import SharedRecords
 import Synchronization
 import TerminalOutput
 import WorkshopAPI
-import WorkshopDatabase
 
 /// Moves uploads into the gradebook and grades them.
 ///

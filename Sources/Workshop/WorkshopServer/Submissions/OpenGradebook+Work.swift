@@ -5,7 +5,6 @@ import Intake
 import Platform
 import Settings
 import WorkshopAPI
-import WorkshopDatabase
 
 extension OpenGradebook {
   /// The week or assignment with stages that has this name.

@@ -1,6 +1,5 @@
 import Synchronization
 import WorkshopAPI
-import WorkshopDatabase
 
 /// The provisional results of the uploads that wait for their grades. They are kept only in memory, so that none can
 /// become a grade.

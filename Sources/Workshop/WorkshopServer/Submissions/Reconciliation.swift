@@ -6,7 +6,6 @@ import Localization
 import Platform
 import TerminalOutput
 import WorkshopAPI
-import WorkshopDatabase
 
 /// Compares the server's receipts with the gradebook, because either may have been restored from an older copy.
 package struct Reconciliation {

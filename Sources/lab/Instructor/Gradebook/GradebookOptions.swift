@@ -7,7 +7,6 @@ import Settings
 import SharedRecords
 import TerminalOutput
 import WorkshopAPI
-import WorkshopDatabase
 import WorkshopServer
 
 /// Where the gradebook is, and what is in it.

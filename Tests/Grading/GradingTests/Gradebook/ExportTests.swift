@@ -1,5 +1,4 @@
 import Exports
-import Feedback
 import Foundation
 import GradePolicy
 import GradebookDatabase

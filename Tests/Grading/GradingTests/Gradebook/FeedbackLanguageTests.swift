@@ -1,4 +1,4 @@
-import Feedback
+import Exports
 import Foundation
 import GradePolicy
 import Localization

@@ -1,7 +1,7 @@
+import Builds
 import Checkers
 import Curriculum
 import Foundation
-import ReferenceSolutions
 import Runner
 import SharedRecords
 import Testing

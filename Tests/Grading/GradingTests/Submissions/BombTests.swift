@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import Platform
 import Submissions
 import Testing
 import Weeks
@@ -26,9 +27,9 @@ struct BombTests {
       let zeros = gzipped([UInt8](repeating: 0, count: 10_000_000))
       let path = try folder.write("bomb.tar.gz", gzipped(header) + (0..<1_000).flatMap { _ in zeros })
       let before = try BombTests.peakBytes()
-      let start = ContinuousClock.now
+      let start = ProcessorTime.seconds()
       #expect(refusal(of: path) == .compressedTooMuch(most: 100))
-      #expect(ContinuousClock.now - start < .seconds(1))
+      #expect(ProcessorTime.seconds() - start < 1)
       #expect(try BombTests.peakBytes() - before < 10_000_000)
     }
   }
@@ -48,7 +49,7 @@ struct BombTests {
       var mutations = ArchiveMutations(seed: 1)
       let folder = try TemporaryFolder()
       let before = try BombTests.peakBytes()
-      let start = ContinuousClock.now
+      let start = ProcessorTime.seconds()
       var (read, refused) = (0, 0)
       let opener = SubmissionOpener(for: Suites.week1, isSandboxed: false)
       for _ in 0..<7_000 {
@@ -57,7 +58,7 @@ struct BombTests {
         if isRefused { refused += 1 } else { read += 1 }
       }
       #expect(read > 50 && refused > 50)
-      #expect(ContinuousClock.now - start < .seconds(60))
+      #expect(ProcessorTime.seconds() - start < 60)
       #expect(try BombTests.peakBytes() - before < 50_000_000)
     }
   }

@@ -52,7 +52,8 @@ struct EarlyResultTests {
     try addBug()
     #expect(try course.lab("test", "0C.once", "--quick").status == 1)
     let first = try #require(try store().latestFailure())
-    #expect(try course.lab("replay").status == 1 && course.lab("test", "0C.once").status == 1)
+    #expect(try course.lab("replay").status == 1)
+    #expect(try LabProcess(["test", "0C.once"], in: course.folder, addsSeed: false).wait().status == 1)
     let second = try #require(try store().latestFailure())
     #expect(second.id != first.id && second.seed == first.seed)
   }

@@ -1,8 +1,8 @@
+import Builds
 import Curriculum
 import Diagnosis
 import Foundation
 import Languages
-import ReferenceSolutions
 import TestSupport
 import Testing
 import WeekDiagrams
@@ -36,13 +36,13 @@ struct KoreanTests {
 
   /// The text that a page shows: what is between its tags, and the descriptions in its data.
   private func shown(inPage file: URL) throws -> String {
-    let pieces = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "<script")
-    let markup = pieces[0].components(separatedBy: "</style>").last ?? ""
+    let pieces = try String(contentsOf: file, encoding: .utf8).pieces(around: "<script")
+    let markup = pieces[0].pieces(around: "</style>").last ?? ""
     // The script shows nothing of `facts`, which is in the markup already.
-    let parts = pieces.filter { $0.contains("id=\"picture\"") }.joined().components(separatedBy: "\"facts\":")
-    let data = parts[0] + (parts.last?.components(separatedBy: "\"faults\":").last ?? "")
+    let parts = pieces.filter { $0.contains("id=\"picture\"") }.joined().pieces(around: "\"facts\":")
+    let data = parts[0] + (parts.last?.pieces(around: "\"faults\":").last ?? "")
     func values(of key: String) -> [String] {
-      data.replacingOccurrences(of: "\\\"", with: "&quot;").components(separatedBy: key).dropFirst().map {
+      data.pieces(around: "\\\"").joined(separator: "&quot;").pieces(around: key).dropFirst().map {
         String($0.prefix { $0 != "\"" })
       }
     }
@@ -53,8 +53,8 @@ struct KoreanTests {
     let descriptions = ["\"words\":\"", "\"note\":\"", "\"notes\":[\"", "\"logChange\":\""].flatMap(
       values(of:))
     return
-      (markup.components(separatedBy: "<").map { String($0.drop { $0 != ">" }.dropFirst()) }
-      + Set(descriptions).map { labels.reduce($0) { $0.replacingOccurrences(of: $1, with: "x") } })
+      (markup.pieces(around: "<").map { String($0.drop { $0 != ">" }.dropFirst()) }
+      + Set(descriptions).map { labels.reduce($0) { $0.pieces(around: $1).joined(separator: "x") } })
       .joined(separator: "\n")
   }
 

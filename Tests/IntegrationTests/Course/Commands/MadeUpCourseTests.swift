@@ -125,7 +125,7 @@ struct MadeUpCourseTests {
 
   @Test func `A live cluster's screens and page are translated, and its JSON is not`() throws {
     try run("start week1 --language ko")
-    let port = 10_000 + Int.random(in: 0..<2_200) * 10
+    let port = try Ports.reserve()
     // The cluster runs in another course folder, in which the solution is already built.
     let built = try PreparedCourse.copy()
     try Data(contentsOf: course.appendingPathComponent(".lab/course.json")).write(

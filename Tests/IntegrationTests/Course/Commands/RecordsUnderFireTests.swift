@@ -2,6 +2,7 @@ import Curriculum
 import Foundation
 import GRDB
 import Glibc
+import Platform
 import ProgressDatabase
 import TestSupport
 import Testing
@@ -188,7 +189,7 @@ struct UnprivilegedUser {
     try Process.run(URL(fileURLWithPath: "/bin/cp"), arguments: [LabProcess.executable.path, tools.path])
       .waitUntilExit()
     for part in ["LabKit", "week1-raft"] {
-      try files.copyItem(
+      try files.copySources(
         at: LabProcess.repository.appendingPathComponent("Labs/\(part)"),
         to: tools.appendingPathComponent(part))
     }

@@ -39,7 +39,7 @@ struct GuideTests {
     }
   }
 
-  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  @Test(.needsSandbox)
   func `The instructor guide's commands work on the sample class, and print what it shows`() throws {
     let lab = try InstalledLab.instructor()
     var folder = try Scratch.folder()
@@ -56,9 +56,10 @@ struct GuideTests {
         folder.appendPathComponent(String(step.command.dropFirst(3)))
         continue
       }
+      if step.command.hasPrefix("lab grade ") { try FixedSeeds.installKeys(in: folder) }
       let result = try InstalledLab.shell(step.command, with: lab, in: folder)
       #expect(result.status == 0, "\(step.command): \(result.output)\(result.errors)")
-      // What the two bugs cost depends on the gradebook's random seeds.
+      // What the two bugs cost depends on the gradebook's key.
       let lines = step.lines.filter { !$0.contains(/^100[34]|median/) }
       try ConsoleStep(command: step.command, lines: lines).requireLines(in: result.output)
     }

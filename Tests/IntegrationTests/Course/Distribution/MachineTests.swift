@@ -20,7 +20,7 @@ struct MachineTests {
     try LabProcess.run("doctor", in: LabProcess.repository, environment: environment)
   }
 
-  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  @Test(.needsSandbox)
   func `The sandbox works behind a toolchain manager's proxy, and with an old bubblewrap`() throws {
     let toolchain = try Toolchain.current()
     let proxy = try Scratch.script(named: "swiftc", "exec \(toolchain.compiler.path) \"$@\"")
@@ -30,7 +30,7 @@ struct MachineTests {
     #expect(said.contains(/✔ sandbox .*without --clearenv, --size, --disable-userns/), "\(said)")
   }
 
-  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  @Test(.needsSandbox)
   func `Hostile code gains nothing from an old bubblewrap`() throws {
     let said = try LabProcess(
       [
@@ -45,7 +45,7 @@ struct MachineTests {
     #expect(text.contains("No attack gets out of its sandbox"))
   }
 
-  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  @Test(.needsSandbox)
   func `Tools run on a machine without any network interface`() throws {
     let said = try LabProcess(
       ["doctor"], in: LabProcess.repository,

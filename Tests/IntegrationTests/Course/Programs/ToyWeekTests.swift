@@ -95,7 +95,7 @@ struct ToyWeekTests {
         requirements: [Self.requirement], descriptions: Descriptions()))
   }
 
-  @Test(.enabled(if: SandboxProbe.isThere, "there is no sandbox here; lab doctor says why"))
+  @Test(.needsSandbox)
   func `A toy week is started, tested, replayed and graded`() throws {
     let suite = try makeWeek().suite
     let course = Course(folder: folder.appendingPathComponent("student"))

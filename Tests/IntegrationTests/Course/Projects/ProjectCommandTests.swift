@@ -33,7 +33,7 @@ struct ProjectCommandTests {
   @Test(arguments: [false, true])
   func `A live cluster takes the example requests, and rejects others`(isPython: Bool) throws {
     let project = try NewProject(isPython: isPython)
-    let port = "\(10_000 + Int.random(in: 0..<2_200) * 10)"
+    let port = "\(try Ports.reserve())"
     let started = try project.lab("cluster", "up", "--detach", "--port", port)
     try #require(started.status == 0, "\(started.errors)")
     defer { _ = try? project.lab("cluster", "down", "--port", port) }

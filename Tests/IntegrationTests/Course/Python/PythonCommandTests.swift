@@ -54,7 +54,7 @@ struct PythonCommandTests {
   }
 
   @Test func `lab chaos runs Python services beside the provided nodes`() throws {
-    let port = 10_000 + Int.random(in: 0..<2_200) * 10
+    let port = try Ports.reserve()
     let result = try PythonCourse("week3").lab(
       "chaos", "--port", "\(port)", "--duration", "3s", "--interval", "1s", "--clients", "2", "--seed", "1")
     #expect(result.status == 0, "\(result.output)\(result.errors)")

@@ -106,6 +106,7 @@ struct CatchUpTests {
       try term.write(content, to: "in/ana/week1/" + path)
       if CatchUpMarker.stages(ofPath: path).isEmpty { try term.write(content, to: "in/bo/week1/" + path) }
     }
+    try FixedSeeds.installKeys(in: term.folder)
     let grade = "grade in --assignment 1A --seeds 1 --received 2020-09-14 --unsandboxed"
     #expect(try term.lab(grade).matches(of: /(\w+) is graded in 1A/).map(\.1) == ["bo"])
     #expect(try term.points()["ana"] == "0")

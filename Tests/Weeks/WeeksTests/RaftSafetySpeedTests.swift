@@ -1,9 +1,16 @@
+import TestSupport
 import Testing
 import Weeks
 
 @Suite("The speed of Raft safety")
 struct RaftSafetySpeedTests {
-  @Test("is printed for a status alone and for five nodes at work")
+  @Test func `A long log is committed on five nodes`() throws {
+    var safety = RaftSafety(nodes: 5)
+    _ = try work(100_000, &safety)
+    #expect(safety.highestCommitted == 100_000)
+  }
+
+  @Test("is printed for a status alone and for five nodes at work", .benchmark)
   func speed() throws {
     let clock = ContinuousClock()
     let events = 5_000_000

@@ -75,8 +75,7 @@ public struct UnifiedPatch {
       }
       var lines = String(decoding: data, as: UTF8.self).components(separatedBy: "\n")
       let places = lines.indices.filter { start in
-        start + hunk.before.count <= lines.count
-          && Array(lines[start..<(start + hunk.before.count)]) == hunk.before
+        lines[start...].starts(with: hunk.before)
       }
       guard places.count == 1, let place = places.first else {
         throw LabError(

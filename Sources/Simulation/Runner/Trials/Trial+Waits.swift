@@ -33,11 +33,11 @@ extension Trial {
   /// How long to wait for the nodes from now on: the given time, unless the run has an `EarlyStop`.
   public func timeLimit(_ milliseconds: Int) -> Int {
     guard milliseconds >= LongWait.minMilliseconds else { return milliseconds }
-    longWaits.append(LongWait(startMilliseconds: nowMilliseconds, lengthMilliseconds: milliseconds))
-    if let limit = alterations.eventLimit, eventsSeen > limit.beforeWait,
+    shrinking.longWaits.append(LongWait(startMilliseconds: nowMilliseconds, lengthMilliseconds: milliseconds))
+    if let limit = alterations.eventLimit, counts.eventsSeen > limit.beforeWait,
       milliseconds >= limit.waitMilliseconds
     {
-      hasWaitedTooLate = true
+      shrinking.hasWaitedTooLate = true
     }
     guard let stop = alterations.earlyStop?.stopMilliseconds, stop > nowMilliseconds else {
       return milliseconds
@@ -48,13 +48,14 @@ extension Trial {
   /// The longest wait whose deadline has just passed.
   var expiredWait: LongWait? {
     let recent = nowMilliseconds - Self.maxProbeMilliseconds...nowMilliseconds
-    return longWaits.filter { recent.contains($0.endMilliseconds) }.max {
+    return shrinking.longWaits.filter { recent.contains($0.endMilliseconds) }.max {
       ($0.lengthMilliseconds, $0.startMilliseconds) < ($1.lengthMilliseconds, $1.startMilliseconds)
     }
   }
 
   func checkEventLimit() throws {
-    guard let limit = alterations.eventLimit, eventsSeen > limit.total || hasWaitedTooLate else { return }
+    guard let limit = alterations.eventLimit, counts.eventsSeen > limit.total || shrinking.hasWaitedTooLate
+    else { return }
     throw NotExercised(Text(verbatim: "the run has reached its limit of events"))
   }
 }

@@ -1,6 +1,5 @@
 import Diagnosis
 import Foundation
-import Stories
 import TerminalOutput
 
 /// What `--step` shows of the nodes' insides after an event.

@@ -1,12 +1,12 @@
 import Decisions
 import Diagnosis
-import Diagrams
 import Foundation
 import GradePolicy
 import GradebookDatabase
 import Localization
 import Settings
 import SharedRecords
+import Stories
 
 /// The feedback pages of a class for one week or assignment.
 package struct FeedbackPages: Sendable {

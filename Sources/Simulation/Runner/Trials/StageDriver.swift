@@ -11,25 +11,28 @@ extension Trial {
   /// Sets the driver of this run. A later one replaces an earlier one.
   public func register(_ driver: any StageDriver) {
     // The driver refers to the trial, and only `perform` ends that cycle.
-    if isPerforming { self.driver = driver }
+    if handOverState.isPerforming { handOverState.driver = driver }
   }
 
   /// Runs a script, then the driver's part if the script hands over, and then the audit.
   func perform(_ script: (Trial) throws -> Void) throws {
-    isPerforming = true
-    defer { (driver, isPerforming) = (nil, false) }
+    handOverState.isPerforming = true
+    defer {
+      handOverState.driver = nil
+      handOverState.isPerforming = false
+    }
     do {
       try script(self)
       try handOverIfPlanned()
     } catch let handOver as HandOver {
       try endScript()
-      self.handOver = handOver
-      try driver?.takeOver()
+      handOverState.handOver = handOver
+      try handOverState.driver?.takeOver()
     }
     guard !hasEndedProgram else { return }
     // Every run has the audit's crashes, so they say nothing about what the scenario covers.
     let recorder = coverageRecorder.take()
     defer { coverageRecorder = recorder }
-    try always { try driver?.audit() }
+    try always { try handOverState.driver?.audit() }
   }
 }

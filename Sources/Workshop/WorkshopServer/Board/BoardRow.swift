@@ -5,7 +5,6 @@ import Languages
 import Localization
 import Runner
 import WorkshopAPI
-import WorkshopDatabase
 
 /// One participant's line on the board.
 package struct BoardRow: Encodable, Sendable {

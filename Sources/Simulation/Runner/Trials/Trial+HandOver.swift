@@ -22,7 +22,7 @@ extension Trial {
   func compose(hasSituation: Bool) {
     isComposed = true
     var stream = RandomStream(seed: Mixing.combine(seed, stableHash("hand-over")))
-    handOverPlan =
+    handOverState.plan =
       hasSituation && stream.chance(partsPerMillion: 600_000)
       ? .atSituation : .atRandom(oneIn: stream.element(of: [3, 8, 24]))
   }
@@ -32,10 +32,12 @@ extension Trial {
   /// `advance(milliseconds:)` and the clients' work do that. A driver adds its other safe points.
   public func offerHandOver(beforeWaiting milliseconds: Int = 0) throws {
     try handOverIfSituationIsReached()
-    guard case .atRandom(let oneIn) = handOverPlan, !involvedNodes.isEmpty else { return }
+    guard case .atRandom(let oneIn) = handOverState.plan, !handOverState.involvedNodes.isEmpty else { return }
     let isLong = milliseconds >= Self.longWaitMilliseconds
     // A step keeps its number when shrinking leaves out others, so a shrunk run hands over at the same one.
-    guard Mixing.reduce(Mixing.combine(seed, UInt64(steps.count)), to: 1...(isLong ? 2 : oneIn)) == 1 else {
+    guard
+      Mixing.reduce(Mixing.combine(seed, UInt64(shrinking.steps.count)), to: 1...(isLong ? 2 : oneIn)) == 1
+    else {
       return
     }
     try handOverIfPlanned(waitMilliseconds: isLong ? milliseconds : 0)
@@ -43,32 +45,33 @@ extension Trial {
 
   /// Marks a point within a wait at which the driver could take over, so that it starts soon after the situation.
   public func handOverIfSituationIsReached() throws {
-    if hasReachedSituation, case .atSituation = handOverPlan { try handOverIfPlanned() }
+    if handOverState.hasReachedSituation, case .atSituation = handOverState.plan { try handOverIfPlanned() }
   }
 
   /// Marks the last point at which the driver could take over, such as before final checks that cannot be repeated.
   public func handOverIfPlanned() throws { try handOverIfPlanned(waitMilliseconds: 0) }
 
   /// Lets the script run to its end.
-  public func cancelHandOver() { handOverPlan = nil }
+  public func cancelHandOver() { handOverState.plan = nil }
 
   /// Runs a part of a script that must not be left halfway, such as a request that the driver does not know about.
   public func withoutHandOver<Result>(_ body: () throws -> Result) rethrows -> Result {
-    uninterruptibleDepth += 1
-    defer { uninterruptibleDepth -= 1 }
+    handOverState.uninterruptibleDepth += 1
+    defer { handOverState.uninterruptibleDepth -= 1 }
     return try body()
   }
 
   /// Names nodes for the nemesis to aim at after a hand-over. Crashes and partitions name theirs by themselves.
   public func involve(_ nodes: [Int]) {
-    guard handOverPlan != nil else { return }
-    involvedNodes = Array(
-      (nodes + involvedNodes.filter { !nodes.contains($0) }).prefix(Self.maxInvolvedNodes))
+    guard handOverState.plan != nil else { return }
+    handOverState.involvedNodes = Array(
+      (nodes + handOverState.involvedNodes.filter { !nodes.contains($0) }).prefix(Self.maxInvolvedNodes))
   }
 
   private func handOverIfPlanned(waitMilliseconds: Int) throws {
-    guard handOverPlan != nil, driver != nil, uninterruptibleDepth == 0 else { return }
-    handOverPlan = nil
-    throw HandOver(nodes: involvedNodes, waitMilliseconds: waitMilliseconds)
+    guard handOverState.plan != nil, handOverState.driver != nil, handOverState.uninterruptibleDepth == 0
+    else { return }
+    handOverState.plan = nil
+    throw HandOver(nodes: handOverState.involvedNodes, waitMilliseconds: waitMilliseconds)
   }
 }

@@ -1,11 +1,10 @@
+import Builds
 import CourseFolder
 import Curriculum
 import Foundation
 import Languages
 import Platform
 import ProgressDatabase
-import ReferenceSolutions
-import Verification
 
 /// The files of a week's reference solution, optionally with a mutant's bug.
 package struct SolutionCopy {

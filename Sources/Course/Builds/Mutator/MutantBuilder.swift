@@ -1,4 +1,3 @@
-import Builds
 import CourseFolder
 import Curriculum
 import Foundation

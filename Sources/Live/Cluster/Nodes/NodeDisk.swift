@@ -1,6 +1,6 @@
 import Foundation
-import Glibc
 import LabKit
+import Platform
 
 /// What a node has persisted: a journal of changes, which may end anywhere when the machine stops.
 ///
@@ -10,27 +10,17 @@ package struct NodeDisk: ~Copyable {
   /// A journal is written anew when it is that many times as long as what is in it, and not small.
   private static let (longestRatio, smallBytes) = (4, 1 << 20)
 
-  private let file: String
-  private var descriptor: Int32
-  private var values: [String: [UInt8]] = [:]
-  private var journalBytes = 0
+  private var journal: JournalFile
+  private var values: [String: [UInt8]]
   /// Whether something that was set may be lost with the machine.
   package private(set) var isDirty = false
 
   /// Opens the journal, and reads what is there.
   package init(file: URL) throws(DiskTrouble) {
-    self.file = file.path
-    descriptor = open(file.path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
-    guard descriptor >= 0 else { throw DiskTrouble("open", file.path) }
-    guard let content = try? Data(contentsOf: file) else { throw DiskTrouble("read", file.path) }
-    journalBytes = Self.read([UInt8](content), into: &values)
-    // What a crash has left unfinished must not stand before what comes now.
-    guard ftruncate(descriptor, journalBytes) == 0, lseek(descriptor, 0, SEEK_END) >= 0 else {
-      throw DiskTrouble("write", file.path)
-    }
+    var values: [String: [UInt8]] = [:]
+    journal = try JournalFile(file) { Self.read($0, into: &values) }
+    self.values = values
   }
-
-  deinit { close(descriptor) }
 
   /// Every key with its value, by name.
   package var entries: [(key: String, value: [UInt8])] {
@@ -40,15 +30,15 @@ package struct NodeDisk: ~Copyable {
   /// Replaces the value under a key. It is written, and may be lost with the machine until `sync` has returned.
   package mutating func set(_ value: [UInt8], under key: String) throws(DiskTrouble) {
     values[key] = value
-    try write(Self.record(key, value), to: descriptor)
+    try journal.append(Self.record(key, value))
     isDirty = true
-    if journalBytes > Self.smallBytes, journalBytes > Self.longestRatio * contentBytes { try rewrite() }
+    if journal.size > Self.smallBytes, journal.size > Self.longestRatio * contentBytes { try rewrite() }
   }
 
   /// Returns when everything that was set is on the disk.
   package mutating func sync() throws(DiskTrouble) {
     guard isDirty else { return }
-    guard fdatasync(descriptor) == 0 else { throw DiskTrouble("write", file) }
+    try journal.sync()
     isDirty = false
   }
 
@@ -56,36 +46,8 @@ package struct NodeDisk: ~Copyable {
 
   /// Puts a journal that holds each value once in the place of this one, in one step.
   private mutating func rewrite() throws(DiskTrouble) {
-    let next = open(file + ".new", O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
-    guard next >= 0 else { throw DiskTrouble("write", file + ".new") }
-    journalBytes = 0
-    do throws(DiskTrouble) {
-      for (key, value) in entries { try write(Self.record(key, value), to: next) }
-      guard fdatasync(next) == 0, rename(file + ".new", file) == 0 else { throw DiskTrouble("write", file) }
-    } catch {
-      close(next)
-      throw error
-    }
-    close(descriptor)
-    descriptor = next
+    try journal.replace(with: entries.flatMap { Self.record($0.key, $0.value) })
     isDirty = false
-    // The new name, too, must outlive the machine.
-    let folder = open(file.parentPath, O_RDONLY | O_CLOEXEC)
-    guard folder >= 0 else { return }
-    fsync(folder)
-    close(folder)
-  }
-
-  private mutating func write(_ record: [UInt8], to descriptor: Int32) throws(DiskTrouble) {
-    var written = 0
-    while written < record.count {
-      let count = record.withUnsafeBytes {
-        Glibc.write(descriptor, $0.baseAddress! + written, $0.count - written)
-      }
-      guard count > 0 || errno == EINTR else { throw DiskTrouble("write", file) }
-      written += max(0, count)
-    }
-    journalBytes += record.count
   }
 
   // MARK: Records
@@ -114,15 +76,5 @@ package struct NodeDisk: ~Copyable {
       values[key] = Array(value)
     }
     return reader.offset
-  }
-}
-
-/// A node's disk failed: the node stops at that effect.
-package struct DiskTrouble: Error, Sendable, CustomStringConvertible {
-  package let description: String
-
-  /// Says what the system said last.
-  package init(_ action: String, _ path: String) {
-    description = "its disk failed: cannot \(action) \(path): \(String(cString: strerror(errno)))"
   }
 }

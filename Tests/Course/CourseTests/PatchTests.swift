@@ -1,0 +1,59 @@
+import Builds
+import Curriculum
+import Foundation
+import Languages
+import TestSupport
+import Testing
+import Verification
+import Weeks
+
+struct PatchTests {
+  private let suites = Suites.all.flatMap { $0.languages.map($0.written) }
+  private let repository = LabProcess.repository
+
+  private func files(in folder: URL) throws -> [String: Data] {
+    try SourceFiles.all(in: folder).reduce(into: [:]) {
+      $0[$1] = try Data(contentsOf: folder.appendingPathComponent($1))
+    }
+  }
+
+  @Test func `Every mutant and variant applies, and names stages and scenarios that exist`() throws {
+    let tests = repository.appendingPathComponent("Tests")
+    let all = try SourceFiles.all(in: tests).filter { $0.hasSuffix(".patch") }
+    var applied = 0
+    for suite in suites {
+      for design in Design.all(of: suite, in: repository) {
+        let sources = try files(in: design.folder)
+        var patches = design.mutants.compactMap(\.patch)
+        if design.name == Design.referenceName, suite.language.id == ProgrammingLanguages.standard.id {
+          patches += try Verifier().patches("Variants", suite)
+        }
+        for patch in patches {
+          var patched = sources
+          try UnifiedPatch(file: patch).apply(to: &patched)
+          #expect(patched != sources, "\(patch.path)")
+          _ = try Verifier().ordered(Verifier().scenarios(for: patch, suite), for: patch)
+          applied += 1
+        }
+      }
+    }
+    #expect(applied == all.count)
+  }
+
+  @Test func `The sample that every commit verifies has a mutant for each stage`() throws {
+    let sample = try String(contentsOfFile: repository.path + "/Tests/Harness/sample.txt", encoding: .utf8)
+    var uncovered = Set(Suites.all.flatMap(\.stages).map(\.id))
+    for suite in suites {
+      let line = sample.split(separator: "\n").first {
+        $0.hasPrefix("\(suite.week) \(suite.language.id) mutants ")
+      }
+      let mutants = Design.all(of: suite, in: repository).flatMap(\.mutants)
+      for name in try #require(line).split(separator: " ").dropFirst(3) {
+        let patch = try #require(mutants.first { $0.name == name }?.patch, "\(name)")
+        let scenario = try UnifiedPatch(file: patch).expectedCatcher ?? ""
+        uncovered.remove(String(scenario.prefix { $0 != "." }))
+      }
+    }
+    #expect(uncovered == [])
+  }
+}
