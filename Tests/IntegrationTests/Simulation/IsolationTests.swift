@@ -147,9 +147,13 @@ struct IsolationTests {
     #expect(result.points == result.scenario.points)
     let remark = try #require(result.remark)
     #expect(remark.english.contains("Sort it before you iterate"))
-    #expect(remark.english.contains("They diverge at "))
-    #expect(remark.english.contains("timer election"))
-    #expect(remark.english.contains(/comes from Sources\/Raft\/Raft\+Election\.swift:\d+/), "\(remark)")
+    // Swift draws the other order itself, so the runs may first differ in any handler that sends to all peers.
+    #expect(remark.english.contains(/They diverge at .*, after: n\d+ \S/), "\(remark)")
+    let sends = try #require(
+      remark.english.firstMatch(of: /one order: +send \w+ → (n\d+).*\n +another: +send \w+ → (n\d+)/),
+      "\(remark)")
+    #expect(sends.1 != sends.2)
+    #expect(remark.english.contains(/comes from Sources\/Raft\/Raft\+\w+\.swift:\d+/), "\(remark)")
   }
 
   @Test("a program that remembers earlier runs is non-deterministic")
