@@ -19,7 +19,8 @@ package struct CodeNames: Sendable {
   /// Replaces each span between backticks that is in the table as a whole.
   package func applied(to text: String) -> String {
     guard !replacements.isEmpty, text.utf8.contains(UInt8(ascii: "`")) else { return text }
-    var pieces = text.split(separator: "`", omittingEmptySubsequences: false).map(String.init)
+    var pieces = text.utf8.split(separator: UInt8(ascii: "`"), omittingEmptySubsequences: false)
+      .map { String(Substring($0)) }
     for index in stride(from: 1, to: pieces.count - 1, by: 2) {
       pieces[index] = replacements[pieces[index]] ?? pieces[index]
     }

@@ -55,7 +55,6 @@ struct DesignTests {
     #expect(!others.isEmpty)
     for design in others {
       for patch in design.mutants.compactMap(\.patch) {
-
         let first = try Verifier().ordered(Verifier().scenarios(for: patch, suite), for: patch).first
         #expect(try first?.id == UnifiedPatch(file: patch).expectedCatcher, "\(patch.lastPathComponent)")
       }

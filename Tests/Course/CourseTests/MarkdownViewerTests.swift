@@ -2,6 +2,7 @@ import CourseFolder
 import Distribution
 import Foundation
 import Languages
+import Platform
 import TestSupport
 import Testing
 
@@ -48,9 +49,10 @@ struct MarkdownViewerTests {
     let forViewer = try page.replacingMatches(of: "<!-- lab: .*? -->") { _ in "" }
     let swift = try MarkdownHTML.render(PageRenderer(ProgrammingLanguages.standard).render(forViewer))
     func words(_ html: String) -> [Substring] {
-      html.replacing("<p>", with: " ").replacing("</p>", with: " ").split(whereSeparator: \.isWhitespace)
+      html.pieces(around: "<p>").flatMap { $0.pieces(around: "</p>") }
+        .flatMap { $0.split(whereSeparator: \.isWhitespace) }
     }
-    let (seen, expected) = (words(html.replacing(Self.rawHTML, with: "")), words(swift))
+    let (seen, expected) = (words(html.pieces(around: Self.rawHTML).joined()), words(swift))
     let same = zip(seen, expected).prefix { $0 == $1 }.count
     return seen == expected
       ? found

@@ -10,7 +10,6 @@ import Testing
 /// The live cluster from the outside: the command, its ports, its processes.
 @Suite("lab cluster", .serialized, .timeLimit(.minutes(30)))
 struct ClusterCommandTests {
-
   /// A cluster of five nodes that a test has started.
   private final class Cluster {
     let course: URL

@@ -2,6 +2,7 @@ import Curriculum
 import Foundation
 import Languages
 import Localization
+import Platform
 
 /// Turns a page that all programming languages share into the page for one of them.
 ///
@@ -37,7 +38,7 @@ package struct PageRenderer: Sendable {
   private func resolving(_ page: String, sectionsOf id: String) -> String {
     let isVisible = id == ProgrammingLanguages.standard.id
     let (opening, closing) = isVisible ? ("<!-- \(id) -->", "<!-- /\(id) -->") : ("<!-- \(id):", "-->")
-    let pieces = page.components(separatedBy: opening)
+    let pieces = page.pieces(around: opening)
     return pieces.dropFirst().reduce(into: pieces[0]) { result, piece in
       guard let end = piece.range(of: closing) else {
         result += opening + piece

@@ -72,7 +72,6 @@ struct DeadlineGrader {
     let copies = submissions.lazy.filter { $0.digest == submission.digest }
     return copies.min { deadline.time(of: $0) < deadline.time(of: $1) } ?? submission
   }
-
 }
 
 extension ClassRecords.Result {

@@ -13,12 +13,13 @@ extension SuiteRunner.SeedResult {
     (trace, requestBodies, tally) = (trial.recording ?? [], trial.requestBodies, trial.tally)
     (probeMicroseconds, subjects) = (trial.probeMicroseconds, trial.subjects)
     (isUnconditional, hasReachedSituation) = (trial.isUnconditional, trial.hasReachedSituation)
-    (faultKinds, hasRandomFaults, advances) = (
-      trial.shrinking.faultKinds, trial.hasRandomFaults, trial.shrinking.advances
-    )
+    faultKinds = trial.shrinking.faultKinds
+    hasRandomFaults = trial.hasRandomFaults
+    advances = trial.shrinking.advances
     extraWork = trial.extraWork
     if outcome == .failed {
-      (expiredWait, isFoundInTrace) = (trial.expiredWait, trial.shrinking.isFoundInTrace)
+      expiredWait = trial.expiredWait
+      isFoundInTrace = trial.shrinking.isFoundInTrace
     }
     if outcome != .passed { (steps, clientOperations) = (trial.steps, trial.clientOperations) }
   }

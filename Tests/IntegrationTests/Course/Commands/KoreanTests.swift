@@ -3,6 +3,7 @@ import Curriculum
 import Diagnosis
 import Foundation
 import Languages
+import Platform
 import TestSupport
 import Testing
 import WeekDiagrams

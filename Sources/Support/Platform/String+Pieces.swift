@@ -1,0 +1,17 @@
+extension String {
+  /// As `components(separatedBy:)`, but it compares bytes, which is many times faster on a page.
+  package func pieces(around separator: String) -> [String] {
+    let pattern = Array(separator.utf8)
+    var text = self
+    return text.withUTF8 { bytes in
+      var pieces: [String] = []
+      var start = 0
+      for index in bytes.indices where index >= start && bytes[index] == pattern.first {
+        guard bytes[index...].starts(with: pattern) else { continue }
+        pieces.append(String(decoding: bytes[start..<index], as: UTF8.self))
+        start = index + pattern.count
+      }
+      return pieces + [String(decoding: bytes[start...], as: UTF8.self)]
+    }
+  }
+}
