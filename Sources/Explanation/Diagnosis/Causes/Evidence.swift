@@ -16,9 +16,10 @@ struct Evidence {
     followViolation()
     followSubjects()
     followLastRound()
+    followPeerReplies()
     describeHandlers()
     guard picture.violation.failingEvent == nil, let node = end.suspects.first else { return }
-    if let write = end.lastWrite(of: end.subjectPaths(on: node), on: node), write.boot != 1 {
+    if let write = end.lastWrite(of: end.subjectParts(on: node), on: node), write.boot != 1 {
       add(.subjectDecision, to: write.id)
     }
   }
@@ -34,7 +35,7 @@ struct Evidence {
       // Most handlers that a crash interrupts have nothing to do with the subject.
       let isUnrelated =
         event.isInterrupted == true && !picture.subjects.isEmpty && clues[event.id]?[.subjectWrite] == nil
-      if !event.notes.isEmpty && !isUnrelated || event.effects.contains(where: { $0.note != nil }) {
+      if !event.notes.isEmpty && !isUnrelated {
         add(.annotation, to: event.id)
       }
       // Every node starts, so a first start tells something only if the failure leads back to it.
@@ -60,6 +61,18 @@ struct Evidence {
     }
   }
 
+  /// The first answer of each peer that a node asked for a cited request about a key.
+  private mutating func followPeerReplies() {
+    guard picture.subjects.contains(where: { $0.kind == .key }) else { return }
+    func receipts(_ event: Int) -> [Int] {
+      picture.events[event].sends.compactMap(\.message).compactMap { picture.messages[$0].arrivals.first }
+    }
+    let replies = picture.operations.filter(\.isConcerned).compactMap(\.requests.last).map { request in
+      receipts(request).flatMap(receipts).filter { picture.events[$0].node == picture.events[request].node }
+    }
+    for reply in replies.last(where: { !$0.isEmpty }) ?? [] { add(.peerReply, to: reply) }
+  }
+
   /// The handlers that set what a restart has lost.
   private mutating func followLosses(of restart: RunPicture.Event) {
     for lost in restart.changes {
@@ -70,21 +83,32 @@ struct Evidence {
     }
   }
 
+  /// The handler that wrote what a restart has lost of a subject.
+  private mutating func followLostSubject(of restart: RunPicture.Event) {
+    let lost = Set(picture.subjectChanges(of: restart).map(\.path))
+    let write = events[..<restart.id].last {
+      $0.node == restart.node && $0.fieldChanges.contains { lost.contains($0.path) }
+    }
+    if let write { add(.subjectDecision, to: write.id) }
+  }
+
   /// The handlers that wrote a subject or heard of it.
   private mutating func followSubjects() {
     guard picture.violation.subjects != nil else { return }
-    var (mentions, writes) = (Set<String>(), [String: Int]())
+    var (mentions, writes) = (Set<String>(), [[String]: Int]())
     for event in events {
-      let input = picture.input(of: event)
+      let input = event.words.values + [event.message.flatMap { picture.messages[$0].contents } ?? ""]
       if !picture.subjectChanges(of: event).isEmpty {
         add(.subjectWrite, to: event.id)
-        if event.kind == .start { add(.annotation, to: event.id) }
+        if event.kind == .start {
+          add(.annotation, to: event.id)
+          followLostSubject(of: event)
+        }
         guard event.kind == .receive, let first = writes.updateValue(event.id, forKey: input) else {
           continue
         }
         for repeated in [first, event.id] { add(.repeatedWrite, to: repeated) }
-      } else if picture.mentionsSubject(([input] + event.effects.map(picture.output)).joined(separator: " "))
-      {
+      } else if picture.mentionsSubject(event) {
         add(
           .subjectMention, to: event.id,
           percent: mentions.insert("\(event.node) \(input)").inserted ? 100 : 40)
