@@ -29,7 +29,12 @@ struct EffectList {
 
   /// - Parameter columns: The room. Effects other than the main one are left out from the end until the text fits.
   func text(columns: Int) -> Text {
-    var groups: [[RunPicture.Effect]?] = effects.grouped { "\($0.kind) \($0.label ?? "")" }
+    // Equal effects share a part, but never across a persist, because that order matters.
+    var persistCount = 0
+    var groups: [[RunPicture.Effect]?] = effects.grouped { effect in
+      if effect.kind == .persist { persistCount += 1 }
+      return "\(effect.kind) \(effect.label ?? "") \(persistCount)"
+    }
     func text(messageColumns: Int) -> Text {
       var parts: [Text] = []
       for (index, group) in groups.enumerated() where group != nil || index == 0 || groups[index - 1] != nil {

@@ -42,8 +42,7 @@ package struct EventLines {
       lines += prints(of: event, atMost: detail.rawValue) + changes(of: event, atMost: detail.rawValue)
       if listsEffects { lines += self.lines(of: effects, atMost: detail.rawValue) }
     }
-    let notes =
-      detail == .brief && event.isInterrupted != true ? [] : event.notes.prefix(max(1, detail.rawValue))
+    let notes = event.notes.prefix(max(1, detail.rawValue))
     lines += notes.flatMap { indented("! \($0)", atMost: 3, .yellow) }
     guard let broken else { return lines }
     return lines + indented("◀ \(broken.seen) \(broken.rule)", atMost: 4, .red)

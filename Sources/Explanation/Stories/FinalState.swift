@@ -45,7 +45,9 @@ struct FinalState {
     let table =
       picture.violation.index == nil ? [] : explainer.table(of: picture, after: last, columns: columns)
     let showsTimers = isLong && picture.facts.kind != .safety
-    guard showsTimers || table.isEmpty && !picture.roles.isEmpty else { return table }
+    guard showsTimers || table.isEmpty && !picture.roles.isEmpty && picture.violation.subjects == nil else {
+      return table
+    }
     let states = showsTimers ? NodeStates(picture) : NodeStates(picture, after: last + 1)
     func text(_ node: Int) -> Text {
       showsTimers || states[node]?.isUp != true
@@ -57,7 +59,7 @@ struct FinalState {
     let rows = nodes.grouped(by: text).flatMap { alike in
       wrapped("  \(alike.map { "n\($0)" }.joined(separator: ", "))  " + text(alike[0]), atMost: 2)
     }
-    return table + [StoryLine("The status that each node reports at the end:", .bold)] + rows
+    return table + wrapped("The status that each node reports at the end:", atMost: 2, .bold) + rows
   }
 
   private func wrapped(_ text: Text, atMost limit: Int, _ colour: Screen.Colour? = nil) -> [StoryLine] {

@@ -40,8 +40,12 @@ struct Timeline {
         (cited.prefix(3), .full), (cited.prefix(1).compactMap(picture.sender)[...], .brief),
       ]
     }
+    // A wrong status may come from the message that the node has believed.
+    let failing = picture.violation.subjects == nil ? picture.violation.failingEvent : nil
+    let sender = [failing.flatMap(picture.sender)].compactMap(\.self)
     return [
-      (cited.prefix(2), .brief), (ranked.prefix(2), .usual), (cited.prefix(5), .brief),
+      (cited.prefix(2), .brief), (sender[...], .usual), (cited.prefix(sender.count), .full),
+      (ranked.prefix(2), .usual), (cited.prefix(5), .brief),
       (ranked.prefix(1), .full),
       (cited.prefix(1), .usual), (ranked.prefix(4), .usual), (ranked.prefix(4), .brief),
       (ranked.prefix(4) + cited.prefix(1), .full),

@@ -14,9 +14,10 @@ struct StoredScreenTests {
   func `A Korean screen fits too`(failure: StudentCase) throws {
     let stored = try StoredTrace(contentsOf: failure.file("trace.gz"))
     let story = try failure.story(of: stored.replay(failure), stored.experiments)
-    let lines = try Language.using(#require(Language.translator(for: "ko"))) {
+    let lines = Language.using(Language.translator(for: "ko")) {
       story.lines(columns: 80).map(\.text)
     }
+    #expect(lines.contains { $0.contains("실패") })
     #expect(lines.count <= FailureStory.mostLines && lines.allSatisfy { $0.displayColumns <= 80 })
     #expect(lines.contains { $0.contains("◀") } == (story.picture?.violation.wrongStep != nil))
   }

@@ -11,7 +11,7 @@ import TestSupport
 import Testing
 import Weeks
 
-/// Runs the programs behind the stored traces. `LAB_WRITE_SCREENS=1` records the traces again, and shrinks a run whose file is
+/// Runs the programs behind the stored traces. `LAB_WRITE_SCREENS=1` records a trace, and shrinks a run, whose file is
 /// missing.
 @Suite("Screens that must show the cause", .serialized, .courseFolder)
 struct StudentCaseTests {
@@ -50,7 +50,10 @@ struct StudentCaseTests {
     .first { FileManager.default.fileExists(atPath: $1.path) }
     let student =
       try solution.map { try course(with: $1, in: suite.written(in: $0)) } ?? StudentCourse(of: suite)
-    if file.pathExtension == "patch" {
+    if mistake.hasPrefix("learners/") {
+      // Some of these add a file, which a mutant's patch may not.
+      try Tool.output(of: ["git", "-C", student.course.folder(of: suite).path, "apply", file.path])
+    } else if file.pathExtension == "patch" {
       let folder = student.course.folder(of: suite)
       var contents: [String: Data] = [:]
       for path in try SourceFiles.all(in: folder) {
@@ -97,7 +100,7 @@ struct StudentCaseTests {
 
   /// `StoredScreenTests` checks the other cases' screens without a build.
   private static let liveCases = StudentCase.all.dropFirst().filter {
-    StudentCase.rewritesFiles || !$0.hasStoredTrace
+    !FileManager.default.fileExists(atPath: $0.file("trace.gz").path)
       || ["week2-empty-replica", "week1-deposed-leader-no-timer"].contains($0.name)
   }
 

@@ -12,7 +12,7 @@ package struct StoredTrace: Codable {
   /// The scenario no longer does what it did when the trace was recorded.
   struct Outdated: Error, CustomStringConvertible {
     let description: String =
-      "The stored trace does not fit. Record it again: LAB_WRITE_SCREENS=1 Tests/run --filter StudentCaseTests"
+      "The stored trace does not fit. Delete it, and run: LAB_WRITE_SCREENS=1 Tests/run --filter StudentCaseTests"
   }
 
   /// One call of `SimulatedWorld.run`.

@@ -5,7 +5,7 @@ package enum Clue: String, CaseIterable, Sendable {
   case subjectDecision, lastOfKind, repeatedWrite, causalChain, subjectWrite, annotation, subjectMention,
     turningPoint
   case previousChange, rarity, repetition
-  case peerReply
+  case peerReply, unansweredMessage
 
   /// What the clue adds to an event's score.
   var weight: Int {
@@ -35,6 +35,8 @@ package enum Clue: String, CaseIterable, Sendable {
 
     // A coordinator's reply cannot be understood without what its peers told it.
     case .peerReply: 75
+    // In a stuck run, a message that is answered elsewhere, but not here.
+    case .unansweredMessage: 110
     }
   }
 }

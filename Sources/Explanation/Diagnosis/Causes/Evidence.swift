@@ -18,6 +18,8 @@ struct Evidence {
     followLastRound()
     followPeerReplies()
     describeHandlers()
+    followUnansweredMessage()
+    followLastRestart(end)
     guard picture.violation.failingEvent == nil, let node = end.suspects.first else { return }
     if let write = end.lastWrite(of: end.subjectParts(on: node), on: node), write.boot != 1 {
       add(.subjectDecision, to: write.id)
@@ -38,6 +40,9 @@ struct Evidence {
       if !event.notes.isEmpty && !isUnrelated {
         add(.annotation, to: event.id)
       }
+      if picture.facts.kind == .endless, event.kind == .start, !event.notes.isEmpty {
+        add(.subjectDecision, to: event.id)
+      }
       // Every node starts, so a first start tells something only if the failure leads back to it.
       if event.boot != 1 { add(.rarity, to: event.id) }
     }
@@ -49,7 +54,8 @@ struct Evidence {
     let lastChange = events.last { $0.node == picture.facts.blamedNodes?.first && !$0.changes.isEmpty }
     guard let violation = picture.violation.failingEvent ?? lastChange?.id else { return }
     add(.causalChain, to: violation)
-    if picture.events[violation].kind == .start { followLosses(of: picture.events[violation]) }
+    for restart in events where restart.kind == .start && (restart.id == violation || !restart.notes.isEmpty)
+    { followLosses(of: restart) }
     // A wrong reply comes from the node's state, which its previous handler left.
     let node = picture.events[violation].node
     if let previous = picture.events[..<violation].last(where: { $0.node == node && !$0.fieldChanges.isEmpty }
@@ -59,6 +65,40 @@ struct Evidence {
     for (depth, event) in picture.causes(of: violation).prefix(Self.chainLength).enumerated() {
       add(.causalChain, to: event, percent: 100 - 100 * depth / Self.chainLength)
     }
+  }
+
+  private mutating func followUnansweredMessage() {
+    guard picture.facts.kind == .progress, picture.facts.givenNodes == nil else { return }
+    let receipts = events.filter { $0.kind == .receive && picture.isHandledByStudent($0) }
+    // A reply that only sometimes leads to a further message does not count.
+    let requests = receipts.grouped(by: \.label).filter { alike in
+      let isOftenAnswered = 3 * alike.count { !$0.sends.isEmpty } >= alike.count
+      let wasAnsweredAtFirst = !alike[0].sends.isEmpty && alike[0].node == picture.facts.blamedNodes?.first
+      return isOftenAnswered || wasAnsweredAtFirst
+    }
+    let unanswered = requests.joined().filter { event in
+      event.sends.isEmpty && event.from != event.node && picture.facts.concernedNodes.contains(event.node)
+        && (picture.subjects.isEmpty
+          ? event.node == picture.facts.blamedNodes?.first : picture.mentionsSubject(event))
+    }
+    if let last = unanswered.map(\.id).max() { add(.unansweredMessage, to: last) }
+  }
+
+  /// The last restart of a blamed node, if it has lost something of a subject, or the node is stuck on one since.
+  private mutating func followLastRestart(_ end: RunEnd) {
+    let suspects = end.suspects
+    // A node with a replicated log rebuilds its state from that.
+    guard picture.roles.isEmpty, !picture.subjects.isEmpty else { return }
+    let restart = events.last { event in
+      let isStuck = picture.facts.kind == .progress && event.node == suspects.first
+      return event.boot ?? 1 > 1 && suspects.contains(event.node)
+        && (isStuck || clues[event.id]?[.subjectWrite] != nil)
+    }
+    guard let restart,
+      end.lastWrite(of: end.subjectParts(on: restart.node), on: restart.node)?.id ?? 0 <= restart.id
+    else { return }
+    add(.subjectDecision, to: restart.id)
+    add(.annotation, to: restart.id)
   }
 
   /// The first answer of each peer that a node asked for a cited request about a key.

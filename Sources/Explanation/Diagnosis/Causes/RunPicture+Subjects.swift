@@ -81,6 +81,8 @@ extension RunPicture {
       if change.after.map({ mentionsSubject([], $0) }) == true { return (1, change) }
       // Every collection gets a turn before one of them gets a second.
       let turn = min(10, counts[change.path.container] ?? 0)
+      // What a restart has lost matters more than what it has reset.
+      if event.kind == .start { return (turn + (change.after == nil ? 0 : 2), change) }
       return (turn + (change.before == nil ? 1 : 0) + (change.after == nil ? 3 : 1), change)
     }
     return ranked.sorted { $0.rank < $1.rank }.map(\.change)

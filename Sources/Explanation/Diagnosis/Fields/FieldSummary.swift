@@ -19,8 +19,9 @@ package enum FieldSummary {
     for (index, change) in changes.prefix(maxCandidates).enumerated() {
       let limit = columns - (shown.count == changes.count - 1 ? 0 : "; …".count)
       let room = limit - joined(shown + [(change, " ")], marksAdditions: marksAdditions).displayColumns + 1
-      let values = values(
+      var values = values(
         of: change, columns: index == 0 ? room : max(room, minValueColumns), preferring: isPreferred)
+      if change.after == nil, values.displayColumns > room { values = "" }
       guard index == 0 || values.displayColumns <= room else { continue }
       shown.append((change, values))
       text = joined(shown, marksAdditions: marksAdditions)

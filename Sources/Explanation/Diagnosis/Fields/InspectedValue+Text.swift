@@ -52,7 +52,9 @@ extension InspectedValue {
       for (position, index) in ordered.enumerated()
       where width(index) <= room || room >= Self.minUsefulColumns / 2 {
         let share = shape == .record ? max(Self.minUsefulColumns, room / (ordered.count - position)) : room
-        if width(index) <= room || shape == .record || shown.isEmpty {
+        if width(index) <= room || shape == .record || shown.isEmpty
+          || shape == .dictionary && room > Self.minUsefulColumns
+        {
           show(index, columns: min(room, share))
         }
       }

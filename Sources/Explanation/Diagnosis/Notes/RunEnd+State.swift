@@ -12,7 +12,7 @@ extension RunEnd {
     guard ofSubject.isEmpty else { return ofSubject }
     let leader = picture.facts.explainer.leader(in: states)
     if let leader, picture.violation.index != nil, case let tables = peerTables(of: leader), !tables.isEmpty {
-      return ["n\(leader), the leader: \(summary(of: tables, on: leader, columns: 2 * columns))"]
+      return ["n\(leader), the leader: \(summary(of: tables, on: leader, columns: columns * 5 / 2))"]
     }
     return suspects.prefix(1).filter { states[$0]?.isUp == true }.compactMap { node in
       picture.fieldsText(of: node, after: picture.lastRelevantEvent, columns: 2 * columns).map {
@@ -49,7 +49,9 @@ extension RunEnd {
     guard held.contains(where: { lastWrite(of: $0.parts, on: $0.node).map { $0.boot != 1 } == true }) else {
       return []
     }
-    return held.grouped(by: \.parts).map { group in
+    let groups = held.grouped(by: \.parts)
+    let columns = groups.count == 1 ? columns * 3 / 2 : columns
+    return groups.map { group in
       let holders = names(group.map(\.node))
       return
         "\(holders): \(summary(of: group[0].parts, on: group[0].node, columns: columns + 2 - holders.count))"
@@ -65,6 +67,8 @@ extension RunEnd {
     }.map { part in
       // Peers with equal entries share one.
       var table = part.after ?? .empty
+      let suspect = Subject(.member, "n\(suspects.first ?? 0)")
+      table.children.sort { suspect.occurs(in: $0.key) && !suspect.occurs(in: $1.key) }
       table.children = table.children.grouped(by: \.value).map {
         InspectedValue.Child($0.map(\.key).joined(separator: " & "), $0[0].value)
       }

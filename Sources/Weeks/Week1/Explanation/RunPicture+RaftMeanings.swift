@@ -23,7 +23,9 @@ extension RunPicture {
       }
       if event.installsSnapshot {
         meaning.consequences.insert("installs a snapshot", at: 0)
-        if facts.concernedNodes.contains(event.node) { meaning.clues.insert(.turningPoint) }
+        if facts.blamedNodes?.first == event.node, facts.kind == .safety {
+          meaning.clues.formUnion([.subjectDecision, .turningPoint])
+        }
       }
       if event.boot ?? 1 > 1 { events[event.id].notes += event.changes.compactMap(Self.loss) }
       events[event.id].meaning = meaning

@@ -35,7 +35,8 @@ extension CallDescriptions {
       broken.append(
         BrokenStep(
           sent.step, effect: sent.effect,
-          "n\(sent.step.node) used the number \(number) before its restart too.", witness: old.step))
+          "n\(sent.step.node) used the number \(number) before its restart too.", witness: old.step,
+          subjects: [Subject(.request, question)]))
     }
     return broken
   }
