@@ -62,7 +62,9 @@ function nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames
     ];
   }
 
-  const changesOf = (event, part) => event.boot === 1 ? [] : event[part] ?? [];
+  // A collection that becomes empty, or stops being empty, shows in its elements' rows already.
+  const isTelling = ({ before, after }) => !(before == null && after === "[]" || before === "[]" && after == null);
+  const changesOf = (event, part) => event.boot === 1 ? [] : (event[part] ?? []).filter(isTelling);
   function changeText({ path, before, after }) {
     if (after == null) return "− " + path;
     return before == null ? "+ " + path + (after && ": " + after) : `${path}: ${before} → ${after}`;

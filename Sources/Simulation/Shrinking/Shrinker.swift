@@ -57,13 +57,14 @@ public struct Shrinker: Sendable {
     return run?.result.message?.english == record.message ? run : nil
   }
 
-  /// Runs the result of a search once more with its sources.
+  /// Runs the result of a search once more with its sources, and stops it as early as possible.
   private func finish(
-    _ alterations: Alterations, _ tries: Tries, _ first: SuiteRunner.SeedResult, from start: Alterations,
+    _ found: Alterations, _ tries: Tries, _ first: SuiteRunner.SeedResult, from start: Alterations,
     isUnfinished: (SuiteRunner.SeedResult) -> Bool
   ) -> ShrunkRun? {
-    let last = tries.run(alterations, recording: .traceWithSources)
-    guard last.failsLike(first) else { return nil }
+    let full = tries.run(found, recording: .traceWithSources)
+    guard full.failsLike(first) else { return nil }
+    let (alterations, last) = runner.stoppedEarly(full, of: scenario, seed: seed, found) ?? (found, full)
     return ShrunkRun(
       scenario: scenario.id, alterations: alterations, result: last, before: size(first, start),
       after: size(last, alterations), work: tries.work, isUnfinished: isUnfinished(last))
@@ -94,7 +95,6 @@ public struct ShrunkRun: Sendable {
 extension SuiteRunner.SeedResult {
   /// Whether this run breaks the same property as another, and no less clearly.
   func failsLike(_ other: Self) -> Bool {
-    outcome == other.outcome && violation?.requirement == other.violation?.requirement
-      && (isUnconditional || !other.isUnconditional)
+    outcome == other.outcome && property == other.property && (isUnconditional || !other.isUnconditional)
   }
 }

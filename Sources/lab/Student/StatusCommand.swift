@@ -47,9 +47,7 @@ struct StatusCommand: ParsableCommand {
     }
     if !started.isEmpty || (settings.exists && projects.isEmpty) {
       let advice = next?.invitation ?? agenda.conclusion(in: started.map(\.week).joined(separator: ", "))
-      for line in report.lines(
-        course: settings.lines(for: report), next: advice, columns: Screen.columns() ?? .max)
-      {
+      for line in report.lines(course: settings.lines(for: report), next: advice) {
         Screen.say(verbatim: line)
       }
     } else if projects.isEmpty, workshop == nil {

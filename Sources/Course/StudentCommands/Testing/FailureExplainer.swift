@@ -39,12 +39,11 @@ struct FailureExplainer {
       return nil
     }
     var explanation = try self.explanation(of: best, effort: run.shrinkEffort)
-    if !Interrupt.isDeferred, let events = explanation?.distinctEvents, events > Self.maxEventsOfShortRun,
+    if !Interrupt.isDeferred, let events = explanation?.run.eventsSeen, events > Self.maxEventsOfShortRun,
       best.outcome == .failed,
       let next = ordered.dropFirst().first, next.directness == best.directness, next.scenario.isShrunk,
-      best.hasFaults || !next.hasFaults,
       let other = try self.explanation(of: next, effort: run.shrinkEffort.reduced),
-      other.distinctEvents < events
+      other.run.eventsSeen < events
     {
       (best, explanation) = (next, other)
     }

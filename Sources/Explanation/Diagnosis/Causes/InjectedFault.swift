@@ -9,7 +9,8 @@ package struct InjectedFault {
   package let text: Text
   /// When it ended, if it lasted and did end.
   package var endMicroseconds: Int?
-
+  /// The line of code that sent the message, for a fault of one message.
+  package var place: String?
   /// Whether it happened at the end of `event`, and not before it.
   package var followsEvent: Bool = false
 }
@@ -86,6 +87,6 @@ extension RunPicture {
     return InjectedFault(
       event: event, microseconds: message.sentMicroseconds, text: text,
       endMicroseconds: arrival.map { events[$0].timeMicroseconds },
-      followsEvent: true)
+      place: events[event].effects.first { $0.message == message.id }?.place, followsEvent: true)
   }
 }

@@ -18,12 +18,10 @@ package struct PartitionSpread {
         guard let other = owners.updateValue(broker, forKey: partition) else { continue }
         return .violated(
           Violation(
-            .partitionsAreSpreadAcrossNodes.headed(
-              "A partition is available while its owner is up",
-              rule: "A partition must be available while its owner is up."),
+            .partitionsAreSpreadAcrossNodes,
             seen: """
-              A poll of \(partition) failed while only n\(other) was down, and also while only \
-              n\(broker) was down.
+              A partition must be available while its owner is up. A poll of \(partition) failed while only n\(other) \
+              was down, and also while only n\(broker) was down.
               """,
             subjects: [Subject(.partition, partition)]))
       }

@@ -1,5 +1,4 @@
 import Checkers
-import LabKit
 
 /// Whether a log tells of every change of a service's state and of no other, in order for each key: what an outbox promises
 /// (Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 11).
@@ -23,8 +22,8 @@ public struct PublishedChanges: Sendable {
             .onlyPersistedChangesArePublished,
             seen: "The log contains \"\(event)\" (key \(key)). "
               + (expected.isEmpty
-                ? "The service lists no order with that id."
-                : "For that order, the service's list implies only \(words(expected))."),
+                ? "The service has no change with that key on disk."
+                : "For that key, the service has only \(words(expected)) on disk."),
             subjects: [Subject(.order, key)]))
       }
       // A relay that asks again publishes at least once.
@@ -35,8 +34,8 @@ public struct PublishedChanges: Sendable {
             Violation(
               .everyChangeIsPublished,
               seen: """
-                The service lists order \(key), but \"\(expected[position])\" was never published, \
-                although the later event \"\(event)\" was.
+                \"\(expected[position])\" is on the service's disk but was never published, although the later \
+                event \"\(event)\" was.
                 """,
               subjects: [Subject(.order, key)]))
         }
@@ -49,13 +48,11 @@ public struct PublishedChanges: Sendable {
       next[key] = position + 1
     }
     for (key, expected) in changes.sorted(by: { $0.key < $1.key }) where next[key] ?? 0 < expected.count {
-      let event = expected[next[key] ?? 0]
       return .violated(
         Violation(
           .everyChangeIsPublished,
-          seen: event == OrderEvent.cancelled(id: key).value
-            ? "The service lists order \(key) as cancelled, but \"\(event)\" was never published to the log."
-            : "The service lists order \(key), but \"\(event)\" was never published to the log.",
+          seen:
+            "\"\(expected[next[key] ?? 0])\" is on the service's disk but was never published to the log.",
           subjects: [Subject(.order, key)]))
     }
     return .holds

@@ -26,7 +26,7 @@ final class Inspector {
   /// After so many handlers or bytes of frames, no further handler is reported.
   private static let maxHandlers: Int = 24_000
   private static let maxBytes: Int = 24 << 20
-
+  private static let maxMessageLength: Int = 600
   private static let maxWarningsPerHandler: Int = 3
 
   /// How many more warnings the running handler may send. Only an inspected program writes it, and that has one thread.
@@ -35,10 +35,8 @@ final class Inspector {
   private struct Observed {
     var handlers: Int = 0
     var isReported: Bool = false
-    var fields: InspectedValue = .empty
-    var disk: InspectedValue = .empty
-    var fieldReflector = ValueReflector()
-    var diskReflectors: [String: ValueReflector] = [:]
+    var fields: StateOutline = StateOutline()
+    var disk: [String: StateOutline] = [:]
   }
 
   private let configuration: WorldConfiguration
@@ -93,14 +91,14 @@ final class Inspector {
       for number in [node, observed.handlers, microseconds] { frame.integer(number) }
       frame.raw(printed.bytes)
       frame.byte(printed.isTruncated ? 1 : 0)
-      let before = observed.fields
+      var updates: [StateOutline.Update] = []
       if let value = (owner as? any InspectableNode)?.inspectedValue {
-        observed.fields = observed.fieldReflector.tree(of: value, depth: 0)
+        observed.fields.update(to: value, at: "", into: &updates)
       }
-      Self.write(before.edits(to: observed.fields), to: &frame)
+      Self.write(updates, to: &frame)
       // A crash may have dropped persists that were reported, so a start lists the whole disk.
       if let disk, isStart || !observed.isReported {
-        observed.disk = .empty
+        observed.disk = [:]
         frame.byte(1)
         Self.write(
           zip(disk.names, disk.values).flatMap { Self.store($1, under: $0, in: &observed) }, to: &frame)
@@ -121,21 +119,24 @@ final class Inspector {
       guard case .send(_, let receiver) = result.effects[position] else { return true }
       return (1...configuration.nodes).contains(Int(receiver))
     }
-    let contents = result.slots.map { Self.contents(of: messages.value($0), from: node) }
+    let contents = result.slots.map { slot in
+      let (message, describer) = (messages.value(slot), ValueText(maxElements: 8, maxStringLength: 80))
+      let foreign = ForeignRuntime.current?.description(ofMessage: message, from: node)
+      let parts = foreign.map(describer.parts(ofForeignMessage:)) ?? describer.parts(ofMessage: message)
+      return String(parts.joined(separator: ", ").prefix(Self.maxMessageLength))
+    }
     frame.unsigned(UInt64(positions.count))
     for position in positions {
-      var receiver = 0
-      var edits: [InspectedValue.Edit] = []
+      var (receiver, text, updates) = (0, "", [StateOutline.Update]())
       switch result.effects[position] {
-      case .send(let message, let to):
-        receiver = Int(to)
-        edits = [InspectedValue.Edit([], contents[Int(message)])]
+      case .send(let message, let to): (receiver, text) = (Int(to), contents[Int(message)])
       case .persist(let key, let value):
-        edits = Self.store(result.values[Int(value)], under: names.text(key), in: &observed)
+        updates = Self.store(result.values[Int(value)], under: names.text(key), in: &observed)
       case .setTimer, .cancelTimer, .reply, .output: break
       }
       frame.integer(receiver)
-      Self.write(edits, to: &frame)
+      frame.text(text)
+      Self.write(updates, to: &frame)
       let callers = position < result.sources.count ? result.sources[position].callers : []
       frame.unsigned(UInt64(callers.count))
       for address in callers { frame.unsigned(UInt64(address)) }
@@ -147,26 +148,25 @@ final class Inspector {
     }
   }
 
-  private static func contents(of message: Any, from node: Int) -> InspectedValue {
-    var reflector = ValueReflector()
-    return reflector.tree(of: ForeignRuntime.current?.description(ofMessage: message, from: node) ?? message)
-  }
-
   private static func store(_ stored: StoredValue, under key: String, in observed: inout Observed)
-    -> [InspectedValue.Edit]
+    -> [StateOutline.Update]
   {
     let value: Any =
       switch stored {
       case .live(let value): (value as? ForeignData)?.described ?? value
       case .encoded(let bytes): bytes
       }
-    let tree = observed.diskReflectors[key, default: ValueReflector()].tree(of: value)
-    defer { observed.disk[key] = tree }
-    return observed.disk[key]?.edits(to: tree, at: [key]) ?? [InspectedValue.Edit([key], tree)]
+    var updates: [StateOutline.Update] = []
+    observed.disk[key, default: StateOutline()].update(to: value, at: key, depth: 1, into: &updates)
+    return updates
   }
 
-  private static func write(_ edits: [InspectedValue.Edit], to frame: inout WireWriter) {
-    frame.unsigned(UInt64(edits.count))
-    for edit in edits { edit.write(to: &frame) }
+  private static func write(_ updates: [StateOutline.Update], to frame: inout WireWriter) {
+    frame.unsigned(UInt64(updates.count))
+    for update in updates {
+      frame.text(update.path)
+      frame.byte(update.text == nil ? 0 : 1)
+      if let text = update.text { frame.text(text) }
+    }
   }
 }
