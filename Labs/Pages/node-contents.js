@@ -62,9 +62,7 @@ function nodeContents(picture, { t, element, jumpButton, milliseconds, roleNames
     ];
   }
 
-  // A collection that becomes empty, or stops being empty, shows in its elements' rows already.
-  const isTelling = ({ before, after }) => !(before == null && after === "[]" || before === "[]" && after == null);
-  const changesOf = (event, part) => event.boot === 1 ? [] : (event[part] ?? []).filter(isTelling);
+  const changesOf = (event, part) => event.boot === 1 ? [] : event[part] ?? [];
   function changeText({ path, before, after }) {
     if (after == null) return "− " + path;
     return before == null ? "+ " + path + (after && ": " + after) : `${path}: ${before} → ${after}`;

@@ -790,7 +790,7 @@ function drawViolationLine() {
   pen.setLineDash([]);
   pen.font = "700 12px system-ui, sans-serif";
   const words = document.body.dataset.isProgress === "true"
-    ? t("{0} (up to here)", facts.property) : t("{0}: violated here", facts.property);
+    ? t("{0} (up to here)", facts.heading ?? facts.property) : t("{0}: violated here", facts.heading ?? facts.property);
   haloed("✘ " + words, gutter(), y + 35, colours.broken, width - gutter() - 20);
 }
 

@@ -17,6 +17,7 @@ from pathlib import Path, PurePath
 from types import CodeType
 
 from labbuild import entry_point
+from labbuild.aliases import possible_shared_stores
 from labbuild.checks import Finding, findings, imports
 from labbuild.outlines import outlines
 from labbuild.slips import slips
@@ -59,7 +60,14 @@ def _main_module(root: Path, trees: dict[str, ast.Module], programs: dict[str, s
     used = {module for tree in trees.values() for _, module in imports(tree)}
     weeks = {name for name in used if name.startswith("labkit.")}
     preloaded = used & _PRELOADED | {name for name in weeks if not name.startswith(_NOT_PRELOADED)}
-    manifest = (f"{root}/", programs, modules, sorted(preloaded), outlines(trees.values()))
+    manifest = (
+        f"{root}/",
+        programs,
+        modules,
+        sorted(preloaded),
+        outlines(trees.values()),
+        possible_shared_stores(trees),
+    )
     source = f"from labkit._host.program import Manifest, main\nmain(Manifest{manifest!r})"
     return compile(source, "<main>", "exec")
 
@@ -82,6 +90,14 @@ def _write(output: str, codes: dict[str, CodeType | None]) -> None:
             )
 
 
+def _located(finding: Finding, root: Path) -> Finding:
+    """Tells a module that lies beside the student's package from a third party's."""
+    for name in (f"{finding.subject}.py", finding.subject) if finding.kind == "import" else ():
+        if (root / name).exists():
+            return Finding(finding.line, "misplaced", name)
+    return finding
+
+
 def main(source_folder: str, output: str, *paths: str) -> None:
     """Checks and packs the files."""
     warnings.simplefilter("ignore")
@@ -93,7 +109,7 @@ def main(source_folder: str, output: str, *paths: str) -> None:
         try:
             tree = trees[path] = ast.parse(read(root / path))
             codes[path] = compile(tree, root / path, "exec")
-            found = findings(tree, paths)
+            found = [_located(finding, root) for finding in findings(tree, paths)]
             if path == _ENTRY_POINT and not entry_point.programs(tree):
                 found.append(Finding(1, "entryPoint", "PROGRAMS"))
         except SyntaxError as error:

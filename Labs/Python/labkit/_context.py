@@ -1,7 +1,9 @@
 """How a handler acts on the world."""
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import is_dataclass
 from enum import Enum
+from functools import partial
 from typing import Any, Generic, TypeVar, overload
 
 from labkit import _errors, _native
@@ -34,17 +36,31 @@ def _timer_name(function: str, name: str | Enum) -> str:
 
 # The classes whose instances cannot have a `kind`, with their names.
 _FIXED_KINDS: dict[type, str] = {}
+_KIND_FIELDS = ("kind", "type")
+# Classes whose names say nothing, and the fields in which they carry the actual message.
+_ENVELOPE_NAMES = {"dict", "envelope", "message", "msg", "packet", "rpc", "raftmessage", "wrapper"}
+_PAYLOAD_FIELDS = ("payload", "body", "message", "msg", "content", "data")
 
 
-def _kind_of(message: object) -> str:
+def _kind_of(message: Any, depth: int = 0) -> str:
     """What traces call a message."""
     own = type(message)
     if isinstance(message, type) and field_names(message):
         raise _errors.class_passed("context.send", message)
-    kind = getattr(message, "kind", None)
-    if kind is not None and not callable(kind):
-        return str(kind.name if isinstance(kind, Enum) else kind)
-    if not (own.__dictoffset__ or hasattr(own, "kind") or hasattr(own, "__getattr__")):
+    if own is tuple and isinstance(first := next(iter(message), None), (str, Enum)):
+        return first.name if isinstance(first, Enum) else first
+    fields = message.get if isinstance(message, dict) else partial(getattr, message)
+    for name in _KIND_FIELDS:
+        kind = fields(name, None)
+        if kind is not None and not callable(kind):
+            return str(kind.name if isinstance(kind, Enum) else kind)
+    is_envelope = own.__name__.lower() in _ENVELOPE_NAMES
+    for name in _PAYLOAD_FIELDS if is_envelope and depth < 2 else ():
+        payload = fields(name, None)
+        if isinstance(payload, dict) or is_dataclass(type(payload)):
+            return _kind_of(payload, depth + 1)
+    may_vary = is_envelope or own is tuple or own.__dictoffset__
+    if not (may_vary or any(hasattr(own, name) for name in (*_KIND_FIELDS, "__getattr__"))):
         _FIXED_KINDS[own] = own.__name__
     return own.__name__
 

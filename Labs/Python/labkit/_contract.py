@@ -2,12 +2,13 @@
 
 import struct
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple, NoReturn
 
 from labkit import _errors
 from labkit._native import decode, encode, write_claims
-from labkit._reflection import field_names
+from labkit._reflection import attributes, field_names
 from labkit._schema import Codec, NodeOrZero
 from labkit._schema.derivation import field_types
 from labkit._values import NODE_NUMBERS, EntryMark
@@ -82,7 +83,11 @@ def _claims(kind: type) -> Callable[[Any], None]:
             if isinstance(status, kind):
                 return write_claims(status, fields)
         except FIELD_ERRORS:
-            pass
+            # A status that is only shown may have a fraction, such as a retry budget.
+            with suppress(*FIELD_ERRORS):
+                values = attributes(status).items()
+                rounded = {name: int(value) for name, value in values if isinstance(value, float)}
+                return write_claims(replace(status, **rounded), fields)
         raise codec.error(status)
 
     return claims

@@ -75,7 +75,7 @@ public struct Soak {
 extension ScenarioResult {
   /// What broke, without the evidence, which differs from seed to seed.
   public var shortMessage: Text {
-    requirement?.title ?? trapLocation.map { "\(outcome.words), \($0)" } ?? outcome.words
+    requirement?.heading ?? trapLocation.map { "\(outcome.words), \($0)" } ?? outcome.words
   }
 
   /// What tells one failure from another; none if nothing failed.

@@ -115,7 +115,7 @@ extension StatusReport {
   /// - Parameters:
   ///   - course: lines about the whole course, which follow the weeks.
   ///   - next: what to do next.
-  public func lines(course: [String] = [], next: Text? = nil) -> [String] {
+  public func lines(course: [String] = [], next: Text? = nil, columns: Int = .max) -> [String] {
     var lines: [Text] = []
     for week in weeks {
       let minutes = week.stages.filter(week.isNeeded).reduce(0) { $0 + $1.stage.minutes }
@@ -127,31 +127,50 @@ extension StatusReport {
       lines.append([title, points, Self.progress(Self.duration(spent), ofMinutes: minutes)].joined(by: ", "))
       let width = week.stages.map(\.stage.title.localized.displayColumns).max() ?? 0
       let pointsWidth = max(6, week.stages.map(Self.points(of:)).map(\.localized.displayColumns).max() ?? 0)
-      lines += week.stages.map { Self.line($0, titleColumns: width, pointsColumns: pointsWidth) }
+      let rest = week.stages.map {
+        Self.details(of: $0, pointsColumns: pointsWidth, isCompact: columns < 110)
+      }
+      let room = columns - 9 - (rest.map(\.localized.displayColumns).max() ?? 0)
+      lines += zip(week.stages, rest).map {
+        Self.heading(of: $0, titleColumns: min(width, max(8, room))) + $1
+      }
     }
     if weeks.contains(where: { $0.stages.contains(where: \.isOutdated) }) {
       lines.append(
-        Screen.paint("  * Your code or lab has changed since then. lab test runs it again.", .grey))
+        Screen.paint("* Your code or lab has changed since then. lab test runs it again.", .grey))
     }
     if weeks.contains(where: { $0.stages.contains(where: \.isProvided) }) {
       lines.append(
         Screen.paint(
-          "  Stages with catch-up code are graded on what you submitted before, not on these tests.", .grey))
+          "Stages with catch-up code are graded on what you submitted before, not on these tests.", .grey))
     }
     if let short = weeks.flatMap(\.stages).first(where: {
       $0.latest == nil && $0.attempts > 0 && !$0.isProvided
     }) {
-      lines.append("  " + Screen.paint(Stage.shortRunAdvice(for: [short.stage.id]), .grey))
+      lines.append(Screen.paint(Stage.shortRunAdvice(for: [short.stage.id]), .grey))
     }
     if weeks.contains(where: { $0.stages.contains { $0.spentMilliseconds > 0 } }) {
       lines.append(
-        Screen.paint("  Time is measured between runs, without breaks of 30 minutes or more.", .grey))
+        Screen.paint("Time is measured between runs, without breaks of 30 minutes or more.", .grey))
     }
-    if !course.isEmpty { lines += (lines.isEmpty ? [] : [""]) + course.map { Text(verbatim: $0) } }
+    if !course.isEmpty {
+      lines +=
+        (lines.isEmpty ? [] : [""])
+        + course.flatMap {
+          $0.isEmpty
+            ? [""]
+            : StoryLine.wrapped(Text(verbatim: $0), columns: columns, indent: "    ", atMost: .max).map {
+              Text(verbatim: $0.text)
+            }
+        }
+    }
     if let next { lines += ["", next] }
     if let level { lines += ["", level] }
-    if !recent.isEmpty { lines += ["", "Recent runs"] + recent.map(Self.line) }
-    return lines.map(\.localized)
+    if !recent.isEmpty {
+      lines +=
+        ["", "Recent runs"] + recent.map { Text(verbatim: Self.line($0).shortened(toColumns: columns)) }
+    }
+    return lines.map { $0.localized.folded(toColumns: columns) }
   }
 
   private static func points(of status: StageStatus) -> Text {
@@ -160,7 +179,7 @@ extension StatusReport {
       "\(status.worth.isBonus ? "+" : "")\(Decimals.text(hundredths: status.hundredths))/\(status.worth.points)"
   }
 
-  private static func line(_ status: StageStatus, titleColumns: Int, pointsColumns: Int) -> Text {
+  private static func heading(of status: StageStatus, titleColumns: Int) -> Text {
     let isDone = status.points == status.stage.maxPoints
     let mark =
       switch status.latest {
@@ -168,6 +187,12 @@ extension StatusReport {
       case .passed: isDone ? Screen.paint("✔", .green) : Screen.paint("·", .yellow)
       default: Screen.paint("✘", .red)
       }
+    let title = Screen.pad(verbatim: status.stage.title.shortened(toColumns: titleColumns), titleColumns)
+    return "  \(mark) \(Screen.pad(verbatim: status.stage.id, 3)) \(title) "
+  }
+
+  private static func details(of status: StageStatus, pointsColumns: Int, isCompact: Bool) -> Text {
+    let isDone = status.points == status.stage.maxPoints
     let state: Text =
       switch status.latest {
       case nil where status.isProvided, .passed where status.isProvided: "catch-up code"
@@ -179,9 +204,8 @@ extension StatusReport {
       status.attempts == 0 ? "" : status.attempts == 1 ? "1 run" : "\(status.attempts) runs"
     let spent = status.spentMilliseconds == 0 ? "–" : duration(status.spentMilliseconds)
     return
-      "  \(mark) \(Screen.pad(verbatim: status.stage.id, 3)) \(Screen.pad(status.stage.title, titleColumns)) "
-      + "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state + (status.isOutdated ? " *" : ""), 17)) "
-      + "\(Screen.pad(attempts, 9)) \(progress(spent, ofMinutes: status.stage.minutes))"
+      "\(Screen.pad(points(of: status), pointsColumns)) \(Screen.pad(state + (status.isOutdated ? " *" : ""), isCompact ? 13 : 17)) "
+      + "\(Screen.pad(attempts, isCompact ? 7 : 9)) \(progress(spent, ofMinutes: status.stage.minutes))"
   }
 
   private static func line(_ run: RunSummary) -> Text {

@@ -32,7 +32,7 @@ public struct TestScreen: Sendable {
         count == 1
         ? "1 more scenario waits for the function that \(missing.id) needs"
         : "\(count) more scenarios wait for the function that \(missing.id) needs"
-      say("  … " + paint(rest, .grey))
+      show(indented: "… " + rest, .grey)
     case .previewing(let scenario): progress.begin("a quick look for failures: \(scenario.id)")
     case .failureFound: break
     case .scenarioBegan(let scenario, let seeds):
@@ -40,7 +40,7 @@ public struct TestScreen: Sendable {
     case .scenarioEnded(_, let result):
       say(line(for: result))
       for line in PoolTable(result)?.lines ?? [] { say(Text(verbatim: line)) }
-      if let missed = result.missedSituation { say("      " + paint(missed, .grey)) }
+      if let missed = result.missedSituation { show(indented: missed, .grey) }
       if let remark = result.namedRemark { warn(remark) }
     }
   }
@@ -54,7 +54,7 @@ public struct TestScreen: Sendable {
       say(
         "\(paint("found", .red)) \(result.scenario.id) \(result.outcome.words), " + "seed \(seed)"
       )
-      say("  " + Screen.harmless(result.message ?? ""))
+      show(indented: result.message ?? "")
     case .scenarioEnded(let stage, let result):
       if result.scenario.id == stage.scenarios.first?.id {
         say("\n" + paint("\(stage.id) \(stage.title)", .bold))
@@ -85,7 +85,9 @@ public struct TestScreen: Sendable {
       ? "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 20)) "
       : "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: points, 5)) "
     // A narrow terminal gets a shorter title rather than a broken line.
-    let room = Screen.columns(of: stream).map { max(12, $0 - 25 - end.localized.displayColumns - 1) }
+    let room = Screen.columns(of: stream).map {
+      max(12, $0 - 11 - max(14, result.scenario.id.count) - end.localized.displayColumns - 1)
+    }
     let whole = result.scenario.title
     let title = Screen.pad(
       verbatim: room.map(whole.shortened(toColumns:)) ?? whole.localized, min(room ?? 52, 52))
@@ -146,7 +148,8 @@ public struct TestScreen: Sendable {
     if let story { show(story) }
     let colour: Screen.Colour = report.outcome == .passed ? .green : .red
     let points = paint(report.pointsInWords, colour) + report.keptPointsInWords
-    say("\n\(points) in \(Screen.seconds(report.wallMilliseconds)), seed \(Screen.seed(report.seed))")
+    if story == nil { say("") }
+    say("\(points) in \(Screen.seconds(report.wallMilliseconds)), seed \(Screen.seed(report.seed))")
     say(next)
   }
 
@@ -161,11 +164,17 @@ public struct TestScreen: Sendable {
     if !isSilent { Screen.say(lines, on: stream) }
   }
 
+  private func show(indented text: Text, _ colour: Screen.Colour? = nil) {
+    show(
+      StoryLine.wrapped(
+        "  " + text, columns: Screen.columns(of: stream) ?? .max, indent: "    ", atMost: .max, colour))
+  }
+
   /// The compiler's errors.
   public func show(buildErrors errors: [String]) {
     say(paint("did not build", .red))
     for error in errors {
-      Screen.say(verbatim: sources.locating(in: Screen.harmless(error)), on: stream)
+      Screen.say(Text(verbatim: sources.locating(in: Screen.harmless(error))), on: stream)
     }
   }
 

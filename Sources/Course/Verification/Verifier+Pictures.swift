@@ -133,6 +133,9 @@ extension Verifier {
     }
     // It is drawn with the build that later checks it.
     let unoptimised = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
-    return try best.map { try trace($0.scenario, $0.seed, $0.run.alterations, suite, unoptimised) }
+    return try best.map { scenario, seed, run in
+      let stopped = runner.stoppedEarly(run.result, of: scenario, seed: seed, run.alterations)
+      return try trace(scenario, seed, stopped?.alterations ?? run.alterations, suite, unoptimised)
+    }
   }
 }

@@ -13,8 +13,10 @@ struct EffectList {
   init(of event: RunPicture.Event, in picture: RunPicture) {
     self.picture = picture
     self.event = event
-    effects = picture.effects(ofHandler: event)
-    main = Self.main(of: effects, in: picture)
+    let effects = picture.effects(ofHandler: event)
+    self.effects = effects
+    let broken = event.id == picture.violation.wrongStep ? picture.violation.brokenStep?.effect : nil
+    main = broken.flatMap { effects.dropFirst($0).first } ?? Self.main(of: effects, in: picture)
   }
 
   var isEmpty: Bool { effects.isEmpty }
@@ -25,47 +27,51 @@ struct EffectList {
   }
   var reply: Text? { main.flatMap { $0.kind == .reply ? text(ofReply: $0) : nil } }
 
-  /// - Parameter contents: All that a message carries, if it should replace the message's description.
-  func text(contents: (RunPicture.Message, String) -> String?) -> Text {
-    let groups = effects.grouped { "\($0.kind) \($0.label ?? "")" }
-    var parts = groups.enumerated().filter { $0 < Self.maxParts || $1.contains { $0 == main } }.map {
-      _, alike -> Text in
-      let first = alike.first { $0 == main } ?? alike[0]
-      guard first.kind != .send else { return text(ofSends: alike, first, contents: contents) }
+  /// - Parameter columns: The room. Effects other than the main one are left out from the end until the text fits.
+  func text(columns: Int) -> Text {
+    // Equal effects share a part, but never across a persist, because that order matters.
+    var persistCount = 0
+    var groups: [[RunPicture.Effect]?] = effects.grouped { effect in
+      if effect.kind == .persist { persistCount += 1 }
+      return "\(effect.kind) \(effect.label ?? "") \(persistCount)"
+    }
+    func text(messageColumns: Int) -> Text {
+      var parts: [Text] = []
+      for (index, group) in groups.enumerated() where group != nil || index == 0 || groups[index - 1] != nil {
+        parts.append(group.map { self.text(of: $0, messageColumns: messageColumns) } ?? "…")
+      }
+      return parts.joined(by: "; ").mappingValues(FieldSummary.abbreviated)
+    }
+    var room: Int { columns - text(messageColumns: 0).localized.displayColumns }
+    let others = groups.indices.filter { groups[$0]?.contains { $0 == main } != true }
+    for index in others.dropFirst(Self.maxParts) { groups[index] = nil }
+    // Timers rarely matter for safety, so they make room for the message.
+    let wanted = main?.message.flatMap { picture.messages[$0].contents?.displayColumns } ?? 0
+    for index in others where picture.facts.kind == .safety && main != nil && room <= wanted {
+      if [.setTimer, .cancelTimer].contains(groups[index]?[0].kind) { groups[index] = nil }
+    }
+    for index in others.prefix(Self.maxParts).reversed() where room < 0 && groups.compactMap(\.self).count > 1
+    { groups[index] = nil }
+    return text(messageColumns: room)
+  }
+
+  private func text(of alike: [RunPicture.Effect], messageColumns: Int) -> Text {
+    let first = alike.first { $0 == main } ?? alike[0]
+    guard let message = first.message.map({ picture.messages[$0] }) else {
       let text = first.kind == .reply ? text(ofReply: first) : first.words
       return alike.count > 1 && first.label == nil ? "\(text) (and \(alike.count - 1) more)" : text
     }
-    if parts.count < groups.count { parts.append("…") }
-    return parts.joined(by: "; ").mappingValues(FieldSummary.abbreviated)
-  }
-
-  private func text(
-    ofSends sends: [RunPicture.Effect], _ first: RunPicture.Effect,
-    contents: (RunPicture.Message, String) -> String?
-  ) -> Text {
-    guard let message = first.message.map({ picture.messages[$0] }) else { return first.words }
-    func names(_ effects: [RunPicture.Effect]) -> String {
-      Set(effects.compactMap(\.message).map { picture.messages[$0].to }).sorted().map { "n\($0)" }.joined(
-        separator: ", ")
+    func names(_ messages: [RunPicture.Message]) -> String {
+      Set(messages.map(\.to)).sorted().map { "n\($0)" }.joined(separator: ", ")
     }
-    guard first == main else { return "send \(message.label) to \(names(sends))" }
-    func isCopy(_ effect: RunPicture.Effect) -> Bool {
-      effect.content == first.content
-        && effect.message.flatMap { picture.messages[$0].contents } == message.contents
-    }
-    let (copies, different) = (sends.filter(isCopy), sends.filter { !isCopy($0) })
-    let others = copies.filter { $0.message.map { picture.messages[$0].to } != message.to }
-    var shown = first.content ?? message.label
-    if let whole = contents(message, shown) {
-      shown = "\(message.label) (\(whole))"
-    }
-    let isLost = message.arrivals.isEmpty && message.inFlight == 0
-    let fate: Text = isLost ? ", lost" : message.fate == .duplicated ? ", duplicated" : ""
-    var parts: [Text] = ["send \(shown) to n\(message.to)" + fate]
-    if copies.count - others.count > 1 { parts[0] += " ×\(copies.count - others.count)" }
-    if !others.isEmpty { parts.append("also to \(names(others))") }
-    if !different.isEmpty { parts.append("send another \(message.label) to \(names(different))") }
-    return parts.joined(by: "; ")
+    let all = alike.compactMap(\.message).map { picture.messages[$0] }
+    guard first == main else { return "send \(message.label) to \(names(all))" }
+    let copies = all.filter { $0.id == message.id || $0.value != nil && $0.value == message.value }
+    let lost = copies.filter { $0.arrivals.isEmpty && $0.inFlight == 0 }
+    var text: Text =
+      "send \(picture.text(of: message, describedAs: first.content, columns: messageColumns)) to \(names(copies))"
+    if !lost.isEmpty { text += lost.count == copies.count ? ", lost" : ", lost to \(names(lost))" }
+    return copies.count < all.count ? "\(text) (and \(all.count - copies.count) more)" : text
   }
 
   /// A reply to an earlier request says which one that is.
@@ -88,8 +94,8 @@ struct EffectList {
     let preferences: [(RunPicture.Effect) -> Bool] = [
       { $0.kind == .reply && cited.contains($0.operation) },
       { $0.kind == .reply },
-      { picture.mentionsSubject(picture.output(of: $0)) },
-      { picture.reusedIdentifiers?.values.contains($0.content ?? "") == true },
+      { picture.mentionsSubject($0) },
+
       { message($0).map { $0.to == picture.facts.blamedNodes?.first } == true },
       { message($0).map { $0.arrivals.isEmpty && $0.inFlight == 0 } == true },
       { $0.kind == .send },

@@ -2,17 +2,19 @@ import Diagnosis
 import Runner
 import TerminalOutput
 
-/// A failing run in words, on one screen: what broke, the events that matter, the rule, and what to type next.
+/// A failing run in words, on one screen: the events that matter, and then what broke, the rule, and what to type next.
 ///
 /// There are five kinds of screen, for what a student looks for differs: a broken promise (the events that led there), no
 /// progress (what each node waits for, and what goes round), a budget (where the messages went; if they never end, what led
 /// there as well), code that does not repeat itself (where two runs part), and a program that ended (the line, and what it was
 /// handling).
 public struct FailureStory: Sendable {
-  /// A screen has more lines only for the events that its violation and its notes refer to.
-  public static let mostLines = 48
-  private static let maxWaitingLines: Int = 5
-  private static let maxLinesOfNote: Int = 5
+  /// With the points and the next step, `lab test` then ends with at most 30 lines.
+  public static let mostLines = 28
+  /// The limit of the long form, which `lab replay` shows.
+  private static let maxReplayedLines: Int = 90
+  /// With the commands, the points and the next step, the verdict is within the last 20 lines.
+  private static let maxVerdictLines: Int = 15
 
   public var scenario: String
   public var outcome: Outcome
@@ -64,97 +66,67 @@ public struct FailureStory: Sendable {
   /// - Parameter columns: how wide a line may be.
   public func lines(columns: Int) -> [StoryLine] { layout(columns: columns).lines }
 
-  /// The screen, the events of the picture that it shows, and whether it shows all of the run's faults.
-  package func layout(columns: Int) -> (lines: [StoryLine], events: Set<Int>, showsAllFaults: Bool) {
-    let head = self.head(columns: columns)
-    let foot = self.foot(columns: columns)
-    let room = maxLines - head.count - foot.count - 1
-    var body = summary(columns: columns, atMost: room)
-    var (events, showsAllFaults) = (Set(picture.flatMap(LastHandler.init)?.events.map(\.id) ?? []), true)
-    if let picture, outcome == .failed || outcome == .notExercised {
-      let timeline = Timeline(picture, columns: columns, atMost: room - body.count - (body.isEmpty ? 0 : 1))
-      body = timeline.lines + (body.isEmpty || timeline.lines.isEmpty ? [] : [StoryLine()]) + body
-      (events, showsAllFaults) = (timeline.events, timeline.showsAllFaults)
-    }
-    return (head + (body.isEmpty ? [] : [StoryLine()] + body) + foot, events, showsAllFaults)
-  }
-
-  // MARK: What broke
-
-  private func head(columns: Int) -> [StoryLine] {
-    guard let facts = picture?.facts, outcome == .failed else {
-      let said = outcome == .notExercised && picture != nil ? "  " + message : ""
-      return [StoryLine("\(scenario) \(outcome.words)", .red)]
-        + StoryLine.wrapped(said, columns: columns, indent: "  ", atMost: 4)
-    }
-    let section: Text = facts.section.map { " (\($0))" } ?? ""
-    var lines: [StoryLine] = [
-      .row("\(scenario) \(outcome.words): \(facts.property)\(section)", nil, columns: columns, .red)
-    ]
-    lines += StoryLine.wrapped(facts.evidence, columns: columns, atMost: 10)
-    if let expected = facts.expected {
-      lines += StoryLine.wrapped("Expected: \(expected)", columns: columns, indent: "  ", atMost: 2)
-    }
-    if let rule = facts.rule {
-      let text: Text = facts.requirementStage.map { "The rule (\($0)): \(rule)" } ?? "The rule: \(rule)"
-      lines += StoryLine.wrapped(text, columns: columns, indent: "  ", atMost: 4, .bold)
-    }
-    if let given = facts.givenNodes {
-      let names = given.enumerated().map { "n\($0 + 1) \($1)" }.joined(separator: ", ")
-      let own = (1...facts.nodeCount).dropFirst(given.count).map { "n\($0)" }.joined(separator: ", ")
-      lines += StoryLine.wrapped(
-        "Provided: \(names). Yours: \(own)", columns: columns, indent: "  ", atMost: 2, .grey)
-    }
-    return lines
+  /// The screen, and the events of the picture that it shows.
+  package func layout(columns: Int) -> (lines: [StoryLine], events: Set<Int>) {
+    let foot = verdict(columns: columns) + commands
+    guard outcome != .notImplemented else { return (foot, []) }
+    let head = introduction(columns: columns)
+    let room = max(1, (isReplayed ? Self.maxReplayedLines : maxLines) - head.count - foot.count - 1)
+    let (body, events) = body(columns: columns, atMost: room)
+    return (head + body + (body.isEmpty ? [] : [StoryLine()]) + foot, events)
   }
 
   // MARK: What led there
 
-  /// What follows the events: the nodes' logs, what they wait for, or where the messages went.
-  private func summary(columns: Int, atMost limit: Int) -> [StoryLine] {
-    if outcome == .nonDeterministic, let parting {
-      return PartingRuns(parting: parting, message: message, columns: columns).lines(atMost: limit)
+  private func body(columns: Int, atMost limit: Int) -> (lines: [StoryLine], events: Set<Int>) {
+    if let parting, let sides = SideBySide(columns: columns) {
+      return (PartingRuns(parting: parting, sides: sides, columns: columns).lines(atMost: limit), [])
     }
-    guard let picture, outcome == .failed || outcome == .notExercised else {
-      let said = sources.locating(in: message.localized).split(
-        separator: "\n", omittingEmptySubsequences: false
-      )
-      .flatMap { StoryLine.wrapped(Text(verbatim: $0), columns: columns, indent: "    ", atMost: 4) }
-      let last = picture.flatMap(LastHandler.init)?.lines(columns: columns, atMost: limit - said.count) ?? []
-      return Array((said + last).prefix(limit))
+    guard let picture, outcome != .nonDeterministic else { return ([], []) }
+    guard outcome == .failed || outcome == .notExercised else {
+      let last = LastHandler(picture)
+      return (last?.lines(columns: columns, atMost: limit) ?? [], Set(last?.events.map(\.id) ?? []))
     }
-    let round =
-      picture.facts.earlyStop.map { RepeatedRound(stop: $0, facts: picture.facts).lines(columns: columns) }
-      ?? []
-    let found =
-      section("State at the end:", picture.violation.state, columns: columns)
-      + section("Worth checking:", picture.violation.findings, columns: columns)
-    switch outcome == .notExercised ? .progress : picture.facts.kind {
-    case .progress:
-      return round + WaitingNodes(picture: picture, columns: columns).lines(atMost: Self.maxWaitingLines)
-        + found
-    case .budget, .endless: return MessageLedger(picture: picture, columns: columns).lines(atMost: 6)
-    default:
-      guard picture.violation.index != nil else { return round + found }
-      let table = picture.facts.explainer.table(
-        of: picture, after: picture.lastRelevantEvent, columns: columns)
-      return round + table + found
-    }
+    let state = FinalState(picture: picture, columns: columns, isLong: isReplayed).lines(
+      atMost: limit * 4 / 9)
+    let timeline = Timeline(picture, columns: columns, atMost: limit - state.count, isLong: isReplayed)
+    return (timeline.lines + state, timeline.events)
   }
 
-  private func section(_ title: Text, _ items: [Text]?, columns: Int) -> [StoryLine] {
-    guard let items else { return [] }
-    return [StoryLine(title, .bold)]
-      + items.flatMap {
-        StoryLine.wrapped("  \($0)", columns: columns, indent: "      ", atMost: Self.maxLinesOfNote)
+  // MARK: What broke
+
+  private func verdict(columns: Int) -> [StoryLine] {
+    let limit = isReplayed ? Self.maxReplayedLines / 2 : Self.maxVerdictLines
+    guard let facts = picture?.facts, outcome == .failed else {
+      var message = message
+      if let parting, SideBySide(columns: columns) != nil {
+        message = [parting.introduction, parting.advice].joined(by: "\n")
       }
+      var lines = sources.locating(in: message.localized).split(separator: "\n").flatMap {
+        StoryLine.wrapped(Text(verbatim: $0), columns: columns, indent: "    ", atMost: 8)
+      }
+      if lines.count >= limit { lines = lines.prefix(limit - 2) + [StoryLine("  …")] }
+      return [StoryLine("\(scenario) \(outcome.words)", .red)] + lines
+    }
+    let heading: Text = "\(scenario) \(outcome.words): \(facts.headline)"
+    let cited: Text = heading + (facts.section.map { " (\($0))" } ?? "")
+    let isCited = isReplayed || cited.localized.displayColumns <= columns
+    let title = StoryLine.wrapped(isCited ? cited : heading, columns: columns, indent: "  ", atMost: 2, .red)
+    var end: [StoryLine] = []
+    if let expected = facts.expected {
+      end += StoryLine.wrapped("Expected: \(expected)", columns: columns, indent: "  ", atMost: 3)
+    }
+    if let rule = facts.rule {
+      let text: Text = facts.requirementStage.map { "The rule (\($0)): \(rule)" } ?? "The rule: \(rule)"
+      end += StoryLine.wrapped(text, columns: columns, indent: "  ", atMost: 5, .bold)
+    }
+    return title
+      + StoryLine.wrapped(facts.evidence, columns: columns, atMost: limit - title.count - end.count) + end
   }
 
-  // MARK: What next
+  // MARK: Which run it is, and what next
 
-  private func foot(columns: Int) -> [StoryLine] {
-    guard outcome != .notImplemented else { return [] }
-    var lines = [StoryLine()]
+  private func introduction(columns: Int) -> [StoryLine] {
     var parts: [Text] = []
     if let share, share.failed > 0, share.run > 1 {
       parts.append("\(share.failed) of \(share.run) seeds fail")
@@ -162,27 +134,36 @@ public struct FailureStory: Sendable {
     if let sizes {
       parts.append(
         sizes.after.events < sizes.before.events
-          ? "shrunk from \(sizes.before.events) to \(sizes.after.words)"
-          : "\(sizes.after.words) (could not be shrunk)")
+          ? "shrunk from \(sizes.before.events) to \(text(of: sizes.after))"
+          : "\(text(of: sizes.after)) (could not be shrunk)")
     } else if let size {
-      parts.append(size.words)
+      parts.append(text(of: size))
     } else if nodeCount > 0 {
       parts.append(nodeCount == 1 ? "1 node" : "\(nodeCount) nodes")
     }
     if let faulty = picture?.facts.faultyNodes?.count, faulty > 0 {
       parts.append(faulty == 1 ? "1 faulty node" : "\(faulty) faulty nodes")
     }
-    if let skipped = picture?.facts.earlyStop?.skippedEvents, skipped > 1 {
-      parts.append("stopped \(skipped) events before the deadline")
+    if let given = picture?.facts.givenNodes {
+      parts.append("provided: \(given.enumerated().map { "n\($0 + 1) \($1)" }.joined(separator: ", "))")
     }
-    if !parts.isEmpty {
-      lines += StoryLine.wrapped(
-        parts.joined(by: "; "), columns: columns, indent: "  ", atMost: 2, .grey)
-    }
+    return StoryLine.wrapped(parts.joined(by: "; "), columns: columns, indent: "  ", atMost: 3, .grey)
+  }
+
+  private func text(of size: RunSize) -> Text {
+    isReplayed || min(size.events, size.nodes) == 1
+      ? size.words : "\(size.events) events on \(size.nodes) nodes"
+  }
+
+  private var commands: [StoryLine] {
+    guard outcome != .notImplemented else { return [] }
+    var lines: [StoryLine] = []
     if let again { lines.append(StoryLine("again:  \(again)")) }
-    if let failure { lines += looks(failure) }
+    if let failure, again == nil { lines += looks(failure) }
     if let pictureFile { lines.append(StoryLine("see:    \(pictureFile), in a browser")) }
-    if let historyFile { lines.append(StoryLine("check:  lab check-history --model kv \(historyFile)")) }
+    if let historyFile {
+      lines.append(StoryLine("check:  lab check-history --model kv \(historyFile)"))
+    }
     return lines
   }
 

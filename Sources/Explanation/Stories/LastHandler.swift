@@ -9,7 +9,7 @@ struct LastHandler {
   private let last: RunPicture.Event
 
   private static let maxEarlierEvents: Int = 4
-  private static let maxFieldLines: Int = 4
+  private static let maxFieldLines: Int = 3
 
   init?(_ picture: RunPicture) {
     guard let last = picture.events.last(where: { $0.kind != .lost }) else { return nil }
@@ -29,24 +29,28 @@ struct LastHandler {
   func lines(columns: Int, atMost limit: Int) -> [StoryLine] {
     let writer = EventLines(picture: picture, columns: columns)
     let state = "n\(last.node) at that moment: " + NodeStates(picture).words(last.node, isInHandler: true)
-    let head = [StoryLine()] + StoryLine.wrapped(state, columns: columns, indent: "  ", atMost: 2, .bold)
+    let head = StoryLine.wrapped(state, columns: columns, indent: "  ", atMost: 2, .bold)
     let foot = last.kind == .start ? persists(columns: columns) : fields(columns: columns)
     var rows = events.map {
-      writer.lines(of: $0, $0.id == last.id ? .full : .brief, isFailing: $0.id == last.id)
+      writer.lines(of: $0, $0.id == last.id ? .full : .brief, hasEndedProgram: $0.id == last.id)
+    }
+    for index in events.indices.dropLast() where head.count + foot.count + rows.joined().count > limit {
+      rows[index] = []
     }
     for index in events.indices.dropLast().reversed() {
       let detailed = writer.lines(of: events[index], .usual)
       let total = head.count + foot.count + rows.joined().count
       if total + detailed.count - rows[index].count <= limit { rows[index] = detailed }
     }
-    return head + rows.joined() + foot
+    return Array((rows.joined() + head + foot).prefix(limit))
   }
 
   private func fields(columns: Int) -> [StoryLine] {
-    let histories = FieldHistory.all(of: last.node, in: picture, through: last.id)
-    guard !histories.isEmpty else { return [] }
-    let text = FieldHistory.text(of: histories, columns: Self.maxFieldLines * (columns - 12))
-    return [StoryLine("Its fields, from its last start up to that handler:", .bold)]
+    guard
+      let text = picture.fieldsText(
+        of: last.node, after: last.id, columns: Self.maxFieldLines * (columns - 12))
+    else { return [] }
+    return [StoryLine("Its fields before that handler:", .bold)]
       + StoryLine.wrapped(
         Text(verbatim: "  " + text), columns: columns, indent: "    ", atMost: Self.maxFieldLines)
   }

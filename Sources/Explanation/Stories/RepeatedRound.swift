@@ -9,7 +9,7 @@ struct RepeatedRound {
 
   private static let maxSteps: Int = 6
 
-  func lines(columns: Int) -> [StoryLine] {
+  func lines(columns: Int, atMost limit: Int) -> [StoryLine] {
     let deadline = stop.deadlineMilliseconds
     let own = stop.round.filter { !$0.nodes.allSatisfy(facts.isGiven) && $0.trigger != .request }
     // Idle ticks say nothing, and neither do the answers of provided nodes.
@@ -32,7 +32,7 @@ struct RepeatedRound {
     return [.row("This repeats until the deadline at \(deadline) ms:", nil, columns: columns, .bold)]
       + StoryLine.wrapped(
         "  " + (steps.prefix(Self.maxSteps) + rest).joined(by: "; "), columns: columns, indent: "  ",
-        atMost: .max)
+        atMost: limit - 1)
   }
 
   private static func text(of alike: [EarlyStop.Repetition]) -> Text {

@@ -85,7 +85,7 @@ public struct RunComparison: Sendable {
     if rows.count > told { lines.append(StoryLine("  … and \(rows.count - told) more", .grey)) }
     lines += differingFields(sides, columns: columns)
     lines += StoryLine.wrapped(
-      "✘ " + failing.facts.property + ": " + failing.facts.evidence, columns: columns,
+      "✘ " + failing.facts.headline + ": " + failing.facts.evidence, columns: columns,
       indent: "  ",
       atMost: 2, .red)
     return lines
@@ -112,19 +112,20 @@ public struct RunComparison: Sendable {
       let moment = passing.events.last(where: { $0.timeMicroseconds <= end.microseconds })
     else { return [] }
     let right = passing.contents(of: node, after: moment.id).fields
-    let paths =
-      [left, right].flatMap { failing.subjectPaths(in: $0).keyed }
-      + Set(left.keys).union(right.keys).sorted { ($0.count, $0) < ($1.count, $1) }
-    let differing = paths.filter {
-      left[$0] != right[$0] && failing.noise?.contains($0, value: left[$0] ?? right[$0] ?? "") != true
+    let all = left.changes(to: right).filter { failing.noise?.contains($0) != true }
+    func rank(_ change: ValueChange) -> Int {
+      change.path.keys.contains(where: failing.mentionsSubject) ? 0 : change.path.keys.count
     }
-    let rows = differing.grouped { FieldPath($0).shape }.prefix(Self.maxFields).flatMap { alike in
-      let texts = [left, right].map {
-        Text(verbatim: FieldSummary.abbreviated("\(alike[0]): \($0[alike[0]] ?? "–")"))
+    let rows = all.sorted { rank($0) < rank($1) }.grouped(by: \.path.fieldNames).prefix(Self.maxFields)
+      .flatMap { alike in
+        let texts = [alike[0].before, alike[0].after].map {
+          Text(
+            verbatim: FieldSummary.abbreviated(
+              "\(alike[0].path.text): \($0?.text(columns: columns / 2) ?? "–")"))
+        }
+        return lines(of: (texts[0], texts[1]), sides, columns: columns).prefix(2)
       }
-      return lines(of: (texts[0], texts[1]), sides, columns: columns).prefix(2)
-    }
-    guard !rows.isEmpty, !right.isEmpty else { return [] }
+    guard !rows.isEmpty, !right.children.isEmpty else { return [] }
     return [StoryLine("Where n\(node) differs at \(end.microseconds / 1_000) ms:", .bold)] + rows
   }
 

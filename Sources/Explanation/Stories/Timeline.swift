@@ -1,4 +1,3 @@
-import Checkers
 import Diagnosis
 import TerminalOutput
 
@@ -8,119 +7,82 @@ struct Timeline {
   private(set) var lines: [StoryLine] = []
   /// The events among them.
   private(set) var events: Set<Int> = []
-  /// False if the run has more faults than fit.
-  private(set) var showsAllFaults: Bool = true
-
-  /// Of the events that must be shown, so many get their details whatever room there is, and so many get a line.
-  private static let maxDetailedRequired: Int = 3
-  private static let maxRequired: Int = 20
-  /// Of the ranked events, so many get their details before so many get a line.
-  private static let detailedRanked: Int = 4
-  private static let maxRanked: Int = 12
-  /// A timeline gets so many lines even on a screen that is full.
-  private static let minLines: Int = 12
-  private static let maxFaultLines: Int = 4
-  private static let maxSummaryLines: Int = 2
 
   private let picture: RunPicture
   private let columns: Int
 
-  /// Fills `limit` lines: the faults and the required events first, then the others by rank.
-  init(_ picture: RunPicture, columns: Int, atMost limit: Int) {
+  /// Takes at most `limit` lines.
+  init(_ picture: RunPicture, columns: Int, atMost limit: Int, isLong: Bool) {
     self.picture = picture
     self.columns = columns
-    let limit = max(Self.minLines, limit)
-    let (summary, faults) = faultLines(atMost: min(Self.maxFaultLines, limit / 4))
-    let chosen = choose(room: limit - summary.count - faults.count - ending.count)
+    let faults = faultLines(atMost: max(1, limit / 4))
+    let chosen = choose(room: limit - faults.count, isLong: isLong)
     events = Set(chosen.keys)
     let moments =
       faults.map { (place: $0.place, lines: [$0.line]) } + chosen.map { (place: 3 * $0 + 1, lines: $1) }
-    lines = summary + moments.sorted { $0.place < $1.place }.flatMap(\.lines) + ending
+    lines = moments.sorted { $0.place < $1.place }.flatMap(\.lines)
   }
 
-  /// The check that failed, if that was at no event, and what the marks mean.
-  private var ending: [StoryLine] {
-    var lines: [StoryLine] = []
-    let isMarked = picture.facts.kind == .safety
-    if picture.violation.failingEvent == nil, isMarked {
-      // An early stop only skips the wait.
-      let end = picture.facts.earlyStop.map { 1_000 * $0.deadlineMilliseconds } ?? picture.endMicroseconds
-      lines.append(StoryLine(Text(verbatim: EventLines.time(end)) + "the check fails ✘", .red))
+  /// What is shown as long as there is room, in order of importance.
+  private func priorities(isLong: Bool) -> [(events: ArraySlice<Int>, detail: EventLines.Detail)] {
+    let cited = picture.requiredEvents.filter { picture.events[$0].kind != .crash }.prefix(20)
+    let ranked = (picture.ranking ?? []).filter { picture.events[$0].kind != .crash }.prefix(12)
+    if isLong {
+      return [
+        (cited.prefix(3), .long), (cited, .brief), (ranked.prefix(6), .long), (ranked, .brief),
+        (cited + ranked, .long),
+      ]
     }
-    var legend: [Text] = []
-    if let wrong = picture.violation.wrongStep {
-      legend.append(
-        picture.diagnosedWrongSteps.contains(wrong)
-          ? "◀ the first step that is known to be wrong"
-          : "◀ sends what the check rejects, perhaps after an earlier mistake")
-      if isMarked { legend.append("✘ where the check failed") }
-    } else if picture.violation.failingEvent != nil {
-      legend.append("✘ where the check failed; the mistake may be in an earlier step")
+    guard picture.violation.wrongStep == nil else {
+      return [
+        (cited.prefix(1), .usual), (cited.prefix(1), .full), (cited.prefix(4), .brief),
+        (cited.prefix(3), .usual),
+        (cited.prefix(3), .full), (cited.prefix(1).compactMap(picture.sender)[...], .brief),
+      ]
     }
-    guard !legend.isEmpty else { return lines }
-    return lines
-      + StoryLine.wrapped("  " + legend.joined(by: "; "), columns: columns, indent: "  ", atMost: 3, .grey)
+    // A wrong status may come from the message that the node has believed.
+    let failing = picture.violation.subjects == nil ? picture.violation.failingEvent : nil
+    let sender = [failing.flatMap(picture.sender)].compactMap(\.self)
+    return [
+      (cited.prefix(2), .brief), (sender[...], .usual), (cited.prefix(sender.count), .full),
+      (ranked.prefix(2), .usual), (cited.prefix(5), .brief),
+      (ranked.prefix(1), .full),
+      (cited.prefix(1), .usual), (ranked.prefix(4), .usual), (ranked.prefix(4), .brief),
+      (ranked.prefix(4) + cited.prefix(1), .full),
+      (cited + ranked.prefix(8), .brief),
+    ]
   }
 
-  private func choose(room: Int) -> [Int: [StoryLine]] {
+  private func choose(room: Int, isLong: Bool) -> [Int: [StoryLine]] {
     let writer = EventLines(picture: picture, columns: columns)
-    var chosen: [Int: [StoryLine]] = [:]
+    var chosen: [Int: (detail: EventLines.Detail, lines: [StoryLine])] = [:]
     var room = room
-    func show(_ id: Int, _ detail: EventLines.Detail, isForced: Bool = false) -> Bool {
-      let lines = writer.lines(of: picture.events[id], detail)
-      let cost = lines.count - (chosen[id]?.count ?? 0)
-      guard isForced || cost <= room else { return false }
-      room -= cost
-      chosen[id] = lines
-      return true
+    for (events, detail) in priorities(isLong: isLong) {
+      for id in events where detail.rawValue > chosen[id]?.detail.rawValue ?? -1 {
+        let lines = writer.lines(of: picture.events[id], detail)
+        let cost = lines.count - (chosen[id]?.lines.count ?? 0)
+        guard cost <= room else { continue }
+        room -= cost
+        chosen[id] = (detail, lines)
+      }
     }
-    let required = picture.requiredEvents.prefix(Self.maxRequired)
-    // Of many events that a violation counts, none matters more than the others.
-    let detailed = required.count > 2 * Self.maxDetailedRequired ? 1 : Self.maxDetailedRequired
-    for (rank, id) in required.enumerated() {
-      _ = show(id, rank < detailed ? .full : .cited, isForced: true)
-    }
-    let ranked = (picture.ranking ?? []).filter { !required.prefix(detailed).contains($0) }.prefix(
-      Self.maxRanked)
-    for (rank, id) in ranked.enumerated() where room > 0 {
-      if rank < Self.detailedRanked, show(id, .usual) { continue }
-      if chosen[id] == nil { _ = show(id, .brief) }
-    }
-    for id in required.dropFirst(detailed) + ranked where chosen[id] != nil { _ = show(id, .usual) }
-    return chosen
+    return chosen.mapValues(\.lines)
   }
 
-  // MARK: Faults
-
-  /// The latest faults get a line each, at their place among the events. Earlier ones share a summary.
-  private mutating func faultLines(atMost limit: Int) -> (
-    summary: [StoryLine], lines: [(place: Int, line: StoryLine)]
-  ) {
+  /// The latest faults get a line each, at their place among the events. Earlier ones share a line.
+  private func faultLines(atMost limit: Int) -> [(place: Int, line: StoryLine)] {
     let faults = picture.injectedFaults
-    var summary: [StoryLine] = []
-    var listed = min(faults.count, limit + 1)
-    while listed + summary.count > limit, listed > 0 {
-      listed -= 1
-      summary = self.summary(of: faults.dropLast(listed), atMost: .max)
-    }
-    if summary.count > max(limit, Self.maxSummaryLines) {
-      showsAllFaults = false
-      summary = self.summary(of: faults, atMost: min(limit, Self.maxSummaryLines))
-    }
-    let lines = faults.suffix(listed).map { fault in
+    let listed = faults.suffix(faults.count > limit ? limit - 1 : limit).map { fault in
       let text: Text = fault.endMicroseconds.map { "\(fault.text) (until \($0 / 1_000) ms)" } ?? fault.text
       let line = StoryLine.row(
-        "\(EventLines.time(fault.microseconds))\(text)", fault.place, columns: columns, .yellow)
+        "\(EventLines.time(fault.microseconds, width: 0))\(text)", nil, columns: columns, .yellow)
       return (place: 3 * fault.event + (fault.followsEvent ? 2 : 0), line: line)
     }
-    return (summary, lines)
-  }
-
-  private func summary(of faults: [InjectedFault], atMost limit: Int) -> [StoryLine] {
-    let parts = faults.grouped(by: \.text).map { alike -> Text in
+    let others = faults.dropLast(listed.count).grouped(by: \.text).map { alike -> Text in
       "\(alike[0].text) (\(alike.map { String($0.microseconds / 1_000) }.joined(separator: ", ")) ms)"
     }
-    let text: Text = "  Earlier faults: \(parts.joined(by: "; "))"
-    return StoryLine.wrapped(text, columns: columns, indent: "    ", atMost: limit, .yellow)
+    guard !others.isEmpty else { return listed }
+    let summary: Text = "Earlier faults: \(others.joined(by: "; "))"
+    return [(-1, .row(summary, nil, columns: columns, .yellow))] + listed
   }
 }

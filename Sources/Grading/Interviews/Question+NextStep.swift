@@ -12,7 +12,7 @@ extension Question {
   private static let maxEvents: Int = 250
   private static let maxEarlierEvents: Int = 3
   private static let maxStateCharacters: Int = 560
-  private static let maxFields: Int = 60
+
   private static let maxDiskCharacters: Int = 300
   private static let maxEffects: Int = 8
 
@@ -62,27 +62,20 @@ extension Question {
     lines += ["", "n\(event.node) is now: \(status)"]
     lines += ["Its fields: \(fields(before: event, in: picture))", ""]
     lines.append(Text(verbatim: EventLines.time(event.timeMicroseconds)) + event.words)
-    if event.content?.contains(where: "×…".contains) == true,
-      let contents = event.message.flatMap({ picture.messages[$0].contents })
+    if let contents = event.message.flatMap({ picture.messages[$0].contents }),
+      event.content?.hasSuffix(contents) != true
     {
       lines.append("The whole message: \(contents)")
     }
     return lines.map { FieldSummary.abbreviated($0.localized) }
   }
 
-  /// As many of the node's fields as fit, those that the handler changes first. A part of a collection would mislead.
+  /// As many of the node's fields as fit, those that the handler changes first.
   private static func fields(before event: RunPicture.Event, in picture: RunPicture) -> String {
     let fields = picture.contents(of: event.node, after: event.id - 1).fields
-    let touched = Set(event.fieldChanges.map { FieldPath($0.path).container })
-    func rank(_ paths: [String]) -> Int { touched.contains(FieldPath(paths[0]).container) ? 0 : paths.count }
-    let groups = fields.keys.sorted().grouped { FieldPath($0).container }.sorted { rank($0) < rank($1) }
-    var shown: [String] = []
-    for group in groups.prefix(maxFields) {
-      let text = FieldSummary.text(of: shown + group, in: fields, columns: maxStateCharacters)
-      if !text.hasSuffix("; …") { shown += group }
+    return fields.text(columns: maxStateCharacters) { keys, _ in
+      event.fieldChanges.contains { $0.path.keys.starts(with: keys) }
     }
-    return FieldSummary.text(of: shown.sorted(), in: fields, columns: .max)
-      + (shown.count < fields.count ? "; …" : "")
   }
 
   private static func outcome(of event: RunPicture.Event, in picture: RunPicture) -> [String] {
@@ -103,9 +96,9 @@ extension Question {
         : "On the disk, this changes: \(FieldSummary.text(of: event.diskChanges, columns: maxDiskCharacters))"
     )
     lines.append(
-      disk.isEmpty
+      disk.children.isEmpty
         ? "the disk is empty"
-        : "The disk afterwards: \(FieldSummary.text(of: disk.keys.sorted(), in: disk, columns: maxDiskCharacters))"
+        : "The disk afterwards: \(disk.text(columns: maxDiskCharacters))"
     )
     return lines.map { FieldSummary.abbreviated($0.localized) }
   }

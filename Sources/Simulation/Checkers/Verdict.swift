@@ -90,5 +90,5 @@ public struct Violation: Error, Sendable, Equatable {
 
 extension Violation: TextConvertible {
   /// The property and its evidence in one line.
-  public var text: Text { "\(requirement.title): \(seen) (\(requirement.source))" }
+  public var text: Text { "\(requirement.heading): \(seen) (\(requirement.source))" }
 }

@@ -57,14 +57,13 @@ public struct Shrinker: Sendable {
     return run?.result.message?.english == record.message ? run : nil
   }
 
-  /// Runs the result of a search once more with its sources, and stops it as early as possible.
+  /// Runs the result of a search once more with its sources.
   private func finish(
-    _ found: Alterations, _ tries: Tries, _ first: SuiteRunner.SeedResult, from start: Alterations,
+    _ alterations: Alterations, _ tries: Tries, _ first: SuiteRunner.SeedResult, from start: Alterations,
     isUnfinished: (SuiteRunner.SeedResult) -> Bool
   ) -> ShrunkRun? {
-    let full = tries.run(found, recording: .traceWithSources)
-    guard full.failsLike(first) else { return nil }
-    let (alterations, last) = runner.stoppedEarly(full, of: scenario, seed: seed, found) ?? (found, full)
+    let last = tries.run(alterations, recording: .traceWithSources)
+    guard last.failsLike(first) else { return nil }
     return ShrunkRun(
       scenario: scenario.id, alterations: alterations, result: last, before: size(first, start),
       after: size(last, alterations), work: tries.work, isUnfinished: isUnfinished(last))
@@ -95,6 +94,7 @@ public struct ShrunkRun: Sendable {
 extension SuiteRunner.SeedResult {
   /// Whether this run breaks the same property as another, and no less clearly.
   func failsLike(_ other: Self) -> Bool {
-    outcome == other.outcome && property == other.property && (isUnconditional || !other.isUnconditional)
+    outcome == other.outcome && violation?.requirement == other.violation?.requirement
+      && (isUnconditional || !other.isUnconditional)
   }
 }

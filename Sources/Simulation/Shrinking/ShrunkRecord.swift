@@ -9,6 +9,8 @@ public struct ShrunkRecord: Sendable, Codable, Equatable {
   public var alterations: Alterations
   /// What the smaller run said.
   public var message: String
+  /// The same in a form that can be translated; nil in older records.
+  public var verdict: Text?
   public var nodes: Int
   /// Whether shrinking used up its effort, so that `lab replay` should continue it.
   public var isUnfinished: Bool?
@@ -17,6 +19,7 @@ public struct ShrunkRecord: Sendable, Codable, Equatable {
     alterations = run.alterations
     message = run.result.message?.english ?? ""
     isUnfinished = run.isUnfinished
+    verdict = run.result.message
     nodes = run.after.nodes
   }
 
@@ -32,7 +35,7 @@ public struct ShrunkRecord: Sendable, Codable, Equatable {
   }
 
   public func text() throws -> String {
-    let encoder = JSONEncoder()
+    let encoder = JSONEncoder(texts: .templates)
     encoder.outputFormatting = [.sortedKeys]
     return String(decoding: try encoder.encode(self), as: UTF8.self)
   }

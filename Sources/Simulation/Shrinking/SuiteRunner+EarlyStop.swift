@@ -5,6 +5,7 @@ extension SuiteRunner {
   private static let stopDelaysMilliseconds: [Int] = [0, 30, 130, 530, 2_030]
 
   /// A failing run whose last wait ends once the failure is certain; nil if no such run has the same violation.
+  /// It keeps the handouts' diagrams short. A student's run keeps its full wait.
   ///
   /// - Parameter full: The run with the full wait, and its trace.
   public func stoppedEarly(

@@ -36,9 +36,9 @@ public enum Screen {
 
   // MARK: Writing
 
-  /// Writes a line in the user's language.
+  /// Writes a line in the user's language. On a terminal, a long line breaks between words.
   public static func say(_ line: Text = "", on stream: Stream = .output) {
-    say(verbatim: line.localized, on: stream)
+    say(verbatim: line.localized.folded(toColumns: columns(of: stream) ?? .max), on: stream)
   }
 
   /// Writes a line that must not be translated, such as the compiler's.
@@ -48,7 +48,7 @@ public enum Screen {
   }
 
   /// How wide a text is written: a wide terminal gets no longer lines than one reads at a glance.
-  public static func storyColumns(on stream: Stream = .output) -> Int { min(110, columns(of: stream) ?? 100) }
+  public static func storyColumns(on stream: Stream = .output) -> Int { min(110, columns(of: stream) ?? 80) }
 
   /// Writes lines in their colours, without what could steer a terminal.
   public static func say(_ lines: [StoryLine], on stream: Stream = .output) {
@@ -60,7 +60,7 @@ public enum Screen {
 
   public static func note(_ line: Text) { say(line, on: .error) }
 
-  public static func complain(_ line: Text) { say(verbatim: "lab: " + line.localized, on: .error) }
+  public static func complain(_ line: Text) { note(Text(verbatim: "lab: ") + line) }
 
   /// Writes everything, or throws what the system said.
   public static func write(_ text: String, to stream: Stream) throws(WriteFailure) {

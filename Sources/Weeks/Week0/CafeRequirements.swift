@@ -29,5 +29,6 @@ extension Requirement {
   static let ordersListed: Requirement = Requirement(
     "the-server-lists-its-orders", stage: "0C", kind: .progress,
     title: "No progress: a request gets no reply",
+    heading: "No progress: the server does not list its orders",
     sentence: "The server replies to a request for its list of orders, also after a restart.")
 }

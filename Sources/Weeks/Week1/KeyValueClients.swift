@@ -125,7 +125,7 @@ final class KeyValueClients {
     guard !isDone else { return }
     let oldest = clients.compactMap(\.open?.place).min()
     throw Violation(
-      .noProgressClientsGetNoReplies,
+      .noProgressClientsGetNoReplies.headed("No progress: too few operations complete"),
       expected: oldest.map { "a result for \(operations[$0].requestText)" },
       seen: """
         Only \(count - goal + answered) of \(count) operations completed within \(limit / 1_000) s \

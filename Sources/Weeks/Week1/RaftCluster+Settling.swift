@@ -60,7 +60,7 @@ extension RaftCluster {
       guard hasChanged else { return try requireNoCandidate(among: nodes, under: leader) }
       guard trial.nowMilliseconds < end else {
         throw Violation(
-          .healthyLeaderStaysLeader,
+          .healthyLeaderStaysLeader.headed("A connected majority keeps a stable leader"),
           seen: """
             A majority has been connected for \(RaftBounds.progressSeconds) s, but no leader has lasted for \
             \(Self.stableMilliseconds) ms. The latest was n\(leader) in term \(term). Nodes: \(describe(nodes))
@@ -73,10 +73,12 @@ extension RaftCluster {
   private func requireNoCandidate(among nodes: [Int], under leader: Int) throws {
     guard let candidate = nodes.first(where: isCandidate) else { return }
     throw Violation(
-      .healthyLeaderStaysLeader,
+      .healthyLeaderStaysLeader.headed(
+        "A candidate follows the leader of its term",
+        rule: "A candidate must become a follower when it hears from the leader of its term."),
       seen: """
-        A candidate must become a follower when it hears from the leader of its term. n\(candidate) is still a \
-        candidate in term \(term(leader)), which n\(leader) has led for \(Self.stableMilliseconds) ms.
+        n\(candidate) is still a candidate in term \(term(leader)), which n\(leader) has led for \
+        \(Self.stableMilliseconds) ms.
         """,
       nodes: [NodeID(candidate), NodeID(leader)])
   }

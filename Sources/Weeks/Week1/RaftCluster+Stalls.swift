@@ -65,8 +65,14 @@ extension RaftCluster {
       seen += " It has every committed entry, and its commit index is \(commitIndex(laggard))."
     }
     let others = nodes.filter { $0 != laggard && (isLeader($0) || behind.contains($0)) }
+    // The rule on telling followers the commit index does not fit a leader that is behind.
+    let unapplied: Requirement =
+      isLeader(laggard)
+      ? .committedEntriesAreApplied.headed(
+        "No progress: the leader applies nothing new", rule: Requirement.noProgressNoCommandIsApplied.sentence
+      ) : .committedEntriesAreApplied
     return Violation(
-      missing == nil ? .committedEntriesAreApplied : .followersApplyCommands, seen: seen,
+      missing == nil ? unapplied : .followersApplyCommands, seen: seen,
       subjects: stalledEntry(among: [laggard]), nodes: [NodeID(laggard)] + leaderFirst(others))
   }
 }

@@ -227,7 +227,7 @@ final class RaftCluster {
         throw violation
       }
       throw Violation(
-        .noProgressNoLeader,
+        .noProgressNoLeader.headed("No progress: no leader that all nodes follow"),
         seen:
           "These nodes did not agree on a leader within \(limit / 1_000) s without faults: \(describe(nodes))",
         nodes: leaderFirst(nodes))

@@ -325,7 +325,7 @@ extension Stage {
       guard cluster.isLeader(leader) else { throw NotExercised("n\(leader) did not stay the leader") }
       guard isApplied else {
         throw Violation(
-          .noProgressNoCommandIsApplied,
+          .noProgressNoCommandIsApplied.headed("No progress: a large command is not applied"),
           seen:
             """
             A command of \(size) bytes proposed to n\(leader) was not applied by all nodes within \

@@ -108,7 +108,8 @@ extension Stage {
       try trial.measure(
         "ms to abort a failed leadership transfer", trial.nowMilliseconds - start,
         .atMost(limit),
-        requirement: .noProgressLeadershipTransferIsStuck, nodes: [NodeID(leader)])
+        requirement: .noProgressLeadershipTransferIsStuck.headed(
+          "A failed leadership transfer is aborted in time"), nodes: [NodeID(leader)])
       if crashes { trial.boot(target) } else { trial.heal() }
       try cluster.agree(on: 1)
       try cluster.requireReplies(to: requests)

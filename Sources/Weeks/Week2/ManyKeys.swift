@@ -107,7 +107,7 @@ final class ManyKeys {
       if case .found(let versions, _) = reply, let found = versions.first(where: { $0.write == write }) {
         guard found != writes[number] else { continue }
         throw Violation(
-          .nothingInvented,
+          .nothingInvented.headed("A read returns values unchanged"),
           seen:
             "A read of \(StoreWords.key(key(number))) through n\(node) must return \(found.write) with the value that was written, but it returned a different value.",
           subjects: [Subject(.value, found.write), Subject(.key, key(number))], nodes: [NodeID(node)],

@@ -468,7 +468,7 @@ extension StoreClients {
     let holding = Set(firsts.joined())
     guard let idle = members.first(where: { !holding.contains($0) }) else { return }
     let violation = Violation(
-      .keysOnMembers,
+      .keysOnMembers.headed("Every member holds some keys"),
       seen:
         """
         Every member must hold some keys, but n\(idle), one of \(members.count) members, is a replica for \

@@ -78,7 +78,7 @@ extension StoreClients {
       read.callMicroseconds > write.callMicroseconds, !read.found.contains(where: { $0.name == write.name })
     else { return }
     throw Violation(
-      .sloppyQuorumRequired,
+      .sloppyQuorumRequired.headed("A sloppy read merges the replies of R nodes"),
       seen: """
         A sloppy-quorum read of \(StoreWords.key(name(of: key))) through n\(node) with R = 2 must merge the \
         reply of n\(replica), the only other reachable node. That replica has \(write.name), but the read \

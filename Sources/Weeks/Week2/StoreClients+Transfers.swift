@@ -26,7 +26,7 @@ extension StoreClients {
     let percent = trial.bytesOnDisk.reduce(0, +) * 100 / max(1, before)
     guard percent > Self.maxDiskPercentAfterJoin else { return }
     throw Violation(
-      .diskBalance,
+      .diskBalance.headed("A key is stored only on its replicas"),
       seen: """
         After n\(joiner) joined, the other members must drop the keys of which they are no longer replicas. All \
         disks together may hold at most \(Self.maxDiskPercentAfterJoin) % of what they held before, but they hold \

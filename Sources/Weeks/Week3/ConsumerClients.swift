@@ -297,7 +297,12 @@ final class ConsumerClients {
         }
         let partition = Partition(group.topic, number)
         throw Violation(
-          .consumerCatchesUp,
+          .consumerCatchesUp.headed(
+            "A committed offset stays within its partition",
+            rule: """
+              In each partition, a consumer commits the next offset to read: the one after the last \
+              record that it has processed.
+              """),
           expected: "a commit of offset \(last.offset + 1) for \(partition)",
           seen: """
             The last record of \(partition) has offset \(last.offset), but group \(group.name) has committed offset \

@@ -128,10 +128,12 @@ final class DispatchClients {
     let graceMilliseconds = isCalm ? 500 : 5_000
     guard let since = heldBackSince[parcel.customer], time - since > graceMilliseconds * 1_000 else { return }
     throw Violation(
-      .onlyHeldBackParcelsAreDeadLettered,
+      .onlyHeldBackParcelsAreDeadLettered.headed(
+        "Held-back parcels wait for a redrive",
+        rule: "Held-back parcels must not go to the carrier before a redrive."),
       seen: """
-        Held-back parcels must not go to the carrier before a redrive. n\(Self.service) handed over \(parcel.id) of \
-        \(parcel.customer) \((time - since) / 1_000) ms after it had reported that customer's parcels as held back.
+        n\(Self.service) handed over \(parcel.id) of \(parcel.customer) \((time - since) / 1_000) ms \
+        after it had reported that customer's parcels as held back.
         """,
       subjects: [Subject(.value, parcel.id), Subject(.key, parcel.customer)])
   }

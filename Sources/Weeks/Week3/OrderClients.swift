@@ -321,8 +321,8 @@ final class OrderClients: Workload {
       throw Violation(
         .ordersUseTheCataloguePrice,
         seen: """
-          Order \(order.id) (\(Self.words(order.order))) costs \(price * order.order.quantity) cents at the \
-          catalogue price, and \(order.cents) cents on disk.
+          Order \(order.id) (\(Self.words(order.order))) costs \(price * order.order.quantity) cents at \
+          the catalogue price, and \(order.cents) cents in the service's list of orders.
           """
             + (costs[order.id].map { " The reply to the user said \($0) cents." } ?? ""),
         subjects: [Subject(.order, order.id), Subject(.key, order.key)], nodes: [NodeID(Self.service)])
@@ -330,14 +330,14 @@ final class OrderClients: Workload {
     if order.isCancelled, !cancelRequests.contains(order.id) {
       throw Violation(
         .everyCancellationWasRequested,
-        seen: "Order \(order.id) is cancelled on disk, but no user sent a request to cancel it.",
+        seen: "The service lists order \(order.id) as cancelled, but no user sent a request to cancel it.",
         subjects: [Subject(.order, order.id), Subject(.key, order.key)], nodes: [NodeID(Self.service)])
     }
     guard cancelled.contains(order.id), !order.isCancelled else { return }
     throw Violation(
       .acknowledgedResultsAreDurable,
       seen:
-        "The service acknowledged the cancellation of \(order.id), but on disk the order is not cancelled.",
+        "The service acknowledged the cancellation of \(order.id), but does not list it as cancelled.",
       subjects: [Subject(.order, order.id)], nodes: [NodeID(Self.service)])
   }
 

@@ -289,7 +289,7 @@ final class CallerClients {
     inHand = nil
     guard call.service == service else {
       throw broken(
-        .oneRequestPerCall,
+        .oneRequestPerCall.headed("A call goes to the service that it names"),
         "n3 had to send \(call.question) to \(Self.names[call.service]), but sent it to \(Self.names[service]).",
         call: call.question)
     }

@@ -90,7 +90,9 @@ struct ExperimentJudge: Sendable {
       if parts > Self.mostParts {
         let problem: Text =
           "It has \(parts) conditions and faults, but at most \(Self.mostParts) are allowed."
-        throw Violation(.experimentParts, seen: "\"\(experiment.name)\": \(problem)")
+        throw Violation(
+          .experimentParts.headed("An experiment stays within the size limit"),
+          seen: "\"\(experiment.name)\": \(problem)")
       }
       guard let problem = experiment.firstProblem(among: targets.map(\.page)) else { continue }
       throw Violation(problem.requirement, seen: "\"\(experiment.name)\": \(problem.message)")

@@ -78,7 +78,7 @@ extension GatewayClients {
       let gap = trial.nowMilliseconds - max(start, lastAskedMicroseconds[instance.number, default: 0] / 1_000)
       guard gap > Self.maxProbeGapMilliseconds else { continue }
       throw broken(
-        .recoveredInstanceUsed,
+        .recoveredInstanceUsed.headed("A skipped instance is tried again in time"),
         """
         The gateway may skip an instance for at most \(GatewayBounds.restMilliseconds) ms. It has not called \
         \(instance) for \(gap) ms, although the other instance fails too and pages keep arriving.

@@ -10,7 +10,7 @@ extension HealingClients {
         until: { !leaders.isEmpty }, withinMilliseconds: HealingBounds.failoverMilliseconds)
       guard hasPrimary else {
         throw broken(
-          .clientGetsNumber,
+          .clientGetsNumber.headed("No progress: no primary"),
           "All instances have been running for \(HealingBounds.failoverMilliseconds) ms, but none is the primary."
         )
       }

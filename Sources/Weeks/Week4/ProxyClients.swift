@@ -206,7 +206,7 @@ final class ProxyClients {
     case .passed(let call):
       guard call.route.isEmpty else {
         throw broken(
-          .callForwardedUnchanged,
+          .callForwardedUnchanged.headed("A call reaches its service with an empty route"),
           """
           \(call.question) reached its service with hops left in its route. The route must be empty at the \
           service.

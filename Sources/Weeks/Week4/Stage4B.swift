@@ -168,7 +168,7 @@ extension Stage {
     }
     guard let longest = first.max(), longest <= settings.backoffMilliseconds * 1_000 + slack else {
       throw clients.broken(
-        .exponentialBackoff,
+        .exponentialBackoff.headed("Backoff stays within its upper limit"),
         """
         A first retry arrived \((first.max() ?? 0) / 1_000) ms after the failed attempt, but the first \
         backoff must be at most \(settings.backoffMilliseconds) ms.

@@ -41,6 +41,11 @@ struct VerifyCommand: ParsableCommand {
   var output: String?
   @Flag(help: "Check that the solution passes shrunk runs, in which random steps are left out.")
   var smallerRuns = false
+  @Flag(
+    help:
+      "Check that the designs (or, with --variants, the variants) break no step rule. Uses 100 seeds per scenario unless you set --seeds."
+  )
+  var stepRules: Bool = false
   @Flag(help: "Check that the diagrams of the handouts' common mistakes still match the mutants' runs.")
   var pictures = false
   @Flag(help: "Check that every mutant has a failure signature, which lab diagnose needs.")
@@ -81,7 +86,7 @@ struct VerifyCommand: ParsableCommand {
   @Option(
     name: .customLong("scenarios"), parsing: .upToNextOption,
     help: ArgumentHelp(
-      "Alone, or with --soak, --digests, --variants, --smaller-runs, --hunts or --gaps: only these stages and scenarios.",
+      "Alone, or with --soak, --digests, --variants, --smaller-runs, --step-rules, --hunts or --gaps: only these stages and scenarios.",
       valueName: "name")
   ) var scenarioNames: [String] = []
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
@@ -93,6 +98,7 @@ struct VerifyCommand: ParsableCommand {
   private var otherChecks: Int {
     [
       mutants, determinism, margins, shrinking, screens, smallerRuns, pictures, signatures, gaps, hunts,
+      stepRules,
       generate != nil,
     ].count { $0 }
   }
@@ -104,7 +110,9 @@ struct VerifyCommand: ParsableCommand {
   }
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
-  private var heedsScenarios: Bool { otherChecks == [smallerRuns, hunts, gaps && write].count { $0 } }
+  private var heedsScenarios: Bool {
+    otherChecks == [smallerRuns, stepRules, hunts, gaps && write].count { $0 }
+  }
 
   @Option(
     name: .customLong("private"),
@@ -131,7 +139,7 @@ struct VerifyCommand: ParsableCommand {
     }
     if !scenarioNames.isEmpty, !heedsScenarios {
       throw ValidationError(
-        "--scenarios needs --soak, --digests, --smaller-runs, --hunts, --variants or --gaps --write, or no check at all"
+        "--scenarios needs --soak, --digests, --smaller-runs, --step-rules, --hunts, --variants or --gaps --write, or no check at all"
       )
     }
     if output != nil, !screens { throw ValidationError("--output needs --screens") }
@@ -167,7 +175,8 @@ struct VerifyCommand: ParsableCommand {
     if soak { return try verifier.verifySoak(suite, base) }
     if digests { return try verifier.printDigests(suite, base, program: program) }
     if mutants { try verifier.verifyMutants(suite, base) }
-    if variants { try verifier.verifyVariants(suite, base) }
+    if stepRules { try verifier.verifyStepRules(suite, base) }
+    if variants, !stepRules { try verifier.verifyVariants(suite, base) }
     if let generate { try verifier.verifyGeneratedMutants(suite, base, count: generate) }
     if determinism { try Verifier.verifyDeterminism(suite, base, runs: runs > 1 ? runs : 1_000) }
     if margins { try verifier.verifyMargins(suite, base) }

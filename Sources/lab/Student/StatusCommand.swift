@@ -47,7 +47,9 @@ struct StatusCommand: ParsableCommand {
     }
     if !started.isEmpty || (settings.exists && projects.isEmpty) {
       let advice = next?.invitation ?? agenda.conclusion(in: started.map(\.week).joined(separator: ", "))
-      for line in report.lines(course: settings.lines(for: report), next: advice) {
+      for line in report.lines(
+        course: settings.lines(for: report), next: advice, columns: Screen.columns() ?? .max)
+      {
         Screen.say(verbatim: line)
       }
     } else if projects.isEmpty, workshop == nil {

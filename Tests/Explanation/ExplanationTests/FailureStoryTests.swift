@@ -37,7 +37,7 @@ struct FailureStoryTests {
 
   /// Compares a screen with the one in `Screens/`; `LAB_WRITE_SCREENS=1` writes them anew, to be looked at.
   private func expect(_ story: FailureStory, looksLike name: String) throws {
-    try expect(story.lines(columns: 90), looksLike: name)
+    try expect(story.lines(columns: 80), looksLike: name)
   }
 
   private func expect(_ lines: [StoryLine], looksLike name: String) throws {
@@ -148,6 +148,7 @@ struct FailureStoryTests {
     var story = try story(
       PictureWorld.trace(), facts("Election safety", kind: .safety, evidence: "n1 leads term 1."))
     story.isReplayed = true
+    story.again = nil
     #expect(!story.lines(columns: 90).contains { $0.text.contains("--compare") })
     story.isComparable = true
     let lines = story.lines(columns: 90).map(\.text)

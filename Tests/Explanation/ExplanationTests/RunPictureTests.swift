@@ -75,18 +75,16 @@ struct RunPictureTests {
 
   // MARK: Handlers
 
-  @Test("what leaves a node before its new term is saved has a note, what leaves it after has none")
-  func missing() throws {
-    // Without a restart that loses it, the term need not be on the disk.
-    #expect(try picture().events.flatMap(\.effects).allSatisfy { $0.note == nil })
-    let restarted = try picture([
-      (50, .crash(node: 1)), (50, .crash(node: 2)), (99, .boot(node: 1)), (99, .boot(node: 2)),
-    ])
-    let effects = try #require(restarted.events.first { $0.kind == .timer }).effects
-    #expect(effects.map(\.note) == ["nothing persisted before this send, though term changed", nil, nil])
-    let answer = try #require(restarted.events.first { $0.node == 2 && $0.kind == .receive }).effects
-    #expect(answer.map(\.kind) == [.persist, .send])
-    #expect(answer.allSatisfy { $0.note == nil })
+  @Test(arguments: [("leader-without-a-majority", true), ("log-matching", false)])
+  func `A broken step rule is marked only if it concerns the failure`(requirement: String, isMarked: Bool)
+    throws
+  {
+    var facts = try picture().facts
+    facts.kind = .safety
+    facts.requirementId = requirement
+    let picture = try RunPicture(trace: PictureWorld.trace(), about: facts)
+    // n1 becomes a candidate without voting for itself.
+    #expect(picture.violation.wrongStep.map { picture.events[$0].kind } == (isMarked ? .timer : nil))
   }
 
   @Test("an event shows only what changed, before and after")

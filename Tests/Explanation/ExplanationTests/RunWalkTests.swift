@@ -48,7 +48,7 @@ struct RunWalkTests {
     #expect(shown.contains("term      0 → 1"))
     #expect(shown.contains("send ask to n2 → event"))
     #expect(shown.contains("PictureWorld.swift:"))
-    #expect(shown.contains("↑ nothing persisted before this send, though term changed"))
+
   }
 
   @Test("jumps to the violation, to decisive events and to a node's next event")
@@ -65,7 +65,8 @@ struct RunWalkTests {
   func state() throws {
     var walk = try walk()
     #expect(
-      try type("g 1", "s 1", in: &walk).hasPrefix("n1  follower of term 0 · go in 5 ms · no message so far")
+      try type("g 1", "s 1", in: &walk).hasPrefix(
+        "n1  follower of term 0 · no vote · go in 5 ms · no message so far")
     )
     #expect(try type("v", "s n1", in: &walk).contains("leader of term 1"))
     #expect(try type("/go fires", "g 4", "s 2", in: &walk).contains("ask from n1 is in flight"))

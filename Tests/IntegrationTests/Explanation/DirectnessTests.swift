@@ -15,7 +15,10 @@ struct DirectnessTests {
   }
 
   @Test func `A safety rule comes before a symptom, a script before a swarm, and then the shorter run`() {
+    var crash = failure("crash", .safety, events: 20)
+    crash.hasFaults = true
     let failures = [
+      crash,
       failure("budget", .budget, events: 1), failure("stuck", .progress, events: 5),
       failure("storm", .endless, isSwarm: true),
       failure("swarm", .safety, isSwarm: true, events: 10), failure("long", .safety, events: 900),
@@ -23,7 +26,7 @@ struct DirectnessTests {
     ]
     #expect(
       failures.sortedByDirectness().map(\.scenario.id) == [
-        "short", "long", "swarm", "stuck", "storm", "budget",
+        "short", "long", "crash", "swarm", "stuck", "storm", "budget",
       ])
   }
 }

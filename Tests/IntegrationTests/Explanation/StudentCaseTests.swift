@@ -11,7 +11,7 @@ import TestSupport
 import Testing
 import Weeks
 
-/// Runs the programs behind the stored traces. `LAB_WRITE_SCREENS=1` records the traces again, and shrinks a run whose file is
+/// Runs the programs behind the stored traces. `LAB_WRITE_SCREENS=1` records a trace, and shrinks a run, whose file is
 /// missing.
 @Suite("Screens that must show the cause", .serialized, .courseFolder)
 struct StudentCaseTests {
@@ -20,6 +20,7 @@ struct StudentCaseTests {
   private static let mistakes = OutsideFiles("cases/800d5aa")
 
   private static let misleading = OutsideFiles("cases/1873d537")
+  private static let learners = OutsideFiles("cases/090f2ce1")
 
   private func course(of name: String, in suite: Curriculum.Suite) throws -> StudentCourse {
     try course(with: Self.solutions.location().appendingPathComponent("\(name)/Sources"), in: suite)
@@ -39,14 +40,20 @@ struct StudentCaseTests {
     let suite = try failure.suite()
     guard let mistake = failure.mistake else { return try course(of: failure.name, in: suite) }
     let file = try OutsideFiles("cases/\(failure.release)").location().appendingPathComponent(mistake)
-    let folder = URL(fileURLWithPath: file.deletingLastPathComponent().path.replacing("/patches", with: ""))
+    let beside = URL(fileURLWithPath: file.deletingLastPathComponent().path.replacing("/patches", with: ""))
+    let folder =
+      mistake.hasPrefix("learners/")
+      ? try Self.misleading.location().appendingPathComponent("students/week1-python") : beside
     let solution = ProgrammingLanguages.all.lazy.map {
       ($0, folder.appendingPathComponent($0.layout.sourceFolder))
     }
     .first { FileManager.default.fileExists(atPath: $1.path) }
     let student =
       try solution.map { try course(with: $1, in: suite.written(in: $0)) } ?? StudentCourse(of: suite)
-    if file.pathExtension == "patch" {
+    if mistake.hasPrefix("learners/") {
+      // Some of these add a file, which a mutant's patch may not.
+      try Tool.output(of: ["git", "-C", student.course.folder(of: suite).path, "apply", file.path])
+    } else if file.pathExtension == "patch" {
       let folder = student.course.folder(of: suite)
       var contents: [String: Data] = [:]
       for path in try SourceFiles.all(in: folder) {
@@ -93,11 +100,11 @@ struct StudentCaseTests {
 
   /// `StoredScreenTests` checks the other cases' screens without a build.
   private static let liveCases = StudentCase.all.dropFirst().filter {
-    StudentCase.rewritesFiles || !$0.hasStoredTrace
+    !FileManager.default.fileExists(atPath: $0.file("trace.gz").path)
       || ["week2-empty-replica", "week1-deposed-leader-no-timer"].contains($0.name)
   }
 
-  @Test(.needs(solutions), .needs(mistakes), .needs(misleading), arguments: liveCases)
+  @Test(.needs(solutions), .needs(mistakes), .needs(misleading), .needs(learners), arguments: liveCases)
   func `The screen shows the cause`(failure: StudentCase) throws {
     let (comparison, run) = try expectScreen(of: failure, in: course(of: failure))
     guard failure.name == "week2-empty-replica" else { return }
@@ -130,6 +137,29 @@ struct StudentCaseTests {
     ).output
     #expect(output.contains("✘ 1B.leaders") && output.contains("Next: lab replay 2 "), "\(output)")
     #expect(output.matches(of: /(1B\.\w+) failed:/).map(\.1) == ["1B.rejoin"])
+  }
+
+  @Test(
+    .needs(misleading), .needs(learners), arguments: ["match-starts-at-one", "class-attribute-through-alias"])
+  func `A recorded failure repeats, and passes once it is fixed`(name: String) throws {
+    let student = try course(of: #require(StudentCase.all.first { $0.name == "week1-" + name }))
+    let folder = student.course.folder(of: student.suite)
+    #expect(try LabProcess.run("test", "1A.idle", "--seed", "1", "--seeds", "3", in: folder).status == 1)
+    #expect(try LabProcess.run("replay", in: folder).output.contains("still fails"))
+    let correct = try Self.misleading.location().appendingPathComponent(
+      "students/week1-python/src/raft/node.py")
+    try Data(contentsOf: correct).write(to: folder.appendingPathComponent("src/raft/node.py"))
+    let fixed = try LabProcess.run("replay", in: folder)
+    #expect(fixed.status == 0 && fixed.output.contains("passes now"), "\(fixed.output)")
+  }
+
+  @Test(.needs(misleading), .needs(learners))
+  func `A module beside the package is to be moved into it`() throws {
+    var failure = try #require(StudentCase.all.first { $0.name == "week1-dict-messages" })
+    failure.mistake = "learners/module-beside-package.patch"
+    let student = try course(of: failure)
+    let output = try LabProcess.run("test", "1A.idle", in: student.course.folder(of: student.suite)).output
+    #expect(output.contains("move src/counting.py into src/raft/"), "\(output)")
   }
 
   @Test(.needs(misleading))

@@ -141,7 +141,7 @@ struct InterviewTests {
       if effect.kind == .send { #expect(!shown.contains(effect.words.english)) }
     }
     #expect(evidence.contains("The disk does not change") == event.diskChanges.isEmpty)
-    for change in event.diskChanges.prefix(2) { #expect(evidence.contains(change.after ?? "")) }
+    for change in event.diskChanges.prefix(2) { #expect(evidence.contains(change.after?.text ?? "−")) }
   }
 
   @Test func `A class gets repeatable sheets, also for code that fails or attacks, and marks that import`()

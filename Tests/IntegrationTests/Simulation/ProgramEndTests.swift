@@ -1,4 +1,5 @@
 import Curriculum
+import Diagnosis
 import Languages
 import Localization
 import Runner
@@ -70,7 +71,7 @@ struct ProgramEndTests {
     try expectTrapInMessageHandler(runner)
     try expectWrongTypeOnDisk(runner)
     let carts = runner.inspect(scenario(of: "basket") { _ in }, seed: 1).inspection
-    #expect(carts?.handlers.first?.fields.map(\.path) == ["versions[0].items{tea}"])
+    #expect(carts?.handlers.first?.fields.map { $0.value?["0"]?["items"]?["tea"]?.text } == ["tea"])
   }
 
   private func expectTrapInMessageHandler(_ runner: SuiteRunner) throws {
@@ -89,8 +90,8 @@ struct ProgramEndTests {
     let warnings: [[Text]?] = inspection.handlers.map(\.warnings) + [inspection.lastWarnings]
     #expect(warnings == [nil, nil, warning, warning, warning])
     let last = try #require(inspection.handlers.last)
-    #expect(last.fields.first { $0.path == "seen" }?.text == "41")
-    #expect(last.effects.first?.contents == "round 3, seen 41")
+    #expect(last.fields.first { $0.keys == ["seen"] }?.value?.text == "41")
+    #expect(last.effects.first?.edits.first?.value?.payload.text(columns: 80) == "(round 3, seen 41)")
   }
 
   private func expectWrongTypeOnDisk(_ runner: SuiteRunner) throws {

@@ -139,13 +139,10 @@ struct ShrinkingTests {
     #expect(run.result.isUnconditional)
     // An old leader that is cut off, and comes back.
     #expect(run.after.faults == 1)
-    // It stops long before the deadline, at which it fails in the same way.
-    let stop = try #require(run.alterations.earlyStop)
-    let full = runner.replay(
-      scenario, seed: seed, recorded: .failed, alterations: run.alterations.withFullWait)
-    #expect(full.property == run.result.property && full.virtualMilliseconds == stop.deadlineMilliseconds)
-    #expect(
-      full.eventsSeen == run.after.events + stop.skippedEvents && stop.skippedEvents > 5 * run.after.events)
+    // It keeps the whole wait, in which the nodes soon only repeat themselves.
+    let stop = try #require(EarlyStop(for: run.result))
+    #expect(run.alterations.earlyStop == nil && run.result.virtualMilliseconds == stop.deadlineMilliseconds)
+    #expect(stop.skippedEvents > 5 * (run.after.events - stop.skippedEvents))
     #expect(stop.round.contains { $0.trigger == .timer && $0.label == "heartbeat" })
   }
 

@@ -2,6 +2,7 @@ from dataclasses import dataclass
 
 import pytest
 
+from labkit._context import _kind_of
 from labkit._host.description import describe, describe_node
 from labkit._wire import Reader
 from labkit.raft import Replica, Role
@@ -30,6 +31,7 @@ class Entry:
         ([1, "1", True, None], ["[", "1", "'1'", "True", "None", "]"]),
         ({"n3", "n1"}, ["{", "'n1'", "'n3'", "}"]),
         ((set(),), ["(", "set()", ",)"]),
+        ([], ["[", "]"]),
         (Entry(Role.LEADER), ["Entry(", "term", "Role.LEADER", ")"]),
     ],
 )
@@ -40,3 +42,23 @@ def test_values_are_in_python_notation(value, shown):
 def test_a_wrapped_node_keeps_its_own_field_names():
     fields = parse(Reader(describe_node(Replica(Entry(1)))))[1:-1:2]
     assert fields == ["term", "ledger"]
+
+
+@dataclass
+class Envelope:
+    payload: object
+
+
+@pytest.mark.parametrize(
+    ("message", "label"),
+    [
+        ({"type": "vote"}, "vote"),
+        ({"body": {"kind": Role.LEADER}}, "LEADER"),
+        (("vote", 1), "vote"),
+        (Envelope(1), "Envelope"),
+        (Envelope(Entry(1)), "Entry"),
+        (Entry(Envelope(1)), "Entry"),
+    ],
+)
+def test_a_message_is_labelled_by_its_type_kind_or_payload(message, label):
+    assert _kind_of(message) == label

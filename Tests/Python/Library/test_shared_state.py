@@ -1,9 +1,11 @@
+import ast
 import re
 import sys
 from types import ModuleType
 
 import pytest
 
+from labbuild.aliases import possible_shared_stores
 from labkit import NodeError
 from labkit._host.shared_state import SharedState
 
@@ -58,3 +60,19 @@ def f(): log.debug("%s", (repr(copy.deepcopy(EMPTY)), Role.A | Role.B, majority(
 """
     )
     assert [watched.name for watched in state.watched] == ["m.TABLE"]
+
+
+@pytest.mark.parametrize(
+    ("line", "names"),
+    [
+        ("other.count = 1", ["count"]),
+        ("cls.new = 1", ["new"]),
+        ("owner = type(self); owner.new = 1", ["new"]),
+        ("owner = A; owner.new = 1", ["new"]),
+        ("setattr(other, 'a', 1)", [""]),
+        ("self.count = other.field = 1; setattr(self, 'a', 1)", []),
+    ],
+)
+def test_assignments_that_may_reach_a_class_are_found(line, names):
+    tree = ast.parse(f"class A:\n count = 0\n field: int = 0\n def f(self): {line}")
+    assert possible_shared_stores({"m.py": tree}) == {name: ["src/m.py:4"] for name in names}

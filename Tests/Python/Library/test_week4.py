@@ -15,6 +15,7 @@ from labkit.chaos.experiments import (
 )
 from labkit.chaos.experiments._probe import ExperimentRequest
 from labkit.chaos.gateway import Page
+from labkit.chaos.proxy import ProxyNode, ProxyStatus
 from labkit.testing import Cluster
 
 CLICKS = AtLeast(5, "clicks counted")
@@ -71,3 +72,18 @@ def test_a_wrong_part_or_account_is_named():
         Page()["user"]
     with pytest.raises(NodeError, match="home_of takes AccountId, but got 1"):
         home_of(1)
+
+
+def test_a_status_may_have_a_fraction_but_no_text():
+    def start_with(retries):
+        class Proxy(ProxyNode):
+            __init__ = start = receive = timer_fired = handle = lambda *_: None
+
+            def status(self):
+                return ProxyStatus(retries=retries)
+
+        Cluster(Proxy, 1)
+
+    start_with(0.5)
+    with pytest.raises(NodeError, match="retries"):
+        start_with("0.5")

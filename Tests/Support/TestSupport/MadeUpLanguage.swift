@@ -18,9 +18,6 @@ package struct MadeUpLanguage: Sendable {
     #"\bprint: "#,
   ].joined(separator: "|")
 
-  private static let numberTypes = Set(
-    ([Int.self, Int?.self, Bool.self, [Int].self, [UInt8].self] as [Any.Type]).map(ObjectIdentifier.init))
-
   /// Reads the templates from the course files.
   package init() throws {
     let templates = try #require(Language.translator(for: "ko", courseFiles: CourseFiles.folder())).catalog
@@ -60,14 +57,11 @@ package struct MadeUpLanguage: Sendable {
   package func data(in value: Any) -> Set<String> {
     var strings: Set<String> = []
     func collect(_ value: Any) {
-      // Comparing types is much cheaper than a cast that fails.
-      let kind = type(of: value)
-      if kind == Text.self, let text = value as? Text {
-        strings.formUnion(text.values)
-      } else if kind == String.self, let string = value as? String {
-        strings.insert(string)
-      } else if !Self.numberTypes.contains(ObjectIdentifier(kind)) {
-        for child in Mirror(reflecting: value).children { collect(child.value) }
+      switch value {
+      case let text as Text: strings.formUnion(text.values)
+      case let string as String: strings.insert(string)
+      case is [UInt8], is [Int]: break
+      default: for child in Mirror(reflecting: value).children { collect(child.value) }
       }
     }
     collect(value)

@@ -12,7 +12,7 @@ package struct StoredTrace: Codable {
   /// The scenario no longer does what it did when the trace was recorded.
   struct Outdated: Error, CustomStringConvertible {
     let description: String =
-      "The stored trace does not fit. Record it again: LAB_WRITE_SCREENS=1 Tests/run --filter StudentCaseTests"
+      "The stored trace does not fit. Delete it, and run: LAB_WRITE_SCREENS=1 Tests/run --filter StudentCaseTests"
   }
 
   /// One call of `SimulatedWorld.run`.
@@ -73,7 +73,6 @@ package struct StoredTrace: Codable {
   /// The results of the experiments that its screen needs.
   private var preventing: [Intervention] = []
   private var notPreventing: [Intervention] = []
-  private var volatileFields: [String]?
 
   /// Records a case from its built program, and keeps the inspection and the experiments of the same run with it.
   package init(of failure: StudentCase, program: String, run: SuiteRunner.SeedResult, _ live: Experiments)
@@ -84,17 +83,14 @@ package struct StoredTrace: Codable {
     let tape = Tape(live: try TogetherWorld(process, Self.configuration(of: failure)), steps: [])
     _ = try Self.run(failure, in: tape)
     (steps, inspection) = (Array(tape.steps), run.inspection)
-    var (tried, volatile) = ([Intervention](), Set<String>?.none)
+    var tried: [Intervention] = []
     let recording = Experiments { intervention in
       tried.append(intervention)
       return live.prevents(intervention)
-    } volatileFields: {
-      volatile = live.volatileFields()
-      return volatile
     }
     _ = try failure.story(of: run, recording)
     (preventing, notPreventing) = (tried.filter(live.prevents), tried.filter { !live.prevents($0) })
-    volatileFields = volatile?.sorted()
+
   }
 
   /// The experiments with their recorded results.
@@ -102,8 +98,6 @@ package struct StoredTrace: Codable {
     Experiments { intervention in
       if !(preventing + notPreventing).contains(intervention) { Issue.record(Outdated()) }
       return preventing.contains(intervention)
-    } volatileFields: {
-      volatileFields.map(Set.init)
     }
   }
 

@@ -44,7 +44,7 @@ final class PBFTReasonsTests {
 
   private func violation(_ message: PBFTMessage, from sender: Int) throws -> Violation {
     let violation = try #require(throws: Violation.self) { try self.send(message, from: sender) }
-    #expect(Week.byzantine.suite.requirements.contains(violation.requirement))
+    #expect(Week.byzantine.suite.requirements.map(\.id).contains(violation.requirement.id))
     return violation
   }
 

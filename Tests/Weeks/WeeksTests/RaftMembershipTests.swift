@@ -96,8 +96,8 @@ struct RaftMembershipTests {
   @Test("votes of nodes that are no members elect nobody")
   func votesOfOutsiders() throws {
     let evidence =
-      "n1 became leader of term 2 with votes only from n1, n4 and n5, which is not a majority of the "
-      + "members n1, n2 and n3."
+      "n1 became leader of term 2, but only n1, n4 and n5 reported a vote for it, which is not a "
+      + "majority of the members n1, n2 and n3. Votes are read from each node's `status`."
     expect("Leader without a majority", evidence, in: try cluster()) { cluster throws(Violation) in
       try cluster.elect(0, term: 2, voters: [0, 3, 4])
     }

@@ -108,12 +108,14 @@ struct RaftSafetyTests {
   @Test("sees a leader whose votes are no majority, also of an even number")
   func majorityOfVotes() throws {
     let evidence =
-      "n1 became leader of term 1 with votes only from n1 and n2, which is not a majority of the "
-      + "4-node cluster."
+      "n1 became leader of term 1, but only n1 and n2 reported a vote for it, which is not a "
+      + "majority of the 4-node cluster. Votes are read from each node's `status`."
     expect("Leader without a majority", evidence, in: Cluster(4)) { cluster throws(Violation) in
       try cluster.elect(0, term: 1, voters: [0, 1])
     }
-    let none = "n2 became leader of term 1 without any votes. It needs a majority of the 3-node cluster."
+    let none =
+      "n2 became leader of term 1, but no node reported a vote for it. It needs a majority of the "
+      + "3-node cluster. Votes are read from each node's `status`."
     expect("Leader without a majority", none, in: Cluster(3)) { cluster throws(Violation) in
       try cluster.lead(1, term: 1)
     }

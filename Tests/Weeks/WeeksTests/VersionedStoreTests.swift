@@ -113,7 +113,10 @@ struct VersionedStoreTests {
     teller.write("tea")
     teller.write("cup", client: 2)
     teller.read("c2.2", client: 9)
-    guard case .violated(let violation) = teller.verdict() else { Issue.record("nothing broke"); return }
+    guard case .violated(let violation) = teller.verdict() else {
+      Issue.record("nothing broke")
+      return
+    }
     #expect(
       violation.witnesses == [
         .operation(client: 1, callMicroseconds: 1_000, returnMicroseconds: 1_500),
@@ -262,7 +265,7 @@ struct VersionedStoreTests {
     let found: Violation? =
       if case .violated(let violation) = checker.check(teller.history) { violation } else { nil }
     let violation = try #require(found)
-    #expect(Suites.week2.requirements.contains(violation.requirement))
+    #expect(Suites.week2.requirements.map(\.id).contains(violation.requirement.id))
     return violation
   }
 

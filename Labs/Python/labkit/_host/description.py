@@ -10,7 +10,7 @@ from labkit._context import Context
 from labkit._native import is_immutable
 from labkit._reflection import ATOMS, attributes, is_plain_class
 
-_TEXT, _LIST, _SET, _DICTIONARY, _RECORD, _VARIANT = (bytes([tag]) for tag in range(6))
+_TEXT, _LIST, _SET, _DICTIONARY, _RECORD = (bytes([tag]) for tag in range(5))
 _MAX_PARENTS = 40
 _MAX_CACHED = 20_000
 # Immutable values by id. Holding the value keeps its id from being reused.
@@ -64,7 +64,7 @@ def _text(text: str) -> bytes:
 
 
 def _group(tag: bytes, opening: str, parts: list[bytes], closing: str) -> bytes:
-    if not parts:
+    if not parts and tag in (_SET, _RECORD):
         return _text("set()" if tag == _SET else opening + closing)
     return tag + _wire.raw(_wire.text(opening) + _wire.text(closing) + b"".join(parts))
 
@@ -111,31 +111,9 @@ def _record(value: object, fields: dict[str, Any], parents: tuple[int, ...]) -> 
         if is_hidden or id(field) in parents:
             continue
         others = [other for other in owned if other != id(field)] if id(field) in owned else []
-        description = describe(field, (*parents, *others))
-        if description.startswith(_RECORD):
-            actual: type = type(field)
-            if _is_union(kind, name, actual.__name__):
-                description = _VARIANT + description[1:]
-            elif _has_siblings(actual):
-                parts.append(_text(f"{name}.__class__") + _text(actual.__name__))
-        parts.append(_text(name) + description)
+        parts.append(_text(name) + describe(field, (*parents, *others)))
     return _group(_RECORD, kind.__name__ + "(", parts, ")")
 
 
 def _is_record(value: object) -> bool:
     return type(value) not in ATOMS and is_plain_class(type(value))
-
-
-@cache
-def _has_siblings(kind: type) -> bool:
-    """Whether it extends one of the student's classes, as the classes of a node's roles may."""
-    package = kind.__module__.partition(".")[0]
-    return any(base.__module__.partition(".")[0] == package for base in kind.__bases__)
-
-
-@cache
-def _is_union(kind: type, field: str, actual: str) -> bool:
-    """Whether a field may hold other classes too, so that the reader needs the class's name."""
-    declared = getattr(kind, "__annotations__", {}).get(field, actual)
-    text = declared.__name__ if isinstance(declared, type) else str(declared)
-    return text.removesuffix(" | None").rpartition(".")[2] != actual

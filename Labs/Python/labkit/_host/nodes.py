@@ -68,7 +68,7 @@ class Host(ABC):
             elif operation == _REQUEST:
                 node.handle(contract.read_request(body), Token(first, second), context)
             claims(node)
-            if self.shared.watched:
+            if self.shared.needs_check:
                 self.shared.check_objects()
             return True
         except BaseException as error:

@@ -33,6 +33,8 @@ class Manifest(NamedTuple):
     modules: list[str]
     libraries: list[str]
     dataclasses: list[preloading.Outline]
+    # By attribute, the lines that may assign it on a class or a module.
+    shared_stores: dict[str, list[str]]
 
 
 class ProgramHost(Host):
@@ -49,7 +51,8 @@ class ProgramHost(Host):
         names = [name for name in self._manifest.modules if name in sys.modules]
         if names != self._imported:
             self._imported = names
-            self.shared = SharedState(sys.modules[name] for name in names)
+            modules = [sys.modules[name] for name in names]
+            self.shared = SharedState(modules, self._manifest.shared_stores)
         if program == _PROJECT:
             return self._project.make_node(node_id, members)
         return make(node_id, members)

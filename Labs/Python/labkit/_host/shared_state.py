@@ -33,13 +33,17 @@ def _is_internal(name: str) -> bool:
 class SharedState:
     """Everything mutable that some modules can reach right after they were imported."""
 
-    def __init__(self, modules: Iterable[ModuleType]) -> None:
+    def __init__(
+        self, modules: Iterable[ModuleType], stores: dict[str, list[str]] | None = None
+    ) -> None:
+        self._stores = stores or {}
         self.watched: list[_Watched] = []
         self._namespaces: list[tuple[str, Mapping[str, Any], dict[str, Any]]] = []
         self._modules = {module.__name__: module for module in modules}
         self._seen: set[int] = set()
         for name, module in self._modules.items():
             self._add_namespace(name, vars(module))
+        self.needs_check: bool = bool(self.watched or self._stores)
 
     def check_objects(self) -> None:
         """Raises if a container or an instance has changed. Most programs have none to check."""
@@ -47,6 +51,8 @@ class SharedState:
             now = read()
             if len(now) != len(before) or not all(map(is_, now, before)):
                 raise _errors.shared_state(name)
+        if self._stores:
+            self.check_names()
 
     def check_names(self) -> None:
         """Raises if a name was assigned in a way that the build's check could not see."""
@@ -56,7 +62,8 @@ class SharedState:
             for name, value in namespace.items():
                 is_exempt = _is_internal(name) or isinstance(value, ModuleType)
                 if not is_exempt and before.get(name, _MISSING) is not value:
-                    raise _errors.shared_state(f"{owner}.{name}")
+                    places = ", ".join(self._stores.get(name) or self._stores.get("", []))
+                    raise _errors.shared_state(f"{owner}.{name}" + (places and f" ({places})"))
 
     def _add_namespace(self, owner: str, namespace: Mapping[str, Any]) -> None:
         self._namespaces.append((owner, namespace, dict(namespace)))

@@ -71,7 +71,7 @@ private struct Report: Decodable {
 private struct Finding: Decodable {
   let path: String
   let line: Int
-  /// "syntax", "import", "ownImport", "entryPoint", "breakpoint", "classSent" or a `ForbiddenKind`.
+  /// "syntax", "import", "ownImport", "misplaced", "entryPoint", "breakpoint", "classSent" or a `ForbiddenKind`.
   let kind: String
   let subject: String
 
@@ -92,6 +92,11 @@ private struct Finding: Decodable {
         """
         cannot import `\(subject)`. A node may use only the standard library, labkit and your own package, as in \
         `from \(package).MODULE import NAME`.
+        """
+      case "misplaced":
+        """
+        move \(layout.sourceFolder + subject) into \(layout.sourceFolder + package)/, because only that package is built. \
+        Then import it as in `from \(package).MODULE import NAME`.
         """
       case "ownImport": "import your own modules by their full names, as in `from \(subject) import NAME`."
       case "breakpoint":

@@ -15,8 +15,8 @@ package struct RecordedFailure {
   package let outcome: Outcome
   /// What the run said when it was recorded.
   package let message: Text
-  /// The current name of the property that was violated.
-  private let property: Text?
+  /// The ids of the requirement that was broken; an older record may fit several.
+  private let requirements: [String]
   /// Whether shrinking ran out of tries.
   let isShrinkingUnfinished: Bool
   /// Of the code that failed.
@@ -40,8 +40,8 @@ package struct RecordedFailure {
     seed = record.seed
     sourceDigest = record.sourceDigest
     outcome = Outcome(rawValue: record.outcome) ?? .failed
-    message = record.currentMessage(week: week.week) ?? ""
-    property = record.violated(among: week.requirements, week: week.week).first?.title
+    message = shrunk?.verdict ?? record.currentMessage(week: week.week) ?? ""
+    requirements = record.violated(among: week.requirements, week: week.week).map(\.id)
     alterations = shrunk?.alterations ?? .none
     isShrinkingUnfinished = shrunk?.isUnfinished == true
   }
@@ -53,7 +53,7 @@ package struct RecordedFailure {
   /// Whether a run ends in the same way.
   func isRepeated(by result: SuiteRunner.SeedResult) -> Bool {
     result.outcome == outcome
-      && (outcome != .failed || result.violation?.requirement.title == property)
+      && (outcome != .failed || requirements.contains(result.violation?.requirement.id ?? ""))
   }
 
   /// What has become of it, in a line or two.
@@ -72,7 +72,7 @@ package struct RecordedFailure {
       return name + Screen.paint(outcome == .notExercised ? "still not exercised" : "still fails", .red)
     }
     return name + Screen.paint("fails differently", .yellow) + "\nbefore: "
-      + Text(verbatim: Screen.harmlessLine(message.localized, columns: 100))
+      + Text(verbatim: Screen.harmlessLine(message.localized, columns: 300))
   }
 
   private static var aboutScattering: Text {

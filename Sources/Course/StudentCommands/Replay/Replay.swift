@@ -41,8 +41,9 @@ package struct Replay {
     failure.alterations = failure.alterations.withFullWait
     var replayed = runner.replay(
       failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: failure.alterations)
-    // Shrinking may have removed a node's start or the end of a fault, and no code can make progress without those.
-    if failure.isShrunk, !failure.isRepeated(by: replayed), replayed.violation?.kind == .progress {
+    // Once the run gets past the failure, later checks may miss what shrinking has removed. Only the whole run is fair then.
+    let isStuck = !failure.isRepeated(by: replayed) && replayed.violation?.kind == .progress
+    if failure.isShrunk, !replayed.isFair || isStuck {
       failure.alterations = .none
       replayed = runner.replay(
         failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: .none)
@@ -52,11 +53,6 @@ package struct Replay {
       let smaller = try shrinkFurther(failure, from: recorded, in: course)
     {
       (failure.alterations, replayed) = (smaller.alterations, smaller.result)
-    } else if recorded.earlyStop != nil, failure.isRepeated(by: replayed),
-      let stopped = runner.stoppedEarly(
-        replayed, of: failure.scenario, seed: failure.seed, failure.alterations)
-    {
-      (failure.alterations, replayed) = stopped
     }
     let result = runner.inspected(
       replayed, of: failure.scenario, seed: failure.seed, alterations: failure.alterations)

@@ -38,7 +38,7 @@ struct ReplayWalk {
       return
     }
     Screen.note(
-      "n next · b back · d decisive · s state · l logs · v violation · ? all the keys · q quit")
+      "n next · b back · d decisive · s+Enter state · l logs · ? all keys · q quit")
     while true {
       guard let line = Self.line(from: keys) else { continue }
       guard perform(line, columns) else { return }
@@ -90,7 +90,7 @@ struct ReplayWalk {
       earlier.append(current)
       current = Way(walk: walk, trace: result.trace, alterations: alterations)
       let end =
-        result.outcome == .passed
+        result.outcome == .passed || !result.isFair
         ? StoryLine("This branch passes; u leaves it.", .green)
         : StoryLine.row(
           "This branch \(result.outcome.words), u leaves it: \(result.message ?? "")", nil, columns: columns,

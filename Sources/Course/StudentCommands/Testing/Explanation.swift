@@ -14,7 +14,7 @@ package struct Explanation {
   /// The scenario's result.
   package let result: ScenarioResult
   private let seed: UInt64
-  /// Test the notes.
+  /// Test whether a stopped timer is the cause.
   package let experiments: Experiments
 
   /// How the run that is shown differs from the seed's own.
@@ -51,6 +51,9 @@ package struct Explanation {
     self.result = result
     self.seed = seed
   }
+
+  /// The run's events, without those that only repeat until a deadline.
+  var distinctEvents: Int { run.eventsSeen - (EarlyStop(for: run)?.skippedEvents ?? 0) }
 
   /// The run's picture; nil if it is too long to draw.
   package func picture(in suite: Suite) throws -> RunPicture? {

@@ -39,11 +39,12 @@ struct FailureExplainer {
       return nil
     }
     var explanation = try self.explanation(of: best, effort: run.shrinkEffort)
-    if !Interrupt.isDeferred, let events = explanation?.run.eventsSeen, events > Self.maxEventsOfShortRun,
+    if !Interrupt.isDeferred, let events = explanation?.distinctEvents, events > Self.maxEventsOfShortRun,
       best.outcome == .failed,
       let next = ordered.dropFirst().first, next.directness == best.directness, next.scenario.isShrunk,
+      best.hasFaults || !next.hasFaults,
       let other = try self.explanation(of: next, effort: run.shrinkEffort.reduced),
-      other.run.eventsSeen < events
+      other.distinctEvents < events
     {
       (best, explanation) = (next, other)
     }

@@ -21,14 +21,20 @@ extension ScenarioResult {
     guard outcome == .failed, failingSeed != nil, let kind = violation?.kind else { return .noRun }
     return kind == .safety ? .wrongStep : kind == .budget ? .budget : .symptom
   }
+
+  /// 0 without faults, 1 with scripted faults, and 2 with random ones.
+  fileprivate var faultComplexity: Int {
+    if hasRandomFaults { return 2 }
+    return hasFaults ? 1 : 0
+  }
 }
 
 extension [ScenarioResult] {
-  /// Of equally direct failures, one in a script comes before one under random faults, and then the shorter one.
+  /// Of equally direct failures, the one with the simpler faults comes first, and then the shorter one.
   package func sortedByDirectness() -> [ScenarioResult] {
     sorted {
-      ($0.directness, $0.hasRandomFaults ? 1 : 0, $0.failingEvents) < (
-        $1.directness, $1.hasRandomFaults ? 1 : 0, $1.failingEvents
+      ($0.directness, $0.faultComplexity, $0.failingEvents) < (
+        $1.directness, $1.faultComplexity, $1.failingEvents
       )
     }
   }

@@ -40,7 +40,7 @@ extension Verifier {
     for _ in 0..<huntsPerStage {
       guard let (bug, runner) = try search.next(upTo: search.tries + Hunt.maxTries) else { break }
       let again = runner.replay(bug.run.scenario, seed: bug.run.seed, recorded: .failed)
-      if again.violation?.requirement == bug.requirements.first { bugs.append(bug) }
+      if again.violation?.requirement.id == bug.requirements.first?.id { bugs.append(bug) }
     }
     let original = try builder.runner(with: nil)
     bugs.removeAll {

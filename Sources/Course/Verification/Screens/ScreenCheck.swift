@@ -14,8 +14,10 @@ struct ScreenCheck: Sendable {
   let showsCause: Bool
   /// Nil if the screen marks no wrong step.
   let marksCause: Bool?
-  /// For each note, whether it points at the cause.
-  let notes: [Clue: Bool]
+  /// Whether the note on a stopped timer points at the cause; nil without one.
+  let notesCause: Bool?
+  /// How the correct program ends the shrunk run, as `lab replay` would run it; nil if it passes.
+  let unfairVerdict: String?
   /// For each clue, whether the screen shows the cause without it.
   let showsCauseWithout: [Clue: Bool]
 
@@ -40,13 +42,16 @@ struct ScreenCheck: Sendable {
       var story = explanation.story(with: picture)
       // The lines that `lab test` adds take room too.
       (story.failure, story.pictureFile) = (1, "page.html")
-      let layout = story.layout(columns: 100)
+      let layout = story.layout(columns: 80)
       return (layout.lines.map { $0.text + "\n" }.joined(), !causes.isDisjoint(with: layout.events))
     }
     (text, showsCause) = screen(of: picture)
     marksCause = picture.violation.wrongStep.map(causes.contains)
-    notes = Dictionary(
-      uniqueKeysWithValues: (picture.notes ?? []).map { ($0.clue, !causes.isDisjoint(with: $0.events)) })
+    notesCause = picture.violation.timerStop.map(causes.contains)
+    let fixed = correct.replay(
+      scenario, seed: failure.seed, recorded: .passed, alterations: explanation.alterations)
+    let isPass = !fixed.isFair || [.passed, .notExercised].contains(fixed.outcome)
+    unfairVerdict = isPass ? nil : (fixed.message ?? fixed.outcome.words).english
     showsCauseWithout = Dictionary(
       uniqueKeysWithValues: Clue.allCases.map { clue in
         var reduced = picture
@@ -64,15 +69,17 @@ struct ScreenCheck: Sendable {
   private static func firstDifference(_ mutant: RunPicture, _ correct: RunPicture) -> RunPicture.Event? {
     // A patch may add or remove a field.
     let shapes = [mutant, correct].map {
-      Set($0.events.flatMap { $0.fields ?? [] }.map { FieldPath($0.path).shape })
+      Set($0.events.flatMap(\.fieldChanges).map(\.path.fieldNames))
     }
     let common = shapes[0].intersection(shapes[1])
     func data(of event: RunPicture.Event, in picture: RunPicture) -> [[String]] {
       [
-        event.effects.map(picture.output), event.changes.map(\.after),
-        (event.fieldChanges.filter { common.contains(FieldPath($0.path).shape) } + event.diskChanges).map(
-          \.text
-        ).sorted(),
+        event.effects.flatMap {
+          $0.words.values + [$0.message.flatMap { picture.messages[$0].contents } ?? ""]
+        }, event.changes.map(\.after),
+        (event.fieldChanges.filter { common.contains($0.path.fieldNames) } + event.diskChanges).map {
+          FieldSummary.text(of: [$0], columns: 1_000)
+        }.sorted(),
       ]
     }
     return zip(mutant.events, correct.events).first { data(of: $0, in: mutant) != data(of: $1, in: correct) }?

@@ -9,7 +9,7 @@ import StudentCommands
 import TerminalOutput
 
 extension Verifier {
-  /// Prints for how many mutants the failure screen shows the cause, and how that changes without each clue.
+  /// Prints for how many mutants the failure screen shows the cause, and how that changes without each clue. Fails if correct code fails a shrunk run.
   ///
   /// - Parameter folder: Gets each screen and its shrunk run. A run that is there already is not searched for again.
   package func verifyScreens(_ suite: Suite, _ base: UInt64, savingTo folder: URL?) throws {
@@ -26,6 +26,7 @@ extension Verifier {
       })
     if let folder { try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true) }
     var checks: [ScreenCheck] = []
+    var unfairCount = 0
     try PatchBench.forEach(mutants, of: suite) { mutant, course -> ScreenCheck? in
       let file = folder?.appendingPathComponent("\(suite.week)-\(mutant.name.replacing("/", with: "-"))")
       let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
@@ -37,19 +38,22 @@ extension Verifier {
       if let file, let check { try Data(check.text.utf8).write(to: file.appendingPathExtension("txt")) }
       return check
     } tell: { mutant, check in
+      if let verdict = check?.unfairVerdict {
+        unfairCount += 1
+        Screen.say(verbatim: "✘ \(mutant.name): correct code fails its shrunk run: \(verdict)")
+      }
       guard let check, let cause = check.cause else {
         return Screen.say(verbatim: "· \(mutant.name): no run to compare")
       }
       checks.append(check)
-      let notes = check.notes.sorted { $0.key.rawValue < $1.key.rawValue }.map {
-        "\($0.rawValue) \($1 ? "✔" : "✘")"
-      }
+      let notes = check.notesCause.map { ["stopped timer \($0 ? "✔" : "✘")"] } ?? []
       let mark = check.marksCause.map { ["wrong step \($0 ? "✔" : "✘")"] } ?? []
       Screen.say(
         verbatim: "\(check.showsCause ? "✔" : "✘") \(Screen.pad(verbatim: mutant.name, 48)) "
           + (mark + notes + (check.showsCause ? [] : ["not shown: " + cause])).joined(separator: ", "))
     }
     Screen.say(verbatim: "\n" + Self.summary(of: checks).joined(separator: "\n"))
+    if unfairCount > 0 { throw VerificationFailure() }
   }
 
   private func explain(_ mutant: CourseProgram, of suite: Suite, _ runner: SuiteRunner, savedAt file: URL?)
@@ -81,18 +85,19 @@ extension Verifier {
 
   private static func summary(of checks: [ScreenCheck]) -> [String] {
     let marks = checks.compactMap(\.marksCause)
+    let notes = checks.compactMap(\.notesCause)
     let rows = Clue.allCases.map { clue in
       let gained = checks.count { $0.showsCause && $0.showsCauseWithout[clue] == false }
       let lost = checks.count { !$0.showsCause && $0.showsCauseWithout[clue] == true }
-      let notes = checks.compactMap { $0.notes[clue] }
+
       return Screen.pad(verbatim: clue.rawValue, 20) + Screen.pad(verbatim: "\(gained)", 8)
-        + Screen.pad(verbatim: "\(lost)", 8)
-        + (notes.isEmpty ? "" : "\(notes.count { $0 }) of \(notes.count)")
+        + String(lost)
     }
     return [
       "The screen shows the cause for \(checks.count(where: \.showsCause)) of \(checks.count) mutants.",
-      "The marked wrong step is the cause for \(marks.count { $0 }) of \(marks.count).", "",
-      "clue                helps   harms   notes that point at the cause",
+      "The marked wrong step is the cause for \(marks.count { $0 }) of \(marks.count).",
+      "A note on a stopped timer points at the cause for \(notes.count { $0 }) of \(notes.count).", "",
+      "clue                helps   harms",
     ] + rows
   }
 }

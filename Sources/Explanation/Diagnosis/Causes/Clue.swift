@@ -1,14 +1,13 @@
-/// A reason to believe that an event or a note is near the cause of a failure.
+/// A reason to believe that an event is near the cause of a failure.
 ///
 /// `lab verify WEEK --screens` switches each one off in turn. A clue stays only if the screens get worse without it.
 package enum Clue: String, CaseIterable, Sendable {
   case subjectDecision, lastOfKind, repeatedWrite, causalChain, subjectWrite, annotation, subjectMention,
     turningPoint
   case previousChange, rarity, repetition
-  case stateTransfer, stoppedTimer, restartLoss, lostMessage, discardedMessage, unansweredRequest,
-    postponedTimer
+  case peerReply, unansweredMessage
 
-  /// What the clue adds to an event's score. For a kind of note, its place among the notes.
+  /// What the clue adds to an event's score.
   var weight: Int {
     switch self {
     // The step that decided the subject's fate: its last write on a stuck node or before a restart, or the commit of an entry. It outranks any two weak clues.
@@ -34,16 +33,10 @@ package enum Clue: String, CaseIterable, Sendable {
     // For each higher-ranked event with the same behaviour. A strong clue thus gets two or three examples, and a weak one a single one.
     case .repetition: -22
 
-    // The two states differ, which a snapshot never allows.
-    case .stateTransfer: 7
-    // These are tested by an experiment. A stopped timer also explains a lost message that was not sent again, and so does lost state.
-    case .stoppedTimer: 6
-    case .restartLoss: 5
-    case .lostMessage: 4
-    // These are only observed, the most specific first.
-    case .discardedMessage: 3
-    case .unansweredRequest: 2
-    case .postponedTimer: 1
+    // A coordinator's reply cannot be understood without what its peers told it.
+    case .peerReply: 75
+    // In a stuck run, a message that is answered elsewhere, but not here.
+    case .unansweredMessage: 110
     }
   }
 }

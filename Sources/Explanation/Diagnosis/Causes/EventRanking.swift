@@ -31,7 +31,7 @@ struct EventRanking {
   /// Equal for handlers that took the same path through the code, as far as effects and changes show it.
   private static func behaviour(of event: RunPicture.Event) -> Set<String> {
     let effects = event.effects.map { "\($0.kind) \($0.origin ?? $0.source ?? "")" }
-    let changes = event.fieldChanges.map { "\(FieldPath($0.path).container) \($0.after == nil)" }
+    let changes = event.fieldChanges.map { "\($0.path.container) \($0.after == nil)" }
     return Set([event.inputKind] + effects + changes + event.changes.map(\.field))
   }
 }

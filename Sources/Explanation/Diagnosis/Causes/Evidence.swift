@@ -16,9 +16,12 @@ struct Evidence {
     followViolation()
     followSubjects()
     followLastRound()
+    followPeerReplies()
     describeHandlers()
+    followUnansweredMessage()
+    followLastRestart(end)
     guard picture.violation.failingEvent == nil, let node = end.suspects.first else { return }
-    if let write = end.lastWrite(of: end.subjectPaths(on: node), on: node), write.boot != 1 {
+    if let write = end.lastWrite(of: end.subjectParts(on: node), on: node), write.boot != 1 {
       add(.subjectDecision, to: write.id)
     }
   }
@@ -34,8 +37,11 @@ struct Evidence {
       // Most handlers that a crash interrupts have nothing to do with the subject.
       let isUnrelated =
         event.isInterrupted == true && !picture.subjects.isEmpty && clues[event.id]?[.subjectWrite] == nil
-      if !event.notes.isEmpty && !isUnrelated || event.effects.contains(where: { $0.note != nil }) {
+      if !event.notes.isEmpty && !isUnrelated {
         add(.annotation, to: event.id)
+      }
+      if picture.facts.kind == .endless, event.kind == .start, !event.notes.isEmpty {
+        add(.subjectDecision, to: event.id)
       }
       // Every node starts, so a first start tells something only if the failure leads back to it.
       if event.boot != 1 { add(.rarity, to: event.id) }
@@ -48,7 +54,8 @@ struct Evidence {
     let lastChange = events.last { $0.node == picture.facts.blamedNodes?.first && !$0.changes.isEmpty }
     guard let violation = picture.violation.failingEvent ?? lastChange?.id else { return }
     add(.causalChain, to: violation)
-    if picture.events[violation].kind == .start { followLosses(of: picture.events[violation]) }
+    for restart in events where restart.kind == .start && (restart.id == violation || !restart.notes.isEmpty)
+    { followLosses(of: restart) }
     // A wrong reply comes from the node's state, which its previous handler left.
     let node = picture.events[violation].node
     if let previous = picture.events[..<violation].last(where: { $0.node == node && !$0.fieldChanges.isEmpty }
@@ -58,6 +65,52 @@ struct Evidence {
     for (depth, event) in picture.causes(of: violation).prefix(Self.chainLength).enumerated() {
       add(.causalChain, to: event, percent: 100 - 100 * depth / Self.chainLength)
     }
+  }
+
+  private mutating func followUnansweredMessage() {
+    guard picture.facts.kind == .progress, picture.facts.givenNodes == nil else { return }
+    let receipts = events.filter { $0.kind == .receive && picture.isHandledByStudent($0) }
+    // A reply that only sometimes leads to a further message does not count.
+    let requests = receipts.grouped(by: \.label).filter { alike in
+      let isOftenAnswered = 3 * alike.count { !$0.sends.isEmpty } >= alike.count
+      let wasAnsweredAtFirst = !alike[0].sends.isEmpty && alike[0].node == picture.facts.blamedNodes?.first
+      return isOftenAnswered || wasAnsweredAtFirst
+    }
+    let unanswered = requests.joined().filter { event in
+      event.sends.isEmpty && event.from != event.node && picture.facts.concernedNodes.contains(event.node)
+        && (picture.subjects.isEmpty
+          ? event.node == picture.facts.blamedNodes?.first : picture.mentionsSubject(event))
+    }
+    if let last = unanswered.map(\.id).max() { add(.unansweredMessage, to: last) }
+  }
+
+  /// The last restart of a blamed node, if it has lost something of a subject, or the node is stuck on one since.
+  private mutating func followLastRestart(_ end: RunEnd) {
+    let suspects = end.suspects
+    // A node with a replicated log rebuilds its state from that.
+    guard picture.roles.isEmpty, !picture.subjects.isEmpty else { return }
+    let restart = events.last { event in
+      let isStuck = picture.facts.kind == .progress && event.node == suspects.first
+      return event.boot ?? 1 > 1 && suspects.contains(event.node)
+        && (isStuck || clues[event.id]?[.subjectWrite] != nil)
+    }
+    guard let restart,
+      end.lastWrite(of: end.subjectParts(on: restart.node), on: restart.node)?.id ?? 0 <= restart.id
+    else { return }
+    add(.subjectDecision, to: restart.id)
+    add(.annotation, to: restart.id)
+  }
+
+  /// The first answer of each peer that a node asked for a cited request about a key.
+  private mutating func followPeerReplies() {
+    guard picture.subjects.contains(where: { $0.kind == .key }) else { return }
+    func receipts(_ event: Int) -> [Int] {
+      picture.events[event].sends.compactMap(\.message).compactMap { picture.messages[$0].arrivals.first }
+    }
+    let replies = picture.operations.filter(\.isConcerned).compactMap(\.requests.last).map { request in
+      receipts(request).flatMap(receipts).filter { picture.events[$0].node == picture.events[request].node }
+    }
+    for reply in replies.last(where: { !$0.isEmpty }) ?? [] { add(.peerReply, to: reply) }
   }
 
   /// The handlers that set what a restart has lost.
@@ -70,21 +123,32 @@ struct Evidence {
     }
   }
 
+  /// The handler that wrote what a restart has lost of a subject.
+  private mutating func followLostSubject(of restart: RunPicture.Event) {
+    let lost = Set(picture.subjectChanges(of: restart).map(\.path))
+    let write = events[..<restart.id].last {
+      $0.node == restart.node && $0.fieldChanges.contains { lost.contains($0.path) }
+    }
+    if let write { add(.subjectDecision, to: write.id) }
+  }
+
   /// The handlers that wrote a subject or heard of it.
   private mutating func followSubjects() {
     guard picture.violation.subjects != nil else { return }
-    var (mentions, writes) = (Set<String>(), [String: Int]())
+    var (mentions, writes) = (Set<String>(), [[String]: Int]())
     for event in events {
-      let input = picture.input(of: event)
+      let input = event.words.values + [event.message.flatMap { picture.messages[$0].contents } ?? ""]
       if !picture.subjectChanges(of: event).isEmpty {
         add(.subjectWrite, to: event.id)
-        if event.kind == .start { add(.annotation, to: event.id) }
+        if event.kind == .start {
+          add(.annotation, to: event.id)
+          followLostSubject(of: event)
+        }
         guard event.kind == .receive, let first = writes.updateValue(event.id, forKey: input) else {
           continue
         }
         for repeated in [first, event.id] { add(.repeatedWrite, to: repeated) }
-      } else if picture.mentionsSubject(([input] + event.effects.map(picture.output)).joined(separator: " "))
-      {
+      } else if picture.mentionsSubject(event) {
         add(
           .subjectMention, to: event.id,
           percent: mentions.insert("\(event.node) \(input)").inserted ? 100 : 40)

@@ -9,8 +9,7 @@ package struct InjectedFault {
   package let text: Text
   /// When it ended, if it lasted and did end.
   package var endMicroseconds: Int?
-  /// The line of code that sent the message, for a fault of one message.
-  package var place: String?
+
   /// Whether it happened at the end of `event`, and not before it.
   package var followsEvent: Bool = false
 }
@@ -87,6 +86,6 @@ extension RunPicture {
     return InjectedFault(
       event: event, microseconds: message.sentMicroseconds, text: text,
       endMicroseconds: arrival.map { events[$0].timeMicroseconds },
-      place: events[event].effects.first { $0.message == message.id }?.place, followsEvent: true)
+      followsEvent: true)
   }
 }

@@ -61,10 +61,7 @@ extension RunPicture {
       endMicroseconds - reply.timeMicroseconds <= Self.maxReplyAgeMicroseconds && isHandledByStudent(reply)
         && (facts.concernedNodes.isEmpty || facts.concernedNodes.contains(reply.node))
     }.sorted { $0.1.id > $1.1.id }
-    // A final check may ask for everything at once.
-    if let (last, reply) = recent.first, reply.id == events.count - 1, operations[last].words.values.isEmpty {
-      return last
-    }
+
     guard let subject = facts.subjects?.first else { return recent.count == 1 ? recent[0].0 : nil }
     return recent.first { operations[$0.0].words.values.contains(where: subject.occurs) }?.0
   }

@@ -6,12 +6,11 @@ import TerminalOutput
 package protocol WeekExplainer: Sendable {
   /// The kinds of subject that `annotate` follows through the run, so that they are not looked for in the student's fields.
   var followedSubjects: Set<Subject.Kind> { get }
-  /// The kinds of note that would mislead in this protocol.
-  var inapplicableClues: Set<Clue> { get }
+
   /// Whether a running node always needs a timer.
   var needsTimer: Bool { get }
-  /// The protocol's own notes.
-  func notes(at end: RunEnd) -> [Note]
+  /// The node that drives the others, such as the current leader.
+  func leader(in states: NodeStates) -> Int?
   /// Adds notes and a `meaning` to the events of a picture.
   func annotate(_ picture: inout RunPicture, logs: [LogReport])
   /// A node's status in a few phrases.
@@ -38,8 +37,6 @@ package struct EventMeaning: Sendable {
   package var consequences: [Text] = []
   /// Why it may be near the cause.
   package var clues: Set<Clue> = []
-  /// Whether the protocol forbids what the handler did.
-  package var isWrong: Bool = false
 
   /// Creates the meaning of an ordinary event.
   package init() {}
@@ -48,10 +45,10 @@ package struct EventMeaning: Sendable {
 /// The explainer of a week that has none of its own.
 struct PlainExplainer: WeekExplainer {
   let followedSubjects: Set<Subject.Kind> = []
-  let inapplicableClues: Set<Clue> = []
+
   let needsTimer: Bool = false
 
-  func notes(at end: RunEnd) -> [Note] { [] }
+  func leader(in states: NodeStates) -> Int? { nil }
 
   func annotate(_ picture: inout RunPicture, logs: [LogReport]) {}
 

@@ -1,5 +1,6 @@
 import Checkers
 import Foundation
+import LabKit
 
 /// Finding a subject in a student's data, whose layout is unknown.
 extension Subject {
@@ -8,7 +9,13 @@ extension Subject {
 
   private var labels: [String] { kind == .entry ? ["index", "seq", "slot", "offset"] : [kind.rawValue] }
 
-  /// Whether a value, as reflection prints it, contains the subject.
+  /// Whether an atom or a key in a value is the subject.
+  func occurs(in value: InspectedValue, named name: String = "") -> Bool {
+    guard !value.children.isEmpty else { return occurs(in: isNumber ? name + " " + value.text : value.text) }
+    return value.children.contains { occurs(in: $0.key) || occurs(in: $0.value, named: $0.key) }
+  }
+
+  /// Whether one piece of data, such as a string of the student's, contains the subject.
   func occurs(in value: String) -> Bool {
     // "a/k2" is another key than "k2". In a path it may be the same one, under a prefix of the student's.
     let ranges = value.ranges(ofWord: name).filter { value.utf8[..<$0.lowerBound].last != UInt8(ascii: "/") }
@@ -23,11 +30,13 @@ extension Subject {
   }
 
   /// Whether a field is stored under the subject, or is the node's own value of its kind, such as its view.
-  func isKey(of path: String) -> Bool {
-    guard isNumber else { return !path.ranges(ofWord: name).isEmpty }
-    guard kind == .view else { return occurs(in: path) }
-    guard !path.utf8.contains(UInt8(ascii: "[")) else { return false }
-    return ["view", "view.number", "viewnumber", "epoch"].contains(where: path.lowercased().hasSuffix)
+  func isKey(of path: FieldPath) -> Bool {
+    guard isNumber else { return path.keys.contains { !$0.ranges(ofWord: name).isEmpty } }
+    guard kind == .view else {
+      return zip(path.keys, path.keys.dropFirst()).contains { isLabel($0[...]) && $1 == name }
+    }
+    return !path.isInCollection
+      && ["view", "viewnumber", "epoch"].contains(where: path.keys.joined().lowercased().hasSuffix)
   }
 
   private func isLabel(_ word: Substring) -> Bool { labels.contains(where: word.lowercased().contains) }

@@ -1,6 +1,6 @@
 import Checkers
 
-/// Timers that stopped, or that never get to fire.
+/// Timers that stopped.
 extension RunEnd {
   /// What became of one timer of one node.
   private struct TimerHistory {
@@ -12,16 +12,15 @@ extension RunEnd {
     var end: End = .pending
     /// The handler that last set it, or that ended it.
     var event: Int
-    /// How often in a row it was set while it was pending, and the first of those events.
-    var postponements: (count: Int, since: Int)
+
   }
 
   private static let maxTestedTimers: Int = 3
 
   /// A timer that stopped permanently, if keeping it running prevents the failure.
-  func stoppedTimer(testingWith experiments: Experiments) -> Note? {
+  func stoppedTimer(testingWith experiments: Experiments) -> (text: Text, event: Int)? {
     // Another timer firing changes the schedule, which alone prevents most other failures.
-    guard isStuck else { return nil }
+    guard isStuck, picture.facts.kind == .safety || picture.facts.kind == .progress else { return nil }
     let stopped = runningNodes.flatMap(timers).filter { timer in
       // A node ends the timers of a role that it leaves, and has others instead.
       let mayBeOfRole = timer.end == .cancelled || timer.end == .crashed && picture.facts.explainer.needsTimer
@@ -48,31 +47,7 @@ extension RunEnd {
     let others = distinct.filter { $0.name == name && $0.end == timer.end && $0.node != node }.map(\.node)
     if !others.isEmpty { text += " (also on \(names(others)))" }
     text += ". " + "The run passes if that timer keeps running."
-    // A cancellation may be right. But the handler that leaves a node without any timer is not.
-    guard states[node]?.timers.isEmpty == true, let last = timers(of: node).first?.event else {
-      let isWrong = timer.end == .crashed || !others.isEmpty
-      return Note(.stoppedTimer, text, events: [timer.event], wrongStep: isWrong ? timer.event : nil).tested
-    }
-    if last != timer.event {
-      text +=
-        " "
-        + "Since its handler at \(picture.events[last].milliseconds) ms, n\(node) has had no timer at all."
-    }
-    return Note(.stoppedTimer, text, events: [last, timer.event], wrongStep: last).tested
-  }
-
-  var postponedTimer: Note? {
-    guard picture.facts.kind == .progress else { return nil }
-    let postponed = runningNodes.filter(suspects.contains).flatMap(timers).first { timer in
-      let span = microseconds - picture.events[timer.postponements.since].timeMicroseconds
-      return timer.end == .pending && timer.postponements.count > 2 && span / 2 > timer.delay
-    }
-    return postponed.map { timer in
-      let since = picture.events[timer.postponements.since].milliseconds
-      let text: Text =
-        "n\(timer.node)'s timer \(timer.name) has not fired since \(since) ms: it was set again \(timer.postponements.count) times"
-      return Note(.postponedTimer, text, events: [timer.event])
-    }
+    return (text, timer.event)
   }
 
   /// The suspects first.
@@ -95,10 +70,9 @@ extension RunEnd {
         guard let name = effect.label else { continue }
         if effect.kind == .cancelTimer { finish(name, .cancelled) }
         guard effect.kind == .setTimer else { continue }
-        let pending = timers[name].flatMap { $0.end == .pending ? $0.postponements : nil }
+
         timers[name] = TimerHistory(
-          node: node, name: name, delay: effect.delayMicroseconds ?? 0, event: event.id,
-          postponements: pending.map { ($0.count + 1, $0.since) } ?? (0, event.id))
+          node: node, name: name, delay: effect.delayMicroseconds ?? 0, event: event.id)
       }
     }
     return timers.values.sorted { ($1.event, $0.name) < ($0.event, $1.name) }

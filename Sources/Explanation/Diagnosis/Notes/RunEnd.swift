@@ -1,9 +1,9 @@
 import Checkers
+import LabKit
 
 /// A run up to its violation, with the state that the student's nodes have reached.
 package struct RunEnd {
-  /// The room for fields in a note, which then fits two lines.
-  package static let fieldColumns: Int = 150
+
   /// A shorter silence is normal between two messages.
   static let minSilenceMicroseconds: Int = 400_000
 
@@ -16,7 +16,7 @@ package struct RunEnd {
   let nodes: [Int]
   /// Those that the checker names, the wrong or stuck one first; all if it names none of them.
   package let suspects: [Int]
-  package let fields: [Int: [String: String]]
+  package let fields: [Int: InspectedValue]
   let states: NodeStates
   /// Whether the checker waited for something that did not come.
   let isStuck: Bool
@@ -55,15 +55,11 @@ package struct RunEnd {
   }
 
   /// The handler that last changed one of a node's fields.
-  func lastWrite(of paths: [String], on node: Int, before end: Int = .max) -> RunPicture.Event? {
-    let paths = Set(paths)
-    return handlers.last {
-      $0.node == node && $0.id < end && ($0.fields ?? []).contains { paths.contains($0.path) }
+  func lastWrite(of parts: [ValueChange], on node: Int) -> RunPicture.Event? {
+    func isAffected(by change: ValueChange) -> Bool {
+      parts.contains { zip($0.path.keys, change.path.keys).allSatisfy(==) }
     }
-  }
-
-  func summary(of paths: [String], on node: Int) -> String {
-    FieldSummary.text(of: paths, in: fields[node] ?? [:], columns: Self.fieldColumns)
+    return handlers.last { $0.node == node && ($0.allFieldChanges ?? []).contains(where: isAffected) }
   }
 
   func names(_ nodes: [Int]) -> String { nodes.sorted().map { "n\($0)" }.joined(separator: ", ") }

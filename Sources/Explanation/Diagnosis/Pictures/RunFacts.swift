@@ -20,6 +20,8 @@ public struct RunFacts: Codable, Sendable, Hashable {
   public internal(set) var faultyNodes: [Int]?
   /// The property that broke, or in a word how the run ended.
   public var property: Text
+  /// What heads the screen and the page, if the property's name does not describe this run.
+  public var heading: Text?
   /// The property's stable id; nil if the run ended otherwise, or was recorded before there were ids.
   public var propertyId: String?
   /// Where the property is stated.
@@ -58,7 +60,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
   package var isFoundInTrace: Bool = false
   /// Whether the check failed after the scenario had waited in vain for something.
   package var hasWaited: Bool = false
-  /// Where the run ends before its deadline.
+  /// From when on the nodes only repeat themselves until a deadline.
   @Unstored package var earlyStop: EarlyStop? = nil
   /// How the week's values are shown. It is not stored: a finished picture has its words already.
   var descriptions: any TraceDescriptions { described.descriptions }
@@ -76,7 +78,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
   private enum CodingKeys: String, CodingKey {
     case week, scenario, title, seed, nodeCount, program, property, section, rule, evidence, concernedNodes,
       contradiction, givenNodes, propertyId, faultyNodes, requirementId, requirementStage, expected, subjects,
-      kind
+      kind, heading
   }
 
   public init(
@@ -118,11 +120,12 @@ public struct RunFacts: Codable, Sendable, Hashable {
       recordCount: violation == nil ? nil : result.recordsSeen, requestBodies: result.requestBodies,
       descriptions: descriptions)
     kind = violation?.kind
+    heading = violation?.requirement.heading == property ? nil : violation?.requirement.heading
     rule = violation?.requirement.sentence
     (requirementId, requirementStage) = (violation?.requirement.id, violation?.requirement.stage)
     (expected, subjects) = (violation?.expected, violation?.subjects)
     probeMicroseconds = result.probeMicroseconds
-    (isFoundInTrace, earlyStop) = (result.isFoundInTrace, alterations.earlyStop)
+    (isFoundInTrace, earlyStop) = (result.isFoundInTrace, alterations.earlyStop ?? EarlyStop(for: result))
     hasWaited = result.expiredWait != nil
     contradiction = violation?.contradiction
     witnesses = violation?.witnesses ?? []
@@ -130,6 +133,9 @@ public struct RunFacts: Codable, Sendable, Hashable {
     blamedNodes = violation?.nodes.map(\.number).filter((1...nodeCount).contains)
     concernedNodes = Set(blamedNodes ?? []).sorted()
   }
+
+  /// The heading, or else the property's name.
+  package var headline: Text { heading ?? property }
 
   /// Whether the course provides a node, counted from 1, and no code of the student's runs there.
   public func isGiven(_ node: Int) -> Bool {

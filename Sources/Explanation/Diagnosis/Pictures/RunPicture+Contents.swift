@@ -1,5 +1,7 @@
+import LabKit
+
 extension RunPicture {
-  /// A line of a node's stored properties or disk, before and after a handler.
+  /// A line of a node's stored properties or disk, before and after a handler, for the page and its JSON.
   public struct FieldChange: Codable, Sendable, Hashable {
     /// Such as `balances[a4]`, or `votes{n2}` for a member of a set.
     public var path: String
@@ -8,54 +10,35 @@ extension RunPicture {
     /// Nil if the line is gone.
     public var after: String?
 
-    package init(path: String, before: String? = nil, after: String? = nil) {
-      (self.path, self.before, self.after) = (path, before, after)
-    }
+    private static let maxColumns: Int = 300
 
-    /// The change in one line: "balances[a4]: 46 → 41".
-    package var text: String {
-      switch (before, after) {
-      case (let before?, let after?): "\(path): \(Self.difference(before, after))"
-      case (nil, let after?): after.isEmpty ? "+ \(path)" : "+ \(path): \(after)"
-      case (_, nil): "− \(path)"
+    /// The lines that differ between two values. An element of a list has one line, and any other part has one for itself.
+    static func lines(from old: InspectedValue?, to new: InspectedValue?, at path: FieldPath = FieldPath())
+      -> [FieldChange]
+    {
+      func children(of value: InspectedValue?) -> [String: InspectedValue] {
+        Dictionary((value?.children ?? []).map { ($0.key, $0.value) }) { $1 }
+      }
+      guard let parent = new ?? old else { return [] }
+      if let old, old.shape != parent.shape {
+        return Self.lines(from: old, to: nil, at: path) + Self.lines(from: nil, to: new, at: path)
+      }
+      let isExpanded = parent.shape == .record || parent.shape == .dictionary
+      func text(_ value: InspectedValue) -> String {
+        if parent.shape == .set { return "" }
+        if value.children.isEmpty { return value.text + value.closing }
+        return isExpanded ? value.text + "…" + value.closing : value.text(columns: maxColumns)
+      }
+      let before = children(of: old)
+      let after = children(of: new)
+      let keys = ((new?.children ?? []) + (old?.children ?? []).filter { after[$0.key] == nil }).map(\.key)
+      return keys.filter { before[$0] != after[$0] }.flatMap { key in
+        let path = path.appending(key, in: parent)
+        let own = FieldChange(path: path.text, before: before[key].map(text), after: after[key].map(text))
+        return (own.before == own.after ? [] : [own])
+          + (isExpanded ? Self.lines(from: before[key], to: after[key], at: path) : [])
       }
     }
-
-    /// The values without the path.
-    var valueText: String {
-      guard let before, let after else { return after ?? before ?? "" }
-      return Self.difference(before, after)
-    }
-
-    /// Of two values with the same fields, only the fields that differ.
-    private static func difference(_ before: String, _ after: String) -> String {
-      // Python writes "Entry(term=1, command=None)".
-      let name =
-        before.first?.isUppercase == true && before.contains("=") && before.hasSuffix(")")
-        ? before.prefix { $0 != "(" } : ""
-      let (old, new) = (parts(of: before.dropFirst(name.count)), parts(of: after.dropFirst(name.count)))
-      guard before.hasPrefix(name + "("), after.hasPrefix(name + "("), old.count == new.count else {
-        // The old object's fields would push the new one off the line.
-        return name.isEmpty || after.hasPrefix(name + "(") ? "\(before) → \(after)" : "\(name)(…) → \(after)"
-      }
-      let separator: Character = name.isEmpty ? " " : "="
-      return zip(old, new).filter { $0 != $1 }.map { old, new in
-        let label = old.prefix { $0 != separator } + [separator]
-        return "\(old) → \(new.trimmingPrefix(label))"
-      }.joined(separator: ", ")
-    }
-
-    /// The fields of "(a 1, b (c 2, d 3))", split only at its own commas.
-    package static func parts(of value: Substring) -> [Substring] {
-      var depth = 0
-      return value.dropFirst().dropLast().split { character in
-        depth += "([{".contains(character) ? 1 : ")]}".contains(character) ? -1 : 0
-        return character == "," && depth == 0
-      }.map { $0.trimmingPrefix(" ") }
-    }
-
-    /// Whether it only says that a collection became empty or stopped being empty, which its elements' lines show too.
-    var isRedundant: Bool { (before == nil || after == nil) && (before ?? after)?.plainValue == "[]" }
   }
 
   /// A log keeps its entries below `first`, and then holds entries of these terms.
@@ -76,9 +59,9 @@ extension RunPicture {
   }
 
   /// What is inside a node at one moment.
-  package struct Contents {
-    package var fields: [String: String] = [:]
-    package var disk: [String: String] = [:]
+  package struct Contents: Sendable {
+    package var fields: InspectedValue = .empty
+    package var disk: InspectedValue = .empty
     package var log: LogEdit = LogEdit(first: 1, terms: [])
   }
 
@@ -91,12 +74,12 @@ extension RunPicture {
   package func contents(of node: Int, after last: Int) -> Contents {
     var contents = Contents()
     if let start = nodesAtStart.first(where: { $0.node == node }) {
-      contents = Contents(
-        fields: start.fields ?? [:], disk: start.disk ?? [:], log: start.log ?? contents.log)
+      contents = start.contents ?? contents
+      contents.log = start.log ?? contents.log
     }
     for event in events.prefix(last + 1) where event.node == node {
-      for change in event.fields ?? [] { contents.fields[change.path] = change.after }
-      for change in event.disk ?? [] { contents.disk[change.path] = change.after }
+      contents.fields.apply(event.allFieldChanges ?? [])
+      contents.disk.apply(event.diskChanges)
       if let edit = event.logEdit { contents.log.apply(edit) }
     }
     return contents
@@ -105,10 +88,8 @@ extension RunPicture {
 
 extension RunPicture.Event {
   /// What the handler changed in the node's stored properties; nothing for the first start, which sets them all.
-  package var fieldChanges: [RunPicture.FieldChange] {
-    boot == 1 ? [] : (fields ?? []).filter { !$0.isRedundant }
-  }
+  package var fieldChanges: [ValueChange] { boot == 1 ? [] : allFieldChanges ?? [] }
 
   /// What the handler changed on the disk.
-  package var diskChanges: [RunPicture.FieldChange] { (disk ?? []).filter { !$0.isRedundant } }
+  package var diskChanges: [ValueChange] { allDiskChanges ?? [] }
 }

@@ -1,7 +1,10 @@
+import LabKit
 import Runner
 
 /// Adds to a picture what was seen inside the nodes.
 extension RunPicture {
+  private static let maxMessageColumns: Int = 600
+
   mutating func attach(_ inspection: Inspection) {
     for (node, handlers) in Dictionary(grouping: inspection.handlers, by: \.node) {
       attach(handlers, to: node)
@@ -24,49 +27,57 @@ extension RunPicture {
     }
     var contents = Contents()
     for handler in handlers {
-      let fields = Self.apply(handler.fields, to: &contents.fields)
-      if let disk = handler.disk { contents.disk = disk.reduce(into: [:]) { $0[$1.path] = $1.text } }
+      let before = contents.fields
+      for edit in handler.fields { contents.fields.apply(edit) }
+      if let disk = handler.disk { contents.disk = disk.reduce(into: .empty) { $0.apply($1) } }
       guard handler.number > leftOut else {
-        _ = Self.apply(handler.effects.flatMap(\.disk), to: &contents.disk)
-        if let start {
-          (nodesAtStart[start].fields, nodesAtStart[start].disk) = (contents.fields, contents.disk)
+        for edit in handler.effects.filter({ $0.receiver == 0 }).flatMap(\.edits) {
+          contents.disk.apply(edit)
         }
+        if let start { nodesAtStart[start].contents = contents }
         continue
       }
       guard own.indices.contains(handler.number - leftOut - 1) else { continue }
       let id = own[handler.number - leftOut - 1]
       events[id].isInspected = true
       events[id].notes += handler.warnings ?? []
-      events[id].fields = fields.isEmpty ? nil : fields
+      if !handler.fields.isEmpty {
+        events[id].allFieldChanges = before.changes(to: contents.fields)
+        events[id].fields = FieldChange.lines(from: before, to: contents.fields)
+      }
       events[id].prints = handler.prints.isEmpty ? nil : handler.prints
       // The trace has only the effects that took place before a crash.
       var effects = handler.effects[...]
       for event in [id] + continuations[id, default: []] { attach(&effects, to: event, disk: &contents.disk) }
     }
+    guard let start, let first = nodesAtStart[start].contents else { return }
+    func lines(_ value: InspectedValue) -> [String: String] {
+      FieldChange.lines(from: nil, to: value).reduce(into: [:]) { $0[$1.path] = $1.after }
+    }
+    nodesAtStart[start].fields = lines(first.fields)
+    nodesAtStart[start].disk = lines(first.disk)
   }
 
   private mutating func attach(
-    _ effects: inout ArraySlice<Inspection.Effect>, to event: Int, disk: inout [String: String]
+    _ effects: inout ArraySlice<Inspection.Effect>, to event: Int, disk: inout InspectedValue
   ) {
-    var changes: [FieldChange] = []
+    let before = disk
     for position in events[event].effects.indices {
       guard let effect = effects.popFirst() else { break }
-      changes += Self.apply(effect.disk, to: &disk)
+
       events[event].effects[position].callers = effect.callers.isEmpty ? nil : effect.callers
-      if let message = events[event].effects[position].message, !effect.contents.isEmpty {
-        messages[message].contents = effect.contents
+      if effect.receiver == 0 {
+        for edit in effect.edits { disk.apply(edit) }
+      } else if let message = events[event].effects[position].message,
+        let value = effect.edits.first?.value?.payload, !value.children.isEmpty
+      {
+        messages[message].value = value
+        messages[message].contents = value.text(columns: Self.maxMessageColumns)
       }
     }
-    events[event].disk = changes.isEmpty ? nil : changes
-  }
-
-  private static func apply(_ updates: [Inspection.Update], to lines: inout [String: String]) -> [FieldChange]
-  {
-    updates.compactMap { update in
-      let before = lines[update.path]
-      lines[update.path] = update.text
-      return before == update.text ? nil : FieldChange(path: update.path, before: before, after: update.text)
-    }
+    guard disk != before else { return }
+    events[event].allDiskChanges = before.changes(to: disk)
+    events[event].disk = FieldChange.lines(from: before, to: disk)
   }
 
   /// A line that sends several kinds of message, or that persists or sets a timer for several callers, is in a helper.

@@ -10,7 +10,7 @@ extension RunPicture {
   ///
   /// - Parameters:
   ///   - mostEvents: of a longer run, so many events before its end are shown.
-  ///   - experiments: Test the notes that name a cause.
+  ///   - experiments: Test whether a stopped timer is the cause.
   /// - Throws: A `WireError` if the trace is damaged.
   public init(
     trace: [UInt8], about facts: RunFacts, inspection: Inspection? = nil, mostEvents: Int = 12_000,
@@ -43,6 +43,7 @@ extension RunPicture {
     findViolation(trigger: trigger)
     findSubjects()
     facts.explainer.annotate(&self, logs: artist.logs)
+    try markBrokenStep(in: trace)
     findCauses(testingWith: experiments)
   }
 

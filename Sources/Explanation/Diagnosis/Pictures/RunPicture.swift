@@ -1,3 +1,4 @@
+import LabKit
 import Localization
 import Runner
 
@@ -30,10 +31,6 @@ public struct RunPicture: Codable, Sendable, Hashable {
   @Unstored package var noise: FieldNoise? = nil
   /// The events by how much they tell about the failure, the most telling first.
   @Unstored package internal(set) var ranking: [Int]? = nil
-  /// The notes behind the violation's findings.
-  @Unstored package internal(set) var notes: [Note]? = nil
-  /// By event, the description of a request whose identifier a different request has too.
-  @Unstored package internal(set) var reusedIdentifiers: [Int: String]? = nil
 
   /// Whether its page begins with the events that decided it, and not with all of them: these are told by themselves, and the
   /// rest is more than one takes in at a glance.
@@ -55,6 +52,7 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var disk: [String: String]?
     /// How many of its handlers the picture leaves out.
     public var handlersLeftOut: Int?
+    @Unstored var contents: Contents? = nil
   }
 
   /// Something that happened to a node, and what its handler made of it.
@@ -100,6 +98,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var disk: [FieldChange]?
     /// What a client asked for. `label` has the same in English.
     public var request: Text?
+    @Unstored var allFieldChanges: [ValueChange]? = nil
+    @Unstored var allDiskChanges: [ValueChange]? = nil
     /// What it means in the week's protocol.
     @Unstored package var meaning: EventMeaning? = nil
     /// Whether a crash came before the handler's last effect.
@@ -179,6 +179,8 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var isDelayed = false
     /// All that it carries, if the run was inspected.
     public var contents: String?
+    /// The same as a tree.
+    @Unstored package var value: InspectedValue? = nil
   }
 
   /// A time during which something was broken.
@@ -249,12 +251,16 @@ public struct RunPicture: Codable, Sendable, Hashable {
     public var subjects: [String]?
     /// The log index that the failure is about.
     public var index: Int?
-    /// At most three notes on what went wrong or did not happen, the most telling first.
+    /// The broken step rule, or what an experiment has shown.
     public var findings: [Text]?
     /// What the nodes hold at the end that concerns the failure.
     public var state: [Text]?
-    /// The earliest event that is known to be wrong, if the check failed only later.
+    /// The first event that breaks a step rule which concerns the failure.
     public var wrongStep: Int?
+    /// What that event did, and the rule.
+    @Unstored package var brokenStep: BrokenStep? = nil
+    /// The handler in which a timer stopped, if the run passes with that timer running.
+    @Unstored package var timerStop: Int? = nil
     /// `event`, if it is the one at which the check failed, and not just the last before a deadline or a final check.
     @Unstored package var failingEvent: Int? = nil
     /// The events that the checker counts or refers to.

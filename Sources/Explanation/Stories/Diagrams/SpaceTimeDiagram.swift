@@ -10,7 +10,7 @@ public enum SpaceTimeDiagram {
     let encoder = JSONEncoder(texts: .localized)
     let data = PageText.data(json: try encoder.encode(picture))
     let facts = picture.facts
-    let title = PageText.markup("\(facts.property) – \(facts.scenario)")
+    let title = PageText.markup("\(facts.headline) – \(facts.scenario)")
     let nodes: Text = facts.nodeCount == 1 ? "1 node" : "\(facts.nodeCount) nodes"
     let place = [facts.title, nodes, "seed \(facts.seed)"].joined(by: " · ")
     let findings = ((picture.violation.findings ?? []) + (picture.violation.state ?? [])).map {
@@ -21,7 +21,7 @@ public enum SpaceTimeDiagram {
       with: [
         "title": title, "level": picture.beginsWithDecisive ? "decisive" : "all",
         "scenario": PageText.markup(facts.scenario), "place": PageText.markup(place),
-        "property": PageText.markup(facts.property),
+        "property": PageText.markup(facts.headline),
         "section": facts.section.map { " <small>\(PageText.markup($0))</small>" } ?? "",
         "evidence": PageText.markup(facts.evidence),
         "expected": facts.expected.map { "<p class=\"expected\">\(PageText.prose("Expected: \($0)"))</p>" }

@@ -1,5 +1,5 @@
 import Diagnosis
-import Foundation
+import LabKit
 import TerminalOutput
 
 /// What `--step` shows of the nodes' insides after an event.
@@ -13,18 +13,20 @@ struct ContentsPage {
   /// A node's stored properties and its disk; nothing if the run was not inspected.
   func lines(of node: Int) -> [StoryLine] {
     let contents = picture.contents(of: node, after: event)
-    guard !contents.fields.isEmpty else { return [] }
+    guard !contents.fields.children.isEmpty else { return [] }
     return section("Fields:", contents.fields)
-      + section(contents.disk.isEmpty ? "The disk is empty." : "Disk:", contents.disk)
+      + section(contents.disk.children.isEmpty ? "The disk is empty." : "Disk:", contents.disk)
   }
 
-  private func section(_ title: Text, _ values: [String: String]) -> [StoryLine] {
-    let paths = values.keys.sorted { $0.compare($1, options: .numeric) == .orderedAscending }
-    let lines = paths.prefix(Self.maxLines).map { path in
-      StoryLine.verbatim(
-        "  " + path + (values[path].flatMap { $0.isEmpty ? nil : ": " + $0 } ?? ""), columns: columns)
+  private func section(_ title: Text, _ value: InspectedValue) -> [StoryLine] {
+    let parts = value.parts {
+      $1.children.isEmpty || $1.wholeText(within: columns - 4 - $0.text.displayColumns) != nil
     }
-    let rest = paths.count - lines.count
+    let lines = parts.prefix(Self.maxLines).map { part in
+      StoryLine.verbatim(
+        "  " + FieldSummary.text(of: [part], columns: columns - 2, marksAdditions: false), columns: columns)
+    }
+    let rest = parts.count - lines.count
     return [StoryLine(title, .bold)] + lines + (rest > 0 ? [StoryLine("  … and \(rest) more")] : [])
   }
 
@@ -40,7 +42,8 @@ struct ContentsPage {
     let rows = picture.events.prefix(event + 1).flatMap { event in
       picture.subjectChanges(of: event).map { change in
         StoryLine.verbatim(
-          EventLines.time(event.timeMicroseconds) + "n\(event.node)  \(change.text)", columns: columns)
+          EventLines.time(event.timeMicroseconds)
+            + "n\(event.node)  \(FieldSummary.text(of: [change], columns: columns - 17))", columns: columns)
       }
     }
     let names = subjects.joined(separator: ", ")

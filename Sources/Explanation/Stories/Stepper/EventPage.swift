@@ -15,7 +15,7 @@ struct EventPage {
     {
       lines += StoryLine.wrapped("  \(contents)", columns: columns, indent: "  ", atMost: 8)
     }
-    lines += (event.prints ?? []).map { .verbatim("  print: " + $0, columns: columns, .green) }
+    lines += (event.prints ?? []).flatMap { wrapped("  print: " + $0, .green) }
     for fault in picture.faults where fault.startEvent <= event.id && fault.endEvent ?? .max > event.id {
       lines.append(.row("  active fault: \(fault.story)", nil, columns: columns, .yellow))
     }
@@ -36,20 +36,27 @@ struct EventPage {
         let files = callers.prefix(4).compactMap { $0.split(separator: "/").last }
         lines.append(.verbatim("      " + files.joined(separator: " ← "), columns: columns, .grey))
       }
-      if let note = effect.note { lines.append(.row("      ↑ " + note, nil, columns: columns, .red)) }
+
     }
-    for note in event.notes { lines.append(.row("  ! " + note, nil, columns: columns, .red)) }
+    let broken = picture.violation.wrongStep == event.id ? picture.violation.findings : nil
+    for note in event.notes + (broken ?? []) { lines += wrapped("  ! " + note.localized, .red) }
     return lines
   }
 
   private static let mostChanges = 12
 
-  private func changes(_ changes: [RunPicture.FieldChange], under title: Text) -> [StoryLine] {
+  private func changes(_ changes: [ValueChange], under title: Text) -> [StoryLine] {
     guard !changes.isEmpty else { return [] }
     let rest = changes.count - Self.mostChanges
     return [row(title)]
-      + changes.prefix(Self.mostChanges).map { .verbatim("    " + $0.text, columns: columns) }
+      + changes.prefix(Self.mostChanges).flatMap {
+        wrapped("    " + FieldSummary.text(of: [$0], columns: 2 * columns))
+      }
       + (rest > 0 ? [StoryLine("    … and \(rest) more")] : [])
+  }
+
+  private func wrapped(_ text: String, _ colour: Screen.Colour? = nil) -> [StoryLine] {
+    StoryLine.wrapped(Text(verbatim: text), columns: columns, indent: "      ", atMost: 4, colour)
   }
 
   private func row(_ text: Text) -> StoryLine { .row(text, nil, columns: columns) }
@@ -60,7 +67,7 @@ struct EventPage {
       Text(verbatim: Milliseconds.words(event.timeMicroseconds)),
     ]
     if picture.violation.event == event.id {
-      parts.append("✘ VIOLATED HERE: \(picture.facts.property)")
+      parts.append("✘ VIOLATED HERE: \(picture.facts.headline)")
     } else if let place = picture.violation.decisive.firstIndex(of: event.id) {
       parts.append("decisive, \(place + 1) of \(picture.violation.decisive.count)")
     } else if picture.violation.past.contains(event.id) {

@@ -179,7 +179,8 @@ public struct RunWalk: Sendable {
     return (picture.events[(position + 1)...] + picture.events[..<position]).first { event in
       let texts: [Text] =
         [event.story] + event.effects.map(\.words) + event.effects.compactMap(\.note) + event.notes
-      let data: [String] = (event.prints ?? []) + event.fieldChanges.map(\.text)
+      let data: [String] =
+        (event.prints ?? []) + event.fieldChanges.map { FieldSummary.text(of: [$0], columns: 1_000) }
       return (texts.map(\.localized) + data)
         .contains { $0.lowercased().contains(text.lowercased()) }
     }?.id

@@ -34,13 +34,6 @@ public struct EarlyStop: Hashable, Sendable, Codable {
   /// How many events the full wait has after the stop.
   public package(set) var skippedEvents: Int
 
-  /// Whether a node goes on sending a kind of message to another until the deadline.
-  public func repeats(message label: String, from sender: Int, to receiver: Int) -> Bool {
-    round.contains {
-      $0.nodes.contains(sender) && $0.sends.contains(label) && $0.receivers.contains(receiver)
-    }
-  }
-
   /// Whether a node's timer goes on firing until the deadline.
   public func repeats(timer: String, on node: Int) -> Bool {
     round.contains {

@@ -3,22 +3,13 @@ import Platform
 
 /// What a replay shows beyond its trace: each handler's prints, its changes, and where its effects came from.
 public struct Inspection: Sendable, Codable {
-  /// A line of a node's state or disk that is new or changed, or that is gone if it has no text.
-  public struct Update: Sendable, Hashable, Codable {
-    /// Such as `log.entries[2]`.
-    public let path: String
-    /// The value in one line.
-    public let text: String?
-  }
 
   /// One effect of a handler.
   public struct Effect: Sendable, Hashable, Codable {
     /// The node that a message is for; 0 for other effects.
     public let receiver: Int
-    /// All that a message carries.
-    public let contents: String
-    /// What a persist changes on the disk.
-    public let disk: [Update]
+    /// What a persist changes on the disk. For a send, one edit whose value is the message.
+    public let edits: [InspectedValue.Edit]
     /// The student's lines that led to it, innermost first, such as "Raft/Raft.swift:31".
     public fileprivate(set) var callers: [String] = []
     fileprivate let addresses: [UInt64]
@@ -35,9 +26,9 @@ public struct Inspection: Sendable, Codable {
     /// The lines that it printed.
     public let prints: [String]
     /// What changed in the node's stored properties.
-    public let fields: [Update]
+    public let fields: [InspectedValue.Edit]
     /// The whole disk before the handler; nil unless the node starts, or is inspected for the first time.
-    public let disk: [Update]?
+    public let disk: [InspectedValue.Edit]?
     /// In the order in which the handler asked for them.
     public fileprivate(set) var effects: [Effect]
     /// Likely mistakes that did not stop the handler, such as reading a causal context as the wrong type; nil if there are none.
@@ -91,11 +82,11 @@ extension Inspection.Handler {
     _ = try reader.byte()
     (node, number, microseconds) = (try reader.integer(), try reader.integer(), try reader.integer())
     prints = Inspection.lines(of: try reader.raw(), isTruncated: try reader.byte() != 0)
-    fields = try Self.updates(&reader)
-    disk = try reader.byte() == 0 ? nil : Self.updates(&reader)
+    fields = try Self.edits(&reader)
+    disk = try reader.byte() == 0 ? nil : Self.edits(&reader)
     effects = try (0..<reader.count()).map { _ in
       Inspection.Effect(
-        receiver: try reader.integer(), contents: try reader.text(), disk: try Self.updates(&reader),
+        receiver: try reader.integer(), edits: try Self.edits(&reader),
         addresses: try (0..<reader.count()).map { _ in try reader.unsigned() })
     }
     // A program without return addresses sends its lines as text.
@@ -105,9 +96,7 @@ extension Inspection.Handler {
     }
   }
 
-  private static func updates(_ reader: inout WireReader) throws -> [Inspection.Update] {
-    try (0..<reader.count()).map { _ in
-      Inspection.Update(path: try reader.text(), text: try reader.byte() == 0 ? nil : reader.text())
-    }
+  private static func edits(_ reader: inout WireReader) throws -> [InspectedValue.Edit] {
+    try (0..<reader.count()).map { _ in try InspectedValue.Edit(from: &reader) }
   }
 }

@@ -39,6 +39,8 @@ public struct ScenarioResult: Sendable {
   public var failingEvents: Int = 0
   /// Whether a nemesis drew the failing seed's faults, and not a script.
   public var hasRandomFaults: Bool = false
+  /// Whether any fault came before the failure.
+  public var hasFaults: Bool = false
   /// Where two runs of the failing seed part, if it is not deterministic.
   public var parting: TraceDivergence?
   /// What costs no points and should be known: a hint at the order of a set, or at seeds that were left out.

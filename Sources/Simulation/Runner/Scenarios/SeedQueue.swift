@@ -88,6 +88,7 @@ package final class SeedQueue: @unchecked Sendable {
         (sum.violation, sum.trapLocation) = (result.violation, result.trapLocation)
         (sum.failingSeed, sum.failingDigest, sum.nodeCount) = (ended.seed, result.digest, ended.nodes)
         (sum.failingEvents, sum.hasRandomFaults) = (result.eventsSeen, result.hasRandomFaults)
+        sum.hasFaults = result.eventsSinceFault > 0
       }
     }
     isDecided = isHopeless || isOverBudget || sum.failingSeed != nil && !keepsGoing

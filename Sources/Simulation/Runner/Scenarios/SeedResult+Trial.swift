@@ -17,6 +17,9 @@ extension SuiteRunner.SeedResult {
     hasRandomFaults = trial.hasRandomFaults
     advances = trial.shrinking.advances
     extraWork = trial.extraWork
+    hasChangedSteps =
+      trial.shrinking.lastChangedStep >= 0 || trial.shrinking.hasSkippedFinalWork
+      || trial.alterations.leftOutSubjects?.isEmpty == false
     if outcome == .failed {
       expiredWait = trial.expiredWait
       isFoundInTrace = trial.shrinking.isFoundInTrace

@@ -26,6 +26,13 @@ extension SuiteRunner {
     public var tally = Tally()
     /// Whether it had to hold whatever the scenario did or left out.
     public var isUnconditional = false
+    /// Whether shrinking has removed or shortened one of the steps so far.
+    var hasChangedSteps: Bool = false
+    /// False if the run ended at a check that may rest on a wait, a fault or a request which shrinking has removed.
+    public var isFair: Bool {
+      let isConditional = outcome == .notExercised || outcome == .failed && !isUnconditional
+      return !(hasChangedSteps && isConditional)
+    }
     /// What the scenario did that a smaller run may do without.
     public var steps: [Step] = []
     /// The kinds of fault among those steps.

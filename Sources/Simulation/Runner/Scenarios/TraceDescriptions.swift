@@ -20,6 +20,8 @@ public protocol TraceDescriptions: Sendable {
   func fieldValue(_ value: Int64, at position: Int) -> String
   /// The role that a status claims; nil if the week's nodes have no roles.
   func role(in status: SIMD8<Int64>) -> NodeRole?
+  /// The steps of a run that break one of the week's step rules.
+  func brokenSteps(in run: RunSteps) -> [BrokenStep]
 }
 
 extension TraceDescriptions {
@@ -39,6 +41,8 @@ extension TraceDescriptions {
   public func fieldValue(_ value: Int64, at position: Int) -> String { "\(value)" }
   /// Finds no role.
   public func role(in status: SIMD8<Int64>) -> NodeRole? { nil }
+  /// Has no step rules.
+  public func brokenSteps(in run: RunSteps) -> [BrokenStep] { [] }
 }
 
 /// The descriptions of a week that has none of its own.

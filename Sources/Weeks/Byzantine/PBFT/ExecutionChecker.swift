@@ -37,7 +37,7 @@ package struct ExecutionChecker {
     }
     if let last = history.last, last.sequence >= execution.sequence {
       throw Violation(
-        .order,
+        .order.headed("A replica executes in sequence number order"),
         seen: "\(replica) executed s\(execution.sequence) after s\(last.sequence).",
         subjects: execution.subjects, at: [replica])
     }
@@ -112,7 +112,12 @@ package struct ExecutionChecker {
     }
     let earlier = order[executed[asked - 1]].execution.request
     throw Violation(
-      .once,
+      .once.headed(
+        "A client's retry keeps its timestamp",
+        rule: """
+          A client resends a request with the same timestamp, because only the timestamp shows the \
+          repetition.
+          """),
       seen: """
         \(replica) executed \(earlier) and \(execution.request), which the client \(client) sent for the same \
         operation. A retry must keep its timestamp.

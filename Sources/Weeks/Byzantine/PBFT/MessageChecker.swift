@@ -87,7 +87,7 @@ package struct MessageChecker {
     case .prePrepare(let proposal) where proposal.assignment.signer == sender:
       guard group.isValid(proposal) else {
         throw Violation(
-          .validProposal,
+          .validProposal.headed("Only valid pre-prepares are sent"),
           seen:
             "\(sender) sent the invalid pre-prepare (\(proposal.assignment.content)): \(group.flaw(in: proposal)).",
           subjects: proposal.assignment.content.subjects, at: [sender])

@@ -56,6 +56,7 @@ extension Requirement {
 
   static let reply: Requirement = Requirement(
     "a-reply-has-the-total-after-its-request", stage: "BC", title: "A client accepts only a correct result",
+    heading: "A replica replies with the result it computed",
     source: "PBFT, 4.1",
     sentence: """
       A replica replies only after executing the request, and with the total right after it, also when it \
@@ -100,6 +101,7 @@ extension Requirement {
 
   static let validCertificates: Requirement = Requirement(
     "a-view-change-has-valid-certificates", stage: "BD", title: "A view change carries every certificate",
+    heading: "A view change carries only valid certificates",
     source: "PBFT, 4.4",
     sentence: """
       Each certificate that a replica sends has a valid pre-prepare, and valid prepares for the same \
@@ -116,6 +118,7 @@ extension Requirement {
 
   static let invalidCertificateIgnored: Requirement = Requirement(
     "an-invalid-certificate-is-ignored", stage: "BD", title: "A view starts with a valid new-view message",
+    heading: "A new primary ignores invalid certificates",
     source: "PBFT, 4.4",
     sentence: """
       The new primary ignores a certificate unless it has a valid pre-prepare, and valid prepares for \
@@ -124,6 +127,7 @@ extension Requirement {
 
   static let verifiedNewView: Requirement = Requirement(
     "a-new-view-message-is-verified", stage: "BD", title: "A view starts with a valid new-view message",
+    heading: "No votes without a valid new-view message",
     source: "PBFT, 4.4",
     sentence: """
       A replica votes in a new view only after verifying its new-view message: the sender, valid view \
@@ -132,6 +136,7 @@ extension Requirement {
 
   static let carriedAssignments: Requirement = Requirement(
     "a-new-view-keeps-its-assignments", stage: "BD", title: "A view starts with a valid new-view message",
+    heading: "A view keeps its new-view message's assignments",
     source: "PBFT, 4.4",
     sentence: """
       A sequence number that the new-view message assigns keeps that request throughout the view. The \
@@ -140,7 +145,8 @@ extension Requirement {
 
   static let stable: Requirement = Requirement(
     "faulty-replicas-cannot-force-a-view-change", stage: "BD",
-    title: "Faulty replicas cannot force a view change", source: "PBFT, 4.5",
+    title: "Faulty replicas cannot force a view change",
+    heading: "A correct primary keeps its view", source: "PBFT, 4.5",
     sentence:
       "While the primary is correct and the network is fast, no correct replica asks for another view.")
 
@@ -159,6 +165,7 @@ extension Requirement {
 
   static let joining: Requirement = Requirement(
     "a-replica-skips-views-only-to-join", stage: "BD", title: "Faulty replicas cannot force a view change",
+    heading: "A replica skips views only to join f + 1 others",
     source: "PBFT, 4.5.2",
     sentence: """
       A replica asks for a view beyond the next one only if f + 1 replicas have asked for that view or a \

@@ -36,11 +36,9 @@ struct Proposals {
     }
     guard !isLeader, proposal.stepDowns == stepDowns[proposal.node] ?? 0 else { return }
     throw Violation(
-      .everyProposalGetsReply,
-      seen: """
-        Only a leader may reply `.accepted`. n\(proposal.node) did so, although it has not been the leader \
-        since the proposal arrived.
-        """,
+      .everyProposalGetsReply.headed(
+        "Only a leader accepts proposals", rule: "Only a leader may reply `.accepted`."),
+      seen: "n\(proposal.node) accepted a proposal, but has not been the leader since it arrived.",
       nodes: [NodeID(proposal.node)])
   }
 
@@ -48,11 +46,9 @@ struct Proposals {
     guard proposed.contains(command) else { throw Violation(unproposed: command, appliedAt: index, by: node) }
     guard let rejecting = rejections[command] else { return }
     throw Violation(
-      .everyProposalGetsReply,
-      seen: """
-        A rejected command must not be appended. n\(rejecting) rejected a proposal, but n\(node) applied its \
-        command at index \(index).
-        """,
+      .everyProposalGetsReply.headed(
+        "A rejected proposal is never applied", rule: "A rejected command must not be appended."),
+      seen: "n\(rejecting) rejected a proposal, but n\(node) applied its command at index \(index).",
       subjects: [Subject(.entry, index)], nodes: [NodeID(rejecting)])
   }
 }

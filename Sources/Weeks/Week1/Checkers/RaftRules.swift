@@ -74,12 +74,12 @@ extension RaftSafety {
       .leaderWithoutMajority,
       seen: voters.isEmpty
         ? """
-        \(name(node)) became leader of term \(term) without any votes. It needs a majority of \
-        \(electorate(of: node)).
+        \(name(node)) became leader of term \(term), but no node reported a vote for it. It needs a \
+        majority of \(electorate(of: node)). Votes are read from each node's `status`.
         """
         : """
-        \(name(node)) became leader of term \(term) with votes only from \(names(voters)), which is not a \
-        majority of \(electorate(of: node)).
+        \(name(node)) became leader of term \(term), but only \(names(voters)) reported a vote for it, \
+        which is not a majority of \(electorate(of: node)). Votes are read from each node's `status`.
         """,
       nodeIndices: [node])
   }
@@ -114,11 +114,12 @@ extension RaftSafety {
       try checkLogMatching(node, index + 1, last.term)
     } catch {
       throw Violation(
-        .logMatching,
+        .logMatching.headed(
+          "A log that conflicts with a snapshot is discarded",
+          rule: "A node must discard its whole log if it conflicts with a snapshot."),
         seen: """
-          A node must discard its whole log if it conflicts with a snapshot. \(name(node)) installed a \
-          snapshot that ends at index \(index) in term \(last.term), but kept entries that followed an \
-          entry of another term at that index.
+          \(name(node)) installed a snapshot that ends at index \(index) in term \(last.term), but kept \
+          entries that followed an entry of another term at that index.
           """,
         subjects: [Subject(.entry, index + 1), Subject(.entry, index)], nodeIndices: [node])
     }

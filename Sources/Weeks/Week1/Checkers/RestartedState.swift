@@ -19,7 +19,12 @@ struct RestartedState {
     let restarted = safety.members[node.index].shown
     if state.vote >= 0, restarted.term == state.term, restarted.vote < 0 {
       throw Violation(
-        .oneVotePerTerm,
+        .oneVotePerTerm.headed(
+          "A vote survives a restart",
+          rule: """
+            A node persists its term and vote before replying, so that it cannot vote again after a \
+            restart.
+            """),
         seen: """
           \(node) voted for \(NodeID(index: state.vote)) in term \(state.term), but reports no vote in that term \
           after a restart. It could now vote for another candidate.

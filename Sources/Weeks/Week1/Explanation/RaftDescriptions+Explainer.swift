@@ -5,29 +5,25 @@ import TerminalOutput
 extension RaftDescriptions: WeekExplainer {
   var followedSubjects: Set<Subject.Kind> { [.entry] }
 
-  /// A node rebuilds its state from its log, and heartbeats are meant to postpone an election.
-  var inapplicableClues: Set<Clue> { [.restartLoss, .postponedTimer] }
-
   var needsTimer: Bool { true }
 
-  func notes(at end: RunEnd) -> [Note] { end.differenceAfterSnapshot.map { [$0] } ?? [] }
+  func leader(in states: NodeStates) -> Int? {
+    func term(_ node: Int) -> Int { Int(states[node]?.status["term"] ?? "") ?? 0 }
+    return (1...states.nodeCount).filter {
+      states[$0]?.isUp == true && states[$0]?.status["role"] == "leader"
+    }.max { term($0) < term($1) }
+  }
 
   func annotate(_ picture: inout RunPicture, logs: [LogReport]) {
-    let truncations = picture.addRaftMeanings(logs: logs)
-    picture.addPersistenceNotes(truncations: truncations)
+    picture.addRaftMeanings(logs: logs)
   }
 
   func summary(of node: Int, in states: NodeStates) -> [Text] {
     let status = states[node]?.status ?? [:]
     var parts = [Self.roleAndTerm(in: status)]
-    if status["role"] == "candidate" {
-      let votes = (1...states.nodeCount).count {
-        states[$0]?.status["term"] == status["term"] && states[$0]?.status["vote"] == "n\(node)"
-      }
-      // Spare nodes are not members at first.
-      let members = (status["members"] ?? "").split(separator: " ").count { Int($0.dropFirst()) != nil }
-      parts.append("\(votes) voted for it, \((members > 0 ? members : states.nodeCount) / 2 + 1) needed")
-    } else if let leader = status["leader"], leader != "none", leader != "n\(node)" {
+    let vote = status["vote"] ?? "none"
+    parts.append(vote == "none" ? "no vote" : "voted for \(vote)")
+    if let leader = status["leader"], leader != "none", leader != "n\(node)" {
       parts.append("follows \(leader)")
     }
     if let last = status["last"] { parts.append("commit \(status["commit"] ?? "0") of \(last)") }

@@ -4,8 +4,8 @@ import Localization
 
 /// What each event means in Raft, and which events wrote and committed the entry that a failure is about.
 extension RunPicture {
-  /// Returns the events in which a node discarded entries.
-  mutating func addRaftMeanings(logs: [LogReport]) -> Set<Int> {
+
+  mutating func addRaftMeanings(logs: [LogReport]) {
     var shown: [Int: ShownLog] = [:]
     var truncations: Set<Int> = []
     for log in logs {
@@ -21,16 +21,25 @@ extension RunPicture {
       {
         meaning.clues.insert(.turningPoint)
       }
-      if event.installsSnapshot { meaning.consequences.insert("installs a snapshot", at: 0) }
+      if event.installsSnapshot {
+        meaning.consequences.insert("installs a snapshot", at: 0)
+        if facts.blamedNodes?.first == event.node, facts.kind == .safety {
+          meaning.clues.formUnion([.subjectDecision, .turningPoint])
+        }
+      }
+      if event.boot ?? 1 > 1 { events[event.id].notes += event.changes.compactMap(Self.loss) }
       events[event.id].meaning = meaning
     }
-    if facts.kind != .progress {
-      violation.index = facts.subjects?.first { $0.kind == .entry }.flatMap { Int($0.name) }
-    }
-    noteEntryThatSenderLacks()
-    followEntry()
+    violation.index = facts.subjects?.first { $0.kind == .entry }.flatMap { Int($0.name) }
+    if facts.kind != .progress { followEntry() }
     followLeadership()
-    return truncations
+
+  }
+
+  private static func loss(_ change: Change) -> Text? {
+    let values = [change.before, change.after].map { $0 == "none" ? "none" : Text(verbatim: $0) }
+    let names: [String: Text] = ["last": "the last index", "term": "the term", "vote": "the vote"]
+    return names[change.field].map { "Before the crash, \($0) was \(values[0]); now it is \(values[1])." }
   }
 
   private mutating func followEntry() {
@@ -40,7 +49,7 @@ extension RunPicture {
     }
     if let first = commits.first {
       events[first.id].meaning?.clues.insert(.subjectDecision)
-      noteCommitOfEarlierTerm(in: first)
+
     }
     if let own = commits.last(where: { facts.concernedNodes.contains($0.node) }) {
       events[own.id].meaning?.clues.insert(.subjectWrite)
@@ -53,62 +62,12 @@ extension RunPicture {
     }
   }
 
-  /// A leader must not commit up to an entry of an earlier term (Figure 8), unless every node is known to have it.
-  private mutating func noteCommitOfEarlierTerm(in event: Event) {
-    let status = NodeStates(self, after: event.id + 1)[event.node]?.status ?? [:]
-    guard status["role"] == "leader", let term = Int(status["term"] ?? ""),
-      let commit = event.numbers(of: "commit")
-    else { return }
-    let terms = (1...facts.nodeCount).map { node -> Int? in
-      contents(of: node, after: event.id).log.term(at: commit.after)
-    }
-    guard let entryTerm = terms[event.node - 1], entryTerm < term, terms.contains(where: { $0 != entryTerm })
-    else {
-      return
-    }
-    events[event.id].meaning?.isWrong = true
-    events[event.id].notes.append("The leader of term \(term) commits up to an entry of term \(entryTerm).")
-  }
-
-  /// Marks the first handler in which a node stores an entry at an index where the message's sender has no such entry.
-  private mutating func noteEntryThatSenderLacks() {
-    var logs: [Int: LogEdit] = [:]
-    var roles = nodesAtStart.reduce(into: [Int: String]()) { $0[$1.node] = $1.status["role"] }
-    // By event, its node's log afterwards.
-    var sent: [Int: LogEdit] = [:]
-    for event in events {
-      let old = logs[event.node] ?? contents(of: event.node, after: -1).log
-      var new = old
-      if let edit = event.logEdit { new.apply(edit) }
-      logs[event.node] = new
-      if !event.sends.isEmpty { sent[event.id] = new }
-      if let role = event.change(of: "role") { roles[event.node] = role.after }
-      // A leader appends what is forwarded to it.
-      guard let edit = event.logEdit, let term = edit.terms.last, (1..<1 << 40).contains(edit.first),
-        roles[event.node] != "leader", !event.installsSnapshot, let from = event.from,
-        let log = sender(of: event.id).flatMap({ sent[$0] })
-      else { continue }
-      let index = edit.first + edit.terms.count - 1
-      guard !log.terms.isEmpty, index >= log.first, log.term(at: index) != term, old.term(at: index) != term
-      else { continue }
-      events[event.id].meaning?.isWrong = true
-      events[event.id].notes.append("n\(from) had no entry of term \(term) at index \(index).")
-      return
-    }
-  }
-
   /// A wrong reply depends on who led at the time.
   private mutating func followLeadership() {
     guard let last = violation.failingEvent, events[last].effects.contains(where: { $0.kind == .reply }),
       let election = events[...last].last(where: { $0.change(of: "role")?.after == "leader" })
     else { return }
     events[election.id].meaning?.clues.insert(.subjectDecision)
-  }
-}
-
-extension RunPicture.LogEdit {
-  fileprivate func term(at index: Int) -> Int? {
-    terms.indices.contains(index &- first) ? terms[index - first] : nil
   }
 }
 

@@ -118,6 +118,7 @@ extension Requirement {
 
   static let transferRequestsGetReplies: Requirement = Requirement(
     "transfer-requests-get-replies", stage: "1F", kind: .progress, title: "Every client gets a reply",
+    heading: "Requests during a transfer get a reply",
     sentence: """
       A node replies to every transfer request, and to every proposal during a transfer. A leader that \
       cannot accept the request now replies `.refused`.
@@ -133,6 +134,7 @@ extension Requirement {
 
   static let transferIsFast: Requirement = Requirement(
     "transfer-is-fast", stage: "1F", kind: .budget, title: "Leadership transfer",
+    heading: "Leadership transfer is fast",
     sentence: """
       Without faults, the target of a leadership transfer becomes leader within 500 ms. It does not wait \
       for its election timer.
@@ -140,6 +142,7 @@ extension Requirement {
 
   static let preVoteComparesLogs: Requirement = Requirement(
     "pre-vote-compares-logs", stage: "1F", title: "No election without a successful pre-vote",
+    heading: "An outdated log cannot win a pre-vote",
     source: "Raft thesis, 9.6",
     sentence: """
       A node starts an election only after a majority grants its pre-vote, and a node with a more \
@@ -148,6 +151,7 @@ extension Requirement {
 
   static let membersApplyCommands: Requirement = Requirement(
     "members-apply-commands", stage: "1F", kind: .progress, title: "No progress: no command is applied",
+    heading: "No progress: not all members apply commands",
     source: "Raft thesis, 4.1",
     sentence: """
       Once the faults end, the current members must elect a leader, and all of them must apply new \

@@ -18,7 +18,8 @@ extension Requirement {
       """)
 
   static let staleOnlyForOlderOperations: Requirement = Requirement(
-    "exactly-once", stage: "1E", title: "Exactly once", source: "Raft, 8",
+    "exactly-once", stage: "1E", title: "Exactly once",
+    heading: "A session's latest operation is not stale", source: "Raft, 8",
     sentence: """
       Reply `.stale` only if the session has already executed a higher sequence number. A retry of its \
       latest operation gets the stored result.
@@ -89,21 +90,24 @@ extension Requirement {
       """)
 
   static let readsWaitForFirstCommit: Requirement = Requirement(
-    "reads-wait-for-the-first-commit", stage: "1E", title: "Linearizability", source: "Raft, 8",
+    "reads-wait-for-the-first-commit", stage: "1E", title: "Linearizability",
+    heading: "A new leader commits before serving reads", source: "Raft, 8",
     sentence: """
       A new leader serves reads only after it has committed an entry of its own term (the no-op). Until \
       then, its commit index may be behind completed writes.
       """)
 
   static let readsConfirmLeadership: Requirement = Requirement(
-    "reads-confirm-leadership", stage: "1E", title: "Linearizability", source: "Raft, 8",
+    "reads-confirm-leadership", stage: "1E", title: "Linearizability",
+    heading: "A leader confirms its leadership for each read", source: "Raft, 8",
     sentence: """
       Before a leader serves a read, a majority must acknowledge a message that it sent after the read \
       arrived, because a newer leader may have completed writes.
       """)
 
   static let acknowledgedWritesAreCommitted: Requirement = Requirement(
-    "acknowledged-writes-are-committed", stage: "1E", title: "Linearizability", source: "Raft, 8",
+    "acknowledged-writes-are-committed", stage: "1E", title: "Linearizability",
+    heading: "Only committed writes are acknowledged", source: "Raft, 8",
     sentence: """
       Acknowledge a write only when its own entry is applied. Until then, another leader's entry may \
       replace it at that index.
@@ -111,6 +115,7 @@ extension Requirement {
 
   static let deposedLeaderReplies: Requirement = Requirement(
     "deposed-leader-replies", stage: "1E", title: "A leader without a majority steps down",
+    heading: "A leader that steps down replies to its clients",
     source: "Raft thesis, 6.2",
     sentence: """
       A leader that steps down replies to all its waiting clients, readers included, so that they can \

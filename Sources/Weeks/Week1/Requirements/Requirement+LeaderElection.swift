@@ -80,7 +80,8 @@ extension Requirement {
       """)
 
   static let termsConverge: Requirement = Requirement(
-    "terms-converge", stage: "1A", kind: .progress, title: "No progress: no leader", source: "Raft, 5.1",
+    "terms-converge", stage: "1A", kind: .progress, title: "No progress: no leader",
+    heading: "No progress: a node stays in an old term", source: "Raft, 5.1",
     sentence: "Connected nodes must reach the same term.",
     advice: """
       A node adopts a higher term from any request or reply, and rejects a request from an older term \

@@ -55,14 +55,16 @@ extension Requirement {
       """)
 
   static let snapshotIndexExists: Requirement = Requirement(
-    "snapshot-index-exists", stage: "1D", title: "Consecutive indices", source: "Raft, 7",
+    "snapshot-index-exists", stage: "1D", title: "Consecutive indices",
+    heading: "A snapshot ends at an existing index", source: "Raft, 7",
     sentence: """
       `snapshotIndex` is the index of the last log entry that the snapshot covers, or 0 without a \
       snapshot.
       """)
 
   static let onlyAppliedEntriesAreCompacted: Requirement = Requirement(
-    "only-applied-entries-are-compacted", stage: "1D", title: "Commit needs a majority", source: "Raft, 7",
+    "only-applied-entries-are-compacted", stage: "1D", title: "Commit needs a majority",
+    heading: "A snapshot covers only committed entries", source: "Raft, 7",
     sentence: """
       A snapshot covers only entries that are committed and applied, because a later leader may \
       overwrite an uncommitted entry.
@@ -70,6 +72,7 @@ extension Requirement {
 
   static let staleSnapshotsAreNotInstalled: Requirement = Requirement(
     "stale-snapshots-are-not-installed", stage: "1D", title: "Entries are applied in order",
+    heading: "An outdated snapshot is not restored",
     source: "Raft, 7",
     sentence: """
       A node never restores a snapshot that ends before its last applied index, because that would roll \
@@ -78,6 +81,7 @@ extension Requirement {
 
   static let restoredIndexIsCommitted: Requirement = Requirement(
     "restored-index-is-committed", stage: "1D", title: "Only committed entries are applied",
+    heading: "A restored snapshot ends at a committed index",
     source: "Raft, 7",
     sentence: """
       The index in `.restored` is that of the last entry that the snapshot covers, and that entry must \
@@ -85,12 +89,14 @@ extension Requirement {
       """)
 
   static let snapshotMatchesItsIndex: Requirement = Requirement(
-    "snapshot-matches-its-index", stage: "1D", title: "State machine safety", source: "Raft, 7",
+    "snapshot-matches-its-index", stage: "1D", title: "State machine safety",
+    heading: "A snapshot holds the state at its last index", source: "Raft, 7",
     sentence: "A snapshot's bytes must be the state at exactly its last index.",
     advice: "Persist and send the bytes and the index together.")
 
   static let restoredPrecedesApplied: Requirement = Requirement(
-    "restored-precedes-applied", stage: "1D", title: "Entries are applied in order", source: "Raft, 7",
+    "restored-precedes-applied", stage: "1D", title: "Entries are applied in order",
+    heading: "The snapshot is restored before applying", source: "Raft, 7",
     sentence: """
       A node that starts with a snapshot outputs `.restored` before any `.applied`, because its state \
       machine starts empty.

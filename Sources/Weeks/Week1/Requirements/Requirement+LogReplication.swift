@@ -144,6 +144,7 @@ extension Requirement {
 
   static let followerCommitsOnlyMatchingEntries: Requirement = Requirement(
     "follower-commits-only-matching-entries", stage: "1B", title: "Committed entries are never lost",
+    heading: "A follower commits only matching entries",
     source: "Raft, Figure 2",
     sentence: """
       A follower advances its commit index only to the leader's commit index or to the last index known \
@@ -152,6 +153,7 @@ extension Requirement {
 
   static let commitIndexIsWithinLog: Requirement = Requirement(
     "commit-index-is-within-the-log", stage: "1B", title: "Committed entries are never lost",
+    heading: "The commit index stays within the log",
     source: "Raft, 5.3",
     sentence: """
       A node's commit index never exceeds its last log index, even if the leader's commit index is \
@@ -159,7 +161,8 @@ extension Requirement {
       """)
 
   static let followerCommitsAfterLeader: Requirement = Requirement(
-    "follower-commits-after-the-leader", stage: "1B", title: "Commit needs a majority", source: "Raft, 5.3",
+    "follower-commits-after-the-leader", stage: "1B", title: "Commit needs a majority",
+    heading: "A follower commits only after a leader has", source: "Raft, 5.3",
     sentence: """
       A node that is not the leader treats an entry as committed only after a leader has committed it, \
       which requires a majority to store it.
@@ -167,6 +170,7 @@ extension Requirement {
 
   static let followersApplyCommands: Requirement = Requirement(
     "followers-apply-commands", stage: "1B", kind: .progress, title: "No progress: no command is applied",
+    heading: "No progress: a node lacks committed entries",
     source: "Raft, 5.3",
     sentence: "A follower that can reach the leader must receive and apply every committed entry.",
     advice: """
@@ -176,7 +180,8 @@ extension Requirement {
 
   static let committedEntriesAreApplied: Requirement = Requirement(
     "committed-entries-are-applied", stage: "1B", kind: .progress,
-    title: "No progress: no command is applied", source: "Raft, 5.3",
+    title: "No progress: no command is applied",
+    heading: "No progress: committed entries are not applied", source: "Raft, 5.3",
     sentence: """
       The leader tells its followers the commit index, also when it has no new entries. Every node \
       applies all entries up to its commit index.

@@ -31,11 +31,10 @@ extension RaftCluster {
       silence < RaftBounds.heartbeatMilliseconds.lowerBound
     else { return }
     throw Violation(
-      .healthyLeaderStaysLeader,
-      seen: """
-        Every request from the leader, InstallSnapshot included, must reset the election timer. n\(follower) \
-        started an election only \(silence) ms after it heard from the leader n\(leader).
-        """,
+      .healthyLeaderStaysLeader.headed(
+        "The leader's requests reset the election timer",
+        rule: "Every request from the leader, InstallSnapshot included, must reset the election timer."),
+      seen: "n\(follower) started an election only \(silence) ms after it heard from the leader n\(leader).",
       nodes: [NodeID(follower), NodeID(leader)])
   }
 }

@@ -132,7 +132,7 @@ private struct KeyHistory {
       }
       if writes[place].value != version.value {
         return violation(
-          .nothingInvented, read, [place], [version.name],
+          .nothingInvented.headed("A read returns values unchanged"), read, [place], [version.name],
           """
           The read returned \(shown(version.value)) for that version, but it was written as \
           \(shown(writes[place].value)).
@@ -245,7 +245,7 @@ private struct KeyHistory {
   private func acknowledgement(_ write: Int, _ read: VersionHistory.Read) -> Text {
     let time = writes[write].acknowledgedMicroseconds ?? 0
     let age = milliseconds(read.callMicroseconds - time)
-    let quorums = "W = \(writes[write].quorum)" + (read.quorum.map { ", R = \($0)" } ?? "")
+    let quorums = "W = \(writes[write].quorum)" + (read.quorum.map { ", R = \($0), N = \(replicas)" } ?? "")
     return writes[write].value == nil
       ? "the deletion \(writes[write].name) (acknowledged \(age) before the read; \(quorums))"
       : "the write \(writes[write].name) (acknowledged \(age) before the read; \(quorums))"

@@ -24,12 +24,14 @@ extension Requirement {
       """)
 
   static let hintedHandoff: Requirement = Requirement(
-    "hinted-handoff", stage: "2E", title: "Reads see acknowledged writes", source: "Dynamo, 4.6",
+    "hinted-handoff", stage: "2E", title: "Reads see acknowledged writes",
+    heading: "Sloppy writes reach every replica", source: "Dynamo, 4.6",
     sentence: "An acknowledged sloppy write must be on every replica within 15 s of the last fault.",
     advice: "A fallback replica keeps it on disk, as a hint, until the replica has persisted it.")
 
   static let hintedHandoffSupersedes: Requirement = Requirement(
     "hinted-handoff-supersedes", stage: "2E", title: "Superseded versions do not reappear",
+    heading: "Hinted handoff replaces superseded versions",
     source: "Dynamo, 4.6",
     sentence: """
       Within 15 s of the last fault, hinted handoff must have delivered each acknowledged sloppy write \
@@ -45,7 +47,8 @@ extension Requirement {
     advice: "Anti-entropy must run at least every 2 s.")
 
   static let antiEntropy: Requirement = Requirement(
-    "anti-entropy", stage: "2E", title: "Reads see acknowledged writes", source: "Dynamo, 4.7",
+    "anti-entropy", stage: "2E", title: "Reads see acknowledged writes",
+    heading: "Anti-entropy brings writes to every replica", source: "Dynamo, 4.7",
     sentence: """
       Anti-entropy: within 15 s of the last fault, every replica must have each acknowledged write or \
       a version that replaces it.
@@ -53,6 +56,7 @@ extension Requirement {
 
   static let antiEntropySupersedes: Requirement = Requirement(
     "anti-entropy-supersedes", stage: "2E", title: "Superseded versions do not reappear",
+    heading: "Anti-entropy removes superseded versions",
     source: "Dynamo, 4.7",
     sentence: """
       Anti-entropy: within 15 s of the last fault, every replica must have dropped the versions that \

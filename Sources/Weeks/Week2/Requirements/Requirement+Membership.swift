@@ -27,7 +27,8 @@ extension Requirement {
       """)
 
   static let transfer: Requirement = Requirement(
-    "transfer", stage: "2F", title: "Reads see acknowledged writes", source: "Dynamo, 4.9",
+    "transfer", stage: "2F", title: "Reads see acknowledged writes",
+    heading: "Reads see writes from before a membership change", source: "Dynamo, 4.9",
     sentence: "A membership change must lose no acknowledged write.",
     advice: """
       Every holder of a key sends its record to the new owners, which merge and persist it before the \
@@ -44,6 +45,7 @@ extension Requirement {
 
   static let jointQuorum: Requirement = Requirement(
     "joint-quorum", stage: "2F", title: "Reads see acknowledged writes",
+    heading: "No write is missed during a membership change",
     source: "Ongaro and Ousterhout, 2014",
     sentence: "Requests that overlap a membership change must not miss or lose a write.",
     advice: "They need a quorum on both the old and the new list, counted under the newest view.")
@@ -56,6 +58,7 @@ extension Requirement {
 
   static let siblingsSurviveChanges: Requirement = Requirement(
     "siblings-survive-changes", stage: "2F", title: "Reads see acknowledged writes",
+    heading: "Siblings survive a membership change",
     sentence: "A store that keeps siblings must lose none in a membership change.",
     advice: """
       Transfers and hints must deliver them all, and a node that dropped a record must not reuse its \
@@ -63,7 +66,8 @@ extension Requirement {
       """)
 
   static let allKeysTransferred: Requirement = Requirement(
-    "all-keys-transferred", stage: "2F", title: "Eventual convergence", source: "Dynamo, 4.9",
+    "all-keys-transferred", stage: "2F", title: "Eventual convergence",
+    heading: "Writes stay readable after a membership change", source: "Dynamo, 4.9",
     sentence: """
       After a membership change, every key must still be readable with its latest write, however many \
       keys had to be transferred.
@@ -71,6 +75,7 @@ extension Requirement {
 
   static let restartAfterChanges: Requirement = Requirement(
     "restart-after-changes", stage: "2F", title: "Eventual convergence",
+    heading: "Writes stay readable after a restart",
     sentence: "After all members restart, every write must still be readable.",
     advice: """
       Persist the view, the issuer id and the records under disk keys that no client key can collide with.
@@ -85,6 +90,7 @@ extension Requirement {
 
   static let idleTraffic: Requirement = Requirement(
     "idle-traffic", stage: "2F", kind: .budget, title: "Anti-entropy sends little data",
+    heading: "Idle traffic stays low after a membership change",
     sentence: """
       If the store uses digests, they must match again within 15 s of a membership change, so that \
       idle nodes send about as little as before.

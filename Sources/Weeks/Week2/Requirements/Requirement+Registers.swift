@@ -15,6 +15,7 @@ extension Requirement {
 
   static let singleVersion: Requirement = Requirement(
     "single-version", stage: "2G", title: "The answer fits the request",
+    heading: "A linearizable key has no siblings",
     sentence: """
       A linearizable key is a register without siblings: each write replaces all earlier ones, even if \
       it has no context.
@@ -22,6 +23,7 @@ extension Requirement {
 
   static let majorityRequired: Requirement = Requirement(
     "majority-required", stage: "2G", title: "A request succeeds only with its quorum",
+    heading: "A linearizable request needs a majority",
     source: "Attiya, Bar-Noy and Dolev, 1995",
     sentence: "A linearizable request may succeed only after a majority of the key's replicas have replied.")
 

@@ -16,14 +16,16 @@ extension Requirement {
       """)
 
   static let readRepair: Requirement = Requirement(
-    "read-repair", stage: "2D", title: "Reads see acknowledged writes", source: "Dynamo, 5",
+    "read-repair", stage: "2D", title: "Reads see acknowledged writes",
+    heading: "Read repair updates every reachable replica", source: "Dynamo, 5",
     sentence: """
       Read repair: within 1 s of a read, every reachable replica of the key must have the acknowledged \
       writes, even if another replica never replies.
       """)
 
   static let readRepairSupersedes: Requirement = Requirement(
-    "read-repair-supersedes", stage: "2D", title: "Superseded versions do not reappear", source: "Dynamo, 5",
+    "read-repair-supersedes", stage: "2D", title: "Superseded versions do not reappear",
+    heading: "Read repair removes superseded versions", source: "Dynamo, 5",
     sentence: """
       Read repair: within 1 s of a read, every reachable replica of the key must have dropped the \
       versions that an acknowledged write or deletion supersedes.

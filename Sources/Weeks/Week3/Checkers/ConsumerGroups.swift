@@ -196,7 +196,7 @@ public struct ConsumerGroups: Sendable {
             $0.offsets[partition] == found && $0.call <= fetch.time
           }) {
             throw Violation(
-              .onlyCommittedOffsetsAreReported,
+              .onlyCommittedOffsetsAreReported.headed("A refused commit changes nothing"),
               seen: """
                 A refused commit must change nothing. The log refused offset \(found) of partition \(partition) from \
                 \(refused.member) in generation \(refused.generation), but later reported it as committed by group \(name).

@@ -17,6 +17,11 @@ public struct IdempotentRequests: Sendable {
 
     /// The user and the key in words.
     public var text: Text { "\(user)'s key \(key)" }
+
+    /// Whether a service that ignores the user, or joins user and key, could confuse two users' keys.
+    fileprivate func mayCollide(with other: UserKey) -> Bool {
+      user != other.user && (key.contains(other.key) || other.key.contains(key))
+    }
   }
 
   /// A request as one client sent it once. Times are microseconds.
@@ -152,15 +157,21 @@ public struct IdempotentRequests: Sendable {
     if sameKey.contains(where: { $0.body != request.body && $0.call <= request.time ?? .max }) {
       guard sameKey.allSatisfy({ $0.answer == .conflict }) else { return }
       throw Violation(
-        .retryReturnsTheSameOrder,
-        seen: """
-          A conflict must change nothing, so the first request with a key must be placed. All \(sameKey.count) requests \
-          with \(request.name) were rejected as conflicts.
-          """,
+        .retryReturnsTheSameOrder.headed(
+          "The first request with a key is placed",
+          rule: "A conflict must change nothing, so the first request with a key must be placed."),
+        seen: "All \(sameKey.count) requests with \(request.name) were rejected as conflicts.",
         subjects: [Subject(.key, request.name.key)])
     }
+    let collidesWithAnotherUser = requests.contains {
+      $0.name.mayCollide(with: request.name) && $0.call <= request.time ?? .max
+    }
+    let heading: Text =
+      collidesWithAnotherUser ? "Idempotency keys are scoped per user" : "Only a different request conflicts"
     throw Violation(
-      .retryReturnsTheSameOrder,
+      .retryReturnsTheSameOrder.headed(
+        heading,
+        rule: "A request is a conflict only if the same user has used its key for a different request."),
       seen: """
         The request with \(request.name) (\(request.body)) was rejected as a conflict, although the key \
         was never used for a different request.

@@ -18,10 +18,12 @@ package struct PartitionSpread {
         guard let other = owners.updateValue(broker, forKey: partition) else { continue }
         return .violated(
           Violation(
-            .partitionsAreSpreadAcrossNodes,
+            .partitionsAreSpreadAcrossNodes.headed(
+              "A partition is available while its owner is up",
+              rule: "A partition must be available while its owner is up."),
             seen: """
-              A partition must be available while its owner is up. A poll of \(partition) failed while only n\(other) \
-              was down, and also while only n\(broker) was down.
+              A poll of \(partition) failed while only n\(other) was down, and also while only \
+              n\(broker) was down.
               """,
             subjects: [Subject(.partition, partition)]))
       }

@@ -114,7 +114,7 @@ private struct Places {
     }
     guard poll.found.count <= poll.limit, poll.next > last ?? .min, poll.next >= poll.from else {
       throw Violation(
-        .pollReturnsRecordsInOffsetOrder,
+        .pollReturnsRecordsInOffsetOrder.headed("A poll has a valid length and next offset"),
         expected: poll.found.count > poll.limit
           ? "at most \(poll.limit) records"
           : last.map { "a next offset greater than \($0)" } ?? "a next offset of at least \(poll.from)",

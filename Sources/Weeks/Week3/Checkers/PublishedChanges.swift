@@ -1,4 +1,5 @@
 import Checkers
+import LabKit
 
 /// Whether a log tells of every change of a service's state and of no other, in order for each key: what an outbox promises
 /// (Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 11).
@@ -22,8 +23,8 @@ public struct PublishedChanges: Sendable {
             .onlyPersistedChangesArePublished,
             seen: "The log contains \"\(event)\" (key \(key)). "
               + (expected.isEmpty
-                ? "The service has no change with that key on disk."
-                : "For that key, the service has only \(words(expected)) on disk."),
+                ? "The service lists no order with that id."
+                : "For that order, the service's list implies only \(words(expected))."),
             subjects: [Subject(.order, key)]))
       }
       // A relay that asks again publishes at least once.
@@ -34,8 +35,8 @@ public struct PublishedChanges: Sendable {
             Violation(
               .everyChangeIsPublished,
               seen: """
-                \"\(expected[position])\" is on the service's disk but was never published, although the later \
-                event \"\(event)\" was.
+                The service lists order \(key), but \"\(expected[position])\" was never published, \
+                although the later event \"\(event)\" was.
                 """,
               subjects: [Subject(.order, key)]))
         }
@@ -48,11 +49,13 @@ public struct PublishedChanges: Sendable {
       next[key] = position + 1
     }
     for (key, expected) in changes.sorted(by: { $0.key < $1.key }) where next[key] ?? 0 < expected.count {
+      let event = expected[next[key] ?? 0]
       return .violated(
         Violation(
           .everyChangeIsPublished,
-          seen:
-            "\"\(expected[next[key] ?? 0])\" is on the service's disk but was never published to the log.",
+          seen: event == OrderEvent.cancelled(id: key).value
+            ? "The service lists order \(key) as cancelled, but \"\(event)\" was never published to the log."
+            : "The service lists order \(key), but \"\(event)\" was never published to the log.",
           subjects: [Subject(.order, key)]))
     }
     return .holds

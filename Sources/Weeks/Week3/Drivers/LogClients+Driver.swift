@@ -91,11 +91,10 @@ extension LogClients: StageDriver {
     let (_, second) = try append(topic, key: key, value: value, through: broker)
     guard second <= first else { return }
     throw Violation(
-      .offsetsIncrease,
-      seen: """
-        Each append request adds a record, even if it has the same key and value as an earlier one. A client appended \
-        \(value) to \(partition) twice, and got the offsets \(first) and \(second).
-        """,
+      .offsetsIncrease.headed(
+        "Each append gets a new, higher offset",
+        rule: "Each append request adds a record, even if it has the same key and value as an earlier one."),
+      seen: "A client appended \(value) to \(partition) twice, and got the offsets \(first) and \(second).",
       subjects: [Subject(.value, value), Subject(.partition, partition)])
   }
 }

@@ -61,6 +61,7 @@ extension Requirement {
 
   static let totalMatchesTheEvents: Requirement = Requirement(
     "the-total-matches-the-events", stage: "3E", title: "Query results match the events",
+    heading: "The total of all accounts matches the events",
     source: "Young, CQRS Documents",
     sentence: """
       The total of all accounts must equal the sum of all events up to the reported position, each applied \

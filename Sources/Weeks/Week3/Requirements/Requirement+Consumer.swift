@@ -35,6 +35,7 @@ extension Requirement {
 
   static let onlyClosedOrdersAreRefunded: Requirement = Requirement(
     "only-closed-orders-are-refunded", stage: "3C", title: "Every transfer matches an order",
+    heading: "Only cancelled or returned orders are refunded",
     source: "Helland 2007, 4",
     sentence: "An order is refunded only if it was cancelled or returned.")
 

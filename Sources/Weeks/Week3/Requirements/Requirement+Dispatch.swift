@@ -66,7 +66,8 @@ extension Requirement {
 
   static let onlyHeldBackParcelsAreDeadLettered: Requirement = Requirement(
     "only-held-back-parcels-are-dead-lettered", stage: "3F",
-    title: "Deliverable parcels are not dead-lettered", source: "Hohpe and Woolf, dead letter channel",
+    title: "Deliverable parcels are not dead-lettered",
+    heading: "Only held-back parcels are dead-lettered", source: "Hohpe and Woolf, dead letter channel",
     sentence: """
       Only held-back parcels go to the dead-letter queue, and they must not go to the carrier until an \
       operator redrives them.

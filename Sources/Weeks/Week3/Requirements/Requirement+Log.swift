@@ -39,6 +39,7 @@ extension Requirement {
   static let allNodesAgreeOnThePartitionOwner: Requirement = Requirement(
     "all-nodes-agree-on-the-partition-owner", stage: "3A", kind: .progress,
     title: "All nodes agree on the partition owner",
+    heading: "An append is answered in time",
     sentence: "Without faults, an append must reach its owner and be answered within the bound.",
     advice: """
       Every process must compute the same owner, so do not use `hashValue`, which differs between \
@@ -103,6 +104,7 @@ extension Requirement {
 
   static let departedMembersAreRemoved: Requirement = Requirement(
     "departed-members-are-removed", stage: "3A", title: "Each partition is assigned to one member",
+    heading: "A departed member's partitions are reassigned",
     source: "Kafka, 3.2",
     sentence: """
       When a member leaves or its session times out, the group must start a new generation that assigns \
@@ -111,6 +113,7 @@ extension Requirement {
 
   static let assignedPartitionsExist: Requirement = Requirement(
     "assigned-partitions-exist", stage: "3A", title: "Each partition is assigned to one member",
+    heading: "Only existing partitions are assigned",
     source: "Kafka, 3.2",
     sentence: "A member may be assigned only partitions that the topic has.")
 
@@ -148,6 +151,7 @@ extension Requirement {
 
   static let validCommitsAreAccepted: Requirement = Requirement(
     "valid-commits-are-accepted", stage: "3A", title: "A member commits only its own partitions",
+    heading: "A valid commit is accepted",
     source: "Kafka, 3.2",
     sentence: """
       The log must accept a member's commit for the partitions assigned to it in the current generation.
@@ -160,6 +164,7 @@ extension Requirement {
 
   static let onlyCommittedOffsetsAreReported: Requirement = Requirement(
     "only-committed-offsets-are-reported", stage: "3A", title: "Committed offsets are durable",
+    heading: "Only committed offsets are reported",
     source: "Kafka, 3.2",
     sentence: """
       The committed offset that the log reports for a partition must be one that a member of that group \
@@ -183,6 +188,7 @@ extension Requirement {
 
   static let deletedRecordsStayDeleted: Requirement = Requirement(
     "deleted-records-stay-deleted", stage: "3A", title: "Retention keeps exactly the required records",
+    heading: "Deleted records stay deleted",
     sentence: """
       After the reply `.retained(from)`, no poll returns a record before that offset, even after a \
       restart.

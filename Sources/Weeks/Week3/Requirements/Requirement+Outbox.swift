@@ -41,11 +41,13 @@ extension Requirement {
 
   static let relayBecomesIdle: Requirement = Requirement(
     "the-relay-becomes-idle", stage: "3B", kind: .budget, title: "The relay publishes few duplicates",
+    heading: "The relay stops once all events are published",
     sentence: "Once the log has acknowledged every event, the relay must stop appending.")
 
   static let relayRemembersItsProgress: Requirement = Requirement(
     "the-relay-remembers-its-progress", stage: "3B", kind: .budget,
     title: "The relay publishes few duplicates",
+    heading: "The relay's progress survives a restart",
     sentence: """
       The relay must persist which events the log has acknowledged, so that it republishes few of them \
       after a restart.
@@ -64,7 +66,8 @@ extension Requirement {
       """)
 
   static let orderIDsAreUnique: Requirement = Requirement(
-    "order-ids-are-unique", stage: "3B", title: "One order per idempotency key", source: "Idempotency-Key",
+    "order-ids-are-unique", stage: "3B", title: "One order per idempotency key",
+    heading: "Order ids are unique", source: "Idempotency-Key",
     sentence: "Every order has an id of its own, which is never reused, even after a restart.")
 
   static let eachOrderIsListedOnce: Requirement = Requirement(
@@ -77,6 +80,7 @@ extension Requirement {
 
   static let everyCancellationWasRequested: Requirement = Requirement(
     "every-cancellation-was-requested", stage: "3B", title: "Every order was requested",
+    heading: "Every cancellation was requested",
     sentence: "An order is cancelled only if a user has sent a request to cancel that order.")
 
   static let acknowledgedResultsAreDurable: Requirement = Requirement(
@@ -88,6 +92,7 @@ extension Requirement {
 
   static let acknowledgedOrdersAreOnDisk: Requirement = Requirement(
     "acknowledged-orders-are-on-disk", stage: "3B", title: "Acknowledged results are durable",
+    heading: "Acknowledged orders stay in the list",
     source: "Idempotency-Key",
     sentence: """
       An order that was acknowledged must be on disk, and must stay in the list of orders after a restart.
@@ -103,6 +108,7 @@ extension Requirement {
 
   static let orderIDStaysWithItsKey: Requirement = Requirement(
     "an-order-id-stays-with-its-key", stage: "3B", title: "Idempotency keys are scoped per user",
+    heading: "An order id belongs to one user and key",
     source: "Idempotency-Key",
     sentence: "The order id in a reply belongs to that request's user and key permanently.",
     advice: "Persist the order before you reply, and never give its id to another order.")

@@ -36,6 +36,7 @@ extension Requirement {
 
   static let irreversibleStepsAreNotCompensated: Requirement = Requirement(
     "irreversible-steps-are-not-compensated", stage: "3D", title: "No compensation after the pivot",
+    heading: "Irreversible steps are not compensated",
     source: "Garcia-Molina and Salem 1987",
     sentence: """
       Shipping and any step after it cannot be undone, so never request their compensation, even if they \
@@ -68,6 +69,7 @@ extension Requirement {
 
   static let startedSagasAreDurable: Requirement = Requirement(
     "started-sagas-are-durable", stage: "3D", title: "Acknowledged results are durable",
+    heading: "A started saga is never forgotten",
     sentence: """
       Once you have acknowledged the start of an order, you must remember its saga, also after a restart \
       and after it has ended.
@@ -75,6 +77,7 @@ extension Requirement {
 
   static let sagaOutcomeIsFinal: Requirement = Requirement(
     "a-saga-outcome-is-final", stage: "3D", title: "Acknowledged results are durable",
+    heading: "A saga's outcome never changes",
     sentence: """
       Once an order is reported as completed or cancelled, its outcome never changes, even after a restart \
       or a repeated start.

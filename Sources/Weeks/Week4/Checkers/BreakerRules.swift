@@ -90,7 +90,7 @@ public struct BreakerRules: Sendable {
       throw violation(
         .oneProbeAtATime,
         """
-        \(call) was sent to \(service) at \(words(time)), but the breaker is half-open and \(probe) \
+        \(call) was sent to \(service) at \(words(time)), but the breaker must be half-open, and \(probe) \
         (\(name)) is still in flight.
         """, calls: [call, probe])
     case .halfOpen(let since, let succeeded, nil):

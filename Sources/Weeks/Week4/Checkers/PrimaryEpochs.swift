@@ -19,7 +19,9 @@ package struct PrimaryEpochs {
     guard first.node != node, violation == nil else { return }
     let nodes = [NodeID(first.node), NodeID(node)]
     violation = Violation(
-      .uniqueNumbers,
+      .uniqueNumbers.headed(
+        "One primary per epoch",
+        rule: "Give each new primary a higher, unused epoch, so that the store fences the old one."),
       seen: """
         n\(first.node) became the primary in epoch \(epoch) at \(first.at / 1_000) ms, and n\(node) in the \
         same epoch at \(time / 1_000) ms. The store cannot fence either of them, so both may issue the same number.

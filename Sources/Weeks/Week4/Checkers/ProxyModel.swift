@@ -148,7 +148,7 @@ package final class ProxyModel {
     guard failure.isSurelySafe, !failure.attempt.mayLackBudget else { return }
     if failure.attempt.hasMissedRetry {
       throw call.violation(
-        .exponentialBackoff,
+        .exponentialBackoff.headed("Backoff stays within its upper limit"),
         """
         \(description(of: failure, state)) The backoff must be at most \(state.maxBackoff / 1_000) ms, but \
         n\(proxy) retried only at \(time / 1_000) ms, although a permit was free earlier.
@@ -179,7 +179,7 @@ package final class ProxyModel {
       guard isEarly else { return }
       if let attempt = state.attempts.last { throw endedEarly(attempt, of: state, at: time) }
       throw call.violation(
-        .healthyCallsSucceed,
+        .healthyCallsSucceed.headed("A proxy gives up early only after a failure"),
         """
         n\(proxy) gave up on \(call.name) at \(time / 1_000) ms without an attempt, although the deadline was \
         at \(call.deadline / 1_000) ms. If there is no room for a new call, shed it instead.

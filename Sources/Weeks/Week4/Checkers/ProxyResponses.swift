@@ -28,7 +28,7 @@ struct ProxyResponses {
           """)
       case "failure":
         throw violation(
-          .noRetryAmplification,
+          .noRetryAmplification.headed("A proxy that cannot retry reports giving up"),
           """
           n\(back) responded `.failure` at \(time / 1_000) ms, so n\(front) may retry too. A proxy that cannot \
           retry a call must respond that it has given up.

@@ -225,7 +225,7 @@ public struct ProxyRules: Sendable {
         call.proxies.count == 1
       else { return }
       throw violation(
-        .healthyCallsSucceed,
+        .healthyCallsSucceed.headed("A proxy gives up early only after a failure"),
         """
         The proxy gave up on \(name) after \(milliseconds(time - call.askedAt)), although the call had \
         \(milliseconds(call.limit)) and no attempt had failed.

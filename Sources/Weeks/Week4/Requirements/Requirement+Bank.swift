@@ -37,7 +37,8 @@ extension Requirement {
       """)
 
   static let noOverdraft: Requirement = Requirement(
-    "no-overdraft", stage: "4D", title: "Conservation of money", source: "Jepsen, bank",
+    "no-overdraft", stage: "4D", title: "Conservation of money",
+    heading: "No balance is negative", source: "Jepsen, bank",
     sentence: """
       A transfer must never make a balance negative, even if concurrent transfers compete for the same \
       funds.
@@ -53,6 +54,7 @@ extension Requirement {
 
   static let readsSeeAcknowledgedWrites: Requirement = Requirement(
     "reads-see-acknowledged-writes", stage: "4D", title: "Acknowledged writes apply exactly once",
+    heading: "Reads reflect exactly the committed writes",
     source: "Jepsen, bank",
     sentence: """
       A read must reflect, exactly once, every write that was acknowledged before the read began, and no \
@@ -61,6 +63,7 @@ extension Requirement {
 
   static let notesAppendedExactlyOnce: Requirement = Requirement(
     "notes-appended-exactly-once", stage: "4D", title: "Acknowledged writes apply exactly once",
+    heading: "An account holds exactly the committed notes",
     sentence: """
       An account must hold each note of a committed transaction exactly once, and no note of an aborted \
       one, before and after a restart.

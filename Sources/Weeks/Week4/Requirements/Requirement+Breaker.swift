@@ -69,6 +69,7 @@ extension Requirement {
 
   static let unsentCallRejected: Requirement = Requirement(
     "unsent-call-rejected", stage: "4A", title: "The reply matches the service's outcome",
+    heading: "A call that is not sent is rejected",
     sentence: """
       If the caller does not send a call to its service, it must reply `.rejected`, because every other \
       reply reports an outcome.

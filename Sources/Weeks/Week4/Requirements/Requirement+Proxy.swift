@@ -20,6 +20,7 @@ extension Requirement {
 
   static let callForwardedWithPass: Requirement = Requirement(
     "call-forwarded-with-pass", stage: "4B", title: "Calls are forwarded unchanged",
+    heading: "A forwarded call carries its remaining time",
     sentence: """
       A proxy must send each attempt as `.pass`, because only that message carries the call's time left \
       and repetition mode.
@@ -97,6 +98,7 @@ extension Requirement {
 
   static let fullJitter: Requirement = Requirement(
     "full-jitter", stage: "4B", title: "Retries are spread out by jitter",
+    heading: "Backoff is drawn from the whole range",
     sentence: """
       Each backoff must be drawn at random from the whole range between 0 and its upper limit, also once \
       that limit has reached the maximum.
@@ -122,6 +124,7 @@ extension Requirement {
 
   static let recoveredServiceAnswers: Requirement = Requirement(
     "recovered-service-answers", stage: "4B", title: "Calls to a healthy service succeed",
+    heading: "Calls to a recovered service succeed",
     sentence: """
       Once a service has recovered from an outage, every new call to it must be answered, even if the \
       retry budget is empty.

@@ -45,6 +45,7 @@ extension Requirement {
 
   static let upgradeKeepsPrimary: Requirement = Requirement(
     "upgrade-keeps-primary", stage: "4F", kind: .progress, title: "No progress: a client gets no number",
+    heading: "No progress: an upgrade keeps a client waiting",
     sentence: """
       During an upgrade without faults, no client may wait more than 2 s, so another instance must be \
       ready to take over when the primary retires.

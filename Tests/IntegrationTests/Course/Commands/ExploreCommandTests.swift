@@ -28,7 +28,7 @@ struct ExploreCommandTests {
     let course = try PreparedCourse.copy(.broken)
     let result = try LabProcess.run("explore", "1A", "--json", in: course)
     #expect(try result.status == 1 && lastPlan(of: result)["steps"] as? Int == 1)
-    #expect(result.errors.contains(/(?s)1A.explore failed.*Raft\+\w+\.swift:\d+/), "\(result.errors)")
+    #expect(result.errors.contains(/(?s)Raft\+\w+\.swift:\d+.*1A.explore failed/), "\(result.errors)")
     #expect(FileManager.default.fileExists(atPath: course.path + "/.lab/failures/1-1A.explore.html"))
     #expect(try LabProcess.run("status", in: course).output.contains(/#1 +failed +seed/))
     for option in ["--step", "--whole"] {

@@ -99,7 +99,7 @@ struct TestCommandTests {
   func history() throws {
     let course = try PreparedCourse.copy(.staleReads)
     let said = try LabProcess.run("test", "1E.stale", "--seed", "1", "--shrink-for", "1s", in: course)
-    #expect(said.output.contains("1E.stale failed: Linearizability"))
+    #expect(said.output.contains("1E.stale failed: A leader confirms its leadership for each read"))
     let command = try #require(
       said.output.firstMatch(of: /check: +lab (check-history --model kv \S+\.jsonl)\n/))
     let judged = try LabProcess(command.output.1.split(separator: " ").map(String.init), in: course).wait()

@@ -28,6 +28,12 @@ struct VerifyCommandTests {
       said.output.contains("The screen shows the cause for 1 of 1 mutants"), "\(said.output)\(said.errors)")
   }
 
+  @Test(arguments: ["week0", "week1", "week2 --scenarios 2C", "week3", "week4 --scenarios 4A 4D"])
+  func `A solution breaks no step rule`(selection: String) throws {
+    let said = try verify("\(selection) --step-rules --design reference --seeds 1 --seed 1")
+    #expect(said.status == 0 && said.output.contains("✔"), "\(said.output)\(said.errors)")
+  }
+
   @Test func `Figure 8 is caught in a design that sends batches, which itself passes`() throws {
     let mutant = try verify("week1 --mutants --only etcd/figure8-with-batches-of-four --seed 1")
     #expect(

@@ -30,7 +30,8 @@ struct PythonCommandTests {
   @Test func `lab explore shows the changes of a node without a status`() throws {
     let result = try LabProcess.run("explore", "BA", in: lecture("byzantine", mutant: "origin-not-checked"))
     #expect(
-      result.status == 1 && result.output.contains("+ echoed") && result.output.contains("receives Initial"),
+      result.status == 1 && result.output.contains("echoed: set() → {n1#1}")
+        && result.output.contains("receives Initial"),
       "\(result.output)")
   }
 

@@ -49,8 +49,8 @@
   @usableFromInline func discard(_ slot: Int32) { fatalError("message slots without messages") }
   /// The message in a slot, for reflection.
   @usableFromInline func value(_ slot: Int32) -> Any { fatalError("message slots without messages") }
-  /// How many bytes the message has on its way between two processes.
-  @usableFromInline func byteCount(_ slot: Int32) throws -> Int {
+  /// The message as it travels between two processes.
+  @usableFromInline func bytes(_ slot: Int32) throws -> [UInt8] {
     fatalError("message slots without messages")
   }
 }
@@ -96,9 +96,9 @@
 
   @inlinable override func value(_ slot: Int32) -> Any { message(slot, isLast: false) }
 
-  @inlinable override func byteCount(_ slot: Int32) throws -> Int {
+  @inlinable override func bytes(_ slot: Int32) throws -> [UInt8] {
     let message = message(slot, isLast: false)
-    return try (message as? EncodedMessage)?.bytes.count ?? WireCodec.encode(message).count
+    return try (message as? EncodedMessage)?.bytes ?? WireCodec.encode(message)
   }
 
   /// What a node in a process of its own does with messages.

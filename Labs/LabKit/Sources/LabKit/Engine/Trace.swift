@@ -26,6 +26,8 @@ public enum TraceTag: UInt8, Sendable {
   case source = 21
   /// How many bytes the values on a node's disk have.
   case diskWeighed = 22
+  /// The encoded message of the next `sent` record. Like a name, it is not a record of its own.
+  case messageBody = 23
 }
 
 /// What became of a message when it was sent.

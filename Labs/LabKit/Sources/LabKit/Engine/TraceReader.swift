@@ -3,6 +3,8 @@ public struct TraceReader: Sendable {
   private var names: [String] = []
   private var statuses: [SIMD8<Int64>] = Array(repeating: .zero, count: 65)
   public private(set) var timeMicroseconds = 0
+  /// The message that was sent last, in LabKit's codec. A trace has it only with source lines, and beside provided nodes.
+  public private(set) var messageBody: ArraySlice<UInt8>?
 
   public init() {}
 
@@ -23,6 +25,7 @@ public struct TraceReader: Sendable {
       let tag = try tag(&reader)
       switch tag {
       case .name: names.append(try reader.text())
+      case .messageBody: messageBody = try reader.raw()
       case .started, .delivered, .timerFired, .requested, .crashed, .paused, .resumed, .lost, .faultChanged:
         try passTime(&reader)
         return tag
@@ -84,7 +87,7 @@ public struct TraceReader: Sendable {
     case .weighed: return .weighed(to: try node(&reader), bytes: try reader.integer())
     case .diskWeighed: return .diskWeighed(node: try node(&reader), bytes: try reader.integer())
     case .source: return .source(file: try name(&reader), line: try reader.integer())
-    case .name: throw .malformed(what: "a name instead of a record", offset: reader.offset)
+    case .name, .messageBody: throw .malformed(what: "a name instead of a record", offset: reader.offset)
     }
   }
 

@@ -577,12 +577,16 @@
         .ordinary
       }
     let kind = trace.number(of: messages.kind(slot))
+    if notesSources, configuration.givenNodes > 0 {
+      trace.wire.byte(TraceTag.messageBody.rawValue)
+      trace.wire.raw(try messages.bytes(slot))
+    }
     trace.append(.sent, node: receiver)
     trace.wire.unsigned(UInt64(kind))
     trace.wire.byte(fate.rawValue)
     if weighsMessages {
       trace.append(.weighed, node: receiver)
-      trace.wire.integer(try messages.byteCount(slot))
+      trace.wire.integer(try messages.bytes(slot).count)
     }
     if fate == .lost, intervention != nil {
       let event = PendingEvent(

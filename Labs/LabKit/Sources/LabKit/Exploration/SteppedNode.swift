@@ -49,11 +49,12 @@ extension HandlerReport.Problem {
 
   /// Finds a field that differs between two states that `==` calls equal.
   static func difference(between first: Any, and second: Any) -> Self? {
-    let lines = [first, second].map { value in
-      var (outline, updates) = (StateOutline(), [StateOutline.Update]())
-      outline.update(to: value, at: "", into: &updates)
-      return Set(updates.map { [$0.path, $0.text ?? ""] })
+    let trees = [first, second].map { value in
+      var reflector = ValueReflector()
+      return reflector.tree(of: value, depth: 0)
     }
-    return lines[0].symmetricDifference(lines[1]).map { $0[0] }.min().map { .ignoredField(path: $0) }
+    return trees[0].edits(to: trees[1]).map { $0.keys.joined(separator: ".") }.min().map {
+      .ignoredField(path: $0)
+    }
   }
 }

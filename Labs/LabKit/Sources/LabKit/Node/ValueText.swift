@@ -76,7 +76,8 @@ struct ValueText {
     let count = mirror.children.count
     if Self.isBytes(value) { return "\(count) B" }
     let isOrdered = mirror.displayStyle == .collection
-    guard count > 0 else { return "[]" }
+    let (open, close) = (value as? ForeignValue)?.brackets ?? ("[", "]")
+    guard count > 0 else { return open + close }
     guard maxElements > 0, depth < Self.maxDepth, isOrdered || count <= Self.maxSorted else {
       return "×\(count)"
     }
@@ -87,8 +88,7 @@ struct ValueText {
       return Mirror(reflecting: child.value).children.map { inner.text(of: $0.value, depth: depth + 1) }
         .joined(separator: ": ")
     }
-    let listed = (isOrdered ? texts : texts.sorted()).prefix(maxElements)
-    let (open, close) = (value as? ForeignValue)?.brackets ?? ("[", "]")
+    let listed = (isOrdered || value is ForeignValue ? texts : texts.sorted()).prefix(maxElements)
     return open + listed.joined(separator: ", ") + (count > listed.count ? ", … ×\(count)" : "") + close
   }
 

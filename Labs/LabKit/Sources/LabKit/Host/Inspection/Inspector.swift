@@ -26,7 +26,7 @@ final class Inspector {
   /// After so many handlers or bytes of frames, no further handler is reported.
   private static let maxHandlers: Int = 24_000
   private static let maxBytes: Int = 24 << 20
-  private static let maxMessageLength: Int = 600
+
   private static let maxWarningsPerHandler: Int = 3
 
   /// How many more warnings the running handler may send. Only an inspected program writes it, and that has one thread.
@@ -35,8 +35,10 @@ final class Inspector {
   private struct Observed {
     var handlers: Int = 0
     var isReported: Bool = false
-    var fields: StateOutline = StateOutline()
-    var disk: [String: StateOutline] = [:]
+    var fields: InspectedValue = .empty
+    var disk: InspectedValue = .empty
+    var fieldReflector = ValueReflector()
+    var diskReflectors: [String: ValueReflector] = [:]
   }
 
   private let configuration: WorldConfiguration
@@ -91,14 +93,14 @@ final class Inspector {
       for number in [node, observed.handlers, microseconds] { frame.integer(number) }
       frame.raw(printed.bytes)
       frame.byte(printed.isTruncated ? 1 : 0)
-      var updates: [StateOutline.Update] = []
+      let before = observed.fields
       if let value = (owner as? any InspectableNode)?.inspectedValue {
-        observed.fields.update(to: value, at: "", into: &updates)
+        observed.fields = observed.fieldReflector.tree(of: value, depth: 0)
       }
-      Self.write(updates, to: &frame)
+      Self.write(before.edits(to: observed.fields), to: &frame)
       // A crash may have dropped persists that were reported, so a start lists the whole disk.
       if let disk, isStart || !observed.isReported {
-        observed.disk = [:]
+        observed.disk = .empty
         frame.byte(1)
         Self.write(
           zip(disk.names, disk.values).flatMap { Self.store($1, under: $0, in: &observed) }, to: &frame)
@@ -119,24 +121,21 @@ final class Inspector {
       guard case .send(_, let receiver) = result.effects[position] else { return true }
       return (1...configuration.nodes).contains(Int(receiver))
     }
-    let contents = result.slots.map { slot in
-      let (message, describer) = (messages.value(slot), ValueText(maxElements: 8, maxStringLength: 80))
-      let foreign = ForeignRuntime.current?.description(ofMessage: message, from: node)
-      let parts = foreign.map(describer.parts(ofForeignMessage:)) ?? describer.parts(ofMessage: message)
-      return String(parts.joined(separator: ", ").prefix(Self.maxMessageLength))
-    }
+    let contents = result.slots.map { Self.contents(of: messages.value($0), from: node) }
     frame.unsigned(UInt64(positions.count))
     for position in positions {
-      var (receiver, text, updates) = (0, "", [StateOutline.Update]())
+      var receiver = 0
+      var edits: [InspectedValue.Edit] = []
       switch result.effects[position] {
-      case .send(let message, let to): (receiver, text) = (Int(to), contents[Int(message)])
+      case .send(let message, let to):
+        receiver = Int(to)
+        edits = [InspectedValue.Edit([], contents[Int(message)])]
       case .persist(let key, let value):
-        updates = Self.store(result.values[Int(value)], under: names.text(key), in: &observed)
+        edits = Self.store(result.values[Int(value)], under: names.text(key), in: &observed)
       case .setTimer, .cancelTimer, .reply, .output: break
       }
       frame.integer(receiver)
-      frame.text(text)
-      Self.write(updates, to: &frame)
+      Self.write(edits, to: &frame)
       let callers = position < result.sources.count ? result.sources[position].callers : []
       frame.unsigned(UInt64(callers.count))
       for address in callers { frame.unsigned(UInt64(address)) }
@@ -148,25 +147,26 @@ final class Inspector {
     }
   }
 
+  private static func contents(of message: Any, from node: Int) -> InspectedValue {
+    var reflector = ValueReflector()
+    return reflector.tree(of: ForeignRuntime.current?.description(ofMessage: message, from: node) ?? message)
+  }
+
   private static func store(_ stored: StoredValue, under key: String, in observed: inout Observed)
-    -> [StateOutline.Update]
+    -> [InspectedValue.Edit]
   {
     let value: Any =
       switch stored {
       case .live(let value): (value as? ForeignData)?.described ?? value
       case .encoded(let bytes): bytes
       }
-    var updates: [StateOutline.Update] = []
-    observed.disk[key, default: StateOutline()].update(to: value, at: key, depth: 1, into: &updates)
-    return updates
+    let tree = observed.diskReflectors[key, default: ValueReflector()].tree(of: value)
+    defer { observed.disk[key] = tree }
+    return observed.disk[key]?.edits(to: tree, at: [key]) ?? [InspectedValue.Edit([key], tree)]
   }
 
-  private static func write(_ updates: [StateOutline.Update], to frame: inout WireWriter) {
-    frame.unsigned(UInt64(updates.count))
-    for update in updates {
-      frame.text(update.path)
-      frame.byte(update.text == nil ? 0 : 1)
-      if let text = update.text { frame.text(text) }
-    }
+  private static func write(_ edits: [InspectedValue.Edit], to frame: inout WireWriter) {
+    frame.unsigned(UInt64(edits.count))
+    for edit in edits { edit.write(to: &frame) }
   }
 }

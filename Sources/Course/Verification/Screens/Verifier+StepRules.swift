@@ -1,0 +1,43 @@
+import Builds
+import Curriculum
+import LabKit
+import Runner
+import TerminalOutput
+
+extension Verifier {
+  /// Checks that no step of a correct program breaks a step rule: of each design or, with `variants`, of each variant too.
+  package func verifyStepRules(_ suite: Suite, _ base: UInt64) throws {
+    let programs = try variants ? variants(of: suite) : designs(of: suite).map { CourseProgram(design: $0) }
+    var hasFailed = false
+    try PatchBench.forEach(programs, of: suite) { program, course in
+      let runner = SuiteRunner(
+        program: try WeekBuild(suite, in: course, configuration).build(), baseSeed: base)
+      return try scenarios(for: program.patch, suite).compactMap { try firstBrokenStep(in: $0, runner) }
+    } tell: { program, broken in
+      if broken.isEmpty { return Screen.say(verbatim: "✔ \(program.name)") }
+      hasFailed = true
+      for line in broken { Screen.say(verbatim: "✘ \(program.name): \(line)") }
+    }
+    if hasFailed { throw VerificationFailure() }
+  }
+
+  private func firstBrokenStep(in scenario: Scenario, _ runner: SuiteRunner) throws -> String? {
+    let pool = runner.makePool()
+    // Only a trace with source lines has the messages to provided nodes, and it is several times slower.
+    let recording: Recording = GivenNodes.beside(scenario.program).isEmpty ? .trace : .traceWithSources
+    for number in 0..<scenario.seeds(whereOthersRun: seeds ?? 100) {
+      let seed = scenario.seed(number, base: runner.baseSeed)
+      let result = runner.runSeed(scenario, seed, pool, recording: recording)
+      let place = "\(scenario.id), seed \(Screen.seed(seed))"
+      guard [.passed, .notExercised].contains(result.outcome) else {
+        return "\(place): \((result.message ?? result.outcome.words).english)"
+      }
+      let run = try RunSteps(
+        trace: result.trace, program: scenario.program, requestBodies: result.requestBodies)
+      if let step = scenario.descriptions.brokenSteps(in: run).first {
+        return "\(place), event \(step.event + 1): \(step.seen.english) \(step.rule.english)"
+      }
+    }
+    return nil
+  }
+}

@@ -1,0 +1,23 @@
+import Checkers
+import Runner
+
+extension RunPicture {
+  /// Marks the first step that breaks one of the week's step rules, and that concerns the failure.
+  mutating func markBrokenStep(in trace: [UInt8]) throws {
+    guard facts.kind != nil else { return }
+    let run = try RunSteps(
+      trace: trace, recordCount: facts.recordCount, program: facts.program, requestBodies: facts.requestBodies
+    )
+    let broken = facts.descriptions.brokenSteps(in: run).filter { step in
+      (0..<lastRelevantEvent + 1).contains(step.event - eventsLeftOut)
+        && step.concerns(requirement: facts.requirementId, kind: facts.kind, subjects: facts.subjects ?? [])
+    }
+    guard let first = broken.min(by: { $0.event < $1.event }) else { return }
+    let event = events[first.event - eventsLeftOut]
+    violation.wrongStep = event.id
+    violation.brokenStep = first
+    violation.findings = [
+      "n\(event.node) breaks a rule at \(event.milliseconds) ms: \(first.seen) \(first.rule)"
+    ]
+  }
+}
