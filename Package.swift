@@ -134,7 +134,7 @@ let course: [Target] = [
     "Course/CourseFolder", ["CourseFiles", "Curriculum", "LabKit", "Languages", "Localization", "Platform"],
     settings: unoptimised),
   module(
-    "Course/Languages", ["CourseFiles", "LabKit", "Localization", "Platform", "Runner"]),
+    "Course/Languages", ["CourseFiles", "LabKit", "Localization", "Platform", "Runner", "TerminalOutput"]),
   module(
     "Course/Builds", ["Checkers", "CourseFolder", "Curriculum", "LabKit", "Languages", "Platform", "Runner"],
     settings: unoptimised),

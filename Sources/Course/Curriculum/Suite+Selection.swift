@@ -70,7 +70,13 @@ public struct UnknownScenario: Error, Sendable, TextConvertible {
   }
 
   public var text: Text {
-    let lines = known.map { "  \($0.stage)  \($0.scenarios.joined(separator: " "))" }
+    // Four ids fit 80 columns.
+    let lines = known.flatMap { stage, ids in
+      stride(from: 0, to: ids.count, by: 4).map { first in
+        let label = first == 0 ? stage : String(repeating: " ", count: stage.count)
+        return "  \(label)  \(ids[first...].prefix(4).joined(separator: " "))"
+      }
+    }
     let question: Text = nearest.map { " Did you mean \($0)?" } ?? ""
     return "\(week) has no stage or scenario \"\(name)\".\(question) It has:\n"
       + Text(verbatim: lines.joined(separator: "\n"))

@@ -141,7 +141,7 @@ public struct TestScreen: Sendable {
         result.requirement.map { _ in Screen.harmless(result.shortMessage) } ?? result.outcome.words
       let look = failure.failure.map { "lab replay \($0)" } ?? ""
       let line =
-        "  \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: what.shortened(toColumns: 44), 44)) \(look)"
+        "  \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: what.shortened(toColumns: 48), 48)) \(look)"
         .trimmedAtEnd
       say(Text(verbatim: line))
     }
@@ -165,9 +165,8 @@ public struct TestScreen: Sendable {
   }
 
   private func show(indented text: Text, _ colour: Screen.Colour? = nil) {
-    show(
-      StoryLine.wrapped(
-        "  " + text, columns: Screen.columns(of: stream) ?? .max, indent: "    ", atMost: .max, colour))
+    let lines = Screen.wrapped("  " + Screen.harmless(text), on: stream)
+    say(colour.map { paint(lines, $0) } ?? lines)
   }
 
   /// The compiler's errors.

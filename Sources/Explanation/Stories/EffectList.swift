@@ -95,7 +95,6 @@ struct EffectList {
       { $0.kind == .reply && cited.contains($0.operation) },
       { $0.kind == .reply },
       { picture.mentionsSubject($0) },
-
       { message($0).map { $0.to == picture.facts.blamedNodes?.first } == true },
       { message($0).map { $0.arrivals.isEmpty && $0.inFlight == 0 } == true },
       { $0.kind == .send },

@@ -40,7 +40,7 @@ package struct EventLines {
       of: event, end: end, atMost: max(1, detail.rawValue), hasEndedProgram || broken != nil ? .red : nil)
     if detail != .brief {
       lines += prints(of: event, atMost: detail.rawValue) + changes(of: event, atMost: detail.rawValue)
-      if listsEffects { lines += self.lines(of: effects, atMost: detail.rawValue) }
+      if listsEffects { add(effects, to: &lines, atMost: detail.rawValue) }
     }
     let notes = event.notes.prefix(max(1, detail.rawValue))
     lines += notes.flatMap { indented("! \($0)", atMost: 3, .yellow) }
@@ -76,15 +76,16 @@ package struct EventLines {
       Text(verbatim: Self.indent) + text, columns: columns, indent: Self.indent + "  ", atMost: count, colour)
   }
 
-  /// The effects, with their source line at the end.
-  private func lines(of effects: EffectList, atMost count: Int) -> [StoryLine] {
+  /// Adds the effects, and their source line at the end of the event's last line that has room for it.
+  private func add(_ effects: EffectList, to lines: inout [StoryLine], atMost count: Int) {
     let place = effects.place?.end(inColumns: columns / 2) ?? ""
-    let room = room(inLines: count) - place.displayColumns - 2
-    var lines = indented(effects.text(columns: room), atMost: count + 1)
-    guard !place.isEmpty, let last = lines.last else { return lines }
-    if last.text.displayColumns + place.displayColumns + 2 > columns { lines.append(StoryLine()) }
-    let start = Screen.pad(verbatim: lines.removeLast().text, columns - place.displayColumns)
-    return lines + [.verbatim(start + place, columns: columns)]
+    let start = columns - place.displayColumns
+    lines += indented(
+      effects.text(columns: room(inLines: count) - place.displayColumns - 2), atMost: count + 1)
+    guard !place.isEmpty else { return }
+    let index = lines.lastIndex { $0.text.displayColumns + 2 <= start } ?? lines.count
+    if index == lines.count { lines.append(StoryLine()) }
+    lines[index].text = Screen.pad(verbatim: lines[index].text, start) + place
   }
 
   /// The handler's last prints, with repetitions folded. A long one keeps its end, because a logger's prefix comes first.

@@ -105,7 +105,10 @@ public struct FailureStory: Sendable {
       var lines = sources.locating(in: message.localized).split(separator: "\n").flatMap {
         StoryLine.wrapped(Text(verbatim: $0), columns: columns, indent: "    ", atMost: 8)
       }
-      if lines.count >= limit { lines = lines.prefix(limit - 2) + [StoryLine("  …")] }
+      // A traceback has its innermost call at one end, which depends on the language.
+      if lines.count >= limit {
+        lines = lines.prefix(limit / 2) + [StoryLine("  …")] + lines.suffix(limit - limit / 2 - 2)
+      }
       return [StoryLine("\(scenario) \(outcome.words)", .red)] + lines
     }
     let heading: Text = "\(scenario) \(outcome.words): \(facts.headline)"

@@ -11,11 +11,14 @@ struct FinalState {
   func lines(atMost limit: Int) -> [StoryLine] {
     guard !picture.events.isEmpty else { return [] }
     if picture.facts.kind == .budget || picture.facts.kind == .endless {
-      return MessageLedger(picture: picture, columns: columns).lines(atMost: limit)
+      let citesSteps = picture.facts.kind == .budget && !picture.requiredEvents.isEmpty && !isLong
+      return MessageLedger(picture: picture, columns: columns).lines(
+        atMost: citesSteps ? min(3, limit) : limit)
     }
     // A marked step says more than the state that it has led to.
     let sections =
-      picture.violation.wrongStep == nil || isLong ? [findings, statuses] + fields + [round] : [statuses]
+      picture.violation.wrongStep == nil || isLong
+      ? [findings, statuses, downNodes] + fields + [round] : [statuses]
     return sections.reduce([]) { $0.count + $1.count <= limit ? $0 + $1 : $0 }
   }
 
@@ -29,13 +32,32 @@ struct FinalState {
     return RepeatedRound(stop: stop, facts: picture.facts).lines(columns: columns, atMost: isLong ? 8 : 3)
   }
 
+  /// A stuck run may wait for a node that is down. Where there are statuses, they say so already.
+  private var downNodes: [StoryLine] {
+    guard picture.facts.kind == .progress, statuses.isEmpty else { return [] }
+    let states = NodeStates(picture)
+    let down = (1...max(1, picture.facts.nodeCount)).filter {
+      states[$0]?.hasStarted == true && states[$0]?.isUp == false
+    }
+    return down.isEmpty
+      ? []
+      : wrapped("At the end, " + down.map { node -> Text in "n\(node) is down" }.joined(by: ", "), atMost: 2)
+  }
+
   /// One section per group of nodes.
   private var fields: [[StoryLine]] {
     let end = RunEnd(picture)
     let label: Text = "At the end, "
     let lineCount = (isLong ? 2 : 1) + (picture.violation.subjects == nil ? 0 : 1)
-    let texts = end.state(columns: lineCount * (columns - 26) + 22)
-    return texts.prefix(isLong ? 5 : 2).map { wrapped(label + $0, atMost: isLong ? 7 : 3) }
+    let limit = isLong ? 7 : 3
+    var sections: [[StoryLine]] = []
+    // Shorter values say more than a text whose last fields are cut off.
+    for tenths in [10, 8, 6] {
+      let texts = end.state(columns: (lineCount * (columns - 26) + 22) * tenths / 10).prefix(isLong ? 5 : 2)
+      sections = texts.map { wrapped(label + $0, atMost: limit) }
+      if texts.allSatisfy({ wrapped(label + $0, atMost: .max).count <= limit }) { break }
+    }
+    return sections
   }
 
   /// The logs if the failure is about an entry, and otherwise each node's status if the verdict may rest on it.

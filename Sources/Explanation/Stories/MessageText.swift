@@ -18,6 +18,13 @@ extension RunPicture {
       return isUseful ? description.cut(toColumns: limit) : message.label
     }
     guard columns >= Self.minMessageColumns else { return message.label }
+    // The line names the sender and the receiver anyway.
+    let addresses = [message.from, message.to].flatMap { ["n\($0)", "'n\($0)'"] }
+    let rest = value.children.filter { !addresses.contains($0.value.text) }
+    if value.shape != .list, !rest.isEmpty, rest.count < value.children.count {
+      value.children = rest
+      value.text += "…, "
+    }
     // An envelope's other fields, such as a view, say nothing if all messages have the same.
     let own = value.children.filter { child in
       child.value.children.isEmpty || !messages.allSatisfy { $0.value?.children.contains(child) ?? true }
@@ -28,8 +35,9 @@ extension RunPicture {
     }
     return message.label + " "
       + value.text(columns: columns - 1) { keys, part in
-        // A flag, such as whether a vote is granted, is the point of a reply.
+        // A flag, such as whether a vote is granted, is the point of a reply, and its term says whether it counts.
         mentionsSubject(keys, part) || ["true", "false"].contains(part.text.lowercased())
+          || ["term", "currentterm"].contains(keys.last?.lowercased().filter(\.isLetter))
       }
   }
 }

@@ -4,13 +4,11 @@ import TerminalOutput
 /// Where two runs of one seed part, beside each other where there is room for both.
 struct PartingRuns {
   let parting: TraceDivergence
-
   let sides: SideBySide
   let columns: Int
 
   /// - Parameter limit: how many lines there may be.
   func lines(atMost limit: Int) -> [StoryLine] {
-
     var head = [StoryLine.row(parting.place, nil, columns: columns, .bold)]
     if let common = parting.lastCommon { head.append(.row("  both: " + common.text, nil, columns: columns)) }
 

@@ -25,10 +25,11 @@ extension Question {
         of: bug.run.scenario, bug.run.seed, runner, builder.suite, lines: maxLinesOfEvidence)
     else { return nil }
     let requirement = screen.requirement
-    let others = bug.requirements.map(\.title).filter { $0 != requirement.title }.grouped(by: \.self).map {
+    let others = bug.requirements.map(\.heading).filter { $0 != requirement.heading }.grouped(by: \.self).map
+    {
       $0[0]
     }
-    var answer: [Text] = ["It breaks \"\(requirement.title)\": \(requirement.sentence)"]
+    var answer: [Text] = ["It breaks \"\(requirement.heading)\": \(requirement.sentence)"]
     if !others.isEmpty { answer.append("In other runs it also breaks: \(others.joined(by: "; "))") }
     return Question(
       kind: .whichRule,

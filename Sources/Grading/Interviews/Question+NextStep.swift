@@ -12,7 +12,6 @@ extension Question {
   private static let maxEvents: Int = 250
   private static let maxEarlierEvents: Int = 3
   private static let maxStateCharacters: Int = 560
-
   private static let maxDiskCharacters: Int = 300
   private static let maxEffects: Int = 8
 

@@ -102,8 +102,14 @@ public struct Markdown {
     var widths = (0..<count).map { column in
       rows.map { column < $0.count ? Self.columns(of: $0[column]) : 0 }.max() ?? 0
     }
-    while widths.reduce(0, +) + 2 * (count - 1) > columns, let widest = widths.max(), widest > 20 {
-      widths[widths.firstIndex(of: widest) ?? 0] -= 1
+    // A column keeps the room for its longest word.
+    let minWidths = (0..<count).map { column in
+      rows.flatMap { $0.dropFirst(column).prefix(1) }.joined().map(\.columns).reduce(20, max)
+    }
+    while widths.reduce(0, +) + 2 * (count - 1) > columns,
+      let widest = widths.indices.filter({ widths[$0] > minWidths[$0] }).max(by: { widths[$0] < widths[$1] })
+    {
+      widths[widest] -= 1
     }
     for row in rows {
       let cells = row.enumerated().map { wrap($1, to: widths[$0]) }

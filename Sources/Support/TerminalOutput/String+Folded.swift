@@ -5,11 +5,20 @@ extension String {
   package func folded(toColumns limit: Int) -> String {
     guard utf8.count > limit else { return self }
     return split(separator: "\n", omittingEmptySubsequences: false).map { line in
-      guard line.first != " " else { return String(line) }
+      guard line.first != " ", line.visibleColumns > limit else { return String(line) }
+      // What follows the last colon is often a command, so it gets a line of its own if it fits one.
+      if let colon = line.ranges(of: ": ").last, case let start = line[...colon.lowerBound],
+        start.contains(" "),
+        case let rest = line[colon.upperBound...].drop(while: { $0 == " " }), rest.visibleColumns <= limit
+      {
+        let folded = String(start).folded(toColumns: limit)
+        let used = folded.split(separator: "\n").last?.visibleColumns ?? 0
+        return folded + (used + rest.visibleColumns < limit ? " " : "\n") + rest
+      }
       var folded = ""
       var used = 0
       for word in line.split(separator: " ", omittingEmptySubsequences: false) {
-        let width = String(word.replacing(/\e\[\d+m/, with: "")).displayColumns
+        let width = word.visibleColumns
         if used > 0, width > 0, used + width > limit {
           folded = folded.trimmedAtEnd + "\n"
           used = 0
@@ -24,5 +33,18 @@ extension String {
   /// The end of the text in so many columns, with a mark if its start is missing.
   package func end(inColumns limit: Int) -> String {
     String(String(reversed()).cut(toColumns: limit).reversed())
+  }
+}
+
+extension Substring {
+  fileprivate var visibleColumns: Int { String(replacing(/\e\[\d+m/, with: "")).displayColumns }
+}
+
+extension Screen {
+  /// An indented sentence or list, broken between words if the terminal is too narrow for it.
+  package static func wrapped(_ text: Text, on stream: Stream = .output) -> Text {
+    guard let columns = columns(of: stream) else { return text }
+    let lines = StoryLine.wrapped(text, columns: columns, indent: "      ", atMost: .max)
+    return Text(verbatim: lines.map(\.text).joined(separator: "\n"))
   }
 }

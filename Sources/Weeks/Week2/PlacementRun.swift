@@ -99,12 +99,19 @@ final class PlacementRun {
     else { throw LabError("a probe did not return the preference lists") }
     let wanted = min(count, weights[node].count)
     for (offset, list) in lists.enumerated() {
-      let isSound =
-        list.count == wanted && Set(list).count == wanted
-        && list.allSatisfy { weights[node][$0.number] != nil }
-      guard !isSound else { continue }
+      let isOnRing = list.allSatisfy { weights[node][$0.number] != nil }
+      guard !isOnRing || list.count != wanted || Set(list).count != wanted else { continue }
+      var requirement = Requirement.distinctReplicas
+      if list.count != wanted {
+        requirement = requirement.headed("A preference list has the requested length")
+      }
+      if !isOnRing {
+        requirement = requirement.headed(
+          "Replicas are nodes of the ring",
+          rule: "A preference list may name only nodes that are on the ring now.")
+      }
       throw broken(
-        .distinctReplicas, key: offset, at: [node],
+        requirement, key: offset, at: [node],
         """
         The preference list of key \(name(offset)) with count \(count) must have \(wanted) distinct nodes \
         of the ring (\(shown(members(at: node)))), but it is \(shown(list.map(\.number))).

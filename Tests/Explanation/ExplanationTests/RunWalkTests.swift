@@ -48,7 +48,6 @@ struct RunWalkTests {
     #expect(shown.contains("term      0 → 1"))
     #expect(shown.contains("send ask to n2 → event"))
     #expect(shown.contains("PictureWorld.swift:"))
-
   }
 
   @Test("jumps to the violation, to decisive events and to a node's next event")

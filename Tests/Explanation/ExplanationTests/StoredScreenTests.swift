@@ -26,5 +26,6 @@ struct StoredScreenTests {
     #expect(
       "\u{1B}[31m가나\u{1B}[0m bc de\n  lab test 1A".folded(toColumns: 7)
         == "\u{1B}[31m가나\u{1B}[0m bc\nde\n  lab test 1A")
+    #expect("Now type: lab test 1A".folded(toColumns: 15) == "Now type:\nlab test 1A")
   }
 }

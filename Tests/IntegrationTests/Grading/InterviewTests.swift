@@ -86,16 +86,16 @@ struct InterviewTests {
           let title = try bench.withProgram(of: changed) {
             try #require(
               SuiteRunner(program: $0.path, baseSeed: basis.seed).run(basis.scenario, seeds: 1).requirement
-            ).title.english
+            ).heading.english
           }
           let change = "\(mutation.index + 1) - \(mutation.original[0])"
           if question.kind == .whichRule {
             #expect(
               question.answer[0].english.hasPrefix("It breaks \"\(title)\"")
-                && !shown.contains("failed: \(title) ("))
+                && !shown.contains("failed: \(title)"))
             #expect(question.shown.contains { $0.contains(change) })
           } else {
-            #expect(question.shown[0].contains(title) && question.evidence.contains { $0.contains(change) })
+            #expect(shown.contains("failed: \(title)") && question.evidence.contains { $0.contains(change) })
             #expect(
               !shown.contains("\(mutation.index + 1)   \(mutation.original[0])") && !shown.contains(change))
           }

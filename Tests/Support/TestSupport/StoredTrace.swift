@@ -90,7 +90,6 @@ package struct StoredTrace: Codable {
     }
     _ = try failure.story(of: run, recording)
     (preventing, notPreventing) = (tried.filter(live.prevents), tried.filter { !live.prevents($0) })
-
   }
 
   /// The experiments with their recorded results.

@@ -89,7 +89,7 @@ def _describe(value: Any, parents: tuple[int, ...]) -> bytes:
         return _atom(bytes(value))
     if isinstance(value, (int, float, range)) or _has_text(kind):
         return _text(str(value))
-    if is_plain_class(kind):
+    if is_plain_class(kind) and kind.__module__ != "logging":
         return _record(value, attributes(value), parents)
     # Its `repr` may contain an address, which differs between runs.
     return _text(getattr(value, "__name__", kind.__name__))

@@ -29,6 +29,9 @@ class StoreVersion:
     write: WriteId
     value: str | None
 
+    def __str__(self) -> str:
+        return f"({self.write}, {self.value!r})"
+
 
 @dataclass(frozen=True, slots=True, init=False, repr=False)
 class CausalContext:

@@ -2,6 +2,7 @@ import CourseFiles
 import Foundation
 import Platform
 import Runner
+import TerminalOutput
 
 /// Nodes in Python. A program is a zip archive of bytecode, which loads the engine as a shared library.
 struct PythonLanguage: ProgrammingLanguage {
@@ -102,7 +103,7 @@ struct PythonLanguage: ProgrammingLanguage {
         [
           "  `n` runs a line, `s` steps into a call, `pp vars(self)` shows the node, and `q` quits.",
           "  `c` continues to the next `breakpoint()` in your code, or to an exception.",
-        ]
+        ].map { Screen.wrapped($0) }
       ))
   }
 }

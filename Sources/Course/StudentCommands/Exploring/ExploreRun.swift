@@ -61,7 +61,9 @@ package struct ExploreRun {
     for plan in try plans(of: explorer.exploration) where report.outcome != .violated {
       for line in ExploreScreen.lines(before: plan, in: stage) { screen.say(line) }
       let result = try explorer.explore(plan)
-      if report.results.isEmpty { for request in result.requests { screen.say("  " + request) } }
+      if report.results.isEmpty {
+        for request in result.requests { screen.say(Screen.wrapped("  " + request)) }
+      }
       report.results.append(result)
       for line in ExploreScreen.lines(of: result, on: screen.stream) { screen.say(line) }
       if let found = result.counterexample {

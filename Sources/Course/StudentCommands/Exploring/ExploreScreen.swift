@@ -17,7 +17,7 @@ enum ExploreScreen {
     let nodes = plan.members + (stage.exploration?.spareNodes ?? 0)
     return [
       "\n\(stage.id) \(plan.name): \(plan.title)",
-      nodes == 1 ? "  bounds: \(bounds)" : "  bounds: \(nodes) nodes, \(bounds)",
+      Screen.wrapped(nodes == 1 ? "  bounds: \(bounds)" : "  bounds: \(nodes) nodes, \(bounds)"),
     ]
   }
 
@@ -34,8 +34,8 @@ enum ExploreScreen {
       }
     let colour: Screen.Colour =
       result.outcome == .complete ? .green : result.outcome == .violated ? .red : .yellow
-    return ["  " + Screen.paint(line, colour, on: stream)]
-      + [result.reason].compactMap { $0.map { "    " + Screen.harmless($0) } }
+    return [Screen.paint(Screen.wrapped("  " + line, on: stream), colour, on: stream)]
+      + [result.reason].compactMap { $0.map { Screen.wrapped("    " + Screen.harmless($0), on: stream) } }
   }
 
   static func conclusion(of report: ExploreReport) -> Text {

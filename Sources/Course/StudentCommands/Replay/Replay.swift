@@ -54,9 +54,13 @@ package struct Replay {
     {
       (failure.alterations, replayed) = (smaller.alterations, smaller.result)
     }
+    // Inspecting a long run takes a while, and of one that passes only the prints are shown.
+    let hasPassed = replayed.outcome == .passed
+    if hasPassed { Screen.say(failure.verdict(replayed)) }
+    if hasPassed, !replayed.hasPrinted, !step, !debug, !compare, events == nil { return replayed }
     let result = runner.inspected(
       replayed, of: failure.scenario, seed: failure.seed, alterations: failure.alterations)
-    Screen.say(failure.verdict(result))
+    if !hasPassed { Screen.say(failure.verdict(result)) }
     let pictures = FailurePictures(course: course)
     let picture = try FailurePictures.picture(
       of: result, failure.scenario, in: failure.suite, seed: failure.seed, failure.alterations,

@@ -27,8 +27,8 @@ enum Advice {
     let failing = report.stages.map(\.result.stage).first {
       $0.scenarios.contains { $0.id == failure.scenario.id }
     }
-    // Without a number, `lab replay` takes the first failure.
-    let number = main.failure == report.failures.first?.failure ? nil : main.failure
+    // Without a number, `lab replay` takes the failure that was found first.
+    let number = main.failure == report.failures.compactMap(\.failure).min() ? nil : main.failure
     let stage = failing?.id ?? failure.scenario.id
     return switch failure.outcome {
     case .notImplemented: "Next: write it, then type: lab test"

@@ -18,6 +18,8 @@ struct ScreenCheck: Sendable {
   let notesCause: Bool?
   /// How the correct program ends the shrunk run, as `lab replay` would run it; nil if it passes.
   let unfairVerdict: String?
+  /// Whether it gets past the failure to a check whose steps were removed, so that `lab replay` runs the whole seed.
+  let needsWholeRun: Bool
   /// For each clue, whether the screen shows the cause without it.
   let showsCauseWithout: [Clue: Bool]
 
@@ -48,9 +50,11 @@ struct ScreenCheck: Sendable {
     (text, showsCause) = screen(of: picture)
     marksCause = picture.violation.wrongStep.map(causes.contains)
     notesCause = picture.violation.timerStop.map(causes.contains)
-    let fixed = correct.replay(
+    var fixed = correct.replay(
       scenario, seed: failure.seed, recorded: .passed, alterations: explanation.alterations)
-    let isPass = !fixed.isFair || [.passed, .notExercised].contains(fixed.outcome)
+    needsWholeRun = !fixed.isFair
+    if needsWholeRun { fixed = correct.replay(scenario, seed: failure.seed, recorded: .passed) }
+    let isPass = [.passed, .notExercised].contains(fixed.outcome)
     unfairVerdict = isPass ? nil : (fixed.message ?? fixed.outcome.words).english
     showsCauseWithout = Dictionary(
       uniqueKeysWithValues: Clue.allCases.map { clue in

@@ -42,6 +42,9 @@ extension Verifier {
         unfairCount += 1
         Screen.say(verbatim: "✘ \(mutant.name): correct code fails its shrunk run: \(verdict)")
       }
+      if check?.needsWholeRun == true {
+        Screen.say(verbatim: "· \(mutant.name): checking a fix needs the whole run")
+      }
       guard let check, let cause = check.cause else {
         return Screen.say(verbatim: "· \(mutant.name): no run to compare")
       }
@@ -89,7 +92,6 @@ extension Verifier {
     let rows = Clue.allCases.map { clue in
       let gained = checks.count { $0.showsCause && $0.showsCauseWithout[clue] == false }
       let lost = checks.count { !$0.showsCause && $0.showsCauseWithout[clue] == true }
-
       return Screen.pad(verbatim: clue.rawValue, 20) + Screen.pad(verbatim: "\(gained)", 8)
         + String(lost)
     }

@@ -5,14 +5,20 @@ import Runner
 import TerminalOutput
 
 extension Verifier {
+  /// With fewer, optimising takes longer than it saves, because most of the time goes into reading the traces.
+  private static let minScenariosToOptimise: Int = 12
+
   /// Checks that no step of a correct program breaks a step rule: of each design or, with `variants`, of each variant too.
   package func verifyStepRules(_ suite: Suite, _ base: UInt64) throws {
-    let programs = try variants ? variants(of: suite) : designs(of: suite).map { CourseProgram(design: $0) }
+    let all = try variants ? variants(of: suite) : designs(of: suite).map { CourseProgram(design: $0) }
+    let programs = try all.filter { try !scenarios(for: $0.patch, suite).isEmpty }
     var hasFailed = false
     try PatchBench.forEach(programs, of: suite) { program, course in
+      let scenarios = try scenarios(for: program.patch, suite)
+      let configuration = scenarios.count < Self.minScenariosToOptimise ? .debug : configuration
       let runner = SuiteRunner(
         program: try WeekBuild(suite, in: course, configuration).build(), baseSeed: base)
-      return try scenarios(for: program.patch, suite).compactMap { try firstBrokenStep(in: $0, runner) }
+      return try scenarios.compactMap { try firstBrokenStep(in: $0, runner) }
     } tell: { program, broken in
       if broken.isEmpty { return Screen.say(verbatim: "✔ \(program.name)") }
       hasFailed = true

@@ -9,7 +9,6 @@ package struct InjectedFault {
   package let text: Text
   /// When it ended, if it lasted and did end.
   package var endMicroseconds: Int?
-
   /// Whether it happened at the end of `event`, and not before it.
   package var followsEvent: Bool = false
 }

@@ -6,7 +6,6 @@ import TerminalOutput
 package protocol WeekExplainer: Sendable {
   /// The kinds of subject that `annotate` follows through the run, so that they are not looked for in the student's fields.
   var followedSubjects: Set<Subject.Kind> { get }
-
   /// Whether a running node always needs a timer.
   var needsTimer: Bool { get }
   /// The node that drives the others, such as the current leader.
@@ -45,7 +44,6 @@ package struct EventMeaning: Sendable {
 /// The explainer of a week that has none of its own.
 struct PlainExplainer: WeekExplainer {
   let followedSubjects: Set<Subject.Kind> = []
-
   let needsTimer: Bool = false
 
   func leader(in states: NodeStates) -> Int? { nil }

@@ -12,6 +12,11 @@ package struct FieldNoise: Sendable {
     var changes: [FieldPath: (all: Int, noisy: Int)] = [:]
     for event in events where event.kind != .start {
       for change in event.fieldChanges where !change.path.isInCollection {
+        // A fraction that a timer advances is a clock.
+        if event.kind == .timer, change.values.allSatisfy({ Int($0.text) == nil && Double($0.text) != nil }) {
+          changes[change.path, default: (0, 0)].all += 1
+          changes[change.path, default: (0, 0)].noisy += 1
+        }
         guard let before = change.before.flatMap({ Int($0.text) }),
           let after = change.after.flatMap({ Int($0.text) })
         else { continue }

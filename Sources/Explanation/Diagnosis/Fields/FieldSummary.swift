@@ -76,5 +76,4 @@ package enum FieldSummary {
     }
     return String(decoding: result.dropLast(), as: UTF8.self)
   }
-
 }

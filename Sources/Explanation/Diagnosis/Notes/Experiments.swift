@@ -15,7 +15,6 @@ public struct Experiments {
   /// Creates experiments with known results.
   package init(prevents: @escaping (Intervention) -> Bool) {
     self.prevents = prevents
-
   }
 
   /// Creates the experiments for a failing run. Each runs at most once.
@@ -41,7 +40,6 @@ public struct Experiments {
       known[intervention] = Self.hasPassed(failing, endingAt: end, result)
       return known[intervention] == true
     }
-
   }
 
   private static func hasPassed(
@@ -57,5 +55,4 @@ public struct Experiments {
     // A shrunk run lacks much of what its scenario goes on to require.
     return result.property != failing.property && failing.isUnconditional && !result.isUnconditional
   }
-
 }

@@ -12,7 +12,6 @@ extension RunEnd {
     var end: End = .pending
     /// The handler that last set it, or that ended it.
     var event: Int
-
   }
 
   private static let maxTestedTimers: Int = 3
@@ -20,7 +19,9 @@ extension RunEnd {
   /// A timer that stopped permanently, if keeping it running prevents the failure.
   func stoppedTimer(testingWith experiments: Experiments) -> (text: Text, event: Int)? {
     // Another timer firing changes the schedule, which alone prevents most other failures.
-    guard isStuck, picture.facts.kind == .safety || picture.facts.kind == .progress else { return nil }
+    guard isStuck, !picture.facts.isFoundInTrace,
+      picture.facts.kind == .safety || picture.facts.kind == .progress
+    else { return nil }
     let stopped = runningNodes.flatMap(timers).filter { timer in
       // A node ends the timers of a role that it leaves, and has others instead.
       let mayBeOfRole = timer.end == .cancelled || timer.end == .crashed && picture.facts.explainer.needsTimer

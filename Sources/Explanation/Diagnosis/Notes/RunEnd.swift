@@ -3,7 +3,6 @@ import LabKit
 
 /// A run up to its violation, with the state that the student's nodes have reached.
 package struct RunEnd {
-
   /// A shorter silence is normal between two messages.
   static let minSilenceMicroseconds: Int = 400_000
 

@@ -166,5 +166,4 @@ public struct RunFacts: Codable, Sendable, Hashable {
   func request(_ operation: Int) -> RequestDescription? {
     requestBodies[operation].flatMap { descriptions.request($0, in: program) }
   }
-
 }

@@ -64,7 +64,6 @@ extension RunPicture {
     let before = disk
     for position in events[event].effects.indices {
       guard let effect = effects.popFirst() else { break }
-
       events[event].effects[position].callers = effect.callers.isEmpty ? nil : effect.callers
       if effect.receiver == 0 {
         for edit in effect.edits { disk.apply(edit) }

@@ -36,5 +36,4 @@ public enum SpaceTimeDiagram {
           for: ["space-time.js", "node-contents.js"]),
       ])
   }
-
 }

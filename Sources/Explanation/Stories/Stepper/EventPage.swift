@@ -36,7 +36,6 @@ struct EventPage {
         let files = callers.prefix(4).compactMap { $0.split(separator: "/").last }
         lines.append(.verbatim("      " + files.joined(separator: " ← "), columns: columns, .grey))
       }
-
     }
     let broken = picture.violation.wrongStep == event.id ? picture.violation.findings : nil
     for note in event.notes + (broken ?? []) { lines += wrapped("  ! " + note.localized, .red) }

@@ -3,7 +3,6 @@ import Platform
 
 /// What a replay shows beyond its trace: each handler's prints, its changes, and where its effects came from.
 public struct Inspection: Sendable, Codable {
-
   /// One effect of a handler.
   public struct Effect: Sendable, Hashable, Codable {
     /// The node that a message is for; 0 for other effects.

@@ -30,15 +30,34 @@ public struct HandlerStep: Sendable {
   /// The node's status before the handler; for a restart, before the crash.
   public let statusBefore: SIMD8<Int64>
   /// The node's status afterwards.
-  public internal(set) var status: SIMD8<Int64>
+  public package(set) var status: SIMD8<Int64>
   /// If the log changed: it keeps its entries below `first`, and then holds these.
-  public internal(set) var logEdit: (first: Int, marks: [EntryMark])?
+  public package(set) var logEdit: (first: Int, marks: [EntryMark])?
   /// In order.
-  public internal(set) var effects: [Effect] = []
+  public package(set) var effects: [Effect] = []
   /// Whether any timer of the node is running afterwards.
-  public internal(set) var hasTimer: Bool
+  public package(set) var hasTimer: Bool
   /// False if a crash, a pause or the end of the trace may have kept some effects from taking place.
-  public internal(set) var isComplete: Bool = true
+  public package(set) var isComplete: Bool = true
+
+  /// When it ran.
+  public package(set) var milliseconds: Int = 0
+  /// False if the node was paused, or its clock was slow, at some time since its previous step.
+  public package(set) var isOnTime: Bool = true
+
+  /// Creates a step whose handler has not done anything yet.
+  package init(index: Int, event: Int, node: Int, input: Input, status: SIMD8<Int64>, hasTimer: Bool) {
+    self.index = index
+    self.event = event
+    self.node = node
+    self.input = input
+    statusBefore = status
+    self.status = status
+    self.hasTimer = hasTimer
+  }
+
+  /// The nodes that it sent a message to.
+  public var receivers: [Int] { effects.compactMap { if case .send(let node, _) = $0 { node } else { nil } } }
 
   /// The step that sent the message which this one handles.
   public var sender: Int? {

@@ -40,7 +40,14 @@ public struct RunSteps: Sendable {
   /// Reads a trace, up to a number of records if one is given.
   public init(trace: [UInt8], recordCount: Int? = nil, program: String, requestBodies: [Int: [UInt8]]) throws
   {
-    all = try StepReader(trace: trace, recordCount: recordCount ?? .max).steps
+    self.init(
+      try StepReader(trace: trace, recordCount: recordCount ?? .max).steps, program: program,
+      requestBodies: requestBodies)
+  }
+
+  /// Creates a run from its steps.
+  package init(_ steps: [HandlerStep], program: String, requestBodies: [Int: [UInt8]]) {
+    all = steps
     providedCount = GivenNodes.beside(program).count
     self.program = program
     self.requestBodies = requestBodies

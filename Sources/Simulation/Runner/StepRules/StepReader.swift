@@ -5,6 +5,8 @@ struct StepReader {
   private struct NodeState {
     var step: Int?
     var timers: Set<String> = []
+    var hasSlowClock: Bool = false
+    var isLate: Bool = false
     /// By receiver, the messages that it has sent, in order.
     var sent: [Int: [HandlerStep.Input]] = [:]
   }
@@ -14,6 +16,7 @@ struct StepReader {
   private var nodes = Array(repeating: NodeState(), count: 65)
   private var current: Int?
   private var eventCount: Int = 0
+  private var milliseconds: Int = 0
 
   /// Reads `recordCount` records, and the rest of the handler that they end in.
   init(trace: [UInt8], recordCount: Int) throws {
@@ -25,6 +28,7 @@ struct StepReader {
       count += 1
       let isEvent = record.isEvent || tag == .continued
       if isEvent, count > recordCount { break }
+      milliseconds = reader.timeMicroseconds / 1_000
       add(record, messageBody: reader.messageBody)
       if isEvent { eventCount += 1 }
     }
@@ -49,7 +53,15 @@ struct StepReader {
       if let step = nodes[node].step { steps[step].isComplete = false }
     case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log:
       if let current { add(record, to: current, messageBody: messageBody) }
-    case .crashed, .resumed, .lost, .faultChanged, .weighed, .diskWeighed, .source: break
+    case .resumed(let node): nodes[node].isLate = true
+    case .faultChanged(let bytes):
+      var wire = WireReader(bytes)
+      guard case .setClock(let node, let drift, _) = try? WorldCommand(from: &wire),
+        nodes.indices.contains(node)
+      else { return }
+      nodes[node].hasSlowClock = drift < 0
+      nodes[node].isLate = true
+    case .crashed, .lost, .weighed, .diskWeighed, .source: break
     }
   }
 
@@ -82,9 +94,12 @@ struct StepReader {
     let status = nodes[node].step.map { steps[$0].status } ?? .zero
     current = steps.count
     nodes[node].step = current
-    steps.append(
-      HandlerStep(
-        index: steps.count, event: eventCount, node: node, input: input, statusBefore: status, status: status,
-        hasTimer: !nodes[node].timers.isEmpty))
+    var step = HandlerStep(
+      index: steps.count, event: eventCount, node: node, input: input, status: status,
+      hasTimer: !nodes[node].timers.isEmpty)
+    step.milliseconds = milliseconds
+    step.isOnTime = !nodes[node].isLate
+    nodes[node].isLate = nodes[node].hasSlowClock
+    steps.append(step)
   }
 }

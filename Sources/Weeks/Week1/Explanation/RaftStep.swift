@@ -13,7 +13,6 @@ struct RaftStep {
     var isCandidate: Bool { status[0] == RaftStatus.Role.candidate.rawValue }
     var term: Int { Int(status[1]) }
     var vote: Int { Int(status[2]) }
-
     var commitIndex: Int { Int(status[4]) }
     var snapshotIndex: Int { Int(status[6]) }
     var lastIndex: Int { max(log.end - 1, snapshotIndex) }
@@ -67,6 +66,11 @@ struct RaftSteps {
   /// Whether Raft sent a step's messages. A service sends others too, which need not have a term.
   var hasOnlyRaftMessages: Bool { run.program != "key-value" }
 
+  var hasFixedMembers: Bool { !run.program.hasPrefix("elastic") }
+
+  /// The step that sent the message which a step handles.
+  func sender(of step: RaftStep) -> RaftStep? { step.handler.sender.map { all[$0] } }
+
   /// The steps, other than starts, that a check finds something to say about.
   func each(_ check: (RaftStep) -> Text?) -> [BrokenStep] {
     all.compactMap { step in
@@ -76,7 +80,7 @@ struct RaftSteps {
 
   /// The same for the steps that handle another node's message.
   func eachReceipt(_ check: (_ step: RaftStep, _ sender: RaftStep) -> Text?) -> [BrokenStep] {
-    each { step in step.handler.sender.flatMap { all[$0].node == step.node ? nil : check(step, all[$0]) } }
+    each { step in sender(of: step).flatMap { $0.node == step.node ? nil : check(step, $0) } }
   }
 
   /// Whether some member lacks an entry after a step.
@@ -106,7 +110,7 @@ struct RaftSteps {
   }
 
   private func loss(of step: RaftStep, at restart: RaftStep) -> BrokenStep? {
-    let sender = step.handler.sender.map { all[$0].node }
+    let sender = sender(of: step)?.node
     guard let answer = step.handler.effects.firstIndex(of: .send(to: sender ?? 0, body: nil)) else {
       return nil
     }

@@ -77,7 +77,7 @@ extension RaftDescriptions {
           return "n\(step.node) is still leader, now in term \(step.after.term)."
         }
         // A request for a vote, and the reply to an outdated request, may be ignored.
-        let request = sender.handler.sender.map { steps.all[$0] }
+        let request = steps.sender(of: sender)
         let answersLeader =
           request?.node == step.node && request?.after.isLeader == true
           && request?.after.term == step.after.term && step.after.isLeader && !sender.startsElection
@@ -107,8 +107,28 @@ extension RaftDescriptions {
       concerns: .progress(and: leadership)
     ) { steps in
       // While members change, a node may rightly wait to be added.
-      steps.run.lastTimerEnds { _ in !steps.run.program.hasPrefix("elastic") }
+      steps.run.lastTimerEnds { _ in steps.hasFixedMembers }
     },
+    StepRule(
+      "A node that hears from no leader and grants no vote starts an election within its timeout.",
+      concerns: .progress()
+    ) { $0.overdueElections },
+    StepRule("A candidate with a majority of the votes becomes leader.", concerns: .progress()) {
+      $0.uncountedMajorities
+    },
+    StepRule("A candidate counts only the votes of its current term.", concerns: .only(votes)) {
+      $0.eachReceipt { step, sender in
+        guard !step.before.isLeader, step.after.isLeader, sender.after.term < step.after.term else {
+          return nil
+        }
+        return
+          "n\(sender.node) sent this in term \(sender.after.term), and n\(step.node) is in term \(step.after.term)."
+      }
+    },
+    StepRule(
+      "A node answers a request from an older term with its own term.",
+      concerns: .progress(and: [.oldLeaderStepsDown])
+    ) { $0.unansweredHeartbeats },
     StepRule("A node rejects a request from an older term.", concerns: .only(votes + entries)) {
       $0.eachReceipt { step, sender in
         guard step.changesEntries || step.votesForAnother, !step.after.isLeader,

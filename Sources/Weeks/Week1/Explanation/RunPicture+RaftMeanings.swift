@@ -4,7 +4,6 @@ import Localization
 
 /// What each event means in Raft, and which events wrote and committed the entry that a failure is about.
 extension RunPicture {
-
   mutating func addRaftMeanings(logs: [LogReport]) {
     var shown: [Int: ShownLog] = [:]
     var truncations: Set<Int> = []
@@ -33,7 +32,7 @@ extension RunPicture {
     violation.index = facts.subjects?.first { $0.kind == .entry }.flatMap { Int($0.name) }
     if facts.kind != .progress { followEntry() }
     followLeadership()
-
+    citeSteps()
   }
 
   private static func loss(_ change: Change) -> Text? {
@@ -49,7 +48,6 @@ extension RunPicture {
     }
     if let first = commits.first {
       events[first.id].meaning?.clues.insert(.subjectDecision)
-
     }
     if let own = commits.last(where: { facts.concernedNodes.contains($0.node) }) {
       events[own.id].meaning?.clues.insert(.subjectWrite)

@@ -34,7 +34,8 @@ extension Requirement {
 
   static let healthyLeaderStaysLeader: Requirement = Requirement(
     "a-healthy-leader-stays-leader", stage: "1A", title: "A healthy leader stays leader", source: "Raft, 5.2",
-    sentence: "A follower that receives heartbeats does not start an election.",
+    sentence:
+      "A leader keeps sending heartbeats, and a follower that receives them does not start an election.",
     advice: "The heartbeat interval must be well below the shortest election timeout.")
 
   static let oldLeaderStepsDown: Requirement = Requirement(

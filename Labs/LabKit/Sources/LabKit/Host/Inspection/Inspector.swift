@@ -26,7 +26,6 @@ final class Inspector {
   /// After so many handlers or bytes of frames, no further handler is reported.
   private static let maxHandlers: Int = 24_000
   private static let maxBytes: Int = 24 << 20
-
   private static let maxWarningsPerHandler: Int = 3
 
   /// How many more warnings the running handler may send. Only an inspected program writes it, and that has one thread.
