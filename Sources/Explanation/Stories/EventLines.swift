@@ -38,9 +38,10 @@ package struct EventLines {
     if broken != nil { end += " ◀" }
     var lines = headline(
       of: event, end: end, atMost: max(1, detail.rawValue), hasEndedProgram || broken != nil ? .red : nil)
+    let headlineEnd = lines.count - 1
     if detail != .brief {
       lines += prints(of: event, atMost: detail.rawValue) + changes(of: event, atMost: detail.rawValue)
-      if listsEffects { add(effects, to: &lines, atMost: detail.rawValue) }
+      if listsEffects { add(effects, to: &lines, headlineEnd: headlineEnd, atMost: detail.rawValue) }
     }
     let notes = event.notes.prefix(max(1, detail.rawValue))
     lines += notes.flatMap { indented("! \($0)", atMost: 3, .yellow) }
@@ -76,14 +77,15 @@ package struct EventLines {
       Text(verbatim: Self.indent) + text, columns: columns, indent: Self.indent + "  ", atMost: count, colour)
   }
 
-  /// Adds the effects, and their source line at the end of the event's last line that has room for it.
-  private func add(_ effects: EffectList, to lines: inout [StoryLine], atMost count: Int) {
+  /// Adds the effects, and their source line after them, or else after the headline if it fits there.
+  private func add(_ effects: EffectList, to lines: inout [StoryLine], headlineEnd: Int, atMost count: Int) {
     let place = effects.place?.end(inColumns: columns / 2) ?? ""
     let start = columns - place.displayColumns
     lines += indented(
       effects.text(columns: room(inLines: count) - place.displayColumns - 2), atMost: count + 1)
     guard !place.isEmpty else { return }
-    let index = lines.lastIndex { $0.text.displayColumns + 2 <= start } ?? lines.count
+    let index =
+      [lines.count - 1, headlineEnd].first { lines[$0].text.displayColumns + 2 <= start } ?? lines.count
     if index == lines.count { lines.append(StoryLine()) }
     lines[index].text = Screen.pad(verbatim: lines[index].text, start) + place
   }

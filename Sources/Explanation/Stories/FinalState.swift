@@ -11,7 +11,7 @@ struct FinalState {
   func lines(atMost limit: Int) -> [StoryLine] {
     guard !picture.events.isEmpty else { return [] }
     if picture.facts.kind == .budget || picture.facts.kind == .endless {
-      let citesSteps = picture.facts.kind == .budget && !picture.requiredEvents.isEmpty && !isLong
+      let citesSteps = !picture.requiredEvents.isEmpty && !isLong
       return MessageLedger(picture: picture, columns: columns).lines(
         atMost: citesSteps ? min(3, limit) : limit)
     }

@@ -40,8 +40,11 @@ struct Timeline {
         (cited.prefix(3), .full), (cited.prefix(1).compactMap(picture.sender)[...], .brief),
       ]
     }
-    if picture.facts.kind == .budget, !cited.isEmpty {
-      return [(cited.prefix(3), .usual), (ranked.prefix(2), .usual), (cited, .brief)]
+    if [.budget, .endless].contains(picture.facts.kind), !cited.isEmpty {
+      return [
+        (cited.prefix(3), .usual), (ranked.prefix(2), .usual), (cited.prefix(2) + ranked.prefix(1), .full),
+        (cited, .brief),
+      ]
     }
     // A wrong status may come from the message that the node has believed.
     let failing = picture.violation.subjects == nil ? picture.violation.failingEvent : nil
