@@ -40,7 +40,12 @@ package enum FieldSummary {
     }
     let room = max(columns / 3, columns - 3 - (after.wholeText(within: columns)?.displayColumns ?? columns))
     let old = change.before.map { $0.text(columns: room, at: keys, preferring: isPreferred) + " → " } ?? ""
-    return old + after.text(columns: columns - old.displayColumns, at: keys, preferring: isPreferred)
+    let new = after.text(columns: columns - old.displayColumns, at: keys, preferring: isPreferred)
+    // Two collections may look alike once they are cut.
+    guard let before = change.before, old == new + " → ", before.children.count != after.children.count else {
+      return old + new
+    }
+    return [before, after].map { "\($0.text)… ×\($0.children.count)\($0.closing)" }.joined(separator: " → ")
   }
 
   private static func joined(_ shown: [(change: ValueChange, values: String)], marksAdditions: Bool) -> String
