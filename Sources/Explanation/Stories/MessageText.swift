@@ -33,11 +33,14 @@ extension RunPicture {
       value = own[0].value.payload
       value.text = "(…, "
     }
+    // A flag, such as whether a vote is granted, is the point of a reply. Next comes the term, which says whether it counts.
+    func isFlag(_ part: InspectedValue) -> Bool { ["true", "false"].contains(part.text.lowercased()) }
+    let hasRoomForTerm =
+      columns >= 4 * Self.minMessageColumns || !value.children.contains { isFlag($0.value) }
     return message.label + " "
       + value.text(columns: columns - 1) { keys, part in
-        // A flag, such as whether a vote is granted, is the point of a reply, and its term says whether it counts.
-        mentionsSubject(keys, part) || ["true", "false"].contains(part.text.lowercased())
-          || ["term", "currentterm"].contains(keys.last?.lowercased().filter(\.isLetter))
+        let isTerm = ["term", "currentterm"].contains(keys.last?.lowercased().filter(\.isLetter))
+        return mentionsSubject(keys, part) || isFlag(part) || isTerm && hasRoomForTerm
       }
   }
 }

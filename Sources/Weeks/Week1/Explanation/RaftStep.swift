@@ -13,6 +13,7 @@ struct RaftStep {
     var isCandidate: Bool { status[0] == RaftStatus.Role.candidate.rawValue }
     var term: Int { Int(status[1]) }
     var vote: Int { Int(status[2]) }
+    var leader: Int { Int(status[3]) }
     var commitIndex: Int { Int(status[4]) }
     var snapshotIndex: Int { Int(status[6]) }
     var lastIndex: Int { max(log.end - 1, snapshotIndex) }
@@ -90,6 +91,20 @@ struct RaftSteps {
       seen.insert(other.node).inserted && step.after.hasMember(other.node)
         && index > other.after.snapshotIndex
         && other.after.term(at: index) != step.after.term(at: index)
+    }
+  }
+
+  /// A follower's timers whose messages make another node report it as the leader.
+  var heartbeatsOfFollowers: [BrokenStep] {
+    all.compactMap { step in
+      guard let sender = sender(of: step), sender.handler.input == .timer, !sender.before.isLeader,
+        !sender.after.isLeader, !sender.after.isCandidate,
+        step.after.leader == sender.node, step.before.leader != sender.node
+      else { return nil }
+      return BrokenStep(
+        sender.handler,
+        "n\(sender.node) is a follower, but n\(step.node) takes it for the leader after this message.",
+        witness: step.handler)
     }
   }
 

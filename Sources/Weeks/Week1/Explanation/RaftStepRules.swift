@@ -116,6 +116,9 @@ extension RaftDescriptions {
     StepRule("A candidate with a majority of the votes becomes leader.", concerns: .progress()) {
       $0.uncountedMajorities
     },
+    StepRule("Only a leader sends heartbeats.", concerns: .progress(and: leadership + entries)) {
+      $0.heartbeatsOfFollowers
+    },
     StepRule("A candidate counts only the votes of its current term.", concerns: .only(votes)) {
       $0.eachReceipt { step, sender in
         guard !step.before.isLeader, step.after.isLeader, sender.after.term < step.after.term else {

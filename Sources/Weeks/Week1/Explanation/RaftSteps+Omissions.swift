@@ -39,9 +39,11 @@ extension RaftSteps {
       let sender = sender(of: step)
       // A pre-vote changes no status.
       let mayCampaign = step.handler.input == .timer && !step.handler.receivers.isEmpty
+      let mayBeHeartbeat =
+        sender.map { $0.after.isLeader || $0.handler.input == .timer && !$0.startsElection } == true
       let mayResetTimer =
         step.handler.input == .start || step.before.isLeader || step.after.isLeader || step.startsElection
-        || step.votesForAnother || sender?.after.isLeader == true
+        || step.votesForAnother || mayBeHeartbeat
       guard let wait = waits[step.node], step.handler.isOnTime, !mayCampaign, !mayResetTimer else {
         waits[step.node] = (step, [])
         continue

@@ -139,15 +139,24 @@ struct RaftStepRuleTests {
     run.report(1, .candidate, term: 2, vote: 1)
     try run.expect("becomes leader", at: 2, if: isWrong)
   }
+
+  @Test(arguments: [true, false]) func `A follower sends heartbeats`(isWrong: Bool) throws {
+    var run = StepScript("raft")
+    run.report(1, term: 1)
+    run.milliseconds = 9_000
+    run.report(2, isWrong ? .follower : .leader, term: 1)
+    run.report(1, on: run.lastMessage, term: 1, leader: 2)
+    try run.expect("Only a leader", at: 1, if: isWrong)
+  }
 }
 
 extension StepScript {
   fileprivate mutating func report(
     _ node: Int, _ role: RaftStatus.Role = .follower, on input: HandlerStep.Input = .timer, term: Int64,
-    vote: Int64 = 0, commit: Int64 = 0, log: [Int]? = nil
+    vote: Int64 = 0, leader: Int64 = 0, commit: Int64 = 0, log: [Int]? = nil
   ) {
     step(node, input)
-    steps[steps.count - 1].status = [Int64(role.rawValue), term, vote, 0, commit, 0, 0, 0]
+    steps[steps.count - 1].status = [Int64(role.rawValue), term, vote, leader, commit, 0, 0, 0]
     steps[steps.count - 1].logEdit = log.map { (1, $0.map { EntryMark(term: $0, digest: 0) }) }
   }
 }
