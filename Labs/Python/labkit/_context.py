@@ -37,6 +37,8 @@ def _timer_name(function: str, name: str | Enum) -> str:
 # The classes whose instances cannot have a `kind`, with their names.
 _FIXED_KINDS: dict[type, str] = {}
 _KIND_FIELDS = ("kind", "type")
+# A dict has no class to be named after.
+_KIND_KEYS = ("msg_type", "message_type", "rpc", "method", "operation", "op")
 # Classes whose names say nothing, and the fields in which they carry the actual message.
 _ENVELOPE_NAMES = {"dict", "envelope", "message", "msg", "packet", "rpc", "raftmessage", "wrapper"}
 _PAYLOAD_FIELDS = ("payload", "body", "message", "msg", "content", "data")
@@ -54,6 +56,9 @@ def _kind_of(message: Any, depth: int = 0) -> str:
         kind = fields(name, None)
         if kind is not None and not callable(kind):
             return str(kind.name if isinstance(kind, Enum) else kind)
+    for name in _KIND_KEYS if own is dict else ():
+        if isinstance(kind := message.get(name), str) and kind.replace("_", "").isalpha():
+            return kind
     is_envelope = own.__name__.lower() in _ENVELOPE_NAMES
     for name in _PAYLOAD_FIELDS if is_envelope and depth < 2 else ():
         payload = fields(name, None)

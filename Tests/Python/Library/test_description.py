@@ -53,6 +53,8 @@ class Envelope:
     ("message", "label"),
     [
         ({"type": "vote"}, "vote"),
+        ({"operation": "request_vote"}, "request_vote"),
+        ({"operation": "7f3a"}, "dict"),
         ({"body": {"kind": Role.LEADER}}, "LEADER"),
         (("vote", 1), "vote"),
         (Envelope(1), "Envelope"),

@@ -44,6 +44,7 @@ package struct Replay {
     // Once the run gets past the failure, later checks may miss what shrinking has removed. Only the whole run is fair then.
     let isStuck = !failure.isRepeated(by: replayed) && replayed.violation?.kind == .progress
     if failure.isShrunk, !replayed.isFair || isStuck {
+      Screen.note("The shrunk run gets past the recorded failure. Running the whole seed.")
       failure.alterations = .none
       replayed = runner.replay(
         failure.scenario, seed: failure.seed, recorded: failure.outcome, alterations: .none)

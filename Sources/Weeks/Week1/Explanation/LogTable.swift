@@ -41,7 +41,11 @@ struct LogTable {
       return ("n\(node)", cells.joined() + "  " + role.localized)
     }.grouped(by: \.text).map { (name: $0.map(\.name).joined(separator: ","), text: $0[0].text) }
     let nameWidth = rows.map { $0.name.count + 1 }.reduce(7, max)
-    return [.verbatim(Screen.pad("index", nameWidth) + header + "  " + legend, columns: columns, .bold)]
+    return [
+      .verbatim(
+        Screen.pad("index", nameWidth) + header + (end < last ? "… " : "  ") + legend, columns: columns, .bold
+      )
+    ]
       + rows.map { .verbatim(Screen.pad(verbatim: $0.name, nameWidth) + $0.text, columns: columns) }
   }
 }

@@ -27,6 +27,14 @@ struct PythonCommandTests {
     #expect(result.status == 1 && result.output.contains(/lamport_clock\.py:\d+/), "\(result.output)")
   }
 
+  @Test func `An entry that is replaced in the middle of a log is seen`() throws {
+    let course = try PythonCourse("week1")
+    try course.insert(
+      "self.entries[index - 1] = entry; continue", before: "self.truncate(index)", in: "src/raft/log.py")
+    let result = try course.lab("test", "1B.rejoin", "--seed", "1", "--seeds", "1", "--shrink-for", "0s")
+    #expect(result.output.contains("1B.rejoin failed: Log matching"), "\(result.output)")
+  }
+
   @Test func `lab explore shows the changes of a node without a status`() throws {
     let result = try LabProcess.run("explore", "BA", in: lecture("byzantine", mutant: "origin-not-checked"))
     #expect(

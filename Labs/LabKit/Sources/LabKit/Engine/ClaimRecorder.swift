@@ -40,6 +40,22 @@
     if changes != 0 || !writer.bytes.isEmpty { recordStatus(fields, changes: changes, into: &writer) }
   }
 
+  /// Whether a follower has replaced an uncommitted entry, but kept the outdated ones after it.
+  ///
+  /// Reading the log backwards to the first unchanged entry would miss that. Reading all of it after every handler is too slow.
+  @inlinable func hasReplacedEntry<N: Node>(_ value: inout N) -> Bool {
+    let maxEntries = 64
+    guard let last = marks.last else { return false }
+    // A node with a log reports its role, term and commit index in fields 0, 1 and 4.
+    let isLeader = status[0] == 2
+    let uncommitted = max(firstIndex, Int(status[4]) &+ 1)
+    let end = firstIndex &+ marks.count
+    guard !isLeader, uncommitted < end, last.term < value.status.fields[1] else { return false }
+    return (uncommitted..<end).clamped(to: value.heldEntries).prefix(maxEntries).contains {
+      value.entry(at: $0) != marks[$0 - firstIndex]
+    }
+  }
+
   @usableFromInline mutating func recordStatus(
     _ fields: SIMD8<Int64>, changes: UInt8, into writer: inout WireWriter
   ) {

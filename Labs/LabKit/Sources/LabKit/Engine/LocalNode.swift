@@ -45,6 +45,7 @@
       node.start(from: disk, &context)
     case .message(let slot, let isLast, let sender):
       node.receive(messages.message(slot, isLast: isLast), from: NodeID(sender), &context)
+      comparesWholeLog = recorder.hasReplacedEntry(&node)
     case .timer(let name): node.timerFired(names.timer(name), &context)
     case .request(let bytes, let token):
       node.handle(try N.Request(wireBytes: bytes), replyTo: token, &context)
