@@ -21,9 +21,14 @@ extension RunPicture {
     // The line names the sender and the receiver anyway.
     let addresses = [message.from, message.to].flatMap { ["n\($0)", "'n\($0)'"] }
     let rest = value.children.filter { !addresses.contains($0.value.text) }
-    if value.shape != .list, !rest.isEmpty, rest.count < value.children.count {
-      value.children = rest
-      value.text += "…, "
+    if !rest.isEmpty, rest.allSatisfy({ Int($0.key) == nil }), value.shape != .set {
+      let isShortened = rest.count < value.children.count
+      // A dictionary's keys serve as fields here, so its size says nothing.
+      value = InspectedValue(
+        .record, value.text, separator: value.separator, closing: value.closing, children: rest)
+      if isShortened, let whole = value.wholeText(within: columns - 1) {
+        return "\(message.label) \(whole.dropLast(value.closing.count)), …\(value.closing)"
+      }
     }
     // An envelope's other fields, such as a view, say nothing if all messages have the same.
     let own = value.children.filter { child in
