@@ -128,7 +128,7 @@ let course: [Target] = [
     "Course/Curriculum",
     [
       "Charts", "Checkers", "CourseFiles", "LabKit", "Languages", "Localization", "Platform", "Runner",
-      "SharedRecords",
+      "SharedRecords", "TerminalOutput",
     ], settings: unoptimised),
   module(
     "Course/CourseFolder", ["CourseFiles", "Curriculum", "LabKit", "Languages", "Localization", "Platform"],

@@ -111,9 +111,12 @@ async function checkByKeyboard() {
   await untilText("p lets it go on", row(node, ".state"), /leader|follower|candidate/);
   await page.press("k");
   await untilText("k kills it", row(node, ".state"), /down/);
+  // Each announcement replaces the previous one, which a slow machine might otherwise miss.
+  await page.evaluate(`window.announced = ""; new MutationObserver(([change]) => { announced += change.target.textContent; })
+    .observe(document.getElementById("spoken"), { childList: true })`);
   await page.press("r");
   await untilText("r restarts it", row(node, ".state"), /follower/);
-  await untilText("it is said aloud", "#spoken", /restarts|started|restarted|becomes leader|is the leader/);
+  await until("it is said aloud", "/restarts|started|becomes leader|is the leader/.test(announced)");
 }
 
 /// What a student writes is text, however it looks.

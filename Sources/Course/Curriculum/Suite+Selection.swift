@@ -1,6 +1,7 @@
 import Localization
 import Platform
 import Runner
+import TerminalOutput
 
 extension Suite {
   /// A stage, and those of its scenarios that were asked for.
@@ -70,12 +71,12 @@ public struct UnknownScenario: Error, Sendable, TextConvertible {
   }
 
   public var text: Text {
-    // Four ids fit 80 columns.
     let lines = known.flatMap { stage, ids in
-      stride(from: 0, to: ids.count, by: 4).map { first in
-        let label = first == 0 ? stage : String(repeating: " ", count: stage.count)
-        return "  \(label)  \(ids[first...].prefix(4).joined(separator: " "))"
-      }
+      let label = "  \(stage)  "
+      return StoryLine.wrapped(
+        Text(verbatim: label + ids.joined(separator: " ")), columns: 80,
+        indent: String(repeating: " ", count: label.count), atMost: .max
+      ).map(\.text)
     }
     let question: Text = nearest.map { " Did you mean \($0)?" } ?? ""
     return "\(week) has no stage or scenario \"\(name)\".\(question) It has:\n"

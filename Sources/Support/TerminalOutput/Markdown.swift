@@ -97,20 +97,43 @@ public struct Markdown {
   private mutating func endTable() {
     defer { table = [] }
     let isRule = { (row: [String]) in row.allSatisfy { !$0.isEmpty && $0.allSatisfy { "-:".contains($0) } } }
-    let rows = table.filter { !isRule($0) }.map { $0.map { Word.all(in: $0) } }
-    guard let count = rows.map(\.count).max(), count > 0 else { return }
-    var widths = (0..<count).map { column in
-      rows.map { column < $0.count ? Self.columns(of: $0[column]) : 0 }.max() ?? 0
+    let texts = table.filter { !isRule($0) }
+    // Code stays on one line if the table has room for that.
+    for splitsCode in [false, true] {
+      let rows = texts.map { $0.map { Word.all(in: $0, splitsCode: splitsCode) } }
+      if let widths = columnWidths(of: rows) { return addGrid(rows, widths: widths) }
     }
+    addList(texts)
+  }
+
+  /// Nil if the columns do not fit side by side.
+  private func columnWidths(of rows: [[[Word]]]) -> [Int]? {
+    let count = rows.map(\.count).max() ?? 0
+    let cells = (0..<count).map { column in rows.flatMap { $0.dropFirst(column).prefix(1) } }
+    var widths = cells.map { $0.map(Self.columns).max() ?? 0 }
     // A column keeps the room for its longest word.
-    let minWidths = (0..<count).map { column in
-      rows.flatMap { $0.dropFirst(column).prefix(1) }.joined().map(\.columns).reduce(20, max)
-    }
-    while widths.reduce(0, +) + 2 * (count - 1) > columns,
-      let widest = widths.indices.filter({ widths[$0] > minWidths[$0] }).max(by: { widths[$0] < widths[$1] })
-    {
+    let minWidths = cells.map { $0.joined().map(\.columns).reduce(20, max) }
+    while widths.reduce(0, +) + 2 * (count - 1) > columns {
+      let shrinkable = widths.indices.filter { widths[$0] > minWidths[$0] }
+      guard let widest = shrinkable.max(by: { widths[$0] < widths[$1] }) else { return nil }
       widths[widest] -= 1
     }
+    return widths
+  }
+
+  /// Shows each row as an item, with a line for each cell that starts with the column's heading.
+  private mutating func addList(_ rows: [[String]]) {
+    let headings = rows.count > 1 ? rows[0] : []
+    for row in rows.dropFirst(headings.isEmpty ? 0 : 1) {
+      let cells = row.enumerated().filter { !$1.isEmpty }.map { column, cell in
+        column < headings.count && !headings[column].isEmpty ? "\(headings[column]): \(cell)" : cell
+      }
+      let wrapped = cells.flatMap { wrap(Word.all(in: $0, splitsCode: true), to: columns - 2) }
+      lines += wrapped.enumerated().map { ($0 == 0 ? "- " : "  ") + painted($1) }
+    }
+  }
+
+  private mutating func addGrid(_ rows: [[[Word]]], widths: [Int]) {
     for row in rows {
       let cells = row.enumerated().map { wrap($1, to: widths[$0]) }
       for index in 0..<(cells.map(\.count).max() ?? 0) {
@@ -166,8 +189,8 @@ public struct Markdown {
       }
     }
 
-    /// The words of a text. A mark may reach over several words; code is one.
-    static func all(in text: some StringProtocol) -> [Word] {
+    /// The words of a text. A mark may reach over several words; code is one, unless it is split.
+    static func all(in text: some StringProtocol, splitsCode: Bool = false) -> [Word] {
       var words: [Word] = []
       var word = Word()
       // The innermost mark is last. Only code nests, as in **`name` is required**.
@@ -182,7 +205,7 @@ public struct Markdown {
           if mark == open.last { open.removeLast() } else { open.append(mark) }
           rest = after
         } else {
-          if character.isWhitespace && open.last != .code {
+          if character.isWhitespace && (splitsCode || open.last != .code) {
             if !word.pieces.isEmpty { words.append(word) }
             word = Word()
           } else {

@@ -3,8 +3,10 @@ import LabKit
 import Runner
 
 extension StoreDescriptions {
+  func hasStepRules(for program: String) -> Bool { program == "store" }
+
   func brokenSteps(in run: RunSteps) -> [BrokenStep] {
-    run.program == "store" ? Self.stepRules.flatMap { $0.brokenSteps(in: run) } : []
+    hasStepRules(for: run.program) ? Self.stepRules.flatMap { $0.brokenSteps(in: run) } : []
   }
 
   private static let stepRules: [StepRule<RunSteps>] = [

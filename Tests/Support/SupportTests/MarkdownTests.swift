@@ -44,4 +44,16 @@ struct MarkdownTests {
   func code() {
     #expect(lines("```\na   *b*  \u{1B}[2J\n```") == ["a   *b*  \u{FFFD}[2J"])
   }
+
+  @Test func `A table that is too wide splits its code, and then becomes a list`() {
+    #expect(
+      lines("| a | call it with `send(to: node)` now |") == ["a  call it with send(to: node)", "   now"])
+    #expect(
+      lines("| a | `send(message, to: node, after: delay)` |") == [
+        "a  send(message, to: node,", "   after: delay)",
+      ])
+    #expect(
+      lines("| name | type |\n| - | - |\n| `electionTimeoutRange` | `ClosedRange<Duration>` |")
+        == ["- name: electionTimeoutRange", "  type: ClosedRange<Duration>"])
+  }
 }

@@ -87,6 +87,9 @@ def _describe(value: Any, parents: tuple[int, ...]) -> bytes:
         return _group(_SET, "{", sorted(describe(element, parents) for element in value), "}")
     if isinstance(value, bytearray):
         return _atom(bytes(value))
+    if hasattr(kind, "_screen_text"):
+        # A short form of one of labkit's classes, whose `str` programs may depend on.
+        return _text(value._screen_text())
     if isinstance(value, (int, float, range)) or _has_text(kind):
         return _text(str(value))
     if is_plain_class(kind) and kind.__module__ != "logging":

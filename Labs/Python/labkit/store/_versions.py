@@ -29,7 +29,7 @@ class StoreVersion:
     write: WriteId
     value: str | None
 
-    def __str__(self) -> str:
+    def _screen_text(self) -> str:
         return f"({self.write}, {self.value!r})"
 
 

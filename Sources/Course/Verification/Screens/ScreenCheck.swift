@@ -52,6 +52,7 @@ struct ScreenCheck: Sendable {
     notesCause = picture.violation.timerStop.map(causes.contains)
     var fixed = correct.replay(
       scenario, seed: failure.seed, recorded: .passed, alterations: explanation.alterations)
+    // Stricter than `lab replay`, which also allows for a second bug that stops progress. This program has none.
     needsWholeRun = !fixed.isFair
     if needsWholeRun { fixed = correct.replay(scenario, seed: failure.seed, recorded: .passed) }
     let isPass = [.passed, .notExercised].contains(fixed.outcome)

@@ -1,20 +1,24 @@
 import Builds
 import Curriculum
 import LabKit
+import Platform
 import Runner
 import TerminalOutput
 
 extension Verifier {
-  /// With fewer, optimising takes longer than it saves, because most of the time goes into reading the traces.
+  /// An estimate of where an optimised build pays off. Most of the time goes into reading the traces.
   private static let minScenariosToOptimise: Int = 12
 
   /// Checks that no step of a correct program breaks a step rule: of each design or, with `variants`, of each variant too.
   package func verifyStepRules(_ suite: Suite, _ base: UInt64) throws {
     let all = try variants ? variants(of: suite) : designs(of: suite).map { CourseProgram(design: $0) }
-    let programs = try all.filter { try !scenarios(for: $0.patch, suite).isEmpty }
+    let programs = try all.filter { try !scenariosWithRules(for: $0, suite).isEmpty }
+    guard !programs.isEmpty else {
+      throw UsageError("no step rule applies to this selection of \(suite.week)")
+    }
     var hasFailed = false
     try PatchBench.forEach(programs, of: suite) { program, course in
-      let scenarios = try scenarios(for: program.patch, suite)
+      let scenarios = try scenariosWithRules(for: program, suite)
       let configuration = scenarios.count < Self.minScenariosToOptimise ? .debug : configuration
       let runner = SuiteRunner(
         program: try WeekBuild(suite, in: course, configuration).build(), baseSeed: base)
@@ -25,6 +29,10 @@ extension Verifier {
       for line in broken { Screen.say(verbatim: "✘ \(program.name): \(line)") }
     }
     if hasFailed { throw VerificationFailure() }
+  }
+
+  private func scenariosWithRules(for program: CourseProgram, _ suite: Suite) throws -> [Scenario] {
+    try scenarios(for: program.patch, suite).filter { $0.descriptions.hasStepRules(for: $0.program) }
   }
 
   private func firstBrokenStep(in scenario: Scenario, _ runner: SuiteRunner) throws -> String? {
@@ -39,7 +47,9 @@ extension Verifier {
         return "\(place): \((result.message ?? result.outcome.words).english)"
       }
       let run = try RunSteps(
-        trace: result.trace, program: scenario.program, requestBodies: result.requestBodies)
+        trace: result.trace, program: scenario.program,
+        nodeCount: SuiteRunner.configuration(scenario, seed: seed, alterations: .none).nodes,
+        requestBodies: result.requestBodies)
       if let step = scenario.descriptions.brokenSteps(in: run).first {
         return "\(place), event \(step.event + 1): \(step.seen.english) \(step.rule.english)"
       }

@@ -6,7 +6,8 @@ extension RunPicture {
   mutating func markBrokenStep(in trace: [UInt8]) throws {
     guard facts.kind != nil else { return }
     let run = try RunSteps(
-      trace: trace, recordCount: facts.recordCount, program: facts.program, requestBodies: facts.requestBodies
+      trace: trace, recordCount: facts.recordCount, program: facts.program, nodeCount: facts.nodeCount,
+      requestBodies: facts.requestBodies
     )
     let broken = facts.descriptions.brokenSteps(in: run).filter { step in
       (0..<lastRelevantEvent + 1).contains(step.event - eventsLeftOut)

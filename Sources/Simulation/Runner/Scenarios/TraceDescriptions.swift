@@ -20,6 +20,8 @@ public protocol TraceDescriptions: Sendable {
   func fieldValue(_ value: Int64, at position: Int) -> String
   /// The role that a status claims; nil if the week's nodes have no roles.
   func role(in status: SIMD8<Int64>) -> NodeRole?
+  /// Whether any step rule applies to one of the week's programs.
+  func hasStepRules(for program: String) -> Bool
   /// The steps of a run that break one of the week's step rules.
   func brokenSteps(in run: RunSteps) -> [BrokenStep]
 }
@@ -42,6 +44,8 @@ extension TraceDescriptions {
   /// Finds no role.
   public func role(in status: SIMD8<Int64>) -> NodeRole? { nil }
   /// Has no step rules.
+  public func hasStepRules(for program: String) -> Bool { false }
+  /// Finds no step.
   public func brokenSteps(in run: RunSteps) -> [BrokenStep] { [] }
 }
 

@@ -34,22 +34,27 @@ public struct RunSteps: Sendable {
   public let all: [HandlerStep]
   /// Which of the week's programs ran.
   public let program: String
+  /// The size of the cluster, including provided nodes and those that never start.
+  public let nodeCount: Int
   private let providedCount: Int
   private let requestBodies: [Int: [UInt8]]
 
   /// Reads a trace, up to a number of records if one is given.
-  public init(trace: [UInt8], recordCount: Int? = nil, program: String, requestBodies: [Int: [UInt8]]) throws
-  {
+  public init(
+    trace: [UInt8], recordCount: Int? = nil, program: String, nodeCount: Int, requestBodies: [Int: [UInt8]]
+  ) throws {
     self.init(
       try StepReader(trace: trace, recordCount: recordCount ?? .max).steps, program: program,
+      nodeCount: nodeCount,
       requestBodies: requestBodies)
   }
 
   /// Creates a run from its steps.
-  package init(_ steps: [HandlerStep], program: String, requestBodies: [Int: [UInt8]]) {
+  package init(_ steps: [HandlerStep], program: String, nodeCount: Int, requestBodies: [Int: [UInt8]]) {
     all = steps
     providedCount = GivenNodes.beside(program).count
     self.program = program
+    self.nodeCount = nodeCount
     self.requestBodies = requestBodies
   }
 

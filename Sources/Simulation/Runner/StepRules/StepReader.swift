@@ -55,8 +55,7 @@ struct StepReader {
       if let current { add(record, to: current, messageBody: messageBody) }
     case .resumed(let node): nodes[node].isLate = true
     case .faultChanged(let bytes):
-      var wire = WireReader(bytes)
-      guard case .setClock(let node, let drift, _) = try? WorldCommand(from: &wire),
+      guard case .setClock(let node, let drift, _) = try? WorldCommand(wireBytes: bytes),
         nodes.indices.contains(node)
       else { return }
       nodes[node].hasSlowClock = drift < 0

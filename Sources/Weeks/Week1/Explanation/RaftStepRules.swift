@@ -2,6 +2,8 @@ import Checkers
 import Runner
 
 extension RaftDescriptions {
+  func hasStepRules(for program: String) -> Bool { true }
+
   func brokenSteps(in run: RunSteps) -> [BrokenStep] {
     let steps = RaftSteps(run)
     return Self.stepRules.flatMap { $0.brokenSteps(in: steps) }

@@ -68,7 +68,7 @@ extension RaftSteps {
   /// The steps that complete a candidate's majority, if it is still a candidate much later.
   var uncountedMajorities: [BrokenStep] {
     guard hasFixedMembers, hasOnlyRaftMessages else { return [] }
-    let nodeCount = run.all.lazy.flatMap { $0.receivers + [$0.node] }.max() ?? 0
+    let nodeCount = run.nodeCount
     var voters: [[Int]: Set<Int>] = [:]
     return eachReceipt { step, sender in
       let election = [step.node, step.after.term]

@@ -20,7 +20,7 @@ extension RunPicture {
     }
     guard let election = elections.last else { return }
     violation.cited = [election.id]
-    guard
+    guard election.node != leader,
       let heard = events[..<election.id].last(where: {
         $0.kind == .receive && $0.node == election.node && $0.from == leader
       })

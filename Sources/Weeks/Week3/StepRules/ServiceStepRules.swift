@@ -3,6 +3,8 @@ import LabKit
 import Runner
 
 extension ServiceDescriptions {
+  func hasStepRules(for program: String) -> Bool { Self.stepRules[program] != nil }
+
   func brokenSteps(in run: RunSteps) -> [BrokenStep] {
     Self.stepRules[run.program, default: []].flatMap { $0.brokenSteps(in: run) }
   }

@@ -34,6 +34,12 @@ struct VerifyCommandTests {
     #expect(said.status == 0 && said.output.contains("✔"), "\(said.output)\(said.errors)")
   }
 
+  @Test(arguments: ["byzantine", "week2 --scenarios 2A --variants"])
+  func `A check of step rules that would check nothing is refused`(selection: String) throws {
+    let said = try verify("\(selection) --step-rules --seed 1")
+    #expect(said.status == 64 && said.errors.contains("no step rule applies"), "\(said.output)\(said.errors)")
+  }
+
   @Test func `Figure 8 is caught in a design that sends batches, which itself passes`() throws {
     let mutant = try verify("week1 --mutants --only etcd/figure8-with-batches-of-four --seed 1")
     #expect(

@@ -133,7 +133,8 @@ struct RaftStepRuleTests {
   @Test(arguments: [true, false]) func `A majority is not counted`(isWrong: Bool) throws {
     var run = StepScript("raft")
     run.report(1, .candidate, term: 1, vote: 1)
-    run.report(isWrong ? 3 : 4, term: 1, vote: 1)
+    run.nodeCount = isWrong ? 3 : 4
+    run.report(3, term: 1, vote: 1)
     run.step(1, run.lastMessage)
     run.milliseconds = 200
     run.report(1, .candidate, term: 2, vote: 1)

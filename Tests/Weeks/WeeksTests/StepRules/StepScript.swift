@@ -9,6 +9,7 @@ struct StepScript {
   let program: String
   var steps: [HandlerStep] = []
   var milliseconds = 0
+  var nodeCount = 3
   private var requests: [Int: [UInt8]] = [:]
 
   init(_ program: String) { self.program = program }
@@ -53,7 +54,7 @@ struct StepScript {
     let scenario = try #require(
       Suites.all.flatMap(\.stages).flatMap(\.scenarios).first { $0.program == program })
     let broken = scenario.descriptions.brokenSteps(
-      in: RunSteps(steps, program: program, requestBodies: requests))
+      in: RunSteps(steps, program: program, nodeCount: nodeCount, requestBodies: requests))
     let rules = broken.map(\.rule.english)
     #expect(
       broken.map(\.event) == (isWrong ? [step] : []) && rules.allSatisfy { $0.contains(rule) }, "\(rules)",
