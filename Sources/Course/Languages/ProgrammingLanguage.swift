@@ -37,6 +37,13 @@ public protocol ProgrammingLanguage: ProgramRuntime {
   /// The small changes that can be made to the student's files. It runs none of their code.
   func mutations(_ job: BuildJob) throws -> [Mutation]
 
+  /// Runs one of a week's visible tests, by the name that its test runner selects it with.
+  ///
+  /// - Throws: A `BuildFailure` if the tests do not build.
+  func runVisibleTest(_ name: String, of week: any WeekPackage, in course: any Workspace) throws
+    -> VisibleTestResult
+  /// What the student types in the week's folder to run that test.
+  func command(forVisibleTest name: String) -> String
   /// Writes any files that its debugger needs, and returns what to type.
   func debugger(for run: DebuggedRun) throws -> DebuggerInstructions
 }

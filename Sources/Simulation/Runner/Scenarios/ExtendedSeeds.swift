@@ -57,4 +57,15 @@ extension Scenario {
   package func clusterSizes(for seed: UInt64) -> [Int] {
     (SeedKind(of: seed).isExtended ? extendedSeeds?.clusterSizes : nil) ?? clusterSizes
   }
+
+  /// This scenario with its ordinary seeds alone, which run its script and nothing else.
+  package var scripted: Scenario {
+    var scenario = self
+    scenario.extendedSeeds = nil
+    scenario.composedSeeds = nil
+    return scenario
+  }
+
+  /// Whether a seed is of the kind that `scripted` runs.
+  package static func isScripted(seed: UInt64) -> Bool { SeedKind(of: seed) == .ordinary }
 }

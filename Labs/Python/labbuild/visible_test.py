@@ -1,0 +1,68 @@
+"""Runs one of a week's visible tests without pytest, and prints the result as JSON.
+
+The argument is pytest's id of the test, and the current folder is the week's.
+"""
+
+import contextlib
+import importlib
+import json
+import os
+import signal
+import sys
+import traceback
+from pathlib import Path
+
+
+def _report(outcome: str, text: str = "", file: str = "", line: int = 0) -> str:
+    return json.dumps({"outcome": outcome, "text": text, "file": file, "line": line})
+
+
+def _failure(error: BaseException, path: str) -> str:
+    """The error, and the innermost line of the week's own files that led to it."""
+    frames = [
+        frame
+        for frame in traceback.extract_tb(error.__traceback__)
+        if Path(frame.filename).is_relative_to(Path.cwd())
+    ]
+    text = f"{type(error).__name__}: {error}"
+    if not frames:
+        return _report("failed", text, path, getattr(error, "lineno", None) or 1)
+    frame = frames[-1]
+    place = (str(Path(frame.filename).relative_to(Path.cwd())), frame.lineno or 1)
+    if isinstance(error, NotImplementedError):
+        return _report("notImplemented", frame.name, *place)
+    if isinstance(error, AssertionError):
+        text = str(error) or frame.line or text
+    return _report("failed", text, *place)
+
+
+def _time_out(*_: object) -> None:
+    # In case the student's code catches this: the signal repeats every second.
+    signal.signal(signal.SIGXCPU, signal.SIG_DFL)
+    raise TimeoutError("the test was still running at its time limit")
+
+
+def run(test_id: str) -> str:
+    path, name = test_id.split("::")
+    file = Path.cwd() / path
+    if not file.exists():
+        return _report("missing")
+    sys.path[:1] = [str(file.parent), str(Path.cwd() / "src"), str(Path(__file__).parents[1])]
+    signal.signal(signal.SIGXCPU, _time_out)
+    try:
+        with (
+            open(os.devnull, "w") as discarded,
+            contextlib.redirect_stdout(discarded),
+            contextlib.redirect_stderr(discarded),
+        ):
+            test = getattr(importlib.import_module(file.stem), name, None)
+            if test is None:
+                return _report("missing")
+            test()
+    except (Exception, SystemExit) as error:
+        return _failure(error, path)
+    return _report("passed")
+
+
+if __name__ == "__main__":
+    print(run(sys.argv[1]))
