@@ -3,6 +3,7 @@
 from typing import Any
 
 from call_cluster import FRONT, ORDERS, USERS, CallCluster
+from expectations import expect
 
 from labkit import NodeId, Token
 from labkit.chaos.breaker import (
@@ -51,30 +52,33 @@ class CallerCluster(CallCluster[Caller]):
 
 def test_4a_the_response_is_passed_on() -> None:
     cluster = CallerCluster()
-    assert cluster.call("q1") == Answered("q1 of n1")
-    assert cluster.call("q2", service=ORDERS) == Answered("q2 of n2")
-    assert cluster.call("q3", ServiceOutcome.REFUSAL) == Refused()
-    assert cluster.call("q4", ServiceOutcome.FAILURE) == Failed()
+    expect(cluster.call("q1"), Answered("q1 of n1"), "reply after users answers")
+    expect(cluster.call("q2", service=ORDERS), Answered("q2 of n2"), "reply after orders answers")
+    expect(cluster.call("q3", ServiceOutcome.REFUSAL), Refused(), "reply after a refusal")
+    expect(cluster.call("q4", ServiceOutcome.FAILURE), Failed(), "reply after a failure")
 
 
 def test_4a_a_call_without_a_response_times_out() -> None:
     cluster = CallerCluster()
     token = cluster.begin("q1", ServiceOutcome.SILENCE)
     cluster.advance(ms=999)
-    assert token not in cluster.replies
+    expect(cluster.replies.get(token), None, "reply just before the timeout")
     cluster.advance(ms=2)
-    assert cluster.replies.get(token) == TimedOut()
+    expect(cluster.replies.get(token), TimedOut(), "reply just after the timeout")
 
 
 def test_4a_five_consecutive_failures_open_the_breaker() -> None:
     cluster = CallerCluster()
-    cluster.fail(4)
-    assert cluster.call("q1") == Answered("q1 of n1")
-    cluster.fail(5)
-    assert cluster.call("q2") == Rejected()
-    assert cluster.call("q3", service=ORDERS) == Answered("q3 of n2")
+    for count in range(1, 5):
+        expect(cluster.call("broken", ServiceOutcome.FAILURE), Failed(), f"failure {count} of 4")
+    expect(cluster.call("q1"), Answered("q1 of n1"), "reply after 4 failures")
+    for count in range(1, 6):
+        reply = cluster.call("broken", ServiceOutcome.FAILURE)
+        expect(reply, Failed(), f"failure {count} after a success")
+    expect(cluster.call("q2"), Rejected(), "reply after 5 failures in a row")
+    expect(cluster.call("q3", service=ORDERS), Answered("q3 of n2"), "call to the other service")
     cluster.advance(ms=10)
-    assert cluster.times_asked("q2") == 0
+    expect(cluster.times_asked("q2"), 0, "times that the rejected call was sent")
 
 
 def test_4a_one_probe_goes_through_after_the_open_period() -> None:

@@ -3,6 +3,7 @@
 from typing import Any
 
 from call_cluster import BACK, FRONT, ORDERS, USERS, CallCluster
+from expectations import expect
 
 from labkit import NodeId, Token
 from labkit.chaos.calls import (
@@ -55,11 +56,13 @@ class ProxyCluster(CallCluster[Proxy]):
 
 def test_4b_the_response_is_passed_on() -> None:
     cluster = ProxyCluster()
-    assert cluster.call("q1") == Answered("q1 of n1")
-    assert cluster.call("q2", route=(BACK, ORDERS)) == Answered("q2 of n2")
+    expect(cluster.call("q1"), Answered("q1 of n1"), "reply through one proxy")
+    expect(
+        cluster.call("q2", route=(BACK, ORDERS)), Answered("q2 of n2"), "reply through two proxies"
+    )
     cluster.arrange("q3", ServiceOutcome.REFUSAL)
-    assert cluster.call("q3") == Refused()
-    assert cluster.times_asked("q3") == 1
+    expect(cluster.call("q3"), Refused(), "reply after a refusal")
+    expect(cluster.times_asked("q3"), 1, "attempts of a refused call")
 
 
 def test_4b_the_time_left_is_propagated() -> None:
@@ -67,8 +70,13 @@ def test_4b_the_time_left_is_propagated() -> None:
     cluster.arrange("q1", ServiceOutcome.ANSWER, delay_ms=250)
     cluster.begin("q1", route=(BACK, USERS))
     # The second call waits for the first call's permit.
-    assert cluster.call("q2", route=(BACK, USERS), time_left_ms=1000) == Answered("q2 of n1")
-    assert 690 < cluster.forwarded()[-1].time_left_ms < 760
+    expect(
+        cluster.call("q2", route=(BACK, USERS), time_left_ms=1000),
+        Answered("q2 of n1"),
+        "reply to a queued call",
+    )
+    left = cluster.forwarded()[-1].time_left_ms
+    assert 690 < left < 760, f"time left after queueing: expected 690 to 760 ms, got {left:.0f} ms"
 
 
 def test_4b_the_client_gets_a_reply_at_its_deadline() -> None:
@@ -76,26 +84,27 @@ def test_4b_the_client_gets_a_reply_at_its_deadline() -> None:
     cluster.arrange("q1", ServiceOutcome.SILENCE)
     token = cluster.request(ProxyCall("q1", [USERS], 200, NotRepeatable()), to=FRONT)
     cluster.advance(ms=199)
-    assert token not in cluster.replies
+    expect(cluster.replies.get(token), None, "reply just before the deadline")
     cluster.advance(ms=2)
-    assert cluster.replies.get(token) == GivenUp()
+    expect(cluster.replies.get(token), GivenUp(), "reply just after the deadline")
 
 
 def test_4b_a_failed_attempt_is_retried() -> None:
     cluster = ProxyCluster()
     failures = [ServiceOutcome.FAILURE, ServiceOutcome.SILENCE, ServiceOutcome.BUSY]
     cluster.arrange("q1", *failures, ServiceOutcome.ANSWER)
-    assert cluster.call("q1", WithKey("k")) == Answered("q1 of n1")
-    assert [call.repetition for call in cluster.forwarded()] == [WithKey("k")] * 4
+    expect(cluster.call("q1", WithKey("k")), Answered("q1 of n1"), "call with a key fails 3 times")
+    repetitions = [call.repetition for call in cluster.forwarded()]
+    expect(repetitions, [WithKey("k")] * 4, "repetition of each attempt")
 
 
 def test_4b_a_call_that_may_have_been_executed_is_not_repeated() -> None:
     cluster = ProxyCluster()
     cluster.arrange("q1", ServiceOutcome.FAILURE, ServiceOutcome.ANSWER)
-    assert cluster.call("q1", NotRepeatable()) == GivenUp()
-    assert cluster.times_asked("q1") == 1
+    expect(cluster.call("q1", NotRepeatable()), GivenUp(), "failed non-repeatable call")
+    expect(cluster.times_asked("q1"), 1, "attempts of a failed non-repeatable call")
     cluster.arrange("q2", ServiceOutcome.BUSY, ServiceOutcome.ANSWER)
-    assert cluster.call("q2", NotRepeatable()) == Answered("q2 of n1")
+    expect(cluster.call("q2", NotRepeatable()), Answered("q2 of n1"), "service is busy once")
 
 
 def test_4b_the_reserve_is_spent_once() -> None:

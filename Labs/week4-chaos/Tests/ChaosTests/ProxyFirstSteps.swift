@@ -6,11 +6,13 @@ import Testing
 @Suite(.serialized) struct ProxyFirstSteps {
   @Test func whatTheServiceSaysIsPassedOn() throws {
     let cluster = try ProxyCluster()
-    #expect(try cluster.call("q1") == .answered("q1 of n1"))
-    #expect(try cluster.call("q2", of: cluster.orders, throughBoth: true) == .answered("q2 of n2"))
+    expectEqual(try cluster.call("q1"), .answered("q1 of n1"), "reply through one proxy")
+    expectEqual(
+      try cluster.call("q2", of: cluster.orders, throughBoth: true), .answered("q2 of n2"),
+      "reply through two proxies")
     try cluster.arrange("q3", .refuses)
-    #expect(try cluster.call("q3") == .refused)
-    #expect(cluster.timesAsked("q3") == 1)
+    expectEqual(try cluster.call("q3"), .refused, "reply after a refusal")
+    expectEqual(cluster.timesAsked("q3"), 1, "attempts of a refused call")
   }
 
   @Test func theTimeLeftTravelsWithTheCall() throws {
@@ -19,9 +21,14 @@ import Testing
     _ = try cluster.begin("q1", throughBoth: true)
     try cluster.advance(milliseconds: 1)
     // The second call waits for the first call's permit.
-    #expect(try cluster.call("q2", throughBoth: true, within: 1_000) == .answered("q2 of n1"))
+    expectEqual(
+      try cluster.call("q2", throughBoth: true, within: 1_000), .answered("q2 of n1"),
+      "reply to a queued call")
     let left = try #require(cluster.passed.last?.timeLeft)
-    #expect(left < .milliseconds(760) && left > .milliseconds(690))
+    let milliseconds = Int(left / Duration.milliseconds(1))
+    #expect(
+      left < .milliseconds(760) && left > .milliseconds(690),
+      "time left after queueing: expected 690 to 760 ms, got \(milliseconds) ms")
   }
 
   @Test func aClientIsToldWhenItsTimeIsOver() throws {
@@ -29,26 +36,26 @@ import Testing
     try cluster.arrange("q1", .isSilent)
     let call = try cluster.begin("q1", .never, within: 200)
     try cluster.advance(milliseconds: 199)
-    #expect(cluster.reply(to: call) == nil)
+    expectEqual(cluster.reply(to: call), nil, "reply just before the deadline")
     try cluster.advance(milliseconds: 2)
-    #expect(cluster.reply(to: call) == .givenUp)
+    expectEqual(cluster.reply(to: call), .givenUp, "reply just after the deadline")
   }
 
   @Test func whatFailsIsTriedAgain() throws {
     let cluster = try ProxyCluster()
     try cluster.arrange("q1", .fails, .isSilent, .isBusy, .answers)
-    #expect(try cluster.call("q1", .withKey("k")) == .answered("q1 of n1"))
-    #expect(cluster.timesAsked("q1") == 4)
-    #expect(cluster.passed.allSatisfy { $0.repetition == .withKey("k") })
+    expectEqual(try cluster.call("q1", .withKey("k")), .answered("q1 of n1"), "call with a key fails 3 times")
+    let expected = [ProxyCall.Repetition](repeating: .withKey("k"), count: 4)
+    expectEqual(cluster.passed.map(\.repetition), expected, "repetition of each attempt")
   }
 
   @Test func whatMayHaveHappenedIsNotRepeated() throws {
     let cluster = try ProxyCluster()
     try cluster.arrange("q1", .fails, .answers)
-    #expect(try cluster.call("q1", .never) == .givenUp)
-    #expect(cluster.timesAsked("q1") == 1)
+    expectEqual(try cluster.call("q1", .never), .givenUp, "failed non-repeatable call")
+    expectEqual(cluster.timesAsked("q1"), 1, "attempts of a failed non-repeatable call")
     try cluster.arrange("q2", .isBusy, .answers)
-    #expect(try cluster.call("q2", .never) == .answered("q2 of n1"))
+    expectEqual(try cluster.call("q2", .never), .answered("q2 of n1"), "service is busy once")
   }
 
   @Test func aReserveIsSpentOnce() throws {
