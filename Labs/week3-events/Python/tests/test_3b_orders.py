@@ -31,13 +31,13 @@ def start_cluster() -> Cluster[OrderService]:
 
 def place(cluster: Cluster[OrderService], user: str, key: str, order: Order) -> Placed:
     reply = cluster.ask(Place(user, key, order), to=SERVICE)
-    assert isinstance(reply, Placed)
+    assert isinstance(reply, Placed), f"expected Placed for {user}'s key {key}, got {reply}"
     return reply
 
 
 def orders(cluster: Cluster[OrderService]) -> list[PlacedOrder]:
     reply = cluster.ask(ListOrders(), to=SERVICE)
-    assert isinstance(reply, Orders)
+    assert isinstance(reply, Orders), f"expected the reply Orders, got {reply}"
     return list(reply.orders)
 
 
@@ -48,7 +48,9 @@ def published(cluster: Cluster[OrderService]) -> list[str]:
 def test_an_order_is_placed_and_answered_with_its_id() -> None:
     cluster = start_cluster()
     reply = place(cluster, "ana", "k1", LAMPS)
-    assert orders(cluster) == [PlacedOrder(reply.id, "ana", "k1", LAMPS, reply.cents)]
+    seen = orders(cluster)
+    expected = PlacedOrder(reply.id, "ana", "k1", LAMPS, reply.cents)
+    assert seen == [expected], f"expected ana's 2 lamps as in the reply {reply}, got {seen}"
 
 
 def test_a_retry_returns_the_same_order() -> None:
@@ -82,7 +84,8 @@ def test_an_event_reaches_the_log() -> None:
     cluster = start_cluster()
     place(cluster, "ana", "k1", BOOK)
     cluster.advance(ms=MAX_PUBLISH_MS)
-    assert OrderPlaced(orders(cluster)[0]).value in published(cluster)
+    event, seen = OrderPlaced(orders(cluster)[0]).value, published(cluster)
+    assert event in seen, f"expected '{event}' in the log, got {seen[:2]}"
 
 
 def test_an_event_is_published_when_the_log_is_back() -> None:

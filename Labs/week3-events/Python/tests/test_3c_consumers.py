@@ -52,7 +52,7 @@ def publish(cluster: Cluster[Any], *events: OrderEvent) -> None:
 def totals(cluster: Cluster[Any]) -> dict[str, int]:
     """The nonzero totals that your service reports."""
     reply = cluster.ask(TotalsRequest(), to=cluster.ids[0])
-    assert isinstance(reply, TotalsReply)
+    assert isinstance(reply, TotalsReply), f"expected a TotalsReply, got {reply}"
     return {name: total for name, total in reply.totals.items() if total != 0}
 
 
@@ -71,7 +71,8 @@ def test_a_duplicate_event_reserves_nothing() -> None:
     inventory = start_inventory()
     publish(inventory, PLACED, PLACED)
     publish(inventory, PLACED)
-    assert totals(inventory) == {"lamp": 2}
+    seen = totals(inventory)
+    assert seen == {"lamp": 2}, f"expected 2 lamps for an order and its duplicates, got {seen}"
 
 
 def test_a_cancelled_order_stays_released() -> None:

@@ -46,7 +46,7 @@ def dead_letters(cluster: Cluster[DispatchService]) -> list[str]:
 
 def held_back(cluster: Cluster[DispatchService], customer: str) -> int:
     reply = cluster.ask(GetHeldBack(customer), to=SERVICE)
-    assert isinstance(reply, HeldBack)
+    assert isinstance(reply, HeldBack), f"expected the reply HeldBack, got {reply}"
     return reply.count
 
 

@@ -21,7 +21,8 @@ import Testing
     let cluster = try inventory()
     try cluster.tell(.placed(o1), .placed(o1))
     try cluster.tell(.placed(o1))
-    #expect(try cluster.totals() == ["lamp": 2])
+    let seen = try cluster.totals() ?? [:]
+    #expect(seen == ["lamp": 2], "expected 2 lamps for an order and its duplicates, got \(seen)")
   }
 
   @Test func aCancelledOrderIsLetGoAndStaysSo() throws {

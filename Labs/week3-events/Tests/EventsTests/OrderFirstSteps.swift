@@ -9,11 +9,12 @@ import Testing
 
   @Test func anOrderIsPlacedAndAnsweredWithItsID() throws {
     let cluster = try OrderCluster()
-    let id = try #require(try cluster.place(lamps, for: "ana", key: "k1"))
-    let order = try #require(try cluster.orders()?.first)
-    #expect(order.id == id)
-    #expect(order.user == "ana")
-    #expect(order.order == lamps)
+    let id = try #require(try cluster.place(lamps, for: "ana", key: "k1"), "expected .placed, got none")
+    let order = try #require(try cluster.orders()?.first, "expected 1 listed order, got none")
+    #expect(order.id == id, "expected order \(id) in the list, got \(order.id)")
+    #expect(order.user == "ana", "expected the user ana, got \(order.user)")
+    #expect(order.key == "k1", "expected the key k1, got \(order.key)")
+    #expect(order.order == lamps, "expected 2 lamps, got \(order.order)")
   }
 
   @Test func theSameAskedAgainIsTheSameOrder() throws {
@@ -50,10 +51,12 @@ import Testing
 
   @Test func anEventComesIntoTheLog() throws {
     let cluster = try OrderCluster()
-    _ = try #require(try cluster.place(book, for: "ana", key: "k1"))
+    _ = try #require(try cluster.place(book, for: "ana", key: "k1"), "expected .placed, got none")
     try cluster.advance(milliseconds: OrderBounds.calmPublishMilliseconds)
-    let order = try #require(try cluster.orders()?.first)
-    #expect(try cluster.published().contains(OrderEvent.placed(order).value))
+    let order = try #require(try cluster.orders()?.first, "expected 1 listed order, got none")
+    let event = OrderEvent.placed(order).value
+    let seen = try cluster.published()
+    #expect(seen.contains(event), "expected '\(event)' in the log, got \(Array(seen.prefix(2)))")
   }
 
   @Test func anOrderPlacedWhileTheLogIsDownIsPublishedWhenItIsBack() throws {
