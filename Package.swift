@@ -131,7 +131,8 @@ let course: [Target] = [
       "SharedRecords", "TerminalOutput",
     ], settings: unoptimised),
   module(
-    "Course/CourseFolder", ["CourseFiles", "Curriculum", "LabKit", "Languages", "Localization", "Platform"],
+    "Course/CourseFolder",
+    ["CourseFiles", "Curriculum", "LabKit", "Languages", "Localization", "Platform", "Runner"],
     settings: unoptimised),
   module(
     "Course/Languages", ["CourseFiles", "LabKit", "Localization", "Platform", "Runner", "TerminalOutput"]),
@@ -371,7 +372,7 @@ let testTargets: [Target] = [
       "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
       "NIOPosix", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords", "Shrinking",
       "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
-      "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopServer", "lab",
+      "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer", "lab",
     ], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
 ]
 

@@ -87,7 +87,7 @@ function row(person) {
   return make("tr", person.state,
     stateCell(person),
     make("td", "", make("bdi", "name", person.name || person.id), make("small", "", details)),
-    make("td", "", person.stage, make("small", "", person.stageTitle)),
+    make("td", "", person.stage, make("small", "", person.stageTitle), person.step ? make("small", "", t("step {0} of {1}", person.step, person.stepCount)) : ""),
     problemCell(person),
     make("td", "number", duration(person.problemSeconds), person.problemRuns > 1 ? make("small", "", t("{0} runs", person.problemRuns)) : ""),
     make("td", "number", person.idleSeconds === undefined ? "" : t("{0} ago", duration(person.idleSeconds))),

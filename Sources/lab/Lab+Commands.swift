@@ -18,7 +18,8 @@ extension Lab {
   fileprivate static let studentCommands: CommandGroup = CommandGroup(
     name: "Student",
     subcommands: [
-      StartCommand.self, TestCommand.self, ReadCommand.self, ReplayCommand.self, HintCommand.self,
+      StartCommand.self, NextCommand.self, TestCommand.self, ReadCommand.self, ReplayCommand.self,
+      HintCommand.self,
       StatusCommand.self, SubmitCommand.self, JoinCommand.self, AskCommand.self, HuntCommand.self,
       ExploreCommand.self, ChartCommand.self, ClusterCommand.self, ChaosCommand.self, NewCommand.self,
       CheckHistoryCommand.self,

@@ -70,6 +70,7 @@ struct TranslationTests {
     "Sources/lab/Student/HuntCommand.swift",
     "Sources/lab/Student/JoinCommand.swift",
     "Sources/lab/Student/NewCommand.swift",
+    "Sources/lab/Student/NextCommand.swift",
     "Sources/lab/Student/ReadCommand.swift",
     "Sources/lab/Student/ReplayCommand.swift",
     "Sources/lab/Student/StartCommand+CatchUp.swift",

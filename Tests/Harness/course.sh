@@ -8,3 +8,6 @@ mutant_seed=ede8676faab5297
 
 # Whether lab explore has plans for a unit.
 has_plans() { [[ $1 =~ ^(week0|week1|week3|byzantine)$ ]]; }
+
+# Whether lab next checks steps in a unit.
+has_steps() { compgen -G "Labs/$1-*/steps.tsv" >/dev/null; }

@@ -9,7 +9,7 @@ package struct Starter {
 
   /// Hints stay with `lab`, which shows them one at a time, and pictures, which it draws.
   private static let kept: [String] =
-    ["Hints/", "Pictures/", "Messages/", PageRenderer.namesFile]
+    ["Hints/", "Pictures/", "Messages/", PageRenderer.namesFile, StageStep.tableFile]
     + ProgrammingLanguages.all.compactMap(\.layout.subfolder).map { $0 + "/" }
 
   /// - Parameter courseFiles: where the course's files lie, if not beside this program.

@@ -83,6 +83,15 @@ enum Migrations {
         }
       }
     }
+    migrator.registerMigration("7 steps") { database in
+      try database.create(table: "stepPosition") { table in
+        table.autoIncrementedPrimaryKey("id")
+        table.column("stage", .text).notNull().unique()
+        table.column("number", .integer).notNull()
+        table.column("count", .integer).notNull()
+        table.column("furthest", .integer).notNull()
+      }
+    }
     return migrator
   }
 }

@@ -12,7 +12,7 @@ import TestReports
 /// Without `course.yaml`, each week is followed on its own.
 package struct Agenda {
   /// A stage to work on.
-  package struct Step {
+  package struct Entry {
     /// Its week, in the student's programming language if it is started.
     package let suite: Suite
     /// The stage.
@@ -21,11 +21,18 @@ package struct Agenda {
     package let isBonus: Bool
     /// Whether its week is started.
     package let isStarted: Bool
+    /// Nil unless the student is following its steps.
+    package fileprivate(set) var position: StepPosition?
+
+    /// Whether `lab next` leads through it.
+    package var hasSteps: Bool { (try? Handout(suite, .english).steps(stage).isEmpty) == false }
 
     /// The line that names the stage and its first commands.
     package var invitation: Text {
       let (id, title) = (stage.id, stage.title)
+      if let position { return "Next: \(id) \(title), \(position.text). Type: lab next \(id)" }
       let next: Text = isBonus ? "Next: \(id) \(title), a bonus." : "Next: \(id) \(title)."
+      if isStarted, hasSteps { return next + " For its first step, type: lab next \(id)" }
       return isStarted
         ? next + " Read it with: lab read \(id)   Test it with: lab test \(id)"
         : next + " Start its week with: lab start \(suite.week)   Read it with: lab read \(id)"
@@ -41,6 +48,7 @@ package struct Agenda {
   private let weekOfLatestRun: String?
   /// The scenario that failed first in the latest run with a failure.
   private let latestFailure: String?
+  private let positions: [StepPosition]
 
   /// Reads the student's results in those of the `suites` that are started.
   package init(_ settings: StudentSettings, suites: [Suite], in course: Course, now: Date = Date()) throws {
@@ -48,6 +56,7 @@ package struct Agenda {
     let started = course.started(among: suites)
     let store = try ProgressStore(file: course.database)
     latestFailure = try store.latestFailure()?.scenario
+    positions = try store.stepPositions()
     let report = try StatusReport(
       store, suites: started, worth: settings.worth,
       provided: started.flatMap(course.providedStages)
@@ -62,20 +71,37 @@ package struct Agenda {
   package func updated() throws -> Agenda { try Agenda(settings, suites: suites, in: course) }
 
   /// The next stage for a student who is in a week; nil if nothing is left.
-  package func next(from week: String?) -> Step? { steps(from: week).first }
+  package func next(from week: String?) -> Entry? { entries(from: week).first }
 
   /// The next stage of one week; nil if nothing is left there.
-  package func next(in week: String) -> Step? { steps(from: week).first { $0.suite.week == week } }
+  package func next(in week: String) -> Entry? { entries(from: week).first { $0.suite.week == week } }
 
-  /// The stage that a student in a week wants a hint on: the one that failed last, if it still fails, or else the next.
-  package func nextForHint(from week: String) -> Step? {
-    let failed = weeks.first { $0.suite.week == week }.flatMap { week in
-      week.stages.first { $0.stage.scenarios.contains { $0.id == latestFailure } }.map {
-        Step(suite: week.suite, stage: $0.stage, isBonus: $0.worth.isBonus, isStarted: true)
+  /// The unfinished stage of a week whose steps the student has followed last.
+  package func onStep(in week: String?) -> Entry? {
+    positions.lazy.compactMap { entry(for: $0.stage) }.first { $0.suite.week == week && $0.position != nil }
+  }
+
+  /// A stage of a started week, by its id.
+  package func entry(for id: String) -> Entry? {
+    weeks.lazy.compactMap { week in
+      week.stages.first { $0.stage.id == id }.map {
+        Entry(
+          suite: week.suite, stage: $0.stage, isBonus: $0.worth.isBonus, isStarted: true,
+          position: position(in: $0.stage))
       }
+    }.first
+  }
+
+  /// The stage that a student in a week wants a hint on: the one with their current step, or the one that failed last if it
+  /// still fails, or else the next.
+  package func nextForHint(from week: String) -> Entry? {
+    if let entry = onStep(in: week) { return entry }
+    let stages = weeks.first { $0.suite.week == week }?.suite.stages ?? []
+    let failed = stages.first { $0.scenarios.contains { $0.id == latestFailure } }.flatMap {
+      entry(for: $0.id)
     }
-    return [failed, next(in: week)].compactMap(\.self).first { step in
-      status(of: step.stage)?.latest.map { ![.passed, .notImplemented].contains($0) } == true
+    return [failed, next(in: week)].compactMap(\.self).first { entry in
+      status(of: entry.stage)?.latest.map { ![.passed, .notImplemented].contains($0) } == true
     } ?? next(from: week)
   }
 
@@ -83,7 +109,7 @@ package struct Agenda {
   package var currentWeek: String? {
     let started = weeks.map(\.suite.week)
     guard followsSettings else { return started.last }
-    return steps(from: weekOfLatestRun).first(where: \.isStarted)?.suite.week
+    return entries(from: weekOfLatestRun).first(where: \.isStarted)?.suite.week
       ?? started.last { !isLeftOut($0) } ?? started.last
   }
 
@@ -130,22 +156,28 @@ package struct Agenda {
     weeks.lazy.flatMap(\.stages).first { $0.stage.id == stage.id }
   }
 
+  private func position(in stage: Stage) -> StepPosition? {
+    isOpen(stage) ? positions.first { $0.stage == stage.id } : nil
+  }
+
   private func isOpen(_ stage: Stage) -> Bool { status(of: stage)?.isDone != true }
 
   /// The unfinished stages in order. An optional week that the student is in, such as the introduction, comes first.
-  private func steps(from current: String?) -> [Step] {
+  private func entries(from current: String?) -> [Entry] {
     let isAssigned = followsSettings && settings.schedule.course.contains { $0.week == current }
     let own = weeks.first { $0.suite.week == current && !isAssigned }.flatMap { week in
-      week.next.map { Step(suite: week.suite, stage: $0, isBonus: $0.isBonus, isStarted: true) }
+      week.next.map {
+        Entry(suite: week.suite, stage: $0, isBonus: $0.isBonus, isStarted: true, position: position(in: $0))
+      }
     }
-    return [own].compactMap(\.self) + (followsSettings ? assignedSteps(from: current) : [])
+    return [own].compactMap(\.self) + (followsSettings ? assignedEntries(from: current) : [])
   }
 
   /// Work that still counts comes before work that is past its hard stop, and required work before a bonus.
   /// Then the due dates decide, then the order of the named assignments, and then which week is nearest at hand.
-  private func assignedSteps(from current: String?) -> [Step] {
+  private func assignedEntries(from current: String?) -> [Entry] {
     let worth = settings.worth
-    var ranked: [(rank: (Int, Date, Int, Int), steps: [Step])] = []
+    var ranked: [(rank: (Int, Date, Int, Int), entries: [Entry])] = []
     for item in settings.schedule.assignmentsWithPoints {
       let due = item.rules.due ?? .distantFuture
       let isClosed = item.rules.hardStopSeconds.map { due + TimeInterval($0) < now } ?? false
@@ -156,14 +188,16 @@ package struct Agenda {
         for stage in suite.stages where item.stages.contains(stage.id) && isOpen(stage) {
           let isBonus = worth[stage.id]?.isBonus ?? stage.isBonus
           if isBonus, !settings.settings.rules(of: suite.week).addsBonus { continue }
-          let steps = suite.withPrerequisites(stage).filter(isOpen).map {
-            Step(suite: started ?? suite, stage: $0, isBonus: isBonus, isStarted: started != nil)
+          let entries = suite.withPrerequisites(stage).filter(isOpen).map {
+            Entry(
+              suite: started ?? suite, stage: $0, isBonus: isBonus, isStarted: started != nil,
+              position: position(in: $0))
           }
-          ranked.append((((isClosed ? 2 : 0) + (isBonus ? 1 : 0), due, position, distance), steps))
+          ranked.append((((isClosed ? 2 : 0) + (isBonus ? 1 : 0), due, position, distance), entries))
         }
       }
     }
-    return ranked.sorted { $0.rank < $1.rank }.flatMap(\.steps)
+    return ranked.sorted { $0.rank < $1.rank }.flatMap(\.entries)
   }
 }
 

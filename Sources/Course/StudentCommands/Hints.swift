@@ -5,20 +5,20 @@ import TerminalOutput
 
 /// Gives out a stage's hints one at a time.
 package enum Hints {
-  /// The next hint on an agenda's step, or what to do if its week is not started or there is no step.
+  /// The next hint on an agenda's entry, or what to do if its week is not started or there is no entry.
   package static func lines(
-    on step: Agenda.Step?, of agenda: Agenda, _ current: Suite, _ course: Course, again: Bool = false
+    on entry: Agenda.Entry?, of agenda: Agenda, _ current: Suite, _ course: Course, again: Bool = false
   ) throws -> [Text] {
-    guard let step else {
+    guard let entry else {
       let done: Text =
         agenda.next(from: current.week) == nil
         ? agenda.conclusion(in: current.week) : "No assigned stage is left in \(current.week)."
       return [done + " A stage's hints: lab hint \(current.stages[0].id) --again"]
     }
-    return step.isStarted ? try lines(step.stage.id, step.suite, course, again: again) : [step.invitation]
+    return entry.isStarted ? try lines(entry.stage.id, entry.suite, course, again: again) : [entry.invitation]
   }
 
-  /// The next hint on a stage or a scenario, remembered as seen.
+  /// The next hint on a stage or a scenario, remembered as seen. The current step's own hint comes first.
   package static func lines(_ name: String, _ suite: Suite, _ course: Course, again: Bool = false) throws
     -> [Text]
   {
@@ -26,7 +26,26 @@ package enum Hints {
     let store = try ProgressStore(file: course.database)
     // The name that a failure shows is its scenario's.
     let stage = try suite.stage(named: String(name.prefix { $0 != "." }))
-    let hints = try Handout(suite, course.language).hints(stage)
+    let handout = try Handout(suite, course.language)
+    let stageLines = { try lines(of: handout.hints(stage), stage, suite, store, again: again) }
+    guard let position = try store.stepPositions().first(where: { $0.stage == stage.id }),
+      let hint = handout.stepHints(stage).dropFirst(position.number - 1).first
+    else { return try stageLines() }
+    let stepLines = text(hint, heading: "Hint on \(stage.id), \(position.text): \(hint.title)") + [""]
+    let key = "\(stage.id)/\(position.number)"
+    if try store.hintsShown(week: suite.week, stage: key) > 0 {
+      let hasStageHints = try store.hintsShown(week: suite.week, stage: stage.id) > 0
+      if again, !hasStageHints { return stepLines.dropLast() }
+      return try (again ? stepLines : []) + stageLines()
+    }
+    guard !again else { return try stageLines() }
+    try store.recordHints(1, week: suite.week, stage: key)
+    return stepLines + ["For hints on the whole stage, type again: lab hint \(stage.id)"]
+  }
+
+  private static func lines(
+    of hints: [Hint], _ stage: Stage, _ suite: Suite, _ store: ProgressStore, again: Bool
+  ) throws -> [Text] {
     guard !hints.isEmpty else {
       return ["There are no hints on \(stage.id). Its part of the handout: lab read \(stage.id)"]
     }
@@ -52,7 +71,11 @@ package enum Hints {
   private static func text(_ hints: [Hint], _ index: Int, _ stage: Stage) -> [Text] {
     let hint = hints[index]
     let head: Text = "Hint \(index + 1) of \(hints.count) on \(stage.id): \(hint.title)"
-    return [Screen.paint(head, .bold), ""]
+    return text(hint, heading: head)
+  }
+
+  private static func text(_ hint: Hint, heading: Text) -> [Text] {
+    [Screen.paint(heading, .bold), ""]
       + Markdown.lines(
         hint.text, columns: min(100, Screen.columns() ?? 100), hasColour: Screen.hasColour(on: .output)
       ).map { Text(verbatim: $0) }

@@ -3,6 +3,7 @@ import Curriculum
 import Foundation
 import Languages
 import Localization
+import ProgressDatabase
 import Runner
 import Settings
 import SharedRecords
@@ -43,6 +44,8 @@ package struct StatusDocument: Encodable {
   private struct Next: Encodable {
     let week, stage, title: String
     let isBonus, isStarted: Bool
+    @Explicit var step: Int?
+    @Explicit var stepCount: Int?
   }
 
   /// A part that a module above this one defines.
@@ -64,7 +67,7 @@ package struct StatusDocument: Encodable {
 
   /// Creates the document of the started weeks' report.
   package init(
-    _ report: StatusReport, settings: StudentSettings, next: Agenda.Step?, projects: [String],
+    _ report: StatusReport, settings: StudentSettings, next: Agenda.Entry?, projects: [String],
     hunts: HuntCounts, workshop: (any Encodable)?
   ) {
     weeks = report.weeks.map { week in
@@ -81,7 +84,7 @@ package struct StatusDocument: Encodable {
     self.next = next.map {
       Next(
         week: $0.suite.week, stage: $0.stage.id, title: $0.stage.title.english, isBonus: $0.isBonus,
-        isStarted: $0.isStarted)
+        isStarted: $0.isStarted, step: $0.position?.number, stepCount: $0.position?.count)
     }
   }
 

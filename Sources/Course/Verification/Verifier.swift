@@ -1,4 +1,5 @@
 import Builds
+import CourseFolder
 import Curriculum
 import Foundation
 import Languages

@@ -29,6 +29,10 @@ package struct ProgressReport: Codable, Sendable, Equatable {
 
   /// The stage that they work on; nil if they have done all that is assigned.
   package var stage: String?
+  /// The step of `stage` that they are on; nil unless they use `lab next`.
+  package var step: Int?
+  /// How many steps that stage has.
+  package var stepCount: Int?
   /// The stages that pass, or that catch-up code solves.
   package var doneStages: [String] = []
   /// Nil if the latest run passed, or there is none.

@@ -17,7 +17,8 @@ extension ProgressReport {
     let settings = (try? StudentSettings(in: course, suites: suites)) ?? StudentSettings(defaultsFor: suites)
     let agenda = try Agenda(settings, suites: suites, in: course, now: now)
     let runs = try store.runFailures(in: suites.map(\.week), limit: Self.maxRuns)
-    let next = agenda.next(from: runs.first?.week ?? agenda.currentWeek)?.stage
+    let currentWeek = runs.first?.week ?? agenda.currentWeek
+    let next = (agenda.onStep(in: currentWeek) ?? agenda.next(from: currentWeek))?.stage
     var problem = Problem(latestOf: runs)
     var failing = suites.flatMap(\.stages).first { $0.scenarios.contains { $0.id == problem?.scenario } }
     // A run of a whole week also reaches stages whose turn has not come.
@@ -27,6 +28,9 @@ extension ProgressReport {
 
     self.init(stage: (failing ?? next)?.id)
     self.problem = problem
+    let position = stage.flatMap(agenda.entry)?.position
+    step = position?.number
+    stepCount = position?.count
     doneStages = agenda.doneStages
     idleSeconds = runs.first.map { Int(now.timeIntervalSince1970) - $0.startedMilliseconds / 1_000 }
     programmingLanguage = course.latestProgrammingLanguage(among: suites)?.id

@@ -46,6 +46,9 @@ struct VerifyCommand: ParsableCommand {
       "Check that the designs (or, with --variants, the variants) break no step rule. Uses 100 seeds per scenario unless you set --seeds."
   )
   var stepRules: Bool = false
+  @Flag(help: "With --python: check that each step of lab next fails before its patch, and passes after it.")
+  var steps: Bool = false
+  @Flag(help: "With --steps: run only a few seeds of the checks that should pass.") var quick: Bool = false
   @Flag(help: "Check that the diagrams of the handouts' common mistakes still match the mutants' runs.")
   var pictures = false
   @Flag(help: "Check that every mutant has a failure signature, which lab diagnose needs.")
@@ -86,7 +89,7 @@ struct VerifyCommand: ParsableCommand {
   @Option(
     name: .customLong("scenarios"), parsing: .upToNextOption,
     help: ArgumentHelp(
-      "Alone, or with --soak, --digests, --variants, --smaller-runs, --step-rules, --hunts or --gaps: only these stages and scenarios.",
+      "Alone, or with --soak, --digests, --variants, --smaller-runs, --step-rules, --steps, --hunts or --gaps: only these stages and scenarios.",
       valueName: "name")
   ) var scenarioNames: [String] = []
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
@@ -98,7 +101,7 @@ struct VerifyCommand: ParsableCommand {
   private var otherChecks: Int {
     [
       mutants, determinism, margins, shrinking, screens, smallerRuns, pictures, signatures, gaps, hunts,
-      stepRules,
+      stepRules, steps,
       generate != nil,
     ].count { $0 }
   }
@@ -111,7 +114,7 @@ struct VerifyCommand: ParsableCommand {
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
   private var heedsScenarios: Bool {
-    otherChecks == [smallerRuns, stepRules, hunts, gaps && write].count { $0 }
+    otherChecks == [smallerRuns, stepRules, steps, hunts, gaps && write].count { $0 }
   }
 
   @Option(
@@ -139,10 +142,14 @@ struct VerifyCommand: ParsableCommand {
     }
     if !scenarioNames.isEmpty, !heedsScenarios {
       throw ValidationError(
-        "--scenarios needs --soak, --digests, --smaller-runs, --step-rules, --hunts, --variants or --gaps --write, or no check at all"
+        "--scenarios needs --soak, --digests, --smaller-runs, --step-rules, --steps, --hunts, --variants or --gaps --write, or no check at all"
       )
     }
     if output != nil, !screens { throw ValidationError("--output needs --screens") }
+    if quick, !steps { throw ValidationError("--quick needs --steps") }
+    if steps, seeds != nil || design != nil {
+      throw ValidationError("--steps takes neither --seeds nor --design. For few seeds, add --quick")
+    }
     if mistakes, !mutants { throw ValidationError("--mistakes needs --mutants") }
     if design != nil, digests || determinism || smallerRuns || pictures || signatures {
       throw ValidationError("this check uses only the reference solution, so leave out --design")
@@ -176,6 +183,7 @@ struct VerifyCommand: ParsableCommand {
     if digests { return try verifier.printDigests(suite, base, program: program) }
     if mutants { try verifier.verifyMutants(suite, base) }
     if stepRules { try verifier.verifyStepRules(suite, base) }
+    if steps { try verifier.verifySteps(suite, base, isQuick: quick) }
     if variants, !stepRules { try verifier.verifyVariants(suite, base) }
     if let generate { try verifier.verifyGeneratedMutants(suite, base, count: generate) }
     if determinism { try Verifier.verifyDeterminism(suite, base, runs: runs > 1 ? runs : 1_000) }

@@ -30,8 +30,8 @@ struct HintCommand: ParsableCommand {
     if stage != nil || suite.kind == .project {
       lines = try Hints.lines(stage ?? "", suite, course, again: again)
     } else {
-      let step = week == nil ? agenda.nextForHint(from: suite.week) : agenda.next(in: suite.week)
-      lines = try Hints.lines(on: step, of: agenda, suite, course, again: again)
+      let entry = week == nil ? agenda.nextForHint(from: suite.week) : agenda.next(in: suite.week)
+      lines = try Hints.lines(on: entry, of: agenda, suite, course, again: again)
     }
     for line in lines { Screen.say(line) }
     Membership(of: course)?.reportInBackground()

@@ -80,8 +80,8 @@ struct JoinCommand: ParsableCommand {
     Screen.say(
       """
 
-      After lab test, lab hint and lab status, your instructor's board receives:
-        your stage and the stages that you have passed, and your programming language
+      After lab test, lab next, lab hint and lab status, your instructor's board gets:
+        your stage and step, the stages that you have passed, and your programming language
         the scenario and the requirement that failed last, for how long and in how many runs
         the time since your last run, and how many hints you have read
       None of that affects a grade. Your source code is sent only when you type: lab submit --send

@@ -16,7 +16,7 @@ struct ReadCommand: ParsableCommand {
 
   @Argument(
     help:
-      "A stage (1A), another page of the week (api, cap) or a page of the manual (manual lists them); notes for instructors. By default, the week's handout."
+      "A stage (1A) or its reference page (1A-reference), another page of the week (api, cap) or a page of the manual (manual lists them); notes for instructors. By default, the week's handout."
   )
   var stage: String?
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
@@ -27,7 +27,6 @@ struct ReadCommand: ParsableCommand {
     // Pages can be read anywhere, even if the folder cannot be set up.
     try? Lab.restoreClone()
     let course = try? Course.containing(Lab.currentFolder)
-    // A scenario is read of in its stage's part.
     let current = course.flatMap { try? currentSuite(in: $0) }
     let page =
       stage.map { String($0.lowercased().prefix { $0 != "." }) }
@@ -49,9 +48,12 @@ struct ReadCommand: ParsableCommand {
     Language.select(names: usual.codeNames)
     let handout = try Handout(suite, language)
     let named = suite.stages.first { $0.id.lowercased() == page }
-    let essay = suite.essaysInLanguage.first { $0 == page }
+    // A scenario is described on its stage's reference page.
+    let isScenario = named?.scenarios.contains { $0.id.lowercased() == stage?.lowercased() } == true
+    let wanted = isScenario ? named.map(Handout.referenceName)?.lowercased() : page
+    let essay = (suite.essaysInLanguage + references(of: suite)).first { $0.lowercased() == wanted }
     let isWeek = named == nil && essay == nil
-    let text = try named.map(handout.part) ?? essay.map(handout.essay) ?? handout.week()
+    let text = try essay.map(handout.essay) ?? named.map(handout.part) ?? handout.week()
     if let course { try MistakePicture.draw(usual, into: course.hidden.appendingPathComponent("pictures")) }
     let pictures =
       course.map { BrowserAddress.current.of(path: $0.displayPath(".lab/pictures")) } ?? ".lab/pictures"
@@ -82,6 +84,10 @@ struct ReadCommand: ParsableCommand {
     return lines + ["The manual: lab read \(Manual.index)"]
   }
 
+  private func references(of suite: Suite) -> [String] {
+    suite.kind == .introduction ? [] : suite.stages.map(Handout.referenceName)
+  }
+
   private func lines(of text: String) -> [String] {
     Markdown.lines(text, columns: min(100, Screen.columns() ?? 100), hasColour: Screen.hasColour(on: .output))
   }
@@ -108,11 +114,13 @@ struct ReadCommand: ParsableCommand {
       return [suite.week] + suite.stages.map(\.id) + suite.essays
         + essays.filter { !suite.essays.contains($0) }
     }
-    if let found = suites.first(where: { pages(of: $0).contains { $0.lowercased() == page } }) {
+    if let found = suites.first(where: {
+      (pages(of: $0) + references(of: $0)).contains { $0.lowercased() == page }
+    }) {
       return found
     }
     let known = suites.flatMap(pages) + Manual.pages + (SolutionCourse.isAvailable ? ["notes"] : [])
-    let nearest = NearestName.of(page, among: known)
+    let nearest = NearestName.of(page, among: known + suites.flatMap(references))
     throw UsageError(
       "there is no page \"\(stage ?? page)\". "
         + (nearest.map { "Did you mean: lab read \($0)" } ?? "There are: \(known.joined(separator: ", "))"))

@@ -66,10 +66,15 @@ struct StartCommand: ParsableCommand {
     let agenda = try Lab.agenda(of: course)
     if agenda.isLeftOut(suite.week) { return Screen.say("\n" + agenda.advice(onLeftOut: suite.week)) }
     // The handout begins with the week's first stage, and a bare lab test may choose another week.
-    if agenda.followsSettings, let step = agenda.next(in: suite.week),
-      step.stage.id != suite.stages.first?.id || agenda.currentWeek != suite.week
+    if agenda.followsSettings, let entry = agenda.next(in: suite.week),
+      entry.stage.id != suite.stages.first?.id || agenda.currentWeek != suite.week
     {
-      return Screen.say("\n" + step.invitation)
+      return Screen.say("\n" + entry.invitation)
+    }
+    if let entry = agenda.next(in: suite.week), entry.hasSteps {
+      let argument = agenda.currentWeek == suite.week ? "" : " " + suite.week
+      return Screen.say(
+        "\nThe week's handout: lab read\(argument)\nFor your next step, type: lab next\(argument)")
     }
     let readme = course.language.fileName("README")
     Screen.say("\nRead \(suite.week)/\(readme) (or type: lab read), then type: lab test")

@@ -38,7 +38,9 @@ struct StatusCommand: ParsableCommand {
       provided: started.flatMap(course.providedStages))
     let agenda = try Agenda(settings, suites: Lab.suites, in: course)
     let week = Lab.currentWeek(in: course)?.week ?? agenda.currentWeek
-    let next = agenda.next(from: week) ?? started.lazy.compactMap { agenda.next(in: $0.week) }.first
+    let next =
+      agenda.onStep(in: week) ?? agenda.next(from: week)
+      ?? started.lazy.compactMap { agenda.next(in: $0.week) }.first
     if json {
       let document = StatusDocument(
         report, settings: settings, next: next, projects: projects, hunts: hunts, workshop: workshop?.document

@@ -112,7 +112,12 @@ struct TestCommand: ParsableCommand {
       run.versionCheck = check
     }
     if watch {
-      try Watch(run: run, screen: screen).loop()
+      let choosesRuns = !self.names.isEmpty || all || quick || apart || prints || seed != nil || seeds != nil
+      if !choosesRuns, let entry = agenda.onStep(in: suite.week) {
+        try StepRun(entry.stage, like: run).watch()
+      } else {
+        try Watch(run: run, screen: screen).loop()
+      }
       throw Interrupt.isDeferred ? ExitCodes.interrupted : ExitCode.success
     }
     let report = try run.perform(on: screen)

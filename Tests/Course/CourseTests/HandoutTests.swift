@@ -40,11 +40,11 @@ struct HandoutTests {
 
   private static let headings: [CourseLanguage: [String]] = [
     .english: [
-      "The story", "The rule", "The contract", "The first half hour", "Five mistakes", "Two questions",
+      "The story", "The rule", "The contract", "Steps", "Five mistakes", "Two questions",
       "Hours",
       "Scenarios",
     ],
-    .korean: ["이야기", "규칙", "계약", "처음 30분", "다섯 가지 실수", "두 가지 질문", "시간", "시나리오"],
+    .korean: ["이야기", "규칙", "계약", "스텝", "다섯 가지 실수", "두 가지 질문", "시간", "시나리오"],
   ]
 
   private func section(_ number: Int, of page: HandoutPage, _ language: CourseLanguage) throws -> HandoutPage
@@ -58,6 +58,10 @@ struct HandoutTests {
     return try HandoutPage(stage, of: suite, language)
   }
 
+  private func reference(_ id: String, _ language: CourseLanguage) throws -> HandoutPage {
+    try HandoutPage("Handout/\(id)-reference", of: find(id).suite, language)
+  }
+
   // MARK: Form
 
   @Test("a stage's page has its parts in their order", arguments: pages)
@@ -65,7 +69,15 @@ struct HandoutTests {
     let page = try page(stage, language)
     #expect(page.headings(ofLevel: 1).count == 1)
     #expect(page.headings(ofLevel: 1).first?.hasPrefix("\(stage) ") == true)
-    #expect(page.headings(ofLevel: 2) == Self.headings[language])
+    let headings = try #require(Self.headings[language])
+    let found = try find(stage)
+    // Checked steps need nothing that the rule explains, so they come first.
+    let order =
+      try Handout(found.suite, language).steps(found.stage).isEmpty
+      ? [0, 1, 3, 4, 5, 6] : [0, 3, 1, 4, 5, 6]
+    #expect(page.headings(ofLevel: 2) == order.map { headings[$0] })
+    #expect(page.text.contains("`lab read \(stage)-reference`"))
+    #expect(try reference(stage, language).headings(ofLevel: 2) == [headings[2], headings[7]])
   }
 
   @Test("each of the five mistakes has its picture, and the story opens with one", arguments: pages)
@@ -149,7 +161,7 @@ struct HandoutTests {
         "\(scenario.id)")
       return ["`\(scenario.id)`"] + texts + ["\(scenario.seeds)", "\(scenario.points)"]
     }
-    try expect(table([head] + rows), as: "{{scenarios}}", in: page(id, language))
+    try expect(table([head] + rows), as: "{{scenarios}}", in: reference(id, language))
   }
 
   @Test(arguments: Suites.all.map(\.week), CourseLanguage.allCases)
@@ -158,7 +170,7 @@ struct HandoutTests {
     #expect(Set(suite.requirements.map(\.id)).count == suite.requirements.count)
     // One without a stage holds from the first stage on.
     let pages = Dictionary(grouping: suite.requirements) {
-      suite.kind == .introduction ? "README" : "Handout/" + ($0.stage ?? suite.stages[0].id)
+      suite.kind == .introduction ? "README" : "Handout/\($0.stage ?? suite.stages[0].id)-reference"
     }
     for (name, requirements) in pages {
       let head = language == .english ? ["Requirement", "What the tests check"] : ["요구 사항", "테스트가 검사하는 내용"]
@@ -191,7 +203,7 @@ struct HandoutTests {
         : "`lab test`는 \(scenario.seeds)회 실행합니다. 구간은 \(pool.leastSeeds)회 이상 실행했을 때만 채점합니다."
       try expect(
         table([head] + rows + [points]) + "\n\n" + seeds, as: "{{bands \(scenario.id)}}",
-        in: page(id, language))
+        in: reference(id, language))
     }
   }
 
@@ -267,9 +279,11 @@ struct HandoutTests {
 
   @Test("the text of the pages gives LabKit's numbers", arguments: CourseLanguage.allCases)
   func numbersInProse(language: CourseLanguage) throws {
-    #expect(numbers(in: try page("1D", language).prose).contains(RaftBounds.compactionEntries))
+    #expect(
+      numbers(in: try page("1D", language).prose + reference("1D", language).prose).contains(
+        RaftBounds.compactionEntries))
     let drift = KeyValueBounds.clockDriftPartsPerMillion / 10_000
-    #expect(try page("1E", language).prose.contains("\(drift) %"))
+    #expect(try (page("1E", language).prose + reference("1E", language).prose).contains("\(drift) %"))
   }
 
   // MARK: Words
@@ -305,9 +319,12 @@ struct HandoutTests {
 
   @Test(
     "a Korean page gives a word of the glossary in both scripts where it first uses it",
-    arguments: names)
+    arguments: names.filter { !$0.1.hasSuffix("-reference") })
   func bothScripts(week: String, name: String) throws {
-    let prose = try HandoutPage(name, of: suite(week), .korean).prose.replacing("*", with: "")
+    // A reference page continues its stage's page.
+    let prose = try HandoutPage.names(of: suite(week)).filter { $0.hasPrefix(name) }
+      .map { try HandoutPage($0, of: suite(week), .korean).prose }.joined(separator: " ").replacing(
+        "*", with: "")
     let words = try glossary(week, .korean)
     for word in words {
       // A term may be a part of a longer one, or of another word.
@@ -361,6 +378,13 @@ struct HandoutTests {
       try HandoutPage(name, of: suite, $0).fences.filter(\.isCode)
     }
     #expect(code[0] == code[1])
+  }
+
+  @Test(arguments: names) func `No page needs the suites' internal terms`(week: String, name: String) throws {
+    for language in CourseLanguage.allCases {
+      let text = try HandoutPage(name, of: suite(week), language).prose.lowercased()
+      #expect(["composed", "the audit", "an audit", "0xcccc", "0xeeee"].filter { text.contains($0) } == [])
+    }
   }
 
   @Test("a bonus stage counts its points apart")

@@ -29,7 +29,9 @@ struct HintTests {
     for (suite, language) in Suites.all.flatMap({ suite in CourseLanguage.allCases.map { (suite, $0) } }) {
       let handout = try Handout(suite, language, in: courseFiles)
       for stage in suite.stages {
-        let part = try handout.part(stage)
+        let part =
+          try suite.kind == .introduction
+          ? handout.part(stage) : handout.essay(Handout.referenceName(of: stage))
         #expect(stage.scenarios.allSatisfy { part.contains("`\($0.id)`") }, "\(stage.id) \(language)")
         for other in suite.stages.flatMap(\.scenarios) where !other.id.hasPrefix(stage.id) {
           #expect(!part.contains("| `\(other.id)` |"), "\(stage.id) \(language)")

@@ -1,5 +1,6 @@
 import Builds
 import Checkers
+import CourseFolder
 import Curriculum
 import Diagnosis
 import Foundation

@@ -1,4 +1,5 @@
 import Builds
+import CourseFolder
 import Foundation
 import Languages
 import Testing

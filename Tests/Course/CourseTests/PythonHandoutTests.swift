@@ -33,7 +33,12 @@ struct PythonHandoutTests {
       (suite.kind == .introduction ? ["README"] : HandoutPage.names(of: suite))
       + suite.essaysInLanguage.filter { $0 != "kafka" }.map { "Handout/\($0)" }
       + suite.stages.map { "Hints/\($0.id)" }
-    return try languages.flatMap { language in try names.map { try HandoutPage($0, of: suite, language) } }
+    let stepHints = try suite.stages.filter { try !Handout(suite, .english).steps($0).isEmpty }.map {
+      "Hints/\($0.id)-steps"
+    }
+    return try languages.flatMap { language in
+      try (names + stepHints).map { try HandoutPage($0, of: suite, language) }
+    }
   }
 
   private func files(in folder: URL, endingWith suffix: String) throws -> [String] {
@@ -82,12 +87,16 @@ struct PythonHandoutTests {
       try files(in: $0, endingWith: ".py")
     }
     let examples = pages.flatMap(\.fences).filter { $0.language == "python" }.map(\.text)
+    let steps = LabProcess.repository.appendingPathComponent("Solutions/Steps/python")
+    let patches = suite.stages.flatMap {
+      (try? files(in: steps.appendingPathComponent($0.id), endingWith: ".patch")) ?? []
+    }
     let known = try Self.otherNames.union(
-      matches(of: #"\w+"#, in: (sources + examples).joined(separator: "\n")))
+      matches(of: #"\w+"#, in: (sources + examples + patches).joined(separator: "\n")))
     let paths = try SourceFiles.all(in: starter)
     for span in try Set(pages.flatMap { try spans(in: $0.text) }) {
       if span.hasSuffix(".py") || span.hasPrefix("src/") {
-        #expect(paths.contains { $0.contains(span) }, "\(span)")
+        #expect((paths + patches).contains { $0.contains(span) }, "\(span)")
         continue
       }
       // Commands, ids of scenarios and requirements, strings and other files.

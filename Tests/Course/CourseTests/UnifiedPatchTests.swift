@@ -1,4 +1,4 @@
-import Builds
+import CourseFolder
 import Foundation
 import Platform
 import Testing
@@ -38,5 +38,14 @@ struct UnifiedPatchTests {
   @Test("a patch without a change is an error")
   func empty() {
     #expect(throws: LabError.self) { try patch("nothing here\n") }
+  }
+
+  @Test func `A patch creates a file only if it says that the file is new`() throws {
+    var contents: [String: Data] = [:]
+    #expect(throws: LabError.self) { try patch(change).apply(to: &contents) }
+    let creation = try patch("--- /dev/null\n+++ b/x\n@@ -0,0 +1,2 @@\n+one\n+two\n")
+    try creation.apply(to: &contents)
+    #expect(contents["x"] == Data("one\ntwo\n".utf8))
+    #expect(throws: LabError.self) { try creation.apply(to: &contents) }
   }
 }

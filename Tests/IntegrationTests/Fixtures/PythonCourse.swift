@@ -41,4 +41,13 @@ struct PythonCourse {
     try lines.joined(separator: "\n").write(to: file, atomically: true, encoding: .utf8)
     return "\(week.lastPathComponent)/\(path):\(index + 1)"
   }
+
+  /// Applies the patches of some of a stage's steps.
+  func complete(_ stage: String, steps: ClosedRange<Int>) throws {
+    for step in steps {
+      let patch =
+        "'\(LabProcess.repository.path)'/Solutions/Steps/python/\(stage)/\(String(format: "%02d", step))-*"
+      try #require(try shell("GIT_CEILING_DIRECTORIES='\(folder.path)' git apply \(patch)").status == 0)
+    }
+  }
 }

@@ -45,8 +45,10 @@ struct CalendarTests {
     }
     for suite in Suites.core {
       for stage in suite.stages {
-        let file = LabProcess.repository.appendingPathComponent("Labs/\(suite.folder)/Handout/\(stage.id).md")
-        let named = try String(contentsOf: file, encoding: .utf8).matches(of: /\b[1-4][A-G]\b/).map {
+        let pages = try ["", "-reference"].map {
+          try HandoutPage("Handout/\(stage.id)\($0)", of: suite, .english).text
+        }
+        let named = pages.joined().matches(of: /\b[1-4][A-G]\b/).map {
           String($0.0)
         }
         #expect(

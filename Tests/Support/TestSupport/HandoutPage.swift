@@ -29,9 +29,9 @@ package struct HandoutPage: CustomStringConvertible {
     try self.init("Handout/\(stage.id)", of: suite, language)
   }
 
-  /// The pages of a week: its own, and one a stage.
+  /// The pages of a week: its own, and two for each stage.
   package static func names(of suite: Suite) -> [String] {
-    ["README"] + suite.stages.map { "Handout/\($0.id)" }
+    ["README"] + suite.stages.flatMap { ["Handout/\($0.id)", "Handout/\($0.id)-reference"] }
   }
 
   // MARK: Parts

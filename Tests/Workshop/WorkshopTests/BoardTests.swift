@@ -77,4 +77,14 @@ struct BoardTests {
     let json = String(decoding: try JSONEncoder().encode(forged) + JSONEncoder().encode(room), as: UTF8.self)
     #expect(!json.contains("rude") && json.contains("failed"))
   }
+
+  @Test(arguments: [3, 0, 8, Int.min]) func `A row shows a step only if it is in range`(step: Int) {
+    var report = ProgressReport(stage: "1A")
+    report.step = step
+    report.stepCount = 7
+    var activity = Activity(joined: now)
+    activity.report = (report, now)
+    let row = BoardRow(id: "a", name: "", activity: activity, catalog: catalog, now: now)
+    #expect(row.step == (step == 3 ? 3 : nil))
+  }
 }

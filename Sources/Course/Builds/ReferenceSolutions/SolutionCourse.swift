@@ -64,8 +64,13 @@ public enum SolutionCourse {
 
   /// A worker's folder with the starter, the solution's sources in their place, and a patch if one is given.
   ///
-  /// - Parameter design: The folder of another solution, whose `Sources` replace all of the starter's.
-  public static func make(_ suite: Suite, design: URL? = nil, patch: URL? = nil, worker: Int = 0) throws
+  /// - Parameters:
+  ///   - design: The folder of another solution, whose `Sources` replace all of the starter's.
+  ///   - replacement: Files to use instead of any solution's.
+  public static func make(
+    _ suite: Suite, design: URL? = nil, patch: URL? = nil,
+    replacingSourcesWith replacement: [String: Data]? = nil, worker: Int = 0
+  ) throws
     -> Course
   {
     let repository = try repository()
@@ -81,9 +86,10 @@ public enum SolutionCourse {
     var contents: [String: Data] = [:]
     for file in try Starter(suite).files { contents[file.name] = file.contents }
     if design != nil { contents = contents.filter { !$0.key.hasPrefix(sources) } }
-    for path in try SourceFiles.all(in: solution) where path.hasPrefix(sources) {
+    for path in try SourceFiles.all(in: solution) where path.hasPrefix(sources) && replacement == nil {
       contents[path] = try Data(contentsOf: solution.appendingPathComponent(path))
     }
+    contents.merge(replacement ?? [:]) { $1 }
     if let patch { try UnifiedPatch(file: patch).apply(to: &contents) }
     for path in (try? SourceFiles.all(in: week)) ?? []
     where contents[path] == nil && !path.hasPrefix(".build") {

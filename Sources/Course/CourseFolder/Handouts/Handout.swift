@@ -39,6 +39,28 @@ public struct Handout: Sendable {
     return lines[start..<end].joined(separator: "\n")
   }
 
+  /// The name of the page with a stage's contract, scenarios and requirements. An introduction's stages have none.
+  package static func referenceName(of stage: Stage) -> String { stage.id + "-reference" }
+
+  /// The steps that `lab next` checks: the numbered sections of a stage's part. There are none without checks.
+  package func steps(_ stage: Stage) throws -> [StageStep] {
+    let checks = try StageStep.Check.read(of: stage, in: suite, folder: folder)
+    guard !checks.isEmpty else { return [] }
+    let sections = try part(stage).components(separatedBy: "\n##")
+    return try zip(1..., checks).map { number, check in
+      let mark = "# \(number). "
+      guard let section = sections.first(where: { $0.hasPrefix(mark) })?.dropFirst(mark.count) else {
+        throw LabError(translatable: "the handout of \(stage.id) has no step \(number)")
+      }
+      let title = section.prefix { $0 != "\n" }
+      let text = section.dropFirst(title.count).trimmingCharacters(in: .whitespacesAndNewlines)
+      return StageStep(number: number, title: String(title), text: text, check: check)
+    }
+  }
+
+  /// One hint for each of a stage's steps.
+  package func stepHints(_ stage: Stage) -> [Hint] { Hint.all(in: text("Hints/\(stage.id)-steps") ?? "") }
+
   /// A page beside the stages' parts.
   public func essay(_ name: String) throws -> String {
     guard let text = text("Handout/\(name)") else {

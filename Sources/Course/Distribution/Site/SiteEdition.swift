@@ -53,8 +53,12 @@ struct SiteEdition {
     }
     // An introduction's stages are sections of its one page.
     let stages = suite.kind == .introduction ? [] : suite.stages
+    let stagePages = try stages.flatMap { stage in
+      let reference = Handout.referenceName(of: stage)
+      return try [page(stage.id, handout.part(stage)), page(reference, handout.essay(reference))]
+    }
     return try [Page(name: suite.week, path: "\(suite.week)/index.html", markdown: handout.week())]
-      + stages.map { try page($0.id, handout.part($0)) }
+      + stagePages
       + suite.essaysInLanguage.map { try page($0, handout.essay($0)) }
   }
 

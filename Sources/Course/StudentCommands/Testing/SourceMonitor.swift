@@ -1,6 +1,10 @@
 import Builds
+import Curriculum
 import Foundation
+import Platform
 import Synchronization
+import TerminalOutput
+import TestReports
 
 /// Notices that a week's sources have been saved with changes. Any thread may ask, as often as it likes.
 final class SourceMonitor: Sendable {
@@ -29,6 +33,23 @@ final class SourceMonitor: Sendable {
       }
       return state.hasChanged
     }
+  }
+
+  /// Shows a status line, and waits for one of some keys. Nil after a change, or a key that asks for another run.
+  func wait(forKeyIn accepted: String, state: Text, choices: Text, on screen: TestScreen) -> Character? {
+    let keys = Keys()
+    let listed: Text = keys == nil ? "" : choices
+    let line: Text = "\(state) · watching \(build.suite.week)/\(listed)"
+    if Screen.moves { screen.progress.begin(line) } else { Screen.note(line) }
+    defer { screen.progress.erase() }
+    repeat {
+      switch keys?.next(withinMilliseconds: 300) {
+      case "r", "\n", "\r": return nil
+      case let key? where accepted.contains(key): return key
+      default: if keys == nil { Thread.sleep(forTimeInterval: 0.3) }
+      }
+    } while !hasChanged
+    return nil
   }
 
   private func differs() -> Bool {

@@ -52,6 +52,13 @@ package struct TestRun {
     self.suite = course.asStarted(suite)
   }
 
+  var mode: RunMode {
+    // A process per node takes about twelve times as long.
+    let factor = (isApart ? 12 : 1) * suite.language.processorTimeFactor
+    let budget = seeds == nil && soakDuration == nil ? Self.processorBudget * factor : nil
+    return .student(isApart: isApart, budget: budget)
+  }
+
   package func perform(on screen: TestScreen) throws -> RunReport {
     var screen = screen
     screen.sources = course.sourceLocator(of: suite)
@@ -92,11 +99,8 @@ package struct TestRun {
     let warnings = WeekBuild.warnings(of: program) + (versionCheck?.warnings() ?? [])
     for warning in warnings { screen.warn(warning) }
 
-    // A process per node takes about twelve times as long.
-    let factor = (isApart ? 12 : 1) * suite.language.processorTimeFactor
-    let budget = seeds == nil && soakDuration == nil ? Self.processorBudget * factor : nil
     var runner = SuiteRunner(
-      program: program, baseSeed: seed, mode: .student(isApart: isApart, budget: budget), tiers: tiers
+      program: program, baseSeed: seed, mode: mode, tiers: tiers
     ) {
       [screen] in screen.progress.advance(to: $0)
     }
@@ -111,12 +115,13 @@ package struct TestRun {
       \.english)
     report.shrunk = story.flatMap { explainer.shrunk[$0.scenario] }
     try recorder.finish(&report)
+    try advanceSteps(after: report)
     if !showsPrints { screen.pointOutPrints(of: report) }
     screen.finish(report, explained: story, next: try next(after: report, explained: story, runner))
     return report
   }
 
-  private func stopIfCancelled(_ recorder: RunRecorder) throws {
+  func stopIfCancelled(_ recorder: RunRecorder) throws {
     guard isCancelled() else { return }
     try recorder.abandon()
     throw CancellationError()
@@ -138,10 +143,10 @@ package struct TestRun {
       return try hunt.next(
         after: report, of: suite, hasAllSeeds: seeds == nil && soakDuration == nil, runner: runner)
     }
-    return suite.kind == .project
-      ? Advice.next(afterProject: report, explained: story)
-      : Advice.next(
-        after: report, try currentAgenda(), isWholeWeek: names.isEmpty && !runsAll, explained: story)
+    guard suite.kind != .project else { return Advice.next(afterProject: report, explained: story) }
+    let agenda = try currentAgenda()
+    return try report.mainFailure(explained: story).flatMap { try stepAdvice(on: $0.result, agenda) }
+      ?? Advice.next(after: report, agenda, isWholeWeek: names.isEmpty && !runsAll, explained: story)
   }
 
   /// The agenda with all results so far.

@@ -23,7 +23,7 @@ package struct Watch {
     Interrupt.beforeEnding { Keys.restore() }
     var current = run
     while true {
-      if Screen.moves && Screen.isTerminal(.output) { Screen.say(verbatim: "\u{1B}[H\u{1B}[2J") }
+      Self.clearScreen()
       let sources = try SourceMonitor(WeekBuild(run.suite, in: run.course))
       current.isCancelled = { sources.hasChanged }
       let report: RunReport
@@ -49,6 +49,10 @@ package struct Watch {
         }
       }
     }
+  }
+
+  static func clearScreen() {
+    if Screen.moves && Screen.isTerminal(.output) { Screen.say(verbatim: "\u{1B}[H\u{1B}[2J") }
   }
 
   /// Shows a quick result and continues with all seeds, unless the student has chosen the seeds.
@@ -90,24 +94,18 @@ package struct Watch {
   }
 
   private func wait(for sources: SourceMonitor, _ report: RunReport) throws -> Wish {
-    let keys = Keys()
     // A provisional result stands right above, and would push the keys off the line.
     var points: Text = report.isProvisional ? "provisional" : report.pointsInWords
     if report.outcome == .didNotBuild { points = "did not build" }
-    let choices: Text = keys == nil ? "" : " · r again · a all · f failing · h hint · q quit"
-    let line: Text = "\(points) · watching \(run.suite.week)/\(choices)"
-    if Screen.moves { screen.progress.begin(line) } else { Screen.note(line) }
-    defer { screen.progress.erase() }
-    while true {
-      switch keys?.next(withinMilliseconds: 300) {
-      case "r", "\n", "\r": return .again
-      case "a": return .everything
-      case "f": if !report.failures.isEmpty { return .failing }
-      case "h": return .hint
-      case "q": return .leave
-      default: if keys == nil { Thread.sleep(forTimeInterval: 0.3) }
-      }
-      if sources.hasChanged { return .again }
+    let keys = report.failures.isEmpty ? "ahq" : "afhq"
+    switch sources.wait(
+      forKeyIn: keys, state: points, choices: " · r again · a all · f failing · h hint · q quit", on: screen)
+    {
+    case "a": return .everything
+    case "f": return .failing
+    case "h": return .hint
+    case "q": return .leave
+    default: return .again
     }
   }
 }

@@ -1,3 +1,4 @@
+import CourseFolder
 import Curriculum
 import Foundation
 import Languages
@@ -30,21 +31,26 @@ package struct CatchUpCode {
 
   /// The ids of the stages that catch-up code can end with.
   package static func availableStages(of suite: Suite, in repository: URL) -> [String] {
-    suite.stages.map(\.id).filter {
-      FileManager.default.fileExists(atPath: folder(of: $0, suite, in: repository).path)
+    // A stage with steps but without catch-up code has no folder in the standard language.
+    let standard = suite.written(in: ProgrammingLanguages.standard)
+    return suite.stages.map(\.id).filter {
+      FileManager.default.fileExists(atPath: folder(of: $0, standard, in: repository).path)
     }
   }
 
-  /// Copies the files of each available stage, up to the last, over the starter.
+  /// Applies the files and patches of each available stage, up to the last, to the starter.
   package init(_ suite: Suite, through lastStage: String, in repository: URL) throws {
     self.suite = suite
     stages = Self.availableStages(of: suite, in: repository).prefix { $0 != lastStage } + [lastStage]
     files = try GradedPackage.starter(of: suite)
     let layout = suite.language.layout
     for folder in stages.map({ Self.folder(of: $0, suite, in: repository) }) {
-      for path in try SourceFiles.all(in: folder) {
+      for path in try SourceFiles.all(in: folder).sorted() {
         let content = try Data(contentsOf: folder.appendingPathComponent(path))
         if layout.isStudentSource(path, of: suite) { files[path] = content }
+        if path.hasSuffix(".patch") {
+          try UnifiedPatch(file: folder.appendingPathComponent(path)).apply(to: &files)
+        }
         guard path == Self.listName else { continue }
         for listed in String(decoding: content, as: UTF8.self).split(separator: "\n").map(String.init) {
           files[listed] = try Data(
@@ -70,7 +76,10 @@ package struct CatchUpCode {
     files = sources.files
   }
 
-  private static func folder(of stage: String, _ suite: Suite, in repository: URL) -> URL {
-    repository.appendingPathComponent("Solutions/CatchUp/\(suite.language.id)/\(stage)")
+  /// The patches of a stage's steps, if this language has them, or else the stage's catch-up files.
+  package static func folder(of stage: String, _ suite: Suite, in repository: URL) -> URL {
+    let steps = repository.appendingPathComponent("Solutions/Steps/\(suite.language.id)/\(stage)")
+    return FileManager.default.fileExists(atPath: steps.path)
+      ? steps : repository.appendingPathComponent("Solutions/CatchUp/\(suite.language.id)/\(stage)")
   }
 }

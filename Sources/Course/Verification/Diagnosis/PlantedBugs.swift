@@ -1,5 +1,6 @@
 import Builds
 import Checkers
+import CourseFolder
 import Curriculum
 import Foundation
 import LabKit

@@ -1,4 +1,5 @@
 import Checkers
+import CourseFolder
 import Curriculum
 import Foundation
 import Platform

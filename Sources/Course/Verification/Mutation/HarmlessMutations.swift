@@ -1,3 +1,4 @@
+import CourseFolder
 import Foundation
 import Languages
 

@@ -33,6 +33,9 @@ package struct BoardRow: Encodable, Sendable {
   /// The id of the stage that they work on.
   package private(set) var stage: String?
   private(set) var stageTitle: Text?
+  /// The step of that stage that they are on, if they use `lab next`.
+  package private(set) var step: Int?
+  private(set) var stepCount: Int?
   private(set) var doneStages: Set<String> = []
   /// What went wrong in their latest run.
   package private(set) var problem: Problem?
@@ -81,6 +84,8 @@ package struct BoardRow: Encodable, Sendable {
     doneStages.formUnion(full)
     stage = nil
     stageTitle = nil
+    step = nil
+    stepCount = nil
     problem = nil
     scenario = nil
     problemSeconds = nil
@@ -94,6 +99,10 @@ package struct BoardRow: Encodable, Sendable {
     func bounded(_ number: Int) -> Int { min(max(0, number), 99_999_999) }
     if let known = report.stage.flatMap({ catalog.stages[$0] }) {
       (stage, stageTitle) = (known.id, known.title)
+      if let number = report.step, let count = report.stepCount.map(bounded), number > 0, number <= count {
+        step = number
+        stepCount = count
+      }
     }
     doneStages = Set(report.doneStages.filter { catalog.stages[$0] != nil })
     hints = bounded(report.hints)

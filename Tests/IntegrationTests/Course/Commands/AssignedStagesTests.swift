@@ -6,8 +6,7 @@ struct AssignedStagesTests {
   /// Week 0 with only 0A solved.
   private func course(settings: String) throws -> PythonCourse {
     let course = try PythonCourse("week0", isSolved: false)
-    let solved = LabProcess.repository.path + "/Solutions/CatchUp/python/0A/src"
-    try #require(try course.shell("cp -r '\(solved)' .").status == 0)
+    try course.complete("0A", steps: 1...1)
     try Data(settings.utf8).write(to: course.folder.appendingPathComponent("course.yaml"))
     return course
   }

@@ -5,6 +5,7 @@ import Foundation
 import Languages
 import Platform
 import Runner
+import StudentCommands
 import TestSupport
 import Testing
 import Weeks
@@ -14,23 +15,19 @@ struct WalkthroughTests {
   private let suite = Week.week0.suite
 
   @Test(.courseFolder)
-  func `Each step ends as the page says, and the last with the solution and a full pass`() throws {
+  func `Each step's edits turn its check green, and the last lead to the solution`() throws {
     let course = try StudentCourse.starter(of: suite).course
-    let page = try HandoutPage("README", of: suite, .english)
-    var results: [ScenarioResult] = []
-    for step in page.text.components(separatedBy: "\n### ").dropFirst() {
-      for edit in Walkthrough(step).edits { try edit.apply(in: course.folder(of: suite)) }
-      let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: 1)
-      results = suite.stages.flatMap(\.scenarios).map { runner.run($0) }
-      let last = try #require(results.first { $0.outcome != .passed } ?? results.last)
-      let line =
-        (last.outcome == .passed ? "✔ " : "✘ ") + last.scenario.id
-        + (last.outcome == .notImplemented ? "  not implemented" : "")
-      #expect(
-        line == step.matches(of: /```text\n(.*)\n/).last.map { String($0.1) },
-        "\(step.prefix(20)): \(last.message ?? "")")
+    func passes(_ step: StageStep) throws -> Bool {
+      let runner = SuiteRunner(
+        program: try WeekBuild(suite, in: course).build(), baseSeed: StepChecker.baseSeed)
+      var checker = StepChecker(suite, in: course, runner: runner)
+      return try checker.check(step) == nil
     }
-    #expect(results.reduce(0) { $0 + $1.points } == suite.maxPoints)
+    for step in try suite.stages.flatMap(Handout(suite, .english).steps) {
+      #expect(try !passes(step), "\(step.title)")
+      for edit in Walkthrough(step.text).edits { try edit.apply(in: course.folder(of: suite)) }
+      #expect(try passes(step), "\(step.title)")
+    }
     for path in ["Sources/Cafe/Client.swift", "Sources/Cafe/Server.swift"] {
       let solution = HandoutPage.labs.appendingPathComponent("../Solutions/\(suite.folder)/\(path)")
       #expect(

@@ -12,25 +12,6 @@ struct PythonPageTests {
     try HandoutPage(name, of: suite.written(in: #require(ProgrammingLanguages.named("python"))), .english)
   }
 
-  @Test func `Each step of the first hour ends as the page says`() throws {
-    let (course, path) = (try PythonCourse("week1", isSolved: false), "src/raft/node.py")
-    let hour = try #require(try page("README", of: Suites.week1).section("The first hour"))
-    let file = course.week.appendingPathComponent(path)
-    #expect(hour.fences.count { $0.language == "text" } == 5)
-    for fence in hour.fences where fence.language != "sh" {
-      if fence.language == "text" {
-        let screen = try course.lab("test", "1A.elect", "--seed", "1").output.replacing("week1/", with: "")
-        #expect(screen.contains(fence.text.components(separatedBy: "  ")[0]), "\(screen)")
-      } else if fence.text.hasPrefix("    def ") {
-        // A later definition replaces an earlier one.
-        try (Data(contentsOf: file) + Data("\n\(fence.text)\n".utf8)).write(to: file)
-      } else {
-        try course.insert(
-          fence.text.trimmingCharacters(in: .whitespaces), before: "self.last_applied =", in: path)
-      }
-    }
-  }
-
   @Test(arguments: Suites.all.map(\.week))
   func `The examples pass under pytest right after the start`(week: String) throws {
     let (course, suite) = try (

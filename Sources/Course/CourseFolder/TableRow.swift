@@ -1,14 +1,15 @@
 import Foundation
 import Platform
 
-/// A row of one of the tab-separated files beside the mutants.
-struct TableRow {
-  let cells: [String]
+/// A row of one of the tab-separated files among the course's own files.
+package struct TableRow {
+  /// The values, without the spaces around them.
+  package let cells: [String]
   /// The file and the line.
-  let location: String
+  package let location: String
 
   /// Reads a file without a header, in which no cell is empty. A missing file has no rows.
-  static func all(in file: URL, columns: [String]) throws -> [TableRow] {
+  package static func all(in file: URL, columns: [String]) throws -> [TableRow] {
     guard FileManager.default.fileExists(atPath: file.path) else { return [] }
     let data = try Data(contentsOf: file)
     let isWide = data.starts(with: [0xFF, 0xFE]) || data.starts(with: [0xFE, 0xFF])

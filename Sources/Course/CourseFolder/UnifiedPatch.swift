@@ -70,7 +70,8 @@ public struct UnifiedPatch {
   /// Applies every hunk. The lines that it changes must be in the file exactly once; at which line does not matter.
   public func apply(to contents: inout [String: Data]) throws {
     for (path, hunk) in hunks {
-      guard let data = contents[path] else {
+      // A new file's hunk starts at line 0.
+      guard let data = contents[path] ?? (hunk.firstLine == 0 ? Data() : nil) else {
         throw LabError("\(file.path) changes \(path), which does not exist")
       }
       var lines = String(decoding: data, as: UTF8.self).components(separatedBy: "\n")

@@ -1,0 +1,63 @@
+import Curriculum
+import Foundation
+import Languages
+import Platform
+import Runner
+
+/// One small task on the way through a stage. It earns no points.
+package struct StageStep: Sendable {
+  /// What shows that a step is done.
+  package enum Check: Sendable {
+    /// A test in the student's folder, by the name that its test runner selects it with.
+    case visibleTest(String)
+    /// Scenarios with their scripted seeds alone.
+    case scripted([Scenario])
+    /// Scenarios with all their seeds.
+    case all([Scenario])
+  }
+
+  /// The table of checks in a week's folder.
+  static let tableFile: String = "steps.tsv"
+
+  /// Counted from 1 in its stage.
+  package let number: Int
+  /// The heading in the handout, without the number.
+  package let title: String
+  /// The instructions, as Markdown.
+  package let text: String
+  /// It fails before the step, and passes after it.
+  package let check: Check
+}
+
+extension StageStep.Check {
+  /// The scenarios as the check runs them; none for a visible test.
+  package var scenarios: [Scenario] {
+    switch self {
+    case .visibleTest: []
+    case .scripted(let scenarios): scenarios.map(\.scripted)
+    case .all(let scenarios): scenarios
+    }
+  }
+
+  /// Whether it runs a scenario with seeds of this kind. A failure without a seed concerns all kinds.
+  package func includes(_ scenario: String, seed: UInt64?) -> Bool {
+    if case .scripted = self, seed.map(Scenario.isScripted) != true { return false }
+    return scenarios.contains { $0.id == scenario }
+  }
+
+  /// Reads a stage's checks, in order.
+  static func read(of stage: Stage, in suite: Suite, folder: URL) throws -> [Self] {
+    let rows = try TableRow.all(
+      in: folder.appendingPathComponent(StageStep.tableFile), columns: ["stage", "kind", "names"])
+    return try rows.filter { $0.cells[0] == stage.id }.map { row in
+      let names = row.cells[2].split(separator: " ").map(String.init)
+      let prefix = suite.language.id + ":"
+      switch (row.cells[1], names.first { $0.hasPrefix(prefix) }) {
+      case ("test", let name?): return .visibleTest(String(name.dropFirst(prefix.count)))
+      case ("scripted", _): return .scripted(try suite.selection(names).flatMap(\.scenarios))
+      case ("all", _): return .all(try suite.selection(names).flatMap(\.scenarios))
+      default: throw LabError(translatable: "\(row.location): this is not a check for \(suite.language.name)")
+      }
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import ArgumentParser
+import CourseFolder
+import Curriculum
+import Platform
+import StudentCommands
+import TerminalOutput
+import WorkshopClient
+
+struct NextCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "next", abstract: "Check your code, and show the next small step.",
+    discussion:
+      "Steps earn no points, and any design that passes the stage has passed them all. The exit code is 0 whenever a step is shown."
+  )
+
+  @Argument(help: "The stage, such as 1A, or a week. By default, the stage that you are working on.")
+  var stage: String?
+  @Option(help: "The week, where it is not clear from the folder.") var week: String?
+  @Flag(help: "Show why the step's check fails, instead of the step.") var explain: Bool = false
+  @Flag(help: "Check again whenever a source file changes.") var watch: Bool = false
+
+  func run() throws {
+    try Lab.refuseInHunt()
+    let course = try Lab.openCourse()
+    let agenda = try Lab.agenda(of: course)
+    let weekAsStage = stage.flatMap { try? Lab.suite($0) }?.week
+    let namedWeek = week ?? weekAsStage ?? stage.flatMap(Lab.suite(withStage:))?.week
+    let suite = try Lab.suite(in: course, named: namedWeek, following: agenda)
+    guard suite.kind != .project else { throw UsageError("a project has no steps. See: lab read projects") }
+    var entry =
+      agenda.onStep(in: suite.week) ?? namedWeek.flatMap { _ in agenda.next(in: suite.week) }
+      ?? agenda.next(from: suite.week)
+    if let stage, weekAsStage == nil {
+      entry = agenda.entry(for: try suite.stage(named: String(stage.prefix { $0 != "." })).id)
+    }
+    guard let entry else { return Screen.say(agenda.conclusion(in: suite.week)) }
+    guard entry.isStarted else { return Screen.say(entry.invitation) }
+    guard try !Handout(entry.suite, course.language).steps(entry.stage).isEmpty else {
+      Screen.say("lab next does not check the steps of \(entry.stage.id). They are on its page.")
+      return Screen.say(entry.invitation)
+    }
+    try check(entry, of: agenda, in: course)
+  }
+
+  private func check(_ entry: Agenda.Entry, of agenda: Agenda, in course: Course) throws {
+    let suite = try Lab.suite(in: course, named: entry.suite.week)
+    course.warnIfInCopy(of: suite, from: Lab.currentFolder)
+    if let missing = entry.stage.needs.first(where: { !agenda.doneStages.contains($0) }) {
+      Screen.warn("\(entry.stage.id) builds on \(missing), which has not passed yet: lab next \(missing)")
+    }
+    var test = TestRun(course: course, suite: suite)
+    test.agenda = agenda
+    test.didFinish = { Membership(of: course)?.reportInBackground() }
+    var run = StepRun(entry.stage, like: test)
+    run.explains = explain
+    Interrupt.catchAll()
+    Interrupt.beforeEnding { Screen.note("") }
+    if watch {
+      try run.watch()
+    } else if case .didNotBuild = try run.perform() {
+      throw ExitCodes.didNotBuild
+    }
+    if Interrupt.isDeferred { throw ExitCodes.interrupted }
+  }
+}
