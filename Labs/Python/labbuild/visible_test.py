@@ -18,7 +18,7 @@ def _report(outcome: str, text: str = "", file: str = "", line: int = 0) -> str:
 
 
 def _failure(error: BaseException, path: str) -> str:
-    """The error, and the innermost line of the week's own files that led to it."""
+    """The error, and its innermost line in the student's code, or else its line in the test."""
     frames = [
         frame
         for frame in traceback.extract_tb(error.__traceback__)
@@ -27,7 +27,9 @@ def _failure(error: BaseException, path: str) -> str:
     text = f"{type(error).__name__}: {error}"
     if not frames:
         return _report("failed", text, path, getattr(error, "lineno", None) or 1)
-    frame = frames[-1]
+    # A helper may have made the test's assertion.
+    is_in_tests = Path(frames[-1].filename).parent == Path(frames[0].filename).parent
+    frame = frames[0] if is_in_tests else frames[-1]
     place = (str(Path(frame.filename).relative_to(Path.cwd())), frame.lineno or 1)
     if isinstance(error, NotImplementedError):
         return _report("notImplemented", frame.name, *place)

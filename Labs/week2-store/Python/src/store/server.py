@@ -83,10 +83,7 @@ class StoreServer(StoreNode[Message]):
         raise NotImplementedError
 
     def write(self, put: Put, token: Token, context: StoreContext) -> None:
-        """Handles a put or a deletion: replicate it, and reply once a quorum has persisted it.
-
-        If this node is not a replica of the key, forward the write to one that is.
-        """
+        """Handles a put or a deletion: replicate it, and reply once a quorum has persisted it."""
         raise NotImplementedError
 
     def adopt(self, view: MembershipView, token: Token, context: StoreContext) -> None:
