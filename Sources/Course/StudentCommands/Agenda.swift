@@ -191,7 +191,7 @@ package struct Agenda {
           let entries = suite.withPrerequisites(stage).filter(isOpen).map {
             Entry(
               suite: started ?? suite, stage: $0, isBonus: isBonus, isStarted: started != nil,
-              position: position(in: $0))
+              position: self.position(in: $0))
           }
           ranked.append((((isClosed ? 2 : 0) + (isBonus ? 1 : 0), due, position, distance), entries))
         }
