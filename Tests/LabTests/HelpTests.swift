@@ -10,7 +10,8 @@ struct HelpTests {
   @Test(
     "the help texts are those in the folder Help; LAB_WRITE_HELP=1 writes them anew",
     arguments: [
-      "", "start", "test", "status", "replay", "hint", "read", "chart", "submit", "doctor", "demo", "grade",
+      "", "start", "next", "test", "status", "replay", "hint", "read", "chart", "submit", "doctor", "demo",
+      "grade",
       "gradebook", "diagnose", "cluster", "chaos", "check-history", "install", "package", "join", "ask",
       "serve",
     ])

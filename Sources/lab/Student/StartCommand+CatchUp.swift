@@ -44,7 +44,7 @@ extension StartCommand {
         "\(stage) is not due until \(TimeWords.text(due, in: schedule.settings.timeZone)). Submit your own code for it first."
       )
     }
-    guard hasOwnWork else { return Screen.say("\nTo continue, type: lab test") }
+    guard hasOwnWork else { return Screen.say("\nTo continue, type: lab next") }
     let own = course.asStarted(suite)
     for line in try CatchUpSwitch(from: own, to: code, in: target, of: course).lines { Screen.say(line) }
   }

@@ -1,4 +1,5 @@
 import Builds
+import CourseFolder
 import Curriculum
 import Foundation
 import GradePolicy
@@ -12,7 +13,7 @@ import TerminalOutput
 package struct ProvidedCode {
   /// The base code for a similarity check, by path.
   private(set) var files: [String: Data] = [:]
-  /// The lines that each stage's catch-up code adds.
+  /// The lines of each stage's catch-up code that a student would not write by chance.
   private var additions: [(stage: String, lines: Set<String>)] = []
 
   /// Reads the code for these weeks, in all of their programming languages.
@@ -31,7 +32,14 @@ package struct ProvidedCode {
         for (path, content) in code where used.contains(stage) && content != previous[path] {
           files["catch-up-\(stage)/\(path)"] = content
         }
-        additions.append((stage, Self.lines(in: code).subtracting(Self.lines(in: previous))))
+        var added = Self.lines(in: code).subtracting(Self.lines(in: previous))
+        // A student who follows a stage's steps writes nearly the same code, but not the same comments.
+        let hasSteps = try !Handout(suite, .english).steps(suite.stage(named: stage)).isEmpty
+        if hasSteps {
+          added = added.filter { $0.hasPrefix(suite.language.layout.lineComment) || $0.hasPrefix("\"\"\"") }
+        }
+        // A few lines can match by chance.
+        if added.count >= (hasSteps ? 3 : 10) { additions.append((stage, added)) }
         previous = code
       }
     }
@@ -43,8 +51,7 @@ package struct ProvidedCode {
   {
     for row in grades.rows {
       let stages = try row.pieces(of: item).filter { !$0.isFixed }.flatMap(\.grade.stages).filter { stage in
-        // A few lines can match by chance.
-        let candidates = additions.filter { $0.stage == stage.id && $0.lines.count >= 10 }
+        let candidates = additions.filter { $0.stage == stage.id }
         guard !candidates.isEmpty, let digest = stage.digest else { return false }
         let own = Self.lines(in: try gradebook.files(of: digest))
         return candidates.contains { 2 * $0.lines.intersection(own).count > $0.lines.count }
@@ -52,7 +59,7 @@ package struct ProvidedCode {
       guard !stages.isEmpty else { continue }
       Screen.warn(
         """
-        \(Screen.harmless(row.student.id)) is graded in \(stages.map(\.id).joined(separator: ", ")) on code that has most lines \
+        \(Screen.harmless(row.student.id)) is graded in \(stages.map(\.id).joined(separator: ", ")) on code that has distinctive lines \
         of the catch-up code, but not its marker file. See: lab read teaching
         """)
     }

@@ -104,12 +104,16 @@ struct CatchUpTests {
     let python = try #require(Self.suites.first { $0.week == "week1" && $0.language.id == "python" })
     for (path, content) in try CatchUpCode(python, through: "1A", in: LabProcess.repository).files {
       try term.write(content, to: "in/ana/week1/" + path)
-      if CatchUpMarker.stages(ofPath: path).isEmpty { try term.write(content, to: "in/bo/week1/" + path) }
+      guard CatchUpMarker.stages(ofPath: path).isEmpty else { continue }
+      try term.write(content, to: "in/bo/week1/" + path)
+      // Following the steps gives the same code without its comments.
+      let followed = String(decoding: content, as: UTF8.self).replacing(/(?s)""".*?"""|# [^\n]*/, with: "")
+      try term.write(followed, to: "in/cy/week1/" + path)
     }
     try FixedSeeds.installKeys(in: term.folder)
     let grade = "grade in --assignment 1A --seeds 1 --received 2020-09-14 --unsandboxed"
     #expect(try term.lab(grade).matches(of: /(\w+) is graded in 1A/).map(\.1) == ["bo"])
-    #expect(try term.points()["ana"] == "0")
+    #expect(try term.points()["ana"] == "0" && term.points()["cy"] == "15")
     try term.lab("gradebook set bo --assignment 1A 0 --reason provided")
     #expect(try !term.lab(grade).contains("is graded in"))
   }
