@@ -72,10 +72,10 @@ struct SiteTests {
   @Test func `Each edition has its own language and code, and the course's name stays text`() throws {
     let site = try site()
     let (swift, python) = try (
-      text("en/swift/week1/index.html", in: site), text("ko/python/week1/index.html", in: site)
+      text("en/swift/week1/1A.html", in: site), text("ko/python/week1/1A.html", in: site)
     )
-    #expect(swift.contains("mutating func start") && !swift.contains("def start"))
-    #expect(python.contains("def start") && !python.contains("mutating func") && python.contains(">목차<"))
+    #expect(swift.contains("mutating func reset") && !swift.contains("def reset"))
+    #expect(python.contains("def reset") && !python.contains("mutating func") && python.contains(">목차<"))
     #expect(try text("ko/diagrams/1A.1.html", in: site).contains("lang=\"ko\""))
     #expect(try text("en/diagrams/1A.1.html", in: site).contains("lang=\"en\""))
     let front = try text("index.html", in: site)
@@ -86,17 +86,18 @@ struct SiteTests {
     let (site, secrets) = try (site(), SolutionPassages())
     let paths = try SourceFiles.all(in: site).filter { $0.hasSuffix(".html") && !$0.contains("/diagrams/") }
     #expect(paths.filter { $0.contains(/instructor|notes|grading|teaching/) } == [])
-    var count = 0
+    func sources(ofCodeIn html: String) throws -> [String] {
+      let entities = ["lt": "<", "gt": ">", "quot": "\"", "amp": "&"]
+      return secrets.sources(
+        ofPassagesIn: try html.replacingMatches(of: #"<[^>]*>|&(\w+);"#) { entities[$0[1]] ?? "" })
+    }
     // The Korean pages have the same code.
     for path in paths where path.hasPrefix("en/") {
-      let entities = ["lt": "<", "gt": ">", "quot": "\"", "amp": "&"]
-      let page = try text(path, in: site).replacingMatches(of: #"<[^>]*>|&(\w+);"#) { entities[$0[1]] ?? "" }
-      // A handout's first steps show a few lines of the solution on purpose.
-      let found = secrets.sources(ofPassagesIn: page)
-      #expect(found.count <= 12, "\(path) has code of \(Set(found))")
-      count += found.count
+      #expect(try sources(ofCodeIn: text(path, in: site)) == [], "\(path)")
     }
-    #expect(count > 0, "the comparison finds not even the first steps")
+    let passage = try #require(secrets.sources.keys.min())
+    let leak = passage.replacing("&", with: "&amp;").replacing("<", with: "&lt;")
+    #expect(try sources(ofCodeIn: "<pre><code>\(leak)</code></pre>") != [])
   }
 
   @Test func `Options select one edition, which replaces an earlier site and keeps other files`() throws {

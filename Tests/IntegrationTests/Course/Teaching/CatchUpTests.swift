@@ -107,7 +107,8 @@ struct CatchUpTests {
       guard CatchUpMarker.stages(ofPath: path).isEmpty else { continue }
       try term.write(content, to: "in/bo/week1/" + path)
       // Following the steps gives the same code without its comments.
-      let followed = String(decoding: content, as: UTF8.self).replacing(/(?s)""".*?"""|# [^\n]*/, with: "")
+      let followed = String(decoding: content, as: UTF8.self).replacing(/(?s)""".*?"""/, with: "''")
+        .replacing(/# .*/, with: "")
       try term.write(followed, to: "in/cy/week1/" + path)
     }
     try FixedSeeds.installKeys(in: term.folder)
