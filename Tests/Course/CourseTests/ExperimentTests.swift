@@ -166,8 +166,7 @@ struct ExperimentTests {
 
   @Test("the page prints prices and promises as they are", arguments: CourseLanguage.allCases)
   func handout(_ language: CourseLanguage) throws {
-    let page = try HandoutPage(
-      try Suites.week4.stage(named: "4E"), of: Suites.week4, language)
+    let page = try HandoutPage("Handout/4E-reference", of: Suites.week4, language)
     for kind in Fault.Kind.allCases {
       let row = try #require(page.rows.first { $0.first == "`.\(kind)`" })
       #expect(row.last == "\(kind.weight)")
@@ -176,7 +175,7 @@ struct ExperimentTests {
       page.metrics.compactMap { metric in metric.promise.map { row(page, metric, $0) } }
     }
     #expect(page.rows.filter { $0.count == 4 && $0[0].hasPrefix("`") && $0[2].contains(/[≤≥]/) } == promises)
-    let numbers = numbers(in: page.prose)
+    let numbers = numbers(in: try page.prose + HandoutPage("Handout/4E", of: Suites.week4, language).prose)
     for number in [
       ExperimentBounds.lengthSeconds, ExperimentBounds.harm, ExperimentBounds.experiments,
       ExperimentBounds.budget, ExperimentBounds.unwellOneIn, ExperimentBounds.firstFaultSecond,

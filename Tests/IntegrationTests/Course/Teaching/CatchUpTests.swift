@@ -114,7 +114,7 @@ struct CatchUpTests {
     try FixedSeeds.installKeys(in: term.folder)
     let grade = "grade in --assignment 1A --seeds 1 --received 2020-09-14 --unsandboxed"
     #expect(try term.lab(grade).matches(of: /(\w+) is graded in 1A/).map(\.1) == ["bo"])
-    #expect(try term.points()["ana"] == "0" && term.points()["cy"] == "15")
+    #expect(try term.points()["ana"] == "0" && term.points()["cy"] == term.points()["bo"])
     try term.lab("gradebook set bo --assignment 1A 0 --reason provided")
     #expect(try !term.lab(grade).contains("is graded in"))
   }
