@@ -16,7 +16,7 @@ struct UsageTests {
       (["tset"], "Did you mean: lab test"), (["grde"], "Did you mean: lab grade"),
       (["grade", "in", "--asignment", "hw1"], "Did you mean '--assignment'"),
       (["grade", "in"], "Name what to grade"),
-      (["xyzzy"], "There are: start, test"),
+      (["xyzzy"], "There are: start, next"),
       (["start"], "lab start week0"), (["start", "wek1"], "Did you mean week1?"),
       (["start", "week9"], "\"week9\". There is: week0 (The lost reply), week1 (Raft)"),
       (["start", "week1", "--language", "de"], "en (English) and ko"),

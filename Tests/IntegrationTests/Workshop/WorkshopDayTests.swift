@@ -43,7 +43,7 @@ struct WorkshopDayTests {
       try python.shell("sed -i 's/request.id, request.text/request.id, \"\"/' src/cafe/server.py").status == 0
     )
     #expect(
-      try workshop.lab("join", workshop.url, workshop.code(of: "ana"), in: swift).contains("board receives"))
+      try workshop.lab("join", workshop.url, workshop.code(of: "ana"), in: swift).contains("board gets"))
     #expect(
       try workshop.lab("join", workshop.url + "/", workshop.code(of: "bo").lowercased(), in: python.week)
         .contains("김보라"))
