@@ -125,6 +125,7 @@ extension Stage {
   ) { trial in
     let cluster = RaftCluster(trial, in: .administration)
     trial.boot(trial.nodes)
+    if trial.isExtended { return try cluster.electLongerLogFromOlderTerm() }
     if trial.isComposed { try cluster.requireQuietMinority() }
     try cluster.requireQuietLaggard()
     for _ in 0..<2 {
@@ -172,6 +173,7 @@ extension Stage {
     }
     try cluster.calm()
   }
+  .extended(oneIn: 21, clusterSizes: [3])
 
   private static let oneWay = Scenario(
     "1F.oneway", "a node that misses heartbeats does not disrupt the leader", points: 1,

@@ -199,7 +199,7 @@ extension Stage {
       send at most \(StoreBounds.exchangedPercent) % of the size of a full copy in \
       \(StoreBounds.agreementMilliseconds / 1_000) s
       """,
-    seeds: 2, program: "store",
+    seeds: 1, program: "store",
     clusterSizes: [3], isShrunk: false
   ) { trial in
     let clients = StoreClients(
@@ -214,6 +214,8 @@ extension Stage {
     // An earlier outage, long repaired, must leave no traffic behind.
     let repaired = 0..<3 * StoreBounds.differingKeys
     trial.isolate([away])
+    // The two sides then receive the same siblings in different orders.
+    if trial.isExtended { try ManyKeys(trial, client: 8).write(repaired, quorum: 1, through: [away]) }
     for _ in 0..<2 {
       try store.write(repaired, quorum: 2, through: [others[0]])
       try trial.advance(milliseconds: StoreBounds.answerMilliseconds)
@@ -240,6 +242,7 @@ extension Stage {
       .atMost(StoreBounds.exchangedPercent),
       requirement: .antiEntropyTraffic)
   }
+  .extended(oneIn: 2, clusterSizes: [3])
 
   private static let chaos = Scenario(
     "2E.chaos", "all faults combined, with sloppy quorums", points: 4,

@@ -153,6 +153,8 @@ extension Stage {
         clients.behaviour.quorums = [(2, 2)]
         try clients.changeWithSplitViews(service)
         try clients.requireKnowledge(service)
+        try clients.changeSlowly(service)
+        try clients.requireKnowledge(service)
       }
     }
     let clients = StoreClients(

@@ -29,6 +29,9 @@ extension StoreClients {
     try manyKeys?.requireSample(
       through: trial.choices.element(of: reachable), quorum: survivingReplicas,
       citing: level == .membership ? .restartAfterChanges : .acknowledgedWritesVisible)
+    if trial.isComposed, level == .readRepair, trial.lostNodes.isEmpty {
+      try writeAfterUnreplicatedDeletion(key)
+    }
   }
 
   /// The restart would clear whatever an interrupted request has left in memory.
@@ -54,6 +57,21 @@ extension StoreClients {
       try demandWrite(key, by: 0, quorum: quorum, deletes: deletes, nodes: survivingReplicas)
       try readBack(key)
     }
+  }
+
+  /// Only the client's context can tell the other replicas that their version was deleted.
+  private func writeAfterUnreplicatedDeletion(_ key: Int) throws {
+    let holders = trial.choices.shuffled(try locate(name(of: key), askingNode: reachable[0]))
+    try read(key, by: 0, through: holders[0], quorum: replicas)
+    try write(key, by: 0, through: holders[0], quorum: replicas)
+    trial.isolate([holders[0]])
+    try read(key, by: 1, through: holders[0], quorum: 1)
+    try write(key, by: 1, through: holders[0], quorum: 1, deletes: true)
+    try read(key, by: 2, through: holders[0], quorum: 1)
+    try write(key, by: 2, through: holders[1], quorum: 2)
+    try read(key, by: 2, through: holders[1], quorum: 2)
+    trial.heal()
+    try judge()
   }
 
   /// Reads through a fallback replica that reaches one replica, and then leaves it with the only copy of a write.

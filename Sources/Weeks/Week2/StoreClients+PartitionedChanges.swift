@@ -14,11 +14,22 @@ extension StoreClients {
     try changeWithSplitViews(service, to: all, behind: displaced + [before[1]])
   }
 
-  private func changeWithSplitViews(_ service: ViewService, to members: [Int], behind: [Int]) throws {
+  /// Removes a replica in a change that stays open for up to a minute, during which the view service is silent.
+  func changeSlowly(_ service: ViewService) throws {
+    let holders = try shuffledReplicas()
+    try changeWithSplitViews(
+      service, to: service.members.filter { $0 != holders[0] }, behind: Array(holders.prefix(2)),
+      openMilliseconds: trial.choices.element(of: [4_000, 15_000, 60_000]))
+  }
+
+  private func changeWithSplitViews(
+    _ service: ViewService, to members: [Int], behind: [Int], openMilliseconds: Int? = nil
+  ) throws {
     var lastView = service.number
     try change(service, to: members) { _ in
       guard service.number != lastView else { return false }
       lastView = service.number
+      if service.next == nil, let openMilliseconds { try trial.advance(milliseconds: openMilliseconds) }
       let ahead = service.concerned.filter { !behind.contains($0) }
       try read(0, through: behind[0], quorum: replicas)
       trial.partition([behind, ahead])

@@ -71,6 +71,39 @@ struct VersionedStoreTests {
     #expect(teller.broken(.lastWriterWins) == (quorum == 1 ? nil : "Reads see acknowledged writes"))
   }
 
+  @Test(
+    "an empty read's context covers the deleted version, if the read must have seen it", arguments: [2, 3])
+  func contextOfEmptyRead(quorum: Int) {
+    var teller = Teller()
+    let tea = teller.write("tea", quorum: quorum)
+    teller.write(nil, client: 2, knowing: teller.read(tea), quorum: 1)
+    let rice = teller.write("rice", client: 3, knowing: teller.read([], quorum: 1))
+    teller.read(tea, rice)
+    #expect(teller.broken() == (quorum == 3 ? "A superseded version is not a sibling" : nil))
+  }
+
+  @Test("a blind write wins over one that every replica had, unless the members change", arguments: [2, 3])
+  func blindWrite(quorum: Int) {
+    var teller = Teller()
+    let tea = teller.write("tea", quorum: quorum)
+    teller.write("rice", client: 2)
+    teller.read(tea)
+    #expect(teller.broken(.lastWriterWins) == (quorum == 3 ? "Reads see acknowledged writes" : nil))
+    var checker = VersionedStore(.lastWriterWins, replicas: 3)
+    checker.changes = [MembershipChange(view: 1, from: [1, 2, 3], to: [1, 2, 4], openedMicroseconds: 1_600)]
+    #expect(checker.check(teller.history) == .holds)
+  }
+
+  @Test("reads with overlapping quorums choose the same winner", arguments: [1, 2])
+  func sameWinner(quorum: Int) {
+    var teller = Teller()
+    let tea = teller.write("tea")
+    let rice = teller.write("rice", client: 2)
+    teller.read(tea, quorum: quorum)
+    teller.read(rice)
+    #expect((teller.broken(.lastWriterWins) == nil) == (quorum == 1))
+  }
+
   @Test("a failed deletion does not explain a missing write", arguments: [false, true])
   func failedDeletion(hasFailed: Bool) {
     var teller = Teller()
@@ -378,6 +411,7 @@ struct VersionedStoreTests {
       var ideal = Ideal(seed: UInt64(seed))
       for _ in 0..<(5 + seed % 30) { ideal.step() }
       #expect(ideal.teller.verdict() == .holds, "seed \(seed)")
+      #expect(ideal.teller.verdict(.lastWriterWins) == .holds, "seed \(seed)")
       // One last read leaves out a version that is there, or brings one back that is not.
       let values = ideal.present.filter { name in
         ideal.teller.history.writes.contains { $0.name == name && $0.value != nil && !isExcused($0, ideal) }

@@ -17,7 +17,7 @@ public struct VersionedStore: Sendable {
   public var concurrency: Concurrency
   /// How many replicas a key has.
   public var replicas: Int
-  /// The membership changes so far. They decide which requirement a violation cites, not whether there is one.
+  /// The membership changes so far.
   package var changes: [MembershipChange] = []
 
   public init(_ concurrency: Concurrency, replicas: Int) {
@@ -27,7 +27,8 @@ public struct VersionedStore: Sendable {
 
   /// Whether the reads of a history are what the store promises. Linear in the reads times the writes.
   public func check(_ history: VersionHistory) -> Verdict {
-    let key = KeyHistory(history, replicas: replicas)
+    let key = KeyHistory(history, replicas: replicas, hasFixedReplicas: changes.isEmpty)
+    var losers = Array(repeating: WriteSet(), count: history.writes.count)
     for read in history.reads {
       if let violation = key.invention(in: read) ?? key.repetition(in: read)
         ?? key.impossibleSiblings(in: read)
@@ -37,6 +38,9 @@ public struct VersionedStore: Sendable {
       let due = key.writes.indices.filter { key.isDue($0, at: read) }
       if let missed = key.return(of: due, in: read) ?? key.loss(of: due, in: read, concurrency) {
         return .violated(missed.explained(in: history, changes: changes))
+      }
+      if concurrency == .lastWriterWins, let reversal = key.reversal(of: due, in: read, losers: &losers) {
+        return .violated(reversal)
       }
     }
     return .holds
@@ -66,6 +70,8 @@ private struct WriteSet {
 private struct KeyHistory {
   let history: VersionHistory
   private let replicas: Int
+  /// In a membership change, a new replica may assign a timestamp before it has received the key.
+  private let hasFixedReplicas: Bool
   /// By each write, the writes that its client had read, and all that those supersede.
   private var superseded: [WriteSet] = []
   /// By each write, those in whose place it may stand: what it supersedes, and earlier writes of the same client, and those in
@@ -76,7 +82,8 @@ private struct KeyHistory {
 
   var writes: [VersionHistory.Write] { history.writes }
 
-  init(_ history: VersionHistory, replicas: Int) {
+  init(_ history: VersionHistory, replicas: Int, hasFixedReplicas: Bool) {
+    self.hasFixedReplicas = hasFixedReplicas
     self.history = history
     self.replicas = replicas
     places = Dictionary(
@@ -94,6 +101,13 @@ private struct KeyHistory {
         known.insert(seen)
         known.formUnion(superseded[seen])
         passed.formUnion(replaceable[seen])
+      }
+      if let source = write.context.map({ history.reads[$0] }) {
+        // A context also covers what the read must have seen and did not list. A deletion may be forgotten, but not undone.
+        for seen in (0..<place).reversed() where !known.contains(seen) && isDue(seen, at: source) {
+          if writes[seen].value != nil { known.insert(seen) }
+          known.formUnion(superseded[seen])
+        }
       }
       superseded.append(known)
       passed.formUnion(known)
@@ -116,7 +130,22 @@ private struct KeyHistory {
     if writes[rival].value == nil, let read = writes[write].context, isDue(rival, at: history.reads[read]) {
       return false
     }
-    return !superseded[write].contains(rival)
+    return !superseded[write].contains(rival) && !isOnAllReplicas(rival, before: write)
+  }
+
+  /// Whether every replica had one write before another began, so that the second needs a greater timestamp.
+  private func isOnAllReplicas(_ earlier: Int, before later: Int) -> Bool {
+    hasFixedReplicas && writes[earlier].quorum == replicas && !writes[earlier].isSloppy
+      && !writes[later].isSloppy
+      && writes[earlier].acknowledgedMicroseconds ?? .max < writes[later].callMicroseconds
+  }
+
+  /// The deletions that a read may have omitted.
+  private func deletions(before read: VersionHistory.Read) -> [Int] {
+    writes.indices.filter {
+      writes[$0].value == nil && !writes[$0].hasFailed
+        && writes[$0].callMicroseconds <= read.returnMicroseconds
+    }
   }
 
   private func found(in read: VersionHistory.Read) -> [Int] { read.found.compactMap { places[$0.name] } }
@@ -178,8 +207,11 @@ private struct KeyHistory {
         siblings.seen = [siblings.seen, origin].joined(by: " ")
         siblings.witnesses.insert(source.witness, at: 1)
       }
+      let listed = writes[newer].context.map { self.found(in: history.reads[$0]) } ?? []
       siblings.expected =
-        "a record with \(writes[newer].name) drops \(writes[older].name), which that put's context covers"
+        listed.contains { $0 == older || superseded[$0].contains(older) }
+        ? "a record with \(writes[newer].name) drops \(writes[older].name), which that put's context covers"
+        : "that read's context covers \(writes[older].name), although its result does not list it"
       siblings.include(nodes: [writes[newer].node].compactMap(\.self))
       return siblings
     }
@@ -208,19 +240,12 @@ private struct KeyHistory {
     -> MissedWrite?
   {
     let found = found(in: read)
-    // A deletion may have been left out of what was returned.
-    let deletions = writes.indices.filter {
-      writes[$0].value == nil && !writes[$0].hasFailed
-        && writes[$0].callMicroseconds <= read.returnMicroseconds
-    }
+    let deletions = deletions(before: read)
     let heirs = found + deletions
     for write in due where writes[write].value != nil && !found.contains(write) {
-      let isExcused =
-        switch concurrency {
-        case .siblings: heirs.contains { replaceable[$0].contains(write) }
-        case .lastWriterWins: (found.isEmpty ? deletions : found).contains { mayWin($0, over: write) }
-        }
-      if isExcused { continue }
+      let rivals = found.isEmpty ? deletions : found
+      if concurrency == .lastWriterWins, rivals.contains(where: { mayWin($0, over: write) }) { continue }
+      if heirs.contains(where: { replaceable[$0].contains(write) }) { continue }
       let missing = acknowledgement(write, read)
       let words = read.result
       let reason: Text =
@@ -231,11 +256,37 @@ private struct KeyHistory {
           "The result must include \(missing), because no client that wrote \(words) had read it."
         case .lastWriterWins where found.isEmpty:
           "The result must include \(missing), because no client has deleted it since."
+        case .lastWriterWins where found.allSatisfy({ isOnAllReplicas($0, before: write) }):
+          "The result must include \(missing), which is newer because every replica had \(words) before it began."
         case .lastWriterWins:
           "The result must include \(missing), which is newer because its client had read \(words)."
         }
       let lost = violation(.acknowledgedWritesVisible, read, [write], read.found.map(\.name), reason)
       return MissedWrite(write: writes[write], read: read, returnsSuperseded: false, violation: lost)
+    }
+    return nil
+  }
+
+  /// A write that wins over one to which it lost in an earlier read.
+  ///
+  /// - Parameter losers: By each write, those that it has won over so far.
+  func reversal(of due: [Int], in read: VersionHistory.Read, losers: inout [WriteSet]) -> Violation? {
+    guard hasFixedReplicas, read.found.count == 1, let winner = found(in: read).first,
+      !writes[winner].isRepeated
+    else { return nil }
+    let successors = [winner] + deletions(before: read)
+    for loser in due where loser != winner && writes[loser].value != nil {
+      // A store with siblings chooses no winner: it drops a version only for one that replaces it.
+      if successors.contains(where: { replaceable[$0].contains(loser) }) { continue }
+      losers[winner].insert(loser)
+      guard losers[loser].contains(winner) else { continue }
+      return violation(
+        .acknowledgedWritesVisible.headed("Every read chooses the same winner"), read, [loser, winner],
+        [writes[winner].name],
+        """
+        An earlier read with R + W > N returned \(writes[loser].name) instead of \(writes[winner].name). Only one \
+        of two acknowledged writes can be the newer one.
+        """)
     }
     return nil
   }
@@ -257,7 +308,7 @@ private struct KeyHistory {
     let seen = read.map(found) ?? []
     if seen.contains(older) { return Text(verbatim: writes[older].name) }
     guard let next = seen.first(where: { superseded[$0].contains(older) }) else {
-      return Text(verbatim: writes[older].name)
+      return "the key after \(writes[older].name) was deleted or replaced"
     }
     return "\(writes[next].name), which supersedes \(writes[older].name)"
   }
