@@ -10,6 +10,8 @@ public struct SourceLayout: Sendable {
   public let sourceSuffix: String
   /// What starts a comment.
   public var lineComment: String = "//"
+  /// What starts a declaration's documentation.
+  package var docComment: String = "///"
   /// The words that come before the name of a function or a property where it is declared.
   package var functionKeywords: Set<String> = ["func", "var"]
   /// The file that editors and test runners read: "Package.swift".

@@ -10,7 +10,7 @@ public enum VisibleTestResult: Sendable {
   case failed(Text)
 
   /// The limit is on processor time, so that a busy machine fails no test.
-  private static let maxSeconds: Int = 20
+  private static let maxSeconds: Int = 10
 
   /// The failure of a test that gave no verdict.
   static var unfinished: VisibleTestResult {

@@ -14,6 +14,9 @@ package struct StepPosition: Sendable, Equatable {
 
   /// "step 3 of 7"
   package var text: Text { "step \(number) of \(count)" }
+
+  /// The name under which this step's hint is recorded, in place of a stage's id.
+  package var hintKey: String { "\(stage)/\(number)" }
 }
 
 extension ProgressStore {

@@ -32,14 +32,13 @@ package enum Hints {
       let hint = handout.stepHints(stage).dropFirst(position.number - 1).first
     else { return try stageLines() }
     let stepLines = text(hint, heading: "Hint on \(stage.id), \(position.text): \(hint.title)") + [""]
-    let key = "\(stage.id)/\(position.number)"
-    if try store.hintsShown(week: suite.week, stage: key) > 0 {
+    if try store.hintsShown(week: suite.week, stage: position.hintKey) > 0 {
       let hasStageHints = try store.hintsShown(week: suite.week, stage: stage.id) > 0
       if again, !hasStageHints { return stepLines.dropLast() }
       return try (again ? stepLines : []) + stageLines()
     }
     guard !again else { return try stageLines() }
-    try store.recordHints(1, week: suite.week, stage: key)
+    try store.recordHints(1, week: suite.week, stage: position.hintKey)
     return stepLines + ["For hints on the whole stage, type again: lab hint \(stage.id)"]
   }
 

@@ -39,7 +39,7 @@ package struct ProgressReport: Codable, Sendable, Equatable {
   package var problem: Problem?
   /// The time since the latest run; nil if there is none.
   package var idleSeconds: Int?
-  /// How many hints of `stage` they have read.
+  /// How many hints of `stage` and of their current step they have read.
   package var hints: Int = 0
   /// The id of their programming language.
   package var programmingLanguage: String?

@@ -36,6 +36,7 @@ extension ProgressReport {
     programmingLanguage = course.latestProgrammingLanguage(among: suites)?.id
     if let week = suites.first(where: { $0.stages.contains { $0.id == stage } }), let stage {
       hints = try store.hintsShown(week: week.week, stage: stage)
+      if let position { hints += try store.hintsShown(week: week.week, stage: position.hintKey) }
       programmingLanguage = course.programmingLanguage(of: week)?.id ?? programmingLanguage
     }
   }

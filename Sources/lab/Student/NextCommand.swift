@@ -4,7 +4,6 @@ import Curriculum
 import Platform
 import StudentCommands
 import TerminalOutput
-import WorkshopClient
 
 struct NextCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -35,7 +34,7 @@ struct NextCommand: ParsableCommand {
     }
     guard let entry else { return Screen.say(agenda.conclusion(in: suite.week)) }
     guard entry.isStarted else { return Screen.say(entry.invitation) }
-    guard try !Handout(entry.suite, course.language).steps(entry.stage).isEmpty else {
+    guard entry.hasSteps else {
       Screen.say("lab next does not check the steps of \(entry.stage.id). They are on its page.")
       return Screen.say(entry.invitation)
     }
@@ -48,10 +47,7 @@ struct NextCommand: ParsableCommand {
     if let missing = entry.stage.needs.first(where: { !agenda.doneStages.contains($0) }) {
       Screen.warn("\(entry.stage.id) builds on \(missing), which has not passed yet: lab next \(missing)")
     }
-    var test = TestRun(course: course, suite: suite)
-    test.agenda = agenda
-    test.didFinish = { Membership(of: course)?.reportInBackground() }
-    var run = StepRun(entry.stage, like: test)
+    var run = StepRun(entry.stage, like: TestRun(of: suite, in: course, following: agenda))
     run.explains = explain
     Interrupt.catchAll()
     Interrupt.beforeEnding { Screen.note("") }

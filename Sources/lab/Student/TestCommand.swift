@@ -5,7 +5,6 @@ import Foundation
 import Platform
 import Projects
 import Runner
-import Settings
 import Shrinking
 import StudentCommands
 import TerminalOutput
@@ -91,9 +90,7 @@ struct TestCommand: ParsableCommand {
       Screen.note("\ninterrupted; the results of finished scenarios are saved")
       Membership(of: course)?.reportInBackground()
     }
-    var run = TestRun(course: course, suite: suite)
-    run.agenda = agenda
-    run.didFinish = { Membership(of: course)?.reportInBackground() }
+    var run = TestRun(of: suite, in: course, following: agenda)
     run.names = names.isEmpty && !all ? Hunt.of(course).map { [$0.stage] } ?? [] : names
     run.baseSeed = try Lab.parse(seed: seed)
     run.seeds = seeds
@@ -104,13 +101,6 @@ struct TestCommand: ParsableCommand {
     run.soakDuration = soak?.duration
     run.isForDocument = json || junit != nil
     run.shrinkEffort = Shrinker.Effort(nominal: shrinkFor.duration)
-    let settings = StudentSettings.orDefaults(in: course, suites: Lab.suites).settings
-    if suite.kind != .project,
-      case let check = VersionCheck(suite, in: course, graderVersions: settings.graderVersions),
-      check.isStated
-    {
-      run.versionCheck = check
-    }
     if watch {
       let choosesRuns = !self.names.isEmpty || all || quick || apart || prints || seed != nil || seeds != nil
       if !choosesRuns, let entry = agenda.onStep(in: suite.week) {

@@ -38,6 +38,10 @@ struct CatchUpContentTests {
     for suite in suites {
       let available = CatchUpCode.availableStages(of: suite, in: LabProcess.repository)
       #expect(Set(suite.stages.flatMap(\.needs)).subtracting(available) == [], "\(suite.language.name)")
+      for stage in available {
+        let folder = CatchUpCode.folder(of: stage, suite, in: LabProcess.repository)
+        #expect(FileManager.default.fileExists(atPath: folder.path))
+      }
     }
   }
 

@@ -9,7 +9,7 @@ struct PythonLanguage: ProgrammingLanguage {
   let name: String = "Python"
   let layout: SourceLayout = SourceLayout(
     subfolder: "Python", sourceFolder: "src/", testFolder: "tests/", sourceSuffix: ".py", lineComment: "#",
-    functionKeywords: ["def"],
+    docComment: "\"\"\"", functionKeywords: ["def"],
     manifest: "pyproject.toml", generatedFolders: ["__pycache__", "venv", "site-packages"],
     programSuffix: ".pyz",
     moduleName: { $0.lowercased() }, entryPointName: { _ in "programs.py" })

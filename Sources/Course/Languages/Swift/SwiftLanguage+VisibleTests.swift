@@ -1,27 +1,21 @@
 import Foundation
 import Localization
-import Platform
 
 extension SwiftLanguage {
   func runVisibleTest(_ name: String, of week: any WeekPackage, in course: any Workspace) throws
     -> VisibleTestResult
   {
-    let folder = course.folder(of: week)
-    let swift = try Toolchain.current().usersCompiler.deletingLastPathComponent().appendingPathComponent(
-      "swift"
-    ).path
-    let log = try Tool.memoryFile()
-    guard try Tool.run([swift, "build", "--build-tests", "--package-path", folder.path], printingTo: log)
-    else {
-      throw BuildFailure(errors: BuildLog(text: try Tool.text(of: log), folder: folder).errors)
-    }
+    let function = String(name.split(separator: "/").last ?? "")
+    guard
+      let program = try VisibleTestBuild(week: week, course: course, layout: layout).program(with: function)
+    else { return .missing }
     let run = try VisibleTestResult.run(
-      ["SWIFT_BACKTRACE=enable=no", swift, "test", "--skip-build", "--disable-xctest", "--filter", name],
-      in: folder)
+      ["SWIFT_BACKTRACE=enable=no", "SWIFT_DETERMINISTIC_HASHING=1", program, "--filter", name],
+      in: course.folder(of: week))
     // The end has the verdict, and a loop may have printed much before it.
     let output = String(run.output.suffix(100_000))
-    // A filter that matches nothing succeeds too.
-    if run.succeeded { return output.contains(/Test run with [1-9]/) ? .passed : .missing }
+    if output.contains(/Test run with 0 tests/) { return .missing }
+    if run.succeeded { return .passed }
     if let gap = output.firstMatch(of: /not implemented yet: (.+), (\S+):(\d+)/) {
       return .failed("not implemented yet: \(String(gap.1)), \(layout.sourceFolder + gap.2):\(String(gap.3))")
     }

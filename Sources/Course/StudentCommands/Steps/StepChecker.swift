@@ -21,7 +21,7 @@ package struct StepChecker {
   package var isQuick: (StageStep) -> Bool = { _ in false }
   /// By scenario, the seed that failed last time. It runs before all others.
   var earlierFailures: [String: UInt64] = [:]
-  var willCheck: (StageStep) throws -> Void = { _ in }
+  var willCheck: () throws -> Void = {}
   /// The results that count as those of `lab test` do: passes with all seeds, and the failure.
   private(set) var results: [ScenarioResult] = []
 
@@ -57,7 +57,7 @@ package struct StepChecker {
 
   /// Runs one step's check; nil if it passes.
   package mutating func check(_ step: StageStep) throws -> Failure? {
-    try willCheck(step)
+    try willCheck()
     if case .visibleTest(let name) = step.check {
       switch try suite.language.runVisibleTest(name, of: suite, in: course) {
       case .passed: return nil

@@ -91,17 +91,15 @@ package struct StepRun {
       defer { tiers.cancel() }
       var located = screen
       located.sources = test.course.sourceLocator(of: suite)
-      for warning in WeekBuild.warnings(of: tiers.unoptimised) { located.warn(warning) }
+      for warning in test.warnings(of: tiers.unoptimised) { located.warn(warning) }
       var runner = SuiteRunner(
         program: tiers.unoptimised, baseSeed: StepChecker.baseSeed, mode: test.mode, tiers: tiers)
       runner.isCancelled = test.isCancelled
       var checker = StepChecker(suite, in: test.course, runner: runner)
       checker.isQuick = { $0.number < min(current, steps.count) }
       checker.earlierFailures = try recorder.earlierVerdicts().compactMapValues(\.failingSeed)
-      checker.willCheck = { step in
-        try test.stopIfCancelled(recorder)
-        screen.progress.begin("checking step \(step.number) of \(stage.id)")
-      }
+      checker.willCheck = { try test.stopIfCancelled(recorder) }
+      screen.progress.begin("checking the steps of \(stage.id)")
       let found = try checker.firstFailure(among: steps)
       Interrupt.stopHereIfPending()
       try test.stopIfCancelled(recorder)

@@ -96,7 +96,7 @@ package struct TestRun {
       if let place = failure.whereToLook { screen.say("\n\(place)") }
       return report
     }
-    let warnings = WeekBuild.warnings(of: program) + (versionCheck?.warnings() ?? [])
+    let warnings = warnings(of: program)
     for warning in warnings { screen.warn(warning) }
 
     var runner = SuiteRunner(
@@ -119,6 +119,10 @@ package struct TestRun {
     if !showsPrints { screen.pointOutPrints(of: report) }
     screen.finish(report, explained: story, next: try next(after: report, explained: story, runner))
     return report
+  }
+
+  func warnings(of program: String) -> [Text] {
+    WeekBuild.warnings(of: program) + (versionCheck?.warnings() ?? [])
   }
 
   func stopIfCancelled(_ recorder: RunRecorder) throws {

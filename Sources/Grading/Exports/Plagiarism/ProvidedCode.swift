@@ -36,7 +36,8 @@ package struct ProvidedCode {
         // A student who follows a stage's steps writes nearly the same code, but not the same comments.
         let hasSteps = try !Handout(suite, .english).steps(suite.stage(named: stage)).isEmpty
         if hasSteps {
-          added = added.filter { $0.hasPrefix(suite.language.layout.lineComment) || $0.hasPrefix("\"\"\"") }
+          let layout = suite.language.layout
+          added = added.filter { $0.hasPrefix(layout.lineComment) || $0.hasPrefix(layout.docComment) }
         }
         // A few lines can match by chance.
         if added.count >= (hasSteps ? 3 : 10) { additions.append((stage, added)) }

@@ -23,7 +23,8 @@ struct NextCommandTests {
     #expect(
       try course.lab("test", "1A.heard", "--seed", "1").output.contains(
         /need not pass before step \d+. You are on step 2 of/))
-    #expect(try ProgressReport(of: Course(folder: course.folder), suites: Suites.all).step == 2)
+    let report = try ProgressReport(of: Course(folder: course.folder), suites: Suites.all)
+    #expect(report.step == 2 && report.hints == 2)
 
     let place = try course.insert("raise KeyError(7)", before: "return RaftStatus(", in: "src/raft/node.py")
     let broken = try course.lab("next").output

@@ -10,68 +10,39 @@ import TestSupport
 import Testing
 import Weeks
 
-/// A student who types what the first hour of a week's page says, and nothing else.
+/// A student who types what the first hour of week 3's page says, and nothing else.
 @Suite("The first hour", .serialized, .courseFolder)
 struct FirstHourTests {
-  /// A week's first hour.
-  struct Hour: Sendable, CustomTestStringConvertible {
-    let week: String
-    let stage: String
-    /// What the student types into.
-    let files: [String]
-    /// The line below which goes what there is no function of that name for yet.
-    var anchor: String?
-
-    var testDescription: String { week }
-  }
-
-  private static let hours = [
-
-    Hour(
-      week: "week3", stage: "3A", files: ["LogServer.swift"], anchor: "  let members: [NodeID]")
-
-  ]
-
   /// The course folder of that student.
   private struct Desk {
-    let hour: Hour
-    let suite: Suite
+    let suite = Suites.week3
     let course: Course
 
-    init(_ hour: Hour) throws {
-      self.hour = hour
-      suite = try #require(Suites.all.first { $0.week == hour.week })
+    init() throws {
       course = try StudentCourse.starter(of: suite).course
     }
 
     /// Does what the page says of its blocks: a function replaces the one that begins with the same line; what there is
-    /// none of goes below the anchor.
+    /// none of goes below the last property.
     func type(_ block: String) throws {
       let typed = block.components(separatedBy: "\n")
-      let sources = course.folder(of: suite).appendingPathComponent("Sources/\(suite.modules[0])")
-      let files = hour.files.map { sources.appendingPathComponent($0) }
-      let isFunction = typed[0].contains("func ")
-      for file in files {
-        var lines = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
-        guard isFunction, let start = lines.firstIndex(of: typed[0]) else { continue }
+      let file = course.folder(of: suite).appendingPathComponent("Sources/Events/LogServer.swift")
+      var lines = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
+      if typed[0].contains("func "), let start = lines.firstIndex(of: typed[0]) {
         let end = try #require(lines[start...].firstIndex(of: "  }"))
         lines.replaceSubrange(start...end, with: typed)
-        return try lines.joined(separator: "\n").write(to: file, atomically: true, encoding: .utf8)
+      } else {
+        let anchor = try #require(lines.firstIndex(of: "  let members: [NodeID]"))
+        lines.insert(contentsOf: typed, at: anchor + 1)
       }
-      for file in files {
-        var lines = try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n")
-        guard let anchor = hour.anchor, let place = lines.firstIndex(of: anchor) else { continue }
-        lines.insert(contentsOf: typed, at: place + 1)
-        return try lines.joined(separator: "\n").write(to: file, atomically: true, encoding: .utf8)
-      }
-      Issue.record("there is no place for \(typed[0])")
+      try lines.joined(separator: "\n").write(to: file, atomically: true, encoding: .utf8)
     }
 
     /// The stage's scenarios up to the first that does not pass.
     func run() throws -> [ScenarioResult] {
       let program = try WeekBuild(suite, in: course).build()
       var results: [ScenarioResult] = []
-      for scenario in try suite.stage(named: hour.stage).scenarios {
+      for scenario in try suite.stage(named: "3A").scenarios {
         results.append(SuiteRunner(program: program, baseSeed: 1).run(scenario))
         if results.last?.outcome != .passed { break }
       }
@@ -80,10 +51,9 @@ struct FirstHourTests {
   }
 
   @Test(
-    "each step ends as the page says, with a green scenario and work left to do at the end", arguments: hours
-  )
-  func walk(hour: Hour) throws {
-    let desk = try Desk(hour)
+    "each step ends as the page says, with a green scenario and work left to do at the end")
+  func walk() throws {
+    let desk = try Desk()
     let page = try HandoutPage("README", of: desk.suite, .english)
     let part = try #require(page.section("The first hour"))
     let steps = part.headings(ofLevel: 3).filter { $0.first?.isNumber == true }
