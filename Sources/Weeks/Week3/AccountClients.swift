@@ -396,7 +396,8 @@ final class AccountClients {
     case (.command(_, let account, _), .done(let version)):
       known[client, default: [:]][account] = version
       doneCommands.append(wish.body)
-    case (.command(.withdraw, _, _), .insufficient): return
+    case (.command(.withdraw, _, let id), .insufficient):
+      if wish.requests.count == 1 { try demand(rules.checkNotApplied(id), asked.node) }
     case (.balance(let account, let wanted), .balance(let cents, let version)):
       try demand(
         rules.checkBalance(account, cents: cents, version: version, wanted: wanted, known: asked.known),

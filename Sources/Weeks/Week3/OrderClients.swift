@@ -39,6 +39,8 @@ final class OrderClients: Workload {
   var restMilliseconds = 0...80
   /// Whether users never retry a request that a crash left unanswered.
   var abandonsRequests: Bool = false
+  /// Whether the audit ends with a crash during a cancellation.
+  var auditsCancellation: Bool = false
 
   /// How many orders were acknowledged.
   var orderCount: Int { ids.count }

@@ -42,7 +42,7 @@ final class SagaClients {
   let run: ServiceRun
   var trouble = Trouble()
   private var rules: SagaRules
-  private let isCalm: Bool
+  let isCalm: Bool
   private var orders: [Order] = []
   private let questions: ClientPool<SagaRequest>
   /// What is to be asked again: the service fell before it answered.
@@ -261,6 +261,21 @@ final class SagaClients {
     try awaitReplies()
     try judgeTheEnd()
     try judgeOutcomes(from: first)
+  }
+
+  /// Restarts the orchestrator during a saga, and watches only the participants, because a query could resume the saga.
+  func requireRecoveryWithoutRequests() throws {
+    start(slow: [.payment: 300])
+    let order = orders[orders.count - 1]
+    try awaitReplies()
+    try trial.pass(milliseconds: 100)
+    // The participants restart too, so that no late reply resumes it.
+    try trial.restartForAudit(trial.nodes)
+    let end = trial.nowMilliseconds + trial.timeLimit(SagaBounds.settleMilliseconds)
+    while !rules.isSettled(order.id) {
+      guard trial.nowMilliseconds < end else { throw endless(order, SagaBounds.settleMilliseconds) }
+      try trial.pass(milliseconds: 100)
+    }
   }
 
   func awaitReplies() throws {

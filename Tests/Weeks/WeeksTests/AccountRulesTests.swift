@@ -98,4 +98,11 @@ struct AccountRulesTests {
     #expect(property(rules.checkEnd()) == nil)
     #expect(broken { try rules.noteLetter(account: "ana", version: 3) } == "One letter per withdrawal")
   }
+
+  @Test("a command's own event does not justify its refusal")
+  func refusedAlthoughApplied() throws {
+    let rules = try rules()
+    #expect(property(rules.checkNotApplied("c3")) == nil)
+    #expect(property(rules.checkNotApplied("c2")) == "A retry of an applied command succeeds")
+  }
 }

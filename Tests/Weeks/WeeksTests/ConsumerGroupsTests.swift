@@ -119,4 +119,16 @@ struct ConsumerGroupsTests {
     history.fetches = [GroupHistory.Fetch(call: 50, time: 55, offsets: [partition: 7])]
     #expect(judge(history) == (isAllowed ? nil : "Committed offsets are durable"))
   }
+
+  @Test("a member's commit may be refused only if its generation may have ended")
+  func validCommit() {
+    var history = GroupHistory()
+    history.joins = [join("a", 1, [0], at: 0), join("a", 2, [0], at: 20)]
+    history.commits = [commit("a", 1, [0: 3], at: 10, .refused(generation: 1))]
+    #expect(judge(history) == nil)
+    history.joins[1].generation = 1
+    #expect(judge(history) == "A member commits only its own partitions")
+    history.commits[0].offsets = [1: 3]
+    #expect(judge(history) == nil)
+  }
 }

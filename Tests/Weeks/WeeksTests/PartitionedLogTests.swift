@@ -235,4 +235,11 @@ struct PartitionedLogTests {
     #expect(!holds([1: [0, 3], 2: [1, 3], 3: [2]]))
     #expect(!holds([1: [0, 1, 2, 3], 2: [], 3: []]))
   }
+
+  @Test("a record must be in a partition that consumers read", arguments: [-1, LogBounds.partitions])
+  func missingPartition(number: Int) {
+    var history = history([0])
+    history.appends[0].acknowledged = (number, 0, 5)
+    #expect(judge(history) == "Acknowledged records are durable")
+  }
 }

@@ -92,4 +92,14 @@ struct SagaRulesTests {
       property(rules.checkTold(completed: true, order: "o2")) == "The reported outcome matches the steps")
     #expect(rules.checkTold(completed: false, order: "o2") == .holds)
   }
+
+  @Test("a saga is settled when all of its steps are done, or none is left")
+  func settled() {
+    let (_, completed) = judge(done(0..<5))
+    let (_, halfway) = judge(done(0..<2))
+    let (_, cancelled) = judge([(0, .begun), (0, .done), (0, .undone)])
+    #expect(completed.isSettled("o1"))
+    #expect(!halfway.isSettled("o1"))
+    #expect(cancelled.isSettled("o1"))
+  }
 }

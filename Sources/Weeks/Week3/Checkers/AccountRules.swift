@@ -181,6 +181,21 @@ public struct AccountRules: Sendable {
         subjects: [Subject(.request, id), Subject(.account, command.account)]))
   }
 
+  /// Checks the refusal of a command that was sent only once, so that no other attempt can have written its event.
+  package func checkNotApplied(_ id: String) -> Verdict {
+    guard let command = commands[id], let version = done[id] else { return .holds }
+    return .violated(
+      Violation(
+        .retryOfAnAppliedCommandSucceeds.headed(
+          "A refused command has no event", rule: "The reply `.insufficient` means that nothing was written."),
+        expected: "the reply `.done` with version \(version)",
+        seen: """
+          Command \(words(command)) was refused, although it is in the store as event \
+          \(command.account)/\(version).
+          """,
+        subjects: [Subject(.request, id), Subject(.account, command.account)]))
+  }
+
   /// A query for an account was answered.
   ///
   /// - Parameters:

@@ -1,4 +1,5 @@
 import Checkers
+import LabKit
 
 /// Whether the members of a group shared out the partitions of a topic among themselves, and whether what they committed
 /// stayed (Kreps, Narkhede and Rao, "Kafka", NetDB 2011, 3.2; Kafka's protocol of groups and generations).
@@ -19,6 +20,7 @@ public struct ConsumerGroups: Sendable {
       try requireRisingGenerations(history, name)
       try requireRightfulCommits(history, assigned, name)
       try requireOffsetsStay(history, name)
+      try requireValidCommitsAccepted(history, assigned, name)
       return .holds
     } catch { return .violated(error) }
   }
@@ -147,6 +149,32 @@ public struct ConsumerGroups: Sendable {
           subjects: [Subject(.member, commit.member), Subject(.group, name)],
           witnesses: [commit.witness].compactMap(\.self))
       }
+    }
+  }
+
+  /// A refused commit was valid if its member had the partitions, in the same generation, both before and after it.
+  ///
+  /// The later join matters, because a restarted broker may forget the members and keep the generation until then.
+  private func requireValidCommitsAccepted(
+    _ history: GroupHistory, _ assigned: Assignments, _ name: String
+  ) throws(Violation) {
+    for commit in history.commits where !commit.offsets.isEmpty {
+      guard commit.end == .refused(generation: commit.generation), let time = commit.time,
+        let own = assigned[commit.generation]?[commit.member], commit.offsets.keys.allSatisfy(own.contains)
+      else { continue }
+      let joins = history.joins.filter { $0.member == commit.member && $0.generation == commit.generation }
+      guard let before = joins.last(where: { $0.time < commit.call }),
+        time - before.call <= LogBounds.sessionMilliseconds * 1_000,
+        let after = joins.first(where: { $0.call > time })
+      else { continue }
+      throw Violation(
+        .validCommitsAreAccepted,
+        seen: """
+          The log refused a commit (\(words(commit.offsets))) from \(commit.member) of group \(name), although \
+          that member had partitions [\(words(own))] in generation \(commit.generation) both before and after it.
+          """,
+        subjects: [Subject(.member, commit.member), Subject(.group, name)],
+        witnesses: [before.witness, commit.witness, after.witness].compactMap(\.self))
     }
   }
 

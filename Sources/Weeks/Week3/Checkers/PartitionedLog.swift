@@ -1,4 +1,5 @@
 import Checkers
+import LabKit
 
 /// Whether a topic was a log in partitions: each record has one place for ever, places follow the order of appends, the
 /// records of a key lie together, and who reads on from where it is told skips nothing (Kreps, Narkhede and Rao, "Kafka",
@@ -85,6 +86,15 @@ private struct Places {
   mutating func acknowledge(_ appends: [TopicHistory.Append]) throws(Violation) {
     for append in appends {
       guard let said = append.acknowledged else { continue }
+      guard (0..<LogBounds.partitions).contains(said.partition) else {
+        throw Violation(
+          .acknowledgedRecordsAreDurable.headed("Records go to existing partitions"),
+          seen: """
+            \(append.value) was acknowledged in partition \(said.partition) of \(name), but consumers read only \
+            partitions 0 to \(LogBounds.partitions - 1).
+            """,
+          subjects: subjects(append.value, in: said.partition))
+      }
       try put(append.key, append.value, Place(partition: said.partition, offset: said.offset), at: said.time)
     }
   }

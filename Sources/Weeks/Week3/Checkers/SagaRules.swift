@@ -171,6 +171,11 @@ public struct SagaRules: Hashable, Sendable {
         subjects: [Subject(.order, order)]))
   }
 
+  /// Whether all of an order's steps are done, or none is done or in progress.
+  package func isSettled(_ order: String) -> Bool {
+    [true, false].contains { checkTold(completed: $0, order: order) == .holds }
+  }
+
   /// The orders that anything happened to, sorted.
   public var orders: [String] { ids.keys.sorted() }
 

@@ -5,6 +5,7 @@ import Workloads
 
 extension OrderClients: StageDriver {
   func endureFaults(rounds: Int) throws {
+    auditsCancellation = trial.isComposed
     let nodes = [Self.log, Self.service]
     let nemesis = Nemesis(Swarm(trial), FaultTargets(crashable: nodes, connected: nodes))
     nemesis.preferredVictim = { Self.service }
@@ -46,6 +47,20 @@ extension OrderClients: StageDriver {
     }
     for id in trial.sample(ids, each: 1) { ask(.cancel(id: id), by: nil) }
     openPlace(user: "ana", key: "audit", Order(item: "book", quantity: 1), by: nil)
+    try settle()
+    try requirePublished(checkedOrders(), withinMilliseconds: OrderBounds.publishMilliseconds)
+    if auditsCancellation { try requireAtomicCancellation() }
+  }
+
+  /// Crashes the service if it has an effect before it persists a cancellation. The user does not retry, because that would
+  /// make a premature event true.
+  private func requireAtomicCancellation() throws {
+    guard let id = ids.last else { return }
+    abandonsRequests = true
+    run.strikeHalfway(Self.service)
+    ask(.cancel(id: id), by: nil)
+    try trial.pass(milliseconds: 50)
+    try run.raiseTheFallen()
     try settle()
     try requirePublished(checkedOrders(), withinMilliseconds: OrderBounds.publishMilliseconds)
   }

@@ -26,5 +26,6 @@ extension SagaClients: StageDriver {
     try awaitReplies()
     try trial.restartForAudit(trial.nodes)
     try requireOldAndNewOrders()
+    if trial.isComposed, !isCalm { try requireRecoveryWithoutRequests() }
   }
 }

@@ -199,7 +199,7 @@ struct GroupMembers {
     let offset = clients.trial.choices.next(in: 1...9)
     let reply = try clients.commit(
       group, member, generation: generation,
-      Dictionary(uniqueKeysWithValues: partitions.map { ($0, offset) }),
+      Dictionary(partitions.map { ($0, offset) }) { first, _ in first },
       through: anyNode)
     guard reply != .committed else { return }
     throw Violation(
