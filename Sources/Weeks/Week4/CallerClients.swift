@@ -335,9 +335,11 @@ final class CallerClients {
     case .passed: return
     case .ended(let question, let outcome):
       endings[question] = endings[question] ?? outcome
-      guard areLinksOrdinary, outcome != .isSilent, !repeatedQuestions.contains(question) else { return }
+      guard areLinksOrdinary, outcome != .isSilent else { return }
+      // Calls with the same question are sent together, so they reach the service at most one message delay apart.
+      let delay = repeatedQuestions.contains(question) ? 2 * Self.delayMicroseconds : Self.delayMicroseconds
       for (request, call) in calls where call.question == question {
-        calls[request]?.dueAt = min(call.dueAt, time + Self.delayMicroseconds)
+        calls[request]?.dueAt = min(call.dueAt, time + delay)
       }
     }
   }

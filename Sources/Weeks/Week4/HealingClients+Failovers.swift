@@ -52,4 +52,28 @@ extension HealingClients {
     }
     try work(milliseconds: 200)
   }
+
+  /// Crashes the primary after a completed upgrade, and its successor during the next one.
+  func failOverAroundUpgrade() throws {
+    // Long enough for a detector to learn the heartbeats of a restarted instance.
+    let learningMilliseconds = 4_000
+    isPlanned = false
+    newcomers = 1
+    try trial.always {
+      trial.setAllLinks(LinkProfile())
+      try trial.advance(milliseconds: learningMilliseconds)
+      try crashPrimaryUntilReplaced()
+      try trial.advance(milliseconds: learningMilliseconds)
+      startUpgrade(to: version + 1)
+      try trial.advance(milliseconds: trial.choices.next(in: 50...400))
+      try crashPrimaryUntilReplaced()
+      try finishUpgrade(since: trial.nowMicroseconds)
+    }
+  }
+
+  private func crashPrimaryUntilReplaced() throws {
+    if let primary = leaders.last { trial.crash(primary) }
+    try requireNumber(withinMilliseconds: HealingBounds.failoverMilliseconds)
+    try run.raiseTheFallen()
+  }
 }

@@ -46,19 +46,6 @@ extension HealingClients {
     if let overlappingUpgrades { throw overlappingUpgrades }
   }
 
-  /// Checks the supervisor's reply to the operator.
-  func requireUpgradedInstances() throws {
-    guard let node = Self.instances.first(where: { highestVersions[$0, default: 0] < version }) else {
-      return
-    }
-    throw broken(
-      .acknowledgedUpgradeComplete,
-      """
-      The supervisor told the operator that the upgrade was complete, but n\(node) does not run the new \
-      version.
-      """, node)
-  }
-
   /// The violation for instances that are down for an upgrade together.
   func overlap(of nodes: [Int], at time: Int) -> Violation {
     Violation(

@@ -50,7 +50,7 @@ final class HealingClients {
   var version: Int = 1
   /// The operator's request in flight, and how often the supervisor had started when it was sent.
   var upgradeRequest: (number: Int, boot: Int)?
-  private(set) var highestVersions: [Int: Int] = [:]
+  private var versions: InstanceVersions = InstanceVersions()
   /// Reported when the upgrade ends, because a lost request explains more.
   private(set) var overlappingUpgrades: Violation?
   private var epochs: PrimaryEpochs = PrimaryEpochs()
@@ -93,7 +93,7 @@ final class HealingClients {
     case .status(let node, let fields) where Self.instances.contains(node):
       let status = InstanceStatus(fields: fields)
       if isPlanned, status.epoch == 0, status.open > 0 { trial.reachSituation() }
-      highestVersions[node] = max(status.version, highestVersions[node, default: 0])
+      versions.record(status.version, of: node)
       if status.epoch > 0 { epochs.add(node, in: status.epoch, at: time) }
       if trial.handOver != nil { try requireDistinctEpochs() }
       let isAway = status.version == 0
@@ -113,7 +113,7 @@ final class HealingClients {
       }
     case .requested(_, _, let request): questions[request]?.isTaken = true
     case .replied(_, _, let request, true, let body):
-      if request == upgradeRequest?.number { try requireUpgradedInstances() }
+      if request == upgradeRequest?.number { try versions.requireAll(toRun: version) }
       guard let question = questions[request] else { return }
       questions[request]?.isAnswered = true
       let place = wishes.firstIndex { $0.request == request }

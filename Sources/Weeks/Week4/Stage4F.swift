@@ -173,6 +173,7 @@ extension Stage {
     try clients.work(milliseconds: swarm.shape("pause", 500, or: 0))
     try clients.upgrade(to: clients.version + 1)
     try clients.settle()
+    if trial.isComposed { try clients.failOverAroundUpgrade() }
   }.reaching("a primary steps down with requests in flight").composed()
 
   private static let chaos = Scenario(

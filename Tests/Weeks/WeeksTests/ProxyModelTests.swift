@@ -85,6 +85,18 @@ struct ProxyModelTests {
     #expect(broken(places: 0, first, answered("a", at: 20), shed) == "shed-only-when-full")
   }
 
+  @Test("a proxy that does not use a service's late answer must still retry")
+  func unusedLateAnswer() {
+    let late: [Step] = [(330, .received(.final, call: "a", attempt: 0))]
+    let givesUp: [Step] = ends("a", .givenUp, at: 330)
+    #expect(broken(first, late, ends("a", .result, at: 330)) == nil)
+    #expect(broken(first, late, sent("a", at: 350)) == nil)
+    #expect(broken(first, late, givesUp) == "retryable-failures-retried")
+    #expect(broken(first, late, ends("a", .givenUp, at: 5_000)) == "retryable-failures-retried")
+    #expect(broken(reserve: 0, first, late, givesUp) == nil)
+    #expect(broken(arrives("a", at: 0, next: 4), sent("a", at: 0), late, givesUp) == nil)
+  }
+
   @Test("a call was not in the queue if it stays unsent when a permit is free")
   func backoffIsNotQueued() {
     let shed =

@@ -70,6 +70,16 @@ struct ProxyRulesTests {
     try rules.arrived("c1", at: 200, timeLeft: 805, .freely)
   }
 
+  @Test("a shed call must not reach its service, however soon")
+  func shedAndSent() throws {
+    var rules = try rules()
+    try rules.asked(call("c3"))
+    try rules.told(.overloaded, of: "c3", at: 0)
+    #expect(
+      broken(rules) { try $0.arrived("c3", at: 5, timeLeft: 999, .freely) }
+        == "An accepted call is never shed")
+  }
+
   @Test("retries are paid for by the reserve and by calls")
   func budget() throws {
     var rules = try rules()

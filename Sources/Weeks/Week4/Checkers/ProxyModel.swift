@@ -169,7 +169,11 @@ package final class ProxyModel {
     case .shed:
       budget.discountShedCall()
       try bulkhead(of: state).requireFull(for: state.call, at: time)
-    case .givenUp: if !state.hasResult { try requireReasonToGiveUp(state, at: time) }
+    case .givenUp:
+      // A proxy that does not use a service's late answer must continue as if it had not arrived.
+      let hasFailedAtService =
+        ProxyClients.services.contains(state.call.next) && state.failure(at: time) != nil
+      if !state.hasResult || hasFailedAtService { try requireReasonToGiveUp(state, at: time) }
     }
   }
 

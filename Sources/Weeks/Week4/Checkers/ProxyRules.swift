@@ -167,6 +167,14 @@ public struct ProxyRules: Sendable {
         received an attempt for it at \(milliseconds(time)).
         """, call)
     }
+    if let told = entry.told, told.ending == .overloaded {
+      throw violation(
+        .acceptedCallNotShed.headed("A shed call never reaches its service"),
+        """
+        \(name) was shed as overloaded at \(milliseconds(told.at)), but \(call.service) received an attempt for \
+        it at \(milliseconds(time)).
+        """, call)
+    }
     if !entry.attempts.isEmpty {
       try requireRepetition(entry, at: time)
       try pay(call)
