@@ -15,7 +15,7 @@ extension SwiftLanguage {
     // The end has the verdict, and a loop may have printed much before it.
     let output = String(run.output.suffix(100_000))
     if output.contains(/Test run with 0 tests/) { return .missing }
-    if run.succeeded { return .passed }
+    if run.succeeded { return output.contains(/Test run with [1-9]/) ? .passed : .missing }
     if let gap = output.firstMatch(of: /not implemented yet: (.+), (\S+):(\d+)/) {
       return .failed("not implemented yet: \(String(gap.1)), \(layout.sourceFolder + gap.2):\(String(gap.3))")
     }
