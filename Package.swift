@@ -190,7 +190,7 @@ let course: [Target] = [
     "Course/Distribution",
     [
       "Builds", "CourseFiles", "CourseFolder", "Curriculum", "HTMLPages", "Languages", "Localization",
-      "Platform", "ProgressDatabase", "TerminalOutput", "WeekDiagrams",
+      "Platform", "ProgressDatabase", "Submissions", "TerminalOutput", "WeekDiagrams",
     ], settings: unoptimised),
 ]
 
@@ -201,7 +201,7 @@ let grading: [Target] = [
   module(
     "Grading/GradePolicy",
     ["GradebookDatabase", "Languages", "Localization", "Platform", "Settings", "SharedRecords"]),
-  module("Grading/Rosters", ["GradebookDatabase", "Platform", "Settings", "Submissions"]),
+  module("Grading/Rosters", ["CExpat", "GradebookDatabase", "Platform", "Settings", "Submissions"]),
   module(
     "Grading/Intake",
     [
@@ -275,6 +275,7 @@ let support: [Target] = [
   module("Support/HTMLPages", ["CourseFiles", "Localization", "Platform"]),
   module("Support/SQLiteSupport", ["GRDB", "Localization", "Platform"]),
   module("Support/HTTPSupport", ["Localization", "NIOCore", "NIOHTTP1", "NIOPosix"]),
+  .systemLibrary(name: "CExpat", path: "Sources/Support/CExpat"),
   .systemLibrary(name: "CZlib", path: "Sources/Support/CZlib"),
 ]
 
@@ -288,7 +289,7 @@ let labs: [Target] = [
       .copy("LabKit"), .copy("Python"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
       .copy("week3-events"), .copy("project"), .copy("week4-chaos"), .copy("byzantine-faults"),
       .copy("Manual"), .copy("commit.txt"),
-      .copy("Messages"), .copy("Pages"), .copy("Server"),
+      .copy("Messages"), .copy("Pages"), .copy("Server"), .copy("Wheel"),
     ]),
 ]
 

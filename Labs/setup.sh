@@ -46,6 +46,7 @@ missing_build_packages() {
   has git || echo git ca-certificates
   has g++ && has ld && has_header stdio.h || echo g++
   has_header sqlite3.h || echo libsqlite3-dev
+  has_header expat.h || echo libexpat1-dev
   has_header zlib.h || echo zlib1g-dev
   has_library libxml2.so || echo libxml2-dev
   has_library libcurl.so || echo libcurl4-openssl-dev

@@ -28,7 +28,7 @@ struct PackageTests {
 
   @Test func `Each target declares exactly the modules that it imports`() throws {
     let toolchain: Set<String> = [
-      "Dispatch", "Foundation", "FoundationXML", "Glibc", "Synchronization", "Testing",
+      "Dispatch", "Foundation", "Glibc", "Synchronization", "Testing",
     ]
     #expect(modules.count > 40)
     for module in modules {

@@ -52,14 +52,14 @@ package struct InstallTree {
   }
 
   private func writeProgram(to layout: InstallLayout) throws {
-    let libraries = SwiftRuntime.libraries
-    for library in libraries {
-      try FileManager.default.copyProgram(
-        at: library, to: layout.libraries.appendingPathComponent(library.lastPathComponent))
+    for (name, library) in BundledLibraries.files {
+      try FileManager.default.copyProgram(at: library, to: layout.libraries.appendingPathComponent(name))
     }
     var program = try Data(contentsOf: CurrentProcess.executable)
-    // A statically linked build has no libraries to find.
-    if !libraries.isEmpty { try LibrarySearchPath.replace(in: &program, with: "$ORIGIN/../lib/lab") }
+    do { try LibrarySearchPath.replace(in: &program, with: "$ORIGIN/../lib/lab") } catch {
+      // A build with a static Swift runtime has no room for the path, and uses the system's other libraries.
+      guard SwiftRuntime.libraries.isEmpty else { throw error }
+    }
     try program.write(to: layout.program)
     try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: layout.program.path)
   }

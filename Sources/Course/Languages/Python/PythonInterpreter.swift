@@ -26,7 +26,9 @@ struct PythonInterpreter: Decodable, Sendable {
     }
     // Nodes need no packages, and the system's interpreter is the one that the sandbox's user can read.
     let commands = ["/usr/bin/python3", "python3"] + (10...20).reversed().map { "python3.\($0)" }
-    for command in commands {
+    // The wheel's launcher names the interpreter that it was installed with, which may be on no PATH.
+    let fallback = ProcessInfo.processInfo.environment["LAB_FALLBACK_PYTHON"]
+    for command in commands + [fallback].compactMap(\.self) {
       if let interpreter = PythonInterpreter(command: command) { return interpreter }
     }
     throw LabError(

@@ -54,10 +54,10 @@ package struct TarWriter {
 }
 
 /// Compresses bytes as gzip does, without a name or a time.
-package func gzipped(_ bytes: [UInt8]) -> Data {
+package func gzipped(_ bytes: [UInt8], level: Int32 = 9) -> Data {
   var state = z_stream()
   let status = deflateInit2_(
-    &state, 9, Z_DEFLATED, 31, 8, Z_DEFAULT_STRATEGY, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
+    &state, level, Z_DEFLATED, 31, 8, Z_DEFAULT_STRATEGY, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
   precondition(status == Z_OK, "zlib failed to initialize: \(status)")
   defer { deflateEnd(&state) }
   var input = bytes

@@ -11,9 +11,9 @@ package struct ZipWriter {
 
   package init() {}
 
-  package mutating func add(_ path: String, _ content: Data) throws(TooLarge) {
+  package mutating func add(_ path: String, _ content: Data, mode: Int = 0o644) throws(TooLarge) {
     // A gzip file is a 10-byte header, the deflated data, and the checksum and size that zip needs too.
-    let gzip = gzipped(Array(content))
+    let gzip = gzipped(Array(content), level: 6)
     let (deflated, checksum) = (gzip.dropFirst(10).dropLast(8), gzip.suffix(8).prefix(4))
     guard count < 0xFFFF, files.count + deflated.count + content.count < Int(Int32.max) else {
       throw TooLarge()
@@ -22,9 +22,10 @@ package struct ZipWriter {
     // Version 2.0, UTF-8 names, deflate, and the date 1980-01-01.
     var header = Self.bytes([20, 0x800, 8, 0, 0x21], each: 2) + checksum
     header += Self.bytes([deflated.count, content.count], each: 4) + Self.bytes([name.count, 0], each: 2)
-    // Made on Unix, as a regular file with the mode 644.
+    // Made on Unix, as a regular file.
     directory += Data("PK\u{1}\u{2}".utf8) + Self.bytes([0x314], each: 2) + header
-    directory += Self.bytes([0, 0, 0], each: 2) + Self.bytes([0o100644 << 16, files.count], each: 4) + name
+    directory +=
+      Self.bytes([0, 0, 0], each: 2) + Self.bytes([(0o100000 | mode) << 16, files.count], each: 4) + name
     files += Data("PK\u{3}\u{4}".utf8) + header + name + deflated
     count += 1
   }

@@ -15,7 +15,7 @@ package struct InstallLayout: Sendable {
 
   /// The executable.
   package var program: URL { prefix.appendingPathComponent("bin/lab") }
-  /// The Swift runtime libraries that the executable was built with.
+  /// The shared libraries that the executable was built with.
   package var libraries: URL { prefix.appendingPathComponent("lib/lab") }
   /// LabKit's module and object files.
   package var compiledLabKit: URL { libraries.appendingPathComponent("LabKit") }

@@ -45,14 +45,15 @@ public enum SandboxProbe {
       + (missing.isEmpty ? "" : " (an old version: lab works without \(missing.joined(separator: ", ")))")
   }
 
-  /// The `runtime` folders are mounted. This program's other Swift libraries are copied.
+  /// The `runtime` folders are mounted. This program's other libraries are copied.
   private static func checkNode(in folder: URL, runtime: [String]) throws {
-    let bundled = SwiftRuntime.libraries.filter { library in
+    var copied = BundledLibraries.files.filter { _, library in
       !runtime.contains { library.path.hasPrefix($0 + "/") }
     }
     let program = CurrentProcess.executable
-    for file in bundled + [program] {
-      let copy = folder.appendingPathComponent(file.lastPathComponent)
+    copied[program.lastPathComponent] = program
+    for (name, file) in copied {
+      let copy = folder.appendingPathComponent(name)
       try FileManager.default.copyProgram(at: file, to: copy)
       chmod(copy.path, 0o755)
     }

@@ -8,8 +8,14 @@ package enum SwiftRuntime {
 
   /// The runtime's shared libraries, from where they were loaded.
   package static var libraries: [URL] {
+    mappedFiles.filter {
+      $0.pathExtension == "so" && namePrefixes.contains(where: $0.lastPathComponent.hasPrefix)
+    }
+  }
+
+  /// The files in this process's address space.
+  static var mappedFiles: [URL] {
     let paths = KernelFile.lines(of: "/proc/self/maps").map { String($0.drop { $0 != "/" }) }
-    return Set(paths).filter { $0.hasSuffix(".so") }.sorted().map { URL(fileURLWithPath: $0) }
-      .filter { namePrefixes.contains(where: $0.lastPathComponent.hasPrefix) }
+    return Set(paths).subtracting([""]).sorted().map { URL(fileURLWithPath: $0) }
   }
 }

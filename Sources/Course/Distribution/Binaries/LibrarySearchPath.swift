@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// Sets the folder in which an ELF executable looks for its shared libraries.
 ///
