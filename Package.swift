@@ -1,4 +1,5 @@
 // swift-tools-version: 6.2
+import Foundation
 import PackageDescription
 
 // Optimising takes most of a module's build time. Tests do without it, because most wait for other programs, and so do
@@ -217,7 +218,8 @@ let grading: [Target] = [
   module(
     "Grading/Exports",
     [
-      "Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "GradePolicy",
+      "Builds", "Checkers", "CourseFolder", "Curriculum", "Decisions", "Diagnosis", "Distribution",
+      "GradePolicy",
       "GradebookDatabase", "HTMLPages", "Intake", "Languages", "Localization", "Platform", "Rosters",
       "Runner", "Settings", "SharedRecords", "Stories", "Submissions", "TerminalOutput", "TestReports",
     ]),
@@ -267,6 +269,11 @@ let workshop: [Target] = [
     ], settings: unoptimised),
 ]
 
+// Debian 12's shared Expat needs a newer glibc than the rest of lab. Without a static one, lab bundles the shared one.
+let hasStaticExpat: Bool = ["x86_64", "aarch64"].contains {
+  FileManager.default.fileExists(atPath: "/usr/lib/\($0)-linux-gnu/libexpat.a")
+}
+
 let support: [Target] = [
   module("Support/Platform", ["LinuxCalls", "Localization"], exclude: ["LinuxCalls"]),
   module("Support/Platform/LinuxCalls", []),
@@ -275,7 +282,9 @@ let support: [Target] = [
   module("Support/HTMLPages", ["CourseFiles", "Localization", "Platform"]),
   module("Support/SQLiteSupport", ["GRDB", "Localization", "Platform"]),
   module("Support/HTTPSupport", ["Localization", "NIOCore", "NIOHTTP1", "NIOPosix"]),
-  .systemLibrary(name: "CExpat", path: "Sources/Support/CExpat"),
+  .target(
+    name: "CExpat", path: "Sources/Support/CExpat",
+    linkerSettings: [.linkedLibrary(hasStaticExpat ? ":libexpat.a" : "expat")]),
   .systemLibrary(name: "CZlib", path: "Sources/Support/CZlib"),
 ]
 

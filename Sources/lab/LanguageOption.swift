@@ -32,7 +32,8 @@ struct LanguageOption: ParsableArguments {
 
   /// The week or project that is to be started in a course folder, which need not exist yet.
   ///
-  /// Without a flag, it has the language in which it was started, or else the folder's if the course accepts that.
+  /// Without a flag, it has the language in which it was started, or else the folder's if the course accepts that,
+  /// or else the first accepted one that is installed.
   /// Throws if the flag names another language than it was started in.
   func applied(to suite: Suite, startingIn course: Course) throws -> Suite {
     if language != nil {
@@ -43,6 +44,7 @@ struct LanguageOption: ParsableArguments {
     let settings = StudentSettings.orDefaults(in: course, suites: Lab.suites).settings
     let accepted = settings.languages(of: suite)
     let latest = course.latestProgrammingLanguage(among: Suites.all)
-    return course.asStarted(suite.written(in: accepted.first { $0.id == latest?.id } ?? accepted[0]))
+    let chosen = accepted.first { $0.id == latest?.id } ?? accepted.first { (try? $0.tools()) != nil }
+    return course.asStarted(suite.written(in: chosen ?? accepted[0]))
   }
 }

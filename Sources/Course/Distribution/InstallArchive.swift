@@ -1,7 +1,6 @@
 import Builds
 import CourseFolder
 import Foundation
-import Languages
 import Platform
 
 /// The one file that `lab` is installed from: the program with its libraries and the course files. Only the instructor's has the solutions.
@@ -9,11 +8,16 @@ package struct InstallArchive {
   /// The folder that the student archive unpacks to.
   static let folderName = "lab"
 
-  private let tree: InstallTree
+  /// What it contains.
+  package let tree: InstallTree
+  private var container: ContainerDefinition.Contents = .swiftAndPython
   private var solutions: InstructorFiles?
 
-  /// Creates the student archive of what a tree writes.
-  package init(_ tree: InstallTree) { self.tree = tree }
+  /// Creates the student archive of what a tree writes. `container` is for its default dev container.
+  package init(_ tree: InstallTree, container: ContainerDefinition.Contents) {
+    self.tree = tree
+    self.container = container
+  }
 
   /// Creates the instructor's archive. Throws if this `lab` has no solutions.
   package init(forInstructor tree: InstallTree) throws {
@@ -27,10 +31,10 @@ package struct InstallArchive {
   /// The file beside an archive that `sha256sum --check` reads.
   package static func checksumFile(of archive: URL) -> URL { URL(fileURLWithPath: archive.path + ".sha256") }
 
-  /// Writes the archive and its checksum file, and returns the archive's size in bytes.
+  /// Writes the archive and its checksum file, and returns what a machine needs to run it.
   ///
   /// An earlier archive is replaced only by a complete one.
-  @discardableResult package func write(to output: URL) throws -> Int {
+  @discardableResult package func write(to output: URL) throws -> SystemRequirements {
     try check(output)
     let files = FileManager.default
     let work = files.temporaryDirectory.appendingPathComponent("lab-package-\(UUID())")
@@ -38,12 +42,12 @@ package struct InstallArchive {
       ".\(output.lastPathComponent).partial")
     defer { for file in [work, partial] { try? files.removeItem(at: file) } }
     let layout = InstallLayout(prefix: work.appendingPathComponent(topFolder))
-    try tree.write(to: layout)
-    // An installation can link it later, but a student may have no toolchain.
-    try EngineLibrary.write(to: layout.libraries)
-    try strip(layout)
+    let requirements = try tree.writeForShipping(to: layout)
     if solutions == nil {
-      try DevContainer.writeDefinition(to: layout.prefix.appendingPathComponent("devcontainer"))
+      for (name, contents) in ["devcontainer": container, "devcontainer-python": .python] {
+        try ContainerDefinition(contents, processors: [tree.processor]).writeMissingFiles(
+          to: layout.prefix.appendingPathComponent(name))
+      }
     }
     try writeInstallPages(to: layout)
     try Tool.output(of: ["chmod", "-R", "u+rwX,go=rX", layout.prefix.path])
@@ -60,7 +64,7 @@ package struct InstallArchive {
     try FileSystem.rename(partial.path, to: output.path)
     try Data("\(checksum)  \(output.lastPathComponent)\n".utf8).write(
       to: Self.checksumFile(of: output), options: .atomic)
-    return try FileStatus(atPath: output.path).size
+    return requirements
   }
 
   private func check(_ output: URL) throws {
@@ -86,24 +90,6 @@ package struct InstallArchive {
       let text = try String(contentsOf: page, encoding: .utf8)
         .replacing(/\]\(([\w.\/-]+\.(?:md|png))/) { "](\(path)/\($0.output.1)" }
       try Data(text.utf8).write(to: layout.prefix.appendingPathComponent(language.fileName("INSTALL")))
-    }
-  }
-
-  /// Removes the symbols, which only a debugger of `lab` itself would use.
-  private func strip(_ layout: InstallLayout) throws {
-    func files(in folder: URL, ending suffix: String) throws -> [String] {
-      try FileManager.default.contentsOfDirectory(atPath: folder.path).filter { $0.hasSuffix(suffix) }
-        .map { "\(folder.path)/\($0)" }
-    }
-    let toolchains = try? Toolchain.current().root.appendingPathComponent("bin/llvm-objcopy")
-    let candidates = [toolchains, Tool.find("objcopy")].compactMap { $0?.path }
-    // A machine without a compiler has installed lab from an archive, which has no symbols.
-    guard let objcopy = candidates.first(where: FileManager.default.isExecutableFile) else { return }
-    for object in try files(in: layout.compiledLabKit, ending: ".o") {
-      try Tool.output(of: [objcopy, "--strip-debug", object])
-    }
-    for file in try [layout.program.path] + files(in: layout.libraries, ending: ".so") {
-      try Tool.output(of: [objcopy, "--strip-all", file])
     }
   }
 }

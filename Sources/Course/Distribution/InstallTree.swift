@@ -11,8 +11,14 @@ package struct InstallTree {
   /// Files to add to the course files, or to replace there: their text by name.
   package var additions: [String: String] = [:]
 
+  /// What takes the place of this program and its libraries, if anything does.
+  package var binaries: ReleaseBinaries?
+
+  /// The processor that the copy is for.
+  package var processor: Processor { binaries?.requirements.processor ?? .current }
+
   /// Where each shell looks for completions, under a prefix.
-  private static let completionPaths: [String: String] = [
+  static let completionPaths: [String: String] = [
     "bash": "share/bash-completion/completions/lab", "zsh": "share/zsh/site-functions/_lab",
     "fish": "share/fish/vendor_completions.d/lab.fish",
   ]
@@ -38,17 +44,21 @@ package struct InstallTree {
     {
       try Data(text.utf8).write(to: layout.courseFiles.appendingPathComponent(name))
     }
-    try files.makeEmptyFolder(at: layout.compiledLabKit)
+    if let binaries { try binaries.copy(to: layout) } else { try writeOwnBinaries(to: layout) }
+    for (shell, path) in Self.completionPaths {
+      try completions[shell]?.write(
+        to: layout.prefix.appendingPathComponent(path), atomically: false, encoding: .utf8)
+    }
+  }
+
+  private func writeOwnBinaries(to layout: InstallLayout) throws {
+    try FileManager.default.makeEmptyFolder(at: layout.compiledLabKit)
     // Installing must work without a usable compiler, so that `lab doctor` is there to say what is wrong.
     try LabKitProducts.prebuilt(of: layout.courseFiles.appendingPathComponent("LabKit"))?
       .copy(to: layout.compiledLabKit)
     try? EngineLibrary.write(to: layout.libraries)
     try writeProgram(to: layout)
     try Data(ThirdPartyNotices.text().utf8).write(to: layout.notices)
-    for (shell, path) in Self.completionPaths {
-      try completions[shell]?.write(
-        to: layout.prefix.appendingPathComponent(path), atomically: false, encoding: .utf8)
-    }
   }
 
   private func writeProgram(to layout: InstallLayout) throws {

@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// The parts of the repository that `lab demo`, `lab verify`, `lab diagnose` and the Gradescope autograder read.
+/// The parts of the repository that `lab demo`, `lab verify` and `lab diagnose` read.
 struct InstructorFiles {
   private static let names: [String] = [
     "Package.swift", "Package.resolved", "Sources", "Labs", "Solutions", "Tests",

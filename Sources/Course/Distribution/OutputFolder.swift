@@ -2,9 +2,9 @@ import Foundation
 import Platform
 
 /// A folder that `lab package` fills, and brings up to date when it runs again.
-enum OutputFolder {
+package enum OutputFolder {
   /// Throws unless the folder is new, is empty apart from hidden files such as `.git`, or has the files of an earlier run.
-  static func check(_ path: String, option: String, earlierFiles: Set<String>) throws(UsageError) {
+  package static func check(_ path: String, option: String, earlierFiles: Set<String>) throws(UsageError) {
     let files = FileManager.default
     guard !path.isEmpty else { throw UsageError("\(option) needs a folder") }
     guard files.fileExists(atPath: path) else {

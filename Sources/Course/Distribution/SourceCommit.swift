@@ -8,11 +8,20 @@ package enum SourceCommit {
   static let fileName: String = "commit.txt"
 
   /// Its abbreviated id, followed by `-modified` if the checkout had changes; or "unknown".
-  package static var current: String { recorded ?? ofCheckout ?? "unknown" }
+  package static var current: String {
+    CourseFiles.own.flatMap { recorded(in: $0.appendingPathComponent(fileName)) } ?? ofCheckout ?? "unknown"
+  }
 
-  private static var recorded: String? {
-    let file = CourseFiles.own?.appendingPathComponent(fileName)
-    let text = file.flatMap { try? String(contentsOf: $0, encoding: .utf8) }
+  /// Whether two such names are equal but for the length of their ids, which git chooses for each clone.
+  package static func areEqual(_ first: String, _ second: String) -> Bool {
+    let ids = [first, second].map { $0.prefix(while: \.isHexDigit) }
+    let length = max(7, min(ids[0].count, ids[1].count))
+    return ids[0].prefix(length) == ids[1].prefix(length)
+      && first.dropFirst(ids[0].count) == second.dropFirst(ids[1].count)
+  }
+
+  static func recorded(in file: URL) -> String? {
+    let text = try? String(contentsOf: file, encoding: .utf8)
     // In a clone, the file still has git's placeholder.
     return text.flatMap { $0.hasPrefix("$") ? nil : $0.trimmingCharacters(in: .whitespacesAndNewlines) }
   }

@@ -12,7 +12,17 @@ enum ThirdPartyNotices {
     var sections = [
       "lab contains the following third-party software.\n",
       section("Swift standard library, Foundation and Dispatch", try swiftLicence()),
-      section("ICU, in lib_FoundationICU.so", icuNotice()),
+      // The toolchain ships ICU without its licence text.
+      section(
+        "ICU, in lib_FoundationICU.so",
+        "Copyright Unicode, Inc. and others. Unicode License: https://www.unicode.org/license.txt\n\n"
+          + systemLicence(of: "icu")),
+      section(
+        "Expat",
+        "Copyright the Expat maintainers and others. MIT License: https://libexpat.github.io\n\n"
+          + systemLicence(of: "expat")),
+      section(
+        "SQLite, in libsqlite3.so.0", "SQLite is in the public domain: https://sqlite.org/copyright.html\n"),
     ]
     for package in try FileManager.default.contentsOfDirectory(atPath: checkouts.path).sorted() {
       for path in licenceFiles(in: checkouts.appendingPathComponent(package)) {
@@ -60,15 +70,13 @@ enum ThirdPartyNotices {
       ?? "Apache License 2.0 with Runtime Library Exception: https://swift.org/LICENSE.txt\n"
   }
 
-  /// The toolchain ships ICU without its licence text, so that is taken from the system's ICU if there is one.
-  private static func icuNotice() -> String {
-    let packages = (try? FileManager.default.contentsOfDirectory(atPath: "/usr/share/doc")) ?? []
-    let system = packages.filter { $0.hasPrefix("libicu") }.sorted().lazy
-      .compactMap { try? String(contentsOfFile: "/usr/share/doc/\($0)/copyright", encoding: .utf8) }.first
-    return """
-      Copyright Unicode, Inc. and others. Unicode License: https://www.unicode.org/license.txt
-
-      \(system ?? "")
-      """
+  /// The licence that the system's package of a library has installed; empty if there is none.
+  private static func systemLicence(of library: String) -> String {
+    let folders = ["/usr/share/doc/", "/usr/share/licenses/"].flatMap { parent in
+      let packages = (try? FileManager.default.contentsOfDirectory(atPath: parent)) ?? []
+      return packages.filter { $0.trimmingPrefix("lib").hasPrefix(library) }.sorted().map { parent + $0 }
+    }
+    let files = folders.flatMap { [$0 + "/copyright", $0 + "/COPYING", $0 + "/LICENSE"] }
+    return files.lazy.compactMap { try? String(contentsOfFile: $0, encoding: .utf8) }.first ?? ""
   }
 }

@@ -1,6 +1,7 @@
 import Builds
 import Curriculum
 import Decisions
+import Distribution
 import Foundation
 import GradePolicy
 import GradebookDatabase
@@ -159,7 +160,7 @@ package struct GradebookOutputs {
     for command in commands { Screen.say(verbatim: command) }
   }
 
-  package func gradescopeAutograder(_ path: String, minutes: Int) throws {
+  package func gradescopeAutograder(_ path: String, minutes: Int, lab: InstallTree) throws {
     let item = try neededItem("--gradescope-autograder")
     let suites = try open.suites(of: item)
     let scenarios = try open.privateScenarios()
@@ -168,9 +169,18 @@ package struct GradebookOutputs {
     }
     let autograder = GradescopeAutograder(
       for: item, suites: suites, in: URL(fileURLWithPath: path), minutes: minutes)
-    try autograder.write(
+    let requirements = try autograder.write(
       open.settings.settings, keys: item.weeks.map(open.gradebook.seedKey(week:)),
-      privateScenarios: scenarios.text, from: SolutionCourse.repository())
+      privateScenarios: scenarios.text, lab: lab)
+    if !GradescopeAutograder.defaultImageMeets(requirements) {
+      Screen.warn(
+        "This lab may not start on Gradescope's default image, Ubuntu 22.04 for x86-64. " + requirements.text
+          + " See --binaries in: lab read gradescope")
+    }
+    if autograder.needsSwift(open.settings.settings) {
+      Screen.say(
+        "It installs Swift. For a class in Python, set programming_languages: [python] in course.yaml.")
+    }
     Screen.say("Pack it, and upload the archive as the assignment's autograder:")
     Screen.say("  (cd \(path.asShellWord) && umask 077 && zip -qr ../\(item.name)-autograder.zip .)")
     Screen.say(

@@ -1,4 +1,5 @@
 import Curriculum
+import Distribution
 import Foundation
 import GradebookDatabase
 import Intake
@@ -30,25 +31,33 @@ public struct GradescopeAutograder {
     self.folder = folder
   }
 
-  /// Writes the folder. Throws if it is there and is not empty.
+  /// Whether Ubuntu 22.04 for x86-64 can run a copy of `lab`.
+  static func defaultImageMeets(_ requirements: SystemRequirements) -> Bool {
+    requirements.processor == .amd64 && (requirements.glibcMinor ?? .max) <= 35
+  }
+
+  /// Whether one of its weeks may be submitted in Swift.
+  func needsSwift(_ settings: CourseSettings) -> Bool {
+    ContainerDefinition.Contents(for: suites.flatMap(settings.languages)) == .swiftAndPython
+  }
+
+  /// Writes the folder, and returns what its `lab` needs. Throws if it is there and is not empty.
   ///
   /// - Parameters:
   ///   - keys: What the seeds come from: the class's, so that all get the same.
   ///   - privateScenarios: The text of the file of private scenarios.
-  ///   - checkout: The course's repository, whose sources are built there.
-  public func write(
-    _ settings: CourseSettings, keys: [SeedKey], privateScenarios: String = "", from checkout: URL
-  ) throws {
+  ///   - lab: The copy of `lab` that grades there.
+  func write(
+    _ settings: CourseSettings, keys: [SeedKey], privateScenarios: String = "", lab: InstallTree
+  ) throws -> SystemRequirements {
     let files = FileManager.default
     guard ((try? files.contentsOfDirectory(atPath: folder.path)) ?? []).isEmpty else {
       throw GradebookError.refused("\(folder.path) is not empty. Name a folder that does not exist yet.")
     }
     do {
       try FileSystem.makePrivateFolderWithParents(folder.path)
-      for part in ["Package.swift", "Package.resolved", "Sources", "Labs", "Tests"] {
-        try files.copySources(
-          at: checkout.appendingPathComponent(part), to: folder.appendingPathComponent("lab/\(part)"))
-      }
+      let requirements = try lab.writeForShipping(
+        to: InstallLayout(prefix: folder.appendingPathComponent("lab")))
       let place = folder.appendingPathComponent("class")
       try files.createDirectory(at: place, withIntermediateDirectories: true)
       let gradebook = try Gradebook(file: place.appendingPathComponent("gradebook.sqlite").path)
@@ -57,20 +66,32 @@ public struct GradescopeAutograder {
         to: place.appendingPathComponent(SettingsFile.name))
       try Data(privateScenarios.utf8).writePrivately(
         to: place.appendingPathComponent(PrivateScenarios.fileName))
-      for (name, script) in [("setup.sh", setup), ("run_autograder", run)] {
+      for (name, script) in [("setup.sh", setup(for: settings)), ("run_autograder", run)] {
         let file = folder.appendingPathComponent(name)
         try Data(script.utf8).write(to: file)
         try files.setAttributes([.posixPermissions: 0o755], ofItemAtPath: file.path)
       }
+      return requirements
     } catch let error as CocoaError {
       throw GradebookError.refused("cannot write \(folder.path): \(error.localizedDescription)")
     }
   }
 
-  private var setup: String {
+  private static let swiftSetup: String = """
+    apt-get install -y --no-install-recommends build-essential ca-certificates curl libcurl4-openssl-dev libedit2 \\
+      libncurses-dev libxml2-dev
+    if ! command -v swift >/dev/null; then
+      . /etc/os-release
+      version=${SWIFT_VERSION:-\(ContainerDefinition.swiftRelease)}
+      curl -fsSL "https://download.swift.org/swift-$version-release/$ID${VERSION_ID//./}/swift-$version-RELEASE/\\
+    swift-$version-RELEASE-$ID$VERSION_ID.tar.gz" | tar -xz --strip-components=1 -C /
+    fi
+    """
+
+  private func setup(for settings: CourseSettings) -> String {
     let starters = suites.flatMap { suite in
-      suite.languages.map {
-        "lab/Labs/\(suite.folder)\($0.layout.subfolder.map { "/" + $0 } ?? "") --week \(suite.week)"
+      settings.languages(of: suite).map {
+        "lab/share/lab/\(suite.folder)\($0.layout.subfolder.map { "/" + $0 } ?? "") --week \(suite.week)"
       }
     }
     let builds = starters.map {
@@ -81,20 +102,17 @@ public struct GradescopeAutograder {
       # Gradescope runs this once, in the image that all submissions of \(item.name) are graded in.
       set -euo pipefail
       cd "$(dirname "$0")"
+      # A zip file may lose the permissions.
+      chmod +x lab/bin/lab
+      chmod -R u+rwX,go=rX lab
+      lab/bin/lab --version
       export DEBIAN_FRONTEND=noninteractive
       apt-get update
-      apt-get install -y --no-install-recommends bubblewrap ca-certificates curl git libsqlite3-dev sqlite3 zlib1g-dev \\
-        build-essential libcurl4-openssl-dev libedit2 libncurses-dev libpython3-dev libxml2-dev pkg-config python3 tzdata unzip
-      if ! command -v swift >/dev/null; then
-        . /etc/os-release
-        version=${SWIFT_VERSION:-6.3.1}
-        curl -fsSL "https://download.swift.org/swift-$version-release/ubuntu${VERSION_ID//./}/swift-$version-RELEASE/\\
-      swift-$version-RELEASE-ubuntu$VERSION_ID.tar.gz" | tar -xz --strip-components=1 -C /
-      fi
-      swift build --package-path lab -c release --product lab
+      apt-get install -y --no-install-recommends bubblewrap python3 tzdata
+      \(needsSwift(settings) ? Self.swiftSetup : "")
       # The course's own files are built now, once, and not for each submission.
       grade() {
-        lab/.build/release/lab grade --seeds 1 --gradebook /tmp/setup.sqlite "$@"
+        lab/bin/lab grade --seeds 1 --gradebook /tmp/setup.sqlite "$@"
       }
       \(builds.joined(separator: "\n"))
 
@@ -107,7 +125,7 @@ public struct GradescopeAutograder {
     # Gradescope runs this for each submission of \(item.name).
     set -euo pipefail
     cd "$(dirname "$0")"
-    lab=$PWD/source/lab/.build/release/lab
+    lab=$PWD/source/lab/bin/lab
     # The seeds and the results are in these two folders, which only their owner may enter.
     chmod go-rwx .
     work=$(mktemp -d)

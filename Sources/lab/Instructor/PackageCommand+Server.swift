@@ -52,11 +52,7 @@ extension PackageCommand {
 
   /// The introduction and the week that is due first, each in the programming language that participants begin with.
   private func firstWeeks(of settings: CourseSettings) throws -> [Suite] {
-    let due = Schedule(settings, weeks: Lab.suites.map(CourseWeek.init)).assignmentsWithPoints.flatMap(
-      \.parts
-    )
-    .compactMap { part in Lab.suites.first { $0.week == part.week } }
-    let first = due.first { $0.kind != .introduction }
+    let first = assignedWeeks(of: settings).first { $0.kind != .introduction }
     let weeks = Lab.suites.filter { $0.kind == .introduction } + [first].compactMap(\.self)
     let preferred = programming.language ?? weeks.last.flatMap { settings.languages(of: $0).first }
     return try weeks.map { suite in

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CourseFolder
+import Curriculum
 import Distribution
 import Foundation
 import Intake
@@ -11,7 +12,7 @@ import TerminalOutput
 struct PackageCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "package",
-    abstract: "Write the archive that students install lab from, or the course's web site.",
+    abstract: "Write the archive or wheel that students install lab from, or the course's web site.",
     discussion: """
       The archive contains lab, its libraries, the starter code, the manual, shell completions, licence \
       notices and the public part of course.yaml. It contains no solutions, mutants, variants or private \
@@ -20,9 +21,19 @@ struct PackageCommand: ParsableCommand {
       """)
 
   @Option(
-    help: ArgumentHelp("The archive: a .tar.gz or .tar.xz file. By default, lab.tar.gz.", valueName: "file"),
+    help: ArgumentHelp(
+      "The archive: a .tar.gz or .tar.xz file. By default, lab.tar.gz. With --wheel, a folder.",
+      valueName: "file"),
     completion: .file())
   var output: String?
+  @Flag(help: "Write a Python wheel instead, which students install with uv, pipx or pip.") var wheel: Bool =
+    false
+  @Option(
+    help: ArgumentHelp(
+      "Write .devcontainer/ into this course folder instead. With --binaries, it is for both processors.",
+      valueName: "folder"), completion: .directory)
+  var devcontainer: String?
+  @OptionGroup var release: BinariesOption
 
   @Option(
     help: ArgumentHelp(
@@ -54,18 +65,25 @@ struct PackageCommand: ParsableCommand {
     try checkOptions()
     if let site { return try writeSite(to: site) }
     if let folder = shared.server { return try writeServer(to: folder) }
+    if let devcontainer { return try writeDevContainer(in: devcontainer) }
     if let solutionThrough { return try writeCatchUp(through: solutionThrough) }
     if let language = programming.language {
       throw UsageError(
-        "--\(language.id) needs --solution-through, --site or --server. An archive has every language")
+        "--\(language.id) needs --solution-through, --site, --server or --devcontainer. An archive or a wheel has every language"
+      )
     }
     if instructor {
-      try write(InstallArchive(forInstructor: InstallTree(listing: Lab.self)))
+      try write(InstallArchive(forInstructor: release.tree(listing: Lab.self)))
       return Screen.say("It contains the solutions, so give it to teaching staff only.")
     }
     let course = try readSettings()
     if printSettings, let course { return try Screen.write(course.publicText, to: .output) }
-    try write(archive(with: course))
+    if wheel { try writeWheel(with: course) } else { try write(archive(with: course)) }
+    reportSettings(course)
+  }
+
+  /// Says whether students get the course's settings.
+  func reportSettings(_ course: CourseSettings?) {
     Screen.say(
       course == nil
         ? "There is no \(settingsPath) here, so students will see no due dates."
@@ -73,28 +91,23 @@ struct PackageCommand: ParsableCommand {
   }
 
   private func checkOptions() throws(UsageError) {
-    let folders = [("--site", site), ("--server", shared.server)].filter { $0.1 != nil }.map(\.0)
+    let folders = [("--site", site), ("--server", shared.server), ("--devcontainer", devcontainer)].filter {
+      $0.1 != nil
+    }.map(\.0)
     let others = [
       ("--instructor", instructor), ("--solution-through", solutionThrough != nil),
-      ("--print-settings", printSettings),
+      ("--print-settings", printSettings), ("--wheel", wheel),
     ]
     let modes =
       folders + others.filter(\.1).map(\.0) + (output != nil && !folders.isEmpty ? ["--output"] : [])
     guard modes.count <= 1 else { throw UsageError("\(modes[0]) cannot be combined with \(modes[1])") }
-    guard language == nil || !folders.isEmpty else { throw UsageError("--language needs --server or --site") }
-  }
-
-  private func write(_ archive: InstallArchive) throws {
-    let output = output ?? archive.topFolder + ".tar.gz"
-    let file = URL(fileURLWithPath: output)
-    if (try? FileStatus(atPath: output))?.isFolder == false {
-      _ = try OutputFile(
-        output, kind: .archive(containing: archive.topFolder + "/bin/lab"), option: "--output")
+    guard language == nil || site != nil || shared.server != nil else {
+      throw UsageError("--language needs --server or --site")
     }
-    let bytes = try packing(output) { try archive.write(to: file) }
-    Screen.say("Wrote \(output) (\(String(format: "%.1f", Double(bytes) / 1e6)) MB) and \(output).sha256")
-    let command = "tar -xf \(file.lastPathComponent.asShellWord) && \(archive.topFolder)/bin/lab install"
-    Screen.say(instructor ? "To install it: \(command)" : "Students run: \(command)")
+    let writesNoProgram = site != nil || solutionThrough != nil || printSettings
+    if release.binaries != nil, writesNoProgram {
+      throw UsageError("--binaries cannot be combined with \(modes[0])")
+    }
   }
 
   private func writeSite(to path: String) throws {
@@ -121,11 +134,10 @@ struct PackageCommand: ParsableCommand {
     return settings
   }
 
-  /// The student archive, with the public part of the settings.
-  func archive(with settings: CourseSettings?) -> InstallArchive {
-    var tree = InstallTree(listing: StudentListing.self)
-    tree.additions[SettingsFile.name] = settings?.publicText
-    return InstallArchive(tree)
+  /// The weeks that have points, in the order of their assignments.
+  func assignedWeeks(of settings: CourseSettings) -> [Suite] {
+    let assignments = Schedule(settings, weeks: Lab.suites.map(CourseWeek.init)).assignmentsWithPoints
+    return assignments.flatMap(\.parts).compactMap { part in Lab.suites.first { $0.week == part.week } }
   }
 
   /// Shows progress while `write` runs.

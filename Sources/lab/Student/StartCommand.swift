@@ -15,13 +15,14 @@ struct StartCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "start", abstract: "Unpack a week's handout, code and tests into this folder.",
     discussion:
-      "Your files are never changed, except that .gitignore gets a line for .lab. Later weeks keep the programming language, so they need no flag."
+      "Your files are never changed, except that .gitignore gets a line for .lab. Without a flag, the first week is in Swift, or in Python if only that is installed. Later weeks keep the programming language, so they need no flag."
   )
 
   @Argument(help: "The week, such as week1.") var week: String?
   @Option(help: "The language of handouts, hints and messages: en or ko.") var language: String?
   @Flag(help: "Write the course's updated files beside yours, and list them.") var update = false
-  @Flag(help: "Also write .devcontainer/, a container with Swift and lab for macOS and Windows.")
+  @Flag(
+    help: "Also write .devcontainer/, a container with lab and the week's language, for macOS and Windows.")
   var devcontainer = false
   @Option(
     help: ArgumentHelp(
@@ -86,7 +87,7 @@ struct StartCommand: ParsableCommand {
     StudentSettings.orDefaults(in: course, suites: Lab.suites).warnUnlessAccepted(suite)
     try ProgressStore(file: course.database).recordBegun(week: suite.week)
     try MistakePicture.draw(suite, into: course.hidden.appendingPathComponent("pictures"))
-    try writeDevContainer(in: course)
+    try writeDevContainer(for: suite, in: course)
   }
 
   /// Names a new week's programming language, which no flag selected, if the student may have wanted another one.
@@ -96,17 +97,20 @@ struct StartCommand: ParsableCommand {
       return []
     }
     let missing: [Text] = (try? suite.language.tools()) == nil ? ["\(name) is not installed here."] : []
-    return missing
-      + suite.languages.filter { $0.id != suite.language.id && (try? $0.tools()) != nil }.map {
-        "\(week) is in \(name). To use \($0.name) instead, delete the new \(week)/ and type: lab start \(week) --\($0.id)"
-      }
+    let others: [Text] = suite.languages.filter { $0.id != suite.language.id && (try? $0.tools()) != nil }.map
+    {
+      "\(week) is in \(name). To use \($0.name) instead, delete the new \(week)/ and type: lab start \(week) --\($0.id)"
+    }
+    return missing + (others.isEmpty ? ["\(week) is in \(name)."] : others)
   }
 
-  private func writeDevContainer(in course: Course) throws {
+  private func writeDevContainer(for suite: Suite, in course: Course) throws {
     guard devcontainer else { return }
-    Screen.say(
-      try DevContainer.write(
-        in: course.folder, archive: InstallArchive(InstallTree(listing: StudentListing.self))))
+    let languages = ([suite] + course.started(among: Lab.suites)).map(\.language)
+    let container = DevContainer(
+      ContainerDefinition.Contents(for: languages), trees: [InstallTree(listing: StudentListing.self)],
+      in: course.folder)
+    Screen.say(try container.complete())
   }
 
   private func updateWeek() throws {
@@ -114,7 +118,7 @@ struct StartCommand: ParsableCommand {
     let suite = try programming.applied(to: Lab.suite(in: course, named: week), startingIn: course)
     for line in try course.bringUpToDate() { Screen.say(line) }
     try suite.language.prepare(course)
-    try writeDevContainer(in: course)
+    try writeDevContainer(for: suite, in: course)
     let changes = try course.update(suite)
     if changes.isEmpty { return Screen.say("\(suite.week)/ is up to date; nothing is new") }
     for change in changes { Screen.show(change) }

@@ -65,11 +65,15 @@ struct GradebookShowCommand: ParsableCommand {
     help: ArgumentHelp(
       "The autograder's timeout on Gradescope, up to 40. By default, 10.", valueName: "minutes"))
   var autograderTimeout: Int?
+  @OptionGroup var release: BinariesOption
   @OptionGroup var template: SettingsOptions
 
   func run() throws {
     if let autograderTimeout, gradescopeAutograder == nil || !(1...40).contains(autograderTimeout) {
       throw UsageError("--autograder-timeout takes 1 to 40 minutes, and needs --gradescope-autograder")
+    }
+    if release.binaries != nil, gradescopeAutograder == nil {
+      throw UsageError("--binaries needs --gradescope-autograder")
     }
     if let text = try template.text() { return Screen.say(verbatim: text.trimmingCharacters(in: .newlines)) }
     if language != nil && interview == nil || upload != nil, feedback == nil {
@@ -110,7 +114,8 @@ struct GradebookShowCommand: ParsableCommand {
     if let feedback { return try outputs.feedback(into: feedback, in: language) }
     if let gradescopeAutograder {
       return try outputs.gradescopeAutograder(
-        gradescopeAutograder, minutes: autograderTimeout ?? GradescopeAutograder.defaultMinutes)
+        gradescopeAutograder, minutes: autograderTimeout ?? GradescopeAutograder.defaultMinutes,
+        lab: release.tree(listing: StudentListing.self))
     }
     if let jplag { return try outputs.plagiarismFolder(jplag) }
     try show(item, outputs, open)
