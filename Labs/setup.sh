@@ -10,7 +10,9 @@ has() { command -v "$1" >/dev/null; }
 
 has_header() { [ -e "/usr/include/$1" ] || compgen -G "/usr/include/*/$1" >/dev/null; }
 
-has_library() { PATH=$PATH:/sbin:/usr/sbin ldconfig -p | grep -F "$1" >/dev/null; }
+library_path() { PATH=$PATH:/sbin:/usr/sbin ldconfig -p | awk -v name="$1" 'index($1, name) && !found++ { print $NF }'; }
+
+has_library() { [ -n "$(library_path "$1")" ]; }
 
 # Installs Debian packages, as root or through sudo. Returns 1 after printing the command if it cannot.
 install_packages() {
@@ -65,9 +67,16 @@ prepare_build() {
   fi
 }
 
-# Runs `swift` from the real toolchain: Swift Build rejects a proxy's folder.
-run_swift() {
-  local resources
+# Runs `swift` from the real toolchain, in the checkout: Swift Build rejects a proxy's folder.
+run_swift() (
   resources=$(swift -print-target-info | sed -n 's/.*"runtimeResourcePath": *"\(.*\)".*/\1/p')
-  PATH=${resources%/lib/swift}/bin:$PATH swift "$@"
-}
+  tools=${resources%/lib/swift}/bin
+  # The package manager loads libxml2.so.2, but a build reads no XML. Newer systems have only its successor.
+  if ldd "$tools/swift-package" 2>/dev/null | grep -F 'libxml2.so.2 => not found' >/dev/null; then
+    mkdir -p .build/libxml2
+    ln -sf "$(library_path libxml2.so)" .build/libxml2/libxml2.so.2
+    export LD_LIBRARY_PATH=$PWD/.build/libxml2${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}
+    exec 2> >(grep --line-buffered -v 'libxml2.so.2: no version information' >&2)
+  fi
+  PATH=$tools:$PATH swift "$@"
+)

@@ -25,7 +25,7 @@ jobs:
       image: swift:6.3.1-bookworm
       options: --init
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
       - run: Tests/run --all-mutants --shard ${{ matrix.shard }}/${{ strategy.job-total }}

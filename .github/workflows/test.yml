@@ -30,12 +30,11 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     container:
-      # An archive needs a C library at least as new as its builder's, so build on Debian 12.
       image: swift:6.3.1-bookworm
       # The grader's sandbox makes namespaces, and the tests need orphaned processes to be reaped.
       options: --privileged --init
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           path: lab
           persist-credentials: false
@@ -43,43 +42,23 @@ jobs:
       # Without these files, the tests that need them are skipped.
       - name: Check out the outside test files
         if: vars.LAB_SHARED_REPOSITORY != ''
-        uses: actions/checkout@v4
+        uses: actions/checkout@v6
         with:
           repository: ${{ vars.LAB_SHARED_REPOSITORY }}
           token: ${{ secrets.LAB_SHARED_TOKEN || github.token }}
           path: shared
           persist-credentials: false
 
-      - name: Build the archives, and record week 1's trace digests
+      - name: Record week 1's trace digests
         working-directory: lab
         env:
           PROCESSOR: ${{ matrix.processor }}
         run: |
           git config --global --add safe.directory "$PWD"
           Labs/install --no-demo
-          mkdir ../archive
-          ~/.local/bin/lab package --output ../archive/lab.tar.gz
-          if [ "$GITHUB_REF_TYPE" = tag ]; then
-            version=$(~/.local/bin/lab --version)
-            [ "v${version%% *}" = "$GITHUB_REF_NAME" ] || { echo "The tag does not match lab $version"; exit 1; }
-            mkdir ../release
-            ~/.local/bin/lab package --output "../release/lab-$PROCESSOR.tar.gz"
-            ~/.local/bin/lab package --instructor --output "../release/lab-instructor-$PROCESSOR.tar.gz"
-          fi
           ~/.local/bin/lab verify week1 --digests --seed 1 >"../digests-$PROCESSOR.txt"
 
-      - uses: actions/upload-artifact@v4
-        with:
-          name: lab-${{ matrix.processor }}
-          path: archive
-
-      - uses: actions/upload-artifact@v4
-        if: github.ref_type == 'tag'
-        with:
-          name: release-${{ matrix.processor }}
-          path: release
-
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: digests-${{ matrix.processor }}
           path: digests-*.txt
@@ -96,9 +75,39 @@ jobs:
         working-directory: lab
         run: .ci/run
 
+  archives:
+    name: Archives for ${{ matrix.processor }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { processor: x86-64, runner: ubuntu-24.04 }
+          - { processor: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    # An archive needs a C library as new as its builder's. This is Swift's oldest image with glibc 2.34, which lab needs.
+    container: swift:6.3.1-rhel-ubi9
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$PWD"
+      - run: .ci/release build release "$TAG"
+        env:
+          TAG: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
+      - uses: actions/upload-artifact@v7
+        with:
+          name: lab-${{ matrix.processor }}
+          path: release/lab-${{ matrix.processor }}.tar.gz
+      - uses: actions/upload-artifact@v7
+        if: github.ref_type == 'tag'
+        with:
+          name: release-${{ matrix.processor }}
+          path: release
+
   student:
     name: The archive with Swift 6.0 on ${{ matrix.processor }}
-    needs: test
+    needs: archives
     strategy:
       fail-fast: false
       matrix:
@@ -110,44 +119,42 @@ jobs:
     container: debian:13
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends swiftlang libc6-dev
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: lab-${{ matrix.processor }}
-      - run: Tests/Debian/as-student lab.tar.gz Solutions /home/student
+      - run: Tests/Debian/as-student lab-${{ matrix.processor }}.tar.gz Solutions /home/student
 
   traces:
     name: Both processors give the same traces
     needs: test
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: digests-*
           merge-multiple: true
       - run: diff digests-x86-64.txt digests-arm64.txt
 
   release:
-    name: Attach the archives to the release
+    name: Publish the release
     if: github.ref_type == 'tag'
     needs: [student, traces]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
         with:
           pattern: release-*
+          path: release
           merge-multiple: true
-      - name: Create the release unless it exists, and upload the files
+      - run: .ci/release publish release "$GITHUB_REF_NAME"
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-          NOTES: The lab-instructor archives contain the solutions. The others are for students.
-        run: |
-          sha256sum --check ./*.sha256
-          gh release view "$GITHUB_REF_NAME" >/dev/null ||
-            gh release create "$GITHUB_REF_NAME" --verify-tag --title "lab ${GITHUB_REF_NAME#v}" --notes "$NOTES"
-          gh release upload "$GITHUB_REF_NAME" --clobber ./*.tar.gz ./*.sha256

@@ -14,7 +14,7 @@ from .errors import SetupError, run
 PACKAGES = [
     *("bubblewrap", "passt", "node-configurable-http-proxy", "python3-venv", "ca-certificates"),
     # What lab and the handouts use.
-    *("bash-completion", "curl", "git", "kcat", "less", "libsqlite3-0", "procps"),
+    *("bash-completion", "curl", "git", "kcat", "less", "procps"),
     *("python3-pytest", "tzdata"),
 ]
 SCRIPTS = ["bashrc", "jupyterhub_config.py", "start-course", "start-jupyter"]

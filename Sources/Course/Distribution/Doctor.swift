@@ -53,7 +53,7 @@ package enum Doctor {
     report(courseFiles)
     if hasSwift {
       report(
-        check("linker", "Run: sudo apt-get install build-essential libxml2 libncurses6 libedit2", linker))
+        check("linker", "Run: sudo apt-get install build-essential libncurses6 libedit2", linker))
       if courseFiles.status == .passed {
         report(
           check(Text(verbatim: "LabKit"), "Check that the temporary folder is writable and not full.", labKit)

@@ -3,9 +3,7 @@ import Platform
 
 /// The parts of the repository that `lab demo`, `lab verify` and `lab diagnose` read.
 struct InstructorFiles {
-  private static let names: [String] = [
-    "Package.swift", "Package.resolved", "Sources", "Labs", "Solutions", "Tests",
-  ]
+  private static let names: [String] = ["Labs", "Solutions", "Tests"]
 
   let repository: URL
 

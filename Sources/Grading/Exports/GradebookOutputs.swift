@@ -1,4 +1,3 @@
-import Builds
 import Curriculum
 import Decisions
 import Distribution

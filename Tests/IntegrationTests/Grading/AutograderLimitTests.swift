@@ -19,14 +19,8 @@ struct AutograderLimitTests {
     try FixedSeeds.installKeys(in: term.folder)
     try term.lab(
       "gradebook --gradescope-autograder root/source --week \(week) --autograder-timeout \(minutes)")
-    let files = FileManager.default
-    try files.copyItem(
+    try FileManager.default.copyItem(
       atPath: term.path("root/source/run_autograder"), toPath: term.path("root/run_autograder"))
-    try files.createDirectory(
-      atPath: term.path("root/source/lab/.build/release"), withIntermediateDirectories: true)
-    try files.createSymbolicLink(
-      atPath: term.path("root/source/lab/.build/release/lab"), withDestinationPath: LabProcess.executable.path
-    )
     try submit(term.folder.appendingPathComponent("root/submission"))
 
     let run = try LabProcess(

@@ -45,11 +45,6 @@ struct GradingAsRootTests {
       to: root.appendingPathComponent("run_autograder"))
     try files.moveItem(
       at: folder.appendingPathComponent("submissions/bob"), to: root.appendingPathComponent("submission"))
-    // What setup.sh builds.
-    let built = root.appendingPathComponent("source/lab/.build/release")
-    try files.createDirectory(at: built, withIntermediateDirectories: true)
-    try files.createSymbolicLink(
-      at: built.appendingPathComponent("lab"), withDestinationURL: LabProcess.executable)
     let run = try LabProcess(
       [], in: root, environment: hasSandbox ? [:] : ["LAB_BUBBLEWRAP": "/bin/false"],
       executable: root.appendingPathComponent("run_autograder")

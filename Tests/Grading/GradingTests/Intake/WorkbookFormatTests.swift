@@ -63,6 +63,20 @@ struct WorkbookFormatTests {
     #expect(try Roster(workbook(["i_x0064_"], [(value, format)]), name: "r.xlsx").students.map(\.id) == [id])
   }
 
+  @Test(arguments: ["&#105;&#x64;", "<![CDATA[i]]>d", "i<!-- remark -->d"])
+  func `Text is read in each of XML's spellings`(header: String) throws {
+    #expect(try Roster(workbook([header], [("7", "id0")]), name: "r.xlsx").students.map(\.id) == ["7"])
+  }
+
+  @Test(arguments: [
+    "<open>", "&unknown;", String(repeating: "<a>", count: 300) + String(repeating: "</a>", count: 300),
+  ])
+  func `Malformed or too deeply nested XML is refused`(text: String) throws {
+    let file = try workbook(["id"], [("7", "id0")], moreSheets: text)
+    let error = #expect(throws: (any Error).self) { try Roster(file, name: "r.xlsx") }
+    #expect("\(try #require(error))".contains("the workbook is damaged"))
+  }
+
   @Test func `A cover sheet is named as the reason for a missing header`() throws {
     let file = try workbook(["Autumn term"], [], moreSheets: "<sheet name='b' r:id='2'/>")
     let error = #expect(throws: (any Error).self) { try Roster(file, name: "r.xlsx") }

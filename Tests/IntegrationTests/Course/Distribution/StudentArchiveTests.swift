@@ -10,11 +10,11 @@ import Weeks
 
 @Suite("lab package")
 struct StudentArchiveTests {
-  @Test func `The archive is at most 60 MB, and matches its checksum`() throws {
+  @Test func `The archive is under 50 MB, and matches its checksum`() throws {
     let archive = try InstalledLab.archive()
     // The limit is for a release build.
     if !LabProcess.executable.path.lowercased().contains("/debug") {
-      #expect(try Data(contentsOf: archive).count <= 60_000_000)
+      #expect(try Data(contentsOf: archive).count < 50_000_000)
     }
     let check = try InstalledLab.shell(
       "sha256sum --check lab.tar.gz.sha256", in: archive.deletingLastPathComponent())
@@ -34,6 +34,7 @@ struct StudentArchiveTests {
     let notices = try text("share/doc/lab/THIRD-PARTY-NOTICES.txt")
     for name in [
       "GRDB.swift:", "Yams:", "swift-nio:", "CNIOLLHTTP", "swift-argument-parser:", "Foundation", "Unicode",
+      "SQLite is in the public domain", "Thai Open Source Software Center",
     ] {
       #expect(notices.contains(name), "\(name)")
     }
@@ -103,14 +104,22 @@ struct StudentArchiveTests {
     #expect(links.filter { !FileManager.default.fileExists(atPath: "\(lab.path)/\($0)") } == [])
   }
 
-  @Test func `Its own Swift libraries win over any others`() throws {
+  @Test func `Its own libraries win over any others`() throws {
     let lab = try InstalledLab.student()
     let decoy = try Scratch.folder()
     try Data("not a library".utf8).write(to: decoy.appendingPathComponent("libswiftCore.so"))
     let loaded = try InstalledLab.shell("LD_LIBRARY_PATH=\(decoy.path) ldd bin/lab", in: lab).output
-    let swift = loaded.split(separator: "\n").filter { $0.contains(/libswift|Foundation|dispatch/) }
+    let swift = loaded.split(separator: "\n").filter {
+      $0.contains(/libswift|Foundation|dispatch|sqlite|expat/)
+    }
     #expect(swift.count > 8)
     #expect(swift.filter { !$0.contains("=> \(lab.path)/") } == [])
+  }
+
+  @Test func `It needs only the listed system libraries and symbol versions`() throws {
+    let said = try LabProcess.shell(
+      "Tests/Harness/check-libraries '\(InstalledLab.student().path)'", in: LabProcess.repository)
+    #expect(said.status == 0, "\(said.output)\(said.errors)")
   }
 
   @Test func `It reads Korean rosters and time zones`() throws {
@@ -143,8 +152,10 @@ struct StudentArchiveTests {
     let tracked = try LabProcess.shell(
       "echo '*.gz' >> .gitignore && git init -q . && git add -A && git ls-files .devcontainer", in: course)
     #expect(tracked.output.contains("lab.tar.gz\n"), "\(tracked.errors)")
-    #expect(DevContainer.image(release: "6.3.1", system: "VERSION_CODENAME=jammy\n") == "swift:6.3.1-jammy")
-    #expect(DevContainer.image(release: "6.2", system: "ID=fedora\n") == "swift:6.2")
+    #expect(
+      ContainerDefinition.swiftImage(release: "6.3.1", system: "VERSION_CODENAME=jammy\n")
+        == "swift:6.3.1-jammy")
+    #expect(ContainerDefinition.swiftImage(release: "6.2", system: "ID=fedora\n") == "swift:6.2")
   }
 
   @Test

@@ -46,10 +46,16 @@ struct PythonStudentTests {
     }
   }
 
-  @Test func `Starting without a flag says if Swift is missing, and how to use Python`() throws {
+  @Test func `Without Swift, a first week starts in Python, unless the course excludes that`() throws {
     let folder = try Scratch.folder()
     let said = try LabProcess.run("start", "week0", in: folder, environment: ["PATH": folder.path]).output
-    #expect(said.contains(/(?s)Swift is not installed.*lab start week0 --python/), "\(said)")
+    #expect(said.contains("week0 is in Python."), "\(said)")
+    #expect(FileManager.default.fileExists(atPath: folder.path + "/week0/src/programs.py"))
+
+    let term = try Term(settings: "programming_languages: [swift]")
+    let inSwift = try LabProcess.run("start", "week0", in: term.folder, environment: ["PATH": folder.path])
+      .output
+    #expect(inSwift.contains(/(?s)Swift is not installed.*week0 is in Swift/), "\(inSwift)")
   }
 
   @Test func `The student archive's demo needs no Swift toolchain`() throws {
