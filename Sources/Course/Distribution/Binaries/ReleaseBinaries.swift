@@ -59,7 +59,7 @@ package final class ReleaseBinaries {
     let own = SourceCommit.current
     guard SourceCommit.areEqual(commit, own) else {
       throw UsageError(
-        "--binaries: \(archive) is of commit \(harmless(String(commit.prefix(50)))), but this lab is of \(own). Use the same release for both"
+        "--binaries: \(archive) is of commit \(Screen.harmless(String(commit.prefix(50)))), but this lab is of \(own). Use the same release for both"
       )
     }
     if !own.allSatisfy(\.isHexDigit) {
