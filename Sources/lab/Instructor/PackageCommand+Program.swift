@@ -1,6 +1,7 @@
 import Curriculum
 import Distribution
 import Foundation
+import Intake
 import Languages
 import Platform
 import Settings
