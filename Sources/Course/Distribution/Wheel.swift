@@ -1,5 +1,6 @@
 import CourseFolder
 import Foundation
+import Languages
 import Platform
 import Submissions
 
@@ -43,8 +44,10 @@ package struct Wheel {
   private var stem: String { "\(Self.name)-\(version)" }
 
   private func files(of layout: InstallLayout) throws -> [(String, Data)] {
-    let launcher = try Data(contentsOf: layout.courseFiles.appendingPathComponent("Wheel/launcher.py"))
-    var files = [(Self.name + "/__init__.py", launcher)]
+    let launcher = layout.courseFiles.appendingPathComponent("Wheel")
+    var files = try SourceFiles.all(in: launcher).map {
+      ("\(Self.name)/\($0)", try Data(contentsOf: launcher.appendingPathComponent($0)))
+    }
     for path in try FileManager.default.subpathsOfDirectory(atPath: layout.prefix.path).sorted() {
       let file = layout.prefix.appendingPathComponent(path)
       guard try !FileStatus(atPath: file.path).isFolder else { continue }

@@ -1,4 +1,4 @@
-"""Starts the lab in this package. `lab package --wheel` makes this file the `__init__.py`."""
+"""Starts the lab that `lab package --wheel` has put into this package."""
 
 import os
 import signal
