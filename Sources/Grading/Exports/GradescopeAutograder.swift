@@ -130,7 +130,7 @@ public struct GradescopeAutograder {
     chmod go-rwx .
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
-    cp source/class/* "$work"
+    install --mode 600 source/class/* "$work"
     mkdir -p "$work/submissions" results
     cp -R submission "$work/submissions/student"
     # Gradescope knows the student and the assignment, whatever the archive says.
