@@ -198,7 +198,7 @@ let course: [Target] = [
 let grading: [Target] = [
   module(
     "Grading/GradebookDatabase",
-    ["CZlib", "GRDB", "Localization", "Platform", "SQLiteSupport", "SharedRecords", "Yams"]),
+    ["CZlib", "GRDB", "Localization", "Platform", "SQLiteSupport", "SQLiteURIs", "SharedRecords", "Yams"]),
   module(
     "Grading/GradePolicy",
     ["GradebookDatabase", "Languages", "Localization", "Platform", "Settings", "SharedRecords"]),
@@ -281,6 +281,7 @@ let support: [Target] = [
   module("Support/TerminalOutput", ["CourseFiles", "Localization", "Platform"]),
   module("Support/HTMLPages", ["CourseFiles", "Localization", "Platform"]),
   module("Support/SQLiteSupport", ["GRDB", "Localization", "Platform"]),
+  module("Support/SQLiteURIs", []),
   module("Support/HTTPSupport", ["Localization", "NIOCore", "NIOHTTP1", "NIOPosix"]),
   .target(
     name: "CExpat", path: "Sources/Support/CExpat",

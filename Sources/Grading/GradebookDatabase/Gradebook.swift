@@ -2,6 +2,7 @@ import Foundation
 import GRDB
 import Platform
 import SQLiteSupport
+import SQLiteURIs
 import SharedRecords
 
 /// A class's grades and what they rest on, in one SQLite file.
