@@ -66,9 +66,9 @@ package struct InstallTree {
       try FileManager.default.copyProgram(at: library, to: layout.libraries.appendingPathComponent(name))
     }
     var program = try Data(contentsOf: CurrentProcess.executable)
-    do { try LibrarySearchPath.replace(in: &program, with: "$ORIGIN/../lib/lab") } catch {
-      // A build with a static Swift runtime has no room for the path, and uses the system's other libraries.
-      guard SwiftRuntime.libraries.isEmpty else { throw error }
+    // A build with a static Swift runtime has no room for the path, and uses the system's SQLite.
+    if !SwiftRuntime.libraries.isEmpty {
+      try LibrarySearchPath.replace(in: &program, with: "$ORIGIN/../lib/lab")
     }
     try program.write(to: layout.program)
     try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: layout.program.path)
