@@ -1,7 +1,8 @@
 # A throwaway Debian 13 machine for the scripts in this folder, which source this file with their arguments.
 #
-# FOLDER/root has the downloads, about 4 GB, and is kept for the next run. Everything else happens in an overlay of it,
+# FOLDER/root has the downloads, about 1 GB, and is kept for the next run. Everything else happens in an overlay of it,
 # in mount, network and process namespaces that end with the script. So no account, port or process is left on this machine.
+# The machine has no Swift. With WITH_SWIFT=1 in the environment it has Debian's, in FOLDER/swift-root, about 4 GB.
 # shellcheck shell=bash
 here=$(cd "$(dirname "$0")" && pwd)
 repository=$(realpath "$here/../..")
@@ -11,6 +12,7 @@ repository=$(realpath "$here/../..")
 [ $# = 1 ] || fail "usage: $0 FOLDER"
 [ "$(id -u)" = 0 ] || fail "run this as root"
 folder=$(realpath -m -- "$1")
+root=$folder/${WITH_SWIFT:+swift-}root
 lab=$repository/.build/release/lab
 [ -x "$lab" ] || fail "build lab first: swift build -c release"
 
@@ -31,20 +33,21 @@ run_in() {
     exec env -i PATH=/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 "$@"' sh "$@"
 }
 
+add_packages() {
+  run_in "$root" apt-get update -qq
+  run_in "$root" DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null
+}
+
 download() {
-  mkdir -p "$folder"
-  if [ ! -d "$folder/root" ]; then
-    has debootstrap || install_packages debootstrap
-    rm -rf "$folder/draft"
-    debootstrap --variant=minbase trixie "$folder/draft"
-    mv "$folder/draft" "$folder/root"
-  fi
+  has mmdebstrap || install_packages mmdebstrap
+  "$repository/Tests/Debian/make-python-root" trixie "$root"
   # pip must trust what this machine trusts.
-  cp /etc/ssl/certs/ca-certificates.crt "$folder/root/root/certificates.crt"
-  rm -rf "$folder/root/root/Server"
-  cp -R "$repository/Labs/Server" "$folder/root/root"
-  run_in "$folder/root" PIP_CERT=/root/certificates.crt DEBIAN_FRONTEND=noninteractive bash -ec '
-    command -v swiftc >/dev/null || { apt-get update -qq; apt-get install -y -qq --no-install-recommends swiftlang libc6-dev python3; }
+  cp /etc/ssl/certs/ca-certificates.crt "$root/root/certificates.crt"
+  rm -rf "$root/root/Server"
+  cp -R "$repository/Labs/Server" "$root/root"
+  [ -x "$root/usr/bin/caddy" ] || add_packages caddy
+  [ -z "${WITH_SWIFT:-}" ] || [ -L "$root/usr/bin/swiftc" ] || add_packages swiftlang libc6-dev
+  run_in "$root" PIP_CERT=/root/certificates.crt bash -ec '
     cd /root/Server
     python3 -B -c "
 import pathlib
@@ -61,7 +64,7 @@ if [ $$ != 1 ]; then
 fi
 
 machine=$folder/run/machine
-mount -t overlay overlay -o "lowerdir=$folder/root,upperdir=$folder/run/changes,workdir=$folder/run/work" "$machine"
+mount -t overlay overlay -o "lowerdir=$root,upperdir=$folder/run/changes,workdir=$folder/run/work" "$machine"
 ip link set lo up
 # A network card with a route, as a server has. Its cable leads nowhere.
 ip link add eth0 type veth peer name cable
