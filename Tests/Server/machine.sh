@@ -29,7 +29,8 @@ run_in() {
     mount -t tmpfs tmpfs dev/net
     mknod -m 666 dev/net/tun c 10 200
     pivot_root . mnt
-    umount --lazy /mnt
+    # This is umount --lazy, which a minimal root lacks.
+    /usr/bin/python3 -I -c "import ctypes, sys; sys.exit(ctypes.CDLL(None).umount2(b\"/mnt\", 2))"
     exec env -i PATH=/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 "$@"' sh "$@"
 }
 
