@@ -257,7 +257,7 @@ let workshop: [Target] = [
     "Workshop/WorkshopClient",
     [
       "CourseFolder", "Curriculum", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner",
-      "Settings", "StudentCommands", "TerminalOutput", "TestReports", "WorkshopAPI",
+      "Settings", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "WorkshopAPI",
     ], settings: unoptimised),
   module(
     "Workshop/WorkshopServer",

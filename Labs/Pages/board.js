@@ -25,8 +25,8 @@ function token() {
 }
 
 // The path is relative, because a reverse proxy may serve the page below a prefix.
-function request(path, method) {
-  return fetch("api/" + path, { method, headers: { Authorization: "Bearer " + token() }, signal: AbortSignal.timeout(5000) });
+function request(path, method, body, timeout = 5000) {
+  return fetch("api/" + path, { method, body: JSON.stringify(body), headers: { Authorization: "Bearer " + token() }, signal: AbortSignal.timeout(timeout) });
 }
 
 function make(name, className, ...children) {
@@ -61,12 +61,7 @@ function prose(text) {
 }
 
 function stateCell(person) {
-  const cell = make("td", "", stateNames[person.state]);
-  if (person.state !== "asking") return cell;
-  const button = make("button", "", t("Helped"));
-  button.dataset.student = person.id;
-  cell.append(make("small", "", duration(person.waitingSeconds)), button);
-  return cell;
+  return make("td", "", stateNames[person.state], person.state === "asking" ? make("small", "", duration(person.waitingSeconds)) : "");
 }
 
 function problemCell(person) {
@@ -84,11 +79,13 @@ function problemCell(person) {
 
 function row(person) {
   const details = [person.name && person.id, person.programmingLanguage].filter(Boolean).join(" · ");
-  return make("tr", person.state,
+  const problem = problemCell(person);
+  if (person.state === "asking") problem.append(questions.actions(person));
+  return make("tr", person.state + (person.assistant ? " taken" : ""),
     stateCell(person),
     make("td", "", make("bdi", "name", person.name || person.id), make("small", "", details)),
     make("td", "", person.stage, make("small", "", person.stageTitle), person.step ? make("small", "", t("step {0} of {1}", person.step, person.stepCount)) : ""),
-    problemCell(person),
+    problem,
     make("td", "number", duration(person.problemSeconds), person.problemRuns > 1 ? make("small", "", t("{0} runs", person.problemRuns)) : ""),
     make("td", "number", person.idleSeconds === undefined ? "" : t("{0} ago", duration(person.idleSeconds))),
     make("td", "number", person.hints || ""),
@@ -118,6 +115,7 @@ function show({ room, participants = [], warnings = [], ungraded }) {
   write("counts", counts.concat(ungraded ? [t("{0} to grade", ungraded)] : []).join(" · "));
   update(find("warnings"), warnings.map(warning => make("li", "", warning)));
   update(find("rows"), participants.map(row));
+  questions.follow(participants);
   find("stages").classList.toggle("many", room.stages.length > 5);
   update(find("stages"), room.stages.length ? room.stages.map(stage => stageItem(stage, room.joined)) : [make("li", "", t("Nobody has started yet."))]);
   update(find("problems"), room.commonProblems.length ? room.commonProblems.map(problemItem) : [make("li", "", t("None right now."))]);
@@ -143,11 +141,7 @@ async function refresh() {
   main.classList.toggle("stale", problem !== "");
 }
 
-find("rows").addEventListener("click", event => {
-  const student = event.target.dataset.student;
-  // If it fails, the hand stays on the board, and the header says why.
-  if (student !== undefined) request("helped?student=" + encodeURIComponent(student), "POST").then(refresh, refresh);
-});
+const questions = makeQuestions({ find, t, make, update, write, request, refresh });
 
 (function poll() {
   refresh().then(() => setTimeout(poll, pollMilliseconds));

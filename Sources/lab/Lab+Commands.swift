@@ -9,7 +9,7 @@ extension Lab {
     groups: [studentCommands] + instructorCommands + [setupCommands],
     hidden: [
       GradeOneCommand.self, ReleaseOneCommand.self, InterviewOneCommand.self, GradeTaskCommand.self,
-      ReportCommand.self,
+      ReportCommand.self, DrawSharedCommand.self,
     ])
 
   /// The root command whose help and completions this installation shows.

@@ -18,14 +18,19 @@ package struct WebServer: Sendable {
   /// How long a request may take to arrive, and a connection to lie idle.
   package static let requestTimeout = TimeAmount.seconds(30)
 
-  package init() {}
+  private let timeout: TimeAmount
+
+  /// Creates a server whose requests may take so long to arrive, or else `requestTimeout`.
+  package init(timeoutSeconds: Int? = nil) {
+    timeout = timeoutSeconds.map { .seconds(Int64($0)) } ?? Self.requestTimeout
+  }
 
   /// Takes connections from now on.
   package func listen(on place: Place, answer: @escaping Responder) throws -> WebListener {
-    try WebListener(on: place) { channel in
+    try WebListener(on: place) { [timeout] channel in
       let pipeline = channel.pipeline.syncOperations
       try pipeline.configureHTTPServerPipeline(withErrorHandling: true)
-      try pipeline.addHandler(WebConnection(answer: answer, on: channel.eventLoop))
+      try pipeline.addHandler(WebConnection(answer: answer, timeout: timeout, on: channel.eventLoop))
     }
   }
 }
@@ -36,6 +41,7 @@ private final class WebConnection: ChannelInboundHandler {
   typealias OutboundOut = HTTPServerResponsePart
 
   private let answer: WebServer.Responder
+  private let timeout: TimeAmount
   private let executor: EventLoopExecutor
   private var head: HTTPRequestHead?
   private var body: [UInt8] = []
@@ -45,8 +51,9 @@ private final class WebConnection: ChannelInboundHandler {
   private var hasHeardAll = false
   private var deadline: Scheduled<Void>?
 
-  init(answer: @escaping WebServer.Responder, on loop: any EventLoop) {
+  init(answer: @escaping WebServer.Responder, timeout: TimeAmount, on loop: any EventLoop) {
     self.answer = answer
+    self.timeout = timeout
     executor = EventLoopExecutor(loop)
   }
 
@@ -56,7 +63,7 @@ private final class WebConnection: ChannelInboundHandler {
   private func awaitRequest(_ context: ChannelHandlerContext) {
     deadline?.cancel()
     let channel = context.channel
-    deadline = context.eventLoop.scheduleTask(in: WebServer.requestTimeout) { channel.close(promise: nil) }
+    deadline = context.eventLoop.scheduleTask(in: timeout) { channel.close(promise: nil) }
   }
 
   func channelRead(context: ChannelHandlerContext, data: NIOAny) {

@@ -36,21 +36,14 @@ package struct Admission: Codable, Sendable {
   }
 }
 
-/// What `lab ask` sends.
-package struct Question: Codable, Sendable {
-  /// What the participant wrote; may be empty.
-  package let text: String
-
-  /// Creates the request.
-  package init(text: String) { self.text = text }
-}
-
 /// What the instructor has published to every participant.
 package struct CourseUpdates: Codable, Sendable, Equatable {
   /// The public part of `course.yaml`; nil if the course has none.
   package let settings: String?
   /// The SHA-256 of each file of catch-up code, by its name.
   package let catchUp: [String: String]
+  /// When this participant last got a reply; nil if never.
+  package var replyMilliseconds: Int?
 
   /// Creates the response.
   package init(settings: String?, catchUp: [String: String]) {

@@ -54,6 +54,16 @@ package struct Refusal: Error, Sendable {
   /// A name or a question is too long.
   package static let textTooLong: Refusal = Refusal(
     400, "use at most \(WorkshopProtocol.maxTextLength) characters")
+  /// A reply is too long.
+  package static let replyTooLong: Refusal = Refusal(
+    400, "use at most \(WorkshopProtocol.maxReplyLength) characters")
+  /// Shared work is over a limit.
+  package static let tooMuchToShare: Refusal = Refusal(
+    413,
+    "you can share at most \(SharedWork.maxFiles) files, \(SharedWork.maxLines) lines and 1 MiB. Ask without --share"
+  )
+  /// Another assistant was faster, or the hand is down.
+  package static let notWaiting: Refusal = Refusal(409, "this question is already taken or closed")
   /// The server cannot read or write its files, for example on a full disk.
   package static let cannotStore: Refusal = Refusal(
     507, "the server cannot read or write its files, and stored nothing. Tell your instructor, and try again")

@@ -7,6 +7,8 @@ package enum Route: String, CaseIterable, Sendable {
   case progress = "PUT /api/progress"
   case raiseHand = "PUT /api/hand"
   case lowerHand = "DELETE /api/hand"
+  case share = "PUT /api/share"
+  case replies = "GET /api/replies"
   case submit = "POST /api/submissions"
   case receipt = "GET /api/receipt"
   case results = "GET /api/results"
@@ -14,6 +16,11 @@ package enum Route: String, CaseIterable, Sendable {
   case catchUp = "GET /api/catch-up"
   case board = "GET /api/board"
   case helped = "POST /api/helped"
+  case take = "PUT /api/assistant"
+  case release = "DELETE /api/assistant"
+  case reply = "POST /api/reply"
+  case sharedWork = "GET /api/shared"
+  case sharedDiagram = "GET /api/shared-diagram"
   case room = "GET /api/room"
 
   /// The request's method.
@@ -29,8 +36,12 @@ package enum WorkshopProtocol {
   package static let version: Int = 1
   /// The request header that has the client's version.
   package static let header: String = "Lab-Protocol"
-  /// The size of the largest archive that the server takes.
+  /// The size of the largest archive or shared question that the server takes.
   package static let maxUploadBytes: Int = 1 << 20
   /// The length of the longest name or question, in Unicode scalars.
   package static let maxTextLength: Int = 200
+  /// The length of the longest reply, in Unicode scalars.
+  package static let maxReplyLength: Int = 2_000
+  /// How long an upload may take.
+  package static let uploadSeconds: Int = 60
 }

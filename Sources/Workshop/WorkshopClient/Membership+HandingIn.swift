@@ -47,7 +47,7 @@ extension Membership {
           "the archive has \(size) bytes, and the server takes at most \(limit). Remove large files from your sources",
         isTemporary: false)
     }
-    return try connection(timeoutSeconds: 60).response(
-      Receipt.self, to: .submit, ["work": work], body: .archive(archive))
+    return try connection(timeoutSeconds: WorkshopProtocol.uploadSeconds).response(
+      Receipt.self, to: .submit, ["work": work], body: .file(archive, type: "application/gzip"))
   }
 }

@@ -13,6 +13,7 @@ extension Membership {
   package func synchronize(suites: [Suite]) throws {
     let report = try ProgressReport(of: course, suites: suites)
     let updates = try connection().response(CourseUpdates.self, to: .progress, body: .message(report))
+    try expectReply(sentAt: updates.replyMilliseconds)
     let changes = [try update(settings: updates.settings, suites), try update(catchUp: updates.catchUp)]
     if changes.contains(true) { try save(Data(), as: Self.unseenMarker) }
   }

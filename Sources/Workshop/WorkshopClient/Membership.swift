@@ -56,14 +56,6 @@ package struct Membership {
     }
   }
 
-  /// Raises the participant's hand.
-  package func raiseHand(question: String) throws {
-    try connection().send(.raiseHand, body: .message(Question(text: question)))
-  }
-
-  /// Lowers the participant's hand.
-  package func lowerHand() throws { try connection().send(.lowerHand) }
-
   func connection(timeoutSeconds: Int = 5) -> ServerConnection {
     ServerConnection(address: server, token: admission.token, timeoutSeconds: timeoutSeconds)
   }

@@ -7,10 +7,10 @@ package struct ServerAddress: Codable, Sendable, Equatable {
   /// The address without a slash at its end. It may have a path, if a reverse proxy adds one.
   package let url: String
 
-  /// Reads an address as people type or paste it. Without a scheme, it is plain HTTP.
-  package init(_ text: String) throws(UsageError) {
+  /// Reads an address as people type or paste it.
+  package init(_ text: String, defaultScheme: String = "http") throws(UsageError) {
     let typed = text.trimmingCharacters(in: .whitespacesAndNewlines.union(["<", ">", "\"", "'"]))
-    guard var parts = URLComponents(string: typed.contains("://") ? typed : "http://" + typed),
+    guard var parts = URLComponents(string: typed.contains("://") ? typed : defaultScheme + "://" + typed),
       let scheme = parts.scheme?.lowercased(), ["http", "https"].contains(scheme),
       parts.host?.isEmpty == false,
       parts.user == nil, (1...65_535).contains(parts.port ?? 80)
@@ -20,6 +20,14 @@ package struct ServerAddress: Codable, Sendable, Equatable {
     (parts.scheme, parts.query, parts.fragment) = (scheme, nil, nil)
     parts.path = parts.path.replacing(/\/(?:board|projector)?\/*$/, with: "")
     url = parts.string ?? typed
+  }
+
+  /// Reads an address. Without a scheme, it is HTTPS if the server speaks that.
+  package static func preferringHTTPS(_ text: String) throws -> ServerAddress {
+    let plain = try ServerAddress(text)
+    let secure = try ServerAddress(text, defaultScheme: "https")
+    return try secure == plain || ServerConnection(address: secure, timeoutSeconds: 10).isAnswered()
+      ? secure : plain
   }
 
   /// Whether the server is on this machine.

@@ -17,12 +17,13 @@ struct ServerConnection {
   enum Body {
     case none
     case message(any Encodable)
-    case archive(URL)
+    case file(URL, type: String)
   }
 
   private static let maxResponseBytes: Int = 100_000_000
-  /// The exit code of curl.
+  /// Exit codes of curl.
   private static let certificateFailure: Int32 = 60
+  private static let unreadableCertificates: Int32 = 77
 
   let address: ServerAddress
   var token: String?
@@ -44,6 +45,9 @@ struct ServerConnection {
   {
     let (status, content) = try exchange(options(for: route, query, body))
     if (200..<300).contains(status) { return content }
+    if status == 404, [.share, .replies].contains(route) {
+      throw ServerProblem(text: Refusal.oldServer.message, isTemporary: false)
+    }
     let isTemporary = status >= 500 || status == 429
     guard let refusal = try? JSONDecoder().decode(Refusal.Body.self, from: content) else {
       guard isTemporary else { throw notAServer }
@@ -54,6 +58,14 @@ struct ServerConnection {
     }
     throw ServerProblem(
       text: Screen.harmless(refusal.message ?? Text(verbatim: refusal.error)), isTemporary: isTemporary)
+  }
+
+  /// Whether any web server answers at the address. Throws if its certificate cannot be verified.
+  func isAnswered() throws -> Bool {
+    do { _ = try exchange(options(for: .home, [:], .none)) } catch let problem as ServerProblem
+      where problem.isTemporary
+    { return false }
+    return true
   }
 
   private var notAServer: ServerProblem {
@@ -88,8 +100,10 @@ struct ServerConnection {
     case .message(let message):
       let json = String(decoding: try JSONEncoder().encode(message), as: UTF8.self)
       options += [("header", "Content-Type: application/json"), ("data-raw", json)]
-    case .archive(let file):
-      options += [("header", "Content-Type: application/gzip"), ("data-binary", "@" + file.path)]
+    case .file(let file, let type):
+      options += [
+        ("header", ["Content-Type:", type].joined(separator: " ")), ("data-binary", "@" + file.path),
+      ]
     }
     return options
   }
@@ -119,6 +133,13 @@ struct ServerConnection {
       throw ServerProblem(
         text:
           "the certificate of \(address.url) is not trusted. If your instructor gave you a certificate file, set CURL_CA_BUNDLE to its path",
+        isTemporary: false)
+    }
+    if ending == .exited(Self.unreadableCertificates),
+      let file = ProcessInfo.processInfo.environment["CURL_CA_BUNDLE"]
+    {
+      throw ServerProblem(
+        text: "CURL_CA_BUNDLE is \(file), which is not a readable certificate file. Correct or unset it",
         isTemporary: false)
     }
     guard ending == .exited(0), let status = Int(String(decoding: printed[0].suffix(3), as: UTF8.self)) else {

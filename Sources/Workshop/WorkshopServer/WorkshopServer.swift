@@ -5,6 +5,7 @@ import Grader
 import HTTPSupport
 import Localization
 import Platform
+import WorkshopAPI
 
 /// `lab serve`: answers participants and the board, and grades what is sent.
 package struct WorkshopServer {
@@ -50,7 +51,9 @@ package struct WorkshopServer {
     queue = GradingQueue(classroom, host: host, jobs: options.jobs, isSandboxed: options.isSandboxed)
     let router = try Router(classroom, gradesUploads: options.jobs > 0, language: options.language)
     do {
-      listener = try WebServer().listen(on: .port(host: options.host, options.port)) {
+      listener = try WebServer(timeoutSeconds: WorkshopProtocol.uploadSeconds).listen(
+        on: .port(host: options.host, options.port)
+      ) {
         await router.answer($0)
       }
     } catch {

@@ -14,7 +14,7 @@ import TerminalOutput
 struct SharedServerOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Write a folder that sets up JupyterHub for the class on a Debian machine. See: lab read workshop",
+      "Write a folder that sets up JupyterHub for the class on a Debian machine. See: lab read shared-server",
       valueName: "folder"), completion: .directory)
   var server: String?
   @Option(

@@ -1,19 +1,35 @@
 import ArgumentParser
+import CourseFolder
 import Localization
 import Platform
+import StudentCommands
 import TerminalOutput
 import WorkshopClient
 
 struct AskCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "ask", abstract: "Raise your hand on your instructor's board.",
-    discussion: "It needs lab join. Your hand goes down when you have been helped, or when the stage passes.")
+    discussion:
+      "It needs lab join. Your hand goes down when you have been helped, or when the stage passes. A reply appears after your next command, and in watch mode."
+  )
 
   @Argument(help: "What you need help with, in at most 200 characters.") var question: [String] = []
+  @Flag(help: "Also send your last failure or build error, and the week's source files.") var share: Bool =
+    false
+  @Flag(help: "Show the replies that you have received.") var replies: Bool = false
   @Flag(help: "Lower your hand.") var cancel: Bool = false
 
   func run() throws {
-    let membership = try Membership(requiredOf: Lab.openCourse())
+    let course = try Lab.openCourse()
+    guard [share, replies, cancel].count(where: \.self) <= 1 else {
+      throw UsageError("use only one of --share, --replies and --cancel")
+    }
+    guard !replies || question.isEmpty else { throw UsageError("--replies takes no question") }
+    let membership = try Membership(requiredOf: course)
+    if replies {
+      let notices = try membership.replies().map { $0.notice(on: .output) }
+      return Screen.say(notices.isEmpty ? "You have no replies yet." : notices.joined(by: "\n"))
+    }
     guard !cancel else {
       try membership.lowerHand()
       return Screen.say("Your hand is down.")
@@ -24,7 +40,39 @@ struct AskCommand: ParsableCommand {
     {
       throw problem
     } catch {}
-    try membership.raiseHand(question: question.joined(separator: " "))
-    Screen.say("Your hand is raised. While you wait, try lab hint. To lower your hand: lab ask --cancel")
+    let text = question.joined(separator: " ")
+    if share {
+      let draft = try draft(asking: text, in: course)
+      for line in draft.summary { Screen.say(line) }
+      guard !Prompt.isAvailable || Prompt.confirms("Send this?") else {
+        return Screen.say("Nothing was sent.")
+      }
+      try membership.raiseHand(sharing: draft)
+    } else {
+      try membership.raiseHand(question: text)
+    }
+    Screen.say("Your hand is raised. To lower it: lab ask --cancel")
+    Screen.say("A reply appears after your next lab command. While you wait, try lab hint.")
+    if !share { Screen.say("To show your failure and your code as well: lab ask --share") }
+  }
+
+  /// It is about the week whose folder this is, or else the one that failed last.
+  private func draft(asking text: String, in course: Course) throws -> SharingDraft {
+    let last = LastFailure(in: course)
+    let failed = last.flatMap { try? Lab.suite(in: course, named: $0.week) }
+    let suite = try Lab.suite(in: course, named: Lab.currentWeek(in: course)?.week ?? failed?.week)
+    let failure = last?.week == suite.week ? try last?.explained(suite, in: course) : nil
+    return try SharingDraft(question: text, about: failure, of: suite, in: course)
+  }
+
+  /// Prints new replies below a command's output.
+  static func showReplies(after command: any ParsableCommand) {
+    // Nobody reads the output of a background command, or of the lab join at a shared server's login.
+    guard type(of: command).configuration.shouldDisplay, !(command is JoinCommand),
+      let course = try? Course.containing(Lab.currentFolder),
+      let replies = Membership(of: course)?.newReplies(), !replies.isEmpty
+    else { return }
+    for reply in replies { Screen.note(reply.notice(on: .error)) }
+    Screen.note("To read it again: lab ask --replies")
   }
 }

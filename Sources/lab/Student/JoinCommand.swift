@@ -36,7 +36,7 @@ struct JoinCommand: ParsableCommand {
     guard code.count == 1 || !Self.isCode(code[0]) else {
       throw UsageError("there are words after the code. Put a name in quotes: --name \"Your Name\"")
     }
-    let server = try ServerAddress(address)
+    let server = try ServerAddress.preferringHTTPS(address)
     if server.isUnencrypted {
       Screen.warn(
         "\(server.url) is not encrypted, so others on this network could read your token and what you hand in."
@@ -81,10 +81,11 @@ struct JoinCommand: ParsableCommand {
       """
 
       After lab test, lab next, lab hint and lab status, your instructor's board gets:
-        your stage and step, the stages that you have passed, and your programming language
-        the scenario and the requirement that failed last, for how long and in how many runs
+        your stage and step, your passed stages, and your programming language
+        the scenario and requirement that failed last, how long and how often
         the time since your last run, and how many hints you have read
-      None of that affects a grade. Your source code is sent only when you type: lab submit --send
+      None of that affects a grade. Your source code is sent only when you type
+      lab submit --send or lab ask --share.
       To raise your hand: lab ask   To stop all of this: lab join --leave
       """)
   }

@@ -18,7 +18,7 @@ struct SubmitCommand: ParsableCommand {
     commandName: "submit", abstract: "Pack what will be graded, and show it.",
     discussion: """
       Writes week1-submission.tar.gz beside the week's folder: your modules' sources and SUBMISSION.md, in which you say \
-      with whom and with what you worked. You hand the file in yourself, or with --send after lab join.
+      with whom and with what you worked. On a terminal, it asks for the missing answers. You hand the file in yourself, or with --send after lab join.
 
       With the name of an assignment, as lab status shows it, the file has that name and contains every week that the \
       assignment has stages of. The file records that assignment, your student id if SUBMISSION.md has it, and the \
@@ -53,7 +53,9 @@ struct SubmitCommand: ParsableCommand {
     let name = item?.name ?? suites[0].week
     let form = FormCheck(
       course: course, work: name + (send ? " --send" : ""),
-      asksForTeam: (item?.rules ?? settings.settings.rules(of: name)).allowsTeams)
+      asksForTeam: (item?.rules ?? settings.settings.rules(of: name)).allowsTeams,
+      student: Membership(of: course)?.admission.student)
+    for suite in suites { try form.askForMissingAnswers(of: suite) }
     // Every week is tried, so that the student sees all that is missing at once.
     let results = suites.map { suite in Result { try pack(suite, for: item, in: course, form) } }
     let problems = results.compactMap {

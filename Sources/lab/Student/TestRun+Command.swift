@@ -10,6 +10,7 @@ extension TestRun {
     self.init(course: course, suite: suite)
     self.agenda = agenda
     didFinish = { Membership(of: course)?.reportInBackground() }
+    notices = ReplyWatcher(in: course).currentNotices
     guard suite.kind != .project else { return }
     let settings = StudentSettings.orDefaults(in: course, suites: Lab.suites).settings
     let check = VersionCheck(suite, in: course, graderVersions: settings.graderVersions)

@@ -86,7 +86,7 @@ package struct Replay {
       guard result.outcome != .passed else { return result }
       let history = try pictures.keepHistory(of: result, failure.scenario, failure: failure.number)
       tell(
-        failure, runner, result, picture, page, history, sources: course.sourceLocator(of: failure.suite))
+        failure, runner, result, picture, page, history, in: course)
     }
     return result
   }
@@ -166,7 +166,7 @@ package struct Replay {
 
   private func tell(
     _ failure: RecordedFailure, _ runner: SuiteRunner, _ result: SuiteRunner.SeedResult,
-    _ picture: RunPicture?, _ page: String?, _ history: String?, sources: SourceLocator
+    _ picture: RunPicture?, _ page: String?, _ history: String?, in course: Course
   ) {
     var story = FailureStory(
       scenario: failure.scenario.id, outcome: result.outcome, message: result.message ?? "")
@@ -177,7 +177,7 @@ package struct Replay {
     story.historyFile = history
     story.pictureFile = page
     story.isReplayed = true
-    story.sources = sources
+    story.sources = course.sourceLocator(of: failure.suite)
     // Nobody waits for long to be told of a command that he may not want.
     let search = NearestPass(
       runner, failure.scenario, seed: failure.seed, failure.alterations, maxTries: 10)
@@ -186,5 +186,6 @@ package struct Replay {
     Screen.say()
     let columns = Screen.storyColumns()
     Screen.say(story.lines(columns: columns))
+    LastFailure(story, of: failure.suite).save(failure.suite, in: course)
   }
 }

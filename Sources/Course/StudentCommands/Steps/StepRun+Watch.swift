@@ -31,7 +31,8 @@ extension StepRun {
     }
     while !Interrupt.isDeferred {
       switch sources.wait(
-        forKeyIn: "ehq", state: state, choices: " · r again · e explain · h hint · q quit", on: screen)
+        forKeyIn: "ehq", state: state, choices: " · r again · e explain · h hint · q quit",
+        notices: test.notices, on: screen)
       {
       case "e": if case .open(_, let failure) = ending { try explain(failure) }
       case "h": for line in try Hints.lines(stage.id, test.suite, test.course) { screen.say(line) }

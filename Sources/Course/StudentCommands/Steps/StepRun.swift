@@ -44,14 +44,17 @@ package struct StepRun {
     let found: (step: StageStep, failure: StepChecker.Failure)?
     do { found = try firstFailure(among: steps, from: before?.number ?? 1) } catch let failure as BuildFailure
     {
+      LastFailure(buildErrors: [failure.text], of: test.suite).save(test.suite, in: course)
       view.show(failure)
       return .didNotBuild
     }
     try store.recordStep(found?.step.number, of: steps.count, stage: stage.id)
     guard let found, let position = try store.stepPositions().first(where: { $0.stage == stage.id }) else {
+      LastFailure.remove(afterPassing: stage.scenarios, of: test.suite, in: course)
       view.showDone(next: try test.currentAgenda())
       return .done
     }
+    view.lastFailure(found.step, at: position, found.failure).save(test.suite, in: course)
     view.showPassed(steps.prefix(position.number - 1).dropFirst((before?.number ?? 1) - 1))
     if explains {
       try explain(found.failure)

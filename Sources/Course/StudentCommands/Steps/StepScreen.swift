@@ -33,7 +33,7 @@ struct StepScreen {
 
   func show(_ step: StageStep, at position: StepPosition, _ failure: StepChecker.Failure, listsCommands: Bool)
   {
-    Screen.say(Screen.paint("\(stage.id), \(position.text): \(step.title.replacing("`", with: ""))", .bold))
+    Screen.say(Screen.paint(heading(step, at: position), .bold))
     for line in Markdown.lines(step.text, columns: columns, hasColour: Screen.hasColour(on: .output)) {
       Screen.say(verbatim: line)
     }
@@ -61,6 +61,18 @@ struct StepScreen {
   func showDone(next agenda: Agenda) {
     Screen.say(Screen.paint("✔ \(stage.id) \(stage.title) passes, with all its scenarios.", .green))
     Screen.say(agenda.next(from: suite.week)?.invitation ?? agenda.conclusion(in: suite.week))
+  }
+
+  func lastFailure(_ step: StageStep, at position: StepPosition, _ failure: StepChecker.Failure)
+    -> LastFailure
+  {
+    let text = [heading(step, at: position), verdict(failure)].joined(by: "\n")
+    guard case .scenario(let result) = failure else { return LastFailure(text, of: suite) }
+    return LastFailure(text, of: suite, result: result)
+  }
+
+  private func heading(_ step: StageStep, at position: StepPosition) -> Text {
+    "\(stage.id), \(position.text): \(step.title.replacing("`", with: ""))"
   }
 
   private func verdict(_ failure: StepChecker.Failure) -> Text {

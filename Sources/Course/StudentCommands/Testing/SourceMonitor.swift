@@ -36,13 +36,21 @@ final class SourceMonitor: Sendable {
   }
 
   /// Shows a status line, and waits for one of some keys. Nil after a change, or a key that asks for another run.
-  func wait(forKeyIn accepted: String, state: Text, choices: Text, on screen: TestScreen) -> Character? {
+  func wait(
+    forKeyIn accepted: String, state: Text, choices: Text, notices: () -> [Text], on screen: TestScreen
+  ) -> Character? {
     let keys = Keys()
     let listed: Text = keys == nil ? "" : choices
     let line: Text = "\(state) · watching \(build.suite.week)/\(listed)"
     if Screen.moves { screen.progress.begin(line) } else { Screen.note(line) }
     defer { screen.progress.erase() }
+    var shown: [Text] = []
     repeat {
+      for notice in notices() where !shown.contains(notice) {
+        shown.append(notice)
+        screen.say(notice)
+        if Screen.moves { screen.progress.begin(line) }
+      }
       switch keys?.next(withinMilliseconds: 300) {
       case "r", "\n", "\r": return nil
       case let key? where accepted.contains(key): return key

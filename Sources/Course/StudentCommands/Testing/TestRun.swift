@@ -36,6 +36,8 @@ package struct TestRun {
   package var agenda: Agenda?
   /// Called when a run has been recorded and shown.
   package var didFinish: () -> Void = {}
+  /// The messages that watch mode shows below a result. It asks several times per second.
+  package var notices: () -> [Text] = { [] }
 
   /// Once it is true, `perform` throws a `CancellationError`.
   var isCancelled: @Sendable () -> Bool = { false }
@@ -92,6 +94,7 @@ package struct TestRun {
       let errors: [Text] = failure.errors.isEmpty ? ["the compiler printed no message"] : failure.errors
       report.buildErrors = errors.map(\.english)
       try recorder.finish(&report)
+      LastFailure(buildErrors: errors, of: suite).save(suite, in: course)
       screen.show(buildErrors: errors.map(\.localized))
       if let place = failure.whereToLook { screen.say("\n\(place)") }
       return report
@@ -116,9 +119,18 @@ package struct TestRun {
     report.shrunk = story.flatMap { explainer.shrunk[$0.scenario] }
     try recorder.finish(&report)
     try advanceSteps(after: report)
+    if explainsFailure { keepLastFailure(of: report, explained: story) }
     if !showsPrints { screen.pointOutPrints(of: report) }
     screen.finish(report, explained: story, next: try next(after: report, explained: story, runner))
     return report
+  }
+
+  private func keepLastFailure(of report: RunReport, explained: FailureStory?) {
+    if let story = explained ?? report.failures.first.map({ FailureStory($0.result) }) {
+      return LastFailure(story, of: suite).save(suite, in: course)
+    }
+    LastFailure.remove(
+      afterPassing: report.stages.flatMap(\.scenarios).map(\.result.scenario), of: suite, in: course)
   }
 
   func warnings(of program: String) -> [Text] {

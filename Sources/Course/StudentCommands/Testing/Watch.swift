@@ -99,7 +99,8 @@ package struct Watch {
     if report.outcome == .didNotBuild { points = "did not build" }
     let keys = report.failures.isEmpty ? "ahq" : "afhq"
     switch sources.wait(
-      forKeyIn: keys, state: points, choices: " · r again · a all · f failing · h hint · q quit", on: screen)
+      forKeyIn: keys, state: points, choices: " · r again · a all · f failing · h hint · q quit",
+      notices: run.notices, on: screen)
     {
     case "a": return .everything
     case "f": return .failing

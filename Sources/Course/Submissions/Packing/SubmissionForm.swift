@@ -14,6 +14,16 @@ public struct SubmissionForm: Sendable, Equatable {
     /// Asked only in a course with teams, and never required.
     case team
 
+    /// The question that a heading's line stands for, in any language.
+    init?(heading line: some StringProtocol) {
+      let title = line.drop { $0 == "#" }.trimmingCharacters(in: .whitespaces).lowercased()
+      let question = Self.allCases.first { question in
+        CourseLanguage.allCases.contains { question.title($0).lowercased() == title }
+      }
+      guard let question else { return nil }
+      self = question
+    }
+
     /// Its heading.
     public func title(_ language: CourseLanguage) -> String {
       switch (self, language) {
@@ -33,7 +43,7 @@ public struct SubmissionForm: Sendable, Equatable {
     }
 
     /// - Parameter isAnswered: Whether there is an answer already, for the student to look over.
-    fileprivate func explanation(_ language: CourseLanguage, isAnswered: Bool) -> String {
+    package func explanation(_ language: CourseLanguage, isAnswered: Bool) -> String {
       switch (self, language) {
       case (.hours, .english) where isAnswered:
         "This is an estimate from your test runs. Correct it if it is wrong."
@@ -86,10 +96,7 @@ public struct SubmissionForm: Sendable, Equatable {
     var question: Question?
     for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
       if line.hasPrefix("#") {
-        let title = line.drop { $0 == "#" }.trimmingCharacters(in: .whitespaces).lowercased()
-        question = Question.allCases.first { question in
-          CourseLanguage.allCases.contains { question.title($0).lowercased() == title }
-        }
+        question = Question(heading: line)
       } else if let question {
         answers[question, default: ""] += line + "\n"
       }

@@ -5,6 +5,14 @@ import HTMLPages
 
 /// The space-time diagram of a run: a line a node, time downwards, messages as arrows between the lines.
 public enum SpaceTimeDiagram {
+  /// The page of a picture that another machine has encoded.
+  package static func html(json: Data) throws -> String {
+    let picture = try JSONDecoder().decode(RunPicture.self, from: json)
+    // The page's script makes a lane for each node.
+    guard (1...1_000).contains(picture.facts.nodeCount) else { throw CocoaError(.fileReadCorruptFile) }
+    return try html(picture)
+  }
+
   /// The picture as one HTML file that needs nothing else.
   public static func html(_ picture: RunPicture) throws -> String {
     let encoder = JSONEncoder(texts: .localized)

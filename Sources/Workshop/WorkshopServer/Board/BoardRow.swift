@@ -46,6 +46,9 @@ package struct BoardRow: Encodable, Sendable {
   private(set) var idleSeconds: Int?
   private(set) var question: String?
   private(set) var waitingSeconds: Int?
+  private(set) var assistant: String?
+  private(set) var isAnswered: Bool = false
+  private(set) var sharedMilliseconds: Int?
   private(set) var hints: Int = 0
   private(set) var submissions: Int = 0
   private(set) var programmingLanguage: String?
@@ -57,6 +60,9 @@ package struct BoardRow: Encodable, Sendable {
     guard let activity else { return }
     func seconds(since time: Date) -> Int { max(0, Int(now.timeIntervalSince(time))) }
     submissions = activity.submissions
+    assistant = activity.assistant
+    isAnswered = activity.isAnswered
+    sharedMilliseconds = activity.sharedMilliseconds
     if let (report, time) = activity.report {
       read(report, age: seconds(since: time), catalog)
     }
@@ -121,12 +127,15 @@ package struct BoardRow: Encodable, Sendable {
     problemSeconds = bounded(reported.seconds) + (idleSeconds < ProgressReport.breakSeconds ? idleSeconds : 0)
   }
 
-  /// Rows in the order in which the instructor should visit them: by state, and then the longest wait first.
+  /// Rows in the order in which the instructor should visit them: by state, taken questions after the others, and then the longest wait first.
   package static func byUrgency(_ rows: [BoardRow]) -> [BoardRow] {
-    func key(_ row: BoardRow) -> (Int, Int, String, String) {
+    func key(_ row: BoardRow) -> (Int, Int, Int, String, String) {
       let wait =
         [.asking, .stuck, .working].contains(row.state) ? row.waitingSeconds ?? row.problemSeconds : nil
-      return (State.allCases.firstIndex(of: row.state) ?? 0, -(wait ?? 0), row.name, row.id)
+      return (
+        State.allCases.firstIndex(of: row.state) ?? 0, row.assistant == nil ? 0 : 1, -(wait ?? 0), row.name,
+        row.id
+      )
     }
     let keys = rows.map(key)
     return rows.indices.sorted { keys[$0] < keys[$1] }.map { rows[$0] }

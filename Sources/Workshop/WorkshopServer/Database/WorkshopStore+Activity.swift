@@ -10,6 +10,12 @@ package struct Activity: Sendable {
   package var report: (content: ProgressReport, time: Date)?
   /// Their question while their hand is raised, and when they raised it.
   package var hand: (question: String, time: Date)?
+  /// The assistant who has taken that question.
+  package var assistant: String?
+  /// Whether they got a reply since they last asked.
+  package var isAnswered: Bool = false
+  /// When they shared their work for that question, in milliseconds since 1970.
+  package var sharedMilliseconds: Int?
   /// How many receipts they have.
   package var submissions: Int = 0
 
@@ -35,35 +41,14 @@ extension WorkshopStore {
     }
   }
 
-  /// Raises a hand. One that is already raised keeps its place in the queue, and its question unless there is a new one.
-  package func raiseHand(of participant: Participant, question: String, at time: Date) throws {
-    try write(isDurable: false) { database in
-      try database.execute(
-        sql: """
-          UPDATE participant SET question = IIF(:question = '' AND askedMilliseconds IS NOT NULL, question, :question),
-            askedMilliseconds = COALESCE(askedMilliseconds, :time),
-            askedInStage = (SELECT stage FROM (SELECT json_extract(report, '$.stage') AS stage)
-              WHERE stage NOT IN (SELECT value FROM json_each(report, '$.doneStages')))
-          WHERE id = :id
-          """, arguments: ["question": question, "time": Self.milliseconds(time), "id": participant.id])
-    }
-  }
-
-  /// Lowers a student's hand, if it is raised.
-  package func lowerHand(of student: String) throws {
-    try write(isDurable: false) {
-      try $0.execute(
-        sql: "UPDATE participant SET askedMilliseconds = NULL WHERE student = ?", arguments: [student])
-    }
-  }
-
   /// The activity of everyone who has joined, or of one student, by the student's id.
   package func activities(of student: String? = nil) throws -> [String: Activity] {
     let rows = try read { database in
       try Row.fetchAll(
         database,
         sql: """
-          SELECT *, (SELECT COUNT(*) FROM upload WHERE participant = id) AS submissions FROM participant
+          SELECT *, (SELECT COUNT(*) FROM upload WHERE participant = id) AS submissions,
+            (SELECT sharedMilliseconds FROM sharedWork WHERE participant = id) AS sharedMilliseconds FROM participant
           WHERE joinedMilliseconds IS NOT NULL AND student = COALESCE(?, student)
           """, arguments: [student])
     }
@@ -77,6 +62,9 @@ extension WorkshopStore {
         )
       }
       activity.hand = (row["askedMilliseconds"] as Int?).map { (row["question"], Self.date($0)) }
+      activity.assistant = row["assistant"]
+      activity.isAnswered = activity.hand != nil && row["isAnswered"]
+      activity.sharedMilliseconds = row["sharedMilliseconds"]
       activity.submissions = row["submissions"]
       activities[row["student"]] = activity
     }

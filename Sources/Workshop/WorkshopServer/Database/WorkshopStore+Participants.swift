@@ -81,11 +81,15 @@ extension WorkshopStore {
         sql: """
           UPDATE token SET participant = :new WHERE participant = :old;
           UPDATE upload SET participant = :new WHERE participant = :old;
+          UPDATE reply SET participant = :new WHERE participant = :old;
           UPDATE participant SET (joinedMilliseconds, report, reportedMilliseconds, question, askedMilliseconds, askedInStage) =
             (SELECT joinedMilliseconds, report, reportedMilliseconds, question, askedMilliseconds, askedInStage FROM participant
               WHERE id IN (:old, :new)
               ORDER BY reportedMilliseconds - 1000 * json_extract(report, '$.idleSeconds') DESC, joinedMilliseconds DESC)
           WHERE id = :new;
+          UPDATE OR REPLACE sharedWork SET participant = :new
+          WHERE participant = :old AND (SELECT askedMilliseconds FROM participant WHERE id = :new) IS NOT NULL;
+          DELETE FROM sharedWork WHERE participant = :old;
           -- No student's id has a slash, so this frees the former one.
           UPDATE participant SET mergedInto = :new, student = '/' || id, joinedMilliseconds = NULL WHERE :old IN (id, mergedInto)
           """, arguments: ["old": participant.id, "new": other])

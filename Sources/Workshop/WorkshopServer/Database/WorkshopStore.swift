@@ -57,6 +57,25 @@ package struct WorkshopStore: Sendable {
           CREATE TABLE lostUpload (number INTEGER PRIMARY KEY REFERENCES upload);
           """)
     }
+    migrator.registerMigration("3 shared work and replies") { database in
+      try database.execute(
+        sql: """
+          ALTER TABLE participant ADD COLUMN assistant TEXT;
+          ALTER TABLE participant ADD COLUMN isAnswered INTEGER NOT NULL DEFAULT 0;
+          CREATE TABLE sharedWork (
+            participant INTEGER PRIMARY KEY REFERENCES participant, sharedMilliseconds INTEGER NOT NULL, content TEXT NOT NULL);
+          CREATE TABLE reply (
+            participant INTEGER NOT NULL REFERENCES participant, sentMilliseconds INTEGER NOT NULL,
+            assistant TEXT NOT NULL, text TEXT NOT NULL);
+          CREATE INDEX replyByParticipant ON reply (participant, sentMilliseconds);
+          -- A hand can go down in several ways, and each ends the sharing.
+          CREATE TRIGGER handLowered AFTER UPDATE OF askedMilliseconds ON participant
+          WHEN OLD.askedMilliseconds IS NOT NULL AND NEW.askedMilliseconds IS NULL BEGIN
+            DELETE FROM sharedWork WHERE participant = NEW.id;
+            UPDATE participant SET assistant = NULL WHERE id = NEW.id;
+          END;
+          """)
+    }
     return migrator
   }
 

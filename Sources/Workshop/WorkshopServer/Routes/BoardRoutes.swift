@@ -32,7 +32,7 @@ struct BoardRoutes: Sendable {
     catalog = StageCatalog(classroom.state.open.suites)
     translator = Language.translator(for: language)
     pages = try Language.using(translator) {
-      let translations = try PageTemplate.translations(for: ["board.js"])
+      let translations = try PageTemplate.translations(for: ["board.js", "board-questions.js"])
       func page(_ view: String) throws -> String {
         try PageTemplate.fill("board.html", with: ["view": view, "translations": translations])
       }

@@ -11,11 +11,13 @@ struct Router: Sendable {
   private let admissions: Admissions
   private let boards: BoardRoutes
   private let results: ResultRoutes
+  private let questions: QuestionRoutes
 
   // Every route blocks on a database. With a queue per kind, a rush of submissions does not delay reports or the board.
   private let quickQueue: DispatchQueue = DispatchQueue(label: "quick")
   private let uploadQueue: DispatchQueue = DispatchQueue(label: "uploads")
   private let receiptQueue: DispatchQueue = DispatchQueue(label: "receipts")
+  private let sharingQueue: DispatchQueue = DispatchQueue(label: "sharing")
   private let boardQueue: DispatchQueue = DispatchQueue(label: "board")
   private let gradebookQueue: DispatchQueue = DispatchQueue(label: "gradebook")
 
@@ -24,6 +26,7 @@ struct Router: Sendable {
     admissions = Admissions(classroom)
     boards = try BoardRoutes(classroom, gradesUploads: gradesUploads, language: language)
     results = ResultRoutes(classroom)
+    questions = QuestionRoutes(store: classroom.store, language: language)
   }
 
   func answer(_ request: WebRequest) async -> WebResponse {
@@ -38,6 +41,7 @@ struct Router: Sendable {
       switch route {
       case .submit: uploadQueue
       case .receipt: receiptQueue
+      case .share, .sharedWork, .sharedDiagram: sharingQueue
       case .board, .room: boardQueue
       case .results, .feedback, .join: gradebookQueue
       default: quickQueue
@@ -73,7 +77,9 @@ struct Router: Sendable {
     case .progress:
       let participant = try participant(of: request)
       try store.record(request.decoded(ProgressReport.self), of: participant, at: time)
-      return .json(classroom.updates())
+      var updates = classroom.updates()
+      updates.replyMilliseconds = try store.replies(to: participant.student, limit: 1).last?.sentMilliseconds
+      return .json(updates)
     case .raiseHand:
       let participant = try participant(of: request)
       try store.raiseHand(
@@ -82,6 +88,10 @@ struct Router: Sendable {
     case .lowerHand:
       try store.lowerHand(of: participant(of: request).student)
       return .done
+    case .share:
+      try questions.share(request, from: participant(of: request), at: time)
+      return .done
+    case .replies: return .json(try questions.replies(to: participant(of: request).student))
     case .submit:
       let participant = try participant(of: request)
       return .json(
@@ -106,12 +116,30 @@ struct Router: Sendable {
       }
       return WebResponse(.ok, "application/gzip", Array(file))
     case .board:
-      try require(request, hasOneOf: [classroom.folder.pageTokens().board])
+      try requireStaff(request)
       return try boards.board(at: time)
     case .helped:
-      try require(request, hasOneOf: [classroom.folder.pageTokens().board])
+      try requireStaff(request)
       try store.lowerHand(of: request.parameter("student"))
       return .done
+    case .take:
+      try requireStaff(request)
+      try questions.take(request)
+      return .done
+    case .release:
+      try requireStaff(request)
+      try store.releaseQuestion(of: request.parameter("student"))
+      return .done
+    case .reply:
+      try requireStaff(request)
+      try questions.reply(request, at: time)
+      return .done
+    case .sharedWork:
+      try requireStaff(request)
+      return try questions.details(of: request.parameter("student"))
+    case .sharedDiagram:
+      try requireStaff(request)
+      return try questions.diagram(of: request.parameter("student"))
     case .room:
       let tokens = try classroom.folder.pageTokens()
       try require(request, hasOneOf: [tokens.board, tokens.projector])
@@ -126,6 +154,10 @@ struct Router: Sendable {
     else { throw Refusal.notJoined }
     try request.requireSameProtocol()
     return participant
+  }
+
+  private func requireStaff(_ request: WebRequest) throws {
+    try require(request, hasOneOf: [classroom.folder.pageTokens().board])
   }
 
   /// Hashes are compared, so that the time of the comparison tells nothing about a token.

@@ -7,7 +7,7 @@ import TerminalOutput
 import WorkshopAPI
 
 extension WebRequest {
-  /// No message but an archive is longer.
+  /// No message but an archive or shared work is longer.
   private static let maxMessageBytes: Int = 16_384
   private static let translators: [String: Translator] = CourseLanguage.allCases.map(\.rawValue)
     .reduce(into: [:]) { $0[$1] = Language.translator(for: $1) }
@@ -33,8 +33,10 @@ extension WebRequest {
     }
   }
 
-  func decoded<Message: Decodable>(_ type: Message.Type) throws(Refusal) -> Message {
-    guard body.count <= Self.maxMessageBytes, let message = try? JSONDecoder().decode(type, from: Data(body))
+  func decoded<Message: Decodable>(_ type: Message.Type, maxBytes: Int = maxMessageBytes) throws(Refusal)
+    -> Message
+  {
+    guard body.count <= maxBytes, let message = try? JSONDecoder().decode(type, from: Data(body))
     else {
       throw .malformed
     }
