@@ -4,7 +4,7 @@ import sys
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parent))
-from lab_server import layout, service
+from lab_server import hub_api, layout, service, trial
 from lab_server.classroom import Classroom
 from lab_server.hub import JoinCodeAuthenticator, SandboxSpawner
 from lab_server.options import Options
@@ -29,9 +29,14 @@ c.JupyterHub.template_vars = {"announcement_login": announcement}
 c.JupyterHub.spawner_class = SandboxSpawner
 c.Spawner.env_keep = ["PATH"]
 c.Spawner.disable_user_config = True
-# A whole room logs in at once.
-c.Spawner.http_timeout = 300
+c.Spawner.start_timeout = hub_api.START_SECONDS
+# Terminals outlive a restart of the hub.
+c.JupyterHub.cleanup_servers = False
+# After a reboot or setup --restart, reloading the page starts the server.
+c.JupyterHub.implicit_spawn_seconds = 1
 
-# setup logs out a participant whose code was replaced.
+# setup logs participants out, stops their servers, and tries the editor with its own account.
+scopes = ["delete:users", "delete:servers"]
+scopes += [f"{name}!user={trial.ACCOUNT}" for name in ("admin:users", "servers", "access:servers")]
 c.JupyterHub.services = [{"name": "setup", "api_token": layout.TOKEN_FILE.read_text()}]
-c.JupyterHub.load_roles = [{"name": "setup", "scopes": ["delete:users"], "services": ["setup"]}]
+c.JupyterHub.load_roles = [{"name": "setup", "scopes": scopes, "services": ["setup"]}]

@@ -12,7 +12,7 @@ repository=$(realpath "$here/../..")
 [ $# = 1 ] || fail "usage: $0 FOLDER"
 [ "$(id -u)" = 0 ] || fail "run this as root"
 folder=$(realpath -m -- "$1")
-root=$folder/${WITH_SWIFT:+swift-}root
+root=$folder/${WITH_SWIFT:+swift-}${WITH_SYSTEMD:+systemd-}root
 lab=$repository/.build/release/lab
 [ -x "$lab" ] || fail "build lab first: swift build -c release"
 
@@ -48,6 +48,8 @@ download() {
   cp -R "$repository/Labs/Server" "$root/root"
   [ -x "$root/usr/bin/caddy" ] || add_packages caddy
   [ -z "${WITH_SWIFT:-}" ] || [ -L "$root/usr/bin/swiftc" ] || add_packages swiftlang libc6-dev
+  [ -z "${WITH_SYSTEMD:-}" ] || [ -x "$root/usr/bin/qemu-system-x86_64" ] ||
+    add_packages systemd-sysv dbus apparmor linux-image-cloud-amd64 qemu-system-x86
   run_in "$root" PIP_CERT=/root/certificates.crt bash -ec '
     cd /root/Server
     python3 -B -c "
@@ -83,6 +85,8 @@ cd "$machine/home/teacher" || exit
 # Starts lab serve for the roster in class.csv.
 serve() {
   "$lab" serve --roster class.csv --jobs 0 >>"$folder/run/serve.log" 2>&1 &
+  # shellcheck disable=SC2034
+  serve_pid=$!
   for _ in $(seq 100); do
     if curl --silent --output /dev/null http://127.0.0.1:8700/; then return; fi
     sleep 0.2
@@ -90,36 +94,5 @@ serve() {
   fail "lab serve did not start: see $folder/run/serve.log"
 }
 
-hub=http://127.0.0.1:8000
-
-code_of() { awk -F, -v id="$1" '$1 == id { sub(/\r/, ""); print $NF }' join-codes.csv; }
-
-# Prints the HTTP status of a request with an id's cookies: request ID PATH [OPTION OF curl...]
-request() {
-  local cookies=$folder/run/$1.cookies
-  curl --silent --output "$folder/run/answer" --write-out '%{http_code}' --cookie "$cookies" --cookie-jar "$cookies" "$hub$2" "${@:3}"
-}
-
-# Prints 302 if the hub accepts the code: log_in ID CODE
-log_in() {
-  request "$1" /hub/login >/dev/null
-  request "$1" /hub/login --data-urlencode "username=$1" --data-urlencode "password=$2" \
-    --data-urlencode "_xsrf=$(awk '$3 == "/hub/" && $6 == "_xsrf" { print $7 }' "$folder/run/$1.cookies")"
-}
-
-account_of() {
-  PYTHONPATH=$repository/Labs/Server python3 -B -c 'import sys, lab_server.classroom as c; print(c.account_name(sys.argv[1]))' "$1"
-}
-
-# Starts the JupyterLab of an id that has logged in, and waits for it.
-start_jupyter() {
-  local status
-  status=/user/$(account_of "$1")/lab
-  request "$1" /hub/spawn --location >/dev/null
-  for _ in $(seq 300); do
-    request "$1" "$status" --location >/dev/null
-    if grep -q jupyter-config-data "$folder/run/answer"; then return; fi
-    sleep 0.5
-  done
-  fail "the JupyterLab of $1 did not start: see $folder/run/changes/var/lib/lab-server/hub.log"
-}
+# shellcheck source=Tests/Server/participant.sh
+. "$here/participant.sh"

@@ -3,6 +3,7 @@
 import grp
 import pwd
 import subprocess
+from pathlib import Path
 
 from . import layout
 from .errors import SetupError, run
@@ -42,10 +43,22 @@ def ensure(name: str) -> pwd.struct_passwd:
     return account
 
 
+def owns_process(name: str, pid: int) -> bool:
+    """Whether a process is alive and runs as an account."""
+    try:
+        status = Path(f"/proc/{pid}/status").read_text(errors="replace")
+        return f"\nUid:\t{pwd.getpwnam(name).pw_uid}\t" in status and "\nState:\tZ" not in status
+    except (OSError, KeyError):
+        return False
+
+
+def end_processes(name: str) -> None:
+    subprocess.run(["pkill", "--signal", "KILL", "--uid", name])
+
+
 def remove(name: str) -> None:
     """Removes an account. Its home goes to root, because another account may get its uid."""
-    # A hub that crashed has left the account's server running.
-    subprocess.run(["pkill", "--signal", "KILL", "--uid", name])
+    end_processes(name)
     run("userdel", "--force", name, failure=f"cannot remove the account {name}:")
     home = layout.HOMES / name
     if home.exists():

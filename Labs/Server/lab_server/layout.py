@@ -8,6 +8,7 @@ VENV = PROGRAMS / "venv"
 LAB = PROGRAMS / "lab"
 SCRIPTS = PROGRAMS / "scripts"
 LABKIT_CACHE = PROGRAMS / "cache"
+CADDYFILE = PROGRAMS / "Caddyfile"
 
 # Join codes and the hub's database, which only root can read.
 STATE = Path("/var/lib/lab-server")

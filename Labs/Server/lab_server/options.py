@@ -1,7 +1,8 @@
 """The administrator's choices, which are kept from one run of setup to the next."""
 
+import ipaddress
 import json
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field, replace
 
 from . import layout
 
@@ -16,6 +17,14 @@ class Options:
     processes: int = 512
     # The folder with swiftc; empty if participants have no Swift.
     swift: str = ""
+    # The address in links; if empty, the one through which the participant started their server.
+    public_url: str = ""
+    # The exceptions in the participants' firewall.
+    allowed_networks: list[str] = field(default_factory=list)
+    proxy: str = ""
+    # The class's folder; empty if lab serve is not a service.
+    serve: str = ""
+    serve_command: str = "lab serve --jobs 2"
 
     @staticmethod
     def read() -> "Options":
@@ -30,3 +39,16 @@ class Options:
     def url(self) -> str:
         host = f"[{self.host}]" if ":" in self.host else self.host
         return f"http://{host}:{self.port}/"
+
+    @property
+    def local_url(self) -> str:
+        """Where this machine reaches the hub."""
+        address = ipaddress.ip_address(self.host)
+        if not address.is_unspecified:
+            return self.url
+        return replace(self, host="127.0.0.1" if address.version == 4 else "::1").url
+
+    def withdraws_access(self, previous: "Options") -> bool:
+        """Whether an exception in the previous firewall is gone."""
+        before = {*previous.allowed_networks, previous.proxy}
+        return not before <= {*self.allowed_networks, self.proxy, ""}

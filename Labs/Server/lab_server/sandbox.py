@@ -1,24 +1,22 @@
 """Builds the command with which root runs a program as a participant.
 
-Each tool executes the next: the limits, the account, a private network (pasta), and a private
-view of the files and processes (bubblewrap).
+Each tool executes the next: the limits, the account, a private network (pasta) with its firewall,
+and a private view of the files and processes (bubblewrap).
 """
 
-import ipaddress
 import os
 import pwd
-import socket
 from dataclasses import dataclass
 from pathlib import Path
 
 from . import layout
 from .classroom import Classroom
+from .network import NAME_SERVER as NAME_SERVER
+from .network import Network
 from .options import Options
 
 MIB = 1024 * 1024
 SLICE = "lab-participants.slice"
-# Link-local addresses hide no machine that a participant may need, including this one.
-OWN_ADDRESS, GATEWAY, NAME_SERVER = "169.254.2.1", "169.254.2.2", "169.254.2.3"
 
 
 def visible_folders(options: Options) -> list[Path]:
@@ -29,24 +27,21 @@ def visible_folders(options: Options) -> list[Path]:
     return folders
 
 
-def _is_loopback(host: str) -> bool:
-    try:
-        return ipaddress.ip_address(socket.gethostbyname(host)).is_loopback
-    except OSError:
-        return False
-
-
 @dataclass(frozen=True)
 class Sandbox:
     account: pwd.struct_passwd
     classroom: Classroom
     options: Options
 
+    @property
+    def network(self) -> Network:
+        return Network(self.classroom, self.options)
+
     def command(self, *program: object, port: int | None = None) -> list[str]:
         """`port` is the one port of the private network that this machine can connect to."""
         user = ["setpriv", "--reuid", self.account.pw_uid, "--regid", self.account.pw_gid]
         user += ["--clear-groups", "--"]
-        words = [*self._limits(), *user, *self._network(port), *self._files(), *program]
+        words = [*self._limits(), *user, *self.network.command(port), *self._files(), *program]
         return [str(word) for word in words]
 
     def start_course(self) -> list[object]:
@@ -70,6 +65,8 @@ class Sandbox:
         scope += [f"--slice={SLICE}", "--expand-environment=no"]
         for limit in (
             "CPUWeight=100",
+            # A program can widen its affinity, but not this.
+            f"CPUQuota={options.cores * 100}%",
             f"MemoryMax={options.memory}M",
             "MemorySwapMax=0",
             f"TasksMax={options.processes}",
@@ -78,18 +75,6 @@ class Sandbox:
         ):
             scope += ["--property", limit]
         return [*scope, "--", *words, "--"]
-
-    def _network(self, port: int | None) -> list[object]:
-        # The only ports of this machine's loopback interface that the private one has too.
-        host, join_port = self.classroom.join_address
-        shared = {layout.HUB_API_PORT, join_port} if _is_loopback(host) else {layout.HUB_API_PORT}
-        return [
-            *("pasta", "--quiet", "--config-net", "--ipv4-only", "--no-map-gw"),
-            *("--address", OWN_ADDRESS, "--netmask", 24, "--gateway", GATEWAY),
-            *("--dns-forward", NAME_SERVER, "--udp-ports", "none", "--udp-ns", "none"),
-            *("--tcp-ports", f"127.0.0.1/{port}" if port else "none"),
-            *("--tcp-ns", ",".join(map(str, shared)), "--"),
-        ]
 
     def _files(self) -> list[object]:
         account = self.account
@@ -120,4 +105,5 @@ class Sandbox:
             "SHELL": "/bin/bash",
             "LANG": "C.UTF-8",
             "PATH": ":".join(dict.fromkeys(filter(None, path))),
+            **self.network.environment(),
         }

@@ -2,17 +2,13 @@
 
 import contextlib
 import os
-import shutil
 import signal
 import subprocess
 import time
-import urllib.error
-import urllib.request
 from pathlib import Path
 
-from . import layout
+from . import hub_api, layout
 from .errors import SetupError, run
-from .sandbox import SLICE
 
 UNIT = Path("/etc/systemd/system/lab-server.service")
 PID_FILE = layout.STATE / "hub.pid"
@@ -24,22 +20,25 @@ def log_command() -> str:
     return f"journalctl -u {UNIT.stem}" if layout.has_systemd() else f"less {LOG_FILE}"
 
 
-def is_running() -> bool:
-    try:
-        # Only this hub accepts the token.
-        _request("GET", "user")
-    except OSError:
-        return False
-    return True
+def start_unit(unit: Path, text: str) -> None:
+    """Installs a systemd service, and starts it now and at each boot."""
+    unit.write_text(text, encoding="utf-8")
+    # This also makes systemd read the file.
+    run("systemctl", "enable", unit.name, failure=f"cannot enable {unit.name}:")
+    run("systemctl", "restart", unit.name, failure=f"cannot start {unit.name}:")
+
+
+def remove_unit(unit: Path) -> None:
+    if unit.exists():
+        run("systemctl", "disable", "--now", unit.name, failure=f"cannot disable {unit.name}:")
+        unit.unlink()
 
 
 def start(source: Path) -> None:
     """Starts the hub, and waits until it answers."""
     process = None
     if layout.has_systemd():
-        shutil.copyfile(source / UNIT.name, UNIT)
-        run("systemctl", "daemon-reload", failure="cannot reload systemd:")
-        run("systemctl", "enable", "--now", UNIT.name, failure="cannot start the hub:")
+        start_unit(UNIT, (source / UNIT.name).read_text(encoding="utf-8"))
     else:
         with LOG_FILE.open("ab") as log:
             process = subprocess.Popen(
@@ -52,16 +51,16 @@ def start(source: Path) -> None:
                 start_new_session=True,
             )
     deadline = time.monotonic() + 180
-    while not is_running():
+    while not hub_api.is_running():
         if time.monotonic() > deadline or (process and process.poll() is not None):
             raise SetupError(f"the hub did not start. For the reason, run: {log_command()}")
         time.sleep(0.5)
 
 
 def stop() -> None:
-    """Stops the hub, which stops the participants' servers."""
+    """Stops the hub. The participants' servers keep running."""
     if layout.has_systemd() and UNIT.exists():
-        run("systemctl", "stop", UNIT.name, SLICE, failure="cannot stop the hub:")
+        run("systemctl", "stop", UNIT.name, failure="cannot stop the hub:")
     else:
         _end_process(PID_FILE, bytes(CONFIG))
         # A hub that failed leaves its proxy running.
@@ -70,19 +69,7 @@ def stop() -> None:
 
 def remove() -> None:
     stop()
-    if UNIT.exists():
-        run("systemctl", "disable", UNIT.name, failure="cannot disable the hub:")
-        UNIT.unlink()
-
-
-def log_out(account: str) -> None:
-    """Ends a participant's server and logins. Their account and files stay."""
-    try:
-        _request("DELETE", f"users/{account}")
-    except OSError as error:
-        # The hub does not know a participant who never logged in.
-        if not (isinstance(error, urllib.error.HTTPError) and error.code == 404):
-            raise SetupError(f"cannot log out {account}: {error}. Run setup again.") from error
+    remove_unit(UNIT)
 
 
 def _end_process(pid_file: Path, name: bytes) -> None:
@@ -97,13 +84,3 @@ def _end_process(pid_file: Path, name: bytes) -> None:
             if time.monotonic() > deadline:
                 raise SetupError(f"the hub does not stop. End it with: kill -9 {pid}")
             time.sleep(0.2)
-
-
-def _request(method: str, path: str) -> None:
-    request = urllib.request.Request(
-        f"http://127.0.0.1:{layout.HUB_API_PORT}/hub/api/{path}",
-        headers={"Authorization": f"token {layout.TOKEN_FILE.read_text()}"},
-        method=method,
-    )
-    without_proxy = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    without_proxy.open(request, timeout=60).close()

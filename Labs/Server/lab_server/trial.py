@@ -1,8 +1,11 @@
-"""Tries the machine as a participant, before any participant gets in."""
+"""Tries the machine as a participant. It connects to nothing outside the machine."""
 
+import contextlib
+import pwd
 import shutil
+from collections.abc import Iterator
 
-from . import accounts, layout
+from . import accounts, hub_api, layout
 from .classroom import Classroom
 from .errors import SetupError, run
 from .options import Options
@@ -11,19 +14,54 @@ from .sandbox import Sandbox, visible_folders
 ACCOUNT = "lab-trial"
 # The gradebook with its codes and settings, and the solutions in a checkout or an installed lab.
 SECRETS = ["*/gradebook.sqlite", "*/join-codes.csv", "*/Solutions/CatchUp", "*/lab-instructor"]
+# What a browser loads from a participant's server.
+EDITOR_PATHS = ["lab", "lab/api/settings", "api/contents/course"]
 
 
 def try_machine(classroom: Classroom, options: Options) -> None:
     """Raises unless the sandbox works, hides the instructor's files, and can run lab."""
-    sandbox = Sandbox(accounts.ensure(ACCOUNT), classroom, options)
-    try:
+    with _account() as account:
+        sandbox = Sandbox(account, classroom, options)
         run(
             *sandbox.command("true"),
-            failure="cannot start a participant's sandbox. It needs unprivileged user namespaces"
-            " and /dev/net/tun, which a container may lack. Use a virtual machine:",
+            failure="cannot start a participant's sandbox. It needs user namespaces, /dev/net/tun"
+            " and nftables, which a container may forbid:",
         )
         _require_hidden_secrets(sandbox)
         _run_demo(sandbox)
+
+
+def try_editor(options: Options) -> None:
+    """Raises unless the running hub starts a JupyterLab that serves its page and a terminal."""
+    print("Trying the editor")
+    server = f"{options.local_url}user/{ACCOUNT}/"
+    # An interrupted trial leaves its user in the hub.
+    hub_api.log_out(ACCOUNT)
+    with _account():
+        try:
+            hub_api.start_server(ACCOUNT)
+            _use_editor(server)
+        finally:
+            # This must not hide the trial's own error.
+            with contextlib.suppress(SetupError):
+                hub_api.log_out(ACCOUNT)
+
+
+def _use_editor(server: str) -> None:
+    try:
+        for path in EDITOR_PATHS:
+            hub_api.request("GET", server + path)
+        hub_api.request("POST", server + "api/terminals")
+    except SetupError as error:
+        log = shutil.copyfile(layout.HOMES / ACCOUNT / ".jupyter.log", layout.STATE / "trial.log")
+        raise SetupError(f"the editor does not work: see {log}. {error}") from error
+
+
+@contextlib.contextmanager
+def _account() -> Iterator[pwd.struct_passwd]:
+    account = accounts.ensure(ACCOUNT)
+    try:
+        yield account
     finally:
         accounts.remove(ACCOUNT)
         shutil.rmtree(layout.HOMES / ACCOUNT)
