@@ -1,8 +1,12 @@
 // A participant's browser on JupyterHub.
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
 import { openBrowser } from "../Browser/browser.mjs";
 
-const size = { width: 1400, height: 900, scheme: "light" };
+const size = { width: 1366, height: 768, scheme: "light" };
+
+export const CONTROL = 2;
+export const sleep = milliseconds => new Promise(done => setTimeout(done, milliseconds));
 
 // The terminal draws on a canvas, so its text is read from its WebSocket.
 const recordTerminal = `window.printed = "";
@@ -25,7 +29,7 @@ export async function openParticipant(hub) {
 
   /// Waits for a function's first true result. It may throw while the page navigates.
   async function until(what, find, seconds = 120) {
-    for (const end = Date.now() + seconds * 1000; Date.now() < end; await new Promise(done => setTimeout(done, 200))) {
+    for (const end = Date.now() + seconds * 1000; Date.now() < end; await sleep(200)) {
       const found = await find().catch(() => null);
       if (found) return found;
     }
@@ -37,10 +41,10 @@ export async function openParticipant(hub) {
     element.scrollIntoView({ block: "nearest" });
     const box = element.getBoundingClientRect(), x = box.x + box.width / 2, y = box.y + Math.min(box.height / 2, 100);
     return element.contains(document.elementFromPoint(x, y)) && { x, y }; })()`));
-  async function click(selector, text) {
+  async function click(selector, text, { button = "left", clickCount = 1 } = {}) {
     const point = await middle(selector, text);
     for (const type of ["mousePressed", "mouseReleased"]) {
-      await page.call("Input.dispatchMouseEvent", { type, ...point, button: "left", clickCount: 1 });
+      await page.call("Input.dispatchMouseEvent", { type, ...point, button, clickCount });
     }
   }
   const type = text => page.call("Input.insertText", { text });
@@ -49,7 +53,8 @@ export async function openParticipant(hub) {
   }
 
   const participant = {
-    page, open, until, middle, click,
+    page, open, until, middle, click, type, press, printed,
+    /// Logs in, and waits for the handout, the editor and the terminal.
     async logIn(id, code) {
       await open(hub);
       await click("#username_input");
@@ -57,25 +62,48 @@ export async function openParticipant(hub) {
       await click("#password_input");
       await type(code);
       await click("#login_submit");
-      await middle(".jp-MarkdownViewer h1");
+      await participant.untilReady();
       participant.base = (await page.evaluate("location.href")).match(/.*\/user\/[^/]+\//)[0];
     },
-    /// Opens a file in the editor, and replaces a text. The editor saves by itself.
-    async edit(path, old, replacement) {
-      const read = () => page.evaluate(`fetch("${participant.base}files/${path}", { cache: "no-store",
-        headers: { "X-XSRFToken": document.cookie.match(/_xsrf=([^;]*)/)[1] } }).then(answer => answer.text())`);
-      await open(`${participant.base}lab/tree/${path}`);
-      await click(".jp-FileEditor .cm-content", (await read()).split("\n")[0]);
-      const text = (await read()).replace(old, replacement);
-      assert.ok(text.includes(replacement));
-      await press("a", 65, 2);
-      await type(text);
-      await until("the editor saves", async () => await read() === text);
-    },
-    async openTerminal() {
-      await click(".jp-FileBrowser [data-command='launcher:create']");
-      await click(".jp-LauncherCard", "Terminal");
+    async untilReady() {
+      await middle(".jp-MarkdownViewer .jp-RenderedMarkdown");
+      await middle(".jp-FileEditor");
       await until("the prompt", async () => (await printed()).includes("$ "));
+    },
+    /// Returns to the first screen from any page, with a new terminal.
+    async firstScreen() {
+      await open(participant.base + "lab?reset");
+      await participant.untilReady();
+    },
+    async screenshot(file) {
+      await sleep(1000);
+      writeFileSync(file, await page.screenshot());
+    },
+    /// A file's text on the server. Paths start at the home folder.
+    read: path => page.evaluate(`fetch("${participant.base}files/${path}", { cache: "no-store",
+      headers: { "X-XSRFToken": document.cookie.match(/_xsrf=([^;]*)/)[1] } }).then(answer => answer.text())`),
+    /// Opens a file or a folder with double clicks in the file list.
+    async browse(path) {
+      await click(".jp-BreadCrumbs-home");
+      const names = path.split("/");
+      for (const [index, name] of names.entries()) {
+        const folder = index ? `[title*="${names.slice(0, index).join("/")}\\a "]` : "";
+        await click(`.jp-DirListing-item[title*=": ${name}\\a "]${folder}`, "", { clickCount: 2 });
+      }
+    },
+    /// Replaces all text in the visible editor, and does not wait for the save.
+    async write(text) {
+      await click(".jp-FileEditor");
+      await press("a", 65, CONTROL);
+      await type(text);
+    },
+    /// Opens a file, and replaces a text in it.
+    async edit(path, old, replacement) {
+      await participant.browse(path);
+      await middle(`.lm-TabBar-tab.jp-mod-current[title*="${path}"]:not(.jp-mod-dirty)`);
+      const before = await participant.read(path), after = before.replace(old, replacement);
+      assert.notEqual(after, before);
+      await participant.write(after);
     },
     /// Prints an address in the terminal, clicks it, and returns the title of the tab that opens.
     async clickLink(address) {
@@ -83,7 +111,7 @@ export async function openParticipant(hub) {
       const { x, y } = await page.evaluate(`document.querySelector(".xterm-screen").getBoundingClientRect().toJSON()`);
       for (const type of ["mouseMoved", "mousePressed", "mouseReleased"]) {
         await page.call("Input.dispatchMouseEvent", { type, x: x + 200, y: y + 7, button: type === "mouseMoved" ? "none" : "left", clickCount: 1 });
-        await new Promise(done => setTimeout(done, 300));
+        await sleep(300);
       }
       const tab = await until("the link opens", async () => (await page.call("Target.getTargets")).targetInfos
         .find(({ url, title }) => url === address && !address.includes(title)), 30);
@@ -91,12 +119,16 @@ export async function openParticipant(hub) {
       await page.call("Page.bringToFront");
       return tab.title;
     },
-    /// Types a line in the terminal, and returns its output.
-    async run(line, seconds) {
+    /// Types a line in the terminal. `printed` then has what followed it.
+    async enter(line) {
       await click(".jp-Terminal");
       await page.evaluate(`printed = ""`);
-      await type(`echo BEGIN''S; ${line}; echo END''S`);
+      await type(line);
       await press("Enter", 13);
+    },
+    /// Runs a line in the terminal, and returns its output.
+    async run(line, seconds) {
+      await participant.enter(`echo BEGIN''S; ${line}; echo END''S`);
       return (await until(line, async () => (await printed()).match(/BEGINS\n(.*)ENDS/s), seconds))[1];
     },
   };

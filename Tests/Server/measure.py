@@ -76,7 +76,7 @@ def main() -> None:
     hub = memory("--uid", "root", "--full", "bin/jupyterhub |configurable-http-proxy")
     print(f"hub and proxy: {hub:.0f} MB")
     print(f"lab serve: {memory('--full', 'lab serve'):.0f} MB")
-    print(f"idle participant: {memory('--uid', ','.join(names)) / len(names):.0f} MB")
+    print(f"idle, no browser: {memory('--uid', ','.join(names)) / len(names):.0f} MB")
     for name, language in zip(names, FILES, strict=False):
         measure_language(Sandbox(pwd.getpwnam(name), classroom, Options.read()), language)
 

@@ -1,23 +1,15 @@
 // Two participants work at once: CODES="CODE CODE" node participants.mjs HUB FOLDER ID ID. See ./check.
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { openParticipant } from "./jupyter.mjs";
 
 const [hub, folder, ...ids] = process.argv.slice(2), codes = process.env.CODES.split(" ");
 const both = [await openParticipant(hub), await openParticipant(hub)], [first, second] = both;
 
-async function screenshot(who, name) {
-  await new Promise(done => setTimeout(done, 1000));
-  writeFileSync(join(folder, `${name}-${both.indexOf(who) + 1}.png`), await who.page.screenshot());
-}
+const screenshot = (who, name) => who.screenshot(join(folder, `${name}-${both.indexOf(who) + 1}.png`));
 async function step(what, people, check) {
   await Promise.all(people.map(check));
   console.log("ok: " + what);
-}
-async function backToTerminal(who) {
-  await who.open(who.base + "lab?reset");
-  await who.openTerminal();
 }
 
 try {
@@ -30,8 +22,7 @@ try {
     await who.edit("course/week0/src/cafe/server.py", "raise NotImplementedError",
       "from cafe.messages import EchoResponse\n        context.send(EchoResponse(request.id, request.text), to=client)");
     await screenshot(who, "editor");
-    await who.openTerminal();
-    const output = await who.run("cd ~/course/week0; lab test");
+    const output = await who.run("lab test");
     assert.match(output, /✔ 0A[^]*✘ 0B\.retry/);
     assert.doesNotMatch(await who.run("find ~/course -name '*checkpoint*'"), /checkpoint/);
     await screenshot(who, "terminal");
@@ -43,16 +34,17 @@ try {
   });
 
   await step("a handout's diagram opens with its script", [first], async who => {
-    await who.open(who.base + "lab/tree/course/week1/Handout/1C.md?reset");
+    await who.firstScreen();
+    await who.browse("course/week1/Handout/1C.md");
     await who.click(".jp-MarkdownViewer a[href*='1C.1.html']");
     await who.middle(".jp-HTMLViewer iframe[sandbox*=allow-scripts]");
     await screenshot(who, "diagram");
   });
 
   await step("two clusters use the same ports", both, async (who, index) => {
-    await backToTerminal(who);
-    // The second participant chooses Swift. The log of week 3 is provided, so the starter can store records.
-    const output = await who.run(`cd ~/course; lab start week3 --${index ? "swift" : "python"} >/dev/null; lab cluster up week3 --kafka-port 9092 --detach`, 600);
+    await who.firstScreen();
+    // The second participant chooses Swift, if the machine has it. The log of week 3 is provided, so the starter can store records.
+    const output = await who.run(`cd ~/course; lab start week3 --${index && process.env.WITH_SWIFT ? "swift" : "python"} >/dev/null; lab cluster up week3 --kafka-port 9092 --detach`, 600);
     who.clusterPage = output.match(/Watch it: (http\S+)/)?.[1] ?? assert.fail(output);
     await who.run(`echo from-${index} | kcat -b 127.0.0.1:9092 -P -t returns`);
   });
@@ -92,7 +84,7 @@ try {
   });
 
   await step("lab test finishes beside the other's endless loops", [second], async who => {
-    await Promise.all(both.map(backToTerminal));
+    await Promise.all(both.map(who => who.firstScreen()));
     await first.run("lab cluster down");
     const time = async () => (await who.run("cd ~/course; time lab test 0A")).match(/✔ 0A[^]*real\s+(\S+)/)[1];
     const alone = await time();

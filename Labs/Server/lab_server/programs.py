@@ -7,18 +7,18 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from . import layout, sandbox
+from . import layout, network
 from .classroom import Classroom
 from .errors import SetupError, run
 
 PACKAGES = [
     *("bubblewrap", "passt", "node-configurable-http-proxy", "python3-venv", "ca-certificates"),
-    *("iproute2", "nftables"),
+    "nftables",
     # What lab and the handouts use.
     *("bash-completion", "curl", "git", "kcat", "less", "procps"),
     *("python3-pytest", "tzdata"),
 ]
-SCRIPTS = ["bashrc", "jupyterhub_config.py", "start-course", "start-jupyter"]
+SCRIPTS = ["bashrc", "jupyterhub_config.py", "language_server.py", "start-course", "start-jupyter"]
 
 
 def install_packages() -> None:
@@ -38,28 +38,41 @@ def install_packages() -> None:
 
 
 def install_jupyter(source: Path, classroom: Classroom) -> bool:
-    """Installs JupyterHub and JupyterLab with their settings. Returns whether they are new."""
+    """Installs JupyterHub and JupyterLab with their settings. Returns whether they changed."""
     wanted, installed = source / "requirements.txt", layout.VENV / "requirements.txt"
     is_new = not _is_same(wanted, installed)
     if is_new:
         print("Installing JupyterHub and JupyterLab")
         run("/usr/bin/python3", "-m", "venv", layout.VENV, failure="cannot create a venv:")
+        # The lock file names every package, so pip must choose none.
         run(
-            *(layout.VENV / "bin/pip", "install", "--no-cache-dir", "--requirement", wanted),
+            *(layout.VENV / "bin/pip", "install", "--no-cache-dir", "--no-deps"),
+            *("--requirement", wanted),
             failure="cannot install JupyterHub. Check that this machine reaches PyPI:",
         )
         shutil.copyfile(wanted, installed)
-    config = layout.VENV / "etc/jupyter"
-    shutil.copyfile(source / "jupyter_server_config.py", config / "jupyter_server_config.py")
-    (config / "labconfig").mkdir(exist_ok=True)
-    shutil.copyfile(source / "page_config.json", config / "labconfig/page_config.json")
+    config = layout.VENV / "etc/jupyter/jupyter_server_config.py"
+    is_changed = not _is_same(source / config.name, config)
+    shutil.copyfile(source / config.name, config)
+    _install_page(source, classroom)
+    return is_new or is_changed
+
+
+def _install_page(source: Path, classroom: Classroom) -> None:
+    """Copies what JupyterLab's page loads: its settings, and the extension in workplace/."""
+    extension = layout.VENV / "share/jupyter/labextensions/lab-workplace"
+    extension.mkdir(exist_ok=True)
+    for file in (source / "workplace").iterdir():
+        shutil.copyfile(file, extension / file.name)
+    config = layout.VENV / "etc/jupyter/labconfig"
+    config.mkdir(exist_ok=True)
+    shutil.copyfile(source / "page_config.json", config / "page_config.json")
     overrides = json.loads((source / "overrides.json").read_text(encoding="utf-8"))
     if classroom.language == "ko":
         overrides["@jupyterlab/translation-extension:plugin"] = {"locale": "ko_KR"}
     settings = layout.VENV / "share/jupyter/lab/settings"
     settings.mkdir(exist_ok=True)
     (settings / "overrides.json").write_text(json.dumps(overrides), encoding="utf-8")
-    return is_new
 
 
 def install_scripts(source: Path) -> bool:
@@ -71,7 +84,7 @@ def install_scripts(source: Path) -> bool:
     for name in changed:
         shutil.copyfile(source / name, layout.SCRIPTS / name)
         (layout.SCRIPTS / name).chmod(0o644 if name.suffix else 0o755)
-    (layout.SCRIPTS / "resolv.conf").write_text(f"nameserver {sandbox.NAME_SERVER}\n")
+    (layout.SCRIPTS / "resolv.conf").write_text(f"nameserver {network.NAME_SERVER}\n")
     return bool(changed)
 
 

@@ -1,0 +1,61 @@
+// Decides when documents are saved and reloaded. Saving on a timer alone would race with the next command.
+import { OpenFile } from "./open-file.js";
+
+const PAUSE_MS = 700, POLL_MS = 2000;
+
+export function keepSaved(app, opener, terminals, notices) {
+  const files = new Map();
+  const unsaved = () => [...files.values()].filter(file => file.isUnsaved);
+
+  opener.opened.connect(async (_, { context }) => {
+    await context.ready;
+    if (files.has(context) || context.factoryName !== "text") return;
+    const file = new OpenFile(context, app.serviceManager.contents, notices);
+    files.set(context, file);
+    context.disposed.connect(() => {
+      files.delete(context);
+      notices.clear(context);
+    });
+    let pause;
+    context.model.contentChanged.connect(() => {
+      clearTimeout(pause);
+      pause = setTimeout(() => file.isBusy || file.sync(), PAUSE_MS);
+    });
+    // Ctrl+S and closing a tab call this. JupyterLab's version would take our saves for another program's.
+    context.save = async () => {
+      if (await file.sync()) throw new Error(`${context.path} is not saved`);
+    };
+  });
+
+  function poll() {
+    const visible = [...app.shell.widgets("main")].filter(widget => widget.isVisible && !document.hidden);
+    for (const [context, file] of files) {
+      if (!file.isBusy && (file.isUnsaved || visible.some(widget => widget.context === context))) file.sync();
+    }
+  }
+  setInterval(poll, POLL_MS);
+  app.shell.currentChanged.connect(poll);
+  for (const event of ["blur", "focus"]) window.addEventListener(event, poll);
+
+  // A refused save does not hold the terminal, because the participant needs it to fix the cause, such as a full disk.
+  async function saveAll() {
+    while ((await Promise.all(unsaved().map(file => file.sync()))).includes("offline")) {
+      await new Promise(done => setTimeout(done, POLL_MS));
+    }
+  }
+  terminals.widgetAdded.connect((_, { content }) => sendAfter(saveAll, content.session));
+}
+
+/// Holds each message to a terminal, in order, until a call of `prepare` that began after it has finished.
+function sendAfter(prepare, session) {
+  const send = session.send.bind(session), held = [];
+  let queue = Promise.resolve();
+  session.send = message => {
+    if (held.push(message) > 1) return;
+    queue = queue.then(async () => {
+      const messages = held.splice(0);
+      await prepare();
+      for (const each of messages) send(each);
+    }).catch(console.error);
+  };
+}
