@@ -13,13 +13,7 @@ const [address, boardToken, projectorToken] = process.argv.slice(2);
 const page = await openBrowser();
 const texts = selector => page.evaluate(`[...document.querySelectorAll(${JSON.stringify(selector)})].map(found => found.textContent)`);
 
-async function waitFor(expression) {
-  for (let tries = 0; tries < 300; tries++) {
-    if (await page.evaluate(expression)) return;
-    await new Promise(resolve => setTimeout(resolve, 100));
-  }
-  assert.fail("never true: " + expression);
-}
+const { waitFor } = page;
 
 // With another fragment alone, the page would not load again.
 let loads = 0;

@@ -74,6 +74,14 @@ export async function openBrowser() {
       await settle();
       return performance.now() - start;
     },
+    /// Waits up to a minute for an expression to be true.
+    async waitFor(expression) {
+      for (let tries = 0; tries < 600; tries++) {
+        if (await evaluate(expression)) return;
+        await new Promise(resolve => setTimeout(resolve, 100));
+      }
+      throw new Error("never true: " + expression);
+    },
     async press(key) {
       const text = key.length === 1 ? key : undefined;
       await call("Input.dispatchKeyEvent", { type: text ? "keyDown" : "rawKeyDown", key, text });

@@ -46,7 +46,7 @@ package struct Wheel {
   private func files(of layout: InstallLayout) throws -> [(String, Data)] {
     let launcher = layout.courseFiles.appendingPathComponent("Wheel")
     var files = try SourceFiles.all(in: launcher).map {
-      ("\(Self.name)/\($0)", try Data(contentsOf: launcher.appendingPathComponent($0)))
+      ($0, try Data(contentsOf: launcher.appendingPathComponent($0)))
     }
     for path in try FileManager.default.subpathsOfDirectory(atPath: layout.prefix.path).sorted() {
       let file = layout.prefix.appendingPathComponent(path)

@@ -34,14 +34,13 @@ package struct SharingDraft {
   private static func sources(of suite: Suite, in course: Course) throws -> [String: String] {
     var reader = SubmissionReader()
     reader.readsCodeAlone = true
-    do {
-      return try GradedSources(reader.read(course.folder(of: suite).path), for: suite).files.reduce(into: [:])
-      { texts, file in
-        texts[suite.week + "/" + file.key] =
-          (try? DecodedText(file.value).text) ?? String(decoding: file.value, as: UTF8.self)
-      }
-    } catch let refusal as SubmissionRefusal {
-      throw UsageError(refusal.text(about: "\(suite.week)/"))
+    let files: [String: Data]
+    do { files = try GradedSources(reader.read(course.folder(of: suite).path), for: suite).files } catch {
+      throw UsageError(error.text(about: "\(suite.week)/"))
+    }
+    return files.reduce(into: [:]) { texts, file in
+      texts[suite.week + "/" + file.key] =
+        (try? DecodedText(file.value).text) ?? String(decoding: file.value, as: UTF8.self)
     }
   }
 

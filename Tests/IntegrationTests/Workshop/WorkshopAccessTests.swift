@@ -23,7 +23,11 @@ struct WorkshopAccessTests {
     let (ana, bo, replaced, removed) = try (
       workshop.token(of: "ana"), workshop.token(of: "bo"), workshop.token(of: "cy"), workshop.token(of: "dee")
     )
-    try workshop.client.send(.raiseHand, token: ana, body: JSONEncoder().encode(Question(text: "my secret")))
+    let shared = SharedWork(question: "my secret", sources: ["a": "private code"])
+    try workshop.client.send(.share, token: ana, body: JSONEncoder().encode(shared))
+    try workshop.client.send(
+      .reply, "?student=ana", token: workshop.boardToken,
+      body: Data(#"{"assistant": "Tutor", "text": "private reply"}"#.utf8))
     try term.lab("serve --new-code cy")
     try term.lab("gradebook remove dee --reason left")
     try term.lab("serve --hand-out 1A")
@@ -40,16 +44,19 @@ struct WorkshopAccessTests {
     let key = try term.open().gradebook.seedKey(week: "week1")
     let secrets = [
       "Ana Lee", "\"ana\"", "my secret", "7 of", key.id, ana, board, try workshop.code(of: "ana"),
-      term.folder.path,
+      term.folder.path, "private code", "private reply", "Tutor",
     ]
     let query = "?work=week1&language=en&student=ana&name=catch-up-1A-swift.tar.gz&token=" + board
-    for route in Route.allCases {
+    // Lowering the hand deletes what was shared, so that comes last.
+    for route in Route.allCases.filter({ $0 != .helped }) + [.helped] {
       // A new route must say here who may use it.
       let allowed: [String?] =
         switch route {
         case .home, .boardPage, .projectorPage, .join: tokens
-        case .progress, .raiseHand, .lowerHand, .submit, .receipt, .results, .feedback, .catchUp: [bo]
-        case .board, .helped: [board]
+        case .progress, .raiseHand, .lowerHand, .submit, .receipt, .results, .feedback, .catchUp, .share,
+          .replies:
+          [bo]
+        case .board, .helped, .take, .release, .reply, .sharedWork, .sharedDiagram: [board]
         case .room: [board, projector]
         }
       for token in tokens {
@@ -60,6 +67,10 @@ struct WorkshopAccessTests {
           "\(route) with \(token ?? "no token"): \(response.status)")
         guard route != .board || token != board else {
           #expect(response.text.contains("Ana Lee") && response.text.contains("my secret"))
+          continue
+        }
+        guard route != .sharedWork || token != board else {
+          #expect(response.text.contains("private code") && response.text.contains("private reply"))
           continue
         }
         #expect(secrets.filter(response.text.contains) == [], "\(route) with \(token ?? "no token")")

@@ -5,8 +5,8 @@ import Testing
 import lab
 
 struct SubcommandAuditTests {
-  /// Only `lab` starts these: in `lab grade`, with `--release` and `--on slurm`, and for `--interview`.
-  private static let workers = ["grade-one", "release-one", "grade-task", "interview-one"]
+  /// Only `lab` starts these: in `lab grade`, with `--release` and `--on slurm`, for `--interview`, and in `lab serve`.
+  private static let workers = ["grade-one", "release-one", "grade-task", "interview-one", "draw-shared"]
 
   private func leaves(of command: any ParsableCommand.Type) -> [any ParsableCommand.Type] {
     let subcommands = command.configuration.subcommands
