@@ -43,7 +43,7 @@ struct SitePage {
       let file = target.dropFirst(Handout.diagramFolder.count)
       return anchor(root + CourseSite.diagramFolder(of: edition.language) + file, label)
     }
-    guard let match = target.wholeMatch(of: /([a-z-]+)(?:\.ko)?\.md(#.*)?/) else {
+    guard let match = target.wholeMatch(of: /(?:Handout\/)?([a-z-]+|\d[A-Z])(?:\.ko)?\.md(#.*)?/) else {
       return anchor(root + edition.folder + target, label)
     }
     // The site does not have the pages for instructors and contributors.
