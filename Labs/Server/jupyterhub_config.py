@@ -27,6 +27,7 @@ announcement = {
 c.JupyterHub.template_vars = {"announcement_login": announcement}
 
 c.JupyterHub.spawner_class = SandboxSpawner
+c.Spawner.default_url = "/lab"
 c.Spawner.env_keep = ["PATH"]
 c.Spawner.disable_user_config = True
 c.Spawner.start_timeout = hub_api.START_SECONDS

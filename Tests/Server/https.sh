@@ -3,17 +3,20 @@
 public=https://lab.test
 echo "127.0.0.1 lab.test" >>"$machine/etc/hosts"
 setup --public-url $public
+inside caddy adapt --config /opt/lab-server/Caddyfile >/dev/null
 sed 's/# tls internal/tls internal/' "$machine/opt/lab-server/Caddyfile" >"$machine/etc/caddy/Caddyfile"
 inside caddy start --config /etc/caddy/Caddyfile >"$folder/run/caddy.log" 2>&1
 authority=/root/.local/share/caddy/pki/authorities/local/root.crt
 fetch() { inside curl --silent --show-error --cacert $authority "$public$1" "${@:2}"; }
 
 expect "HTTPS reaches the hub" "your join code" "$(fetch /hub/login --retry 5 --retry-all-errors)"
+expect "plain HTTP leads there" $public/hub "$(inside curl --silent --write-out '%{redirect_url}' http://lab.test/hub)"
 for page in board projector; do
-  expect "HTTPS reaches /$page" "$(curl --silent --fail http://127.0.0.1:8700/$page | sha256sum)" "$(fetch /$page | sha256sum)"
+  expect "HTTPS reaches /$page" "$(curl --silent --fail http://127.0.0.1:8700/$page | sha256sum)" "$(fetch :8443/$page | sha256sum)"
+  expect "/$page is not in the participants' origin" 404 "$(fetch /$page --location --output /dev/null --write-out '%{http_code}')"
 done
 token=$(sed -n 's|.*/board#||p' "$folder/run/serve.log" | tail -1)
-expect "HTTPS reaches the board's data" "Ana Lee" "$(fetch /api/board --header "Authorization: Bearer $token")"
+expect "HTTPS reaches the board's data" "Ana Lee" "$(fetch :8443/api/board --header "Authorization: Bearer $token")"
 expect "a laptop joins through HTTPS" "Ana Lee" "$(inside PATH=/opt/lab-server/lab/bin:/usr/bin CURL_CA_BUNDLE=$authority \
   sh -ec "mkdir ~/laptop; cd ~/laptop; lab start week0 --python >/dev/null; lab join $public $(code_of "$ana")" 2>&1)"
 

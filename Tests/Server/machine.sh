@@ -49,7 +49,7 @@ download() {
   [ -x "$root/usr/bin/caddy" ] || add_packages caddy
   [ -z "${WITH_SWIFT:-}" ] || [ -L "$root/usr/bin/swiftc" ] || add_packages swiftlang libc6-dev
   [ -z "${WITH_SYSTEMD:-}" ] || [ -x "$root/usr/bin/qemu-system-x86_64" ] ||
-    add_packages systemd-sysv dbus apparmor linux-image-cloud-amd64 qemu-system-x86
+    add_packages systemd-sysv dbus apparmor iproute2 linux-image-cloud-amd64 qemu-system-x86
   run_in "$root" PIP_CERT=/root/certificates.crt bash -ec '
     cd /root/Server
     python3 -B -c "

@@ -1,4 +1,4 @@
-"""JupyterHub's authenticator and spawner. Both read the class anew, so setup needs no restart."""
+"""JupyterHub's authenticator and spawner. Both reread the class, so setup needs no restart."""
 
 import asyncio
 import contextlib
@@ -111,13 +111,13 @@ class SandboxSpawner(LocalProcessSpawner):
         self.cmd = sandbox.command(
             layout.SCRIPTS / "start-jupyter", *sandbox.start_course(), port=self.port
         )
-        first_week = next(iter(sandbox.classroom.weeks))
-        readme = "README.ko.md" if sandbox.classroom.language == "ko" else "README.md"
-        self.default_url = f"/lab/tree/course/{first_week}/{readme}"
         address = await super().start()
         if not await self._comes_up():
             message = await _describe_failed_start(sandbox)
-            raise SpawnException(message, reason="ended", status_code=500)
+            error = SpawnException(message, reason="ended", status_code=500)
+            # Otherwise the page also shows the exception's class and status.
+            error.jupyterhub_message = message
+            raise error
         return address
 
     async def _comes_up(self) -> bool:

@@ -28,7 +28,7 @@ DENIED = [
     # This machine, multicast, and reserved addresses.
     *("0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/3"),
 ]
-LOAD_RULES = '/usr/sbin/nft "$0" || { echo "The firewall did not load." >&2; exit 1; }; exec "$@"'
+LOAD_RULES = '/usr/sbin/nft "$1" && shift && exec "$@"; echo The firewall did not load. >&2; exit 1'
 
 
 def endpoints(url: str) -> set[tuple[ipaddress.IPv4Address, int]]:
@@ -61,7 +61,7 @@ class Network:
             *("--dns-forward", NAME_SERVER, "--udp-ports", "none", "--udp-ns", "none"),
             *("--tcp-ports", f"127.0.0.1/{port}" if port else "none"),
             *("--tcp-ns", ",".join(map(str, shared)), "--"),
-            *("/usr/bin/sh", "-c", LOAD_RULES, rules),
+            *("/usr/bin/sh", "-c", LOAD_RULES, "sh", rules),
         ]
 
     def environment(self) -> dict[str, str]:

@@ -11,7 +11,6 @@ from pathlib import Path
 
 from . import layout
 from .classroom import Classroom
-from .network import NAME_SERVER as NAME_SERVER
 from .network import Network
 from .options import Options
 

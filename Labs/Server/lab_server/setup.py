@@ -13,9 +13,19 @@ import secrets
 import shutil
 import sys
 from pathlib import Path
-from string import Template
 
-from . import accounts, board, command_line, hub_api, layout, machine, programs, service, trial
+from . import (
+    accounts,
+    board,
+    caddy,
+    command_line,
+    hub_api,
+    layout,
+    machine,
+    programs,
+    service,
+    trial,
+)
 from .classroom import Classroom, account_name
 from .errors import SetupError, run
 from .options import Options
@@ -77,7 +87,7 @@ def install(arguments: argparse.Namespace) -> None:
     enrol(classroom, options)
 
     update_hub(options, previous)
-    write_caddyfile(classroom, options)
+    caddy.write(SOURCE, classroom, options)
     if board_unit:
         board.start(board_unit, classroom)
     else:
@@ -105,26 +115,14 @@ def update_hub(options: Options, previous: Options) -> None:
     LOGOUTS_FILE.unlink()
 
 
-def write_caddyfile(classroom: Classroom, options: Options) -> None:
-    """The administrator installs it, because their Caddy may serve other sites too."""
-    if not options.public_url:
-        layout.CADDYFILE.unlink(missing_ok=True)
-        return
-    text = Template((SOURCE / "Caddyfile").read_text(encoding="utf-8")).substitute(
-        public_url=options.public_url,
-        hub=options.local_url.rstrip("/"),
-        board=f"http://127.0.0.1:{board.local_port(classroom)}",
-    )
-    layout.CADDYFILE.write_text(text, encoding="utf-8")
-
-
 def report(classroom: Classroom, options: Options) -> None:
     print(f"\nJupyterHub listens at {options.url}")
     print("The user name is the participant's id, and the password is their join code.")
     if not ipaddress.ip_address(options.host).is_loopback:
         print("This is plain HTTP: anyone who can read the network's traffic can read the codes.")
-    elif options.public_url:
-        print(f"For Caddy to serve the hub and the board at {options.public_url}, run once:")
+    elif layout.CADDYFILE.exists():
+        board_url = caddy.board_url(options.public_url)
+        print(f"To serve it at {options.public_url} and the board at {board_url}, run once:")
         print(f"  sudo cp --backup {layout.CADDYFILE} /etc/caddy && sudo systemctl reload caddy")
     else:
         print("Only this machine can reach it. Use --public-url for HTTPS, or --host 0.0.0.0.")

@@ -14,8 +14,13 @@ from .sandbox import Sandbox, visible_folders
 ACCOUNT = "lab-trial"
 # The gradebook with its codes and settings, and the solutions in a checkout or an installed lab.
 SECRETS = ["*/gradebook.sqlite", "*/join-codes.csv", "*/Solutions/CatchUp", "*/lab-instructor"]
-# What a browser loads from a participant's server.
-EDITOR_PATHS = ["lab", "lab/api/settings", "api/contents/course"]
+# What a browser loads from a participant's server, each with a text that it must contain.
+EDITOR_PATHS = {
+    "lab": "lab-workplace",
+    "lab/extensions/lab-workplace/entry.js": "",
+    "lsp/status": "pylsp",
+    "api/contents/course": "",
+}
 
 
 def try_machine(classroom: Classroom, options: Options) -> None:
@@ -49,8 +54,9 @@ def try_editor(options: Options) -> None:
 
 def _use_editor(server: str) -> None:
     try:
-        for path in EDITOR_PATHS:
-            hub_api.request("GET", server + path)
+        for path, text in EDITOR_PATHS.items():
+            if text not in hub_api.request("GET", server + path):
+                raise SetupError(f"Its page /{path} lacks {text}.")
         hub_api.request("POST", server + "api/terminals")
     except SetupError as error:
         log = shutil.copyfile(layout.HOMES / ACCOUNT / ".jupyter.log", layout.STATE / "trial.log")
