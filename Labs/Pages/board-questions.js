@@ -34,6 +34,11 @@ function actions(person) {
     button("open", person.sharedMilliseconds ? t("View and reply") : t("Write a reply"), person), status(person));
 }
 
+function ownFirst(participants) {
+  const name = find("assistant").value.trim();
+  return participants.toSorted((one, other) => (other.assistant === name) - (one.assistant === name));
+}
+
 function showFile() {
   const lines = (current.sources[find("files").value] ?? "").replace(/\n$/, "").split("\n");
   find("code").replaceChildren(...lines.map(line => make("span", "", line + "\n")));
@@ -142,5 +147,5 @@ find("answer").addEventListener("submit", async event => {
 find("reply").addEventListener("input", event => drafts.set(current.student, event.target.value));
 find("files").addEventListener("change", showFile);
 find("close").addEventListener("click", () => dialog.close());
-return { actions, follow };
+return { actions, follow, ownFirst };
 }

@@ -114,7 +114,7 @@ function show({ room, participants = [], warnings = [], ungraded }) {
   const counts = [t("{0} joined", room.joined), t("{0} waiting for help", room.raisedHands), t("{0} handed in", room.handedIn)];
   write("counts", counts.concat(ungraded ? [t("{0} to grade", ungraded)] : []).join(" · "));
   update(find("warnings"), warnings.map(warning => make("li", "", warning)));
-  update(find("rows"), participants.map(row));
+  update(find("rows"), questions.ownFirst(participants).map(row));
   questions.follow(participants);
   find("stages").classList.toggle("many", room.stages.length > 5);
   update(find("stages"), room.stages.length ? room.stages.map(stage => stageItem(stage, room.joined)) : [make("li", "", t("Nobody has started yet."))]);

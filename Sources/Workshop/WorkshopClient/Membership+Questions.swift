@@ -31,21 +31,24 @@ extension Membership {
   /// Lowers the participant's hand.
   package func lowerHand() throws { try connection().send(.lowerHand) }
 
-  /// Fetches the latest replies, which then count as shown.
-  package func replies(timeoutSeconds: Int = 5) throws -> [Reply] {
-    let answer = try connection(timeoutSeconds: timeoutSeconds).response(Replies.self, to: .replies)
-    if !answer.isHandRaised { try? FileManager.default.removeItem(at: file(Self.expectingMarker)) }
-    if let last = answer.replies.last {
-      try? save(Data(String(last.sentMilliseconds).utf8), as: Self.seenFile)
+  /// Fetches the latest replies.
+  package func replies() throws -> [Reply] { try connection().response(Replies.self, to: .replies).replies }
+
+  /// The replies that are not marked as seen. There are none if the server does not answer quickly.
+  package func newReplies() -> [Reply] {
+    guard FileManager.default.fileExists(atPath: file(Self.expectingMarker).path),
+      let answer = try? connection(timeoutSeconds: 2).response(Replies.self, to: .replies)
+    else { return [] }
+    let new = answer.replies.filter { $0.sentMilliseconds > seenMilliseconds }
+    if new.isEmpty, !answer.isHandRaised {
+      try? FileManager.default.removeItem(at: file(Self.expectingMarker))
     }
-    return answer.replies
+    return new
   }
 
-  /// The replies that were not shown yet. There are none if the server does not answer quickly.
-  package func newReplies() -> [Reply] {
-    guard FileManager.default.fileExists(atPath: file(Self.expectingMarker).path) else { return [] }
-    let seen = seenMilliseconds
-    return ((try? replies(timeoutSeconds: 2)) ?? []).filter { $0.sentMilliseconds > seen }
+  /// Notes that the participant has been shown these replies.
+  package func markSeen(_ replies: [Reply]) {
+    if let last = replies.last { try? save(Data(String(last.sentMilliseconds).utf8), as: Self.seenFile) }
   }
 
   /// Makes the next command fetch a reply that came after the hand went down, or to a question from another folder.
@@ -62,6 +65,9 @@ extension Reply {
   /// The reply with its heading, for a terminal.
   package func notice(on stream: Screen.Stream) -> Text {
     let heading = Screen.paint("Reply from \(Screen.harmless(assistant)):", .yellow, on: stream)
-    return "\n" + heading + Text(verbatim: ("\n" + Screen.harmless(text)).replacing("\n", with: "\n  "))
+    let lines = Screen.harmless(text).components(separatedBy: "\n").map {
+      Screen.wrapped(Text(verbatim: "  " + $0), on: stream)
+    }
+    return "\n" + ([heading] + lines).joined(by: "\n")
   }
 }

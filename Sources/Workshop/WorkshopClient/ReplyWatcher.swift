@@ -2,7 +2,7 @@ import CourseFolder
 import Localization
 import WorkshopAPI
 
-/// Fetches replies for watch mode.
+/// Fetches replies for watch mode. Nobody may be looking, so the next command shows them too.
 package final class ReplyWatcher {
   private static let interval: Duration = .seconds(3)
   /// Each save clears the screen, so a reply is repeated for this long.
@@ -18,10 +18,10 @@ package final class ReplyWatcher {
   /// The replies that should be on the screen now.
   package func currentNotices() -> [Text] {
     if nextFetch <= .now {
-      received += (Membership(of: course)?.newReplies() ?? []).map { ($0, .now) }
+      let new = (Membership(of: course)?.newReplies() ?? []).filter { !received.map(\.reply).contains($0) }
+      received += new.map { ($0, .now) }
       nextFetch = .now + Self.interval
     }
-    received.removeAll { $0.time + Self.readingTime < .now }
-    return received.map { $0.reply.notice(on: .output) }
+    return received.filter { $0.time + Self.readingTime > .now }.map { $0.reply.notice(on: .output) }
   }
 }

@@ -27,7 +27,9 @@ struct AskCommand: ParsableCommand {
     guard !replies || question.isEmpty else { throw UsageError("--replies takes no question") }
     let membership = try Membership(requiredOf: course)
     if replies {
-      let notices = try membership.replies().map { $0.notice(on: .output) }
+      let received = try membership.replies()
+      membership.markSeen(received)
+      let notices = received.map { $0.notice(on: .output) }
       return Screen.say(notices.isEmpty ? "You have no replies yet." : notices.joined(by: "\n"))
     }
     guard !cancel else {
@@ -43,7 +45,7 @@ struct AskCommand: ParsableCommand {
     let text = question.joined(separator: " ")
     if share {
       let draft = try draft(asking: text, in: course)
-      for line in draft.summary { Screen.say(line) }
+      for line in draft.summary { Screen.say(Screen.wrapped(line)) }
       guard !Prompt.isAvailable || Prompt.confirms("Send this?") else {
         return Screen.say("Nothing was sent.")
       }
@@ -70,8 +72,11 @@ struct AskCommand: ParsableCommand {
     // Nobody reads the output of a background command, or of the lab join at a shared server's login.
     guard type(of: command).configuration.shouldDisplay, !(command is JoinCommand),
       let course = try? Course.containing(Lab.currentFolder),
-      let replies = Membership(of: course)?.newReplies(), !replies.isEmpty
+      let membership = Membership(of: course)
     else { return }
+    let replies = membership.newReplies()
+    guard !replies.isEmpty else { return }
+    membership.markSeen(replies)
     for reply in replies { Screen.note(reply.notice(on: .error)) }
     Screen.note("To read it again: lab ask --replies")
   }

@@ -87,6 +87,7 @@ struct SharedQuestionTests {
     #expect(LabProcess.waitUntil(seconds: 120) { watch.outputSoFar.contains("first\u{FFFD}[2J") })
     watch.signal(SIGKILL)
     _ = watch.wait()
+    #expect(try course.lab("hint").errors.contains("first"))
 
     try workshop.lab("ask", "--cancel", in: course.week)
     try staff(.reply, ["assistant": "Kim", "text": "second"])
