@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+from pylsp import _utils
 from pylsp.__main__ import main
 from pylsp.workspace import Workspace
 
@@ -15,4 +16,6 @@ def source_roots(workspace: Workspace, document_path: str) -> list[str]:
 
 if __name__ == "__main__":
     Workspace.source_roots = source_roots
+    # pylsp would start black once for each signature in a list of completions.
+    _utils.format_signature = lambda signature, **options: signature
     main()

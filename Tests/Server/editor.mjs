@@ -17,6 +17,8 @@ const screenshot = name => who.screenshot(join(folder, `editor-${name}.png`));
 const shows = text => who.middle(".jp-FileEditor", text);
 const notice = text => who.middle(".Toastify__toast", text);
 const saved = text => who.until(`${text} is saved`, async () => await who.read(SERVER) === text, 60);
+// The file list opens a dialog if its folder is gone when it refreshes.
+const leaveFolder = () => who.browse("course");
 async function step(what, check) {
   if (!what.match(process.env.ONLY)) return;
   await check();
@@ -31,7 +33,7 @@ try {
     await shows("class Server");
     await screenshot("first");
     const [, rows, columns] = (await who.run("pwd; stty size")).match(/course\/week0\n(\d+) (\d+)/);
-    assert.ok(rows >= 20 && columns >= 80, `the terminal has ${rows} rows and ${columns} columns`);
+    assert.ok(rows >= 24 && columns >= 80, `the terminal has ${rows} rows and ${columns} columns`);
     assert.doesNotMatch(await who.page.evaluate(`document.getElementById("jp-MainMenu").innerText`), /Run|Kernel|실행|커널/);
     await who.middle(".lab-added", "context.send");
   });
@@ -93,11 +95,11 @@ try {
     await shows("# theirs");
     await notice("unsaved-edits");
     await screenshot("conflict");
-    await who.click(".jp-Notification-Toast-warning .jp-Notification-Toast-Close");
     assert.equal(await who.run(`cat ~/${SERVER} ~/unsaved-edits/*`), "# theirs\n# mine");
   });
 
   await step("a refused save is reported, and leaves the terminal usable", async () => {
+    await leaveFolder();
     await who.run("mv src away");
     await who.write("# refused");
     await notice("No such file");
@@ -119,6 +121,7 @@ try {
     const provided = await who.read(NODE.replace("week1", moves[1].split(" ")[1]));
     // This makes the catch-up code the older file.
     await who.edit(NODE, /$/, "# my attempt");
+    await leaveFolder();
     for (const move of moves) await who.run(move);
     await who.until("the tab reloads", () => who.page.evaluate(`!document.body.innerText.includes("# my attempt")`), 30);
     await who.click(".jp-FileEditor");

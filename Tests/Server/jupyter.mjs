@@ -1,5 +1,6 @@
 // A participant's browser on JupyterHub.
 import assert from "node:assert/strict";
+import { randomInt } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { openBrowser } from "../Browser/browser.mjs";
 
@@ -37,9 +38,9 @@ export async function openParticipant(hub) {
   }
   const middle = (selector, text = "") => until(`${selector} ${text}`, () => page.evaluate(`(() => {
     const element = [...document.querySelectorAll(${JSON.stringify(selector)})]
-      .find(each => each.offsetParent && each.textContent.includes(${JSON.stringify(text)}));
+      .find(each => each.checkVisibility() && each.textContent.includes(${JSON.stringify(text)}));
     element.scrollIntoView({ block: "nearest" });
-    const box = element.getBoundingClientRect(), x = box.x + box.width / 2, y = box.y + Math.min(box.height / 2, 100);
+    const box = element.getClientRects()[0], x = box.x + Math.min(box.width / 2, 200), y = box.y + Math.min(box.height / 2, 100);
     return element.contains(document.elementFromPoint(x, y)) && { x, y }; })()`));
   async function click(selector, text, { button = "left", clickCount = 1 } = {}) {
     const point = await middle(selector, text);
@@ -128,8 +129,10 @@ export async function openParticipant(hub) {
     },
     /// Runs a line in the terminal, and returns its output.
     async run(line, seconds) {
-      await participant.enter(`echo BEGIN''S; ${line}; echo END''S`);
-      return (await until(line, async () => (await printed()).match(/BEGINS\n(.*)ENDS/s), seconds))[1];
+      // A terminal that reconnects repeats its earlier output.
+      const mark = randomInt(1e6), output = new RegExp(`BEGIN${mark}\n(.*?)END${mark}`, "s");
+      await participant.enter(`echo BEGIN''${mark}; ${line}; echo END''${mark}`);
+      return (await until(line, async () => (await printed()).match(output), seconds))[1];
     },
   };
   return participant;

@@ -33,7 +33,7 @@ export async function arrangePanes(app, documents, opener, terminals, language) 
   const tabs = pane => ({ type: "tab-area", currentIndex: 0, widgets: widgets().filter(widget => paneOf(widget) === pane) });
   const split = (orientation, sizes, ...children) => ({ type: "split-area", orientation, sizes, children });
   terminal.parent.restoreLayout({
-    main: split("horizontal", [39, 61], tabs("handout"), split("vertical", [45, 55], tabs("editor"), tabs("terminal"))),
+    main: split("horizontal", [39, 61], tabs("handout"), split("vertical", [44, 56], tabs("editor"), tabs("terminal"))),
   });
   // The file list gets its minimum width.
   let columns = terminal;

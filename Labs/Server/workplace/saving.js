@@ -1,4 +1,7 @@
-// Decides when documents are saved and reloaded. Saving on a timer alone would race with the next command.
+// Decides when documents are saved and reloaded.
+//
+// An autosave races with the next command, so the terminal must wait for it, which another editor would need too.
+// jupyter-collaboration 5.0 also misses a file that `mv` replaces by an older one, and then overwrites it.
 import { OpenFile } from "./open-file.js";
 
 const PAUSE_MS = 700, POLL_MS = 2000;
