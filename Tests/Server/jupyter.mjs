@@ -89,7 +89,7 @@ export async function openParticipant(hub) {
       const names = path.split("/");
       for (const [index, name] of names.entries()) {
         const folder = index ? `[title*="${names.slice(0, index).join("/")}\\a "]` : "";
-        await click(`.jp-DirListing-item[title*=": ${name}\\a "]${folder}`, "", { clickCount: 2 });
+        await click(`.jp-DirListing-item[title*=": ${name}\\a "]${folder}`, name, { clickCount: 2 });
       }
     },
     /// Replaces all text in the visible editor, and does not wait for the save.

@@ -42,7 +42,9 @@ export class OpenFile {
   #report(error) {
     if (this.context.isDisposed) return;
     const problem = problemOf(error);
-    if (this.isUnsaved || problem === "missing") this.notices.show(this.context, problem, error.message);
+    // The cause comes after a long path, where a notification would cut it off.
+    const reason = error.message.match(/\[Errno \d+\] ([^:]+)/)?.[1] ?? error.message;
+    if (this.isUnsaved || problem === "missing") this.notices.show(this.context, problem, reason);
     return problem;
   }
 
