@@ -12,7 +12,8 @@ fetch() { inside curl --silent --show-error --cacert $authority "$public$1" "${@
 expect "HTTPS reaches the hub" "your join code" "$(fetch /hub/login --retry 5 --retry-all-errors)"
 expect "plain HTTP leads there" $public/hub "$(inside curl --silent --write-out '%{redirect_url}' http://lab.test/hub)"
 for page in board projector; do
-  expect "HTTPS reaches /$page" "$(curl --silent --fail http://127.0.0.1:8700/$page | sha256sum)" "$(fetch :8443/$page | sha256sum)"
+  direct=$(curl --silent --show-error --fail http://127.0.0.1:8700/$page | sha256sum)
+  expect "HTTPS reaches /$page" "$direct" "$(fetch :8443/$page | sha256sum)"
   expect "/$page is not in the participants' origin" 404 "$(fetch /$page --location --output /dev/null --write-out '%{http_code}')"
 done
 token=$(sed -n 's|.*/board#||p' "$folder/run/serve.log" | tail -1)

@@ -12,6 +12,7 @@ from .classroom import Classroom
 from .errors import SetupError
 from .options import Options
 
+TUN = Path("/dev/net/tun")
 # Kernel settings, with the values that forbid and allow unprivileged user namespaces.
 NAMESPACE_SETTINGS = [
     ("user.max_user_namespaces", "0", "15000"),
@@ -40,11 +41,16 @@ def require_namespaces() -> None:
                 "this machine forbids unprivileged user namespaces, which the sandbox needs."
                 f" Add {name}={allowing} to /etc/sysctl.d/99-lab.conf, and run: sysctl --system"
             )
-    if not Path("/dev/net/tun").exists():
+    # pasta can hang without this device.
+    try:
+        TUN.open("rb").close()
+    except OSError as error:
         raise SetupError(
-            "there is no /dev/net/tun, which the sandbox needs. Run: modprobe tun."
+            f"cannot open {TUN}, which the sandbox needs: {error.strerror}. Run: modprobe tun."
             " If this is a container, use a virtual machine."
-        )
+        ) from error
+    if TUN.stat().st_mode & 0o006 != 0o006:
+        raise SetupError(f"participants cannot open {TUN}. Run: chmod 666 {TUN}")
 
 
 def find_swift(named: str, classroom: Classroom) -> str:
