@@ -157,10 +157,12 @@ try {
     await saved("# before");
     await sleep(2000);
     link.cut();
+    await who.type(", unsaved");
     const elsewhere = await openParticipant(hub);
     try {
       await elsewhere.logIn(id, process.env.CODE);
       await elsewhere.open(hub + "/hub/home");
+      await elsewhere.until("the button works", () => elsewhere.page.evaluate(`!!jQuery._data(document.getElementById("stop"), "events")`));
       await elsewhere.click("#stop");
       await elsewhere.until("the server stops", () => elsewhere.page.evaluate(`!document.getElementById("stop")?.offsetParent`));
       await elsewhere.click("#start");
@@ -169,6 +171,7 @@ try {
       await elsewhere.run("true");
       link.restore();
       await sleep(8000);
+      await notice("server.py");
       await screenshot("restart");
       assert.equal(await elsewhere.read(SERVER), "# after");
     } finally {

@@ -78,6 +78,7 @@ export async function openParticipant(hub) {
     },
     async screenshot(file) {
       await sleep(1000);
+      await page.settle();
       writeFileSync(file, await page.screenshot());
     },
     /// A file's text on the server. Paths start at the home folder.
@@ -110,10 +111,14 @@ export async function openParticipant(hub) {
     async clickLink(address) {
       await participant.run(`clear; echo 'see:    ${address}, in a browser'`);
       const { x, y } = await page.evaluate(`document.querySelector(".xterm-screen").getBoundingClientRect().toJSON()`);
-      for (const type of ["mouseMoved", "mousePressed", "mouseReleased"]) {
-        await page.call("Input.dispatchMouseEvent", { type, x: x + 200, y: y + 7, button: type === "mouseMoved" ? "none" : "left", clickCount: 1 });
-        await sleep(300);
-      }
+      const mouse = (type, down, button) => page.call("Input.dispatchMouseEvent", { type, x: x + 200, y: y + down, button, clickCount: 1 });
+      // The terminal draws later than it receives, and looks for links only when the pointer enters a row.
+      await until("the address is a link", async () => {
+        for (const down of [100, 7]) await mouse("mouseMoved", down, "none");
+        await page.settle();
+        return page.evaluate(`!!document.querySelector(".xterm-cursor-pointer")`);
+      });
+      for (const type of ["mousePressed", "mouseReleased"]) await mouse(type, 7, "left");
       const tab = await until("the link opens", async () => (await page.call("Target.getTargets")).targetInfos
         .find(({ url, title }) => url === address && !address.includes(title)), 30);
       await page.call("Target.closeTarget", { targetId: tab.targetId });

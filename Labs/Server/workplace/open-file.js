@@ -28,7 +28,7 @@ export class OpenFile {
   get isUnsaved() { return !this.context.isDisposed && (this.#text !== this.#base || this.#unconfirmed.size > 0); }
   get isBusy() { return this.#queued > 0; }
 
-  /// Saves or reloads, after any earlier call. Returns the problem, if any: "offline", "refused" or "missing".
+  /// Saves or reloads, after any earlier call. Returns the problem, if any, as `problemOf` names it.
   sync() {
     this.#queued++;
     return this.#queue = this.#queue.then(async () => {
@@ -100,5 +100,5 @@ export class OpenFile {
 
 function problemOf({ response }) {
   if (!response || UNREACHABLE.includes(response.status)) return "offline";
-  return response.status === 404 ? "missing" : "refused";
+  return { 403: "forbidden", 404: "missing" }[response.status] ?? "refused";
 }
