@@ -23,8 +23,10 @@ c.Authenticator.allow_all = True
 announcement = {
     "en": "Your user name is your id, and your password is your join code.",
     "ko": "Username에는 학번(ID)을, Password에는 참가 코드를 입력하세요.",
-}[Classroom.read(layout.CLASS_FILE).language]
-c.JupyterHub.template_vars = {"announcement_login": announcement}
+}
+c.JupyterHub.template_vars = {
+    "announcement_login": lambda user: announcement[Classroom.read(layout.CLASS_FILE).language]
+}
 
 c.JupyterHub.spawner_class = SandboxSpawner
 c.Spawner.default_url = "/lab"
