@@ -73,6 +73,13 @@ try {
     }
   });
 
+  // The step above also passes if saves are only fast.
+  await step("a command waits for a save that takes 8 s", async () => {
+    link.stall("# stalled", 8000);
+    await who.write("# stalled");
+    assert.equal(await who.run(`cat ~/${SERVER}`), "# stalled");
+  });
+
   await step("an edit and a command wait while offline, also after a save whose answer was lost", async () => {
     link.cutAfter("# unanswered");
     await who.write("# unanswered");

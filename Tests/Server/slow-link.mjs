@@ -6,7 +6,7 @@ import { connect, createServer } from "node:net";
 export async function openSlowLink(address, roundTripMs) {
   const url = new URL(address), port = Number(url.port), sockets = new Set();
   const later = action => setTimeout(action, roundTripMs / 2);
-  let isDown = false, lastRequest;
+  let isDown = false, lastRequest, stalled;
   const server = createServer({ noDelay: true }, browser => {
     if (isDown) return browser.destroy();
     const hub = connect({ host: "127.0.0.1", port, noDelay: true });
@@ -19,6 +19,11 @@ export async function openSlowLink(address, roundTripMs) {
     }
     browser.on("data", data => {
       if (lastRequest && data.includes(lastRequest)) hub.once("data", cut);
+      if (stalled && data.includes(stalled.text)) {
+        hub.cork();
+        setTimeout(() => hub.uncork(), stalled.milliseconds);
+        stalled = undefined;
+      }
     });
   });
   function cut() {
@@ -31,6 +36,8 @@ export async function openSlowLink(address, roundTripMs) {
     address: url.href, cut,
     /// Cuts the link when the server answers a request with this text, so the answer is lost.
     cutAfter(text) { lastRequest = text; },
+    /// Holds back the next request with this text, so that other connections overtake it.
+    stall(text, milliseconds) { stalled = { text, milliseconds }; },
     restore() { isDown = false; },
     close() {
       cut();
