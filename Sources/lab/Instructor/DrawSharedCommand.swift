@@ -9,7 +9,7 @@ struct DrawSharedCommand: ParsableCommand {
     commandName: "draw-shared", abstract: "Print the diagram of a run that a participant has shared.",
     shouldDisplay: false)
 
-  @Argument(help: "The run's picture, as JSON.") var file: String
+  @Argument(help: "The diagram's data, as JSON.") var file: String
   @Argument(help: "The language of the page.") var language: String
 
   func run() throws {
