@@ -177,8 +177,7 @@ try {
       await elsewhere.edit(SERVER, "# before", "# after");
       await elsewhere.run("true");
       link.restore();
-      await sleep(8000);
-      await notice("server.py");
+      await notice("your login has ended");
       await screenshot("restart");
       assert.equal(await elsewhere.read(SERVER), "# after");
     } finally {

@@ -86,7 +86,12 @@ export async function openParticipant(hub) {
       headers: { "X-XSRFToken": document.cookie.match(/_xsrf=([^;]*)/)[1] } }).then(answer => answer.text())`),
     /// Opens a file or a folder with double clicks in the file list.
     async browse(path) {
-      await click(".jp-BreadCrumbs-home");
+      // A page that has just loaded may still be restoring the list's folder.
+      await until("the home folder", async () => {
+        await click(".jp-BreadCrumbs-home");
+        await sleep(1000);
+        return page.evaluate(`[...document.querySelectorAll(".jp-DirListing-itemText")].some(item => item.textContent === "course")`);
+      });
       const names = path.split("/");
       for (const [index, name] of names.entries()) {
         const folder = index ? `[title*="${names.slice(0, index).join("/")}\\a "]` : "";
