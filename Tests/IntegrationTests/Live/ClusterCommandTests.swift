@@ -54,8 +54,10 @@ struct ClusterCommandTests {
           let answer = try? client.ask(method, path, body: Array(body.utf8)).wait()
         else { return nil }
         client.close()
-        if answer.status == 503 { usleep(50_000) }
-        guard [307, 503].contains(answer.status) else {
+        // On a busy machine, a leader can lose its term during a request (504). These requests are safe to repeat.
+        let isRepeated = [503, 504].contains(answer.status)
+        if isRepeated { usleep(50_000) }
+        guard isRepeated || answer.status == 307 else {
           return (answer.status, String(decoding: answer.body, as: UTF8.self))
         }
         if let place = answer.headers["Location"].first?.firstMatch(of: /:([0-9]+)\//) {
