@@ -23,7 +23,7 @@ import WorkshopClient
     ProgressLine.showLabKitCompilation()
     do {
       var command = try CommandParser.parse(Array(CommandLine.arguments.dropFirst()))
-      defer { AskCommand.showReplies(after: command) }
+      defer { showReplies(after: command) }
       try command.run()
     } catch is VerificationFailure {
       exit(withError: ExitCodes.failed)

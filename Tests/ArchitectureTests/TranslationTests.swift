@@ -61,6 +61,7 @@ struct TranslationTests {
     "Sources/lab/Cluster",
     "Sources/lab/Lab+Names.swift",
     "Sources/lab/Lab+Projects.swift",
+    "Sources/lab/Lab+Replies.swift",
     "Sources/lab/LanguageOption.swift",
     "Sources/lab/OutputFile.swift",
     "Sources/lab/Student/AskCommand.swift",

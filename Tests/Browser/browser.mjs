@@ -51,6 +51,12 @@ export async function openBrowser() {
     if (method === "Runtime.exceptionThrown") errors.push(params.exceptionDetails.exception?.description);
     if (method === "Runtime.consoleAPICalled" && params.type === "error") errors.push(JSON.stringify(params.args));
     if (method === "Log.entryAdded" && params.entry.level === "error") errors.push(params.entry.text);
+    if (method === "Page.javascriptDialogOpening") {
+      // An open dialog would block the page, and the test with it.
+      const isLeaving = params.type === "beforeunload";
+      if (!isLeaving) errors.push(`${params.type}(${params.message})`);
+      call("Page.handleJavaScriptDialog", { accept: isLeaving });
+    }
   });
   for (const part of ["Page", "Runtime", "Log"]) await call(part + ".enable");
 

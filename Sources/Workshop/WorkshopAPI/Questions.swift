@@ -21,7 +21,7 @@ package struct SharedWork: Codable, Sendable {
   /// The last failure or build error, as the terminal showed it.
   package var screen: String?
   /// The JSON of the failing run's `RunPicture`, from which the server draws the diagram.
-  package var picture: String?
+  package var diagram: String?
   /// Whether the sources were edited after that failure.
   package var isEdited: Bool = false
 

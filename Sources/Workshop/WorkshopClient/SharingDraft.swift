@@ -21,9 +21,9 @@ package struct SharingDraft {
     }
     var work = SharedWork(question: question, sources: try Self.sources(of: suite, in: course))
     work.screen = failure?.screen
-    work.picture = failure?.picture
+    work.diagram = failure?.diagram
     work.isEdited = failure?.isEdited(suite, in: course) ?? false
-    if try JSONEncoder().encode(work).count > WorkshopProtocol.maxUploadBytes { work.picture = nil }
+    if try JSONEncoder().encode(work).count > WorkshopProtocol.maxUploadBytes { work.diagram = nil }
     body = try JSONEncoder().encode(work)
     guard work.isWithinLimits, body.count <= WorkshopProtocol.maxUploadBytes else {
       throw UsageError(Refusal.tooMuchToShare.message)
@@ -51,7 +51,7 @@ package struct SharingDraft {
     } else if let screen = work.screen {
       lines.append("  your last error (\(Screen.harmless(String(screen.prefix { !$0.isNewline }))))")
     }
-    if work.picture != nil { lines.append("  its diagram, with your nodes' state and prints") }
+    if work.diagram != nil { lines.append("  its diagram, with your nodes' state and prints") }
     let folders = Dictionary(grouping: work.sources.keys.sorted()) {
       ($0 as NSString).deletingLastPathComponent
     }

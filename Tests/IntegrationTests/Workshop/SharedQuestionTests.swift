@@ -103,7 +103,7 @@ struct SharedQuestionTests {
     #expect(
       try share(SharedWork(question: "", sources: ["a": String(repeating: "\n", count: 20_001)])) == 413)
     var forged = SharedWork(question: "", sources: [:])
-    forged.picture = "<!doctype html>" + markup
+    forged.diagram = "<!doctype html>" + markup
     #expect(try share(forged) == 204 && staff(.sharedDiagram).status == 400)
     for text in [" \n", String(repeating: "x", count: 2_001)] {
       #expect(try staff(.reply, ["assistant": "Kim", "text": text]).status == 400)

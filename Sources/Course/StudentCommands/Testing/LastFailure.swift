@@ -12,8 +12,8 @@ import TestReports
 ///
 /// It is only a convenience, so a file that cannot be read or written counts as no failure.
 package struct LastFailure: Codable {
-  /// A longer run's picture would be too large to send.
-  private static let maxPictureEvents: Int = 3_000
+  /// A longer run's diagram would be too large to send.
+  private static let maxDiagramEvents: Int = 3_000
   private static let maxScreenLength: Int = 30_000
 
   /// The week or project.
@@ -22,8 +22,8 @@ package struct LastFailure: Codable {
   package let screen: String
   /// The scenario's id; nil for a build error or a visible test.
   package private(set) var scenario: String?
-  /// The JSON of the run's picture, if it has one.
-  package private(set) var picture: String?
+  /// The JSON of the run's diagram, if it has one.
+  package private(set) var diagram: String?
   /// The failing seed of a step's check, of which the student has seen only the verdict.
   private var unexplainedSeed: UInt64?
   private var sourceDigest: String?
@@ -49,8 +49,8 @@ package struct LastFailure: Codable {
   init(_ story: FailureStory, of suite: Suite) {
     self.init(Text(verbatim: story.lines(columns: 80).map(\.text).joined(separator: "\n")), of: suite)
     scenario = story.scenario
-    guard let drawn = story.picture, drawn.events.count <= Self.maxPictureEvents else { return }
-    picture = try? String(decoding: JSONEncoder(texts: .localized).encode(drawn), as: UTF8.self)
+    guard let drawn = story.picture, drawn.events.count <= Self.maxDiagramEvents else { return }
+    diagram = try? String(decoding: JSONEncoder(texts: .localized).encode(drawn), as: UTF8.self)
   }
 
   /// Whether the week's sources have changed since.
@@ -58,7 +58,7 @@ package struct LastFailure: Codable {
     (try? WeekBuild(suite, in: course).sourceDigest()) != sourceDigest
   }
 
-  /// This failure with its whole screen and picture, which `lab next` does not make; nil if it no longer happens.
+  /// This failure with its whole screen and diagram, which `lab next` does not make; nil if it no longer happens.
   package func explained(_ suite: Suite, in course: Course) throws -> LastFailure? {
     guard let scenario, let unexplainedSeed else { return self }
     var run = TestRun(course: course, suite: suite)

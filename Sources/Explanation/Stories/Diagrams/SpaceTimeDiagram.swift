@@ -5,12 +5,12 @@ import HTMLPages
 
 /// The space-time diagram of a run: a line a node, time downwards, messages as arrows between the lines.
 public enum SpaceTimeDiagram {
-  /// The page of a picture that another machine has encoded.
+  /// The page of a run that another machine has encoded.
   package static func html(json: Data) throws -> String {
-    let picture = try JSONDecoder().decode(RunPicture.self, from: json)
+    let run = try JSONDecoder().decode(RunPicture.self, from: json)
     // The page's script makes a lane for each node.
-    guard (1...1_000).contains(picture.facts.nodeCount) else { throw CocoaError(.fileReadCorruptFile) }
-    return try html(picture)
+    guard (1...1_000).contains(run.facts.nodeCount) else { throw CocoaError(.fileReadCorruptFile) }
+    return try html(run)
   }
 
   /// The picture as one HTML file that needs nothing else.

@@ -21,7 +21,7 @@ package struct InstallLayout: Sendable {
   package var compiledLabKit: URL { libraries.appendingPathComponent("LabKit") }
   /// LabKit's sources, the starters, the pages and the manual.
   package var courseFiles: URL { prefix.appendingPathComponent("share/lab") }
-  /// A copy of the repository, with the solutions.
+  /// The repository's `Labs`, `Solutions` and `Tests`.
   package var instructorFiles: URL { prefix.appendingPathComponent("share/lab-instructor") }
   /// The licences of the third-party code in the executable and the libraries.
   package var notices: URL { prefix.appendingPathComponent("share/doc/lab/THIRD-PARTY-NOTICES.txt") }

@@ -59,17 +59,17 @@ struct QuestionRoutes: Sendable {
     return .json(
       Details(
         screen: work?.screen.map(Self.plain), sources: work?.sources.mapValues(Self.plain) ?? [:],
-        isEdited: work?.isEdited ?? false, hasDiagram: work?.picture != nil,
+        isEdited: work?.isEdited ?? false, hasDiagram: work?.diagram != nil,
         replies: try store.replies(to: student)))
   }
 
   /// The page goes into JSON, so that only the board shows it, in a sandboxed frame.
   func diagram(of student: String) throws -> WebResponse {
-    guard let picture = try store.sharedWork(of: student)?.picture else { throw Refusal.notFound }
-    let file = FileManager.default.temporaryDirectory.appendingPathComponent("lab-picture-\(UUID())")
-    try Data(picture.utf8).writePrivately(to: file)
+    guard let diagram = try store.sharedWork(of: student)?.diagram else { throw Refusal.notFound }
+    let file = FileManager.default.temporaryDirectory.appendingPathComponent("lab-diagram-\(UUID())")
+    try Data(diagram.utf8).writePrivately(to: file)
     defer { try? FileManager.default.removeItem(at: file) }
-    // The drawing code trusts its numbers, so a forged picture could crash this process or keep it busy.
+    // The drawing code trusts its numbers, so a forged diagram could crash this process or keep it busy.
     let limits = [
       "env", "SWIFT_BACKTRACE=enable=no", "prlimit", "--cpu=10", "--as=\(2 << 30)", "--core=0", "--",
     ]
