@@ -177,7 +177,8 @@ let course: [Target] = [
   module(
     "Course/Projects",
     [
-      "Checkers", "Cluster", "CourseFolder", "Curriculum", "HTTPSupport", "LabKit", "Languages",
+      "Checkers", "Cluster", "CourseFiles", "CourseFolder", "Curriculum", "HTTPSupport", "LabKit",
+      "Languages",
       "Localization", "Platform", "Runner", "TerminalOutput", "Workloads",
     ]),
   module(
@@ -299,7 +300,8 @@ let labs: [Target] = [
       .copy("LabKit"), .copy("Python"), .copy("week0-lost-reply"), .copy("week1-raft"), .copy("week2-store"),
       .copy("week3-events"), .copy("project"), .copy("week4-chaos"), .copy("byzantine-faults"),
       .copy("Manual"), .copy("commit.txt"),
-      .copy("Messages"), .copy("Pages"), .copy("Server"), .copy("Wheel"),
+      .copy("Messages"), .copy("Pages"), .copy("Server"), .copy("Wheel"), .copy("exercises"),
+      .copy("new-exercise"),
     ]),
 ]
 
@@ -332,8 +334,9 @@ let testTargets: [Target] = [
     "Course/CourseTests",
     [
       "Builds", "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Distribution", "GRDB",
-      "LabKit", "Languages", "Localization", "Platform", "ProgressDatabase", "Runner", "SQLiteSupport",
-      "SharedRecords", "Stories", "TerminalOutput", "TestReports", "TestSupport", "Verification",
+      "LabKit", "Languages", "Localization", "Platform", "ProgressDatabase", "Projects", "Runner",
+      "SQLiteSupport", "SharedRecords", "Stories", "TerminalOutput", "TestReports", "TestSupport",
+      "Verification",
       "WeekDiagrams", "Weeks",
     ]),
   tests(

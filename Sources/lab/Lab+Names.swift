@@ -11,8 +11,6 @@ import Weeks
 
 /// What the words on the command line mean.
 extension Lab {
-  static let suites = Suites.all
-
   /// The arguments with the command in its own spelling; throws if there is no such command.
   static func correctedCommand(_ arguments: [String]) throws(UsageError) -> [String] {
     guard let typed = arguments.first, !typed.hasPrefix("-") else { return arguments }
@@ -35,14 +33,18 @@ extension Lab {
   /// The suite that a word means: "week1", its number or its title; "week1/" as well, which a shell makes of it.
   static func suite(_ word: String) throws(UsageError) -> Suite {
     let wanted = word.lowercased().trimmingCharacters(in: ["/"])
-    let found = Suites.all.first { suite in
-      [suite.week, suite.title.english, suite.folder].contains { $0.lowercased() == wanted }
-        || suite.week == "week" + wanted
-    }
+    try requireValidExercise(named: wanted)
+    let suites = suites
+    let found =
+      suites.first { $0.week == wanted }
+      ?? suites.first { suite in
+        [suite.title.english, suite.folder].contains { $0.lowercased() == wanted }
+          || suite.week == "week" + wanted
+      }
     if let found { return found }
-    let weeks = Suites.all.map { "\($0.week) (\($0.title))" }.joined(by: ", ")
+    let weeks = suites.map { "\($0.week) (\($0.title))" }.joined(by: ", ")
     // An unknown number is equally close to every week.
-    let candidates = wanted.wholeMatch(of: /week[0-9]/) == nil ? Suites.all : []
+    let candidates = wanted.wholeMatch(of: /week[0-9]/) == nil ? suites : []
     let near = NearestName.of(word, among: candidates.map(\.week) + candidates.map(\.title.english))
     let suggestion: Text = near.map { " Did you mean \($0)?" } ?? ""
     throw UsageError("there is no week \"\(word)\".\(suggestion) There is: \(weeks)")
@@ -95,7 +97,8 @@ extension Lab {
 
   /// A week in the language of its pages: as it was started, or else as the latest week was.
   static func forReading(_ suite: Suite, in course: Course) -> Suite {
-    course.asStarted(course.latestProgrammingLanguage(among: Suites.all).map(suite.written) ?? suite)
+    let latest = course.latestProgrammingLanguage(among: suites)
+    return course.asStarted(suite.languages.first { $0.id == latest?.id }.map(suite.written) ?? suite)
   }
 
   /// The week whose folder the user is in.
@@ -125,7 +128,7 @@ extension Lab {
   /// The week that has a stage of this name, such as 1A, or the stage of a scenario, such as 1A.elect.
   static func suite(withStage name: String) -> Suite? {
     let wanted = name.lowercased().prefix { $0 != "." }
-    return Suites.all.first { suite in suite.stages.contains { $0.id.lowercased() == wanted } }
+    return suites.first { suite in suite.stages.contains { $0.id.lowercased() == wanted } }
   }
 
   static func language(_ text: String?) throws(UsageError) -> CourseLanguage? {

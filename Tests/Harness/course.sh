@@ -1,7 +1,9 @@
 # What Tests/run, check-course and sweep-mutants share. They source this file in the repository's folder.
 # shellcheck shell=bash disable=SC2034
 
-mapfile -t units < <(basename --multiple Tests/Mutants/*/)
+mapfile -t units < <(basename --multiple Tests/Mutants/*/ Labs/exercises/*/)
+
+is_exercise() { [ -d "Labs/exercises/$1" ]; }
 
 # Every mutant is known to be caught with this seed. With another one, a rare bug may survive by chance.
 mutant_seed=ede8676faab5297

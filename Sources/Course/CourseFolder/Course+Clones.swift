@@ -9,7 +9,9 @@ extension Course {
 
   /// The weeks that have a folder here, each in its programming language.
   package func started(among suites: [Suite]) -> [Suite] {
-    suites.filter { FileManager.default.fileExists(atPath: folder(of: $0).path) }.map(asStarted)
+    suites.filter { FileManager.default.fileExists(atPath: folder(of: $0).path) }
+      // An exercise's name is an ordinary word, which any folder may have.
+      .filter { $0.exercise == nil || programmingLanguage(of: $0) != nil }.map(asStarted)
   }
 
   /// The nearest course folder around a directory, also if only its weeks show that it is one; nil if there is none.
@@ -82,7 +84,7 @@ extension Course {
 
 extension URL {
   /// This folder and each one above it.
-  var foldersUpwards: [URL] {
+  package var foldersUpwards: [URL] {
     Array(
       sequence(first: standardizedFileURL) {
         $0.pathComponents.count > 1 ? $0.deletingLastPathComponent().standardizedFileURL : nil

@@ -92,7 +92,7 @@ extension Course {
   }
 
   /// Writes a new file so that it is there whole or not at all.
-  static func writeWhole(_ contents: Data, to target: URL) throws(NotWritable) {
+  package static func writeWhole(_ contents: Data, to target: URL) throws(NotWritable) {
     let files = FileManager.default
     try NotWritable.writing(target) {
       try files.createDirectory(at: target.deletingLastPathComponent(), withIntermediateDirectories: true)

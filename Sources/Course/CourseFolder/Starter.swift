@@ -1,6 +1,7 @@
 import Curriculum
 import Foundation
 import Languages
+import Platform
 
 /// What a week hands out: its files by their names in the student's folder.
 package struct Starter {
@@ -20,10 +21,11 @@ package struct Starter {
     let replaced = Set(suite.essays).subtracting(suite.essaysInLanguage).map { "Handout/\($0)." }
     let names = own.union(try SourceFiles.all(in: shared).filter(Self.isPage))
     files = try names.sorted().filter { !(Self.kept + replaced).contains(where: $0.hasPrefix) }.map { name in
-      var contents = try Data(contentsOf: (own.contains(name) ? code : shared).appendingPathComponent(name))
+      let file = (own.contains(name) ? code : shared).appendingPathComponent(name)
+      var contents = try Data(contentsOf: file)
       // A language's own page has its names already.
       if Self.isPage(name), code == shared || !own.contains(name) {
-        contents = Data(renderer.render(String(decoding: contents, as: UTF8.self)).utf8)
+        contents = Data(renderer.render(try DecodedText.withUnixLineEnds(of: file)).utf8)
       }
       // A hidden file would not travel with the course's files.
       return (name == "gitignore" ? ".gitignore" : name, contents)

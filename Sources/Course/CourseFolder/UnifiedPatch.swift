@@ -35,7 +35,9 @@ public struct UnifiedPatch {
     var path: String?
     var hunk: Hunk?
     func close() { if let path, let hunk { hunks.append((path, hunk)) } }
-    for line in try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n") {
+    var lines = try DecodedText.withUnixLineEnds(of: file).components(separatedBy: "\n")
+    while lines.last == "" { lines.removeLast() }
+    for line in lines {
       if line.hasPrefix("--- ") {
         close()
         hunk = nil
@@ -48,7 +50,8 @@ public struct UnifiedPatch {
         guard let number = Int(first) else { throw LabError("\(file.path): unreadable hunk header: \(line)") }
         hunk = Hunk(firstLine: number)
       } else if hunk != nil {
-        switch line.first {
+        // Editors remove the space of an empty context line.
+        switch line.first ?? " " {
         case "-": hunk?.before.append(String(line.dropFirst()))
         case "+": hunk?.after.append(String(line.dropFirst()))
         case " ":
@@ -69,12 +72,18 @@ public struct UnifiedPatch {
 
   /// Applies every hunk. The lines that it changes must be in the file exactly once; at which line does not matter.
   public func apply(to contents: inout [String: Data]) throws {
-    for (path, hunk) in hunks {
+    for (named, hunk) in hunks {
+      // The paths in a diff depend on the folder in which it was made.
+      let namesakes = contents.keys.filter {
+        $0.split(separator: "/").last == named.split(separator: "/").last
+      }
+      let path = namesakes.count == 1 && hunk.firstLine > 0 ? namesakes[0] : named
       // A new file's hunk starts at line 0.
       guard let data = contents[path] ?? (hunk.firstLine == 0 ? Data() : nil) else {
         throw LabError("\(file.path) changes \(path), which does not exist")
       }
-      var lines = String(decoding: data, as: UTF8.self).components(separatedBy: "\n")
+      var lines = String(decoding: data, as: UTF8.self).replacing("\r\n", with: "\n").components(
+        separatedBy: "\n")
       let places = lines.indices.filter { start in
         lines[start...].starts(with: hunk.before)
       }

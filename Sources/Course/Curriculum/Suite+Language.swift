@@ -14,7 +14,7 @@ extension Suite {
   /// The languages for which this week has a starter.
   public var languages: [any ProgrammingLanguage] {
     ProgrammingLanguages.all.filter { language in
-      guard language.layout.subfolder != nil else { return true }
+      guard language.layout.subfolder != nil || exercise != nil else { return true }
       guard let starter = try? written(in: language).codeFolder(in: starterFolder()) else { return false }
       return FileManager.default.fileExists(atPath: starter.path)
     }
@@ -27,13 +27,15 @@ extension Suite {
     return suite
   }
 
-  /// The reference solution in this suite's language. It has no code in another one, so it can be graded as it is.
+  /// The reference solution in this suite's language. A week's has no code in another one, so it can be graded as it is.
   public func solutionFolder(in repository: URL) -> URL {
-    codeFolder(in: repository.appendingPathComponent("Solutions")).appendingPathComponent(folder)
+    exercise?.folder("solution", in: language, repository: repository)
+      ?? codeFolder(in: repository.appendingPathComponent("Solutions")).appendingPathComponent(folder)
   }
 
   /// The part of a folder that has the code in this suite's language.
   public func codeFolder(in folder: URL) -> URL {
-    language.layout.subfolder.map(folder.appendingPathComponent) ?? folder
+    let subfolder = exercise == nil ? language.layout.subfolder : "starter/" + language.id
+    return subfolder.map(folder.appendingPathComponent) ?? folder
   }
 }

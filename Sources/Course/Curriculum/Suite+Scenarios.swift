@@ -1,19 +1,15 @@
-import Checkers
 import Runner
 
 extension Suite {
   /// This suite with more scenarios, each in the stage that its id begins with.
   public func adding(_ scenarios: [Scenario]) -> Suite {
-    let stages = stages.map { stage in
-      var stage = stage
-      stage.scenarios += scenarios.filter { $0.id.hasPrefix(stage.id + ".") }
-      return stage
+    var suite = self
+    for var scenario in scenarios {
+      guard let index = stages.firstIndex(where: { scenario.id.hasPrefix($0.id + ".") }) else { continue }
+      scenario.descriptions = descriptions
+      suite.stages[index].scenarios.append(scenario)
     }
-    return Suite(
-      week: week, folder: folder, title: title, product: product, modules: modules, stages: stages,
-      requirements: requirements.filter { $0.id != MessageStorm.requirement.id },
-      essays: essays, descriptions: descriptions, kind: kind
-    ).written(in: language)
+    return suite
   }
 
   /// The scenario that replays a stage's counterexamples, such as `1A.explore`; nil if the stage has no plans.

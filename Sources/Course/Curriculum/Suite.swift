@@ -20,6 +20,8 @@ public struct Stage: Sendable {
   public let chart: ChartPlan?
   /// What `lab explore` searches in this stage, if anything.
   public let exploration: Exploration?
+  /// In an exercise: the Markdown that lists its scenarios and requirements.
+  package var reference: Text?
 
   public var maxPoints: Int { scenarios.reduce(0) { $0 + $1.points } }
 
@@ -60,7 +62,7 @@ public struct Suite: WeekPackage {
   public let product: String
   /// The student's modules, looked through for what a node may not use.
   public let modules: [String]
-  public let stages: [Stage]
+  public package(set) var stages: [Stage]
   /// Every requirement that a scenario of this week may find broken.
   public let requirements: [Requirement]
   /// The names of the pages beside the stages' handouts: "cap".
@@ -71,6 +73,9 @@ public struct Suite: WeekPackage {
   public internal(set) var language: any ProgrammingLanguage = ProgrammingLanguages.standard
   /// For a project: returns the suite with the stages that its built program declares.
   public var load: (@Sendable (SuiteRunner) throws -> Suite)?
+
+  /// Its files, if it is loaded from a folder and not built into `lab`.
+  package var exercise: ExerciseFolder?
 
   /// Whether its kind is `project`.
   public var isProject: Bool { kind == .project }

@@ -11,6 +11,9 @@ package struct InstallTree {
   /// Files to add to the course files, or to replace there: their text by name.
   package var additions: [String: String] = [:]
 
+  /// Adds further files to the folder of the course files.
+  package var addFiles: (URL) throws -> Void = { _ in }
+
   /// What takes the place of this program and its libraries, if anything does.
   package var binaries: ReleaseBinaries?
 
@@ -44,6 +47,7 @@ package struct InstallTree {
     {
       try Data(text.utf8).write(to: layout.courseFiles.appendingPathComponent(name))
     }
+    try addFiles(layout.courseFiles)
     if let binaries { try binaries.copy(to: layout) } else { try writeOwnBinaries(to: layout) }
     for (shell, path) in Self.completionPaths {
       try completions[shell]?.write(

@@ -26,6 +26,21 @@ package enum EngineLibrary {
     }
   }
 
+  /// What `LAB_ENGINE` is outside a course folder, for a program that needs only labkit's C code.
+  static let fileOutsideCourse: Result<URL, any Error> = Result {
+    let installed = InstallLayout.current.libraries.appendingPathComponent(fileName)
+    if FileManager.default.fileExists(atPath: installed.path) { return installed }
+    struct Cache: Workspace {
+      let folder: URL = InstallLayout.cache.appendingPathComponent("checks")
+    }
+    let folder = Cache().hidden.appendingPathComponent("engine")
+    try FileManager.default.createDirectory(at: Cache().hidden, withIntermediateDirectories: true)
+    try Cache().refresh(folder, version: version.get()) {
+      try write(PythonExtension.fileName, to: $0) { try PythonExtension.compile(to: $1) }
+    }
+    return folder.appendingPathComponent(fileName)
+  }
+
   /// The engine's behaviour depends only on its sources, and its code on the processor.
   private static let version: Result<String, any Error> = Result {
     #if arch(arm64)

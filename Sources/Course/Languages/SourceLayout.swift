@@ -25,8 +25,11 @@ public struct SourceLayout: Sendable {
 
   /// The folders of the student's own code: "Sources/Raft/".
   public func moduleFolders(of suite: any WeekPackage) -> [String] {
-    suite.modules.map { sourceFolder + moduleName($0) + "/" }
+    suite.modules.map(folder(ofModule:))
   }
+
+  /// The folder of one module.
+  package func folder(ofModule name: String) -> String { sourceFolder + moduleName(name) + "/" }
 
   /// The course's file that names the nodes, or its folder with a trailing slash.
   public func entryPoint(of suite: any WeekPackage) -> String { sourceFolder + entryPointName(suite) }

@@ -1,30 +1,34 @@
 import Builds
 import Curriculum
+import Foundation
 import Languages
 import Platform
 import Runner
 import TerminalOutput
 
-/// Keeps a private scenario from costing points if even the reference solution fails it.
+/// Keeps an instructor's own scenario from costing points if even the reference solution fails it.
 package enum PrivateScenarioCheck {
   private static let seeds: Int = 20
 
-  /// Runs a suite's private scenarios on the solution, where this installation has it.
+  /// Runs a suite's private scenarios, or all of a class's own exercise, on the solution if this installation has it.
   ///
   /// - Parameter file: The name of the file that defines them.
   package static func run(_ suite: Suite, from file: String) throws {
-    let scenarios = suite.stages.flatMap(\.scenarios).filter(\.isPrivate)
-    guard !scenarios.isEmpty, (try? SolutionCourse.repository()) != nil else { return }
+    let own = suite.exercise.flatMap { $0.isInstalled ? nil : $0 }
+    let scenarios = suite.stages.flatMap(\.scenarios).filter { $0.isPrivate || own != nil }
+    guard !scenarios.isEmpty, let repository = try? SolutionCourse.repository(),
+      FileManager.default.fileExists(atPath: suite.solutionFolder(in: repository).path)
+    else { return }
     let program = try WeekBuild(suite, in: SolutionCourse.make(suite)).build()
     for scenario in scenarios {
       let result = SuiteRunner(program: program, baseSeed: 1).run(scenario, seeds: min(seeds, scenario.seeds))
       guard result.outcome != .passed else { continue }
+      let source = scenario.variation == nil ? suite.week : file
       throw UsageError(
-        "\(file): the reference solution does not pass \(scenario.id), so nothing was graded: "
+        "\(source): the reference solution does not pass \(scenario.id), so nothing was graded: "
           + (result.message ?? result.outcome.words))
     }
-    Screen.note(
-      "private scenarios, which the reference solution passes: \(scenarios.map(\.id).joined(separator: ", "))"
-    )
+    let names = scenarios.filter(\.isPrivate).map(\.id).joined(separator: ", ")
+    if !names.isEmpty { Screen.note("private scenarios, which the reference solution passes: \(names)") }
   }
 }

@@ -56,8 +56,8 @@ public struct GradescopeAutograder {
     }
     do {
       try FileSystem.makePrivateFolderWithParents(folder.path)
-      let requirements = try lab.writeForShipping(
-        to: InstallLayout(prefix: folder.appendingPathComponent("lab")))
+      let layout = InstallLayout(prefix: folder.appendingPathComponent("lab"))
+      let requirements = try lab.writeForShipping(to: layout)
       let place = folder.appendingPathComponent("class")
       try files.createDirectory(at: place, withIntermediateDirectories: true)
       let gradebook = try Gradebook(file: place.appendingPathComponent("gradebook.sqlite").path)
@@ -66,6 +66,11 @@ public struct GradescopeAutograder {
         to: place.appendingPathComponent(SettingsFile.name))
       try Data(privateScenarios.utf8).writePrivately(
         to: place.appendingPathComponent(PrivateScenarios.fileName))
+      for exercise in suites.compactMap(\.exercise) {
+        // Every user may read lab's folder, from which the setup builds the starter.
+        try exercise.copy(into: layout.courseFiles, withPrivateChecks: false)
+        try exercise.copy(into: place, withPrivateChecks: true)
+      }
       for (name, script) in [("setup.sh", setup(for: settings)), ("run_autograder", run)] {
         let file = folder.appendingPathComponent(name)
         try Data(script.utf8).write(to: file)
@@ -90,8 +95,10 @@ public struct GradescopeAutograder {
 
   private func setup(for settings: CourseSettings) -> String {
     let starters = suites.flatMap { suite in
-      settings.languages(of: suite).map {
-        "lab/share/lab/\(suite.folder)\($0.layout.subfolder.map { "/" + $0 } ?? "") --week \(suite.week)"
+      let name = suite.exercise == nil ? suite.folder : "\(ExerciseFolder.parentName)/\(suite.week)"
+      return settings.languages(of: suite).map {
+        let starter = suite.written(in: $0).codeFolder(in: URL(fileURLWithPath: "/" + name))
+        return "lab/share/lab\(starter.path) --week \(suite.week)"
       }
     }
     let builds = starters.map {
@@ -130,7 +137,8 @@ public struct GradescopeAutograder {
     chmod go-rwx .
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
-    install --mode 600 source/class/* "$work"
+    cp -R source/class/* "$work"
+    chmod -R u+rwX,go= "$work"
     mkdir -p "$work/submissions" results
     cp -R submission "$work/submissions/student"
     # Gradescope knows the student and the assignment, whatever the archive says.

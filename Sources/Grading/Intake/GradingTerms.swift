@@ -60,7 +60,7 @@ public struct GradingTerms: Sendable {
       week: suite.week, digest: digest,
       conditions: GradingConditions(
         seedKey: key.id, seedsPerScenario: self.seeds,
-        suiteVersion: try Self.suiteVersion.get() + privateMark
+        suiteVersion: try Self.suiteVersion.get() + exerciseMark + privateMark
           + (self.searchesAllSeeds ? Self.searchMark : ""),
         isSandboxed: self.isSandboxed, onlyStages: self.onlyStages),
       sandbox: self.isSandboxed
@@ -91,6 +91,9 @@ public struct GradingTerms: Sendable {
   public static func searchedAllSeeds(_ conditions: GradingConditions) -> Bool {
     conditions.suiteVersion.hasSuffix(searchMark)
   }
+
+  /// Changes whenever an exercise's checks do.
+  package var exerciseMark: String { suite.exercise.map { "+exercise-" + $0.digest } ?? "" }
 
   /// Changes whenever a private scenario does.
   private var privateMark: String {

@@ -8,6 +8,8 @@ package enum Language {
   private static let selectedNames: Mutex<CodeNames> = Mutex(CodeNames())
   @TaskLocal private static var scopedNames: CodeNames?
 
+  private static let addedFolders: Mutex<[URL]> = Mutex([])
+
   /// The translator of the selected language; nil for English.
   package static var translator: Translator? { scoped ?? selected.withLock { $0 } }
 
@@ -15,6 +17,16 @@ package enum Language {
   package static func select(_ code: String, courseFiles folder: URL) {
     let translator = translator(for: code, courseFiles: folder)
     selected.withLock { $0 = translator }
+  }
+
+  /// Also uses the catalogs in a folder's `Messages` from now on.
+  package static func addCatalogs(in folder: URL) {
+    addedFolders.withLock { $0.append(folder) }
+    selected.withLock { translator in
+      translator = translator.map {
+        Translator(language: $0.language, catalog: catalog(for: $0.language, in: [folder], after: $0.catalog))
+      }
+    }
   }
 
   /// Uses a translator on the current task, for the duration of `body`. With nil, the selected language stays.
@@ -37,9 +49,17 @@ package enum Language {
   /// A translator with the runner's catalog and each week's; nil if the language has none.
   package static func translator(for code: String, courseFiles folder: URL) -> Translator? {
     let weeks = (try? FileManager.default.contentsOfDirectory(atPath: folder.path).sorted()) ?? []
-    let catalog = (["."] + weeks).map { folder.appendingPathComponent("\($0)/Messages/\(code).po") }
-      .compactMap { try? String(contentsOf: $0, encoding: .utf8) }
-      .reduce(into: [String: String]()) { $0.merge(Catalog.entries(in: $1)) { first, _ in first } }
+    let catalog = catalog(
+      for: code, in: (["."] + weeks).map { folder.appendingPathComponent($0) } + addedFolders.withLock { $0 })
     return catalog.isEmpty ? nil : Translator(language: code, catalog: catalog)
+  }
+
+  private static func catalog(for code: String, in folders: [URL], after earlier: [String: String] = [:])
+    -> [String: String]
+  {
+    folders.compactMap {
+      try? String(contentsOf: $0.appendingPathComponent("Messages/\(code).po"), encoding: .utf8)
+    }
+    .reduce(into: earlier) { $0.merge(Catalog.entries(in: $1)) { first, _ in first } }
   }
 }

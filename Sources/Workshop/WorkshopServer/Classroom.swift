@@ -32,6 +32,7 @@ final class Classroom: Sendable {
   /// By student, the stages in which their graded work has full points.
   let fullStages: Mutex<[String: Set<String>]> = Mutex([:])
   let provisionalResults = ProvisionalResults()
+  private let currentSuites: @Sendable () -> [Suite]
   private let current: Mutex<State>
   /// Held while the class is read or changed, so that an older reading never replaces a newer one.
   private let updating: Mutex<Void> = Mutex(())
@@ -39,7 +40,8 @@ final class Classroom: Sendable {
   var state: State { current.withLock { $0 } }
   var store: WorkshopStore { folder.store }
 
-  init(_ open: OpenGradebook, in folder: WorkshopFolder) throws {
+  init(_ open: OpenGradebook, in folder: WorkshopFolder, suites: @escaping @Sendable () -> [Suite]) throws {
+    currentSuites = suites
     self.folder = folder
     current = Mutex(State(open: open))
     try read()
@@ -79,7 +81,7 @@ final class Classroom: Sendable {
     warnings.attempt(
       .settings, "The previous settings stay in force, and nothing is graded until this is fixed."
     ) {
-      new.open = try OpenGradebook(new.open.gradebook, suites: new.open.suites, warns: false)
+      new.open = try OpenGradebook(new.open.gradebook, suites: currentSuites(), warns: false)
     }
     let students = try new.open.gradebook.students()
     new.students = Dictionary(students.map { ($0.id, $0) }) { $1 }

@@ -33,7 +33,9 @@ struct DiagnoseCommand: ParsableCommand {
   var unsandboxed = false
 
   func run() throws {
+    Lab.useExercises(beside: nil)
     let suite = try Lab.suite(week)
+    guard suite.exercise == nil else { throw UsageError("this does not work in an exercise") }
     let patches = try SolutionCourse.repository().appendingPathComponent("Tests/Mutants/\(suite.week)")
     let bugs = try PlantedBugs(in: patches)
     guard !bugs.bugs.isEmpty else {

@@ -6,6 +6,7 @@ import GradebookDatabase
 import Grader
 import Intake
 import Platform
+import Projects
 import Runner
 import TerminalOutput
 import Verification
@@ -137,6 +138,8 @@ struct GradeCommand: ParsableCommand {
     guard (week == nil) != (assignment == nil) else {
       throw ValidationError("Name what to grade, with either --week or --assignment")
     }
+    try refuseSubmittedExercises()
+    Lab.useExercises(beside: gradebook)
     _ = try week.map(Lab.suite)
     for path in paths where !FileManager.default.fileExists(atPath: path) {
       throw UsageError(
@@ -155,6 +158,17 @@ struct GradeCommand: ParsableCommand {
       case .cancelled: throw ExitCodes.resumable
       }
     }
+  }
+
+  /// An exercise's checks run outside the sandbox, so they must not come from a student.
+  private func refuseSubmittedExercises() throws {
+    let folder = gradebook.absolutePath.parentPath
+    guard ExerciseCatalog.classFolder(around: URL(fileURLWithPath: folder))?.path == folder,
+      let path = paths.first(where: { (folder + "/").hasPrefix((FileSystem.realPath($0) ?? $0) + "/") })
+    else { return }
+    throw UsageError(
+      "\"\(path)\" contains the gradebook's folder, so its exercises may be a student's. Keep the submissions in a folder of their own"
+    )
   }
 
   private func perform(_ options: GradingOptions) throws {
@@ -210,6 +224,7 @@ struct GradeCommand: ParsableCommand {
 extension GradingHost {
   /// What this program provides to the grader.
   static let lab: GradingHost = GradingHost(
+    currentSuites: Lab.currentSuites,
     checkPrivateScenarios: { try PrivateScenarioCheck.run($0, from: PrivateScenarios.fileName) },
     install: { try InstallTree(listing: StudentListing.self).write(to: $0) },
     resumableExitCode: ExitCodes.resumable.rawValue)

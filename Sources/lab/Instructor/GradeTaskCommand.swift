@@ -21,6 +21,8 @@ struct GradeTaskCommand: ParsableCommand {
   @Flag var worker: Bool = false
 
   func run() throws {
+    // This copy of lab has the exercise as it was when the job was submitted.
+    Lab.useExercises(beside: nil)
     if probe { return try reportFindings() }
     let folder = SharedFolder(URL(fileURLWithPath: shared), week: week)
     if worker { CurrentProcess.endWithParent() }

@@ -4,6 +4,7 @@ import Foundation
 import Intake
 import Languages
 import Platform
+import Projects
 import Settings
 import TerminalOutput
 
@@ -79,6 +80,16 @@ extension PackageCommand {
   private func studentTree(with settings: CourseSettings?) throws -> InstallTree {
     var tree = try release.tree(listing: StudentListing.self)
     tree.additions[SettingsFile.name] = settings?.publicText
+    let exercises = handedOutSuites(under: settings).compactMap(\.exercise)
+    tree.addFiles = { courseFiles in
+      // An installed exercise that one of the class replaces must not return.
+      try FileManager.default.makeEmptyFolder(
+        at: courseFiles.appendingPathComponent(ExerciseFolder.parentName))
+      for exercise in exercises {
+        // Loading the copy writes its manifest, without the private scenarios.
+        _ = try Suite(ExerciseFolder(exercise.copy(into: courseFiles, withPrivateChecks: false)))
+      }
+    }
     return tree
   }
 

@@ -63,6 +63,7 @@ struct PackageCommand: ParsableCommand {
 
   func run() throws {
     try checkOptions()
+    Lab.useExercises(beside: settingsPath)
     if let site { return try writeSite(to: site) }
     if let folder = shared.server { return try writeServer(to: folder) }
     if let devcontainer { return try writeDevContainer(in: devcontainer) }
@@ -88,6 +89,18 @@ struct PackageCommand: ParsableCommand {
       course == nil
         ? "There is no \(settingsPath) here, so students will see no due dates."
         : "It has the points, due dates and late policy from \(settingsPath), for lab status.")
+    let included = handedOutSuites(under: course).map(\.week)
+    for suite in Lab.suites where suite.exercise?.isInstalled == false {
+      Screen.say(
+        included.contains(suite.week)
+          ? "It has the exercise \(suite.week), without its solution and private checks."
+          : "The exercise \(suite.week) is left out until \(settingsPath) lists it under \"weeks:\".")
+    }
+  }
+
+  /// All but the class's own exercises that the settings do not list, which may be drafts.
+  func handedOutSuites(under settings: CourseSettings?) -> [Suite] {
+    Lab.suites.filter { $0.exercise?.isInstalled != false || settings?.weeks[$0.week] != nil }
   }
 
   private func checkOptions() throws(UsageError) {
@@ -113,10 +126,10 @@ struct PackageCommand: ParsableCommand {
   private func writeSite(to path: String) throws {
     let languages = try Lab.language(language).map { [$0] } ?? CourseLanguage.allCases
     let site = try CourseSite(at: path)
-    let title = try (readSettings() ?? CourseSettings()).course
+    let settings = try readSettings() ?? CourseSettings()
     let count = try packing(path) {
       try site.write(
-        title: title, suites: Lab.suites, languages: languages,
+        title: settings.course, suites: handedOutSuites(under: settings), languages: languages,
         programmingLanguages: programming.language.map { [$0] } ?? ProgrammingLanguages.all)
     }
     Screen.say("Wrote \(count) pages and their diagrams to \(path). They contain no solutions.")

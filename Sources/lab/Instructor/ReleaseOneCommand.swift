@@ -20,6 +20,7 @@ struct ReleaseOneCommand: ParsableCommand {
 
   func run() throws {
     CurrentProcess.endWithParent()
+    Lab.useExercises(beside: gradebook)
     let book = try Gradebook(file: gradebook)
     guard let file = try book.attemptFile(attempt), let sources = file.submissions.first?.files else {
       throw LabError("there is no attempt \(attempt) in \(gradebook)")

@@ -37,6 +37,7 @@ struct RerunCommand: ParsableCommand {
   }
 
   func run() throws {
+    Lab.useExercises(beside: nil)
     let seed = try Lab.parse(seed: seed) ?? .random(in: .min ... .max)
     let project = Suite.project(named: "project")
     let sources: GradedSources

@@ -1,7 +1,9 @@
 import ArgumentParser
+import Curriculum
 import Foundation
 import Intake
 import Languages
+import Platform
 import Runner
 import TerminalOutput
 import Verification
@@ -12,7 +14,7 @@ struct VerifyCommand: ParsableCommand {
     abstract: "Test the course itself: solutions must pass and mutants must be caught.",
     discussion: "Needs an instructor's installation, or a checkout of the course's repository.")
 
-  @Argument(help: "The week.") var week = "week1"
+  @Argument(help: "The week or exercise.") var week = "week1"
   @Flag(help: "Run the mutants (a solution with one deliberate bug). Each must be caught.") var mutants =
     false
   @Flag(help: "Run the variants (alternative correct designs). Each must pass.") var variants = false
@@ -178,6 +180,17 @@ struct VerifyCommand: ParsableCommand {
     (verifier.only, verifier.scenarioNames, verifier.shard) = (only, scenarioNames, shard)
     (verifier.design, verifier.mistakes) = (design, mistakes)
     if design != nil { _ = try verifier.designs(of: suite) }
+    if suite.exercise != nil {
+      guard ![explore, pictures, signatures, gaps, hunts, steps, stepRules, mistakes, margins].contains(true)
+      else {
+        throw UsageError("this check does not work in an exercise. See: lab read exercises")
+      }
+      let languages = Verifier.languages(of: suite, chosen: code.language)
+      guard hasOtherCheck || variants || soak || digests || design != nil else {
+        return try verifier.verifyExercise(suite, in: languages, base)
+      }
+      suite = suite.written(in: languages[0])
+    }
     if explore { return try verifier.verifyExploration(suite, base, onMutants: mutants) }
     if soak { return try verifier.verifySoak(suite, base) }
     if digests { return try verifier.printDigests(suite, base, program: program) }

@@ -57,6 +57,7 @@ struct HuntCommand: ParsableCommand {
       throw UsageError("there is no stage \"\(name)\". Your weeks have: \(stages)")
     }
     let suite = try Lab.suite(in: course, named: week?.week)
+    guard suite.exercise == nil else { throw UsageError("this does not work in an exercise") }
     Interrupt.catchAll()
     try Hunt.start(stage, of: suite, in: course, seed: Lab.parse(seed: seed) ?? .random(in: .min ... .max))
   }

@@ -4,10 +4,11 @@ import Curriculum
 import Languages
 import Projects
 import TerminalOutput
+import Weeks
 
 struct NewCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "new", abstract: "Start a project, to test a system of your own.",
+    commandName: "new", abstract: "Start a project to test your own system, or write an exercise.",
     discussion: """
       Writes a small project that already passes: a node, a workload, an invariant, a goal and a scenario. It works in a \
       course folder or an empty one, and never changes existing files. See: lab read project-tutorial
@@ -15,6 +16,10 @@ struct NewCommand: ParsableCommand {
 
   @Argument(help: "The name of the project and of its folder, such as paxos.") var name: String
   @Option(help: "The language of the manual and of messages: en or ko.") var language: String?
+  @Flag(
+    help:
+      "For instructors: write a graded exercise, in Python or with --swift in both. See: lab read exercises")
+  var exercise: Bool = false
   @OptionGroup var programming: LanguageOption
 
   func run() throws {
@@ -22,10 +27,11 @@ struct NewCommand: ParsableCommand {
     let language = try Lab.language(language)
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
     let name = name.hasSuffix("/") ? String(name.dropLast()) : name
+    if exercise { return try writeExercise(named: name) }
     try Lab.restoreClone()
     try Lab.createCourseOfCurrentProject()
     let parent = (try? Course.containing(Lab.currentFolder))?.folder ?? Lab.currentFolder
-    try ProjectFolder.validate(name, in: parent, beside: Lab.suites)
+    try ProjectFolder.validate(name, in: parent, beside: Suites.all)
     let project = Suite.project(named: name)
     let wanted = try programming.applied(to: project, startingIn: Course(folder: parent))
     for line in try Course.start(wanted, in: parent, language: language) { Screen.say(line) }

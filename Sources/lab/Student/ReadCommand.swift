@@ -64,6 +64,7 @@ struct ReadCommand: ParsableCommand {
 
   /// Shows the instructor's notes. Their diagrams go into the cache, because an instructor may have no course folder.
   private func showNotes(_ suite: Suite, in language: CourseLanguage) throws {
+    guard suite.exercise == nil else { throw UsageError("this does not work in an exercise") }
     let file = try SolutionCourse.repository().appendingPathComponent(
       "Solutions/Notes/" + language.fileName(Lab.suite(suite.week).week))
     let pictures = InstallLayout.cache.appendingPathComponent("pictures/" + language.rawValue)
@@ -102,7 +103,7 @@ struct ReadCommand: ParsableCommand {
     guard let page else {
       return try course.map { try currentSuite(in: $0) } ?? Lab.suite(week ?? Suites.core[0].week)
     }
-    var suites = try week.map { [try Lab.suite($0)] } ?? Suites.all
+    var suites = try week.map { [try Lab.suite($0)] } ?? Lab.suites
     // Every week has an API page: the current week's is meant.
     if week == nil, let current = course.flatMap({ try? currentSuite(in: $0) }),
       current.kind != .project

@@ -40,7 +40,7 @@ struct StartCommand: ParsableCommand {
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
     if let catchUp { return try unpackCatchUp(catchUp, language: language) }
     guard let week else {
-      let weeks = Suites.all.map { "  \($0.week)  \($0.title)" }.joined(by: "\n")
+      let weeks = Lab.suites.map { "  \($0.week)  \($0.title)" }.joined(by: "\n")
       throw UsageError("which week? Type: lab start \(Suites.all[0].week)\n" + weeks)
     }
     guard ![".gz", ".tgz", ".tar", ".zip"].contains(where: week.hasSuffix) else {

@@ -122,9 +122,10 @@ struct TestCommand: ParsableCommand {
     if let project = try names.compactMap({ try Lab.project(in: course, named: $0) }).first {
       return project.week
     }
-    // A project's scenario may be called "weekly".
+    // A project's scenario may be called "weekly", or like an exercise.
     let isInProject = ProjectFolder.containing(Lab.currentFolder) != nil
-    return weekAmongNames.flatMap { isInProject && (try? Lab.suite($0)) == nil ? nil : $0 }
+    guard isInProject, let name = weekAmongNames else { return weekAmongNames }
+    return (try? Lab.suite(name)).flatMap { $0.exercise == nil ? name : nil }
   }
 
   /// The week that the names on the line speak of, if they do.

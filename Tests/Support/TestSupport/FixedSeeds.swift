@@ -21,10 +21,10 @@ package enum FixedSeeds {
   }
 
   /// Gives a folder's gradebook the same key for every run of the tests. Call it before `lab grade` or `lab serve`.
-  package static func installKeys(in folder: URL) throws {
+  package static func installKeys(in folder: URL, exercises: [String] = []) throws {
     let gradebook = try Gradebook(file: folder.appendingPathComponent("gradebook.sqlite").path)
     let secret = Data(0..<32).base64EncodedString()
-    for week in Suites.all.map(\.week) {
+    for week in Suites.all.map(\.week) + exercises {
       let json = try JSONEncoder().encode(["id": "fixed-" + week, "week": week, "secret": secret])
       try gradebook.adopt(JSONDecoder().decode(SeedKey.self, from: json))
     }

@@ -127,7 +127,9 @@ package struct Term {
       options.received = try received.map { try open.date($0) }
       options.times = try times.map { try SubmissionTimes(Data($0.utf8), name: "times.csv", timeZone: .gmt) }
       (options.updatesTeams, options.correctsTimes) = (updatesTeams, correctsTimes)
-      let host = GradingHost(checkPrivateScenarios: { _ in }, install: { _ in }, resumableExitCode: 75)
+      let host = GradingHost(
+        currentSuites: { Suites.all }, checkPrivateScenarios: { _ in }, install: { _ in },
+        resumableExitCode: 75)
       for terms in try GradingRun(item, in: open, options: GradingOptions(), host: host).terms() {
         let intake = try ClassIntake.run([path(place)], terms: terms, options: options, into: open.gradebook)
         remarks += intake.remarks

@@ -18,7 +18,9 @@ struct UploadTermsTests {
       "1A.exile: {title: exile, based_on: 1A.reelect, points: 5, faults: [isolate leader, repair]}\n",
       to: "private-scenarios.yaml")
     let open = try term.open()
-    let host = GradingHost(checkPrivateScenarios: { _ in }, install: { _ in }, resumableExitCode: 75)
+    let host = GradingHost(
+      currentSuites: { Suites.all }, checkPrivateScenarios: { _ in }, install: { _ in }, resumableExitCode: 75
+    )
     let run = try GradingRun(open.item(for: Suites.week1), in: open, options: GradingOptions(), host: host)
     let terms = try #require(try run.uploadTerms().first)
     #expect(terms.stages.map(\.id) == ["1A"] && terms.stages[0].scenarios.last?.id == "1A.exile")

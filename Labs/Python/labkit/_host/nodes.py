@@ -18,6 +18,7 @@ __tracebackhide__ = True
 
 _START, _MESSAGE, _TIMER, _REQUEST, _ENTRY, _DESCRIBE_NODE, _DESCRIBE_VALUE = range(1, 8)
 _FINGERPRINT, _REPLY = 17, 18
+_LAST_STARTED = -1
 
 
 class Host(ABC):
@@ -26,6 +27,7 @@ class Host(ABC):
     def __init__(self) -> None:
         self.nodes: dict[int, tuple[Any, Context[Any, Any], Contract]] = {}
         self.shared = SharedState([])
+        self._last_started = 0
 
     @abstractmethod
     def make_node(self, program: str, node_id: NodeId, members: list[NodeId]) -> object:
@@ -97,10 +99,13 @@ class Host(ABC):
             raise _errors.not_a_method("status")
         context = self.make_context(NODE_NAMES[number], contract)
         self.nodes[number] = (node, context, contract)
+        self._last_started = number
         node.start(read_disk(reader), context)
         self.shared.check_names()
 
     def _read(self, operation: int, number: int, index: int, body: bytes) -> bytes:
+        if number == _LAST_STARTED:
+            number = self._last_started
         if operation == _DESCRIBE_VALUE:
             return describe(self.nodes[number][2].read_message(body) if number else decode(body))
         node = self.nodes[number][0]

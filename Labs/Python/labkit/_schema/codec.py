@@ -15,9 +15,11 @@ from labkit._schema.formats import WRITE_ERRORS, Format
 class Codec:
     """`function` is how errors name the call that got a wrong value, or returned it."""
 
-    def __init__(self, kind: Any, function: str, *, is_result: bool = False) -> None:
+    def __init__(
+        self, kind: Any, function: str, *, is_result: bool = False, form: Format | None = None
+    ) -> None:
         self._kind = kind
-        self._format = format_of(kind)
+        self._format = form or format_of(kind)
         self._wire = self._format.wire
         self._function = function
         self._is_result = is_result

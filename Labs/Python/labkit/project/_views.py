@@ -81,18 +81,12 @@ class Cluster(Generic[N]):
         return False
 
 
-@dataclass(slots=True)
-class Client:
-    """A client that is about to send a request. The workload may change `node`, the target."""
+class RandomChoices:
+    """Choices that depend only on a seed."""
 
-    scenario: str
-    id: int
-    unique: int
-    node: NodeId
+    __slots__ = ("_seed",)
+
     _seed: int
-    is_final: bool
-    members: list[NodeId]
-    previous: Operation | None
 
     def randint(self, low: int, high: int) -> int:
         """A random integer from `low` to `high`, both included."""
@@ -104,3 +98,17 @@ class Client:
     def choice(self, elements: Sequence[_T]) -> _T:
         """A random element of a sequence, which must not be empty."""
         return elements[self.randint(0, len(elements) - 1)]
+
+
+@dataclass(slots=True)
+class Client(RandomChoices):
+    """A client that is about to send a request. The workload may change `node`, the target."""
+
+    scenario: str
+    id: int
+    unique: int
+    node: NodeId
+    _seed: int
+    is_final: bool
+    members: list[NodeId]
+    previous: Operation | None

@@ -63,7 +63,8 @@ public struct Handout: Sendable {
 
   /// A page beside the stages' parts.
   public func essay(_ name: String) throws -> String {
-    guard let text = text("Handout/\(name)") else {
+    let generated = suite.stages.first { Self.referenceName(of: $0) == name }?.reference
+    guard let text = text("Handout/\(name)") ?? generated?.localized else {
       throw LabError(translatable: "there is no Handout/\(name).md in \(folder.path)")
     }
     return text
@@ -77,7 +78,7 @@ public struct Handout: Sendable {
     for source in [suite.codeFolder(in: folder), folder] {
       for language in [language, .english] {
         let file = source.appendingPathComponent(language.fileName(name))
-        guard let text = try? String(contentsOf: file, encoding: .utf8) else { continue }
+        guard let text = try? DecodedText.withUnixLineEnds(of: file) else { continue }
         return source == folder ? PageRenderer(suite, folder: folder).render(text) : text
       }
     }

@@ -31,6 +31,7 @@ struct SiteEdition {
   init(title: String, suites: [Suite], language: CourseLanguage, programmingLanguage: any ProgrammingLanguage)
     throws
   {
+    let suites = suites.filter { $0.languages.contains { $0.id == programmingLanguage.id } }
     self.language = language
     self.programmingLanguage = programmingLanguage
     let manual = Manual.studentPages.compactMap { name in

@@ -49,7 +49,11 @@ struct PythonLanguage: ProgrammingLanguage {
   }
 
   func launch(_ program: String, isSandboxed: Bool, usesRandomHashing: Bool) throws -> ProgramLaunch {
-    let (interpreter, engine) = (try PythonInterpreter.current(), EngineLibrary.file(for: program))
+    try launch(engine: EngineLibrary.file(for: program), usesRandomHashing: usesRandomHashing)
+  }
+
+  func launch(engine: URL, usesRandomHashing: Bool) throws -> ProgramLaunch {
+    let interpreter = try PythonInterpreter.current()
     let libraries = ["lib", "lib64"].map { "\(interpreter.prefix)/\($0)" }
       .filter(FileManager.default.fileExists)
     var environment = [

@@ -1,12 +1,14 @@
 import Checkers
 @_spi(Checker) import LabKit
-@_spi(Checker) import Runner
+import Runner
 import Workloads
 
-/// Gives a project's workload its turns, and keeps the times of the requests.
+/// Gives a project's or an exercise's workload its turns, and keeps the times of the requests.
 final class ProjectClients {
   private struct Request {
     let client: Int
+    let node: Int
+    let body: [UInt8]
     let callMicroseconds: Int
     /// When its client stopped waiting and sent another request.
     var abandonedMicroseconds: Int?
@@ -16,6 +18,9 @@ final class ProjectClients {
   /// Close to a round trip, so that requests both overlap and closely follow replies.
   private static let maxGapMilliseconds: Int = 15
 
+  /// Whether equal requests are attempts at one operation.
+  var mergesRetries: Bool = false
+  private let code: any ClientCode
   private let trial: Trial
   private let plan: ProjectManifest.Scenario
   private let model: HistoryModel?
@@ -27,7 +32,8 @@ final class ProjectClients {
   /// Apart from the nemesis's choices, so that removing a fault does not change the requests.
   private var random: RandomStream
 
-  init(_ trial: Trial, _ plan: ProjectManifest.Scenario, model: HistoryModel?) {
+  init(_ trial: Trial, _ plan: ProjectManifest.Scenario, model: HistoryModel?, code: any ClientCode) {
+    self.code = code
     self.trial = trial
     self.plan = plan
     self.model = model
@@ -39,7 +45,7 @@ final class ProjectClients {
   /// Sends a burst of requests, and then waits.
   func work(milliseconds: Int) throws {
     for _ in 0..<(plan.clients == 0 ? 0 : random.next(in: 1...2 * plan.clients)) {
-      let (client, node) = (random.next(in: 1...plan.clients), random.next(in: trial.nodes))
+      let (client, node) = (random.next(in: 1...plan.clients), random.next(in: trial.ownNodes))
       let gap = random.next(in: 0...Self.maxGapMilliseconds)
       turns += 1
       if trial.takesRequest(about: ["\(turns)"]), isFree(client) {
@@ -54,19 +60,10 @@ final class ProjectClients {
   func sendFinalRequests() throws {
     for node in trial.nodes where plan.clients > 0 && trial.isUp[node] {
       turns += 1
-      let (client, start) = ((node - 1) % plan.clients + 1, trial.nowMicroseconds)
+      let client = (node - 1) % plan.clients + 1
       guard let target = try send(from: client, to: node, isFinal: true), trial.isUp[target] else { continue }
-      let isAnswered = try trial.advance(
-        until: { trial.replies[requests.count] != nil }, withinMilliseconds: plan.recoveryMilliseconds)
-      guard isAnswered else {
-        throw Violation(
-          ProjectDefinition.finalReplies,
-          seen:
-            "n\(target) must answer within \(plan.recoveryMilliseconds) ms when there are no faults, but it did not.",
-          nodes: [NodeID(target)],
-          witnesses: [.operation(client: client, callMicroseconds: start, returnMicroseconds: nil)])
-      }
-      try wait(1)
+      try awaitReply(
+        withinMilliseconds: plan.recoveryMilliseconds, requiredBy: ProjectDefinition.finalReplies)
     }
   }
 
@@ -84,10 +81,10 @@ final class ProjectClients {
   func checkHistory() throws {
     guard let model, trial.replies.count > checkedReplies else { return }
     checkedReplies = trial.replies.count
-    let entries: [ProjectHistoryEntry?] = try trial.ask(.history)
-    let operations = zip(1..., zip(requests, entries)).compactMap { number, pair in
+    let attempts = zip(1..., zip(requests, try code.history())).compactMap { number, pair in
       pair.1.map { operation(number, pair.0, $0) }
     }
+    let operations = mergesRetries ? attempts.mergingRetries { requests[$0.id - 1].body } : attempts
     hasCheckedRead = operations.filter { $0.output != nil }.flatMap(\.input).contains {
       ![.write, .append, .delete].contains($0.kind)
     }
@@ -121,28 +118,32 @@ final class ProjectClients {
 
   /// Returns the request's target; nil if the workload sends nothing.
   private func send(from client: Int, to node: Int, isFinal: Bool) throws -> Int? {
-    guard let call = try trial.nextRequest(turns, in: plan.name, from: client, to: node, isFinal: isFinal)
-    else { return nil }
-    if let open = openRequest(of: client) { requests[open].abandonedMicroseconds = trial.nowMicroseconds }
-    requests.append(Request(client: client, callMicroseconds: trial.nowMicroseconds))
-    _ = trial.request(call.body, to: call.node, client: client, isStep: false)
+    let turn = trial.turn(turns, in: plan.name, from: client, to: node, isFinal: isFinal)
+    guard let call = try code.request(in: turn) else { return nil }
+    send(call.body, from: client, to: call.node)
     return call.node
   }
-}
 
-extension Trial {
-  /// Gives the workload the turn with this number. `node` is the default target.
-  func nextRequest(_ number: Int, in scenario: String, from client: Int, to node: Int, isFinal: Bool) throws
-    -> ProjectCall?
-  {
-    let seed = Int(truncatingIfNeeded: Mixing.combine(seed, UInt64(number)))
-    let call: ProjectCall? = try ask(
-      .nextRequest,
-      ProjectTurn(
-        scenario: scenario, client: client, number: number, node: node, seed: seed, isFinal: isFinal))
-    if let target = call?.node, !nodes.contains(target) {
-      throw Undecided("The workload chose the node n\(target), but this run has only n1 to n\(nodeCount).")
+  /// Sends a request. Its client gives up on the previous one.
+  func send(_ body: [UInt8], from client: Int, to node: Int) {
+    if let open = openRequest(of: client) { requests[open].abandonedMicroseconds = trial.nowMicroseconds }
+    requests.append(Request(client: client, node: node, body: body, callMicroseconds: trial.nowMicroseconds))
+    _ = trial.request(encoded: body, to: node, client: client, isStep: false)
+  }
+
+  /// Waits for the reply to the last request, and throws if it is required and does not come.
+  func awaitReply(withinMilliseconds limit: Int, requiredBy requirement: Requirement?) throws {
+    let isAnswered = try trial.advance(
+      until: { trial.replies[requests.count] != nil }, withinMilliseconds: limit)
+    if !isAnswered, let requirement, let request = requests.last {
+      throw Violation(
+        requirement, seen: "n\(request.node) must answer within \(limit) ms, but it did not.",
+        nodes: [NodeID(request.node)],
+        witnesses: [
+          .operation(
+            client: request.client, callMicroseconds: request.callMicroseconds, returnMicroseconds: nil)
+        ])
     }
-    return call
+    try wait(1)
   }
 }

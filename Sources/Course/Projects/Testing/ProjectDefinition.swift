@@ -88,7 +88,7 @@ struct ProjectDefinition: Sendable {
     return problems
   }
 
-  private static func problems(in scenario: ProjectManifest.Scenario) -> [Text] {
+  static func problems(in scenario: ProjectManifest.Scenario) -> [Text] {
     var problems: [Text] = []
     func require(_ name: String, _ values: [Int], in range: ClosedRange<Int>, unit: String = "") {
       if values.isEmpty { problems.append("\(name) is empty") }

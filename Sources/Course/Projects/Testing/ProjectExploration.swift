@@ -36,7 +36,8 @@ private struct RequestMonitor: SafetyMonitor {
       let client = unsent.count % scenario.clients + 1
       guard
         let call = try trial.nextRequest(
-          number, in: scenario.name, from: client, to: unsent.count % nodes.count + 1, isFinal: false)
+          trial.turn(
+            number, in: scenario.name, from: client, to: unsent.count % nodes.count + 1, isFinal: false))
       else { continue }
       unsent.append(PlannedRequest(call.body, to: call.node, client: client, operation: unsent.count + 1))
     }

@@ -18,7 +18,7 @@ final class ProjectFaults {
     self.trial = trial
     self.plan = plan
     kinds = Set(plan.faults.compactMap(AnyProject.Fault.init))
-    victims = trial.nodes.filter { plan.victims?.contains($0) ?? true }
+    victims = trial.nodes.filter { plan.victims?.contains($0) ?? trial.ownNodes.contains($0) }
     var targets = FaultTargets(
       crashable: kinds.contains(.crash) ? victims : [], connected: Array(trial.nodes),
       allowsDuplicates: kinds.contains(.duplication))

@@ -17,7 +17,7 @@ struct ProjectRun {
     self.trial = trial
     self.plan = plan
     self.definition = definition
-    clients = ProjectClients(trial, plan, model: definition.historyModel)
+    clients = ProjectClients(trial, plan, model: definition.historyModel, code: trial)
   }
 
   func perform() throws {

@@ -12,12 +12,7 @@ extension Suite {
       let scenarios = definition.scenarios.map { plan in
         var scenario = Scenario(
           "\(name).\(plan.name)",
-          plan.faults.isEmpty
-            ? "no faults"
-            : Text(
-              verbatim: plan.faults.joined(separator: ", ").replacing(/[A-Z]/) {
-                " " + $0.output.lowercased()
-              }),
+          plan.faultList,
           points: 0, seeds: plan.seeds, program: ProjectManifest.program, clusterSizes: plan.nodes
         ) { try ProjectRun($0, plan, of: definition).perform() }
         scenario.isSelfChecked = true
@@ -57,4 +52,14 @@ private struct ProjectDescriptions: TraceDescriptions {
   func isShown(output body: [UInt8]) -> Bool { false }
 
   func fieldNames(of node: Int, in program: String) -> [String] { [] }
+}
+
+extension ProjectManifest.Scenario {
+  /// "crash, clock skew"
+  var faultList: Text {
+    guard !faults.isEmpty else { return "no faults" }
+    return Text(
+      verbatim: faults.joined(separator: ", ").map { $0.isUppercase ? " " + $0.lowercased() : String($0) }
+        .joined())
+  }
 }

@@ -5,9 +5,12 @@ import Yams
 extension CourseSettings {
   typealias WeekStages = [(week: String, stages: [String])]
 
-  mutating func readAssignments(_ section: SettingsReader.Entry, stages: WeekStages, _ reader: SettingsReader)
+  mutating func readAssignments(
+    _ section: SettingsReader.Entry, stages: WeekStages, exercises: [String], _ reader: SettingsReader
+  )
     throws(SettingsError)
   {
+    var lines: [Int?] = []
     for (name, line, node) in try reader.pairs(of: section.value, line: section.line) {
       let entries = try reader.entries(of: node, line: line, among: Key.ofAssignment)
       let (list, points) = (entries.first { $0.key == .stages }, entries.first { $0.key == .points })
@@ -20,7 +23,7 @@ extension CourseSettings {
       var assignment = AssignmentRules(name: name, rules: rules)
       if let points { assignment.points = try reader.number(points, in: 1...10_000) }
       if let list { try add(list, to: &assignment, among: stages, reader) }
-      try checkName(of: assignment, at: line, among: stages, reader)
+      lines.append(line)
       for entry in entries {
         try reader.read(entry, into: &assignment.rules, timeZone: timeZone)
         if entry.key == .title { warnings += reader.commentWarning(entry) }
@@ -34,6 +37,11 @@ extension CourseSettings {
         try checkKind(of: assignment.rules.weight, at: entry, reader)
       }
       assignments.append(assignment)
+    }
+    // An exercise that a later lab adds must not take the name of an existing assignment.
+    let used = stages.filter { !exercises.contains($0.week) || weeks[$0.week] != nil }
+    for (index, line) in lines.enumerated() {
+      try checkName(ofAssignment: index, at: line, among: used, reader)
     }
   }
 
@@ -83,8 +91,9 @@ extension CourseSettings {
 
   /// A name becomes part of file names and commands, and must not mean something else there.
   private func checkName(
-    of assignment: AssignmentRules, at line: Int?, among known: WeekStages, _ reader: SettingsReader
+    ofAssignment index: Int, at line: Int?, among known: WeekStages, _ reader: SettingsReader
   ) throws(SettingsError) {
+    let assignment = assignments[index]
     let name = assignment.name
     guard name.wholeMatch(of: /[\p{L}\p{N}][\p{L}\p{N}_-]{0,39}/) != nil else {
       throw reader.error(
@@ -93,7 +102,7 @@ extension CourseSettings {
       )
     }
     let taken =
-      ["total"] + assignments.map(\.name)
+      ["total"] + assignments[..<index].map(\.name)
       + known.flatMap { week, stages in
         [week] + stages.filter { !assignment.stages.contains($0) }.flatMap { [$0, "\(week)-\($0)"] }
       }

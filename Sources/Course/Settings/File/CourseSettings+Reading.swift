@@ -31,9 +31,12 @@ extension CourseSettings {
   ///   - file: What the file is called in errors.
   ///   - weeks: The weeks that there are.
   ///   - stages: The ids of their stages, by week.
+  ///   - exercises: Those of the weeks that are exercises.
   ///
   /// Throws `SettingsError` for anything that means nothing: a key, a value, a week.
-  public init(_ text: String, file: String, weeks: [String], stages: [String: [String]] = [:])
+  public init(
+    _ text: String, file: String, weeks: [String], stages: [String: [String]] = [:], exercises: [String] = []
+  )
     throws(SettingsError)
   {
     self.init()
@@ -71,7 +74,7 @@ extension CourseSettings {
       self.weeks[week] = own
     }
     if let entry = entries.first(where: { $0.key == .assignments }) {
-      try readAssignments(entry, stages: weeks.map { ($0, stages[$0] ?? []) }, reader)
+      try readAssignments(entry, stages: weeks.map { ($0, stages[$0] ?? []) }, exercises: exercises, reader)
     }
     if !entries.contains(where: { $0.key == .time_zone }),
       allRules.contains(where: { $0.due != nil || $0.hasStageDueDates })
@@ -99,7 +102,8 @@ extension CourseSettings {
   public init(_ text: String, file: String, course: [CourseWeek]) throws(SettingsError) {
     try self.init(
       text, file: file, weeks: course.map(\.week),
-      stages: Dictionary(uniqueKeysWithValues: course.map { ($0.week, $0.stages.map(\.id)) }))
+      stages: Dictionary(uniqueKeysWithValues: course.map { ($0.week, $0.stages.map(\.id)) }),
+      exercises: course.filter(\.isExercise).map(\.week))
     let weeks = graded(course)
     try requireLanguage(inEachOf: weeks, SettingsReader(file: file, source: text))
     guard allRules.contains(where: { $0.weight != nil }) else { return }

@@ -16,6 +16,8 @@ public struct CourseWeek: Sendable, Equatable {
   public var stages: [StageOutline] = []
   /// Whether it is part of a course only if the settings list it.
   public var isOptional = false
+  /// Whether it is loaded from a folder.
+  private(set) var isExercise: Bool = false
   /// Whether it stands for an assignment that a person marks. That has a place in the total as a week has.
   public var isMarked: Bool = false
   /// The ids of the programming languages that it has a starter for.
@@ -35,6 +37,7 @@ public struct CourseWeek: Sendable, Equatable {
       week: suite.week, title: suite.title, maxPoints: suite.maxPoints, requirements: suite.requirements)
     stages = suite.stages.map(StageOutline.init)
     isOptional = suite.kind != .core
+    isExercise = suite.exercise != nil
     programmingLanguages = suite.languages.map(\.id)
     for stage in suite.stages {
       titles[stage.id] = stage.title

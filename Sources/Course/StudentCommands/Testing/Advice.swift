@@ -34,6 +34,8 @@ enum Advice {
     case .notImplemented: "Next: write it, then type: lab test"
     case .incomplete:
       "Next: make that handler faster. lab test \(failure.scenario.id) --seeds \(failure.scenario.seeds) runs without the limit."
+    case .labError where failing?.reference != nil:
+      "The checks could not run to their end, which costs no points. Show this message to your instructor."
     case .labError: "This is an error in lab, not in your code. Type: lab doctor"
     case .notExercised where failure.scenario.pool != nil && failure.seedsRun > 0:
       "Next: lab test \(failure.scenario.id), with all its seeds."

@@ -178,12 +178,9 @@ package struct TestRun {
     Screen.note(
       "skipping what your course does not require: \(omitted.joined(separator: ", ")). To run a stage anyway: lab test \(first)"
     )
-    return Suite(
-      week: suite.week, folder: suite.folder, title: suite.title, product: suite.product,
-      modules: suite.modules,
-      stages: suite.stages.filter { !omitted.contains($0.id) }, descriptions: suite.descriptions,
-      kind: suite.kind
-    ).written(in: suite.language)
+    var assigned = suite
+    assigned.stages.removeAll { omitted.contains($0.id) }
+    return assigned
   }
 
   /// Lists what the first seed of a scenario prints.

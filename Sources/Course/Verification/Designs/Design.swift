@@ -26,8 +26,9 @@ package struct Design: Sendable, Hashable {
 
   /// Where a week's designs, mutants or variants in the suite's language are.
   static func folder(_ kind: String, of suite: Suite, in repository: URL) -> URL {
-    suite.codeFolder(in: repository.appendingPathComponent("Tests")).appendingPathComponent(
-      "\(kind)/\(suite.week)")
+    suite.exercise?.folder(kind.lowercased(), in: suite.language, repository: repository)
+      ?? suite.codeFolder(in: repository.appendingPathComponent("Tests")).appendingPathComponent(
+        "\(kind)/\(suite.week)")
   }
 
   /// A week's designs, the reference solution first.

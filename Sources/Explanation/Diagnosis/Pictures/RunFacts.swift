@@ -94,7 +94,7 @@ public struct RunFacts: Codable, Sendable, Hashable {
     self.seed = Screen.seed(seed)
     self.nodeCount = nodeCount
     self.program = program
-    let given = GivenNodes.beside(program).map(\.name)
+    let given = GivenNodes.names(beside: program)
     givenNodes = given.isEmpty ? nil : given
     self.property = property
     self.section = section

@@ -1,3 +1,4 @@
+import Curriculum
 import Foundation
 import GradePolicy
 import GradebookDatabase
@@ -122,11 +123,13 @@ package struct SlurmGrader {
   /// This program's copy in the shared folder. Each version has its own, because running jobs use theirs.
   private func program(_ install: (InstallLayout) throws -> Void) throws -> URL {
     let layout = InstallLayout(
-      prefix: shared.url.appendingPathComponent("lab-\(try GradingTerms.suiteVersion.get())"))
+      prefix: shared.url.appendingPathComponent(
+        "lab-\(try GradingTerms.suiteVersion.get())" + terms.exerciseMark))
     guard !FileManager.default.fileExists(atPath: layout.program.path) else { return layout.program }
     let draft = shared.url.appendingPathComponent(".lab")
     try FileManager.default.makeEmptyFolder(at: draft)
     try install(InstallLayout(prefix: draft))
+    try terms.suite.exercise?.copy(into: InstallLayout(prefix: draft).courseFiles, withPrivateChecks: true)
     try? FileManager.default.removeItem(at: layout.prefix)
     try FileSystem.rename(draft.path, to: layout.prefix.path)
     return layout.program

@@ -36,6 +36,8 @@ package struct GradingOptions {
 
 /// What the workflow needs from modules above it.
 package struct GradingHost: Sendable {
+  /// The weeks, and the exercises as their files are now.
+  package let currentSuites: @Sendable () -> [Suite]
   /// Throws unless the reference solution passes a suite's private scenarios.
   let checkPrivateScenarios: @Sendable (Suite) throws -> Void
   /// Writes a copy of this program into an empty folder.
@@ -44,11 +46,13 @@ package struct GradingHost: Sendable {
   let resumableExitCode: Int32
 
   package init(
+    currentSuites: @escaping @Sendable () -> [Suite],
     checkPrivateScenarios: @escaping @Sendable (Suite) throws -> Void,
     install: @escaping @Sendable (InstallLayout) throws -> Void,
     resumableExitCode: Int32
   ) {
     self.checkPrivateScenarios = checkPrivateScenarios
+    self.currentSuites = currentSuites
     self.install = install
     self.resumableExitCode = resumableExitCode
   }

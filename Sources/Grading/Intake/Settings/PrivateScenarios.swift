@@ -1,6 +1,7 @@
 import Curriculum
 import Foundation
 import GradebookDatabase
+import Languages
 import Platform
 import Runner
 import Settings
@@ -60,7 +61,10 @@ public struct PrivateScenarios: Sendable {
         .filter { id in !stage.scenarios.contains { $0.id == id } }
     }
     guard !missing.isEmpty else { return }
-    let path = gradebook.pathBeside(fileName)
+    let privateChecks = suite.exercise.map {
+      "\(ExerciseFolder.parentName)/\($0.name)/\(CheckProgram.privateFile)"
+    }
+    let path = gradebook.pathBeside(privateChecks ?? fileName)
     throw SettingsError(
       file: path, line: nil,
       words: (FileManager.default.fileExists(atPath: path)

@@ -35,6 +35,8 @@ public struct Scenario: Sendable {
   public package(set) var descriptions: any TraceDescriptions = PlainDescriptions()
   /// Whether the program checks itself, as a project's does. It then needs all nodes in one process, and earns no points.
   public var isSelfChecked: Bool = false
+  /// Whether only the instructor has it.
+  public package(set) var isPrivate: Bool = false
   /// What an instructor changed; nil in the course's own scenarios.
   public internal(set) var variation: ScenarioVariation?
 

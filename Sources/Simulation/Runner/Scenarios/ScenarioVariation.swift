@@ -59,9 +59,6 @@ public struct ScenarioVariation: Sendable {
 }
 
 extension Scenario {
-  /// Whether only the instructor has it.
-  public var isPrivate: Bool { variation != nil }
-
   /// A private scenario that runs this one with a variation.
   public func varied(_ variation: ScenarioVariation, id: String, title: String, points: Int) -> Scenario {
     var scenario = Scenario(
@@ -76,6 +73,7 @@ extension Scenario {
       }
     }
     scenario.variation = variation
+    scenario.isPrivate = true
     return scenario
   }
 }

@@ -92,7 +92,7 @@ public struct SuiteRunner: Sendable {
     var stream = RandomStream(seed: Mixing.combine(seed, 0x73697A65))
     let members = alterations.nodes ?? stream.element(of: scenario.clusterSizes(for: seed))
     return WorldConfiguration(
-      seed: seed, nodes: GivenNodes.beside(scenario.program).count + members + scenario.spareNodes,
+      seed: seed, nodes: GivenNodes.names(beside: scenario.program).count + members + scenario.spareNodes,
       firstMembers: members, program: scenario.program)
   }
 

@@ -52,7 +52,7 @@ public struct RunSteps: Sendable {
   /// Creates a run from its steps.
   package init(_ steps: [HandlerStep], program: String, nodeCount: Int, requestBodies: [Int: [UInt8]]) {
     all = steps
-    providedCount = GivenNodes.beside(program).count
+    providedCount = GivenNodes.names(beside: program).count
     self.program = program
     self.nodeCount = nodeCount
     self.requestBodies = requestBodies

@@ -79,9 +79,16 @@ extension Trial {
     _ request: some WireValue, to node: Int, client: Int = 1, afterMicroseconds delay: Int = 0,
     isStep: Bool = true
   ) -> Int {
+    self.request(
+      encoded: request.wireBytes, to: node, client: client, afterMicroseconds: delay, isStep: isStep)
+  }
+
+  /// The same for a request whose type `lab` does not know.
+  package func request(
+    encoded body: [UInt8], to node: Int, client: Int, afterMicroseconds delay: Int = 0, isStep: Bool
+  ) -> Int {
     defer { nextOperation += 1 }
     guard !isStep || takes(.request) else { return nextOperation }
-    let body = request.wireBytes
     if recording != nil { requestBodies[nextOperation] = body }
     commands.append(
       .request(

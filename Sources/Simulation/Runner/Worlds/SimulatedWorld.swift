@@ -1,4 +1,4 @@
-import LabKit
+@_spi(Checker) import LabKit
 import Localization
 
 /// A world as its judge sees it: commands in, trace out.
@@ -41,6 +41,8 @@ public struct ProgramTrouble: Error, Sendable {
 
 /// The engine beside the student's code, in the student's process.
 public final class TogetherWorld: SimulatedWorld {
+  let provided = ProvidedNodes()
+  private let providedCount: Int
   private let process: HostedProcess
   private let budget: RunBudget?
   /// All that was sent to the program, if it is kept: the run can be carried out again from it, without a judge.
@@ -54,6 +56,7 @@ public final class TogetherWorld: SimulatedWorld {
     _ process: HostedProcess, _ configuration: WorldConfiguration, keepsFrames: Bool = false,
     budget: RunBudget? = nil
   ) throws {
+    providedCount = configuration.givenNodes
     self.budget = budget
     self.process = process
     framesSent = keepsFrames ? [] : nil
@@ -95,6 +98,12 @@ public final class TogetherWorld: SimulatedWorld {
         try process.previewed?.add(frame: frame)
         continue
       }
+      if frame.first == ExerciseProgram.eventFrameTag, let node = frame.dropFirst().first,
+        node > 0, node <= providedCount
+      {
+        try send(provided.handle(Int(node), Array(frame.dropFirst(2))))
+        continue
+      }
       var reader = WireReader(frame)
       guard try reader.byte() == HostAnswer.batch.rawValue else {
         throw ProgramTrouble(
@@ -116,6 +125,7 @@ public final class TogetherWorld: SimulatedWorld {
 
 /// The engine in this process, each of the student's nodes in a process of its own.
 public final class ApartWorld: SimulatedWorld {
+  let provided = ProvidedNodes()
   private let world: World<EncodedMessage>
 
   /// - Parameters:
@@ -135,11 +145,13 @@ public final class ApartWorld: SimulatedWorld {
     world = World(
       apart: configuration,
       processes: RemoteProcesses { [told] node in
+        guard node > given else { return }
         let process = processes[node - given - 1]
         guard process.forks else { return }
         try process.boot()
         try process.send(World<EncodedMessage>.frameToMakeNode(node, told))
-      } exchange: { node, frame in
+      } exchange: { [provided] node, frame in
+        guard node > given else { return try provided.handle(node, frame)[...] }
         let process = processes[node - given - 1]
         try process.send(frame)
         let answer = try process.receive()

@@ -28,6 +28,18 @@ package struct DecodedText {
     }
   }
 
+  /// Reads a file that a person has edited.
+  package static func withUnixLineEnds(of file: URL) throws -> String {
+    do {
+      let text = try DecodedText(InputData.contents(ofFile: file.path)).text
+      guard text.utf8.contains(UInt8(ascii: "\r")) else { return text }
+      return text.replacing("\r\n", with: "\n").replacing("\r", with: "\n")
+    } catch {
+      let line = error.line.map { ":\($0)" } ?? ""
+      throw UsageError(Text(verbatim: "\(file.path.pathFromCurrentFolder)\(line): \(error.reason)"))
+    }
+  }
+
   private init(_ text: String, inferredEncoding: String?) {
     self.text = String(text.unicodeScalars.drop { $0 == "\u{FEFF}" })
     self.inferredEncoding = inferredEncoding

@@ -26,6 +26,9 @@ public enum OneProcessor {
     return first
   }
 
+  /// Lets a process run wherever the calling thread may.
+  package static func share(with process: ChildProcess) { lab_share_processors(process.pid) }
+
   /// Runs `body` on a thread that stays where it is, with whatever it starts. `number` tells one worker from another.
   /// Where the system does not allow that, it runs all the same.
   package static func keep<Result>(number: Int, _ body: () throws -> Result) rethrows -> Result {

@@ -1,3 +1,4 @@
+import Curriculum
 import Foundation
 import GradebookDatabase
 import Intake
@@ -47,8 +48,11 @@ package struct ClassBackup {
     try copyDatabase(as: name, gradebook.backUp)
     let workshop = try WorkshopFolder.existing(beside: gradebook)
     if let workshop { try copyDatabase(as: WorkshopFolder.databasePath, workshop.store.backUp) }
-    let others = try Set([SettingsFile.name, PrivateScenarios.fileName, IssuedCode.fileName] + tables())
-      .sorted().filter(exists)
+    let others = try Set(
+      [SettingsFile.name, PrivateScenarios.fileName, IssuedCode.fileName, ExerciseFolder.parentName]
+        + tables()
+    )
+    .sorted().filter(exists)
     for path in try others + serverFiles() {
       let source = URL(fileURLWithPath: gradebook.pathBeside(path)).resolvingSymlinksInPath()
       let target = staging.appendingPathComponent(path)

@@ -22,14 +22,12 @@ struct BoardRoutes: Sendable {
 
   private let classroom: Classroom
   private let gradesUploads: Bool
-  private let catalog: StageCatalog
   private let translator: Translator?
   private let pages: (board: String, projector: String)
 
   init(_ classroom: Classroom, gradesUploads: Bool, language: String) throws {
     self.classroom = classroom
     self.gradesUploads = gradesUploads
-    catalog = StageCatalog(classroom.state.open.suites)
     translator = Language.translator(for: language)
     pages = try Language.using(translator) {
       let translations = try PageTemplate.translations(for: ["board.js", "board-questions.js"])
@@ -62,6 +60,7 @@ struct BoardRoutes: Sendable {
     let activities = try classroom.store.activities()
     let full = classroom.fullStages.withLock { $0 }
     let assigned = assignedStages()
+    let catalog = StageCatalog(classroom.state.open.suites)
     return classroom.state.students.values.map {
       var row = BoardRow(id: $0.id, name: $0.name, activity: activities[$0.id], catalog: catalog, now: time)
       row.addGrades(full: full[$0.id, default: []], assigned: assigned)
@@ -88,6 +87,6 @@ struct BoardRoutes: Sendable {
     let state = classroom.state
     return RoomSummary(
       course: state.settings.course, rows: rows, assignments: state.open.schedule.assignments.map(\.stages),
-      catalog: catalog)
+      catalog: StageCatalog(state.open.suites))
   }
 }

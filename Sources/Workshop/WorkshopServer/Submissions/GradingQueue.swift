@@ -141,7 +141,9 @@ final class GradingQueue: Sendable {
       .privateScenarios, "The submissions are safe, and are graded once this is fixed."
     ) {
       let terms = try run.uploadTerms()
-      let key = [try state.open.privateScenarios().text] + terms.flatMap(\.stages).map(\.id)
+      let key =
+        [try state.open.privateScenarios().text] + terms.flatMap(\.stages).map(\.id)
+        + terms.map(\.exerciseMark)
       try checks.withLock { checks in
         let result = checks[key] ?? Result { try run.checkPrivateScenarios(of: terms) }
         // Only a verdict on the scenarios is kept. Other errors, such as a full disk, may pass.

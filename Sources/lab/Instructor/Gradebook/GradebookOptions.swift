@@ -92,6 +92,7 @@ enum GradebookReason {
 
 extension OpenGradebook {
   init(_ gradebook: Gradebook, warns: Bool = true) throws {
+    Lab.useExercises(beside: gradebook.file)
     try self.init(gradebook, suites: Lab.suites, warns: warns)
   }
 

@@ -12,6 +12,10 @@ extension HostMessage {
     "the value could not be encoded: \(error)"
   }
 
+  static func changedContract(_ error: any Error) -> HostMessage {
+    "could not read a request or a message. Keep the contract's cases as the starter has them: \(error)"
+  }
+
   static func invalidSnapshot(bytes: Int, index: Int) -> HostMessage {
     """
     the node restored a snapshot of \(bytes) bytes up to index \(index) that is not valid. Output exactly \

@@ -46,20 +46,31 @@ public struct RemoteProcesses {
 
 /// A node in a process of its own: every handler is one exchange of frames.
 final class RemoteNode {
-  private let messages: MessageStore<EncodedMessage>
+  private let take: (_ slot: Int32, _ isLast: Bool) throws -> [UInt8]
+  private let store: (EncodedMessage, _ isDescribed: Bool) throws -> Int32
   private let names: NameTable
   private let node: Int
   private let processes: RemoteProcesses
   @exclusivity(unchecked) private var writer = WireWriter()
   @exclusivity(unchecked) private var recorder: ClaimRecorder
 
-  init(
+  convenience init(
     node: Int, messages: MessageStore<EncodedMessage>, names: NameTable,
     processes: RemoteProcesses
   ) {
+    self.init(
+      node: node, names: names, processes: processes, take: { messages.message($0, isLast: $1).bytes },
+      store: { message, _ in messages.store(message, names) })
+  }
+
+  init(
+    node: Int, names: NameTable, processes: RemoteProcesses, take: @escaping (Int32, Bool) throws -> [UInt8],
+    store: @escaping (EncodedMessage, Bool) throws -> Int32
+  ) {
     self.node = node
     self.processes = processes
-    self.messages = messages
+    self.take = take
+    self.store = store
     self.names = names
     recorder = ClaimRecorder(node: node)
   }
@@ -86,7 +97,7 @@ final class RemoteNode {
     case .message(let slot, let isLast, let sender):
       writer.byte(2)
       writer.integer(sender)
-      writer.raw(messages.message(slot, isLast: isLast).bytes)
+      writer.raw(try take(slot, isLast))
     case .timer(let name):
       writer.byte(3)
       writer.text(names.text(name))
@@ -96,19 +107,19 @@ final class RemoteNode {
       writer.integer(token.operation)
       writer.raw(body)
     }
-    try read(processes.exchange(node, writer.bytes), into: &result)
+    try read(processes.exchange(node, writer.bytes), isDescribed: environment.notesSources, into: &result)
     try recorder.note(result.claims.bytes)
     result.status = recorder.status
   }
 
-  private func read(_ frame: ArraySlice<UInt8>, into result: inout HandlerResult) throws {
+  private func read(_ frame: ArraySlice<UInt8>, isDescribed: Bool, into result: inout HandlerResult) throws {
     var reader = WireReader(frame)
     guard try reader.byte() == HostAnswer.result.rawValue else {
       throw WireError.malformed(what: "a reply that is not a result", offset: 0)
     }
     for _ in 0..<(try reader.count()) {
       let message = EncodedMessage(kind: try reader.text(), bytes: try reader.array())
-      result.slots.append(messages.store(message, names))
+      result.slots.append(try store(message, isDescribed))
     }
     for _ in 0..<(try reader.count()) {
       switch try reader.byte() {

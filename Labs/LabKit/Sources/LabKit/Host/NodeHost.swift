@@ -10,7 +10,7 @@
 public struct NodeProgram {
   let name: String
   /// How many nodes the course provides beside it.
-  let givenNodes: Int
+  var givenNodes: Int
   let makeWorld: (WorldConfiguration) -> WorldCore
   @usableFromInline let makeNode: (NodeID, [NodeID]) -> HostedNode
   /// Nil unless it is a project's program.
@@ -188,6 +188,8 @@ public enum NodeHost {
       do {
         try output.writeFrame { try server.answer(frame, into: &$0) }
       } catch {
+        // Unlike a week's, an exercise's contract is among the student's files.
+        if server.isExercise { HostMessage.changedContract(error).trap() }
         output.writeFrame { trouble in
           trouble.byte(HostAnswer.trouble.rawValue)
           trouble.text("\(error)")
@@ -209,6 +211,7 @@ struct Server {
   var node: HostedNode?
   var nodeNumber = 0
   var calls = 0
+  private(set) var isExercise: Bool = false
 
   init(programs: [NodeProgram]) {
     self.programs = programs
@@ -224,15 +227,22 @@ struct Server {
   }
 
   func program(_ name: String) throws -> NodeProgram {
+    if let exercise = ExerciseProgram(id: name) {
+      let offered = try program(exercise.name)
+      var program = ForeignRuntime.current == nil ? offered : .foreign(exercise: offered.name)
+      program.givenNodes = exercise.provided.count
+      return program
+    }
     guard let program = programs.first(where: { $0.name == name }) else {
       throw WireError.malformed(what: "this program has no node named \"\(name)\"", offset: 0)
     }
     return program
   }
 
-  private func configuration(from reader: inout WireReader) throws -> WorldConfiguration {
+  private mutating func configuration(from reader: inout WireReader) throws -> WorldConfiguration {
     var configuration = try WorldConfiguration(from: &reader)
     try configuration.setGivenNodes(program(configuration.program).givenNodes, offset: reader.offset)
+    isExercise = ExerciseProgram(id: configuration.program) != nil
     return configuration
   }
 

@@ -57,6 +57,7 @@ enum RecordedRun {
     guard descriptor >= 0 else { fail("cannot read \(file): \(String(cString: strerror(errno)))") }
     var input = PipeInput(descriptor: descriptor)
     guard let first = input.readFrame() else { fail("\(file) is empty") }
+    ProvidedNodeLink.exchange = { _, _ in input.readFrame() ?? [] }
     do {
       let header = try RecordedRunHeader(frame: Array(first))
       var server = Server(programs: programs, stopsBeforeHandler: header.stopsBeforeHandler)

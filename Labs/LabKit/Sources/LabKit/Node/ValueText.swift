@@ -38,6 +38,7 @@ struct ValueText {
   /// What a message carries besides its kind: one "name value" per field.
   func parts(ofMessage message: Any) -> [String] {
     if let foreign = message as? ForeignData { return parts(ofForeignMessage: foreign.described) }
+    if let foreign = message as? ForeignExerciseMessage { return parts(ofForeignMessage: foreign.described) }
     let mirror = Mirror(reflecting: message)
     guard mirror.displayStyle == .enum else { return parts(of: mirror, depth: 0, except: "kind") }
     return mirror.children.first.map { parts(ofPayload: $0.value, depth: 0) } ?? []

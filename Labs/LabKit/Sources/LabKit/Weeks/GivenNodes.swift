@@ -7,6 +7,11 @@ public enum GivenNodes {
       + PageMessage.givenNodes(beside: program).map(AnyGivenNode.init)
       + HealingMessage.givenNodes(beside: program).map(AnyGivenNode.init)
   }
+
+  /// What the provided nodes are. Unlike `beside`, this includes an exercise's, which LabKit does not have.
+  public static func names(beside program: String) -> [String] {
+    ExerciseProgram(id: program)?.provided ?? beside(program).map(\.name)
+  }
 }
 
 extension WorldConfiguration {
@@ -16,7 +21,7 @@ extension WorldConfiguration {
   public init(seed: UInt64, nodes: Int, firstMembers: Int? = nil, program: String) {
     self.init(
       seed: seed, nodes: nodes, firstMembers: firstMembers, program: program,
-      givenNodes: GivenNodes.beside(program).count)
+      givenNodes: GivenNodes.names(beside: program).count)
   }
 }
 

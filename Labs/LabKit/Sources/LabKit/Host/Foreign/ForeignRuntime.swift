@@ -15,6 +15,8 @@ final class ForeignRuntime {
     case providedReply, providedOutput
   }
 
+  /// Stands for the node that has started last.
+  static let lastStartedNode: Int = -1
   private static let headerWords: Int = 9
 
   /// Set before any node is created. A program has one thread.

@@ -1,0 +1,109 @@
+"""An exercise's stages, and the manifest that `lab` gets."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from labchecks import _arguments
+from labchecks._program import Check, Program, Scenario
+from labkit.project._project import _listed
+
+
+class Exercise:
+    """`checks.py` assigns one to the variable `exercise`."""
+
+    def __init__(self, title: str) -> None:
+        self._title = _arguments.title(title)
+        self._stages: dict[str, dict[str, Any]] = {}
+        self._programs: list[Program] = []
+        self._scenarios: dict[str, Scenario] = {}
+        self._checks: list[Check] = []
+        # Whether the declarations now come from `private_checks.py`.
+        self._is_private = False
+
+    def stage(
+        self,
+        id: str,
+        title: str,
+        *,
+        minutes: int,
+        needs: str | Iterable[str] = (),
+        is_bonus: bool = False,
+    ) -> None:
+        """Adds a stage. `minutes` is its working time, and `needs` are the stages it builds on."""
+        _arguments.matching(
+            "a stage's id", id, "(?=.*[A-Z])[A-Z0-9]{2,8}", "2 to 8 capitals or digits"
+        )
+        if id in self._stages:
+            raise ValueError(f"there is already a stage {id}")
+        if not set(_listed(needs)) <= set(self._stages):
+            raise ValueError(f"{id} can need only earlier stages: {list(self._stages)}")
+        self._stages[id] = {
+            "id": id,
+            "title": _arguments.title(title),
+            "minutes": _arguments.whole("minutes", minutes, 1, 6000),
+            "needs": _listed(needs),
+            "isBonus": bool(is_bonus),
+        }
+
+    def program(
+        self,
+        name: str,
+        node: type,
+        *,
+        provided: Mapping[str, type] | None = None,
+        retries: bool = False,
+    ) -> Program:
+        """Adds the starter's program of this name. `node` is its base class in the contract.
+
+        With `retries`, equal requests count as one operation in the history.
+        """
+        self._programs.append(Program(self, name, node, provided or {}, retries))
+        return self._programs[-1]
+
+    def _manifest(self) -> dict[str, Any]:
+        scenarios = self._scenarios.values()
+        if not 1 <= len(scenarios) <= 100:
+            raise ValueError(f"an exercise needs 1 to 100 scenarios, not {len(scenarios)}")
+        for stage in self._stages:
+            if not any(each.stage == stage and not each.is_private for each in scenarios):
+                raise ValueError(f"the stage {stage} needs a public scenario")
+        return {
+            "title": self._title,
+            "stages": list(self._stages.values()),
+            "checks": [self._listed_check(check) for check in self._checks],
+            "scenarios": [self._listed_scenario(scenario) for scenario in scenarios],
+        }
+
+    def _listed_check(self, check: Check) -> dict[str, Any]:
+        name = check.holds.__name__
+        applied = [each for each in self._scenarios.values() if check.applies_to(each)]
+        unknown = set(check.only) - {word for each in applied for word in (each.id, each.stage)}
+        if unknown or not applied:
+            kind = "private scenario" if check.is_private else "scenario"
+            raise ValueError(" ".join([f"{name}: its program has no {kind}", *sorted(unknown)]))
+        return {
+            "id": name.replace("_", "-"),
+            "kind": check.kind,
+            "title": check.title,
+            "sentence": " ".join(str(check.holds.__doc__).split()),
+        }
+
+    def _listed_scenario(self, scenario: Scenario) -> dict[str, Any]:
+        program = scenario.program
+        checks = [index for index, check in enumerate(self._checks) if check.applies_to(scenario)]
+        if not any(self._checks[index].kind != "invariant" for index in checks):
+            raise ValueError(f"{scenario.id} needs a goal or a script, or idle nodes would pass")
+        if scenario.plan["clients"] and not (scenario.workload or program._workload):
+            raise ValueError(f"{scenario.id} needs a workload, or clients=0")
+        return {
+            "stage": scenario.stage,
+            "title": scenario.title,
+            "points": scenario.points,
+            "isPrivate": scenario.is_private,
+            "program": program._name,
+            "provided": list(program._provided),
+            "plan": scenario.plan,
+            "checks": checks,
+            "historyModel": program._history_model,
+            "mergesRetries": program._merges_retries,
+        }

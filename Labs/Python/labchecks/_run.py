@@ -1,0 +1,151 @@
+"""One run, as the checks see and steer it."""
+
+import math
+from collections.abc import Callable, Iterable
+from typing import Any, Literal
+
+from labchecks import _arguments
+from labchecks._events import Event, Operation, Output
+from labchecks._program import Scenario
+from labkit import NodeId
+from labkit._values import NODE_NAMES
+from labkit._wire import Maybe
+from labkit.project._project import _listed
+from labkit.project._views import RandomChoices
+
+
+class Finding(BaseException):
+    """Ends a check that has found a violation. Its arguments are those of `CheckFinding`."""
+
+
+def _milliseconds(value: float) -> int:
+    return _arguments.whole("a time in ms", math.ceil(value), 0, 600_000)
+
+
+class Run(RandomChoices):
+    """Keep what must last for a run in `memory`, because one process has many runs.
+
+    Only scripts, goals and budgets can call the methods that act.
+    """
+
+    def __init__(self, scenario: Scenario, count: int, seed: int, act: Callable[..., None]) -> None:
+        self.scenario = scenario.id
+        self._nodes = list(NODE_NAMES[1 : count + 1])
+        self.members = self._nodes[len(scenario.program._provided) :]
+        self.operations: list[Operation] = []
+        self.outputs: list[Output] = []
+        self.memory: dict[Any, Any] = {}
+        self.now_ms = 0.0
+        self.message_count = 0
+        self._scenario = scenario
+        self._seed = seed
+        self._act = act
+        self._up_mask = 0
+        self._disk_bytes: list[int] = []
+        # What a violation is about, unless it says otherwise.
+        self._latest: Event | None = None
+
+    def is_up(self, node: NodeId) -> bool:
+        """Whether a node is running or paused."""
+        return bool(self._up_mask >> (self._number(node) - 1) & 1)
+
+    def violation(
+        self,
+        message: str,
+        *values: object,
+        nodes: Iterable[NodeId] = (),
+        about: object = None,
+        events: Iterable[Event] = (),
+    ) -> Literal[False]:
+        """Fails the check at once. `{0}` in the message stands for the first value.
+
+        The failure screen prefers the `nodes`, the key or value that it is `about`, and the
+        `events`. By default, that is the event of an invariant, or the check's last request.
+        """
+        shown = list(events) or ([self._latest] if self._latest else [])
+        named = _listed(nodes) or [event.node for event in reversed(shown)] or self.members
+        raise Finding(
+            str(message),
+            [f"{round(value, 3)}" if isinstance(value, float) else str(value) for value in values],
+            # A student's reply may name a node that does not exist.
+            [self._number(node) for node in dict.fromkeys(named) if node in self._nodes],
+            Maybe(None if about is None else str(about)),
+            [self._witness(event) for event in shown],
+        )
+
+    def send(self, node: NodeId, request: object, *, client: int | None = None) -> Operation:
+        """Sends a request without waiting. By default, its client is not one of the workload's."""
+        sender = self._scenario.plan["clients"] + 1 if client is None else client
+        action = self._record(_arguments.whole("client", sender, 1, 1000), node, request)
+        operation = self._latest = self.operations[-1]
+        self._act(*action)
+        return operation
+
+    def call(self, node: NodeId, request: object, *, within_ms: float = 1000) -> Any:
+        """Sends a request, and returns its reply. Without one in time, the student fails."""
+        if not self.is_up(node):
+            raise ValueError(f"{node} is down, so it cannot reply. Ask run.is_up first")
+        operation = self.send(node, request)
+        self._act("awaitReply", _milliseconds(within_ms), True)
+        return operation.reply
+
+    def try_call(self, node: NodeId, request: object, *, within_ms: float = 500) -> Any:
+        """Like `call`, but returns None if there is no reply in time."""
+        operation = self.send(node, request)
+        self._act("awaitReply", _milliseconds(within_ms), False)
+        return operation.reply
+
+    def wait(self, ms: float) -> None:
+        """Lets simulated time pass."""
+        self._act("wait", _milliseconds(ms))
+
+    def crash(self, node: NodeId) -> None:
+        """Stops a node, which loses all but its disk."""
+        self._act("crash", self._number(node))
+
+    def restart(self, node: NodeId) -> None:
+        """Starts a node, after crashing it if it is up."""
+        self.crash(node)
+        self._act("restart", self._number(node))
+
+    def cut(
+        self,
+        senders: NodeId | Iterable[NodeId],
+        receivers: NodeId | Iterable[NodeId],
+        *,
+        one_way: bool = False,
+    ) -> None:
+        """Loses all messages between two groups of nodes, until `heal`."""
+        targets = [self._number(node) for node in _listed(receivers)]
+        links = [(a, b) for a in map(self._number, _listed(senders)) for b in targets if a != b]
+        if not one_way:
+            links += [(b, a) for a, b in links]
+        self._act("cut", [a for a, _ in links], [b for _, b in links])
+
+    def heal(self) -> None:
+        """Repairs every link that is cut."""
+        self._act("heal")
+
+    def disk_bytes(self, node: NodeId) -> int:
+        """The size of the values that a node has persisted."""
+        self._act("weighDisks")
+        return self._disk_bytes[self._number(node)]
+
+    def _number(self, node: NodeId) -> int:
+        if node not in self._nodes:
+            raise ValueError(f"this run has the nodes 'n1' to {self._nodes[-1]!r}, not {node!r}")
+        return int(node[1:])
+
+    def _record(self, client: int, node: NodeId, request: object) -> tuple[object, ...]:
+        """Adds an operation, and returns the action that sends it."""
+        number = self._number(node)
+        codec = self._scenario.program._codecs_of(number).request
+        body = codec.write(request)
+        self.operations.append(Operation(client, node, codec.read(body), self.now_ms))
+        return "send", client, number, body
+
+    def _witness(self, event: Event) -> tuple[object, ...]:
+        if isinstance(event, Output):
+            return 0, self._number(event.node), round(event.time_ms * 1000), Maybe(None)
+        replied = None if event.replied_ms is None else round(event.replied_ms * 1000)
+        return event.client, self._number(event.node), round(event.sent_ms * 1000), Maybe(replied)

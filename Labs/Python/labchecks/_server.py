@@ -1,0 +1,201 @@
+"""Answers `lab`'s questions by calling the author's functions."""
+
+import json
+import signal
+import sys
+from collections.abc import Callable, Iterable
+from typing import Any, NoReturn, TypeAlias, TypeVar
+
+from labchecks import _link, _loading
+from labchecks._events import Client, Event, Output
+from labchecks._provided import MALFORMED, ProvidedNode
+from labchecks._run import Finding, Run
+from labkit._values import NODE_NAMES
+from labkit._wire import Maybe, Reader
+from labkit.project.history import Entry
+
+_Answer: TypeAlias = tuple[object, ...]
+_T = TypeVar("_T")
+
+_DONE: _Answer = ("done",)
+_MAX_SECONDS = 10
+_MAX_ACTIONS = 20_000
+
+
+class _Abandoned(BaseException):
+    """`lab` has begun another run while a check was waiting. The argument is its question."""
+
+
+def _time_out(*_: object) -> NoReturn:
+    raise TimeoutError(f"no return after {_MAX_SECONDS} s of processor time")
+
+
+def _list(reader: Reader, element: Callable[[], _T]) -> list[_T]:
+    return [element() for _ in iter(reader.byte, 0)]
+
+
+def _decoded(read: Callable[[bytes], Any], body: bytes) -> Any:
+    """None if a node has sent something else."""
+    try:
+        return read(body)
+    except Exception:
+        return None
+
+
+def _malformed(node: int, value: object, allowed: Iterable[type]) -> _Answer:
+    found = Maybe(None if value is None else repr(value))
+    return "malformed", node, found, " | ".join(kind.__name__ for kind in allowed) or "-"
+
+
+class Server:
+    """Each question is answered by the method with its name."""
+
+    def __init__(self) -> None:
+        self._paths: list[str] = []
+        # The author's function that is running, or has returned last.
+        self._function: object = None
+        self._may_act = False
+
+    def serve(self) -> NoReturn:
+        # On Ctrl-C, `lab` ends this process.
+        signal.signal(signal.SIGINT, signal.SIG_IGN)
+        signal.signal(signal.SIGVTALRM, _time_out)
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGVTALRM])
+        sys.stdout = sys.stderr
+        while True:
+            try:
+                self._answer(*_link.receive())
+            except _Abandoned as abandoned:
+                self._answer("begin", abandoned.args[0])
+
+    def _answer(self, question: str, reader: Reader) -> None:
+        signal.setitimer(signal.ITIMER_VIRTUAL, _MAX_SECONDS)
+        self._may_act = question == "check"
+        try:
+            _link.send(getattr(self, question)(reader))
+        except (Exception, SystemExit, Finding) as error:
+            _link.send(("error", _loading.located(error, self._paths, self._function)))
+
+    def _act(self, *action: object) -> None:
+        """Has `lab` carry out an action, and answers its questions meanwhile."""
+        if not self._may_act:
+            raise RuntimeError("only a script, a goal or a budget can act on the run")
+        self._actions += 1
+        if self._actions > _MAX_ACTIONS:
+            raise RuntimeError(f"over {_MAX_ACTIONS} actions in one run. Give this loop a deadline")
+        waiting = self._function, self._run._latest
+        _link.send(("action", *action))
+        while True:
+            question, reader = _link.receive()
+            if question == "resume":
+                break
+            if question == "begin":
+                raise _Abandoned(reader)
+            self._answer(question, reader)
+        self._function, self._run._latest = waiting
+        self._may_act = True
+        self._update(reader)._disk_bytes = _list(reader, reader.integer)
+
+    def _update(self, reader: Reader) -> Run:
+        run = self._run
+        run.now_ms = reader.integer() / 1000
+        run._up_mask = reader.unsigned()
+        run.message_count = reader.integer()
+        return run
+
+    def _call(self, function: Any, *arguments: object) -> Any:
+        self._function = function
+        return function(*arguments)
+
+    def _run_check(self, index: int, *events: Event) -> _Answer:
+        try:
+            holds = self._call(self._exercise._checks[index].holds, self._run, *events)
+            if holds is False:
+                self._run.violation("")
+        except Finding as finding:
+            return "violation", index, *finding.args
+        if holds is not True:
+            raise TypeError(f"a check must return True or False, not {holds!r}")
+        return _DONE
+
+    def load(self, reader: Reader) -> _Answer:
+        name = reader.text()
+        self._paths = _list(reader, reader.text)
+        sources = dict(zip(self._paths, _list(reader, reader.text), strict=True))
+        self._exercise = _loading.load(name, sources)
+        return "manifest", json.dumps(self._exercise._manifest()).encode()
+
+    def begin(self, reader: Reader) -> _Answer:
+        scenario = self._exercise._scenarios[reader.text()]
+        program = self._program = scenario.program
+        run = self._run = Run(scenario, reader.integer(), reader.integer(), self._act)
+        self._actions = 0
+        self._invariants = [
+            index
+            for index, check in enumerate(self._exercise._checks)
+            if check.kind == "invariant" and check.applies_to(scenario)
+        ]
+        self._provided = {
+            number: ProvidedNode(kind, NODE_NAMES[number], run.members, program._codecs_of(number))
+            for number, kind in enumerate(program._provided.values(), 1)
+        }
+        return _DONE
+
+    def turn(self, reader: Reader) -> _Answer:
+        run = self._update(reader)
+        reader.text()
+        sender, unique, node, seed = (reader.integer() for _ in range(4))
+        previous = next((each for each in reversed(run.operations) if each.client == sender), None)
+        client = Client(sender, unique, NODE_NAMES[node], seed, previous)
+        request = self._call(run._scenario.workload or self._program._workload, run, client)
+        return _DONE if request is None else ("action", *run._record(sender, client.node, request))
+
+    def observe(self, reader: Reader) -> _Answer:
+        run = self._update(reader)
+        node, number, body = reader.integer(), reader.integer(), reader.raw()
+        codecs = self._program._codecs_of(node)
+        event: Event
+        if number:
+            event = run.operations[number - 1]
+            allowed = codecs.declared.replies[type(event.request)]
+            value = event.reply = _decoded(codecs.reply.read, body)
+            event.replied_ms = run.now_ms
+        elif node in self._provided and body.startswith(MALFORMED):
+            return _malformed(body[1], None, codecs.declared.messages)
+        else:
+            allowed = codecs.declared.outputs
+            value = _decoded(codecs.output.read, body)
+            event = Output(NODE_NAMES[node], value, run.now_ms)
+            run.outputs.append(event)
+        if not isinstance(value, allowed):
+            if node in self._provided:
+                return "error", f"provided.py: n{node} must not reply {value!r} to this request"
+            return _malformed(node, value, allowed)
+        run._latest = event
+        answers = (self._run_check(index, event) for index in self._invariants)
+        return next((answer for answer in answers if answer != _DONE), _DONE)
+
+    def check(self, reader: Reader) -> _Answer:
+        self._update(reader)._latest = None
+        return self._run_check(reader.integer())
+
+    def history(self, _: Reader) -> _Answer:
+        translate = self._program._make_entry
+        entries = [self._call(translate, each.request, each.reply) for each in self._run.operations]
+        if not all(entry is None or isinstance(entry, Entry) for entry in entries):
+            raise TypeError("it must return an entry such as history.ok([...]), or None")
+        return "history", [Maybe(entry) for entry in entries]
+
+    def event(self, reader: Reader) -> _Answer:
+        self._function = None
+        return "result", self._provided[reader.integer()].handle(reader.raw())
+
+    def describe(self, reader: Reader) -> _Answer:
+        name, body = reader.text(), reader.raw()
+        for program in self._exercise._programs:
+            for codecs in program._codecs if name in ("", program._name) else ():
+                for codec in (codecs.request, codecs.reply) if name else (codecs.output,):
+                    if (value := _decoded(codec.read, body)) is not None:
+                        key = Maybe(str(value.key) if hasattr(value, "key") else None)
+                        return "description", repr(value), key, program._merges_retries
+        return _DONE

@@ -1,0 +1,211 @@
+"""The checks of gossip."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from labchecks import Client, Event, Exercise, Operation, Output, Run
+from labkit import NodeId
+from labkit.project import Fault
+
+from gossip.contract import Add, Broadcast, BroadcastNode, CounterNode, Read
+
+exercise = Exercise("Gossip")
+exercise.stage("GA", "Reliable broadcast", minutes=60)
+exercise.stage("GB", "Broadcast on a budget", minutes=60, needs=["GA"])
+exercise.stage("GC", "A counter that converges", minutes=60)
+broadcast = exercise.program("broadcast", BroadcastNode)
+counter = exercise.program("counter", CounterNode)
+
+PATIENCE_MS = 20_000
+NETWORK: list[Fault] = ["partition", "loss", "duplication", "delay"]
+
+
+@broadcast.goal("Requests are answered at once")
+@counter.goal("Requests are answered at once")
+def answers_at_once(run: Run) -> bool:
+    """A node replies within 100 ms, even if it can reach no other node."""
+    # A crash may take a reply with it.
+    for each in run.operations if run.scenario != "GC.crashes" else ():
+        if (each.replied_ms or run.now_ms) - each.sent_ms > 100:
+            message = "{0} did not answer {1} within 100 ms."
+            return run.violation(message, each.node, each.request, events=[each])
+    return True
+
+
+@broadcast.workload
+def next_broadcast(run: Run, client: Client) -> Broadcast:
+    return Broadcast(1000 + client.unique * 37 % 1009)
+
+
+@broadcast.invariant("Each value is delivered once")
+def delivers_once(run: Run, event: Event) -> bool:
+    """A node delivers only values that were broadcast, and each of them only once."""
+    if not isinstance(event, Output):
+        return True
+    value = event.value.value
+    if value not in run.memory and all(each.request.value != value for each in run.operations):
+        message = "{0} delivered {1}, which no client has broadcast."
+        return run.violation(message, event.node, value, about=value)
+    first = run.memory.setdefault(value, {}).setdefault(event.node, event)
+    if first is not event:
+        message = "{0} delivered {1} twice."
+        return run.violation(message, event.node, value, about=value, events=[first, event])
+    return True
+
+
+def all_deliver(run: Run, nodes: Iterable[NodeId], within_ms: int) -> bool:
+    deadline = run.now_ms + within_ms
+    for node in nodes:
+        for each in run.operations:
+            value = each.request.value
+            while node not in run.memory.get(value, ()):
+                if run.now_ms >= deadline:
+                    message = "{0} has not delivered {1}, which was broadcast at {2}."
+                    named = [node, each.node]
+                    return run.violation(
+                        message, node, value, each.node, nodes=named, about=value, events=[each]
+                    )
+                run.wait(min(250, deadline - run.now_ms))
+    return True
+
+
+@broadcast.script("Values outlive their sender", only=["GA.relay"])
+def relays_values(run: Run) -> bool:
+    """A value reaches a node within 20 s of being connected to any node that has delivered it."""
+    start = run.randint(0, len(run.members) - 1)
+    source, relay, *others = run.members[start:] + run.members[:start]
+    run.cut([source, relay], others)
+    run.call(source, Broadcast(101), within_ms=100)
+    all_deliver(run, [source, relay], PATIENCE_MS)
+    run.wait(run.choice([0, 0, 500, 10_000]))
+    run.heal()
+    run.cut(source, run.members)
+    return all_deliver(run, others, PATIENCE_MS)
+
+
+@broadcast.budget("The message budget", only=["GB"])
+def keeps_to_budget(run: Run) -> bool:
+    """In 2 s with 150 broadcasts, 12 nodes send at most 1,500 messages, also in a partition."""
+    if run.scenario == "GB.partition":
+        run.cut(run.members[:6], run.members[6:])
+    before = run.message_count
+    for value in range(101, 251):
+        run.send(run.choice(run.members), Broadcast(value), client=value % 5 + 1)
+        if value % 5 == 0:
+            run.wait(50)
+    run.wait(500)
+    run.heal()
+    sent = run.message_count - before
+    return sent <= 1500 or run.violation("The nodes sent {0} messages in 2 s.", sent)
+
+
+@broadcast.goal("Values spread quickly", only=["GB.burst"])
+def spreads_quickly(run: Run) -> bool:
+    """Without faults, all 12 nodes have delivered every value 5 s after a burst of 2 s."""
+    return all_deliver(run, run.members, 5000)
+
+
+@broadcast.goal("Every node delivers every value")
+def delivers_everywhere(run: Run) -> bool:
+    """Within 20 s after the faults stop, every node has delivered every value, also its own."""
+    return all_deliver(run, run.members, PATIENCE_MS)
+
+
+@counter.workload
+def next_change(run: Run, client: Client) -> Add | Read | None:
+    if not run.is_up(client.node):
+        return None
+    sign = 1 if run.scenario == "GC.grow" else client.choice([1, -1])
+    return Read() if client.randint(0, 3) == 0 else Add(sign * client.randint(1, 99))
+
+
+def additions(run: Run) -> list[Operation]:
+    return [each for each in run.operations if isinstance(each.request, Add)]
+
+
+def is_sum(total: int, certain: list[Operation], run: Run) -> bool:
+    """Whether the `certain` additions and some of the others have this total."""
+    optional = [each.request.amount for each in additions(run)]
+    for each in certain:
+        optional.remove(each.request.amount)
+        total -= each.request.amount
+    # Bit n says that some of them add up to n more than the lowest sum.
+    sums = 1
+    for amount in optional:
+        sums |= sums << abs(amount)
+        total -= min(0, amount)
+    return total >= 0 and bool(sums >> total & 1)
+
+
+@counter.invariant("Reads add up")
+def reads_add_up(run: Run, event: Event) -> bool:
+    """A read counts every addition that its own node has accepted, and no addition twice."""
+    if not (isinstance(event, Operation) and isinstance(event.request, Read)):
+        return True
+    here = [each for each in additions(run) if each.node == event.node]
+    own = [each for each in here if (each.replied_ms or run.now_ms) < event.sent_ms]
+    if is_sum(event.reply.value, own, run):
+        return True
+    message = "{0} read {1}. It must count {2}, and may count any of {3}."
+    others = [each.request.amount for each in additions(run) if each not in own]
+    amounts = [each.request.amount for each in own]
+    return run.violation(message, event.node, event.reply.value, amounts, others)
+
+
+def converge(run: Run, nodes: list[NodeId]) -> bool:
+    deadline, pause = run.now_ms + PATIENCE_MS, 250
+    accepted = [each for each in additions(run) if each.reply]
+    while True:
+        is_late = run.now_ms >= deadline
+        totals = {node: run.call(node, Read(), within_ms=100).value for node in nodes}
+        wrong = [node for node in nodes if not is_sum(totals[node], accepted, run)]
+        if not wrong and len(set(totals.values())) == 1:
+            return True
+        if is_late:
+            message = "The nodes read {0}. The accepted additions sum to {1}."
+            shown = ", ".join(f"{node}: {total}" for node, total in totals.items())
+            total = sum(each.request.amount for each in accepted)
+            return run.violation(message, shown, total, nodes=wrong or nodes)
+        run.wait(max(0, min(pause, deadline - run.now_ms)))
+        pause *= 3
+
+
+@counter.script("Counts outlive crashes", only=["GC.relay"])
+def counts_survive(run: Run) -> bool:
+    """What a node has counted in a read survives a crash, and spreads without its sender."""
+    start = run.randint(0, len(run.members) - 1)
+    source, relay, *others = run.members[start:] + run.members[:start]
+    run.cut([source, relay], others)
+    run.call(source, Add(run.choice([70, -70])), within_ms=100)
+    converge(run, [source, relay])
+    run.crash(source)
+    run.restart(relay)
+    run.heal()
+    return converge(run, [relay, *others])
+
+
+@counter.goal("The counter converges")
+def counter_converges(run: Run) -> bool:
+    """Within 20 s after the faults stop, all nodes read one sum with all accepted additions."""
+    return converge(run, run.members)
+
+
+# The goals wait by themselves, and only for as long as they must.
+RANDOM: dict[str, Any] = {"nodes": [2, 3, 5], "rounds": 4, "recovery_ms": 101}
+SCRIPTED: dict[str, Any] = {"clients": 0, "rounds": 1, "recovery_ms": 1}
+
+broadcast.scenario("GA.calm", "no faults", points=2, seeds=10, **RANDOM)
+broadcast.scenario(
+    "GA.faults", "loss, duplicates and partitions", points=5, faults=NETWORK, seeds=60, **RANDOM
+)
+broadcast.scenario(
+    "GA.relay", "the sender is cut off", points=3, nodes=[3, 4], seeds=20, **SCRIPTED
+)
+broadcast.scenario("GB.burst", "150 broadcasts", points=5, nodes=12, seeds=3, **SCRIPTED)
+broadcast.scenario(
+    "GB.partition", "the same in a partition", points=5, nodes=12, seeds=3, **SCRIPTED
+)
+counter.scenario("GC.grow", "positive amounts", points=2, faults=NETWORK, seeds=20, **RANDOM)
+counter.scenario("GC.signed", "negative amounts too", points=3, faults=NETWORK, seeds=30, **RANDOM)
+counter.scenario("GC.crashes", "nodes crash", points=3, faults=["crash", *NETWORK], **RANDOM)
+counter.scenario("GC.relay", "the sender stays down", points=2, seeds=10, **SCRIPTED)

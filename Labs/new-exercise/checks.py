@@ -1,0 +1,44 @@
+"""The stages, checks and scenarios. Students get this file. See: lab read exercises"""
+
+from labchecks import Client, Event, Exercise, Operation, Run
+
+from newexercise.contract import NextId, ServerNode
+
+exercise = Exercise("Unique ids")
+exercise.stage("XA", "Ids without coordination", minutes=20)
+# The name is the key in the starter's programs.py.
+server = exercise.program("server", ServerNode)
+
+
+# What a client sends next. It goes to a random node unless you set client.node.
+@server.workload
+def next_request(run: Run, client: Client) -> NextId:
+    return NextId()
+
+
+# Called at every reply and output. Students read the docstring as the requirement.
+@server.invariant("Ids are unique")
+def ids_are_unique(run: Run, event: Event) -> bool:
+    """No two replies have the same id."""
+    if not isinstance(event, Operation):
+        return True
+    issued = event.reply.id
+    first = run.memory.setdefault(issued, event)
+    if first is not event:
+        message = "{0} issued the id {1}, which {2} had issued before."
+        return run.violation(message, event.node, issued, first.node, events=[first, event])
+    return True
+
+
+# Called after the faults have stopped. It keeps nodes that do nothing from passing.
+@server.goal("Ids are available")
+def ids_are_available(run: Run) -> bool:
+    """A node issues an id within 1 s, even if it can reach no other node."""
+    run.cut(run.members, run.members)
+    for node in run.members:
+        run.call(node, NextId(), within_ms=1000)
+    return True
+
+
+server.scenario("XA.partitions", "the network splits", points=4, faults=["partition", "loss"])
+server.scenario("XA.crashes", "nodes crash and restart", points=6, faults=["crash"])

@@ -1,0 +1,29 @@
+import Foundation
+import Platform
+
+/// An exercise's checks and provided nodes, which are in Python whatever language the student uses.
+package enum CheckProgram {
+  /// The language of the checks, and of the starter that has the contract.
+  package static let language: any ProgrammingLanguage = PythonLanguage()
+  /// The file that makes a folder an exercise.
+  package static let mainFile: String = "checks.py"
+  /// The checks that only the grader has.
+  package static let privateFile: String = "private_checks.py"
+  /// The provided nodes.
+  package static let providedFile: String = "provided.py"
+  /// The types of requests and replies, in the starter's module.
+  package static let contractFile: String = "contract.py"
+
+  /// Starts the process that answers `lab`'s questions. It runs as the user, and never imports a student's code.
+  package static func start() throws -> ChildProcess {
+    var launch = try PythonLanguage().launch(
+      engine: EngineLibrary.fileOutsideCourse.get(), usesRandomHashing: false)
+    launch.environment["PYTHONPATH"] = try PythonLanguage.sources().path
+    var limits = ChildProcess.Limits()
+    // The process limits each check itself, so that it can name the line.
+    limits.handlerCPUMilliseconds = .max
+    return try ChildProcess(
+      executable: PythonLanguage.sources().appendingPathComponent("labchecks").path,
+      interpreter: launch.interpreter, environment: launch.environment, limits: limits)
+  }
+}

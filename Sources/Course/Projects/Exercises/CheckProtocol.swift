@@ -1,0 +1,78 @@
+@_spi(Checker) import LabKit
+
+// What `lab` and the process of an exercise's checks exchange, in `WireCodec`'s encoding. `labchecks` is the other end.
+
+/// Every question gets exactly one answer.
+enum CheckQuestion: Encodable {
+  /// The first question. Answered with `manifest`.
+  case load(name: String, paths: [String], sources: [String])
+  /// Starts a run, and abandons a check of the previous one that is still waiting.
+  case begin(scenario: String, nodes: Int, seed: Int)
+  /// Answered with `send` or `done`.
+  case turn(RunState, ProjectTurn)
+  /// Runs the invariants. The operation of an output is 0.
+  case observe(RunState, node: Int, operation: Int, body: [UInt8])
+  /// Starts a script, a goal or a budget. It answers with actions, and at last with `done` or `violation`.
+  case check(RunState, index: Int)
+  /// The action has been carried out. `diskBytes` are from the last `weighDisks`.
+  case resume(RunState, diskBytes: [Int])
+  /// Answered with `history`.
+  case history
+  /// A provided node's event, as the node protocol frames it. Answered with `result`.
+  case event(node: Int, frame: [UInt8])
+  /// A request, reply or output. Answered with `description`, or `done` if it is none of these.
+  case describe(program: String, body: [UInt8])
+}
+
+/// What `lab` itself knows about a run.
+struct RunState: Encodable {
+  let nowMicroseconds: Int
+  /// A bit per node that is up; the lowest is n1's.
+  let upMask: UInt64
+  let messageCount: Int
+}
+
+enum CheckAnswer: Decodable {
+  case done
+  /// The author's mistake, with its file and line.
+  case error(String)
+  case manifest(json: [UInt8])
+  case violation(CheckFinding)
+  /// A node has sent something that the contract does not allow.
+  case malformed(node: Int, found: String?, expected: String)
+  case action(CheckAction)
+  case history([ProjectHistoryEntry?])
+  case result([UInt8])
+  case description(String, key: String?, mergesRetries: Bool)
+}
+
+/// What a check asks `lab` to do.
+enum CheckAction: Decodable {
+  case send(client: Int, node: Int, body: [UInt8])
+  case awaitReply(milliseconds: Int, isRequired: Bool)
+  case wait(milliseconds: Int)
+  case crash(node: Int)
+  case restart(node: Int)
+  case cut(from: [Int], to: [Int])
+  case heal
+  case weighDisks
+}
+
+/// The arguments of `run.violation`.
+struct CheckFinding: Decodable {
+  /// A request, or an output if `client` is 0.
+  struct Event: Decodable {
+    let client: Int
+    let node: Int
+    let microseconds: Int
+    let replyMicroseconds: Int?
+  }
+
+  /// The check's index in the manifest.
+  let check: Int
+  let template: String
+  let arguments: [String]
+  let nodes: [Int]
+  let subject: String?
+  let events: [Event]
+}

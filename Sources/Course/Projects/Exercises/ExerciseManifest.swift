@@ -1,0 +1,98 @@
+import Checkers
+import Curriculum
+import Foundation
+@_spi(Checker) import LabKit
+import Platform
+
+/// What an exercise's checks declare.
+struct ExerciseManifest: Codable, Sendable {
+  struct Stage: Codable {
+    let id: String
+    let title: String
+    let minutes: Int
+    let needs: [String]
+    let isBonus: Bool
+  }
+
+  struct Check: Codable {
+    enum Kind: String, Codable { case script, invariant, goal, budget }
+
+    let id: String
+    let kind: Kind
+    let title: String
+    let sentence: String
+  }
+
+  struct Scenario: Codable {
+    let stage: String
+    let title: String
+    let points: Int
+    let isPrivate: Bool
+    let program: String
+    let provided: [String]
+    /// Its cluster sizes include the provided nodes.
+    let plan: ProjectManifest.Scenario
+    /// The indices of the checks that apply.
+    let checks: [Int]
+    let historyModel: String?
+    let mergesRetries: Bool
+
+    var id: String { stage + "." + plan.name }
+  }
+
+  let title: String
+  let stages: [Stage]
+  let checks: [Check]
+  let scenarios: [Scenario]
+  /// That of the sources from which it was made.
+  private var digest: String?
+
+  /// Reads the folder's manifest. If that is missing or out of date, it runs the checks' declarations, and stores them.
+  init(of folder: ExerciseFolder) throws {
+    let file = folder.url.appendingPathComponent(ExerciseFolder.manifestName)
+    if let stored = try? JSONDecoder().decode(Self.self, from: Data(contentsOf: file)),
+      stored.isCurrent(in: folder)
+    {
+      self = stored
+      return
+    }
+    self = try JSONDecoder().decode(Self.self, from: CheckProcess(folder).manifest)
+    if let problem = scenarios.map(\.plan).flatMap(ProjectDefinition.problems).first {
+      throw UsageError("\(ExerciseFolder.parentName)/\(folder.name): \(problem)")
+    }
+    digest = try digest(with: folder)
+    // In a read-only folder, every command runs the declarations.
+    try? (encoded() + Data("\n".utf8)).write(to: file, options: .atomic)
+  }
+
+  private func isCurrent(in folder: ExerciseFolder) -> Bool { digest == (try? digest(with: folder)) }
+
+  /// It also covers the manifest, so that an edit there is undone instead of changing grades unnoticed.
+  private func digest(with folder: ExerciseFolder) throws -> String {
+    var declared = self
+    declared.digest = folder.digest
+    return SHA256.hexadecimal(try declared.encoded())
+  }
+
+  private func encoded() throws -> Data { try JSONEncoder(texts: .english).encode(self) }
+
+  func requirement(ofCheck index: Int) -> Requirement {
+    let check = checks[index]
+    let kind: Violation.Kind =
+      switch check.kind {
+      case .invariant: .safety
+      case .script, .goal: .progress
+      case .budget: .budget
+      }
+    return Requirement(
+      check.id, stage: scenarios.first { $0.checks.contains(index) }?.stage, kind: kind,
+      title: Text(template: check.title), sentence: Text(template: check.sentence))
+  }
+
+  /// What some scenarios require, each once.
+  func requirements(of scenarios: [Scenario]) -> [Requirement] {
+    let models = Set(scenarios.compactMap(\.historyModel)).sorted().compactMap(HistoryModel.init)
+    return Set(scenarios.flatMap(\.checks)).sorted().map(requirement) + models.map(\.requirement)
+      + [ExerciseRun.replies, RunChecks.contract]
+  }
+}

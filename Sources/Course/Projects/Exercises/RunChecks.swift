@@ -1,0 +1,106 @@
+import Checkers
+@_spi(Checker) import LabKit
+import Runner
+
+/// Shows one run to an exercise's checks, and turns their findings into violations.
+final class RunChecks: ClientCode {
+  static let contract = Requirement(
+    "values-fit-the-contract", stage: nil, title: "Values fit the contract",
+    sentence:
+      "Replies, outputs and messages to provided nodes have the contract's types. Each has at most 64 KiB, and those of one run at most 32 MiB."
+  )
+  private static let maxValueBytes: Int = 64 << 10
+  private static let maxRunBytes: Int = 32 << 20
+  /// Roughly what the checks need to keep even an empty value.
+  private static let bytesPerValue: Int = 200
+
+  private unowned let trial: Trial
+  private let process: CheckProcess
+  private let manifest: ExerciseManifest
+  private var shownBytes: Int = 0
+
+  init(_ trial: Trial, process: CheckProcess, manifest: ExerciseManifest) {
+    self.trial = trial
+    self.process = process
+    self.manifest = manifest
+  }
+
+  func state(at time: Int? = nil) -> RunState {
+    RunState(
+      nowMicroseconds: time ?? trial.nowMicroseconds,
+      upMask: trial.nodes.filter { trial.isUp[$0] }.reduce(0) { $0 | 1 << UInt64($1 - 1) },
+      messageCount: trial.messagesSent.values.reduce(0, +))
+  }
+
+  /// Throws a `Violation` if that is the answer.
+  @discardableResult
+  func ask(_ question: CheckQuestion) throws -> CheckAnswer {
+    switch try process.ask(question) {
+    case .violation(let finding): throw violation(finding)
+    case .malformed(let node, let found, let expected):
+      let value = found.map(Text.init(fromProgram:)) ?? "a value of another type"
+      throw Violation(
+        Self.contract, seen: "n\(node) sent \(value), but the contract allows only \(expected) here.",
+        nodes: [NodeID(node)])
+    case let answer: return answer
+    }
+  }
+
+  func observe(_ record: TraceRecord, at time: Int) throws {
+    if case .replied(let node, _, let operation, true, let body) = record {
+      try observe(body, from: node, operation: operation, at: time)
+    } else if case .output(let node, let body) = record {
+      try observe(body, from: node, operation: 0, at: time)
+    }
+  }
+
+  private func observe(_ body: [UInt8], from node: Int, operation: Int, at time: Int) throws {
+    try count(body, at: node)
+    try ask(.observe(state(at: time), node: node, operation: operation, body: body))
+  }
+
+  /// Runs a handler of a provided node.
+  func handle(at node: Int, _ event: [UInt8]) throws -> [UInt8] {
+    try count(event, at: node)
+    guard case .result(let frame) = try ask(.event(node: node, frame: event)) else { return [] }
+    return frame
+  }
+
+  func request(in turn: ProjectTurn) throws -> (node: Int, body: [UInt8])? {
+    guard case .action(.send(_, let node, let body)) = try ask(.turn(state(), turn)) else { return nil }
+    return (node, body)
+  }
+
+  func history() throws -> [ProjectHistoryEntry?] {
+    guard case .history(let entries) = try ask(.history) else { return [] }
+    return entries
+  }
+
+  private func count(_ body: [UInt8], at node: Int) throws {
+    shownBytes += body.count + Self.bytesPerValue
+    guard body.count > Self.maxValueBytes || shownBytes > Self.maxRunBytes else { return }
+    throw Violation(
+      Self.contract,
+      seen: "A value at n\(node) has \(body.count) bytes, and the run's values have \(shownBytes) so far.",
+      nodes: [NodeID(node)])
+  }
+
+  private func violation(_ finding: CheckFinding) -> Violation {
+    let witnesses = finding.events.map { event -> Violation.Witness in
+      event.client == 0
+        ? .event(node: NodeID(event.node), microseconds: event.microseconds)
+        : .operation(
+          client: event.client, callMicroseconds: event.microseconds,
+          returnMicroseconds: event.replyMicroseconds)
+    }
+    // An author may have formatted a student's text into the template.
+    let template = Text(fromProgram: finding.template).english
+    return Violation(
+      manifest.requirement(ofCheck: finding.check),
+      seen: template.isEmpty
+        ? "The check was false."
+        : Text(template: template, arguments: finding.arguments.map(Text.init(fromProgram:))),
+      subjects: finding.subject.map { [Subject(.key, Text(fromProgram: $0))] } ?? [],
+      nodes: finding.nodes.map { NodeID($0) }, witnesses: witnesses)
+  }
+}

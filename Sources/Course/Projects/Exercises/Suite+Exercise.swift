@@ -1,0 +1,57 @@
+import Checkers
+import Curriculum
+@_spi(Checker) import LabKit
+import Runner
+
+extension Suite {
+  /// The suite of an exercise. Throws if its checks cannot be loaded.
+  package init(_ folder: ExerciseFolder) throws {
+    let manifest = try ExerciseManifest(of: folder)
+    let pool = CheckPool(folder)
+    let stages = manifest.stages.map { declared in
+      let scenarios = manifest.scenarios.filter { $0.stage == declared.id }
+      var stage = Stage(
+        declared.id, Text(template: declared.title), needs: declared.needs, hours: 0,
+        minutes: declared.minutes,
+        isBonus: declared.isBonus, scenarios: scenarios.map { Scenario($0, of: manifest, pool: pool) })
+      stage.reference = manifest.reference(of: declared.id, scenarios.filter { !$0.isPrivate })
+      return stage
+    }
+    self.init(
+      week: folder.name, folder: folder.url.path, title: Text(template: manifest.title),
+      product: "exercise-node",
+      modules: [folder.module], stages: stages, requirements: manifest.requirements(of: manifest.scenarios),
+      descriptions: ExerciseDescriptions(pool: pool), kind: .elective)
+    exercise = folder
+    if let first = languages.first { self = written(in: first) }
+  }
+}
+
+extension Scenario {
+  fileprivate init(_ declared: ExerciseManifest.Scenario, of manifest: ExerciseManifest, pool: CheckPool) {
+    self.init(
+      declared.id, Text(template: declared.title), points: declared.points, seeds: declared.plan.seeds,
+      program: ExerciseProgram(name: declared.program, provided: declared.provided).id,
+      clusterSizes: declared.plan.nodes.map { $0 - declared.provided.count }
+    ) { trial in
+      try pool.withProcess { try ExerciseRun(trial, declared, of: manifest, in: $0).perform() }
+    }
+    isPrivate = declared.isPrivate
+  }
+}
+
+extension ExerciseManifest {
+  /// A stage's reference page. It comes from the checks, so it states everything that they require.
+  fileprivate func reference(of stage: String, _ scenarios: [Scenario]) -> Text {
+    let rows = scenarios.map { scenario -> Text in
+      let sizes = scenario.plan.nodes.map { "\($0 - scenario.provided.count)" }.joined(separator: ", ")
+      return "- `\(scenario.id)`: \(Text(template: scenario.title)). "
+        + "Points: \(scenario.points). Your nodes: \(sizes). Random faults: \(scenario.plan.faultList)."
+    }
+    let rules = requirements(of: scenarios).map { "- **\($0.title).** \($0.sentence)" as Text }
+    let parts: [Text] = [
+      "# \(stage): scenarios", rows.joined(by: "\n"), "## Requirements", rules.joined(by: "\n"),
+    ]
+    return parts.joined(by: "\n\n")
+  }
+}

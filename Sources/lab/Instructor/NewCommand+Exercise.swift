@@ -1,0 +1,23 @@
+import Curriculum
+import Languages
+import Platform
+import Projects
+import TerminalOutput
+
+extension NewCommand {
+  func writeExercise(named name: String) throws {
+    let suite = try ExerciseTemplate.write(
+      named: name, in: ExerciseCatalog.classFolder(around: Lab.currentFolder) ?? Lab.currentFolder,
+      languages: [CheckProgram.language, programming.language].compactMap(\.self), beside: Lab.suites)
+    Screen.say(
+      verbatim: """
+        Wrote \(suite.folder.pathFromCurrentFolder)/, a small exercise that works.
+        To check it, type: lab verify \(name)
+        To make it your own, see: lab read exercises
+
+        It is handed out and counted once course.yaml has these lines:
+          weeks:
+            \(name):
+        """)
+  }
+}

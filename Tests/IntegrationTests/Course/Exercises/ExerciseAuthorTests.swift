@@ -1,0 +1,87 @@
+import Foundation
+import TestSupport
+import Testing
+
+struct ExerciseAuthorTests {
+  private let verify = "lab verify ids --seed 1 --seeds 2"
+
+  @Test func `A new exercise is sound in both languages, also with Windows line ends`() throws {
+    let exercise = try NewExercise(options: "--swift")
+    for path in [
+      "checks.py", "README.md", "steps.tsv", "mutants/python/replies-first.patch", NewExercise.solution,
+    ] {
+      try exercise.write("\u{FEFF}" + exercise.read(path).replacing("\n", with: "\r\n"), to: path)
+    }
+    let said = try exercise.run(verify)
+    #expect(said.contains("ids in Swift") && said.contains("replies-first fails IA.crashes"))
+    #expect(try exercise.run("lab new ids --exercise", status: 64).contains("nothing was written"))
+    for name in ["week1", "gossip", "queue", "My_Topic"] {
+      try exercise.run("lab new \(name) --exercise", status: 64)
+    }
+    #expect(try exercise.run("ls exercises") == "ids")
+  }
+
+  @Test func `Each way of being unsound is reported`() throws {
+    let exercise = try NewExercise()
+    try exercise.replace("if first is not event:", with: "if False:")
+    try exercise.replace(
+      "run.cut(run.members, run.members)", with: "import random; run.wait(random.randint(1, 600_000))")
+    try exercise.solve(in: "exercises/ids/starter/python")
+    try exercise.replace("### 2.", with: "###", in: "README.md")
+    let said = try exercise.run(verify, status: 1)
+    for text in [
+      "does not repeat", "the starter passes IA.crashes", "no step 2",
+      "no check notices the mutant replies-first",
+    ] {
+      #expect(said.contains(text))
+    }
+    #expect(try exercise.run(verify + " --generate 4", status: 1).contains("✘"))
+  }
+
+  @Test(arguments: [
+    ("minutes=20)", "minutes=20", "checks.py:8: SyntaxError"),
+    ("[\"crash\"]", "[\"crush\"]", "but got 'crush'"),
+    ("points=4", "points=0.5", "points must be a whole number"),
+    ("\"Ids are unique\"", "\"Ids are unique\", only=['IB']", "has no scenario IB"),
+    ("@server.goal(", "@server.invariant(", "needs a goal or a script"),
+    ("from labchecks", "import private_checks\nfrom labchecks", "checks.py:3: ModuleNotFoundError"),
+  ])
+  func `A wrong declaration is named, and stops no other work`(old: String, new: String, message: String)
+    throws
+  {
+    let exercise = try NewExercise()
+    try exercise.replace(old, with: new)
+    #expect(try exercise.run(verify, status: 64).contains(message))
+    #expect(try exercise.run("lab read 1A").contains("the exercise ids is left out"))
+  }
+
+  @Test func `An edit of the manifest changes no points`() throws {
+    let exercise = try NewExercise()
+    try exercise.replace("\"points\":4", with: "\"points\":44", in: "manifest.json")
+    let page = try exercise.run("lab read IA-reference")
+    #expect(page.contains("Points: 4.") && page.contains("No two replies") && !page.contains("IA.large"))
+  }
+
+  @Test func `Students get the listed exercises, and nothing private`() throws {
+    let exercise = try NewExercise()
+    for path in ["notes.md", "answers.py", "starter/python/src/ids/server.py~"] {
+      try exercise.write("IA.large", to: path)
+    }
+    #expect(try exercise.run("lab new draft --exercise && lab package").contains("draft is left out"))
+    let home = try Scratch.folder().path
+    try exercise.run("tar -xf lab.tar.gz -C \(home)")
+    try exercise.run(
+      "grep -rE 'IA.large|DA.crashes|self.count \\* self.size' \(home)/lab/share/lab/exercises", status: 1)
+    let said = try exercise.run(
+      "mkdir \(home)/course && cd \(home)/course && ../lab/bin/lab start ids && ../lab/bin/lab next IA")
+    #expect(said.contains("Give each node its own ids"))
+  }
+
+  @Test func `A project and an assignment keep the name of an exercise that lab brings`() throws {
+    let project = try NewProject("gossip", isPython: true)
+    #expect(try project.results(seeds: 1)["chaos"]?.outcome == "passed")
+    #expect(try !project.lab("status").screen.contains("Reliable broadcast"))
+    let term = try Term(settings: "assignments: {gossip: {points: 7}}")
+    #expect(try LabProcess.run("gradebook", "assignments", in: term.folder).output.contains(/gossip.* 7/))
+  }
+}
