@@ -94,7 +94,8 @@ class Server:
             self._answer(question, reader)
         self._function, self._run._latest = waiting
         self._may_act = True
-        self._update(reader)._disk_bytes = _list(reader, reader.integer)
+        run = self._update(reader)
+        run._disk_bytes = _list(reader, reader.integer)
 
     def _update(self, reader: Reader) -> Run:
         run = self._run
