@@ -177,7 +177,8 @@ let course: [Target] = [
   module(
     "Course/Projects",
     [
-      "Checkers", "Cluster", "CourseFiles", "CourseFolder", "Curriculum", "HTTPSupport", "LabKit",
+      "Checkers", "Cluster", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "HTTPSupport",
+      "LabKit",
       "Languages",
       "Localization", "Platform", "Runner", "TerminalOutput", "Workloads",
     ]),

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from types import ModuleType
 
 from labchecks._exercise import Exercise
+from labkit._errors import MissingHandlerError
 
 _RESERVED = {"checks", "provided", "programs", "labkit", "labbuild", "labchecks", "swift"}
 
@@ -48,6 +49,8 @@ def located(error: BaseException, paths: Collection[str], function: object) -> s
     if isinstance(error, SyntaxError) and error.filename in paths:
         places.append(f"{error.filename}:{error.lineno}")
         message = error.msg
+    if isinstance(error, MissingHandlerError):
+        message = f"the node needs the handler {error}"
     if isinstance(error, ModuleNotFoundError):
         message += ". Of the exercise's files, import only contract.py, provided.py and checks.py"
     return f"{places[-1]}: {type(error).__name__}: {message[:400]}".removesuffix(": ")

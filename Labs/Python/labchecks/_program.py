@@ -79,6 +79,9 @@ class Program:
         self._provided = {_arguments.name(label): kind for label, kind in provided.items()}
         # The provided nodes', and then the student's.
         self._codecs = [_codecs(kind) for kind in [*provided.values(), node]]
+        for kind in provided.values():
+            if missing := sorted(kind.__abstractmethods__):
+                raise TypeError(f"the provided node {kind.__name__} needs the handlers {missing}")
         self._merges_retries = bool(retries)
         self._is_private = exercise._is_private
         self._workload: Workload | None = None

@@ -1,6 +1,6 @@
 """Runs a provided node's handlers, with the frames of `lab read node-protocol`."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from enum import Enum
 from struct import Struct
 from typing import Any
@@ -80,7 +80,8 @@ class ProvidedNode:
     """One provided node of a run. Each start creates a new instance of its class."""
 
     def __init__(self, kind: Any, node: NodeId, members: list[NodeId], codecs: Codecs) -> None:
-        self._make: Callable[[], Any] = lambda: kind(node, list(members))
+        self.kind = kind
+        self._members = members
         self._id = node
         self._codecs = codecs
 
@@ -90,7 +91,7 @@ class ProvidedNode:
         reader = Reader(frame[_HEADER.size :])
         if event == _START:
             reader.unsigned()
-            self._node = self._make()
+            self._node = self.kind(self._id, list(self._members))
             self._node.start(read_disk(reader), context)
         elif event == _MESSAGE:
             self._receive(reader.integer(), reader.raw(), context)

@@ -81,23 +81,32 @@ class Run(RandomChoices):
         self._act(*action)
         return operation
 
-    def call(self, node: NodeId, request: object, *, within_ms: float = 1000) -> Any:
+    def call(
+        self, node: NodeId, request: object, *, within_ms: float = 1000, client: int | None = None
+    ) -> Any:
         """Sends a request, and returns its reply. Without one in time, the student fails."""
         if not self.is_up(node):
             raise ValueError(f"{node} is down, so it cannot reply. Ask run.is_up first")
-        operation = self.send(node, request)
+        operation = self.send(node, request, client=client)
         self._act("awaitReply", _milliseconds(within_ms), True)
         return operation.reply
 
-    def try_call(self, node: NodeId, request: object, *, within_ms: float = 500) -> Any:
+    def try_call(
+        self, node: NodeId, request: object, *, within_ms: float = 500, client: int | None = None
+    ) -> Any:
         """Like `call`, but returns None if there is no reply in time."""
-        operation = self.send(node, request)
+        operation = self.send(node, request, client=client)
         self._act("awaitReply", _milliseconds(within_ms), False)
         return operation.reply
 
     def wait(self, ms: float) -> None:
         """Lets simulated time pass."""
         self._act("wait", _milliseconds(ms))
+
+    def deadline(self, ms: float) -> float:
+        """The time in `ms` from now. If the check fails then, the screen shows what repeats."""
+        self._act("expectWait", _milliseconds(ms))
+        return self.now_ms + ms
 
     def crash(self, node: NodeId) -> None:
         """Stops a node, which loses all but its disk."""

@@ -188,8 +188,9 @@ class Server:
         return "history", [Maybe(entry) for entry in entries]
 
     def event(self, reader: Reader) -> _Answer:
-        self._function = None
-        return "result", self._provided[reader.integer()].handle(reader.raw())
+        node = self._provided[reader.integer()]
+        self._function = node.kind.start
+        return "result", node.handle(reader.raw())
 
     def describe(self, reader: Reader) -> _Answer:
         name, body = reader.text(), reader.raw()

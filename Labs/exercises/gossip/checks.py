@@ -12,11 +12,13 @@ from gossip.contract import Add, Broadcast, BroadcastNode, CounterNode, Read
 exercise = Exercise("Gossip")
 exercise.stage("GA", "Reliable broadcast", minutes=60)
 exercise.stage("GB", "Broadcast on a budget", minutes=60, needs=["GA"])
-exercise.stage("GC", "A counter that converges", minutes=60)
+exercise.stage("GC", "A replicated counter", minutes=60)
 broadcast = exercise.program("broadcast", BroadcastNode)
 counter = exercise.program("counter", CounterNode)
 
 PATIENCE_MS = 20_000
+# A screen can find so long a number in any of the student's data.
+FIRST_VALUE = 100_000
 NETWORK: list[Fault] = ["partition", "loss", "duplication", "delay"]
 
 
@@ -34,7 +36,7 @@ def answers_at_once(run: Run) -> bool:
 
 @broadcast.workload
 def next_broadcast(run: Run, client: Client) -> Broadcast:
-    return Broadcast(1000 + client.unique * 37 % 1009)
+    return Broadcast(FIRST_VALUE + client.unique * 379 % 1009)
 
 
 @broadcast.invariant("Each value is delivered once")
@@ -54,7 +56,7 @@ def delivers_once(run: Run, event: Event) -> bool:
 
 
 def all_deliver(run: Run, nodes: Iterable[NodeId], within_ms: int) -> bool:
-    deadline = run.now_ms + within_ms
+    deadline = run.deadline(within_ms)
     for node in nodes:
         for each in run.operations:
             value = each.request.value
@@ -75,7 +77,7 @@ def relays_values(run: Run) -> bool:
     start = run.randint(0, len(run.members) - 1)
     source, relay, *others = run.members[start:] + run.members[:start]
     run.cut([source, relay], others)
-    run.call(source, Broadcast(101), within_ms=100)
+    run.call(source, Broadcast(FIRST_VALUE), within_ms=100)
     all_deliver(run, [source, relay], PATIENCE_MS)
     run.wait(run.choice([0, 0, 500, 10_000]))
     run.heal()
@@ -89,14 +91,15 @@ def keeps_to_budget(run: Run) -> bool:
     if run.scenario == "GB.partition":
         run.cut(run.members[:6], run.members[6:])
     before = run.message_count
-    for value in range(101, 251):
-        run.send(run.choice(run.members), Broadcast(value), client=value % 5 + 1)
-        if value % 5 == 0:
-            run.wait(50)
-    run.wait(500)
+    for tick in range(40):
+        for client in range(1, 6) if tick < 30 else ():
+            request = Broadcast(FIRST_VALUE + 5 * tick + client)
+            run.send(run.choice(run.members), request, client=client)
+        run.wait(50)
+        if (sent := run.message_count - before) > 1500:
+            return run.violation("The nodes sent {0} messages in {1} ms.", sent, 50 * (tick + 1))
     run.heal()
-    sent = run.message_count - before
-    return sent <= 1500 or run.violation("The nodes sent {0} messages in 2 s.", sent)
+    return True
 
 
 @broadcast.goal("Values spread quickly", only=["GB.burst"])
@@ -153,7 +156,8 @@ def reads_add_up(run: Run, event: Event) -> bool:
 
 
 def converge(run: Run, nodes: list[NodeId]) -> bool:
-    deadline, pause = run.now_ms + PATIENCE_MS, 250
+    deadline = run.deadline(PATIENCE_MS)
+    pause = 250
     accepted = [each for each in additions(run) if each.reply]
     while True:
         is_late = run.now_ms >= deadline
@@ -194,7 +198,7 @@ def counter_converges(run: Run) -> bool:
 RANDOM: dict[str, Any] = {"nodes": [2, 3, 5], "rounds": 4, "recovery_ms": 101}
 SCRIPTED: dict[str, Any] = {"clients": 0, "rounds": 1, "recovery_ms": 1}
 
-broadcast.scenario("GA.calm", "no faults", points=2, seeds=10, **RANDOM)
+broadcast.scenario("GA.calm", "no faults", points=2, seeds=20, **RANDOM)
 broadcast.scenario(
     "GA.faults", "loss, duplicates and partitions", points=5, faults=NETWORK, seeds=60, **RANDOM
 )
@@ -208,4 +212,4 @@ broadcast.scenario(
 counter.scenario("GC.grow", "positive amounts", points=2, faults=NETWORK, seeds=20, **RANDOM)
 counter.scenario("GC.signed", "negative amounts too", points=3, faults=NETWORK, seeds=30, **RANDOM)
 counter.scenario("GC.crashes", "nodes crash", points=3, faults=["crash", *NETWORK], **RANDOM)
-counter.scenario("GC.relay", "the sender stays down", points=2, seeds=10, **SCRIPTED)
+counter.scenario("GC.relay", "the sender stays down", points=2, seeds=20, **SCRIPTED)

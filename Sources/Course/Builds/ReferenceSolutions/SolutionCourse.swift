@@ -65,7 +65,7 @@ public enum SolutionCourse {
   /// A worker's folder with the starter, the solution's sources in their place, and a patch if one is given.
   ///
   /// - Parameters:
-  ///   - design: The folder of another solution, whose `Sources` replace all of the starter's.
+  ///   - design: The folder of another solution, whose `Sources` replace all of a week's starter.
   ///   - replacement: Files to use instead of any solution's.
   public static func make(
     _ suite: Suite, design: URL? = nil, patch: URL? = nil,
@@ -85,7 +85,7 @@ public enum SolutionCourse {
     let week = course.folder(of: suite)
     var contents: [String: Data] = [:]
     for file in try Starter(suite).files { contents[file.name] = file.contents }
-    if design != nil { contents = contents.filter { !$0.key.hasPrefix(sources) } }
+    if design != nil, suite.exercise == nil { contents = contents.filter { !$0.key.hasPrefix(sources) } }
     for path in try SourceFiles.all(in: solution) where path.hasPrefix(sources) && replacement == nil {
       contents[path] = try Data(contentsOf: solution.appendingPathComponent(path))
     }

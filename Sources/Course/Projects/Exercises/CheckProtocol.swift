@@ -51,6 +51,8 @@ enum CheckAction: Decodable {
   case send(client: Int, node: Int, body: [UInt8])
   case awaitReply(milliseconds: Int, isRequired: Bool)
   case wait(milliseconds: Int)
+  /// Says how long the check will wait, so that a screen can show what repeats meanwhile.
+  case expectWait(milliseconds: Int)
   case crash(node: Int)
   case restart(node: Int)
   case cut(from: [Int], to: [Int])

@@ -6,7 +6,8 @@ import Workloads
 /// One seed of an exercise's scenario: its scripts, rounds of faults and requests, the recovery, and its goals and budgets.
 struct ExerciseRun {
   static let replies = Requirement(
-    "checks-get-replies", stage: nil, kind: .progress, title: "No progress: a request gets no reply",
+    "checks-get-replies", stage: nil, kind: .progress, title: "Nodes answer the checks",
+    heading: "No progress: a request gets no reply",
     sentence: "A node that is up must answer the requests with which a check examines it.")
 
   private let trial: Trial
@@ -70,6 +71,7 @@ struct ExerciseRun {
     case .awaitReply(let limit, let isRequired):
       try clients.awaitReply(withinMilliseconds: limit, requiredBy: isRequired ? Self.replies : nil)
     case .wait(let milliseconds): try trial.pass(milliseconds: milliseconds)
+    case .expectWait(let milliseconds): _ = trial.timeLimit(milliseconds)
     case .crash(let node): trial.crash(node)
     case .restart(let node): trial.boot(node)
     case .cut(let senders, let receivers):

@@ -14,6 +14,9 @@ final class RunChecks: ClientCode {
   /// Roughly what the checks need to keep even an empty value.
   private static let bytesPerValue: Int = 200
 
+  /// A question takes as long as so many events, which limits shrinking.
+  private static let eventsPerQuestion: Int = 10
+
   private unowned let trial: Trial
   private let process: CheckProcess
   private let manifest: ExerciseManifest
@@ -35,6 +38,7 @@ final class RunChecks: ClientCode {
   /// Throws a `Violation` if that is the answer.
   @discardableResult
   func ask(_ question: CheckQuestion) throws -> CheckAnswer {
+    trial.extraWork += Self.eventsPerQuestion
     switch try process.ask(question) {
     case .violation(let finding): throw violation(finding)
     case .malformed(let node, let found, let expected):
@@ -100,7 +104,8 @@ final class RunChecks: ClientCode {
       seen: template.isEmpty
         ? "The check was false."
         : Text(template: template, arguments: finding.arguments.map(Text.init(fromProgram:))),
-      subjects: finding.subject.map { [Subject(.key, Text(fromProgram: $0))] } ?? [],
+      subjects: finding.subject.map { [Subject(Int($0) == nil ? .key : .value, Text(fromProgram: $0))] }
+        ?? [],
       nodes: finding.nodes.map { NodeID($0) }, witnesses: witnesses)
   }
 }

@@ -45,8 +45,9 @@ extension ExerciseManifest {
   fileprivate func reference(of stage: String, _ scenarios: [Scenario]) -> Text {
     let rows = scenarios.map { scenario -> Text in
       let sizes = scenario.plan.nodes.map { "\($0 - scenario.provided.count)" }.joined(separator: ", ")
+      let faults: Text = scenario.plan.faults.isEmpty ? "" : " Random faults: \(scenario.plan.faultList)."
       return "- `\(scenario.id)`: \(Text(template: scenario.title)). "
-        + "Points: \(scenario.points). Your nodes: \(sizes). Random faults: \(scenario.plan.faultList)."
+        + "Points: \(scenario.points). Cluster sizes: \(sizes)." + faults
     }
     let rules = requirements(of: scenarios).map { "- **\($0.title).** \($0.sentence)" as Text }
     let parts: [Text] = [

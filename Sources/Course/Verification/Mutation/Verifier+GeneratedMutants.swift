@@ -38,6 +38,7 @@ extension Verifier {
     var stream = RandomStream(seed: base)
     var remaining = stream.shuffled(try builder.mutations())[...]
     Screen.note("drawing \(count) of \(remaining.count) possible mutations of the design \(design.name)")
+    Screen.note("Each row has the line number, the file, the change, the line, and what caught it.")
     var (caught, excused, unexplained) = (0, 0, 0)
     while caught + excused + unexplained < count, !remaining.isEmpty {
       let batch = Array(remaining.prefix(count - caught - excused - unexplained))
@@ -61,7 +62,9 @@ extension Verifier {
     Screen.say(
       "\n\(caught) caught, \(excused) harmless, \(unexplained) unexplained in the design \(design.name)")
     guard unexplained > 0 else { return 0 }
-    Screen.say("For each ✘, strengthen the suite, or add its row with the reason to \(list.path)")
+    Screen.say(
+      "For each ✘, strengthen the suite. If the change is harmless, copy its columns after the line number into \(list.path), and add a tab and the reason."
+    )
     return unexplained
   }
 

@@ -15,7 +15,7 @@ struct ExerciseStudentTests {
     try exercise.solve(in: "try/ids", adding: "self.count = 0")
     let screen = try exercise.run(test, status: 1)
     #expect(screen.contains("No two replies have the same id.") && screen.contains("Issued(id="))
-    #expect(screen.matches(of: "NextId()").count == 2, "\(screen)")
+    #expect(screen.ranges(of: "NextId()").count == 2, "\(screen)")
     try exercise.write("msgid \"Ids are unique\"\nmsgstr \"고유한 id\"\n", to: "Messages/ko.po")
     #expect(
       try exercise.run("cd try && lab start ids --language ko && lab replay", status: 1).contains("고유한 id"))
