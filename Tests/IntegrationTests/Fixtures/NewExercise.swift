@@ -46,8 +46,8 @@ struct NewExercise {
 
   /// By student, the points or else the state.
   func grades() throws -> [String: String] {
-    let export = try LabProcess.run("gradebook", "--week", "ids", "--export", "json", in: term.folder)
-    let students = try #require(try Document(export.output).top["students"] as? [[String: Any]])
+    try run("lab gradebook --week ids --export json grades.json")
+    let students = try #require(try Document(term.read("grades.json")).top["students"] as? [[String: Any]])
     return students.reduce(into: [:]) { grades, student in
       let week = (student["weeks"] as? [[String: Any]])?.first ?? [:]
       grades[student["student"] as? String ?? ""] =

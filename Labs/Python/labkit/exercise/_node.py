@@ -10,7 +10,7 @@ from labkit._codec import decode, encode
 from labkit._context import Context
 from labkit._contract import Contract, no_claims
 from labkit._node import Node
-from labkit._schema import Codec, formats
+from labkit._schema import Codec, Via, formats
 from labkit._schema.declarations import members
 from labkit._values import Token
 from labkit.exercise._formats import OWN_VALUE, cases
@@ -57,7 +57,11 @@ class Codecs:
             union: Any = listed[0]
             for kind in listed[1:]:
                 union |= kind
-            return Codec(union, function, form=formats.framed(form) if is_framed else form)
+            plain = Codec(union, function, form=form)
+            # Unlike `formats.framed`, this refuses bytes after the last field.
+            via = Via(bytes, plain.write, plain.read)
+            framed = formats.converted(form.name, via, formats.BYTES, form.parts)
+            return Codec(union, function, form=framed) if is_framed else plain
 
         replies = [kind for kinds in declared.replies.values() for kind in kinds]
         self.declared = declared

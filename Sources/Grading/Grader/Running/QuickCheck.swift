@@ -21,9 +21,11 @@ package struct QuickCheck: Codable, Sendable, Equatable {
   package init(of sources: [String: Data], stages: [String]?, on bench: GradingBench) throws {
     let named = bench.suite.stages.filter { stages?.contains($0.id) ?? true }
     let selected = named.allSatisfy(\.isBonus) ? named : named.filter { !$0.isBonus }
-    total = selected.flatMap(\.scenarios).count
+    // An exercise's suite has its private scenarios, which a student cannot run.
+    let ids = selected.flatMap(\.scenarios).filter { !$0.isPrivate }.map(\.id)
+    total = ids.count
     do {
-      let results = try bench.withProgram(of: sources) { try Self.run($0.path, selected, on: bench) }
+      let results = try bench.withProgram(of: sources) { try Self.run($0.path, ids, on: bench) }
       passed = results.count { $0.outcome == .passed }
       failed = results.filter { ![.passed, .skipped].contains($0.outcome) }.map(\.scenario.id)
     } catch is BuildFailure {
@@ -31,13 +33,13 @@ package struct QuickCheck: Codable, Sendable, Equatable {
     }
   }
 
-  private static func run(_ program: String, _ stages: [Stage], on bench: GradingBench) throws
+  private static func run(_ program: String, _ ids: [String], on bench: GradingBench) throws
     -> [ScenarioResult]
   {
     let mode = RunMode.diagnosis(
       isSandboxed: bench.isSandboxed, limits: GradingLimits(language: bench.suite.language))
     let runner = SuiteRunner(program: program, baseSeed: .random(in: .min ... .max), mode: mode.sequential)
-    var session = SuiteSession(suite: bench.suite, runner: runner, only: stages.map(\.id), runsAll: true)
+    var session = SuiteSession(suite: bench.suite, runner: runner, only: ids, runsAll: true)
     session.isQuick = true
     // Others are waiting, and each of these takes seconds.
     session.endsAfter = { [.hung, .exhausted, .incomplete, .labError].contains($0.outcome) }

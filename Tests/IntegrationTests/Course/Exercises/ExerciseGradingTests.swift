@@ -1,4 +1,5 @@
 import Foundation
+import GradebookDatabase
 import TestSupport
 import Testing
 
@@ -44,6 +45,12 @@ struct ExerciseGradingTests {
     try exercise.replace("issued = event.reply.id", with: "issued = event.reply.id; assert issued < 10**6")
     #expect(try exercise.run(grade, status: 70).contains("checks.py:25"))
     #expect(try exercise.grades() == ["ana": "8.33", "ben": "labError"])
+    let book = try Gradebook(reading: exercise.term.path("gradebook.sqlite"))
+    let digest = try #require(book.submissions(week: "ids", student: "ana").first).digest
+    let terms = #"{"week":"ids","seeds":1,"searchesAllSeeds":false,"isSandboxed":true,"reason":""}"#
+    let provisional = try exercise.run(
+      "lab grade-one \(digest) --gradebook gradebook.sqlite --quick --terms '\(terms)'")
+    #expect(provisional.contains("\"total\":2") && !provisional.contains("IA.large"))
     try exercise.replace("assert issued < 10**6", with: "")
     try exercise.replace("nodes=12", with: "nodes=5", in: "private_checks.py")
     try exercise.run(
