@@ -177,9 +177,7 @@ let course: [Target] = [
   module(
     "Course/Projects",
     [
-      "Checkers", "Cluster", "CourseFiles", "CourseFolder", "Curriculum", "Diagnosis", "HTTPSupport",
-      "LabKit",
-      "Languages",
+      "Checkers", "Cluster", "CourseFolder", "Curriculum", "Diagnosis", "HTTPSupport", "LabKit", "Languages",
       "Localization", "Platform", "Runner", "TerminalOutput", "Workloads",
     ]),
   module(
@@ -302,7 +300,6 @@ let labs: [Target] = [
       .copy("week3-events"), .copy("project"), .copy("week4-chaos"), .copy("byzantine-faults"),
       .copy("Manual"), .copy("commit.txt"),
       .copy("Messages"), .copy("Pages"), .copy("Server"), .copy("Wheel"), .copy("exercises"),
-      .copy("new-exercise"),
     ]),
 ]
 

@@ -1,3 +1,4 @@
+import Builds
 import Curriculum
 import Languages
 import Platform
@@ -7,7 +8,7 @@ import TerminalOutput
 extension NewCommand {
   func writeExercise(named name: String) throws {
     let suite = try ExerciseTemplate.write(
-      named: name, in: ExerciseCatalog.classFolder(around: Lab.currentFolder) ?? Lab.currentFolder,
+      named: name, from: SolutionCourse.repository(), in: ExerciseCatalog.classFolder(around: Lab.currentFolder) ?? Lab.currentFolder,
       languages: [CheckProgram.language, programming.language].compactMap(\.self), beside: Lab.suites)
     Screen.say(
       verbatim: """

@@ -8,7 +8,7 @@ import Weeks
 
 struct NewCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "new", abstract: "Start a project to test your own system, or write an exercise.",
+    commandName: "new", abstract: "Start a project of your own, or write an exercise.",
     discussion: """
       Writes a small project that already passes: a node, a workload, an invariant, a goal and a scenario. It works in a \
       course folder or an empty one, and never changes existing files. See: lab read project-tutorial

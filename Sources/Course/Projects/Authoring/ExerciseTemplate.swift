@@ -1,4 +1,3 @@
-import CourseFiles
 import CourseFolder
 import Curriculum
 import Foundation
@@ -9,7 +8,7 @@ import Platform
 package enum ExerciseTemplate {
   /// Writes it into a class's folder under a new name, and returns its suite. It never changes existing files.
   package static func write(
-    named name: String, in classFolder: URL, languages: [any ProgrammingLanguage], beside suites: [Suite]
+    named name: String, from repository: URL, in classFolder: URL, languages: [any ProgrammingLanguage], beside suites: [Suite]
   ) throws -> Suite {
     let files = FileManager.default
     try ExerciseCatalog.validate(name: name)
@@ -27,7 +26,7 @@ package enum ExerciseTemplate {
       text.replacing("XA", with: stage).replacing("NewExercise", with: module)
         .replacing("newexercise", with: module.lowercased()).replacing("new-exercise", with: name)
     }
-    let source = try CourseFiles.folder().appendingPathComponent("new-exercise")
+    let source = repository.appendingPathComponent("Solutions/ExerciseTemplate")
     let omitted = Set(ProgrammingLanguages.all.map(\.id)).subtracting(languages.map(\.id))
     do {
       for path in try SourceFiles.all(in: source) where !omitted.contains(where: { path.contains("/\($0)/") })
