@@ -14,7 +14,7 @@ struct SiteEdition {
     let markdown: String
 
     var title: String {
-      String(markdown.prefix { $0 != "\n" }.dropFirst("# ".count)).replacing("`", with: "")
+      String(markdown.prefix { $0 != "\n" }.drop { $0 == "#" }.dropFirst()).replacing("`", with: "")
     }
   }
 

@@ -43,7 +43,7 @@ struct SitePage {
       let file = target.dropFirst(Handout.diagramFolder.count)
       return anchor(root + CourseSite.diagramFolder(of: edition.language) + file, label)
     }
-    guard let match = target.wholeMatch(of: /(?:Handout\/)?([a-z-]+|\d[A-Z])(?:\.ko)?\.md(#.*)?/) else {
+    guard let match = target.wholeMatch(of: /(?:Handout\/)?([a-z-]+|[A-Z\d]+)(?:\.ko)?\.md(#.*)?/) else {
       return anchor(root + edition.folder + target, label)
     }
     // The site does not have the pages for instructors and contributors.
@@ -86,7 +86,9 @@ struct SitePage {
         // Each programming language has an introduction that is named after it.
         let path = page.path.replacing(
           "/\(edition.programmingLanguage.id).html", with: "/\(other.programmingLanguage.id).html")
-        return anchor(root + other.folder + path, label(other), isCurrent: other.folder == edition.folder)
+        // An exercise need not exist in every programming language.
+        let target = other.sections.joined().first { $0.path == path } ?? other.front
+        return anchor(root + other.folder + target.path, label(other), isCurrent: other.folder == edition.folder)
       }
       return "<span class=\"choice\">\(links.joined())</span>"
     }
