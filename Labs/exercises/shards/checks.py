@@ -300,7 +300,7 @@ def large_shard_moves(run: Run) -> bool:
     return True
 
 
-@store.budget("Old owners delete", only=["SD.delete", "SD.faults"])
+@store.goal("Old owners delete", only=["SD.delete", "SD.faults"])
 def old_owners_delete(run: Run) -> bool:
     """20 s after the faults stop, only the large value's owner has over 8,000 bytes on a disk."""
     serves(run, get(run, "k0"))

@@ -19,6 +19,7 @@ extension ExerciseDescriptions: WeekExplainer {
     run.violation.cited = (run.violation.cited ?? []) + provided
     guard !run.events.isEmpty, let key = run.facts.subjects?.first?.name else { return }
     let end = RunEnd(run)
+    if run.facts.givenNodes != nil { citeLikelyCauses(in: &run, end, key: key) }
     let writes = end.handlers.map { KeyWrite(of: key, in: $0.id, changes: run.subjectChanges(of: $0)) }
     // The last copy may have been deleted anywhere, but a wrong value comes from the node's own state.
     let own = writes.filter { run.events[$0.event].node == end.suspects.first }
@@ -38,31 +39,20 @@ extension ExerciseDescriptions: WeekExplainer {
     else { return }
     run.violation.findings = ["At the end, " + "n\(stuck): \(fields)"]
   }
-}
 
-/// What one handler did to the values that a node stores under a key.
-private struct KeyWrite {
-  let event: Int
-  /// Whether a value is gone afterwards, and is not part of a longer one either.
-  let discardsValue: Bool
-  /// Whether a value came as part of a larger one, such as a snapshot.
-  let movesValue: Bool
-
-  init(of key: String, in event: Int, changes: [ValueChange]) {
-    let before = changes.flatMap { Self.values(of: key, in: $0.before, at: $0.path.keys) }
-    let after = changes.flatMap { Self.values(of: key, in: $0.after, at: $0.path.keys) }
-    self.event = event
-    discardsValue = before.contains { old in !old.isEmpty && !after.contains { $0.contains(old) } }
-    movesValue = changes.contains { !Self.values(of: key, in: $0.after, at: []).isEmpty }
-  }
-
-  /// The innermost texts below the key, without their quotes.
-  static func values(of key: String, in value: InspectedValue?, at path: [String]) -> [String] {
-    func unquoted(_ text: String) -> String { text.filter { $0 != "'" && $0 != "\"" } }
-    guard let value else { return [] }
-    guard value.children.isEmpty else {
-      return value.children.flatMap { values(of: key, in: $0.value, at: path + [$0.key]) }
+  private func citeLikelyCauses(in run: inout RunPicture, _ end: RunEnd, key: String) {
+    guard let node = end.suspects.first else { return }
+    let causes: [Int]
+    if run.facts.kind != .progress {
+      causes = end.origin(ofCollectionWith: key, on: node)
+    } else if let event = end.counterDecrease ?? end.ignoredMessage(on: node) {
+      causes = [event]
+    } else {
+      causes = end.lastPeerExchange(of: node)
     }
-    return path.contains { unquoted($0) == key } ? [unquoted(value.text)] : []
+    guard !causes.isEmpty else { return }
+    // The verdict says what the clients asked, so their requests make room.
+    let kept = (run.violation.cited ?? []).filter { run.events[$0].kind != .request }
+    run.violation.cited = kept + causes
   }
 }
