@@ -8,7 +8,8 @@ import TerminalOutput
 extension NewCommand {
   func writeExercise(named name: String) throws {
     let suite = try ExerciseTemplate.write(
-      named: name, from: SolutionCourse.repository(), in: ExerciseCatalog.classFolder(around: Lab.currentFolder) ?? Lab.currentFolder,
+      named: name, from: SolutionCourse.repository(),
+      in: ExerciseCatalog.classFolder(around: Lab.currentFolder) ?? Lab.currentFolder,
       languages: [CheckProgram.language, programming.language].compactMap(\.self), beside: Lab.suites)
     Screen.say(
       verbatim: """

@@ -88,7 +88,8 @@ struct SitePage {
           "/\(edition.programmingLanguage.id).html", with: "/\(other.programmingLanguage.id).html")
         // An exercise need not exist in every programming language.
         let target = other.sections.joined().first { $0.path == path } ?? other.front
-        return anchor(root + other.folder + target.path, label(other), isCurrent: other.folder == edition.folder)
+        return anchor(
+          root + other.folder + target.path, label(other), isCurrent: other.folder == edition.folder)
       }
       return "<span class=\"choice\">\(links.joined())</span>"
     }

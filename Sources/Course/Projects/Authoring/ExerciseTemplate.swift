@@ -8,7 +8,8 @@ import Platform
 package enum ExerciseTemplate {
   /// Writes it into a class's folder under a new name, and returns its suite. It never changes existing files.
   package static func write(
-    named name: String, from repository: URL, in classFolder: URL, languages: [any ProgrammingLanguage], beside suites: [Suite]
+    named name: String, from repository: URL, in classFolder: URL, languages: [any ProgrammingLanguage],
+    beside suites: [Suite]
   ) throws -> Suite {
     let files = FileManager.default
     try ExerciseCatalog.validate(name: name)

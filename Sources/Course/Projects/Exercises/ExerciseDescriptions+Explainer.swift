@@ -19,16 +19,20 @@ extension ExerciseDescriptions: WeekExplainer {
     run.violation.cited = (run.violation.cited ?? []) + provided
     guard !run.events.isEmpty, let key = run.facts.subjects?.first?.name else { return }
     let end = RunEnd(run)
-    if run.facts.givenNodes != nil { citeLikelyCauses(in: &run, end, key: key) }
+    let causes = end.likelyCauses(about: key)
+    if !causes.isEmpty {
+      // The verdict says what the clients asked, so their requests make room.
+      run.violation.cited = (run.violation.cited ?? []).filter { run.events[$0].kind != .request } + causes
+    }
     let writes = end.handlers.map { KeyWrite(of: key, in: $0.id, changes: run.subjectChanges(of: $0)) }
     // The last copy may have been deleted anywhere, but a wrong value comes from the node's own state.
     let own = writes.filter { run.events[$0.event].node == end.suspects.first }
     let loss = own.last(where: \.discardsValue) ?? writes.last(where: \.discardsValue)
     let move = own.last(where: \.movesValue) ?? writes.last(where: \.movesValue)
-    for write in [loss, move].compactMap(\.self) {
+    for event in causes + [loss, move].compactMap(\.?.event) {
       var meaning = EventMeaning()
       meaning.clues = [.subjectDecision, .annotation]
-      run.events[write.event].meaning = meaning
+      run.events[event].meaning = meaning
     }
 
     // The screen lists the nodes that hold the key, and a stuck node may be waiting for it.
@@ -38,21 +42,5 @@ extension ExerciseDescriptions: WeekExplainer {
       let fields = run.fieldsText(of: stuck, after: run.lastRelevantEvent, columns: 170)
     else { return }
     run.violation.findings = ["At the end, " + "n\(stuck): \(fields)"]
-  }
-
-  private func citeLikelyCauses(in run: inout RunPicture, _ end: RunEnd, key: String) {
-    guard let node = end.suspects.first else { return }
-    let causes: [Int]
-    if run.facts.kind != .progress {
-      causes = end.origin(ofCollectionWith: key, on: node)
-    } else if let event = end.counterDecrease ?? end.ignoredMessage(on: node) {
-      causes = [event]
-    } else {
-      causes = end.lastPeerExchange(of: node)
-    }
-    guard !causes.isEmpty else { return }
-    // The verdict says what the clients asked, so their requests make room.
-    let kept = (run.violation.cited ?? []).filter { run.events[$0].kind != .request }
-    run.violation.cited = kept + causes
   }
 }

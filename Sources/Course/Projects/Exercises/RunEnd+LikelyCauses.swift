@@ -1,3 +1,4 @@
+import Checkers
 import Diagnosis
 import LabKit
 
@@ -6,8 +7,15 @@ extension RunEnd {
   /// With fewer, a message is not being resent, and a number is not a counter.
   private static let minRepeats: Int = 5
 
+  func likelyCauses(about key: String) -> [Int] {
+    guard picture.facts.givenNodes != nil, let node = suspects.first else { return [] }
+    guard picture.facts.kind == .progress else { return origin(ofCollectionWith: key, on: node) }
+    if let event = counterDecrease ?? ignoredMessage(on: node) { return [event] }
+    return lastPeerExchange(of: node)
+  }
+
   /// The handler that last gave a node the collection in which a key belongs, and the peer's handler that sent it.
-  func origin(ofCollectionWith key: String, on node: Int) -> [Int] {
+  private func origin(ofCollectionWith key: String, on node: Int) -> [Int] {
     // The key may be missing on this node, so other nodes' writes say where it belongs.
     let paths = Set(handlers.flatMap(\.fieldChanges).map(\.path.keys))
       .filter { $0.last.map(KeyWrite.unquoted) == key }
@@ -25,7 +33,7 @@ extension RunEnd {
   }
 
   /// The first handler that lowered a number which otherwise rises by 1, such as a version.
-  var counterDecrease: Int? {
+  private var counterDecrease: Int? {
     let steps = handlers.flatMap { handler in
       handler.fieldChanges.compactMap { change -> (event: Int, path: [String], old: Int, new: Int)? in
         guard let old = Int(change.before?.text ?? ""), let new = Int(change.after?.text ?? "") else {
@@ -43,8 +51,8 @@ extension RunEnd {
     }.min()
   }
 
-  /// The last copy of a message that a node keeps receiving, if it does nothing on any message of that kind.
-  func ignoredMessage(on node: Int) -> Int? {
+  /// The last copy of a message that a node keeps receiving and ignoring.
+  private func ignoredMessage(on node: Int) -> Int? {
     let receipts = handlers.filter { $0.node == node && $0.kind == .receive }
     return receipts.grouped(by: \.label).filter { alike in
       alike.count >= Self.minRepeats
@@ -53,7 +61,7 @@ extension RunEnd {
   }
 
   /// The sending of a node's last message to a peer, and its arrival or loss.
-  func lastPeerExchange(of node: Int) -> [Int] {
+  private func lastPeerExchange(of node: Int) -> [Int] {
     guard let message = peerMessages.last(where: { $0.from == node && $0.inFlight == 0 }) else { return [] }
     return [message.sentEvent, message.arrivals.first ?? message.losses.first].compactMap(\.self)
   }

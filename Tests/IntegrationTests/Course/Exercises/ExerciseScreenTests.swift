@@ -1,0 +1,34 @@
+import Foundation
+import TestSupport
+import Testing
+
+struct ExerciseScreenTests {
+  @Test(arguments: [
+    (
+      "s/PullShard(move), replicas_of(old_owner)/&[0]/", "SC.alone --seed 1",
+      #"send PullShard[^;]* to n5, lost"#
+    ),
+    (
+      "s/if self.can_adopt(entry)/if not state.awaited/", "SB.busy --seed 13f9947204427cdb",
+      #"configuration.number: (2 → 1|3 → 2|4 → 3)"#
+    ),
+    (
+      "/case InstallShard(move) if/{n;s/context.*/self.apply(message, context)/}",
+      "SB.busy --seed 95580efffbf7dd84",
+      #"receives InstallShard[^→]*\+ state.shards"#
+    ),
+  ])
+  func `With provided nodes, the screen shows the handler that caused the failure`(
+    edit: String, run: String, cause: String
+  ) throws {
+    let file = "src/shards/replica.py"
+    let solution = LabProcess.repository.path + "/Solutions/exercises/shards/designs/python/pull/" + file
+    let screen = try NewExercise().run(
+      """
+      mkdir try && cd try && lab start shards --python
+      sed '\(edit)' '\(solution)' > shards/\(file)
+      lab test \(run) --seeds 1 --shrink-for 0s
+      """, status: 1)
+    #expect(try screen.replacing(/\s+/, with: " ").contains(Regex(cause)), "\(screen)")
+  }
+}
