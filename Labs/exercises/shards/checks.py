@@ -169,11 +169,8 @@ def serves(run: Run, request: Get | Append, node: NodeId | None = None) -> bool:
         return True
     former = [replicas_of(group)[0] for group in owners if group != owners[0]]
     message = "{0} did not serve {1} in 20 s. Its group {2} owns shard {3} in configuration {4}."
-    # If the node does answer, the last configuration says more than its refusal.
-    assigned = [each for each in run.operations if isinstance(each.request, Assign)]
-    events = assigned[-1:] if any(each.reply for each in run.operations[-3:]) else []
     values = [node, key, owners[0], shard, number]
-    return run.violation(message, *values, nodes=[node, *former[:1]], about=key, events=events)
+    return run.violation(message, *values, nodes=[node, *former[:1]], about=key)
 
 
 def refuses(run: Run, key: str, group: int) -> bool:
