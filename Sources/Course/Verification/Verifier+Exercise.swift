@@ -96,6 +96,11 @@ extension Verifier {
         }
       }
     }
+    let steps = try suite.starterFolder().appendingPathComponent("steps.tsv")
+    for row in try TableRow.all(in: steps, columns: ["stage", "kind", "names"])
+    where !suite.stages.contains(where: { $0.id == row.cells[0] }) {
+      problems.insert("\(row.location): there is no stage \(Screen.harmless(row.cells[0]))")
+    }
     try report("the handout has every stage and step", problems: problems.sorted().map { Text(verbatim: $0) })
   }
 

@@ -28,9 +28,10 @@ struct ExerciseAuthorTests {
       "run.cut(run.members, run.members)", with: "import random; run.wait(random.randint(1, 600_000))")
     try exercise.solve(in: "exercises/ids/starter/python")
     try exercise.replace("### 2.", with: "###", in: "README.md")
+    try exercise.write(exercise.read("steps.tsv") + "IB\tall\tIA\n", to: "steps.tsv")
     let said = try exercise.run(verify, status: 1)
     for text in [
-      "does not repeat", "the starter passes IA.crashes", "no step 2",
+      "does not repeat", "the starter passes IA.crashes", "no step 2", "steps.tsv:3: there is no stage IB",
       "no check notices the mutant replies-first",
     ] {
       #expect(said.contains(text))
