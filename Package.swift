@@ -2,12 +2,14 @@
 import Foundation
 import PackageDescription
 
-// Optimising takes most of a module's build time. Tests do without it, because most wait for other programs, and so do
-// the modules in which no command spends much time: figures.md in the manual has the measurement. Repeat it before you add one.
+// Optimising makes a module's build three to five times as long. Tests do without it, because most wait for other programs,
+// and so do the modules in which no command spends more than 4 % of its time. Before you add one, run `perf record -g` on
+// `lab test`, `lab replay`, intake and a large gradebook, and charge each sample to its innermost module. GradePolicy, Settings,
+// Exports and Languages stay optimised, because `lab gradebook` takes three times as long otherwise.
 let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
-// For `Tests/run --quick`, which uses a debug build. Its slowest tests spend their time in these targets: figures.md in the
-// manual has the gain of each.
+// For `Tests/run --quick`, which uses a debug build. Its slowest tests spend their time in these targets: optimising makes
+// `LinearizabilityOracleTests/register` 8 times as fast, and `ExperimentTests` 2.8 times.
 let optimisedInDebug: [SwiftSetting] = [
   .unsafeFlags(
     ["-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode", "-enable-default-cmo"],

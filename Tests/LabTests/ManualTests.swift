@@ -48,15 +48,29 @@ struct ManualTests {
     #expect(names.count > 10)
     for name in names {
       #expect(index.contains("lab read \(name)"), "\(name)")
-      let title = try #require(try text(of: "\(name).md").split(separator: "\n").first).dropFirst(2)
-      #expect(
-        try LabProcess.run("read", name, in: Self.folder).output.hasPrefix(title.replacing("`", with: "")))
+      let path = try #require(Manual.path(of: name))
+      let title = try #require(try text(of: "\(path).md").split(separator: "\n").first).dropFirst(2)
+      let shown = try LabProcess.run("read", name, in: Self.folder).output
+      #expect(shown.hasPrefix(title.replacing("`", with: "")))
+      #expect(!shown.contains(/(Student|Instructor|Author|Reference)\/[a-z-]+\.md|\.\.\/Images/), "\(name)")
     }
+  }
+
+  @Test func `Every released name still identifies one page`() {
+    let released = """
+      architecture assignments assistants backups changing-grades class-files cluster-api contributing exercises explore
+      exports figures final-projects grade-json gradescope grading history-format install instructor-guide languages manual
+      node-protocol planning private-scenarios project-tutorial projects settings shared-server slurm status-json
+      student-guide suites teaching test-json trace-json workshop workshop-api
+      """.split(whereSeparator: \.isWhitespace).map(String.init)
+    #expect(Set(released).subtracting(Manual.pages) == [])
+    #expect(Set(Manual.pages).count == Manual.pages.count)
   }
 
   @Test(arguments: ["install", "student-guide", "projects", "project-tutorial", "final-projects", "explore"])
   func `A Korean page has the English page's commands, and is not listed separately`(page: String) throws {
-    let (english, korean) = (try text(of: "\(page).md"), try text(of: "\(page).ko.md"))
+    let english = try text(of: "Student/\(page).md")
+    let korean = try text(of: "Student/\(page).ko.md")
     func commands(_ text: String) -> [Substring] { text.matches(of: /(?m)^\$ .*$/).map(\.output) }
     func code(_ text: String) -> Set<Substring> { Set(text.matches(of: /`[^`\n]+`/).map(\.output)) }
     func blocks(_ text: String) -> [Substring] {

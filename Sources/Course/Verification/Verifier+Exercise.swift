@@ -96,8 +96,7 @@ extension Verifier {
         }
       }
     }
-    let steps = try suite.starterFolder().appendingPathComponent("steps.tsv")
-    for row in try TableRow.all(in: steps, columns: ["stage", "kind", "names"])
+    for row in try StageStep.rows(in: suite.starterFolder())
     where !suite.stages.contains(where: { $0.id == row.cells[0] }) {
       problems.insert("\(row.location): there is no stage \(Screen.harmless(row.cells[0]))")
     }

@@ -149,7 +149,8 @@ struct AgendaTests {
     #expect((course?["assignments"] as? [[String: Any]])?.map { $0["points"] as? Double } == [15, 0])
     #expect(next?["stage"] as? String == "2A" && next?["isStarted"] as? Bool == false)
     let page = try String(
-      contentsOf: LabProcess.repository.appendingPathComponent("Labs/Manual/status-json.md"), encoding: .utf8)
+      contentsOf: LabProcess.repository.appendingPathComponent("Labs/Manual/Reference/status-json.md"),
+      encoding: .utf8)
     #expect(text.matches(of: /"(\w+)" :/).map(\.1).filter { !page.contains("`\($0)`") } == [])
   }
 }

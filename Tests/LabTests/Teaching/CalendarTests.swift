@@ -84,7 +84,7 @@ struct CalendarTests {
   }
 
   @Test func `The guide's table is generated from the calendars`() throws {
-    let file = LabProcess.repository.appendingPathComponent("Labs/Manual/planning.md")
+    let file = LabProcess.repository.appendingPathComponent("Labs/Manual/Instructor/planning.md")
     let guide = try String(contentsOf: file, encoding: .utf8)
     let table = try #require(guide.firstRange(of: /\| Calendar .*\n(?:\|.*\n)+/))
     if ProcessInfo.processInfo.environment["LAB_WRITE_HELP"] != nil {

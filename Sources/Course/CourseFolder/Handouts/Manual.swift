@@ -2,17 +2,18 @@ import CourseFiles
 import Foundation
 import Languages
 
-/// The manual that ships with `lab`, one topic per page.
+/// The manual that ships with `lab`. Its pages are in a folder per kind of reader, but a page's name alone identifies it.
 package enum Manual {
   /// The name under which `lab read` shows the table of pages, which is `README.md`.
   package static let index = "manual"
 
-  /// The folder of the screenshots, beside the pages.
+  /// The folder of the screenshots.
   package static let imageFolder: String = "Images"
 
   /// The pages for students, the guide first.
   package static let studentPages: [String] = [
-    "student-guide", "install", "explore", "project-tutorial", "projects", "final-projects", "cluster-api",
+    "student-guide", "install", "explore", "project-tutorial", "projects", "final-projects", "upgrading",
+    "cluster-api",
     "history-format", "test-json", "status-json", "trace-json",
   ]
 
@@ -24,23 +25,29 @@ package enum Manual {
   /// Where the screenshots are.
   package static func images() throws -> URL { try folder().appendingPathComponent(imageFolder) }
 
+  /// The English pages except the index, each with its folder.
+  private static let contents: [(page: String, folder: String)] = ((try? SourceFiles.all(in: folder())) ?? [])
+    .compactMap { $0.wholeMatch(of: /(\w+)\/([a-z-]+)\.md/) }.map { (String($0.2), String($0.1)) }
+
   /// The names of the pages.
-  package static var pages: [String] {
-    let files = (try? FileManager.default.contentsOfDirectory(atPath: folder().path)) ?? []
-    return files.compactMap { $0.wholeMatch(of: /([a-z-]+)\.md/).map { String($0.output.1) } }.sorted() + [
-      index
-    ]
+  package static var pages: [String] { contents.map(\.page).sorted() + [index] }
+
+  /// A page's path in the manual, without its language and extension: "Student/install".
+  package static func path(of page: String) -> String? {
+    page == index ? "README" : contents.first { $0.page == page }.map { "\($0.folder)/\(page)" }
   }
 
   /// A page as Markdown; nil if there is no such page. A page that has no translation is in English.
+  ///
+  /// Its links name a page without its folder, and a screenshot by its path in the manual.
   package static func markdown(
     of page: String, in language: CourseLanguage, for programmingLanguage: any ProgrammingLanguage
   ) -> String? {
-    guard pages.contains(page), let folder = try? folder() else { return nil }
-    let files = [language, .english].map {
-      folder.appendingPathComponent($0.fileName(page == index ? "README" : page))
-    }
-    let text = files.lazy.compactMap { try? String(contentsOf: $0, encoding: .utf8) }.first
+    guard let path = path(of: page), let folder = try? folder() else { return nil }
+    let files = [language, .english].map { folder.appendingPathComponent($0.fileName(path)) }
+    let text = files.lazy.compactMap { try? String(contentsOf: $0, encoding: .utf8) }.first?
+      .replacing("](../", with: "](")
+      .replacing(/\]\(\w+\/([a-z.-]+\.md)/) { "](\($0.1)" }
     return pagesWithCode.contains(page) ? text.map(PageRenderer(programmingLanguage).render) : text
   }
 

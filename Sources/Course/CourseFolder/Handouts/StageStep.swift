@@ -19,6 +19,11 @@ package struct StageStep: Sendable {
   /// The table of checks in a week's folder.
   static let tableFile: String = "steps.tsv"
 
+  /// The rows of that table in `folder`. Each begins with its stage's id.
+  package static func rows(in folder: URL) throws -> [TableRow] {
+    try TableRow.all(in: folder.appendingPathComponent(tableFile), columns: ["stage", "kind", "names"])
+  }
+
   /// Counted from 1 in its stage.
   package let number: Int
   /// The heading in the handout, without the number.
@@ -47,9 +52,7 @@ extension StageStep.Check {
 
   /// Reads a stage's checks, in order.
   static func read(of stage: Stage, in suite: Suite, folder: URL) throws -> [Self] {
-    let rows = try TableRow.all(
-      in: folder.appendingPathComponent(StageStep.tableFile), columns: ["stage", "kind", "names"])
-    return try rows.filter { $0.cells[0] == stage.id }.map { row in
+    try StageStep.rows(in: folder).filter { $0.cells[0] == stage.id }.map { row in
       let names = row.cells[2].split(separator: " ").map(String.init)
       let prefix = suite.language.id + ":"
       switch (row.cells[1], names.first { $0.hasPrefix(prefix) }) {

@@ -184,7 +184,7 @@ struct ExportTests {
   /// The keys in the tables of `test-json.md`, by their headings.
   private static func keysOfTestDocument() throws -> [String: Set<String>] {
     let repository = LabProcess.repository
-    let file = repository.appendingPathComponent("Labs/Manual/test-json.md")
+    let file = repository.appendingPathComponent("Labs/Manual/Reference/test-json.md")
     var keys: [String: Set<String>] = [:]
     for section in try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n## ") {
       let lines = section.split(separator: "\n")

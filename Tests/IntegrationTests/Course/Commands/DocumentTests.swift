@@ -8,7 +8,7 @@ import Weeks
 struct DocumentTests {
   /// The keys that test-json.md lists, by the heading of their table.
   private func documentedKeys() throws -> [String: Set<String>] {
-    let file = LabProcess.repository.appendingPathComponent("Labs/Manual/test-json.md")
+    let file = LabProcess.repository.appendingPathComponent("Labs/Manual/Reference/test-json.md")
     var keys: [String: Set<String>] = [:]
     var heading = ""
     for line in try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n") {
@@ -55,7 +55,8 @@ struct DocumentTests {
   @Test("the outcomes in the document are the documented ones")
   func outcomes() throws {
     let schema = try String(
-      contentsOf: LabProcess.repository.appendingPathComponent("Labs/Manual/test-json.md"), encoding: .utf8)
+      contentsOf: LabProcess.repository.appendingPathComponent("Labs/Manual/Reference/test-json.md"),
+      encoding: .utf8)
     let document = try Document(
       try LabProcess.run("test", "--json", in: try PreparedCourse.copy(.starter)).output)
     let outcomes = Set(document.scenarios.compactMap { $0["outcome"] as? String })

@@ -6,7 +6,7 @@ import Testing
 @Suite("The guides' main paths")
 struct GuideTests {
   private func commands(under heading: String, in page: String) throws -> [String] {
-    try ConsoleStep.all(under: heading, in: "Labs/Manual/" + page).map(\.command)
+    try ConsoleStep.all(under: heading, in: "Labs/Manual/Student/" + page).map(\.command)
   }
 
   @Test func `The student guide's main path works with the student archive`() throws {
@@ -48,7 +48,7 @@ struct GuideTests {
       "lab package --output \(try InstalledLab.archive().lastPathComponent)", "lab package --site site",
     ]
     let steps = try ["Try it on a sample class", "Your own class"].flatMap {
-      try ConsoleStep.all(under: $0, in: "Labs/Manual/instructor-guide.md")
+      try ConsoleStep.all(under: $0, in: "Labs/Manual/Instructor/instructor-guide.md")
     }
     #expect(Set(steps.map(\.command)).isSuperset(of: packing))
     for step in steps where !packing.contains(step.command) {

@@ -35,7 +35,7 @@ struct InstructorArchiveTests {
     #expect(
       demo.output.contains(/(?s)1C\.votes failed.*The fix.*\n\+ .*persist.*✔ 1C\.votes.*lab start week0/))
     for (heading, page) in [
-      ("A failure", "README.md"), ("Debugging a failure", "Labs/Manual/student-guide.md"),
+      ("A failure", "README.md"), ("Debugging a failure", "Labs/Manual/Student/student-guide.md"),
     ] {
       let screen = try #require(try ConsoleStep.all(under: heading, in: page).first)
       #expect(screen.lines.count > 10)

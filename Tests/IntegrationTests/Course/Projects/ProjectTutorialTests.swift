@@ -9,7 +9,7 @@ struct ProjectTutorialTests {
   @Test(arguments: [("swift", CourseLanguage.english), ("python", .korean)])
   func `Each step of the tutorial prints what the page says`(code: String, text: CourseLanguage) throws {
     let file = LabProcess.repository.appendingPathComponent(
-      "Labs/Manual/" + text.fileName("project-tutorial"))
+      "Labs/Manual/Student/" + text.fileName("project-tutorial"))
     let page = try PageRenderer(#require(ProgrammingLanguages.named(code))).render(
       String(contentsOf: file, encoding: .utf8))
     let project = try NewProject("commit", isPython: code == "python", language: text.rawValue)
