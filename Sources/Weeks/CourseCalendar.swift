@@ -45,18 +45,11 @@ public struct CourseCalendar: Sendable {
 
   /// The instructor guide's table of all calendars, as Markdown.
   public static var table: String {
-    let header = ["Calendar", "Assignment", "Stages", "Hours"]
-    let rows = all.flatMap { calendar in
-      calendar.assignments.enumerated().map { index, assignment in
-        let titles = assignment.stages.map { "\($0.id) \($0.title.english)" }
-        return [
-          index == 0 ? "`\(calendar.name)` (\(Self.hours(of: calendar.stages)) h)" : "", assignment.name,
-          titles.joined(separator: "; "), "\(Self.hours(of: assignment.stages))",
-        ]
-      }
+    let rows = all.map { calendar in
+      let assignments = calendar.periods.map { $0.joined(separator: ", ") }.joined(separator: "; ")
+      return "| `\(calendar.name)` | \(hours(of: calendar.stages)) | \(assignments) |\n"
     }
-    return ([header, header.map { _ in "---" }] + rows).map { "| " + $0.joined(separator: " | ") + " |\n" }
-      .joined()
+    return "| Calendar | Hours | Assignments |\n| --- | --- | --- |\n" + rows.joined()
   }
 
   /// What `--calendar` calls it.
@@ -114,7 +107,7 @@ public struct CourseCalendar: Sendable {
       period == .week ? "" : "\nresults: at_once  # lab serve shows each result as soon as it is graded"
     return """
       # \(length) from \(day(0)), worth \(stages.reduce(0) { $0 + $1.maxPoints }) points. Save this file as course.yaml.
-      # Assign week0 before the first class. For all keys, see: lab read settings
+      # Assign week0 before the first class. For all keys, type: lab gradebook --settings
 
       course: Distributed Systems
       time_zone: \(timeZone.identifier)  # of all dates in this file

@@ -18,7 +18,7 @@ struct MarkdownViewerTests {
   private static let rawHTML = "<!-- raw HTML omitted -->"
 
   /// What a reader would see wrong on a page in `folder`.
-  private func problems(in page: String, folder: URL, hasMarkers: Bool = true) throws -> [String] {
+  private func problems(in page: String, folder: URL) throws -> [String] {
     let html = try MarkdownHTML.render(page)
     let prose = try html.replacingMatches(of: "(?s)<code.*?</code>") { _ in "" }
     var found = try prose.allMatches(of: #".{0,30}(\*|`|<del>|&lt;!--|--&gt;|\]\(|^\|).{0,30}"#).map { $0[0] }
@@ -43,7 +43,7 @@ struct MarkdownViewerTests {
         }
       }
     }
-    guard hasMarkers, page.contains("<!--") else {
+    guard page.contains("<!--") else {
       return found + (html.contains(Self.rawHTML) ? ["text that is taken for HTML"] : [])
     }
     let forViewer = try page.replacingMatches(of: "<!-- lab: .*? -->") { _ in "" }
@@ -63,9 +63,7 @@ struct MarkdownViewerTests {
   func `A page shows Swift's text once, and has no dead link`(path: String) throws {
     let file = LabProcess.repository.appendingPathComponent(path)
     let found = try problems(
-      in: String(contentsOf: file, encoding: .utf8), folder: file.deletingLastPathComponent(),
-      // This page quotes the markers.
-      hasMarkers: !path.hasSuffix("contributing.md"))
+      in: String(contentsOf: file, encoding: .utf8), folder: file.deletingLastPathComponent())
     #expect(found == [])
   }
 

@@ -30,6 +30,17 @@ struct GuideTests {
         == 0)
   }
 
+  @Test func `README's commands for a student print what it shows`() throws {
+    let course = try Scratch.folder()
+    let steps = try ConsoleStep.all(under: "For a student", in: "README.md")
+    #expect(steps.contains { !$0.lines.isEmpty })
+    for step in steps {
+      let result = try InstalledLab.shell(step.command, with: InstalledLab.student(), in: course)
+      #expect(result.status == 0, "\(result.errors)")
+      try step.requireLines(in: result.output)
+    }
+  }
+
   @Test func `A Korean course shows the student's pages in Korean, and the others in English`() throws {
     let (lab, course) = (try InstalledLab.student(), try Scratch.folder())
     try #require(try InstalledLab.shell("lab start week0 --language ko", with: lab, in: course).status == 0)
