@@ -82,7 +82,7 @@ package struct SampleClass {
       return "  \(week.week): {stages: {\(stages.joined(separator: ", "))}}"
     }
     return """
-      # An invented class. For every setting, see: lab read settings
+      # An invented class. For every setting, type: lab gradebook --settings
       course: Sample class
       time_zone: UTC
       percent_a_day: 10
