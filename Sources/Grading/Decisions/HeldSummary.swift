@@ -18,7 +18,7 @@ public struct HeldSummary {
   public init(_ grades: ClassGrades, option: String) {
     self.option = option
     let names = Dictionary(grades.rows.map { ($0.student.id, $0.student.label) }) { $1 }
-    var listed: Set<Hold> = []
+    var listed: Set<[String]> = []
     for (index, item) in grades.columns.enumerated() {
       func rows(with doubt: Grade.Doubt) -> [ClassGrades.Row] {
         grades.rows.filter { $0.cells[index].doubts.contains(doubt) }
@@ -34,16 +34,19 @@ public struct HeldSummary {
           if !doubts.contains(next) { doubts.append(next) }
         }
       }
-      let count = holds.count + untimed.count + failed.count
+      let count = Set(holds.map(\.path)).count + untimed.count + failed.count
       guard count > 0 else { continue }
       let held = grades.rows.count { $0.cells[index].state == .held }
       lines.append(
         "Held in \(item.name): \(count.counted("file")). "
           + "Exports leave \(held.counted("grade")) empty until you decide.")
+      var listedInItem: Set<[String]> = []
       for hold in holds {
-        // A file for a whole week is held in each of its assignments.
-        if listed.insert(hold).inserted {
-          add(hold, names: names)
+        // A file is held in each week of its assignment, and a file for a whole week in each of its assignments.
+        let entry = entry(for: hold, names: names)
+        guard listedInItem.insert(entry).inserted else { continue }
+        if listed.insert(entry).inserted {
+          lines += entry
         } else {
           lines.append("  \(hold.path.pathFromCurrentFolder): see above")
         }
@@ -65,14 +68,14 @@ public struct HeldSummary {
     }
   }
 
-  private mutating func add(_ hold: Hold, names: [String: String]) {
+  private func entry(for hold: Hold, names: [String: String]) -> [String] {
     let path = hold.path.pathFromCurrentFolder
     let students = hold.students.map { names[$0] ?? $0 }.abbreviated()
     let owners = hold.students.map(\.asShellWord)
     func assign(_ owners: String, _ more: String = "") -> String {
       "lab gradebook assign \((path.hasPrefix("-") ? "./" + path : path).asShellWord) \(owners) \(hold.scope.option)\(more)\(option)"
     }
-    lines += ["", "  \(path)", "    \(hold.reason.prefix(1).uppercased())\(hold.reason.dropFirst())."]
+    var lines = ["", "  \(path)", "    \(hold.reason.prefix(1).uppercased())\(hold.reason.dropFirst())."]
     switch hold.kind {
     case .owner, .team, .order:
       if !students.isEmpty { lines.append("    Likely: \(students)") }
@@ -99,6 +102,7 @@ public struct HeldSummary {
       lines.append(
         "    Repeat your lab grade command, or:  lab grade \(path.asShellWord) \(hold.scope.option)\(option)")
     }
+    return lines
   }
 
   private mutating func add(_ doubt: VersionDoubt, in item: GradeItem, names: [String: String]) {

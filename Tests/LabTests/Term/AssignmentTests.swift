@@ -76,6 +76,15 @@ struct AssignmentTests {
     #expect(try term.points(in: "hw2")["bo"] == "30" && term.points(in: "hw1")["bo"] == "0")
   }
 
+  @Test func `A held file is listed once, although its assignment has two weeks`() throws {
+    let term = try Term(settings: Self.settings)
+    try term.upload("in/final.tar.gz", "1A")
+    try term.grade("in", for: "hw1", received: "2020-09-01")
+    let held = try term.lab("gradebook held")
+    #expect(
+      held.contains("Held in hw1: 1 file.") && held.ranges(of: "\n  in/final.tar.gz").count == 1, "\(held)")
+  }
+
   @Test func `Records follow their stages when an assignment is renamed`() throws {
     let term = try Term(settings: Self.settings)
     try term.submit("ana", at: "2020-09-15 12:00", for: "hw1")

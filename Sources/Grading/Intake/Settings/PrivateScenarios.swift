@@ -95,7 +95,8 @@ public struct PrivateScenarios: Sendable {
     guard let base = known.first(where: { $0.id.lowercased() == name.lowercased() }) else {
       let near = NearestName.of(name, among: known.map(\.id)).map { ". Did you mean: \($0)" }
       throw reader.error(
-        values["based_on"]?.line, "there is no scenario \"\(name)\"" + (near ?? ". See: lab read suites"))
+        values["based_on"]?.line,
+        "there is no scenario \"\(name)\"" + (near ?? ". See: lab read private-scenarios"))
     }
     let stage = base.id.prefix { $0 != "." }
     guard id.wholeMatch(of: /(\w+)\.[A-Za-z0-9-]{1,30}/)?.1 == stage else {
