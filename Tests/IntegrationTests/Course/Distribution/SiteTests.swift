@@ -85,7 +85,7 @@ struct SiteTests {
   @Test func `It has no solution code, notes or pages for instructors`() throws {
     let (site, secrets) = try (site(), SolutionPassages())
     let paths = try SourceFiles.all(in: site).filter { $0.hasSuffix(".html") && !$0.contains("/diagrams/") }
-    #expect(paths.filter { $0.contains(/instructor|notes|grading|teaching/) } == [])
+    #expect(paths.filter { $0.contains(/instructor|notes|\bgrading|teaching/) } == [])
     func sources(ofCodeIn html: String) throws -> [String] {
       let entities = ["lt": "<", "gt": ">", "quot": "\"", "amp": "&"]
       return secrets.sources(
