@@ -82,11 +82,12 @@ package struct InstallArchive {
 
   /// Copies the page that explains the installation to the top folder, with links that lead into the manual.
   private func writeInstallPages(to layout: InstallLayout) throws {
-    let (folder, name) = solutions == nil ? ("Student", "install") : ("Instructor", "instructor-guide")
+    let folder = solutions == nil ? "Student" : "Instructor"
     let pages = layout.courseFiles.appendingPathComponent("Manual/\(folder)")
     let path = pages.pathComponents.dropFirst(layout.prefix.pathComponents.count).joined(separator: "/")
     for language in solutions == nil ? CourseLanguage.allCases : [.english] {
-      let page = pages.appendingPathComponent(language.fileName(name))
+      let page = pages.appendingPathComponent(
+        language.fileName(solutions == nil ? "install" : "instructor-guide"))
       let text = try String(contentsOf: page, encoding: .utf8)
         .replacing(/\]\(([\w.\/-]+\.(?:md|png))/) { "](\(path)/\($0.output.1)" }
       try Data(text.utf8).write(to: layout.prefix.appendingPathComponent(language.fileName("INSTALL")))

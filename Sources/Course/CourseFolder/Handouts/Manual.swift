@@ -13,8 +13,7 @@ package enum Manual {
   /// The pages for students, the guide first.
   package static let studentPages: [String] = [
     "student-guide", "install", "explore", "project-tutorial", "projects", "final-projects", "upgrading",
-    "cluster-api",
-    "history-format", "test-json", "status-json", "trace-json",
+    "cluster-api", "history-format", "test-json", "status-json", "trace-json",
   ]
 
   /// The pages that have sections per programming language. Others may quote the markers.
