@@ -181,6 +181,8 @@ extension StoreClients {
     _ service: ViewService, to members: [Int], lost: [Int] = [],
     during: (_ milliseconds: Int) throws -> Bool = { _ in false }, whenClosing: () throws -> Void = {}
   ) throws {
+    // Shrinking may have dropped the crash. A lost node gets no more views, so it would acknowledge writes under its old one.
+    try trial.always { for node in lost where trial.isUp[node] { trial.crash(node) } }
     service.open(members, lost: lost)
     try finishChange(service, during: during, whenClosing: whenClosing)
   }

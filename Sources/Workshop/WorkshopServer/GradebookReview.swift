@@ -56,9 +56,11 @@ struct GradebookReview {
   }
 
   private func held(in grades: ClassGrades, _ open: OpenGradebook) -> [String] {
+    // An upload is held in each week of its assignment.
+    var listed: Set<String> = []
     var lines = grades.holds.map { hold in
       "Held in \(hold.scope.name): \((hold.path as NSString).lastPathComponent) (\(hold.students.abbreviated())), because \(hold.reason)."
-    }
+    }.filter { listed.insert($0).inserted }
     let others = grades.rows.filter {
       $0.pieces.contains {
         $0.grade.state == .held && !$0.grade.doubts.isDisjoint(with: [.time, .toolchain])
