@@ -153,7 +153,9 @@ extension Stage {
         clients.behaviour.quorums = [(2, 2)]
         try clients.changeWithSplitViews(service)
         try clients.requireKnowledge(service)
-        try clients.changeSlowly(service)
+        let holders = try clients.changeSlowly(service)
+        try clients.requireKnowledge(service)
+        try clients.changeWithWriteFromOldView(service, restoring: holders)
         try clients.requireKnowledge(service)
       }
     }

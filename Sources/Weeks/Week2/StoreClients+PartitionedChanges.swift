@@ -15,11 +15,43 @@ extension StoreClients {
   }
 
   /// Removes a replica in a change that stays open for up to a minute, during which the view service is silent.
-  func changeSlowly(_ service: ViewService) throws {
+  ///
+  /// - Returns: The replicas before the change, the removed one first.
+  func changeSlowly(_ service: ViewService) throws -> [Int] {
     let holders = try shuffledReplicas()
     try changeWithSplitViews(
       service, to: service.members.filter { $0 != holders[0] }, behind: Array(holders.prefix(2)),
       openMilliseconds: trial.choices.element(of: [4_000, 15_000, 60_000]))
+    return holders
+  }
+
+  /// Adds the first of the key's former `holders` again. After the transfer, a coordinator that still has the old view
+  /// writes to an old quorum, which does not overlap the new quorum that is read next.
+  func changeWithWriteFromOldView(_ service: ViewService, restoring holders: [Int]) throws {
+    let current = try shuffledReplicas()
+    guard let late = service.members.first(where: { !current.contains($0) }) else { return }
+    let behind = [late, holders[1]] + current.filter { !holders.contains($0) }
+    let ahead = trial.nodes.filter { !behind.contains($0) }
+    service.withheld = late
+    try change(
+      service, to: service.members + [holders[0]],
+      during: { milliseconds in
+        guard service.withheld != nil, service.unsettled == [late] || milliseconds > 500 else { return false }
+        try read(0, through: late, quorum: replicas)
+        trial.partition([behind, ahead])
+        try write(0, through: late)
+        service.withheld = nil
+        try deliverView(of: service, to: [late])
+        try service.serve()
+        if !service.isSettled { trial.heal() }
+        return true
+      },
+      whenClosing: {
+        try deliverView(of: service, to: ahead)
+        try read(0, by: 1, through: holders[2])
+        try judge()
+        trial.heal()
+      })
   }
 
   private func changeWithSplitViews(
