@@ -141,4 +141,19 @@ struct UploadTeamTests {
     #expect(try points(term) == "15 15 – –" && LabProcess.waitUntil { try workshop.warnings().isEmpty })
     #expect(try laptop.lab("status").contains("on time, for ana Ana Lee, bo Bo Kim."))
   }
+
+  @Test func `The board lists a held upload once, although its assignment spans two weeks`() throws {
+    let settings = RunningWorkshop.teamSettings.replacing("[1A]", with: "[1A, 2A]")
+    let workshop = try RunningWorkshop(Term(settings: settings))
+    let laptop = try workshop.laptop(of: "ana", form: "## Team\nBoo Kim\n")
+    try laptop.lab("start week2 --swift")
+    try laptop.write("// all", to: "week2/Sources/Store/Code.swift")
+    try laptop.write(laptop.read("week1/SUBMISSION.md"), to: "week2/SUBMISSION.md")
+    try laptop.lab("submit hw1 --send")
+    try workshop.waitForIntake(of: 1)
+    // After a restart, the board's first review already includes both weeks.
+    try workshop.restart()
+    try #require(try LabProcess.waitUntil { try workshop.warnings().contains("Boo Kim") })
+    #expect(try workshop.warnings().ranges(of: "Held in hw1").count == 1)
+  }
 }
