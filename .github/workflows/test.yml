@@ -118,7 +118,7 @@ jobs:
     timeout-minutes: 30
     container: debian:13
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends swiftlang libc6-dev
+      - run: apt-get update && apt-get install -y --no-install-recommends swiftlang libc6-dev python3
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
