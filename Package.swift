@@ -214,7 +214,8 @@ let grading: [Target] = [
   module(
     "Grading/Decisions",
     [
-      "Curriculum", "GradePolicy", "GradebookDatabase", "Intake", "Languages", "Platform", "Rosters",
+      "Curriculum", "GradePolicy", "GradebookDatabase", "Intake", "Languages", "Localization", "Platform",
+      "Rosters",
       "Runner", "Settings", "SharedRecords", "TerminalOutput",
     ], settings: unoptimised),
   module(

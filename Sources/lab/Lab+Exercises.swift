@@ -1,63 +1,135 @@
+import ArgumentParser
 import CourseFolder
 import Curriculum
 import Foundation
+import Localization
 import Platform
 import Projects
 import Synchronization
 import TerminalOutput
 import Weeks
 
-/// Which exercises a command sees.
+/// Which exercises a command sees, and whether their checks run.
 extension Lab {
   private struct Exercises {
-    var classFolder: URL? = ExerciseCatalog.classFolder(around: currentFolder)
+    var classFolder: ClassFolder? = ClassFolder(around: currentFolder)
     /// A student's project keeps its name when a later `lab` brings an exercise that is called so too.
     var projects: [String] = (try? Course.containing(currentFolder)).map(ProjectFolder.all)?.map(\.week) ?? []
+    /// True until a command that may run checks has been parsed.
+    var onlyLooks: Bool = true
+    /// Whether this command has trusted the folder, even if that could not be saved.
+    var isTrusted: Bool = false
+    /// A worker or a background command leaves the warnings to the command that started it.
+    var warns: Bool = true
     var catalog = ExerciseCatalog()
     var isLoaded: Bool = false
     var reported: Set<Text> = []
 
+    private var access: ExerciseCatalog.Access {
+      guard let classFolder, let first = classFolder.exercises.first else { return .run }
+      let path = first.deletingLastPathComponent().path.pathFromCurrentFolder
+      guard isTrusted || classFolder.isTrusted else {
+        return .read(
+          """
+          the checks in \(path) may be a student's, so lab does not run them.
+            If they are yours, run this beside that folder: lab verify \(Screen.harmless(first.lastPathComponent)) --trust
+          """)
+      }
+      return onlyLooks
+        ? .read("its manifest is missing or damaged. Running lab verify on it writes one") : .run
+    }
+
     mutating func loadIfNeeded() {
-      if !isLoaded { catalog.load(classFolder: classFolder, beside: Suites.all) }
+      if !isLoaded { catalog.load(classFolder, access: access, beside: Suites.all) }
       isLoaded = true
+    }
+
+    var warnings: [Text] {
+      let broken = catalog.problems.sorted { $0.key < $1.key }.map { name, problem -> Text in
+        "the exercise \(Screen.harmless(name)) cannot run: \(problem)"
+      }
+      return broken
+        + catalog.changed.map { "\($0) is shown as it was before its last edit. Update: lab verify \($0)" }
     }
   }
 
   private static let exercises = Mutex(Exercises())
 
-  /// The weeks, and then the exercises. One with a mistake is left out with a warning, so that it stops no other work.
+  /// The weeks, and then the exercises. One with a mistake causes a warning, and stops no other work.
   static var suites: [Suite] {
     exercises.withLock { state in
       state.loadIfNeeded()
-      for (name, problem) in state.catalog.problems where state.reported.insert(problem).inserted {
-        Screen.warn("the exercise \(Screen.harmless(name)) is left out: \(problem)")
+      for warning in state.warnings where state.warns && state.reported.insert(warning).inserted {
+        Screen.warn(warning)
       }
       return Suites.all + state.catalog.suites.filter { !state.projects.contains($0.week) }
     }
   }
 
-  /// The same with the exercises as their files are now.
+  /// The same with the exercises as their files are now. The caller reports their problems.
   static func currentSuites() -> [Suite] {
-    exercises.withLock { $0.isLoaded = false }
+    exercises.withLock { state in
+      state.isLoaded = false
+      state.warns = false
+    }
     return suites
   }
 
-  /// Throws the mistake of the exercise with this name, if it has one.
-  static func requireValidExercise(named name: String) throws(UsageError) {
-    let problem = exercises.withLock { state in
+  /// What is wrong with each exercise that could not be loaded, by its name.
+  static var exerciseProblems: [String: Text] {
+    exercises.withLock { state in
       state.loadIfNeeded()
-      return state.catalog.problems[name]
+      return state.catalog.problems
     }
-    if let problem { throw UsageError(problem) }
+  }
+
+  /// Lets a command run the checks of a trusted folder, unless it only looks at the course.
+  static func prepareExercises(for command: any ParsableCommand) {
+    let looking: [any ParsableCommand.Type] = [
+      ReadCommand.self, StatusCommand.self, DoctorCommand.self, HintCommand.self, JoinCommand.self,
+      ReportCommand.self,
+    ]
+    exercises.withLock { state in
+      state.onlyLooks = looking.contains { $0 == type(of: command) }
+      state.warns = type(of: command).configuration.shouldDisplay
+      state.isLoaded = false
+    }
+  }
+
+  /// Trusts the class's folder if it has the exercise that the user has named, unless it may be a submission.
+  static func trustFolder(ofExercise word: String, evenIfSubmitted: Bool = false) {
+    let name = word.lowercased().trimmingCharacters(in: ["/"])
+    guard let folder = exercises.withLock({ $0.classFolder }),
+      folder.exercises.map(\.lastPathComponent).contains(name)
+    else { return }
+    if evenIfSubmitted || !folder.mayBeSubmission { trust(folder) }
   }
 
   /// Uses the exercises beside a gradebook or `course.yaml`, whatever the current folder is. With nil, only installed ones.
   static func useExercises(beside file: String?) {
+    let folder = file.map { ClassFolder(URL(fileURLWithPath: $0.absolutePath.parentPath)) }
     exercises.withLock { state in
-      let folder = file.map { URL(fileURLWithPath: $0.absolutePath.parentPath) }
-      state.isLoaded = state.isLoaded && folder?.path == state.classFolder?.path
-      state.classFolder = folder
       state.projects = []
+      guard folder != state.classFolder else { return }
+      state.classFolder = folder
+      state.isLoaded = false
+      state.isTrusted = false
     }
+    if let folder, !folder.mayBeSubmission { trust(folder) }
+  }
+
+  private static func trust(_ folder: ClassFolder) {
+    // Without a home folder, as in an autograder, the trust lasts for this command.
+    if !folder.exercises.isEmpty { try? folder.trust() }
+    exercises.withLock { state in
+      state.isLoaded = state.isLoaded && state.isTrusted
+      state.isTrusted = true
+    }
+  }
+
+  /// Throws if an exercise cannot run. Otherwise it updates the student's unedited copies of its fixed files.
+  static func prepareToRun(_ suite: Suite, in course: Course) throws {
+    try suite.requireRunnable()
+    for line in try course.updateFixedFiles(of: suite) { Screen.note(line) }
   }
 }

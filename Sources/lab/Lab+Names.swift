@@ -33,7 +33,6 @@ extension Lab {
   /// The suite that a word means: "week1", its number or its title; "week1/" as well, which a shell makes of it.
   static func suite(_ word: String) throws(UsageError) -> Suite {
     let wanted = word.lowercased().trimmingCharacters(in: ["/"])
-    try requireValidExercise(named: wanted)
     let suites = suites
     let found =
       suites.first { $0.week == wanted }
@@ -42,6 +41,7 @@ extension Lab {
           || suite.week == "week" + wanted
       }
     if let found { return found }
+    if let problem = exerciseProblems[wanted] { throw UsageError(problem) }
     let weeks = suites.map { "\($0.week) (\($0.title))" }.joined(by: ", ")
     // An unknown number is equally close to every week.
     let candidates = wanted.wholeMatch(of: /week[0-9]/) == nil ? suites : []
@@ -120,6 +120,10 @@ extension Lab {
     if let suite = currentWeek(in: course) { return suite }
     let current = agenda?.currentWeek
     guard let suite = started.first(where: { $0.week == current }) ?? started.last else {
+      for (name, problem) in exerciseProblems
+      where FileManager.default.fileExists(atPath: course.folder.appendingPathComponent(name).path) {
+        throw UsageError(problem)
+      }
       throw CourseError.notStarted(week: Suites.all[0].week, folder: course.folder.path)
     }
     return suite

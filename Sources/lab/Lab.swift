@@ -23,6 +23,7 @@ import WorkshopClient
     ProgressLine.showLabKitCompilation()
     do {
       var command = try CommandParser.parse(Array(CommandLine.arguments.dropFirst()))
+      prepareExercises(for: command)
       defer { showReplies(after: command) }
       try command.run()
     } catch is VerificationFailure {

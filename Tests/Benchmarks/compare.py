@@ -1,8 +1,8 @@
 """Compares the processor time and memory of two installations of lab, by running them in turn.
 
 Usage: python3 Tests/Benchmarks/compare.py OLD_LAB NEW_LAB [PART]...
-The parts are python, swift, grading-week0 and grading-week1. It needs `perf`, which also counts
-the processes in sandboxes.
+The parts are python, swift, grading-week0 and grading-week1, or one stage in Python, such as 1C.
+It needs `perf`, which also counts the processes in sandboxes.
 """
 
 import shutil
@@ -17,7 +17,14 @@ from statistics import median
 from typing import NamedTuple
 
 SOLUTIONS = Path(__file__).resolve().parents[2] / "Solutions"
-STAGES = {"week0": "week0", "1A": "week1", "2C": "week2", "3B": "week3", "4B": "week4"}
+STAGES = {
+    "week0": "week0",
+    "1A": "week1",
+    "1C": "week1",
+    "2C": "week2",
+    "3B": "week3",
+    "4B": "week4",
+}
 
 
 class Cost(NamedTuple):
@@ -126,6 +133,8 @@ def main(old: str, new: str, *parts: str) -> None:
             ]
             if part.startswith("grading-"):
                 compare_grading(labs, part.removeprefix("grading-"))
+            elif part in STAGES:
+                compare_stage(labs, "python", part)
             else:
                 for stage in STAGES if part == "python" else ["1A"]:
                     compare_stage(labs, part, stage)

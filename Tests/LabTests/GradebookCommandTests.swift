@@ -1,5 +1,6 @@
 import Foundation
 import GradebookDatabase
+import Intake
 import Localization
 import SharedRecords
 import TestSupport
@@ -16,6 +17,7 @@ struct GradebookCommandTests {
       Student(id: "s1", name: "Ana Lee", email: "ana@example.org"),
       Student(id: "s2", name: String(repeating: "김민수 ", count: 20)), Student(id: "s3", name: "Bo"),
     ])
+    let version = try #require(try Term().open().checks.versions["week1"]).stored
     for (student, points) in [("s1", 5), ("s2", 0)] {
       let digest = "digest of \(student)"
       _ = try gradebook.receive(
@@ -26,7 +28,7 @@ struct GradebookCommandTests {
       let new = NewAttempt(
         week: "week1", digest: digest,
         conditions: GradingConditions(
-          seedKey: "k", seedsPerScenario: 9, suiteVersion: "1", isSandboxed: true),
+          seedKey: "k", seedsPerScenario: 9, suiteVersion: version, isSandboxed: true),
         sandbox: "bubblewrap", labVersion: "0", labKitVersion: "1",
         stages: [StageOutline(id: "1A", title: "Leader election", maxPoints: 5, isBonus: false)],
         reason: "first")

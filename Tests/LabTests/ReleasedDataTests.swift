@@ -10,7 +10,7 @@ struct ReleasedDataTests {
       Document(String(contentsOf: file, encoding: .utf8)).top["students"] as? [[String: Any]])
     return try students.map { student in
       let week = try #require((student["weeks"] as? [[String: Any]])?.first)
-      return NSDictionary(dictionary: week.filter { !["held", "timeSource"].contains($0.key) })
+      return NSDictionary(dictionary: week.filter { !["held", "timeSource", "outdated"].contains($0.key) })
     }
   }
 
@@ -45,7 +45,9 @@ struct ReleasedDataTests {
     let documents = try ["expected.json", "now.json"].map { name in
       var top = try Document(text(name)).top.filter { $0.key != "assignments" }
       top["students"] = try #require(top["students"] as? [[String: Any]]).map {
-        $0.filter { $0.key != "assignments" }
+        var student = $0.filter { $0.key != "assignments" }
+        student["weeks"] = ($0["weeks"] as? [[String: Any]])?.map { $0.filter { $0.key != "outdated" } }
+        return student
       }
       return NSDictionary(dictionary: top)
     }

@@ -9,9 +9,16 @@ from labkit.project._project import _listed
 
 
 class Exercise:
-    """`checks.py` assigns one to the variable `exercise`."""
+    """`checks.py` assigns one to the variable `exercise`.
 
-    def __init__(self, title: str) -> None:
+    `library` names the starter's files that stay the course's, by their paths from the contract.
+    """
+
+    def __init__(self, title: str, *, library: str | Iterable[str] = ()) -> None:
+        self._library = [
+            _arguments.matching("a library's file", name, r"[\w+./-]+", "a file's name")
+            for name in _listed(library)
+        ]
         self._title = _arguments.title(title)
         self._stages: dict[str, dict[str, Any]] = {}
         self._programs: list[Program] = []
@@ -69,6 +76,7 @@ class Exercise:
                 raise ValueError(f"the stage {stage} needs a public scenario")
         return {
             "title": self._title,
+            "library": self._library or None,
             "stages": list(self._stages.values()),
             "checks": [self._listed_check(check) for check in self._checks],
             "scenarios": [self._listed_scenario(scenario) for scenario in scenarios],

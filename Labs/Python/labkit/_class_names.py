@@ -1,7 +1,6 @@
 """How an encoded value names its class."""
 
 import sys
-from typing import Any
 from zlib import crc32
 
 from labkit import _errors
@@ -15,11 +14,32 @@ _classes: dict[bytes, type] = {}
 _names: dict[bytes, bytes] = {}
 
 
+# Set in a graded program, where another process decodes each value.
+requires_importable: bool = False
+
+
+def _lookup(module: object, path: str) -> object:
+    for part in path.split("."):
+        module = getattr(module, part, None)
+    return module
+
+
+def _importable_path(kind: type) -> str | None:
+    """Where its module has a class. After `A = namedtuple("B", …)`, that is not its own name."""
+    module = sys.modules.get(str(kind.__module__))
+    if _lookup(module, kind.__qualname__) is kind:
+        return kind.__qualname__
+    variables: dict[str, object] = getattr(module, "__dict__", {})
+    return next((name for name, value in variables.items() if value is kind), None)
+
+
 def _full_name(kind: type) -> bytes:
-    return f"{kind.__module__}:{kind.__qualname__}".encode()
+    return f"{kind.__module__}:{_importable_path(kind) or kind.__qualname__}".encode()
 
 
 def name_of(kind: type) -> bytes:
+    if requires_importable and _importable_path(kind) is None:
+        raise _errors.unnamed_class(kind.__qualname__)
     name = _full_name(kind)
     while _classes.setdefault(name, kind) is not kind:
         name += b"'"
@@ -32,10 +52,8 @@ def class_named(name: bytes) -> type:
     module, _, path = name.decode().partition(":")
     try:
         __import__(module)
-        found: Any = sys.modules[module]
-        for part in path.split("."):
-            found = getattr(found, part)
-    except (ImportError, AttributeError):
+        found = _lookup(sys.modules[module], path)
+    except ImportError:
         found = None
     if not isinstance(found, type):
         raise _errors.unknown_class(path)

@@ -100,6 +100,13 @@ def unknown_class(name: str) -> NodeError:
     return NodeError("cannot decode a {0}: define it at the top level of its module", name)
 
 
+def unnamed_class(name: str) -> NodeError:
+    return NodeError(
+        "another process cannot find the class {0}: define it once, at the top level of its module",
+        name,
+    )
+
+
 def undecodable(count: int) -> NodeError:
     return NodeError("these {0} bytes were not encoded from your current classes", count)
 

@@ -32,10 +32,13 @@ extension Course {
     }
     let beside = unusedFolder(suite.week + ".new")
     var changes: [Change] = []
+    let editedFixed = editedFixedFiles(of: suite)
     for file in try Starter(suite, in: courseFiles).files {
       let new = file.contents
-      let before = try? Data(contentsOf: handedOut(file.name, of: suite))
       let own = try? Data(contentsOf: week.appendingPathComponent(file.name))
+      // A fixed file is offered for as long as the student's copy differs.
+      let before =
+        editedFixed.contains(file.name) ? own : try? Data(contentsOf: handedOut(file.name, of: suite))
       if new == before { continue }
       if own == nil && before == nil {
         try Self.writeWhole(new, to: week.appendingPathComponent(file.name))

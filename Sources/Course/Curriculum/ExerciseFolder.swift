@@ -1,38 +1,41 @@
 import CourseFiles
 import Foundation
 import Languages
+import Localization
 import Platform
 
 /// The files of an exercise. `lab read exercises` describes them.
-package struct ExerciseFolder: Sendable {
+package struct ExerciseFolder: Sendable, Equatable {
   /// The folder of all exercises, beside `course.yaml` and among the course's files.
   package static let parentName: String = "exercises"
   /// What the checks declare, so that a command can list the stages without running them.
   package static let manifestName: String = "manifest.json"
 
-  /// Nothing else is handed out, so a file that `lab` does not know stays private.
-  private static let publicNames: [String] = [
-    "README.md", "README.ko.md", "Handout", "Hints", "Messages", "steps.tsv", "starter",
-    CheckProgram.mainFile, CheckProgram.providedFile,
-  ]
+  /// The id of the requirement that replies and outputs have the contract's types.
+  package static let contractRequirementID: String = "values-fit-the-contract"
 
   /// The folder itself.
   package let url: URL
   /// The contract, the checks and the provided nodes as they were read, by their paths. Later edits do not affect a run.
   package private(set) var sources: [String: String] = [:]
+  /// The starter's source files as they were read: by the language's id, and then by their paths in a student's folder.
+  package private(set) var starters: [String: [String: Data]] = [:]
+  /// The files in the student's module that stay the course's, like the contract.
+  package var library: [String] = []
+  /// The names that it had before, which older submissions still use.
+  package var formerNames: [String] = []
+  /// Why its checks cannot run. Its stages are then those of the last manifest.
+  package var problem: Text?
 
   /// The exercise's name.
   package var name: String { url.lastPathComponent }
   /// The student's module: "LeaderElection" for "leader-election".
   package var module: String { Self.module(of: name) }
+  /// Whether it has checks that students do not get.
+  package var hasPrivateChecks: Bool { sources[CheckProgram.privateFile] != nil }
 
-  private var hasPrivateChecks: Bool { sources[CheckProgram.privateFile] != nil }
-
-  /// Changes with the `sources`, and so whenever a verdict may.
-  package var digest: String {
-    let parts = sources.sorted { $0.key < $1.key }.flatMap { [$0.key, $0.value] }
-    return String(SHA256.hexadecimal(parts.joined(separator: "\0").utf8).prefix(16))
-  }
+  /// Changes with the `sources`.
+  package var digest: String { Self.digest(of: sources) }
 
   /// Whether it came with `lab`, and is not in a class's folder.
   package var isInstalled: Bool { url.path == Self.installedParent?.appendingPathComponent(name).path }
@@ -40,17 +43,37 @@ package struct ExerciseFolder: Sendable {
   /// The folder of the exercises that came with `lab`.
   package static var installedParent: URL? { try? CourseFiles.folder().appendingPathComponent(parentName) }
 
-  /// Reads the sources in a folder.
-  package init(_ url: URL) throws {
+  /// Reads the sources in a folder. A file that cannot be read becomes its `problem`.
+  package init(_ url: URL) {
     self.url = url
-    let language = CheckProgram.language
+    do {
+      try readChecks()
+      try readStarters()
+    } catch {
+      problem = Text(describing: error)
+    }
+  }
+
+  private mutating func readChecks() throws {
+    let layout = CheckProgram.language.layout
     let contract =
-      "starter/\(language.id)/" + language.layout.folder(ofModule: module) + CheckProgram.contractFile
+      "starter/\(CheckProgram.language.id)/" + layout.folder(ofModule: module) + layout.contractFile
     let optional = [CheckProgram.providedFile, CheckProgram.privateFile].filter {
       FileManager.default.fileExists(atPath: url.appendingPathComponent($0).path)
     }
-    for path in [contract, CheckProgram.mainFile] + optional {
+    for path in optional + [CheckProgram.mainFile, contract] {
       sources[path] = try DecodedText.withUnixLineEnds(of: url.appendingPathComponent(path))
+    }
+  }
+
+  private mutating func readStarters() throws {
+    for language in ProgrammingLanguages.all {
+      let layout = language.layout
+      let folder = url.appendingPathComponent("starter/\(language.id)/\(layout.sourceFolder)")
+      for path in (try? SourceFiles.all(in: folder)) ?? [] where path.hasSuffix(layout.sourceSuffix) {
+        starters[language.id, default: [:]][layout.sourceFolder + path] =
+          try Data(contentsOf: folder.appendingPathComponent(path))
+      }
     }
   }
 
@@ -65,27 +88,15 @@ package struct ExerciseFolder: Sendable {
     return parent.appendingPathComponent("\(kind)/\(language.id)")
   }
 
-  /// Writes what students get into `exercises/NAME` in a folder, and returns that copy.
-  @discardableResult
-  package func copy(into parent: URL, withPrivateChecks: Bool) throws -> URL {
-    let target = parent.appendingPathComponent("\(Self.parentName)/\(name)")
-    try FileManager.default.makeEmptyFolder(at: target)
-    // The manifest lists the private scenarios too.
-    let isWhole = withPrivateChecks || !hasPrivateChecks
-    let names = Self.publicNames + (isWhole ? [CheckProgram.privateFile, Self.manifestName] : [])
-    for path in Set(try SourceFiles.all(in: url) + sources.keys)
-    where names.contains(String(path.prefix { $0 != "/" })) && !Self.isEditorBackup(path) {
-      let file = target.appendingPathComponent(path)
-      try FileManager.default.createDirectory(
-        at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-      try (sources[path].map { Data($0.utf8) } ?? Data(contentsOf: url.appendingPathComponent(path))).write(
-        to: file)
-    }
-    return target
+  static func digest(of files: [String: String]) -> String {
+    let parts = files.sorted { $0.key < $1.key }.flatMap { [$0.key, $0.value] }
+    return String(SHA256.hexadecimal(parts.joined(separator: "\0").utf8).prefix(16))
   }
+}
 
-  /// A starter is often made from the solution, which its backup then still has.
-  private static func isEditorBackup(_ path: String) -> Bool {
-    ["~", "#", ".bak", ".orig", ".rej"].contains(where: path.hasSuffix)
+extension Suite {
+  /// Throws if this is an exercise whose checks cannot run.
+  package func requireRunnable() throws(UsageError) {
+    if let problem = exercise?.problem { throw UsageError(problem) }
   }
 }

@@ -61,7 +61,7 @@ public struct Suite: WeekPackage {
   /// The executable product that `lab` builds.
   public let product: String
   /// The student's modules, looked through for what a node may not use.
-  public let modules: [String]
+  public package(set) var modules: [String]
   public package(set) var stages: [Stage]
   /// Every requirement that a scenario of this week may find broken.
   public let requirements: [Requirement]

@@ -7,6 +7,8 @@ extension SuiteSession {
   /// A check runs its seeds apart, which takes about twelve times as long as together; with fewer seeds than this it
   /// would cost more than the scenario itself. Whoever asks for a single seed is another matter: he looks into it.
   private static var fewestSeedsForCheck: Int { 20 }
+  private static var freshBootChecksPerStage: Int { 3 }
+  private var hasSeedsForCheck: Bool { seeds.map { $0 == 1 || $0 >= Self.fewestSeedsForCheck } ?? true }
   /// A whole week has several stages, so one check per stage is enough there.
   private var checkedScenariosPerStage: Int { only.isEmpty ? 1 : 2 }
 
@@ -14,9 +16,22 @@ extension SuiteSession {
   func checked(_ scenarios: [Scenario]) -> Set<String> {
     guard checksIsolation, !isQuick else { return [] }
     var stream = RandomStream(seed: Mixing.combine(runner.baseSeed, stableHash(scenarios.first?.id ?? "")))
-    let isEnough = seeds.map { $0 == 1 || $0 >= Self.fewestSeedsForCheck } ?? true
-    let eligible = scenarios.filter { isEnough && $0.ordinarySeeds >= Self.fewestSeedsForCheck }
+    let eligible = scenarios.filter { hasSeedsForCheck && $0.ordinarySeeds >= Self.fewestSeedsForCheck }
     return Set(stream.shuffled(eligible).prefix(checkedScenariosPerStage).map(\.id))
+  }
+
+  /// Repeats one seed with a restart as the grader runs it, in the first few scenarios of a stage that have one.
+  func checkingFreshBoots(of result: ScenarioResult, after earlier: [ScenarioResult]) -> ScenarioResult {
+    let isAmongFirst = earlier.count { $0.restartSample != nil } < Self.freshBootChecksPerStage
+    guard !isQuick, hasSeedsForCheck, isAmongFirst, result.outcome == .passed,
+      let sample = result.restartSample
+    else { return result }
+    var result = result
+    result.add(
+      IsolationCheck(runner).findingOfFreshBoots(
+        in: result.scenario, seed: sample.seed, digest: sample.digest),
+      seed: sample.seed)
+    return result
   }
 
   /// The result with what a second look at it says: whether its seeds can be repeated, and where a program ended.
@@ -26,17 +41,8 @@ extension SuiteSession {
     switch result.outcome {
     case .passed:
       guard checksIsolation, let sample = result.sample else { return result }
-      switch check.finding(for: result.scenario, seed: sample.seed, digest: sample.digest) {
-      case .nonDeterministic(let message, let parting):
-        result.outcome = .nonDeterministic
-        result.message = message
-        result.parting = parting
-        result.failingSeed = sample.seed
-        result.nodeCount = SuiteRunner.configuration(result.scenario, seed: sample.seed).nodes
-        result.seedsFailed = 1
-      case .hashOrder(let message): result.remark = message
-      case nil: break
-      }
+      result.add(
+        check.finding(for: result.scenario, seed: sample.seed, digest: sample.digest), seed: sample.seed)
     case .failed:
       // What a scattered scenario finds is never the same twice.
       guard let seed = result.failingSeed, !result.scenario.isScattered else { return result }
@@ -61,5 +67,22 @@ extension SuiteSession {
     default: break
     }
     return result
+  }
+}
+
+extension ScenarioResult {
+  /// Adds what an isolation check found in a seed that had passed.
+  fileprivate mutating func add(_ finding: IsolationCheck.Finding?, seed: UInt64) {
+    switch finding {
+    case .nonDeterministic(let message, let parting):
+      outcome = .nonDeterministic
+      self.message = message
+      self.parting = parting
+      failingSeed = seed
+      nodeCount = SuiteRunner.configuration(scenario, seed: seed).nodes
+      seedsFailed = 1
+    case .hashOrder(let message): remark = message
+    case nil: break
+    }
   }
 }

@@ -87,6 +87,7 @@ public struct SuiteSession {
           ?? (mayWait ? sample(scenario, runs) : runs.run(scenario, seeds: seeds))
         if checksIsolation, scenario.id != early?.scenario.id, !result.isPostponed {
           result = doubted(result, checksIsolation: checked.contains(scenario.id))
+          result = checkingFreshBoots(of: result, after: ended)
         }
         if isQuick { result = Self.provisional(result) }
         ended.append(result)

@@ -14,6 +14,12 @@ public struct SourceLayout: Sendable {
   package var docComment: String = "///"
   /// The words that come before the name of a function or a property where it is declared.
   package var functionKeywords: Set<String> = ["func", "var"]
+  /// The file in an exercise's module that has its requests and replies.
+  package var contractFile: String = "Contract.swift"
+  /// Returns a source file's text for another name of its own module. Swift's files do not mention that name.
+  package var renamingModule: @Sendable (_ text: String, _ old: String, _ new: String) -> String = {
+    text, _, _ in text
+  }
   /// The file that editors and test runners read: "Package.swift".
   public let manifest: String
   /// The names of folders that its tools generate. They are never read, copied or submitted.

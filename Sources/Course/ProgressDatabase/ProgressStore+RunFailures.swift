@@ -23,6 +23,12 @@ public struct RunFailure: Sendable, Equatable {
 }
 
 extension ProgressStore {
+  /// Whether the run that found a failure had a process per node.
+  package func wasFoundApart(failure: Int64) throws -> Bool {
+    let sql = "SELECT run.mode FROM failure JOIN run ON run.id = failure.run WHERE failure.id = ?"
+    return try read { try String.fetchOne($0, sql: sql, arguments: [failure]) } == "apart"
+  }
+
   /// The latest runs of some weeks that have any result, the newest first.
   public func runFailures(in weeks: [String], limit: Int) throws -> [RunFailure] {
     try read { database in

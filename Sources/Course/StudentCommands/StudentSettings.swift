@@ -29,7 +29,11 @@ package struct StudentSettings {
     }
     .first(where: FileManager.default.fileExists)
     exists = path != nil
-    settings = try path.map { try Self.settings(at: $0, weeks: all) } ?? CourseSettings()
+    // The server has checked its settings, so an unknown name there is an exercise that this lab lacks.
+    let isFromServer = path?.parentPath == course.workshopFolder.path
+    settings =
+      try path.map { try Self.settings(at: $0, weeks: all, skipsUnknownWork: isFromServer) }
+      ?? CourseSettings()
     schedule = Schedule(settings, weeks: all)
   }
 
@@ -56,10 +60,13 @@ package struct StudentSettings {
 
   private var weeks: [CourseWeek] { schedule.course }
 
-  private static func settings(at path: String, weeks: [CourseWeek]) throws -> CourseSettings {
+  private static func settings(at path: String, weeks: [CourseWeek], skipsUnknownWork: Bool) throws
+    -> CourseSettings
+  {
     do {
       let text = try DecodedText(InputData.contents(ofFile: path)).text
-      return try CourseSettings(text, file: CourseSettings.fileName, course: weeks)
+      return try CourseSettings(
+        text, file: CourseSettings.fileName, course: weeks, skipsUnknownWork: skipsUnknownWork)
     } catch let problem as FileProblem {
       throw SettingsError(file: path, line: problem.line, words: problem.reason)
     }

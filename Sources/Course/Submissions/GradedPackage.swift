@@ -19,7 +19,7 @@ public enum GradedPackage {
     try files.createDirectory(at: course.hidden, withIntermediateDirectories: true)
     _ = try course.refreshLabKit(from: resources)
     let starter = try suite.codeFolder(in: suite.starterFolder())
-    var contents = sources
+    var contents = ExerciseSubmission(sources, for: suite)?.gradedFiles ?? sources
     // The manifest names the tests, and is refused where they are missing.
     for path in try SourceFiles.all(in: starter)
     where path == layout.manifest || path.hasPrefix(layout.testFolder)

@@ -8,7 +8,16 @@ struct SubmittedWeek {
 
   init(in submitted: SubmittedFiles, of suite: Suite) {
     self.submitted = submitted
-    languages = suite.languages.map { WeekCopies(in: submitted, of: suite.written(in: $0)) }
+    // Work from before an exercise was renamed has the former module.
+    let formerModules = (suite.exercise?.formerNames ?? []).map { [ExerciseFolder.module(of: $0)] }
+    let versions = ([suite.modules] + formerModules).map { modules in
+      var suite = suite
+      suite.modules = modules
+      return suite.languages.map { WeekCopies(in: submitted, of: suite.written(in: $0)) }
+    }
+    let present = versions.filter { $0.contains { !$0.roots.isEmpty } }
+    let withWork = present.count > 1 ? present.first { $0.contains(where: \.hasWork) } : nil
+    languages = withWork ?? present.first ?? versions[0]
   }
 
   /// Whether there is no copy at all.

@@ -101,6 +101,7 @@ struct WeekCopies {
   }
 
   func isStarter(_ root: String) -> Bool {
+    if let submission = ExerciseSubmission(sources(in: root), for: suite) { return submission.isStarter }
     let key = suite.week + "/" + suite.language.id
     let starter = Self.starters.withLock { starters in
       if starters[key] == nil { starters[key] = try? GradedPackage.starter(of: suite) }

@@ -61,6 +61,9 @@ enum Canary {
         throw LabError("the canary scenario always fails, but its failure did not reach \(what)")
       }
     }
+    if let error = results.flatMap(\.scenarios).first(where: { $0.outcome == .labError })?.message {
+      throw LabError(translatable: error)
+    }
     try require(report.outcome == .failed && report.points == 0, "the verdict")
     try require(lines.count == 1 && lines[0].contains("✘"), "the screen")
     try require(report.outcome.exitCode == 1, "the exit code")

@@ -38,6 +38,7 @@ extension Verifier {
         do { try check(suite, base) } catch is VerificationFailure { isSound = false }
       }
     }
+    do { try verifySecrets(of: suite) } catch is VerificationFailure { isSound = false }
     Screen.say(isSound ? "\n\(suite.week) is sound." : "\n\(suite.week) is not sound: see each ✘ above.")
     guard isSound else { throw VerificationFailure() }
     Screen.say("To look for bugs that no check notices: lab verify \(suite.week) --generate 20")
@@ -56,6 +57,13 @@ extension Verifier {
     guard !problems.isEmpty else { return Screen.say("✔ " + claim) }
     for problem in problems { Screen.say("✘ " + problem) }
     throw VerificationFailure()
+  }
+
+  private func verifySecrets(of suite: Suite) throws {
+    guard let exercise = suite.exercise, !exercise.isInstalled else { return }
+    let secrets = try ExerciseSecrets(of: exercise)
+    if let warning = secrets.unknownFilesWarning { Screen.warn(warning) }
+    try report("students get no copy of the solution or of the private checks", problems: secrets.leaks())
   }
 
   private func verifyRepetition(_ suite: Suite, _ base: UInt64) throws {

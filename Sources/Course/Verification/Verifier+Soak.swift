@@ -18,7 +18,8 @@ extension Verifier {
       guard !chosen.isEmpty else { continue }
       Screen.say(verbatim: soaked.name == Design.referenceName ? "the solution" : soaked.name)
       let program = try WeekBuild(suite, in: soaked.course(of: suite), configuration).build()
-      let runner = SuiteRunner(program: program, baseSeed: base, mode: .verification(isApart: apart))
+      let runner = SuiteRunner(
+        program: program, baseSeed: base, mode: .verification(isApart: apart, hasFreshBoots: apart))
       results += try SuiteSession(suite: suite, runner: runner, seeds: seeds ?? 10_000, runsAll: true) {
         event in
         guard case .scenarioEnded(_, let result) = event else { return }

@@ -38,7 +38,8 @@ package struct Verifier {
     try Canary.check(suite, program: program, baseSeed: base)
     let started = ContinuousClock.now
     let screen = TestScreen()
-    let mode = RunMode.verification(isApart: isApart, keeping: showsCoverage ? .coverage : nil)
+    let mode = RunMode.verification(
+      isApart: isApart, hasFreshBoots: isApart, keeping: showsCoverage ? .coverage : nil)
     let runner = SuiteRunner(program: program, baseSeed: base, mode: mode) { screen.progress.advance(to: $0) }
     let session = SuiteSession(suite: suite, runner: runner, only: only, seeds: seeds, runsAll: true) {
       screen.show($0)

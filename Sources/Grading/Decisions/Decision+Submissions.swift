@@ -67,13 +67,15 @@ extension Decision {
     return try [words] + status()
   }
 
-  /// Accepts that the student's held files cannot be read, or fail with the grader's toolchain.
+  /// Accepts that the student's held files cannot be read, or fail with the grader's toolchain or the course's contract.
   package func acceptHolds() throws -> [String] {
     var count = try item.submissionScopes.reduce(0) {
       $0 + (try gradebook.acceptHolds(student: student.id, in: $1, reason: reason))
     }
-    let failed = Set(
-      try rows().flatMap { $0.pieces(of: item) }.flatMap(\.versionDoubts).map(\.submission.digest))
+    let doubted = try rows().flatMap { $0.pieces(of: item) }.flatMap {
+      $0.versionDoubts.map(\.submission) + $0.contractDoubts.map(\.submission)
+    }
+    let failed = Set(doubted.map(\.digest))
     try gradebook.record(
       failed.sorted().map {
         Override(student: student.id, scope: item.scope, kind: .accepted(digest: $0), reason: reason)

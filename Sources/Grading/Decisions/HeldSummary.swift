@@ -34,7 +34,12 @@ public struct HeldSummary {
           if !doubts.contains(next) { doubts.append(next) }
         }
       }
-      let count = Set(holds.map(\.path)).count + untimed.count + failed.count
+      let mismatched = rows(with: .contract).flatMap { row in
+        row.pieces(of: item).flatMap(\.contractDoubts).reduce(into: [ContractDoubt]()) { doubts, next in
+          if !doubts.contains(next) { doubts.append(next) }
+        }
+      }
+      let count = Set(holds.map(\.path)).count + untimed.count + failed.count + mismatched.count
       guard count > 0 else { continue }
       let held = grades.rows.count { $0.cells[index].state == .held }
       lines.append(
@@ -52,6 +57,7 @@ public struct HeldSummary {
         }
       }
       for doubt in failed { add(doubt, in: item, names: names) }
+      for doubt in mismatched { add(doubt, in: item, names: names) }
       let unmatched = rows(with: .unmatchedFile).map(\.student.id)
       if !unmatched.isEmpty {
         lines += [
@@ -119,6 +125,16 @@ public struct HeldSummary {
       "    Install \(needed), and repeat your lab grade command on this machine "
         + "\(ProgrammingLanguages.named(doubt.language)?.toolsSelection ?? "with it"). Or:",
       "    keep the result:  lab gradebook accept \(submission.student.asShellWord) \(item.name)\(option) --reason \"…\"",
+    ]
+  }
+
+  private mutating func add(_ doubt: ContractDoubt, in item: GradeItem, names: [String: String]) {
+    let student = doubt.submission.student
+    lines += [
+      "", "  \(names[student] ?? student): \(doubt.submission.source)",
+      "    It fails with your \(doubt.files.joined(separator: ", ")), and was written for another version.",
+      "    Make your change compatible and grade again, or grade a corrected file. Or:",
+      "    keep the result:  lab gradebook accept \(student.asShellWord) \(item.name)\(option) --reason \"…\"",
     ]
   }
 

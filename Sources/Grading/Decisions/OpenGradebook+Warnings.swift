@@ -15,30 +15,51 @@ extension OpenGradebook {
 
   func warningsAboutRecords() throws -> [String] {
     try earlierTermWarnings() + lostMarkWarnings() + permissionWarnings()
+      + [skippedWorkWarning].compactMap(\.self)
   }
 
-  /// Names the private scenarios that were added after some of the work that counts was graded.
-  package func newScenarioWarnings(in grades: ClassGrades) throws -> [String] {
-    // Grading reports a mistake in the file.
-    guard let scenarios = try? privateScenarios() else { return [] }
-    let stages = suites.map(scenarios.added).flatMap(\.stages).filter {
-      $0.scenarios.contains(where: \.isPrivate)
+  /// Names the work that the settings have, and that is unknown while an exercise is broken.
+  package var skippedWorkWarning: String? {
+    let names = settings.settings.skippedNames
+    guard !names.isEmpty else { return nil }
+    return
+      "\(SettingsFile.name) names \(names.abbreviated()), which no working exercise has. Totals are incomplete."
+  }
+
+  /// For each assignment in the columns that has outdated grades: whose they are, why, and the command that grades them again.
+  package func outdatedWarnings(
+    in grades: ClassGrades, where isIncluded: (OutdatedResult) -> Bool = { _ in true }
+  ) -> [String] {
+    let assignments = grades.schedule.assignments.filter { item in
+      grades.columns.contains { item.overlaps($0.scope) }
     }
-    let required = Dictionary(stages.map { ($0.id, $0.scenarios.filter(\.isPrivate).map(\.id)) }) { $1 }
-    return try grades.schedule.assignments.filter { $0.stages.contains(where: required.keys.contains) }
-      .compactMap { item in
-        let scores = try scores(of: item)
-        let missing = grades.rows.map { row in
-          row.grade(in: item).stages.flatMap { stage -> [String] in
-            let run = scores[stage.digest ?? "", default: []].filter { $0.stage == stage.id }.map(\.scenario)
-            return run.isEmpty ? [] : required[stage.id, default: []].filter { !run.contains($0) }
-          }
-        }.filter { !$0.isEmpty }
-        guard !missing.isEmpty else { return nil }
-        return
-          "\(item.name): the work of \(missing.count.counted("student")) was graded without \(Set(missing.joined()).sorted().abbreviated()). "
-          + "Repeat lab grade \(item.scope.option)\(option), with --rejudge \"why\" if it is released."
+    let warnings = assignments.compactMap { item -> String? in
+      let rows = grades.rows.map {
+        (id: $0.student.id, results: $0.pieces(of: item).flatMap(\.grade.outdated).filter(isIncluded))
       }
+      .filter { !$0.results.isEmpty }
+      return rows.isEmpty ? nil : warning(about: Set(rows.flatMap(\.results)), of: rows.map(\.id), in: item)
+    }
+    do { _ = try privateScenarios() } catch {
+      return warnings + [
+        "\(error)\n  Until this is fixed, lab cannot tell whether the private scenarios have changed."
+      ]
+    }
+    return warnings
+  }
+
+  /// Says why some students' results in an assignment are outdated, and what to do.
+  package func warning(about results: Set<OutdatedResult>, of students: [String], in item: GradeItem)
+    -> String
+  {
+    let cause = results.contains { $0.cause == .checks } ? "the checks have changed" : "lab has changed"
+    let mark = results.allSatisfy(\.withholdsPoints) ? "" : " (*)"
+    let command = "lab grade \(item.scope.option)\(option)"
+    let advice =
+      results.contains(where: \.isReleased)
+      ? "To replace released results: \(command) --rejudge \"why\"" : "To grade again: \(command)"
+    return
+      "\(item.name): \(students.count.counted("outdated result"))\(mark), because \(cause): \(students.abbreviated(to: 3))\n  \(advice)"
   }
 
   private func permissionWarnings() -> [String] {

@@ -16,13 +16,35 @@ package struct OpenGradebook: Sendable {
   package let suites: [Suite]
   package let settings: SettingsFile
   package let schedule: Schedule
+  /// Decides which results are outdated.
+  package let checks: CurrentChecks
+  /// The path of the `lab` that grades.
+  package let program: String
+  /// The exercises, stages and scenarios that were renamed or removed.
+  package let renamings: [Renaming]
 
   /// Reads the settings. If `warns` is set, prints the warnings about them, and the grades that changed since the last command.
-  package init(_ gradebook: Gradebook, suites: [Suite], warns: Bool) throws {
+  ///
+  /// - Parameters:
+  ///   - brokenExercises: The names of those that cannot be loaded. The settings may name stages of them that are not known.
+  ///   - allowsMissingNames: Whether it opens although records belong to an exercise or a stage that the course lacks.
+  package init(
+    _ gradebook: Gradebook, suites: [Suite], warns: Bool, brokenExercises: Set<String> = [],
+    allowsMissingNames: Bool = false, program: String = CurrentProcess.programPath
+  ) throws {
+    let renamings = try gradebook.renamings()
     self.gradebook = gradebook
-    self.suites = suites
-    settings = try SettingsFile(beside: gradebook, weeks: suites.map(CourseWeek.init))
+    self.renamings = renamings
+    self.program = program
+    self.suites = suites.map { $0.withFormerNames(in: renamings) }
+    if !allowsMissingNames {
+      try MissingNames(in: gradebook, suites: suites).requireNone(except: brokenExercises)
+    }
+    settings = try SettingsFile(
+      beside: gradebook, weeks: suites.map(CourseWeek.init), skipsUnknownWork: !brokenExercises.isEmpty)
     schedule = Schedule(settings.settings, weeks: suites.map(CourseWeek.init))
+    checks = try CurrentChecks(
+      of: suites, adding: try? PrivateScenarios(beside: gradebook, course: suites), program: program)
     guard warns else { return }
     for warning in try settings.settings.warnings + warningsAboutRecords() {
       Screen.warn(Text(verbatim: warning))
@@ -66,16 +88,23 @@ package struct OpenGradebook: Sendable {
     return assignment?.scope ?? Scope(week: schedule.course.first { !$0.isOptional }?.week ?? "WEEK")
   }
 
+  /// The class's records, with the outdated results marked.
+  package func records(assuming rejudgings: [Rejudging] = []) throws -> ClassRecords {
+    var records = try gradebook.classRecords(assuming: rejudgings)
+    checks.mark(Array(records.results.keys), in: &records)
+    return records
+  }
+
   package func grades(assuming rejudgings: [Rejudging] = []) throws -> ClassGrades {
     ClassGrades(
-      try gradebook.classRecords(assuming: rejudgings), settings: settings.settings, weeks: schedule.course)
+      try records(assuming: rejudgings), settings: settings.settings, weeks: schedule.course)
   }
 
   /// The grades of one week or assignment alone, even if it is not part of the course.
   package func grades(of item: GradeItem, assuming rejudgings: [Rejudging] = []) throws -> ClassGrades {
     let schedule = schedule(with: item.scope.week)
     return ClassGrades(
-      try gradebook.classRecords(assuming: rejudgings), settings: schedule.settings, weeks: schedule.course
+      try records(assuming: rejudgings), settings: schedule.settings, weeks: schedule.course
     )
     .only(item)
   }

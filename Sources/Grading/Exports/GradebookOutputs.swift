@@ -57,7 +57,7 @@ package struct GradebookOutputs {
     guard worksheet == nil || format == .moodle else {
       throw UsageError("--worksheet requires --export moodle")
     }
-    let grades = try grades()
+    let grades = try gradesForOutput()
     let exported: ExportedFile
     switch format {
     case .csv: exported = grades.commaSeparated()
@@ -164,7 +164,7 @@ package struct GradebookOutputs {
     let suites = try open.suites(of: item)
     let scenarios = try open.privateScenarios()
     for suite in suites.map(scenarios.added) {
-      try PrivateScenarios.requireAllThatWereUsed(in: suite.stages, of: suite, open.gradebook)
+      try open.requireUsedScenarios(in: suite.stages, of: suite)
     }
     let autograder = GradescopeAutograder(
       for: item, suites: suites, in: URL(fileURLWithPath: path), minutes: minutes)
@@ -200,6 +200,18 @@ package struct GradebookOutputs {
     let grades = try item.map { try open.grades(of: $0) } ?? open.grades()
     guard grouping == .assignment else { return item == nil ? grades.showing(grades.schedule.weeks) : grades }
     return grades.showing(item.map(grades.schedule.assignments(in:)) ?? grades.schedule.assignmentsWithPoints)
+  }
+
+  /// The grades for a file. Warns of outdated results, and throws if a broken exercise leaves a column or the total incomplete.
+  func gradesForOutput() throws -> ClassGrades {
+    let isComplete = item.map { !open.settings.settings.incompleteAssignments.contains($0.name) } ?? false
+    if !isComplete, !open.settings.settings.skippedNames.isEmpty {
+      throw UsageError(
+        "nothing was written. Repair the exercise, or select other work with --assignment or --week")
+    }
+    let grades = try grades()
+    for warning in open.outdatedWarnings(in: grades) { Screen.warn(Text(verbatim: warning)) }
+    return grades
   }
 
   private func feedback(_ grades: ClassGrades, _ item: GradeItem) throws -> [StudentFeedback] {

@@ -28,6 +28,8 @@ public struct Grade: Sendable, Equatable {
     case time
     /// The code failed to build or run, and a newer compiler or interpreter might succeed.
     case toolchain
+    /// The code fails with the course's contract, and was written for another one.
+    case contract
   }
 
   /// A part of the points, and why.
@@ -75,6 +77,13 @@ public struct Grade: Sendable, Equatable {
   public var doubts: Set<Doubt> = []
   /// The submissions whose time the grade waits for.
   public var untimed: [Submission] = []
+  /// The results that it depends on, and that other checks than today's gave.
+  public var outdated: Set<OutdatedResult> = []
+
+  /// Whether it has no points because a result is outdated.
+  public var awaitsRegrade: Bool { outdated.contains(where: \.withholdsPoints) }
+  /// `shortWords`, with a star after outdated points.
+  public var markedWords: String { shortWords + (outdated.isEmpty || hundredths == nil ? "" : "*") }
 
   package init(name: String, state: State, maxPoints: Int) {
     self.name = name
@@ -103,7 +112,7 @@ public struct Grade: Sendable, Equatable {
   /// The points, or why there are none, in a word that fits a column.
   public var shortWords: String {
     switch state {
-    case .waiting: "to grade"
+    case .waiting: awaitsRegrade ? "outdated" : "to grade"
     case .labError: "lab error"
     case .held: "held"
     case .excused: "excused"

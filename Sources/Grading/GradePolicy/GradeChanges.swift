@@ -69,6 +69,8 @@ public struct GradeChanges: Sendable {
       }
       var isNewlyExcused = false
       for (item, grade) in zip(items, listed.map(row.grade) + unlisted.flatMap { $0.rows[index].cells }) {
+        // An edit makes the whole class outdated, which would bury the grades that really change.
+        if grade.awaitsRegrade { continue }
         let isKnown = grade.hundredths != nil || grade.state == .excused
         guard let entry = compare(item.name, item, grade.shortWords, isKnown: isKnown),
           !hidden.contains(item.name)
@@ -78,7 +80,8 @@ public struct GradeChanges: Sendable {
       }
       changed += dropped.compactMap { compare($0, nil, Self.unknown, isKnown: false) }
       let value = row.total.map(Decimals.text(hundredths:))
-      let total = compare(Self.total, nil, value ?? Self.unknown, isKnown: value != nil)
+      let awaitsRegrade = row.cells.contains(where: \.awaitsRegrade)
+      let total = awaitsRegrade ? nil : compare(Self.total, nil, value ?? Self.unknown, isKnown: value != nil)
       if !own.isEmpty { updates[row.student.id] = own }
       if !changed.isEmpty {
         if let total, old[Self.total] != nil { changed.append(total) }

@@ -25,6 +25,10 @@ public struct PartGrade: Sendable, Equatable {
   public var isFixed: Bool = false
   /// The submissions that may count, and whose failure may be due to the grader's toolchain.
   public var versionDoubts: [VersionDoubt] = []
+  /// The submissions that may count, and whose failure may be due to a change of the contract.
+  public var contractDoubts: [ContractDoubt] = []
+  /// The outdated results of the submissions that may count, also if the instructor has set the grade.
+  public var outdated: Set<OutdatedResult> = []
 
   var points: Int { grade.sum { _ in true } }
   var isGraded: Bool { grade.state == .graded }
@@ -65,6 +69,7 @@ extension Grade {
     parts = Self.parts(of: counted)
     notes = Self.notes(of: pieces)
     doubts = Set(grades.flatMap(\.doubts))
+    outdated = Set(grades.flatMap(\.outdated))
     untimed = grades.flatMap(\.untimed).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
     isClassGraded = grades.allSatisfy(\.isClassGraded)
     // The parts of one assignment share their free days.

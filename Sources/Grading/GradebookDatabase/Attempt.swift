@@ -95,10 +95,13 @@ public struct AttemptEnd: Sendable, Equatable, Codable {
   public var wallMilliseconds: Int
   /// Set if the outcome may depend on the version of the compiler or interpreter.
   public var toolchainFailure: ToolchainFailure?
+  /// Set if the code was written for another contract than the course's.
+  public var contractMismatch: ContractMismatch?
 
   private enum CodingKeys: String, CodingKey {
     case englishMessage = "message"
-    case outcome, messageTemplate, remarks, buildMilliseconds, wallMilliseconds, toolchainFailure
+    case outcome, messageTemplate, remarks, buildMilliseconds, wallMilliseconds, toolchainFailure,
+      contractMismatch
   }
 
   public init(

@@ -17,6 +17,14 @@ public struct ClassRecords: Sendable {
     }
   }
 
+  /// Why a result is outdated.
+  public enum OutdatedCause: String, Sendable {
+    /// Another build of `lab` gave it.
+    case lab
+    /// The class's own exercise or private scenarios have changed.
+    case checks
+  }
+
   /// What the attempt that counts came to.
   public struct Result: Sendable, Equatable {
     public var identity: String
@@ -30,6 +38,12 @@ public struct ClassRecords: Sendable {
     public var onlyStages: [String]?
     /// Set if the outcome may depend on the version of the compiler or interpreter.
     public var toolchainFailure: ToolchainFailure?
+    /// Set if the code was written for another contract than the course's.
+    public var contractMismatch: ContractMismatch?
+    /// Names the checks that gave it.
+    public var suiteVersion: String = ""
+    /// The stages whose checks have changed since. The gradebook does not know that, so `CurrentChecks` fills it in.
+    public var outdatedStages: [String: OutdatedCause] = [:]
 
     package init(
       identity: String, outcome: String, message: Text?, stages: [StageOutline],
@@ -62,6 +76,8 @@ public struct ClassRecords: Sendable {
   public var catchUpStages: [String: Set<String>] = [:]
   /// The versions of the compiler or interpreter that students packed some files with, by their digest.
   public var sourceVersions: [String: [String]] = [:]
+  /// The stages whose results only a rejudging replaces.
+  public var releasedStages: Set<String> = []
   /// The digests of untouched starters.
   public var starters: Set<String> = []
 
@@ -93,6 +109,7 @@ extension Gradebook {
     records.adjustments = try adjustments()
     records.overrides = try overrides()
     records.holds = try holds()
+    records.releasedStages = try releasedStageIDs()
     try read { database in
       let sql = "SELECT * FROM correctedSubmission ORDER BY receivedMilliseconds, id"
       records.submissions = try Row.fetchAll(database, sql: sql).map(Submission.init)
@@ -161,7 +178,7 @@ extension Gradebook {
       database,
       sql: """
         SELECT id, identity, week, digest, outcome, message, messageTemplate, stages, remarks, isSandboxed, onlyStages,
-          toolchainFailure
+          toolchainFailure, contractMismatch, suiteVersion
         FROM attempt JOIN attemptEnd ON attempt = id WHERE id IN (\(attempts))
         """, arguments: arguments)
     var results: [ClassRecords.Work: [ClassRecords.Result]] = [:]
@@ -174,6 +191,8 @@ extension Gradebook {
         remarks: row["remarks"] == "[]" ? [] : try decoded([String].self, row["remarks"]),
         isSandboxed: row["isSandboxed"], onlyStages: Scope.stages(in: row["onlyStages"]))
       result.toolchainFailure = row.toolchainFailure
+      result.contractMismatch = row.contractMismatch
+      result.suiteVersion = row["suiteVersion"]
       results[ClassRecords.Work(week: row["week"], digest: row["digest"]), default: []].append(result)
     }
     return results

@@ -207,13 +207,14 @@ extension Gradebook {
     try database.execute(
       sql: """
         INSERT INTO attemptEnd (attempt, outcome, message, messageTemplate, remarks, buildMilliseconds,
-          wallMilliseconds, finishedMilliseconds, toolchainFailure)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+          wallMilliseconds, finishedMilliseconds, toolchainFailure, contractMismatch)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """,
       arguments: [
         attempt, end.outcome, end.englishMessage, end.messageTemplate,
         String(decoding: try JSONEncoder.sorted.encode(end.remarks), as: UTF8.self), end.buildMilliseconds,
         end.wallMilliseconds, finishedMilliseconds, try end.toolchainFailure.map { try Self.json($0) },
+        try end.contractMismatch.map { try Self.json($0) },
       ])
     let graded = try self.attempt(attempt, in: database)
     try log(
@@ -247,6 +248,7 @@ extension Gradebook {
       remarks: try decoded([String].self, row["remarks"]),
       buildMilliseconds: row["buildMilliseconds"], wallMilliseconds: row["wallMilliseconds"])
     end.toolchainFailure = row.toolchainFailure
+    end.contractMismatch = row.contractMismatch
     return FinishedAttempt(
       identity: row["identity"], attempt: attempt, who: row["who"],
       startedMilliseconds: row["startedMilliseconds"], finishedMilliseconds: row["finishedMilliseconds"],

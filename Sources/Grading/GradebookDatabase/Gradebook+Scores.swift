@@ -86,17 +86,15 @@ extension Gradebook {
     }
   }
 
-  /// The scenarios that a stage was last graded with, if some of them were private; otherwise none.
-  public func scenariosLastUsed(withPrivateOnesIn stage: String, week: String) throws -> [String] {
+  /// The newest attempt that counts and has run a stage's scenarios.
+  public func lastAttempt(running stage: String, week: String) throws -> FinishedAttempt? {
     try read { database in
       for counting in try CountingAttempt.all(where: "week = ?", [week], in: database)
       where counting.has(stage: stage) {
         let attempt = try attempt(counting.id, in: database)
-        let scenarios = attempt.scores.filter { $0.stage == stage }.map(\.scenario)
-        guard !scenarios.isEmpty else { continue }
-        return attempt.attempt.stages.contains { $0.id == stage && $0.publicPoints != nil } ? scenarios : []
+        if attempt.scores.contains(where: { $0.stage == stage }) { return attempt }
       }
-      return []
+      return nil
     }
   }
 

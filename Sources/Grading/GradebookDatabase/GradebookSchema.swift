@@ -3,7 +3,7 @@ import GRDB
 /// The gradebook's tables. The list of migrations only grows.
 ///
 /// Rows are added and never changed: triggers refuse UPDATE and DELETE. What ends, replaces or takes back something is a
-/// row of its own. `change` says who wrote a row, when and why.
+/// row of its own. `change` says who wrote a row, when and why. The one exception is a `Renaming`, which replaces a name.
 enum GradebookSchema {
   static var all: DatabaseMigrator {
     var migrator = DatabaseMigrator()
@@ -64,6 +64,16 @@ enum GradebookSchema {
       try protect("formAnswers", in: database)
     }
     migrator.registerMigration("gradebook 9", migrate: addReceipts)
+    migrator.registerMigration("gradebook 10") { database in
+      try database.execute(
+        sql: """
+          -- A `Renaming`. `new` is NULL for what was removed from the course.
+          CREATE TABLE renaming (change INTEGER PRIMARY KEY REFERENCES change, kind TEXT NOT NULL, old TEXT NOT NULL, new TEXT);
+          -- A `ContractMismatch` as JSON.
+          ALTER TABLE attemptEnd ADD COLUMN contractMismatch TEXT;
+          """)
+      try protect("renaming", in: database)
+    }
     return migrator
   }
 

@@ -130,7 +130,7 @@ public struct ClassIntake {
       classTeams: classTeams,
       recorded: RecordedTeams(gradebook, scope: scope, lastNaming: classTeams.lastNaming),
       declared: DeclaredTeams(gradebook, scope: scope))
-    declaredAssignment = DeclaredAssignment(options)
+    declaredAssignment = DeclaredAssignment(options, renamings: try gradebook.renamings())
   }
 
   private var hasSeveralDeadlines: Bool {

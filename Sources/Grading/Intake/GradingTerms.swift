@@ -2,7 +2,6 @@ import CourseFolder
 import Curriculum
 import Foundation
 import GradebookDatabase
-import LabKit
 import Languages
 import Platform
 import Runner
@@ -20,6 +19,8 @@ public struct GradingTerms: Sendable {
   /// The rest. Its members read as the terms' own.
   public var parameters: GradingParameters
 
+  /// The path of the `lab` that grades.
+  package var program: String = CurrentProcess.programPath
   /// The stages that run.
   public var stages: [Stage] { suite.stages.filter { parameters.onlyStages?.contains($0.id) ?? true } }
 
@@ -60,7 +61,7 @@ public struct GradingTerms: Sendable {
       week: suite.week, digest: digest,
       conditions: GradingConditions(
         seedKey: key.id, seedsPerScenario: self.seeds,
-        suiteVersion: try Self.suiteVersion.get() + exerciseMark + privateMark
+        suiteVersion: try checksVersion().stored
           + (self.searchesAllSeeds ? Self.searchMark : ""),
         isSandboxed: self.isSandboxed, onlyStages: self.onlyStages),
       sandbox: self.isSandboxed
@@ -92,23 +93,12 @@ public struct GradingTerms: Sendable {
     conditions.suiteVersion.hasSuffix(searchMark)
   }
 
-  /// Changes whenever an exercise's checks do.
-  package var exerciseMark: String { suite.exercise.map { "+exercise-" + $0.digest } ?? "" }
-
-  /// Changes whenever a private scenario does.
-  private var privateMark: String {
-    let scenarios = stages.flatMap(\.scenarios).compactMap { scenario in
-      scenario.variation.map { "\(scenario.id) \(scenario.points) \($0.fingerprint)" }
-    }
-    return scenarios.isEmpty
-      ? "" : "+private-" + String(stableHash(scenarios.joined(separator: "\n")), radix: 16)
+  /// The version of the checks that run.
+  package func checksVersion() throws -> ChecksVersion {
+    ChecksVersion(of: stages, in: suite, build: try ChecksVersion.build(ofProgram: program))
   }
 
   /// The search is part of the suite's version, so that shard results keep their format.
   private static let searchMark = "+search"
 
-  /// Two programs that are the same judge in the same way.
-  package static let suiteVersion = Result { () throws -> String in
-    "\(CourseVersion.lab)-\(String(try CurrentProcess.programDigest(), radix: 16))"
-  }
 }

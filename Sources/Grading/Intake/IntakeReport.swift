@@ -39,6 +39,12 @@ extension IntakeReport {
     remarks += other.remarks
   }
 
+  /// Adds recorded submissions that are to be graded too.
+  package mutating func add(stored: [Submission]) {
+    var seen = Set(received.map(\.id))
+    received += stored.filter { seen.insert($0.id).inserted }
+  }
+
   /// Keeps each submission for an item once, and adds those in `others`.
   package mutating func select(for item: GradeItem, adding others: [Submission]) {
     var seen = Set(refused.map(\.id))

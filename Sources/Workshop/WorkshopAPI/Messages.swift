@@ -44,6 +44,8 @@ package struct CourseUpdates: Codable, Sendable, Equatable {
   package let catchUp: [String: String]
   /// When this participant last got a reply; nil if never.
   package var replyMilliseconds: Int?
+  /// The digest of the public part of each assigned exercise, by its name. The server never sends the exercise itself.
+  package var exercises: [String: String]?
 
   /// Creates the response.
   package init(settings: String?, catchUp: [String: String]) {

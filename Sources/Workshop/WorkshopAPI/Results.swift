@@ -79,6 +79,8 @@ package struct WorkResult: Codable, Sendable, Equatable {
   package var details: ReceiptDetails?
   /// True if the grade waits for a decision of the instructor.
   package var isHeld: Bool?
+  /// True if other checks than today's gave the result.
+  package var isOutdated: Bool?
   /// Set only while the latest receipt waits for its grade.
   package var provisional: Provisional?
   /// Unless it is `shown`, the remaining properties are empty.

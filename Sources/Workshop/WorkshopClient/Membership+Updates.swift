@@ -10,10 +10,12 @@ extension Membership {
   private static let unseenMarker: String = "unseen"
 
   /// Sends the current progress, and saves the settings and the catch-up code that come back.
-  package func synchronize(suites: [Suite]) throws {
+  package func synchronize(suites: [Suite], timeoutSeconds: Int = 5) throws {
     let report = try ProgressReport(of: course, suites: suites)
-    let updates = try connection().response(CourseUpdates.self, to: .progress, body: .message(report))
+    let updates = try connection(timeoutSeconds: timeoutSeconds).response(
+      CourseUpdates.self, to: .progress, body: .message(report))
     try expectReply(sentAt: updates.replyMilliseconds)
+    try save(exerciseDigests: updates.exercises ?? [:])
     let changes = [try update(settings: updates.settings, suites), try update(catchUp: updates.catchUp)]
     if changes.contains(true) { try save(Data(), as: Self.unseenMarker) }
   }
@@ -41,7 +43,10 @@ extension Membership {
     let name = CourseSettings.fileName
     guard text != (try? String(contentsOf: file(name), encoding: .utf8)) else { return false }
     guard let text else { return (try? FileManager.default.removeItem(at: file(name))) != nil }
-    guard (try? CourseSettings(text, file: name, course: suites.map(CourseWeek.init))) != nil else {
+    guard
+      (try? CourseSettings(text, file: name, course: suites.map(CourseWeek.init), skipsUnknownWork: true))
+        != nil
+    else {
       throw ServerProblem(text: Refusal.oldClient.message, isTemporary: false)
     }
     try save(Data(text.utf8), as: name)

@@ -25,6 +25,7 @@ extension WorkshopStatus {
     let failedScenarios: [String]
     @Explicit var page: String?
     let isHeld: Bool
+    let isOutdated: Bool
     @Explicit var provisional: WorkResult.Provisional?
   }
 
@@ -42,7 +43,8 @@ extension WorkshopStatus {
           received: work.receipt?.received.formatted(.iso8601), points: work.points,
           maxPoints: work.maxPoints,
           failedScenarios: work.failures.map(\.scenario), page: pages[work.name],
-          isHeld: work.isHeld == true || work.details?.held.isEmpty == false, provisional: work.provisional)
+          isHeld: work.isHeld == true || work.details?.held.isEmpty == false,
+          isOutdated: work.isOutdated == true, provisional: work.provisional)
       }, lostReceipts: lostReceipts.map(\.number))
   }
 }

@@ -16,6 +16,7 @@ extension WorkshopStatus {
   package func lines(in timeZone: TimeZone, programmingLanguage: String?) -> [Text] {
     var lines: [Text] = []
     if let error { lines.append("! \(error). What follows may be out of date.") }
+    lines += exerciseWarnings.flatMap { (Text(verbatim: "! ") + $0).wrapped(indent: 2) }
     if isHandRaised { lines.append("Your hand is raised. To lower it: lab ask --cancel") }
     for (assignment, due) in extensions.sorted(by: { $0.value < $1.value }) {
       let time = TimeWords.text(due, in: timeZone)
@@ -44,6 +45,8 @@ extension WorkshopStatus {
     let state: Text =
       switch work.state {
       case _ where work.isHeld == true: "held, so the grade is not final"
+      case .waiting where work.isOutdated == true:
+        "outdated: the checks have changed, so it must be graded again"
       case .waiting: "handed in, to be graded"
       case .withheld: "handed in. The result appears here when your instructor releases it"
       case .shown: work.summary ?? ""

@@ -23,6 +23,8 @@ package struct WorkshopStatus {
   private(set) var pages: [String: String] = [:]
   /// The paths of the catch-up code that is handed out.
   let catchUp: [String]
+  /// About the assigned exercises that this `lab` lacks, or has in another version.
+  let exerciseWarnings: [Text]
 
   /// Reports the progress, and asks the server for everything new.
   package init(asking membership: Membership, suites: [Suite]) {
@@ -46,6 +48,7 @@ package struct WorkshopStatus {
     }
     func path(_ name: String) -> String { membership.course.displayPath(".lab/workshop/" + name) }
     catchUp = membership.catchUpFiles.map(path)
+    exerciseWarnings = membership.exerciseWarnings(among: suites)
     guard let known else { return }
     (results, extensions, isHandRaised) = (known.work, known.extensions, known.isHandRaised)
     for work in results

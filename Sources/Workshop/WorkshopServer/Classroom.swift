@@ -2,6 +2,7 @@ import Curriculum
 import Decisions
 import Foundation
 import GradebookDatabase
+import Grader
 import Intake
 import Platform
 import Settings
@@ -12,6 +13,9 @@ import WorkshopAPI
 final class Classroom: Sendable {
   struct State: Sendable {
     var open: OpenGradebook
+    var version: ClassVersion
+    /// The public digest of each assigned exercise that works.
+    var exercises: [String: String] = [:]
     var students: [String: Student] = [:]
     /// Nil if the class has a roster.
     var roomCode: String?
@@ -32,7 +36,8 @@ final class Classroom: Sendable {
   /// By student, the stages in which their graded work has full points.
   let fullStages: Mutex<[String: Set<String>]> = Mutex([:])
   let provisionalResults = ProvisionalResults()
-  private let currentSuites: @Sendable () -> [Suite]
+  let regrades = RegradeQueue()
+  private let host: GradingHost
   private let current: Mutex<State>
   /// Held while the class is read or changed, so that an older reading never replaces a newer one.
   private let updating: Mutex<Void> = Mutex(())
@@ -40,10 +45,10 @@ final class Classroom: Sendable {
   var state: State { current.withLock { $0 } }
   var store: WorkshopStore { folder.store }
 
-  init(_ open: OpenGradebook, in folder: WorkshopFolder, suites: @escaping @Sendable () -> [Suite]) throws {
-    currentSuites = suites
+  init(_ open: OpenGradebook, in folder: WorkshopFolder, host: GradingHost) throws {
+    self.host = host
     self.folder = folder
-    current = Mutex(State(open: open))
+    current = Mutex(State(open: open, version: ClassVersion(of: open)))
     try read()
   }
 
@@ -54,8 +59,10 @@ final class Classroom: Sendable {
 
   /// The catch-up code is read for each request, so that it is offered as soon as `--hand-out` has ended.
   func updates() -> CourseUpdates {
-    CourseUpdates(
+    var updates = CourseUpdates(
       settings: state.publicSettings, catchUp: folder.catchUpFiles().mapValues { SHA256.hexadecimal($0) })
+    updates.exercises = state.exercises
+    return updates
   }
 
   /// Adds a person who came with the room's code to the class.
@@ -78,15 +85,31 @@ final class Classroom: Sendable {
 
   private func read() throws {
     var new = state
+    let suites = host.currentSuites()
+    let problems = host.exerciseProblems()
     warnings.attempt(
       .settings, "The previous settings stay in force, and nothing is graded until this is fixed."
     ) {
-      new.open = try OpenGradebook(new.open.gradebook, suites: currentSuites(), warns: false)
+      new.open = try OpenGradebook(
+        new.open.gradebook, suites: suites, warns: false, brokenExercises: Set(problems.keys))
     }
+    warnings.attempt(.exercises, "That exercise is graded once this is fixed. Other work continues.") {
+      let lines = problems.values.sorted() + [new.open.skippedWorkWarning].compactMap(\.self)
+      if !problems.isEmpty { throw LabError(lines.joined(separator: "\n")) }
+    }
+    new.version = ClassVersion(of: new.open)
+    if new.version != state.version { warnings.removeThoseAboutChecks() }
+    let assigned = new.open.suites.compactMap(\.exercise).filter {
+      new.settings.weeks[$0.name] != nil && $0.problem == nil
+    }
+    new.exercises = Dictionary(assigned.map { ($0.name, $0.publicDigest) }) { $1 }
     let students = try new.open.gradebook.students()
     new.students = Dictionary(students.map { ($0.id, $0) }) { $1 }
     new.roomCode = try folder.updateCodes(from: new.open.gradebook)
-    new.publicSettings = new.open.settings.text.isEmpty ? nil : new.settings.publicText
+    // Participants keep the deadlines of an exercise while it is broken.
+    if new.settings.skippedNames.isEmpty || new.publicSettings == nil {
+      new.publicSettings = new.open.settings.text.isEmpty ? nil : new.settings.publicText
+    }
     let former = current.withLock { exchange(&$0, with: new) }
     // A new student may be the teammate that a held upload names.
     if !former.students.isEmpty, former.students != new.students {

@@ -16,25 +16,31 @@ struct GradebookReview {
   private static let pauseFactor: Double = 10
 
   private let classroom: Classroom
-  /// The newest change, the settings and the private scenarios at the last review.
-  private var reviewed: (Int64, String, String?) = (-1, "", nil)
+  /// The newest change and the class's files at the last review.
+  private var reviewed: (Int64, ClassVersion?) = (-1, nil)
   private var next: Date = .distantPast
 
   init(_ classroom: Classroom) { self.classroom = classroom }
 
   mutating func update() throws {
     let start = Date()
-    let open = classroom.state.open
-    let version = (try open.gradebook.lastChange(), open.settings.text, try? open.privateScenarios().text)
+    let state = classroom.state
+    let open = state.open
+    let version = (try open.gradebook.lastChange(), Optional(state.version))
     guard start >= next, version != reviewed else { return }
     let uploads = try classroom.store.uploads()
-    let records = try open.gradebook.classRecords()
+    let records = try open.records()
     let grades = ClassGrades(records, settings: open.settings.settings, weeks: open.schedule.course)
     try classroom.store.requeue(
       uploads.filter { $0.isGraded && lacksResult($0, records, open) }, recordsAgain: false)
+    classroom.regrades.update(from: records, in: open)
+    // An upgrade asks nothing of the instructor for results that are released.
+    let outdated = open.outdatedWarnings(in: grades) {
+      $0.cause == .checks || !$0.isReleased || $0.withholdsPoints
+    }
     classroom.warnings.replaceNotices(
-      with: try held(in: grades, open) + unqueued(in: grades, uploads, open)
-        + open.newScenarioWarnings(in: grades))
+      with: held(in: grades, open) + unqueued(in: grades, uploads, open)
+        + outdated)
     let full = grades.rows.map { row in
       (
         row.student.id,
@@ -49,7 +55,7 @@ struct GradebookReview {
   /// Whether a stage was added to its assignment, or a restored gradebook is from before it was graded.
   private func lacksResult(_ upload: Upload, _ records: ClassRecords, _ open: OpenGradebook) -> Bool {
     (open.work(of: upload)?.parts ?? []).contains { part in
-      guard let digest = upload.digests[part.week] else { return false }
+      guard let digest = open.digests(of: upload)[part.week] else { return false }
       let results = records.results[ClassRecords.Work(week: part.week, digest: digest), default: []]
       return !part.stages.allSatisfy { stage in results.contains { $0.has(stage: stage) } }
     }
@@ -63,7 +69,7 @@ struct GradebookReview {
     }.filter { listed.insert($0).inserted }
     let others = grades.rows.filter {
       $0.pieces.contains {
-        $0.grade.state == .held && !$0.grade.doubts.isDisjoint(with: [.time, .toolchain])
+        $0.grade.state == .held && !$0.grade.doubts.isDisjoint(with: [.time, .toolchain, .contract])
       }
     }
     if !others.isEmpty { lines.append("Held: the work of \(others.map(\.student.id).abbreviated()).") }
@@ -78,7 +84,8 @@ struct GradebookReview {
     let bySource = Dictionary(uploads.map { ($0.fileName, $0) }) { $1 }
     return grades.schedule.assignments.filter { item in
       grades.rows.flatMap { $0.pieces(of: item) }.contains { piece in
-        guard piece.grade.state == .waiting, let upload = bySource[piece.grade.submission?.source ?? ""]
+        guard piece.grade.state == .waiting, !piece.grade.awaitsRegrade,
+          let upload = bySource[piece.grade.submission?.source ?? ""]
         else { return false }
         return !Set(piece.part.stages).isSubset(of: open.work(of: upload)?.stages ?? [])
       }

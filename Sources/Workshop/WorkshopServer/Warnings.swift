@@ -5,7 +5,13 @@ import TerminalOutput
 /// What is wrong with the server now. Each problem is printed once, and stays on the board until its step succeeds.
 final class Warnings: Sendable {
   enum Topic: Hashable {
-    case settings, privateScenarios, classFiles
+    case settings, classFiles
+    /// Loading the exercises.
+    case exercises
+    /// Trying the checks of the week or assignment with this name.
+    case checks(String)
+    /// Grading the files with this digest again.
+    case regrade(String)
     /// Answering the requests of one route.
     case request(String)
     /// Recording or grading the upload with this receipt.
@@ -45,6 +51,18 @@ final class Warnings: Sendable {
       return !messages.values.contains(message)
     }
     if isNew { Screen.warn(Text(verbatim: message)) }
+  }
+
+  /// Ends the warnings about earlier versions of the checks. Those that still apply return with the next attempt.
+  func removeThoseAboutChecks() {
+    messages.withLock { messages in
+      messages = messages.filter {
+        switch $0.key {
+        case .checks, .regrade: false
+        default: true
+        }
+      }
+    }
   }
 
   func remove(_ topic: Topic) { messages.withLock { $0[topic] = nil } }

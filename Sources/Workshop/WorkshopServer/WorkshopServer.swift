@@ -47,7 +47,7 @@ package struct WorkshopServer {
         "lab serve is already running for \(open.gradebook.file). Use that one, or stop it first")
     }
     try Reconciliation(of: folder, with: open).repair()
-    classroom = try Classroom(open, in: folder, suites: host.currentSuites)
+    classroom = try Classroom(open, in: folder, host: host)
     queue = GradingQueue(classroom, host: host, jobs: options.jobs, isSandboxed: options.isSandboxed)
     let router = try Router(classroom, gradesUploads: options.jobs > 0, language: options.language)
     do {

@@ -34,7 +34,10 @@ struct GradeCommand: ParsableCommand {
       resolves it, and its student's grade stays empty. The exit code is 4 if there is nothing to grade.
       """)
 
-  @Argument(help: "Submissions, or folders that contain them. Without any, what lab serve has received.")
+  @Argument(
+    help:
+      "Submissions, or folders that contain them. Without any, what lab serve has received. Stored submissions with outdated results are graded too."
+  )
   var paths: [String] = []
   @Option(help: "The week to grade. Its files count for all of its deadlines.") var week: String?
   @Option(
@@ -163,7 +166,7 @@ struct GradeCommand: ParsableCommand {
   /// An exercise's checks run outside the sandbox, so they must not come from a student.
   private func refuseSubmittedExercises() throws {
     let folder = gradebook.absolutePath.parentPath
-    guard ExerciseCatalog.classFolder(around: URL(fileURLWithPath: folder))?.path == folder,
+    guard !ClassFolder(URL(fileURLWithPath: folder)).exercises.isEmpty,
       let path = paths.first(where: { (folder + "/").hasPrefix((FileSystem.realPath($0) ?? $0) + "/") })
     else { return }
     throw UsageError(
@@ -224,7 +227,7 @@ struct GradeCommand: ParsableCommand {
 extension GradingHost {
   /// What this program provides to the grader.
   static let lab: GradingHost = GradingHost(
-    currentSuites: Lab.currentSuites,
+    currentSuites: Lab.currentSuites, exerciseProblems: { Lab.exerciseProblems.mapValues(\.english) },
     checkPrivateScenarios: { try PrivateScenarioCheck.run($0, from: PrivateScenarios.fileName) },
     install: { try InstallTree(listing: StudentListing.self).write(to: $0) },
     resumableExitCode: ExitCodes.resumable.rawValue)

@@ -16,6 +16,7 @@ struct GradeOneCommand: ParsableCommand {
   @Argument var digest: String
   @Option var gradebook: String
   @Option(transform: GradingParameters.init(json:)) var terms: GradingParameters?
+  @Option(help: "The version of the class's checks that the solution was tried with.") var checks: String?
   @Flag(help: "Print a provisional result as JSON, and record nothing.") var quick = false
   @OptionGroup var released: SeparateTermsOptions
 
@@ -28,6 +29,10 @@ struct GradeOneCommand: ParsableCommand {
     let terms = try GradingTerms(
       parameters, course: Lab.suites, adding: open.privateScenarios(),
       key: open.gradebook.seedKey(week: parameters.week, digest: digest), settings: open.settings.text)
+    try terms.suite.requireRunnable()
+    if let checks, try checks != terms.checksVersion().classPart {
+      throw LabError("the checks of \(parameters.week) were edited during grading")
+    }
     let bench = try GradingBench.shared(
       for: terms.suite.written(like: open.gradebook.paths(of: digest)), isSandboxed: terms.isSandboxed)
     let grader = SubmissionGrader(bench: bench, terms: terms)

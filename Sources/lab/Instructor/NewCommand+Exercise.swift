@@ -7,10 +7,13 @@ import TerminalOutput
 
 extension NewCommand {
   func writeExercise(named name: String) throws {
+    let around = ClassFolder(around: Lab.currentFolder)
+    let folder = around ?? ClassFolder(Lab.currentFolder)
     let suite = try ExerciseTemplate.write(
       named: name, from: SolutionCourse.repository(),
-      in: ExerciseCatalog.classFolder(around: Lab.currentFolder) ?? Lab.currentFolder,
+      in: folder.url,
       languages: [CheckProgram.language, programming.language].compactMap(\.self), beside: Lab.suites)
+    if around?.mayBeSubmission != true { try? folder.trust() }
     Screen.say(
       verbatim: """
         Wrote \(suite.folder.pathFromCurrentFolder)/, a small exercise that works.

@@ -1,3 +1,4 @@
+import CourseFolder
 import Curriculum
 import Distribution
 import Foundation
@@ -7,6 +8,7 @@ import Platform
 import Projects
 import Settings
 import TerminalOutput
+import Verification
 
 /// The forms in which `lab` itself is handed out.
 extension PackageCommand {
@@ -81,14 +83,18 @@ extension PackageCommand {
     var tree = try release.tree(listing: StudentListing.self)
     tree.additions[SettingsFile.name] = settings?.publicText
     let exercises = handedOutSuites(under: settings).compactMap(\.exercise)
+    for exercise in exercises where !exercise.isInstalled {
+      if let problem = exercise.problem { throw UsageError(problem) }
+      let secrets = try ExerciseSecrets(of: exercise)
+      let leaks = try secrets.leaks()
+      guard leaks.isEmpty else { throw UsageError(leaks.joined(by: "\n") + "\nNothing was written.") }
+      if let warning = secrets.unknownFilesWarning { Screen.warn(warning) }
+    }
     tree.addFiles = { courseFiles in
       // An installed exercise that one of the class replaces must not return.
       try FileManager.default.makeEmptyFolder(
         at: courseFiles.appendingPathComponent(ExerciseFolder.parentName))
-      for exercise in exercises {
-        // Loading the copy writes its manifest, without the private scenarios.
-        _ = try Suite(ExerciseFolder(exercise.copy(into: courseFiles, withPrivateChecks: false)))
-      }
+      for exercise in exercises { try exercise.handOut(into: courseFiles) }
     }
     return tree
   }

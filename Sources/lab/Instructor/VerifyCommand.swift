@@ -97,6 +97,8 @@ struct VerifyCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
   var shard: Shard?
   @Flag(help: "Run each node in its own process.") var apart = false
+  @Flag(help: "Run this folder's exercises from now on, although it looks like a student's submission.")
+  var trust: Bool = false
   @OptionGroup var code: LanguageOption
 
   /// The checks besides that the solution or the other designs pass.
@@ -168,7 +170,9 @@ struct VerifyCommand: ParsableCommand {
   }
 
   func run() throws {
+    Lab.trustFolder(ofExercise: week, evenIfSubmitted: trust)
     var suite = try code.applied(to: Lab.suite(week))
+    try suite.requireRunnable()
     if let privateScenarios {
       suite = try PrivateScenarios(reading: privateScenarios, course: Lab.suites).added(to: suite)
     }

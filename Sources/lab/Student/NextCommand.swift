@@ -47,7 +47,7 @@ struct NextCommand: ParsableCommand {
     if let missing = entry.stage.needs.first(where: { !agenda.doneStages.contains($0) }) {
       Screen.warn("\(entry.stage.id) builds on \(missing), which has not passed yet: lab next \(missing)")
     }
-    var run = StepRun(entry.stage, like: TestRun(of: suite, in: course, following: agenda))
+    var run = try StepRun(entry.stage, like: TestRun(of: suite, in: course, following: agenda))
     run.explains = explain
     Interrupt.catchAll()
     Interrupt.beforeEnding { Screen.note("") }

@@ -51,6 +51,7 @@ struct ReplayCommand: ParsableCommand {
     Interrupt.catchAll()
     let suite = try suite(named: record.week, in: course)
     Language.select(names: suite.codeNames)
+    try Lab.prepareToRun(suite, in: course)
     course.warnIfInCopy(of: suite, from: Lab.currentFolder)
     let failure = try RecordedFailure(record, in: suite, isWhole: whole)
     let replay = Replay(step: step, debug: debug, at: at, events: events, compare: compare)

@@ -35,6 +35,7 @@ struct StartCommand: ParsableCommand {
     try Lab.refuseInHunt()
     let language = try Lab.language(language)
     guard !update || catchUp == nil else { throw UsageError("use either --update or --catch-up") }
+    if let week { Lab.trustFolder(ofExercise: week) }
     try Lab.restoreClone()
     if update { return try updateWeek() }
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
@@ -54,6 +55,7 @@ struct StartCommand: ParsableCommand {
       return
     }
     let (named, destination) = try (Lab.suite(week), Course.destination(from: Lab.currentFolder))
+    try named.requireRunnable()
     let wanted = try programming.applied(to: named, startingIn: destination)
     let isNew = destination.programmingLanguage(of: wanted) == nil
     let report = try Course.start(wanted, in: Lab.currentFolder, language: language)
@@ -119,7 +121,11 @@ struct StartCommand: ParsableCommand {
     for line in try course.bringUpToDate() { Screen.say(line) }
     try suite.language.prepare(course)
     try writeDevContainer(for: suite, in: course)
+    try suite.requireRunnable()
+    let updated = try course.updateFixedFiles(of: suite)
+    for line in updated { Screen.say(line) }
     let changes = try course.update(suite)
+    if changes.isEmpty, !updated.isEmpty { return }
     if changes.isEmpty { return Screen.say("\(suite.week)/ is up to date; nothing is new") }
     for change in changes { Screen.show(change) }
     if changes.contains(where: \.mayBeOwnEdit) {

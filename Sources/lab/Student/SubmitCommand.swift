@@ -29,7 +29,7 @@ struct SubmitCommand: ParsableCommand {
     String?
   @Option(help: ArgumentHelp("The assignment, in place of <week>.", valueName: "name")) var assignment:
     String?
-  @Flag(help: "Read the archive back and build it as the grader will.") var check = false
+  @Flag(help: "Read the archive back, build it, and run a few seeds as the grader will.") var check = false
   @Flag(help: "Hand it in to the server that you have joined, and print the receipt.") var send: Bool = false
 
   func run() throws {
@@ -38,6 +38,7 @@ struct SubmitCommand: ParsableCommand {
     let membership = send ? try Membership(requiredOf: course) : nil
     // The assignments may have changed. If the server is down, sending says so.
     try? membership?.synchronize(suites: Lab.suites)
+    for warning in Membership(of: course)?.exerciseWarnings(among: Lab.suites) ?? [] { Screen.warn(warning) }
     let settings = try settings(in: course)
     let isProject = try assignment == nil && Lab.project(in: course, named: week) != nil
     guard !isProject || !send else { throw UsageError("the server grades no projects. Leave out --send") }
@@ -71,10 +72,14 @@ struct SubmitCommand: ParsableCommand {
     func versions(of suite: Suite) -> VersionCheck {
       VersionCheck(suite, in: course, graderVersions: settings.settings.graderVersions)
     }
+    var gradedPrograms: [String] = []
     for (suite, packed) in zip(suites, packed) {
       if suites.count > 1 { Screen.say("\n" + Screen.paint(Text(verbatim: suite.week + "/"), .bold)) }
       for line in try Self.lines(packed, suite, in: course.folder(of: suite)) { Screen.say(line) }
-      if check { try checkArchive(archive, packed.sources.digest, suite, course, versions(of: suite)) }
+      if check {
+        gradedPrograms.append(
+          try checkArchive(archive, packed.sources.digest, suite, course, versions(of: suite)))
+      }
     }
     if let item { Screen.say("\nGraded in \(item.name): \(item.stages.joined(separator: ", "))") }
     if let membership {
@@ -89,7 +94,9 @@ struct SubmitCommand: ParsableCommand {
     }
     for (suite, packed) in zip(suites, packed) where !isProject {
       settings.warnUnlessAccepted(suite.written(in: packed.sources.language))
-      for warning in versions(of: suite).warnings() { Screen.warn(warning) }
+      for warning in versions(of: suite).warnings() + course.fixedFileWarnings(of: suite) {
+        Screen.warn(warning)
+      }
       let provided = packed.sources.providedStages.filter { item?.stages.contains($0) ?? true }
       if !provided.isEmpty {
         Screen.warn(
@@ -100,6 +107,21 @@ struct SubmitCommand: ParsableCommand {
     if item == nil, let next = settings.nextAssignment(with: name), next.weeks.count > 1 {
       Screen.warn("\(next.name) has stages of other weeks too. To pack all of it: lab submit \(next.name)")
     }
+    // Last, because it takes a while, and a deadline may be near.
+    for (suite, program) in zip(suites, gradedPrograms) where !isProject {
+      try runAsGrader(program, of: suite, for: item, in: course)
+    }
+  }
+
+  private func runAsGrader(_ program: String, of suite: Suite, for item: GradeItem?, in course: Course) throws
+  {
+    try suite.requireRunnable()
+    // Only in an exercise does the grader replace files of the student's module.
+    let own = suite.exercise == nil ? program : try WeekBuild(suite, in: course).build()
+    let trial = GraderTrial(
+      of: suite.stages.filter { item?.stages.contains($0.id) ?? true }, own: own, graded: program)
+    for line in trial.lines { Screen.say(line) }
+    guard trial.agrees else { throw ExitCodes.failed }
   }
 
   private func sayOtherAssignments(than item: GradeItem, in schedule: Schedule) {
@@ -195,9 +217,10 @@ struct SubmitCommand: ParsableCommand {
     return lines
   }
 
+  /// Returns the program that it built.
   private func checkArchive(
     _ archive: URL, _ digest: String, _ suite: Suite, _ course: Course, _ versions: VersionCheck
-  ) throws {
+  ) throws -> String {
     let sources: GradedSources
     do { sources = try GradedSources(SubmissionReader().read(archive.path), for: suite) } catch {
       throw LabError(translatable: "\(archive.path) \(error)")
@@ -209,12 +232,13 @@ struct SubmitCommand: ParsableCommand {
     Screen.note("\nbuilding it as the grader will …")
     let graded = try GradedPackage.write(
       sources.files, for: suite, to: course.hidden.appendingPathComponent("check"))
-    _ = try WeekBuild(suite, in: graded).build()
+    let program = try WeekBuild(suite, in: graded).build()
     let result: Text =
       versions.newerRelease.map {
         "It reads back as it was packed, and builds with your \($0). The grader may have an older version."
       }
       ?? "It reads back as it was packed, and builds for the grader."
     Screen.say("\n" + Screen.paint("✔", .green) + " " + result)
+    return program
   }
 }

@@ -36,7 +36,7 @@ struct TestCommand: ParsableCommand {
   var quick = false
   @Flag(help: "Run again whenever a source file changes: first a few seeds, then all.") var watch = false
   @Flag(help: "Run every stage, even if it is not assigned or a prerequisite stage fails.") var all = false
-  @Flag(help: "Give each node a process of its own.") var apart = false
+  @Flag(help: "Give each boot of a node a process of its own, as the grader does.") var apart = false
   @Flag(help: "Show what your code prints in the first seed of each scenario.") var prints = false
   @Flag(help: "Print one JSON document on standard output; all else goes to standard error.") var json = false
   @Option(help: ArgumentHelp("Write a report in JUnit's XML.", valueName: "file")) var junit: String?
@@ -66,6 +66,7 @@ struct TestCommand: ParsableCommand {
     let named = try week ?? work(namedIn: course)
     let agenda = try Lab.agenda(of: course)
     let suite = try Lab.suite(in: course, named: named, following: agenda)
+    try suite.requireRunnable()
     if named == nil, names.isEmpty, !all, agenda.isLeftOut(suite.week) {
       Screen.warn("Your course assigns no stage of \(suite.week), so these results do not count.")
     }
@@ -90,7 +91,7 @@ struct TestCommand: ParsableCommand {
       Screen.note("\ninterrupted; the results of finished scenarios are saved")
       Membership(of: course)?.reportInBackground()
     }
-    var run = TestRun(of: suite, in: course, following: agenda)
+    var run = try TestRun(of: suite, in: course, following: agenda)
     run.names = names.isEmpty && !all ? Hunt.of(course).map { [$0.stage] } ?? [] : names
     run.baseSeed = try Lab.parse(seed: seed)
     run.seeds = seeds

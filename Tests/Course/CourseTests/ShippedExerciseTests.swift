@@ -12,8 +12,8 @@ struct ShippedExerciseTests {
 
   @Test(arguments: try FileManager.default.contentsOfDirectory(atPath: parent.path))
   func `Its manifest is current, and its texts are translated`(name: String) throws {
-    let original = try ExerciseFolder(Self.parent.appendingPathComponent(name))
-    let copy = try original.copy(into: Scratch.folder(), withPrivateChecks: false)
+    let original = ExerciseFolder(Self.parent.appendingPathComponent(name))
+    let copy = try original.copy(into: Scratch.folder(), withPrivateChecks: true)
     let suite = try Curriculum.Suite(ExerciseFolder(copy))
     #expect(
       FileManager.default.contentsEqual(

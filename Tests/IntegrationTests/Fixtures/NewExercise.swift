@@ -7,6 +7,8 @@ struct NewExercise {
   static let server = "src/ids/server.py"
   static let solution = "solution/python/" + server
 
+  static let contract = "starter/python/src/ids/contract.py"
+
   let term: Term
 
   init(options: String = "") throws {

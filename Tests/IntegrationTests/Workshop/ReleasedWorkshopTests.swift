@@ -21,7 +21,10 @@ struct ReleasedWorkshopTests {
     try expectReleasedGrades()
     let workshop = try RunningWorkshop(term, options: ["--jobs", "1"])
     #expect(LabProcess.waitUntil(seconds: 300) { workshop.process.errorsSoFar.contains("1007: graded") })
-    #expect(try term.points(in: "day1")["1007"] == "1" && workshop.warnings() == "")
+    // The board names the results from before the upgrade until they are graded again.
+    #expect(
+      try LabProcess.waitUntil(seconds: 600, stepMicroseconds: 500_000) { try workshop.warnings() == "" })
+    #expect(try term.points(in: "day1")["1007"] == "1")
     #expect(workshop.process.errorsSoFar.ranges(of: "receipt").count == 1, "\(workshop.process.errorsSoFar)")
     for work in ["day1", "day2"] { try term.takeInAndGrade("--assignment \(work)") }
     try expectReleasedGrades()

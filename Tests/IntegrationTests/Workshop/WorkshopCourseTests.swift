@@ -72,7 +72,7 @@ struct WorkshopCourseTests {
       "1A.exile: {title: exile, based_on: 1A.reelect, points: 5, faults: [isolate leader, repair]}\n",
       to: "private-scenarios.yaml")
     try workshop.handIn("1A", from: "bo")
-    let warning = "hw1: the work of 1 student was graded without 1A.exile"
+    let warning = "hw1: 1 outdated result, because the checks have changed: ana"
     #expect(
       try term.lab("gradebook").contains(warning)
         && LabProcess.waitUntil { try workshop.warnings().contains(warning) })

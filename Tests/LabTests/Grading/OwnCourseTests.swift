@@ -22,10 +22,11 @@ struct OwnCourseTests {
     try write("// \(stages.sorted()) \(student)", to: "\(place)/Sources/Raft/Raft.swift")
     try write("## Team\r\n\r\n\(team)\r\n", to: "\(place)/SUBMISSION.md")
     let open = try OpenGradebook(book(), suites: Suites.all, warns: false)
-    let terms = GradingTerms(
+    var terms = GradingTerms(
       Suites.week1, key: try open.gradebook.seedKey(week: "week1"), seeds: 1, isSandboxed: false,
       settings: SampleFiles.settings,
       reason: "test")
+    terms.program = LabProcess.executable.path
     var options = IntakeOptions(settings: open.settings.settings)
     options.received = try open.date(time)
     let intake = try ClassIntake.run(

@@ -117,9 +117,11 @@ struct WrongGradeTests {
       let said = try term.lab("grade \(command) --unsandboxed", status: 64)
       #expect(said.contains("private-scenarios.yaml") && said.contains("1A.exile"), "\(said)")
     }
-    #expect(try term.points() == before && before["ana"] == "111.25")
+    #expect(try term.points()["ana"] == "outdated" && term.points(in: "week1-1B")["ana"] == "20")
     // Another assignment never had that scenario.
     try term.submit("bo", at: "2020-09-01", for: "week1-1B")
+    try term.shell("mv old.yaml private-scenarios.yaml")
+    #expect(try term.points()["ana"] == before["ana"] && before["ana"] == "111.25")
   }
 
   @Test func `A roster with a corrected id asks, and one command changes the id`() throws {

@@ -66,7 +66,8 @@ package struct Term {
 
   package func open() throws -> OpenGradebook {
     try OpenGradebook(
-      Gradebook(file: path("gradebook.sqlite"), who: "prof"), suites: Suites.all, warns: false)
+      Gradebook(file: path("gradebook.sqlite"), who: "prof"), suites: Suites.all, warns: false,
+      program: LabProcess.executable.path)
   }
 
   /// Runs `body` as a command does, and returns the report of the grades that changed.
@@ -152,6 +153,7 @@ package struct Term {
           suite, key: try open.gradebook.seedKey(week: suite.week), seeds: 1, isSandboxed: true,
           settings: open.settings.text, reason: "test")
         terms.onlyStages = submission.scope.stages
+        terms.program = open.program
         try Self.run(submission.digest, terms, in: open.gradebook)
       }
     }

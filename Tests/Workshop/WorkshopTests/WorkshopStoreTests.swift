@@ -41,6 +41,13 @@ struct WorkshopStoreTests {
       try store.participant(withCode: ana.code) == nil && store.participant(withCode: code)?.id == ana.id)
   }
 
+  @Test func `A new code revokes that of a merged participant, and leaves no other in its place`() throws {
+    try store.rename(bo, to: "ana")
+    #expect(try store.participant(withCode: bo.code)?.id == ana.id)
+    _ = try store.replaceCode(of: "ana")
+    #expect(try [bo.code, "/\(bo.id)"].compactMap(store.participant(withCode:)) == [])
+  }
+
   @Test func `The flood limit is per participant, and a repetition neither counts nor gets a new receipt`()
     throws
   {

@@ -12,7 +12,7 @@ from functools import cached_property
 from types import ModuleType
 from typing import TYPE_CHECKING, NamedTuple
 
-from labkit import _sources
+from labkit import _class_names, _sources
 from labkit._host import engine, failure, preloading
 from labkit._host.nodes import Host
 from labkit._host.shared_state import SharedState
@@ -89,6 +89,7 @@ class _Prints(io.TextIOBase):
 def _prepare(manifest: Manifest, host: Host) -> None:
     """Does all that the forked processes can share."""
     _sources.root = manifest.root
+    _class_names.requires_importable = _PROJECT not in manifest.programs
     preloading.cache_dataclass_methods()
     for name in manifest.libraries:
         # The student's own import reports a missing module, with its line.

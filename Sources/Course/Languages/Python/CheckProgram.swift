@@ -11,8 +11,11 @@ package enum CheckProgram {
   package static let privateFile: String = "private_checks.py"
   /// The provided nodes.
   package static let providedFile: String = "provided.py"
-  /// The types of requests and replies, in the starter's module.
-  package static let contractFile: String = "contract.py"
+
+  /// A digest of the Python libraries, which take part in verdicts and are not in `lab`'s executable.
+  package static func librariesDigest() throws -> UInt64 {
+    try SourceFiles.digest(in: PythonLanguage.sources())
+  }
 
   /// Starts the process that answers `lab`'s questions. It runs as the user, and never imports a student's code.
   package static func start() throws -> ChildProcess {

@@ -9,7 +9,8 @@ struct PythonLanguage: ProgrammingLanguage {
   let name: String = "Python"
   let layout: SourceLayout = SourceLayout(
     subfolder: "Python", sourceFolder: "src/", testFolder: "tests/", sourceSuffix: ".py", lineComment: "#",
-    docComment: "\"\"\"", functionKeywords: ["def"],
+    docComment: "\"\"\"", functionKeywords: ["def"], contractFile: "contract.py",
+    renamingModule: PythonImports.renamingPackage,
     manifest: "pyproject.toml", generatedFolders: ["__pycache__", "venv", "site-packages"],
     programSuffix: ".pyz",
     moduleName: { $0.lowercased() }, entryPointName: { _ in "programs.py" })

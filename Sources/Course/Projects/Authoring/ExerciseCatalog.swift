@@ -7,27 +7,26 @@ import TerminalOutput
 
 /// The exercises of a class, and those that came with `lab`.
 package struct ExerciseCatalog: Sendable {
-  /// Those that could be loaded, in the order of their names.
+  /// Whether the checks of a class's own exercises run.
+  package enum Access: Sendable, Equatable {
+    case run
+    /// Only the manifests are read. The text says why, to a user who tries to run the checks.
+    case read(Text)
+  }
+
+  /// In the order of their names. One that cannot run has the stages of its last manifest, so that settings stay valid.
   package private(set) var suites: [Suite] = []
-  /// What is wrong with each of the others, by its name.
+  /// What is wrong with an exercise, by its name.
   package private(set) var problems: [String: Text] = [:]
-  /// By folder and digest, so that a server loads only what has changed.
-  private var loaded: [[String]: Result<Suite, any Error>] = [:]
+  /// The names of those that were only read, and whose manifests are out of date.
+  package private(set) var changed: [String] = []
+  /// By path, so that a server loads only what has changed.
+  private var loaded: [String: (folder: ExerciseFolder, result: Result<Suite, any Error>)] = [:]
 
   /// Creates an empty catalog.
   package init() {}
 
-  /// The nearest folder with exercises. Checks are code, so another user's folder counts only from inside.
-  package static func classFolder(around directory: URL) -> URL? {
-    directory.foldersUpwards.first { folder in
-      let parent = folder.appendingPathComponent(ExerciseFolder.parentName)
-      let isTrusted =
-        folder.path == directory.path || (try? FileStatus(atPath: parent.path))?.isOwnFolder == true
-      return isTrusted && !folders(in: parent).isEmpty
-    }
-  }
-
-  private static func folders(in parent: URL?) -> [URL] {
+  static func folders(in parent: URL?) -> [URL] {
     guard let parent, let names = try? FileManager.default.contentsOfDirectory(atPath: parent.path) else {
       return []
     }
@@ -37,27 +36,56 @@ package struct ExerciseCatalog: Sendable {
   }
 
   /// Reads the exercises. One of the class replaces an installed one that has the same name or a stage with the same id.
-  package mutating func load(classFolder: URL?, beside weeks: [Suite]) {
-    let own = Self.folders(in: classFolder?.appendingPathComponent(ExerciseFolder.parentName))
+  package mutating func load(_ classFolder: ClassFolder?, access: Access, beside weeks: [Suite]) {
+    let own = classFolder?.exercises ?? []
     let installed = Self.folders(in: ExerciseFolder.installedParent).filter {
       !own.map(\.lastPathComponent).contains($0.lastPathComponent)
     }
-    let earlier = loaded
-    self = ExerciseCatalog()
-    for url in own + installed {
-      do {
-        try Self.validate(name: url.lastPathComponent)
-        let folder = try ExerciseFolder(url)
-        let key = [url.path, folder.digest]
-        if earlier[key] == nil { Language.addCatalogs(in: url) }
-        let result = earlier[key] ?? Result { try Suite(folder) }
-        loaded[key] = result
-        try add(result.get(), beside: weeks)
-      } catch {
-        problems[url.lastPathComponent] = Text(describing: error)
+    suites = []
+    problems = [:]
+    changed = []
+    let ownSuites = own.compactMap { suite(at: $0, access: access) }
+    // A broken copy of an exercise must not take the stages of the original.
+    let working = ownSuites.filter { problems[$0.week] == nil }
+    let broken = ownSuites.filter { problems[$0.week] != nil }
+    for suite in working + broken + installed.compactMap({ suite(at: $0, access: .run) }) {
+      do { try add(suite, beside: weeks) } catch {
+        problems[suite.week] = problems[suite.week] ?? Text(describing: error)
       }
     }
     suites.sort { $0.week < $1.week }
+  }
+
+  private mutating func suite(at url: URL, access: Access) -> Suite? {
+    do { try Self.validate(name: url.lastPathComponent) } catch {
+      problems[url.lastPathComponent] = Text(describing: error)
+      return nil
+    }
+    var folder = ExerciseFolder(url)
+    switch access {
+    case .run:
+      do { return try runnableSuite(of: folder) } catch { folder.problem = Text(describing: error) }
+      problems[folder.name] = folder.problem
+      return ExerciseManifest(storedIn: folder).map { Suite(folder, $0) }
+    case .read(let reason):
+      problems[folder.name] = folder.problem
+      folder.problem = folder.problem ?? reason
+      guard let manifest = ExerciseManifest(storedIn: folder) else {
+        problems[folder.name] = folder.problem
+        return nil
+      }
+      if !manifest.isCurrent(in: folder) { changed.append(folder.name) }
+      Language.addCatalogs(in: url)
+      return Suite(folder, manifest)
+    }
+  }
+
+  private mutating func runnableSuite(of folder: ExerciseFolder) throws -> Suite {
+    if let known = loaded[folder.url.path], known.folder == folder { return try known.result.get() }
+    Language.addCatalogs(in: folder.url)
+    let result = Result { try Suite(folder) }
+    loaded[folder.url.path] = (folder, result)
+    return try result.get()
   }
 
   private mutating func add(_ suite: Suite, beside weeks: [Suite]) throws {

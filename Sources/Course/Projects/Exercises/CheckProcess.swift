@@ -16,6 +16,7 @@ final class CheckProcess: @unchecked Sendable {
   private let name: String
 
   init(_ folder: ExerciseFolder) throws {
+    if let problem = folder.problem { throw LabError(translatable: problem) }
     name = folder.name
     process = try CheckProgram.start()
     let answer = try ask(

@@ -2,6 +2,7 @@ import Checkers
 import Curriculum
 import Foundation
 @_spi(Checker) import LabKit
+import Languages
 import Platform
 
 /// What an exercise's checks declare.
@@ -43,16 +44,26 @@ struct ExerciseManifest: Codable, Sendable {
   let title: String
   let stages: [Stage]
   let checks: [Check]
-  let scenarios: [Scenario]
+  private(set) var scenarios: [Scenario]
+  /// The files in the student's module that stay the course's; nil if there are none.
+  let library: [String]?
   /// That of the sources from which it was made.
   private var digest: String?
+
+  /// Reads the folder's manifest as it is, and runs no code. Nil if it is missing or malformed.
+  init?(storedIn folder: ExerciseFolder) {
+    let path = folder.url.appendingPathComponent(ExerciseFolder.manifestName).path
+    guard let stored = try? JSONDecoder().decode(Self.self, from: InputData.contents(ofFile: path)),
+      stored.isWellFormed
+    else { return nil }
+    self = stored
+    if !folder.hasPrivateChecks { scenarios.removeAll(where: \.isPrivate) }
+  }
 
   /// Reads the folder's manifest. If that is missing or out of date, it runs the checks' declarations, and stores them.
   init(of folder: ExerciseFolder) throws {
     let file = folder.url.appendingPathComponent(ExerciseFolder.manifestName)
-    if let stored = try? JSONDecoder().decode(Self.self, from: Data(contentsOf: file)),
-      stored.isCurrent(in: folder)
-    {
+    if let stored = Self(storedIn: folder), stored.isCurrent(in: folder) {
       self = stored
       return
     }
@@ -65,7 +76,38 @@ struct ExerciseManifest: Codable, Sendable {
     try? (encoded() + Data("\n".utf8)).write(to: file, options: .atomic)
   }
 
-  private func isCurrent(in folder: ExerciseFolder) -> Bool { digest == (try? digest(with: folder)) }
+  /// A manifest may come from a student, so nothing in it may crash `lab` or control the terminal.
+  private var isWellFormed: Bool {
+    let ids = stages.map(\.id) + scenarios.map(\.id)
+    let titles =
+      [title] + stages.map(\.title) + scenarios.map(\.title) + checks.flatMap { [$0.title, $0.sentence] }
+    let areStagesValid = stages.allSatisfy { stage in
+      (1...6_000).contains(stage.minutes) && scenarios.contains { $0.stage == stage.id && !$0.isPrivate }
+    }
+    let areScenariosValid = scenarios.allSatisfy {
+      (0...1_000_000).contains($0.points) && $0.checks.allSatisfy(checks.indices.contains)
+        && ProjectDefinition.problems(in: $0.plan).isEmpty
+    }
+    let hasControlCharacter = (ids + titles).contains { $0.utf8.contains { $0 < 0x20 } }
+    return !stages.isEmpty && areStagesValid && areScenariosValid && Set(ids).count == ids.count
+      && !hasControlCharacter
+  }
+
+  /// Throws unless each file of the library is in a starter's module.
+  func requireLibrary(in folder: ExerciseFolder) throws(UsageError) {
+    for name in library ?? [] {
+      let exists = ProgrammingLanguages.all.contains {
+        folder.starters[$0.id]?[$0.layout.folder(ofModule: folder.module) + name] != nil
+      }
+      guard exists else {
+        throw UsageError(
+          "\(ExerciseFolder.parentName)/\(folder.name)/\(CheckProgram.mainFile): the library has \(name), but there is no such source file beside the contract"
+        )
+      }
+    }
+  }
+
+  func isCurrent(in folder: ExerciseFolder) -> Bool { digest == (try? digest(with: folder)) }
 
   /// It also covers the manifest, so that an edit there is undone instead of changing grades unnoticed.
   private func digest(with folder: ExerciseFolder) throws -> String {

@@ -1,11 +1,12 @@
 import Checkers
+import Curriculum
 @_spi(Checker) import LabKit
 import Runner
 
 /// Shows one run to an exercise's checks, and turns their findings into violations.
 final class RunChecks: ClientCode {
   static let contract = Requirement(
-    "values-fit-the-contract", stage: nil, title: "Values fit the contract",
+    ExerciseFolder.contractRequirementID, stage: nil, title: "Values fit the contract",
     sentence:
       "Replies, outputs and messages to provided nodes have the contract's types. Each has at most 64 KiB, and those of one run at most 32 MiB."
   )

@@ -1,12 +1,19 @@
 import Checkers
 import Curriculum
 @_spi(Checker) import LabKit
+import Platform
 import Runner
 
 extension Suite {
   /// The suite of an exercise. Throws if its checks cannot be loaded.
   package init(_ folder: ExerciseFolder) throws {
+    if let problem = folder.problem { throw UsageError(problem) }
     let manifest = try ExerciseManifest(of: folder)
+    try manifest.requireLibrary(in: folder)
+    self.init(folder, manifest)
+  }
+
+  init(_ folder: ExerciseFolder, _ manifest: ExerciseManifest) {
     let pool = CheckPool(folder)
     let stages = manifest.stages.map { declared in
       let scenarios = manifest.scenarios.filter { $0.stage == declared.id }
@@ -23,6 +30,7 @@ extension Suite {
       modules: [folder.module], stages: stages, requirements: manifest.requirements(of: manifest.scenarios),
       descriptions: ExerciseDescriptions(pool: pool), kind: .elective)
     exercise = folder
+    exercise?.library = manifest.library ?? []
     if let first = languages.first { self = written(in: first) }
   }
 }

@@ -62,6 +62,11 @@ extension CourseSettings {
       let found =
         known.first { $0.week == word.lowercased() }?.stages
         ?? all.filter { $0.lowercased() == word.lowercased() }
+      if found.isEmpty, reader.skipsUnknownWork {
+        skippedNames.append(word)
+        incompleteAssignments.insert(assignment.name)
+        continue
+      }
       guard !found.isEmpty else {
         throw reader.error(
           list.line, "there is no stage \"\(word)\". Available: \(all.joined(separator: ", "))")

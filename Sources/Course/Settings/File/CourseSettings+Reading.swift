@@ -32,15 +32,18 @@ extension CourseSettings {
   ///   - weeks: The weeks that there are.
   ///   - stages: The ids of their stages, by week.
   ///   - exercises: Those of the weeks that are exercises.
+  ///   - skipsUnknownWork: Whether an unknown week or stage is skipped, because its exercise may be missing here.
   ///
   /// Throws `SettingsError` for anything that means nothing: a key, a value, a week.
   public init(
-    _ text: String, file: String, weeks: [String], stages: [String: [String]] = [:], exercises: [String] = []
+    _ text: String, file: String, weeks: [String], stages: [String: [String]] = [:], exercises: [String] = [],
+    skipsUnknownWork: Bool = false
   )
     throws(SettingsError)
   {
     self.init()
-    let reader = SettingsReader(file: file, source: text)
+    var reader = SettingsReader(file: file, source: text)
+    reader.skipsUnknownWork = skipsUnknownWork
     let entries = try reader.entries(of: reader.document(), among: Key.ofCourse)
     // The time zone first, for dates mean nothing without it.
     for entry in entries where entry.key == .time_zone { timeZone = try reader.timeZone(entry) }
@@ -59,6 +62,10 @@ extension CourseSettings {
     }
     let mapping = entries.first { $0.key == .weeks }
     for (week, line, node) in try reader.pairs(of: mapping?.value, line: mapping?.line) {
+      if skipsUnknownWork, !weeks.contains(week) {
+        skippedNames.append(week)
+        continue
+      }
       guard weeks.contains(week) else {
         throw reader.error(line, "there is no week \"\(week)\"" + reader.suggestion(week, among: weeks))
       }
@@ -67,7 +74,8 @@ extension CourseSettings {
         try reader.read(entry, into: &own, timeZone: timeZone)
         if entry.key == .title { warnings += reader.commentWarning(entry) }
         if entry.key == .stages {
-          own.stages = try reader.stages(entry, among: stages[week] ?? [], timeZone: timeZone)
+          own.stages = try reader.stages(
+            entry, among: stages[week] ?? [], timeZone: timeZone, skipped: &skippedNames)
         }
         if entry.key == .weight { try checkKind(of: own.weight, at: entry, reader) }
       }
@@ -99,11 +107,13 @@ extension CourseSettings {
   }
 
   /// Reads the settings for a course's weeks, and warns about weights that may not be what their author meant.
-  public init(_ text: String, file: String, course: [CourseWeek]) throws(SettingsError) {
+  public init(_ text: String, file: String, course: [CourseWeek], skipsUnknownWork: Bool = false)
+    throws(SettingsError)
+  {
     try self.init(
       text, file: file, weeks: course.map(\.week),
       stages: Dictionary(uniqueKeysWithValues: course.map { ($0.week, $0.stages.map(\.id)) }),
-      exercises: course.filter(\.isExercise).map(\.week))
+      exercises: course.filter(\.isExercise).map(\.week), skipsUnknownWork: skipsUnknownWork)
     let weeks = graded(course)
     try requireLanguage(inEachOf: weeks, SettingsReader(file: file, source: text))
     guard allRules.contains(where: { $0.weight != nil }) else { return }

@@ -26,6 +26,10 @@ public struct CourseSettings: Sendable, Equatable {
   public var submissionsPerHour: Int = 6
   /// What the file says that may not be what its author meant, each with its line.
   public var warnings: [String] = []
+  /// The weeks and stages that the file names, and that were skipped because this `lab` does not have them.
+  public var skippedNames: [String] = []
+  /// The assignments that lack a stage for that reason.
+  public var incompleteAssignments: Set<String> = []
 
   public init() {}
 

@@ -19,12 +19,17 @@ extension SettingsReader {
     return Weight(hundredths: hundredths, isPercentage: match.2 != nil)
   }
 
-  func stages(_ entry: Entry, among known: [String], timeZone: TimeZone) throws(SettingsError) -> [String:
+  func stages(_ entry: Entry, among known: [String], timeZone: TimeZone, skipped: inout [String])
+    throws(SettingsError) -> [String:
     StageRules]
   {
     var stages: [String: StageRules] = [:]
     for (name, line, node) in try pairs(of: entry.value, line: entry.line) {
       guard let id = known.first(where: { $0.lowercased() == name.lowercased() }) else {
+        if skipsUnknownWork {
+          skipped.append(name)
+          continue
+        }
         throw error(line, "this week has no stage \"\(name)\". It has: \(known.joined(separator: ", "))")
       }
       guard stages[id] == nil else { throw error(line, "\"\(id)\" appears twice") }

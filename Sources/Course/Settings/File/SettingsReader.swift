@@ -11,6 +11,8 @@ package struct SettingsReader {
   }
 
   let file: String
+  /// Whether an unknown week or stage is skipped, and not an error.
+  var skipsUnknownWork: Bool = false
   let source: String
 
   package init(file: String, source: String) {

@@ -17,7 +17,7 @@ public struct CourseWeek: Sendable, Equatable {
   /// Whether it is part of a course only if the settings list it.
   public var isOptional = false
   /// Whether it is loaded from a folder.
-  private(set) var isExercise: Bool = false
+  package private(set) var isExercise: Bool = false
   /// Whether it stands for an assignment that a person marks. That has a place in the total as a week has.
   public var isMarked: Bool = false
   /// The ids of the programming languages that it has a starter for.

@@ -34,7 +34,9 @@ package struct Replay {
     // Only optimised code decides whether a handler is too slow.
     let isTimed = failure.outcome == .hung && !debug
     let program = try WeekBuild(failure.suite, in: course, isTimed ? .release : .debug).build()
-    let runner = SuiteRunner(program: program, baseSeed: failure.seed)
+    // A debugger needs all nodes in one process.
+    let isApart = try !debug && ProgressStore(file: course.database).wasFoundApart(failure: failure.number)
+    let runner = SuiteRunner(program: program, baseSeed: failure.seed, mode: .student(isApart: isApart))
     var failure = failure
     // The code may have changed, and then it is due its full time.
     let recorded = failure.alterations
@@ -51,7 +53,7 @@ package struct Replay {
     }
     // The other views refer to the events of the last screen, so they keep its run.
     if !step, !debug, !compare, failure.isShrinkingUnfinished, failure.isRepeated(by: replayed),
-      let smaller = try shrinkFurther(failure, from: recorded, in: course)
+      let smaller = try shrinkFurther(failure, from: recorded, in: course, mode: runner.mode)
     {
       (failure.alterations, replayed) = (smaller.alterations, smaller.result)
     }
@@ -91,14 +93,16 @@ package struct Replay {
     return result
   }
 
-  private func shrinkFurther(_ failure: RecordedFailure, from start: Alterations, in course: Course) throws
+  private func shrinkFurther(
+    _ failure: RecordedFailure, from start: Alterations, in course: Course, mode: RunMode
+  ) throws
     -> ShrunkRun?
   {
     // After an edit, the student is waiting for the verdict on this very run.
     guard try WeekBuild(failure.suite, in: course).sourceDigest() == failure.sourceDigest else { return nil }
     let tiers = try TieredBuild(failure.suite, in: course)
     defer { tiers.cancel() }
-    let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: failure.seed, tiers: tiers)
+    let runner = SuiteRunner(program: tiers.unoptimised, baseSeed: failure.seed, mode: mode, tiers: tiers)
     let progress = ProgressLine()
     progress.begin("shrinking \(failure.scenario.id); Ctrl-C shows the best run so far")
     var shrinker = Shrinker(runner, failure.scenario, seed: failure.seed, effort: .standard)

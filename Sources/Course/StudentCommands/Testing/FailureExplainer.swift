@@ -52,6 +52,7 @@ struct FailureExplainer {
     var story = explanation.map { drawn($0, failure: number) } ?? FailureStory(best)
     if explanation != nil, best.outcome == .failed { story.share = share(of: best.scenario) }
     story.failure = number
+    if run.isApart { story.again = story.again.map { $0 + " --apart" } }
     story.sources = run.course.sourceLocator(of: run.suite)
     return story
   }

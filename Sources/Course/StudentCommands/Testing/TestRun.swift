@@ -34,6 +34,8 @@ package struct TestRun {
   package var versionCheck: VersionCheck?
   /// What the course assigns, and in which order; nil to follow the week alone.
   package var agenda: Agenda?
+  /// The warnings that the instructor has another version of the exercise.
+  package var outdatedCopyWarnings: () -> [Text] = { [] }
   /// Called when a run has been recorded and shown.
   package var didFinish: () -> Void = {}
   /// The messages that watch mode shows below a result. It asks several times per second.
@@ -122,6 +124,8 @@ package struct TestRun {
     if explainsFailure { keepLastFailure(of: report, explained: story) }
     if !showsPrints { screen.pointOutPrints(of: report) }
     screen.finish(report, explained: story, next: try next(after: report, explained: story, runner))
+    // They may be the failure's cause, and its explanation has pushed them off the screen.
+    if story != nil { exerciseWarnings.forEach(screen.warn) }
     return report
   }
 
@@ -133,8 +137,10 @@ package struct TestRun {
       afterPassing: report.stages.flatMap(\.scenarios).map(\.result.scenario), of: suite, in: course)
   }
 
+  private var exerciseWarnings: [Text] { course.fixedFileWarnings(of: suite) + outdatedCopyWarnings() }
+
   func warnings(of program: String) -> [Text] {
-    WeekBuild.warnings(of: program) + (versionCheck?.warnings() ?? [])
+    WeekBuild.warnings(of: program) + (versionCheck?.warnings() ?? []) + exerciseWarnings
   }
 
   func stopIfCancelled(_ recorder: RunRecorder) throws {

@@ -27,8 +27,10 @@ extension OpenGradebook {
 
   /// Passes on the lines about the grades that changed since the last report, and then records today's grades as reported.
   package func reportChanges(to show: (String) -> Void) throws {
+    // Totals would lack the work that is skipped. The report after the repair makes up for this one.
+    guard settings.settings.skippedNames.isEmpty else { return }
     var last = try gradebook.lastReport()
-    let (records, now) = (try gradebook.classRecords(), Date())
+    let (records, now) = (try self.records(), Date())
     let course = suites.map(CourseWeek.init)
     let current = ClassGrades(records, settings: settings.settings, weeks: course, now: now)
     let text = try gradebook.latestSettings()

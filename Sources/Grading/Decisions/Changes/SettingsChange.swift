@@ -19,7 +19,9 @@ struct SettingsChange {
 
   /// The maximums that changed.
   var lines: [String] {
-    let earlier = former.map { $0.schedule.weeks + $0.schedule.assignments } ?? []
+    // The earlier settings cannot be read if they name a stage that is gone.
+    guard let former else { return [] }
+    let earlier = former.schedule.weeks + former.schedule.assignments
     return current.columns.compactMap { item in
       let before = earlier.first { $0.name == item.name }?.maxPoints ?? 0
       guard before != item.maxPoints else { return nil }

@@ -87,7 +87,8 @@ extension PartGrade {
     grade.dueDate ?? .distantPast < now || part.stages.isEmpty || isReleased(released)
   }
 
-  func isReleased(_ released: [String: Set<String>]) -> Bool {
+  /// Whether every result that counts here is released.
+  package func isReleased(_ released: [String: Set<String>]) -> Bool {
     grade.stages.contains { $0.attempt != nil }
       && grade.stages.allSatisfy { $0.attempt == nil || released[$0.attempt ?? ""]?.contains($0.id) == true }
   }

@@ -93,6 +93,9 @@ public struct StudentFeedback: Sendable, Equatable {
     hasExcludedWork = pieces.contains { !$0.excluded.isEmpty }
     let explanation = GradeExplanation(pieces, timeZone: timeZone)
     (explanations, problems) = (explanation.lines, explanation.problems)
+    if !grade.outdated.isEmpty, !grade.awaitsRegrade {
+      explanations.append("outdated: an earlier version of the checks gave this result")
+    }
     let later = all.filter { !pieces.contains($0) }.map(\.stageNames)
     if !later.isEmpty {
       explanations.append("not due yet, and not on this page: \(later.joined(separator: ", "))")
@@ -157,6 +160,7 @@ public struct StudentFeedback: Sendable, Equatable {
     switch grade.state {
     case .graded where grade.maxPoints == 1: "\(Decimals.text(hundredths: grade.hundredths ?? 0)) of 1 point"
     case .graded: "\(Decimals.text(hundredths: grade.hundredths ?? 0)) of \(grade.maxPoints) points"
+    case .waiting where grade.awaitsRegrade: "outdated: the checks have changed, so it must be graded again"
     case .waiting: "handed in, to be graded"
     case .held: "not final: your instructor is checking the submission"
     case .excused: "excused from this work"

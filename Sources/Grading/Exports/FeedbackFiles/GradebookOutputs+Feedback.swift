@@ -12,7 +12,7 @@ import TerminalOutput
 extension GradebookOutputs {
   /// Writes a page for each student and column, and beside it the diagrams of the failing runs that were released.
   package func feedback(into folder: String, in language: CourseLanguage = .english) throws {
-    let grades = try grades()
+    let grades = try gradesForOutput()
     try makeFolder(folder)
     var written: Set<String> = []
     var (count, withheld): (Int, [String]) = (0, [])
@@ -54,7 +54,7 @@ extension GradebookOutputs {
       throw UsageError("--worksheet requires --upload moodle")
     }
     try protected.check(file)
-    let pages = try FeedbackPages(open.grades(of: item), item: item, from: open)
+    let pages = try FeedbackPages(gradesForOutput().only(item), item: item, from: open)
     var upload = try FeedbackUpload(pages, from: open.gradebook)
     try translating(to: language) {
       switch platform {

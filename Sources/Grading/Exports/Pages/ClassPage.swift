@@ -131,9 +131,10 @@ public struct ClassPage {
 
   private var table: String {
     let rows = grades.rows.map { row in
-      [row.student.id, row.student.name, row.student.section] + row.cells.map(\.shortWords)
+      [row.student.id, row.student.name, row.student.section] + row.cells.map(\.markedWords)
         + [row.total.map(Decimals.text(hundredths:)) ?? "–"]
     }
+    let hasOutdated = grades.rows.contains { $0.cells.contains { !$0.outdated.isEmpty } }
     let header =
       ["student", "name", "section"] + grades.columns.map { "\($0.name) of \($0.maxPoints)" } + [
         "total of \(grades.maxPoints)"
@@ -141,6 +142,7 @@ public struct ClassPage {
     return """
       <section>
       <h2>All students</h2>
+      \(hasOutdated ? "<p>* or outdated: the checks or lab have changed since this was graded.</p>" : "")
       \(grades.shares.map { "<p>Weights: \(PageText.markup($0))</p>" } ?? "")
       \(GradingPage.table(header, rows, numbers: Set(3..<(4 + grades.columns.count))))
       </section>

@@ -7,7 +7,7 @@ import TerminalOutput
 extension GradebookOutputs {
   /// Writes the class report, and beside it a folder with the examples to project.
   package func report(to file: String) throws {
-    let grades = try grades()
+    let grades = try gradesForOutput()
     let statistics = try grades.columns.enumerated().map {
       ScenarioStatistics(grades, column: $0, scores: try open.scores(of: $1))
     }

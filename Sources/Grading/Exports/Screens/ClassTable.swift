@@ -27,7 +27,7 @@ struct ClassTable {
         let share = grades.total?.percentageHundredths(of: item).map { [Decimals.text(hundredths: $0) + "%"] }
         let points =
           item.maxPoints == 0 && item.maxBonusPoints > 0 ? "+\(item.maxBonusPoints)" : "\(item.maxPoints)"
-        return [item.name, points] + (share ?? []) + grades.rows.map(\.cells[index].shortWords)
+        return [item.name, points] + (share ?? []) + grades.rows.map(\.cells[index].markedWords)
       } + [["total", "\(grades.maxPoints)"] + (isWeighted ? [""] : []) + totals]
   }
 

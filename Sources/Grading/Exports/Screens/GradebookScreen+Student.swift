@@ -36,7 +36,7 @@ extension GradebookScreen {
     let pieces = row.pieces(of: item)
     Screen.say()
     Screen.say(
-      Screen.paint("\(Screen.harmless(item.label)): \(grade.shortWords) of \(item.maxPoints)", .bold)
+      Screen.paint("\(Screen.harmless(item.label)): \(grade.markedWords) of \(item.maxPoints)", .bold)
         + (grade.dueDate.map { ", due \(TimeWords.text($0, in: timeZone))" } ?? ""))
     for part in grade.parts {
       let most = part.maxHundredths.map { " of \(Decimals.text(hundredths: $0))" } ?? ""
@@ -46,6 +46,10 @@ extension GradebookScreen {
     }
     for note in grade.notes {
       Screen.say("         · \(Screen.harmlessLine(note.english, columns: columns - 11))")
+    }
+    if !grade.outdated.isEmpty {
+      Screen.say(
+        verbatim: Screen.harmless(open.warning(about: grade.outdated, of: [row.student.id], in: item)))
     }
     if grade.state == .held {
       Screen.say("         · held; see why: lab gradebook held \(item.scope.option)\(option)")

@@ -47,7 +47,8 @@ package struct GradebookScreen {
   private func sayNext() throws {
     var lines: [String] = []
     for item in grades.schedule.assignments {
-      let states = grades.rows.map { $0.grade(in: item).state }
+      let states = grades.rows.map { $0.grade(in: item) }.filter { !$0.awaitsRegrade || $0.state == .held }
+        .map(\.state)
       let waiting = states.count { $0 == .waiting }
       let errors = states.count { $0 == .labError }
       let held = states.count { $0 == .held }
@@ -76,7 +77,7 @@ package struct GradebookScreen {
           "\(item.name): \(words.joined(separator: ", ")). \(advice) \(item.scope.option)\(option)")
       }
     }
-    lines += try open.newScenarioWarnings(in: grades)
+    lines += open.outdatedWarnings(in: grades).map(Screen.harmless)
     for rejudging in try open.gradebook.openRejudgings() {
       lines.append(
         "\(rejudging.week) is being rejudged. See what would change: "
@@ -120,7 +121,9 @@ package struct GradebookScreen {
     guard item.kind != .marked else { return try showClass() }
     let statistics = ScenarioStatistics(grades, column: 0, scores: try open.scores(of: item))
     saySummary(0)
+    defer { sayOutdated() }
     guard !statistics.lines.isEmpty else {
+      if grades.rows.contains(where: \.cells[0].awaitsRegrade) { return }
       return Screen.say(
         "Nothing is graded in \(item.name). Run: lab grade submissions/ \(item.scope.option)\(option)")
     }
@@ -160,6 +163,7 @@ package struct GradebookScreen {
           + (near.map { " Did you mean: lab gradebook \($0)\(option)" }
             ?? " To list them: lab gradebook \(item.scope.option)\(option)"))
     }
+    defer { sayOutdated() }
     var passed = 0
     var lines: [String] = []
     for row in grades.rows {
@@ -175,6 +179,10 @@ package struct GradebookScreen {
     }
     Screen.say("\(scenario): \(passed) passed, \(lines.count) did not")
     for line in lines { Screen.say(verbatim: line) }
+  }
+
+  private func sayOutdated() {
+    for warning in open.outdatedWarnings(in: grades) { Screen.say(verbatim: Screen.harmless(warning)) }
   }
 
   // MARK: Words

@@ -62,6 +62,7 @@ private struct ClassDocument: Encodable {
     @Explicit var received: String?
     @Explicit var timeSource: String?
     var held: [String]
+    var outdated: [String]?
     @Explicit var attempt: String?
     @Explicit var outcome: String?
     var parts: [Part]
@@ -126,6 +127,7 @@ private struct ClassDocument: Encodable {
       digest: grade.submission?.digest,
       received: grade.submission.map { moment(Date(milliseconds: $0.receivedMilliseconds)) },
       timeSource: grade.submission?.timeSource.rawValue, held: grade.doubts.map(\.rawValue).sorted(),
+      outdated: grade.outdated.isEmpty ? nil : Set(grade.outdated.map(\.cause.rawValue)).sorted(),
       attempt: grade.result?.identity, outcome: grade.result?.outcome,
       parts: grade.parts.map {
         Part(

@@ -27,6 +27,10 @@ extension DeadlineGrader {
       chosen = before
     }
     noteAlternatives(to: &chosen, among: all, candidates: candidates)
+    // With today's checks, any of these may be the one that counts.
+    for rival in candidates + all.filter({ $0.grade.submission == former }) {
+      chosen.outdated.formUnion(rival.outdated)
+    }
     return chosen
   }
 
@@ -64,7 +68,10 @@ extension DeadlineGrader {
       chosen.weakerLater = latest.grade.submission
     }
     let couldBeHigher = !chosen.hasFullPoints || chosen.hasLatePenalty
-    if couldBeHigher { chosen.versionDoubts = candidates.flatMap(\.versionDoubts) }
+    if couldBeHigher {
+      chosen.versionDoubts = candidates.flatMap(\.versionDoubts)
+      chosen.contractDoubts = candidates.flatMap(\.contractDoubts)
+    }
     guard chosen.isGraded else { return }
     chosen.mayRise = candidates.contains(where: \.grade.isPending)
     if let highest = best(of: all.filter(\.grade.doubts.isEmpty)), highest.points > chosen.points {

@@ -17,6 +17,7 @@ extension DeadlineGrader {
     if first.timeSource == .canvasLate {
       piece.grade.notes.append("Canvas marks it as late, by an unknown amount")
     }
+    piece.outdated = outdatedResults(of: submission)
     guard let results = results(of: submission) else {
       piece.grade.state = pendingState(of: submission)
       return piece
@@ -36,6 +37,11 @@ extension DeadlineGrader {
       piece.grade.notes.append(doubt.note)
       if !accepted.contains(submission.digest) { piece.versionDoubts = [doubt] }
     }
+    if !records.starters.contains(submission.digest), let doubt = ContractDoubt(about: submission, in: piece)
+    {
+      piece.grade.notes.append(doubt.note)
+      if !accepted.contains(submission.digest) { piece.contractDoubts = [doubt] }
+    }
     if !deadline.isUncertain(first) { addLatePenalty(received: deadline.time(of: first), to: &piece.grade) }
     return piece
   }
@@ -48,7 +54,8 @@ extension DeadlineGrader {
     for (index, result) in results.enumerated() {
       for outline in result.stages where deadline.part.has(stage: outline.id) {
         let hasNewerResult = results[..<index].contains { $0.has(stage: outline.id) }
-        if hasNewerResult { continue }
+        let isRemoved = week.isExercise && !week.stages.contains { $0.id == outline.id }
+        if hasNewerResult || isRemoved { continue }
         if provided.contains(outline.id) {
           addCatchUpStage(outline, of: submission, to: &piece)
         } else {

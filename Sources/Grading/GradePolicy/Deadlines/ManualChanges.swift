@@ -92,6 +92,8 @@ struct ManualChanges {
     if piece.isFixed {
       piece.grade.doubts = []
       piece.versionDoubts = []
+      piece.contractDoubts = []
+      piece.grade.outdated = []
     }
     pieces[index] = piece
   }

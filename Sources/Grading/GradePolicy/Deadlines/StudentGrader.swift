@@ -125,6 +125,7 @@ struct StudentGrader {
   /// Adds what depends on the time and on held files.
   private func finished(_ earned: PartGrade, _ part: ClassPart, _ own: OwnRecords) -> PartGrade {
     var piece = earned
+    piece.markOutdated()
     piece.grade.isClosed = piece.grade.lastMoment.map { $0 < now } ?? false
     piece.grade.isClassGraded = part.isGraded
     if own.holds.contains(where: { $0.scope.applies(to: piece.part) }) {
@@ -133,6 +134,7 @@ struct StudentGrader {
       piece.grade.doubts.insert(.unmatchedFile)
     }
     if !piece.versionDoubts.isEmpty { piece.grade.doubts.insert(.toolchain) }
+    if !piece.contractDoubts.isEmpty { piece.grade.doubts.insert(.contract) }
     if !piece.grade.doubts.isEmpty { piece.grade.state = .held }
     return piece
   }

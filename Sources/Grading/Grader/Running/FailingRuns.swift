@@ -85,6 +85,12 @@ public struct FailingRuns {
       program: program, baseSeed: seed, mode: .grading(secret, isSandboxed: bench.isSandboxed, limits: limits)
     )
     let result = graded.runSeed(scenario, seed, graded.makePool(), recording: .trace)
+    // A limit of time, a pool of seeds or a random hash order need not give the same outcome twice.
+    let mustRepeat = score.outcome == Outcome.failed.rawValue && scenario.pool == nil && !scenario.isScattered
+    if mustRepeat, result.outcome == .passed {
+      throw LabError(
+        "\(scenario.id) no longer fails, so its result is not released. Grade again with --rejudge \"why\"")
+    }
     guard result.outcome.rawValue == score.outcome else { return nil }
     return try release(result, scenario, seed, isRepeatable: false)
   }

@@ -7,6 +7,7 @@ import Languages
 import Platform
 import Runner
 import SharedRecords
+import Submissions
 
 /// Grades one submission: builds it, runs each scenario with its nodes apart, and writes down what came of it.
 public struct SubmissionGrader {
@@ -41,16 +42,23 @@ public struct SubmissionGrader {
     _ sources: [String: Data], after earlier: [ScenarioRecord] = [], record: (ScenarioRecord) throws -> Void
   ) throws -> (end: AttemptEnd, errors: [String]) {
     let started = SuspendingClock.now
+    let differingFiles = ExerciseSubmission(sources, for: suite)?.differingFiles ?? []
+    var scores = earlier
     func end(_ outcome: Outcome, _ message: Text?, _ remarks: [String] = [], built: Duration) -> AttemptEnd {
-      AttemptEnd(
+      var end = AttemptEnd(
         outcome: outcome.rawValue, message: message, remarks: remarks,
         buildMilliseconds: Int(built / .milliseconds(1)),
         wallMilliseconds: Int((SuspendingClock.now - started) / .milliseconds(1)))
+      end.noteMismatch(of: differingFiles, scores: scores, stages: terms.stages.map(\.id))
+      return end
     }
     do {
       return try bench.withProgram(of: sources) { program in
         let built = SuspendingClock.now - started
-        let (outcomes, remarks, errors) = try run(program.path, after: earlier, record: record)
+        let (outcomes, remarks, errors) = try run(program.path, after: earlier) { score in
+          scores.append(score)
+          try record(score)
+        }
         var ending = end(
           Outcome.combined(outcomes), nil, program.forbiddenUses.map(\.description) + remarks, built: built)
         // An import that fails crashes every scenario, and a missing library function those that call it.

@@ -124,7 +124,7 @@ package struct SlurmGrader {
   private func program(_ install: (InstallLayout) throws -> Void) throws -> URL {
     let layout = InstallLayout(
       prefix: shared.url.appendingPathComponent(
-        "lab-\(try GradingTerms.suiteVersion.get())" + terms.exerciseMark))
+        "lab-\(try terms.checksVersion().stored)"))
     guard !FileManager.default.fileExists(atPath: layout.program.path) else { return layout.program }
     let draft = shared.url.appendingPathComponent(".lab")
     try FileManager.default.makeEmptyFolder(at: draft)

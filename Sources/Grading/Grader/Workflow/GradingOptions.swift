@@ -5,7 +5,7 @@ import Platform
 
 /// What one `lab grade` is asked to do. Its help explains each option.
 package struct GradingOptions {
-  /// Without any, the submissions that `lab serve` has recorded are graded.
+  /// Without any, the submissions that `lab serve` has recorded are graded. Those with outdated results always are.
   package var paths: [String] = []
   /// Everything that `lab serve` has received, the oldest first.
   package var uploads: [UploadedFile] = []
@@ -38,6 +38,8 @@ package struct GradingOptions {
 package struct GradingHost: Sendable {
   /// The weeks, and the exercises as their files are now.
   package let currentSuites: @Sendable () -> [Suite]
+  /// What was wrong with each exercise that `currentSuites` could not load, by its name.
+  package let exerciseProblems: @Sendable () -> [String: String]
   /// Throws unless the reference solution passes a suite's private scenarios.
   let checkPrivateScenarios: @Sendable (Suite) throws -> Void
   /// Writes a copy of this program into an empty folder.
@@ -47,12 +49,14 @@ package struct GradingHost: Sendable {
 
   package init(
     currentSuites: @escaping @Sendable () -> [Suite],
+    exerciseProblems: @escaping @Sendable () -> [String: String] = { [:] },
     checkPrivateScenarios: @escaping @Sendable (Suite) throws -> Void,
     install: @escaping @Sendable (InstallLayout) throws -> Void,
     resumableExitCode: Int32
   ) {
     self.checkPrivateScenarios = checkPrivateScenarios
     self.currentSuites = currentSuites
+    self.exerciseProblems = exerciseProblems
     self.install = install
     self.resumableExitCode = resumableExitCode
   }

@@ -1,6 +1,7 @@
 import Curriculum
 import Decisions
 import Foundation
+import GradePolicy
 import GradebookDatabase
 import Intake
 import Platform
@@ -15,6 +16,7 @@ extension GradingRun {
 
   /// The terms of each week. Warns if they are weaker than `lab test`, and throws if a private scenario has gone missing.
   package func terms() throws -> [GradingTerms] {
+    for suite in suites { try suite.requireRunnable() }
     let scenarios = try open.privateScenarios()
     let terms = try suites.map { try self.terms(for: scenarios.added(to: $0)) }
     if let weakest = terms.filter({ !$0.searchesAllSeeds }).max(by: { $0.missingSeeds < $1.missingSeeds }),
@@ -28,7 +30,7 @@ extension GradingRun {
           + "points. Leave it out to grade as strictly as lab test.")
     }
     for terms in terms where options.rejudge == nil {
-      try PrivateScenarios.requireAllThatWereUsed(in: terms.stages, of: terms.suite, open.gradebook)
+      try open.requireUsedScenarios(in: terms.stages, of: terms.suite)
     }
     return terms
   }
@@ -40,6 +42,7 @@ extension GradingRun {
       suite, key: try open.gradebook.seedKey(week: suite.week), seeds: asked ?? Self.ordinarySeeds,
       isSandboxed: options.isSandboxed, settings: open.settings.text, reason: "lab grade")
     terms.searchesAllSeeds = asked == nil
+    terms.program = open.program
     let due = suite.stages.map(\.id).filter(item.stages.contains)
     if item.kind != .week, (1..<suite.stages.count).contains(due.count) { terms.onlyStages = due }
     return terms
@@ -88,10 +91,23 @@ extension GradingRun {
       } else {
         report.append(try ClassIntake.run(options.paths, terms: terms, options: intake, into: open.gradebook))
       }
+      report.add(stored: try storedSubmissionsToGrade().filter { $0.week == terms.suite.week })
       for line in report.remarks where told.insert(line).inserted {
         Screen.note(Text(verbatim: Screen.harmless(line)))
       }
       return Batch(terms: terms, intake: report)
+    }
+  }
+
+  /// The submissions that are graded again whether or not the command names their files.
+  func storedSubmissionsToGrade() throws -> [Submission] {
+    let records = try open.records()
+    let outdated = item.parts.flatMap {
+      records.outdatedSubmissions(for: $0, includingReleased: options.rejudge != nil)
+    }
+    guard options.rejudge != nil, options.paths.isEmpty else { return outdated }
+    return try records.submissions.filter {
+      try item.overlaps($0.scope) && !open.gradebook.paths(of: $0.digest).isEmpty
     }
   }
 

@@ -32,7 +32,10 @@ extension GradingRun {
   }
 
   private func merge(copy path: String) throws {
-    let summary = try open.gradebook.merge(Gradebook(copying: path), weeks: item.weeks)
+    let copy = try Gradebook(copying: path)
+    let shared = zip(open.renamings, try copy.renamings()).prefix { $0 == $1 }.count
+    for renaming in open.renamings.dropFirst(shared) { try copy.record(renaming, reason: "") }
+    let summary = try open.gradebook.merge(copy, weeks: item.weeks)
     Screen.say(
       verbatim:
         "New from \(path): \(summary.results.counted("result")), \(summary.adjustments.counted("adjustment")), "

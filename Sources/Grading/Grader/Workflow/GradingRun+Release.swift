@@ -1,5 +1,6 @@
 import Curriculum
 import Decisions
+import Exports
 import Foundation
 import GradePolicy
 import GradebookDatabase
@@ -28,11 +29,15 @@ extension GradingRun {
     let all = grades.schedule.assignments(in: item)
     let ended = early == nil ? try endedAssignments(among: all, grades) : all
     let scenarios = try open.privateScenarios()
+    for suite in suites.map(scenarios.added) {
+      try open.requireUsedScenarios(
+        in: suite.stages.filter { ended.flatMap(\.stages).contains($0.id) }, of: suite)
+    }
+    try requireCurrentResults(in: ended, grades)
     open.gradebook.checkpointOnInterrupt()
     var count = 0
     for suite in suites.map(scenarios.added) {
       let stages = suite.stages.filter { stage in ended.contains { $0.stages.contains(stage.id) } }
-      try PrivateScenarios.requireAllThatWereUsed(in: stages, of: suite, open.gradebook)
       let waiting = try waiting(for: stages.map(\.id), of: suite.week, grades)
       // First of all: an interrupted release must not have shown anything of seeds that are still in use.
       if try open.gradebook.isUsed(open.gradebook.seedKey(week: suite.week)) {
@@ -63,6 +68,24 @@ extension GradingRun {
     Screen.say(
       "\nWrite the feedback pages with: lab gradebook --feedback FOLDER \(item.scope.option)\(open.option)")
     Screen.say("Later submissions will be graded with new seeds.")
+  }
+
+  /// Students must not be shown a result that today's checks might not give.
+  private func requireCurrentResults(in assignments: [GradeItem], _ grades: ClassGrades) throws {
+    let released = try open.gradebook.releasedStages()
+    let warnings = assignments.compactMap { item -> String? in
+      let rows = grades.rows.map { row in
+        (
+          id: row.student.id,
+          results: row.pieces(of: item).filter { !$0.isReleased(released) }.flatMap(\.outdated)
+        )
+      }.filter { !$0.results.isEmpty }
+      return rows.isEmpty
+        ? nil : open.warning(about: Set(rows.flatMap(\.results)), of: rows.map(\.id), in: item)
+    }
+    guard warnings.isEmpty else {
+      throw UsageError("nothing was released.\n\(warnings.joined(separator: "\n"))")
+    }
   }
 
   /// By the identity of the attempt that counts.

@@ -74,7 +74,10 @@ extension GradingRun {
 
   /// What follows `grade-one DIGEST`.
   func workerOptions(for terms: GradingTerms) throws -> [String] {
-    ["--gradebook", open.gradebook.file, "--terms", try terms.parameters.json()]
+    [
+      "--gradebook", open.gradebook.file, "--terms", try terms.parameters.json(), "--checks",
+      try terms.checksVersion().classPart,
+    ]
   }
 
   private func gradeOnSlurm(

@@ -46,9 +46,10 @@ extension GradingRun {
 
   func requireSentWork() throws {
     let recorded = try item.weeks.flatMap { try open.gradebook.submissions(sentFor: item, week: $0) }
-    guard recorded.isEmpty, selectedUploads.isEmpty else { return }
+    guard recorded.isEmpty, selectedUploads.isEmpty, try storedSubmissionsToGrade().isEmpty else { return }
+    try warnOfOutdatedResults()
     throw UsageError(
-      "Nothing was sent for \(item.name). Name the submissions: lab grade submissions/ \(item.scope.option)\(open.option)"
+      "Nothing was sent for \(item.name), and no stored work needs grading. Name the submissions: lab grade submissions/ \(item.scope.option)\(open.option)"
     )
   }
 
@@ -60,7 +61,7 @@ extension GradingRun {
       // A week's dropped stages would keep the whole room waiting.
       let graded = suite.stages.map(\.id).filter(item.stages.contains)
       if (1..<suite.stages.count).contains(graded.count) { terms.onlyStages = graded }
-      try PrivateScenarios.requireAllThatWereUsed(in: terms.stages, of: terms.suite, open.gradebook)
+      try open.requireUsedScenarios(in: terms.stages, of: terms.suite)
       return terms
     }
   }

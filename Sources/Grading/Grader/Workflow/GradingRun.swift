@@ -85,6 +85,7 @@ package struct GradingRun {
     // Before what is held, so that a long report does not push that off the screen.
     try open.reportChanges(on: options.printsJSON ? .error : .output)
     try sayHeld()
+    if options.rejudge == nil { try warnOfOutdatedResults() }
     if let failure { throw failure }
     try requireSubmissions(in: batches)
     guard !options.printsJSON, count > 0 else { return nil }
@@ -96,6 +97,12 @@ package struct GradingRun {
     for terms in terms {
       let installed = open.settings.settings.languages(of: terms.suite).first { (try? $0.tools()) != nil }
       try host.checkPrivateScenarios(installed.map(terms.suite.written(in:)) ?? terms.suite)
+    }
+  }
+
+  func warnOfOutdatedResults() throws {
+    for warning in open.outdatedWarnings(in: try open.grades(of: item)) {
+      Screen.warn(Text(verbatim: warning))
     }
   }
 

@@ -11,6 +11,7 @@ struct RunningGrades {
   private let schedule: Schedule
   private let item: GradeItem
   private let week: String
+  private let checks: CurrentChecks
   private let rejudgings: [Rejudging]
   private var records: ClassRecords
 
@@ -20,7 +21,8 @@ struct RunningGrades {
     self.item = item
     week = terms.suite.week
     rejudgings = try gradebook.openRejudgings().filter { $0.id == terms.rejudging }
-    records = try gradebook.classRecords(assuming: rejudgings)
+    checks = open.checks
+    records = try open.records(assuming: rejudgings)
     records.otherScopes = Set(records.submissions.map(\.scope))
   }
 
@@ -28,8 +30,9 @@ struct RunningGrades {
   mutating func grades(of students: [String]) throws -> [String: Grade] {
     // Another of their submissions may have ended at the same time.
     for digest in Set(records.only(students).submissions.filter { $0.week == week }.map(\.digest)) {
-      try gradebook.updateResults(
-        of: ClassRecords.Work(week: week, digest: digest), in: &records, assuming: rejudgings)
+      let work = ClassRecords.Work(week: week, digest: digest)
+      try gradebook.updateResults(of: work, in: &records, assuming: rejudgings)
+      checks.mark([work], in: &records)
     }
     let rows = ClassGrades(records.only(students), settings: schedule.settings, weeks: schedule.course).rows
     return rows.reduce(into: [:]) { grades, row in

@@ -1,3 +1,4 @@
+import GradebookDatabase
 import Settings
 import Submissions
 
@@ -5,8 +6,10 @@ import Submissions
 struct DeclaredAssignment {
   private let assignments: [GradeItem]
   private let graded: GradeItem?
+  private let renamings: [Renaming]
 
-  init(_ options: IntakeOptions) {
+  init(_ options: IntakeOptions, renamings: [Renaming]) {
+    self.renamings = renamings
     assignments = options.schedule.assignments.filter { $0.kind != .marked }
     graded = options.assignment
   }
@@ -16,7 +19,10 @@ struct DeclaredAssignment {
     guard let graded else { return nil }
     // The manifest outranks the name. Older archives have only the name.
     let named = file.ownName.packedFor(among: assignments.map(\.name))
-    guard let stages = label?.stages ?? assignments.first(where: { $0.name == named })?.stages,
+    let declared = label?.stages?.map { stage in
+      assignments.contains { $0.stages.contains(stage) } ? stage : renamings.currentName(of: stage)
+    }
+    guard let stages = declared ?? assignments.first(where: { $0.name == named })?.stages,
       !stages.isEmpty, !stages.contains(where: graded.stages.contains)
     else { return nil }
     let other = assignments.first { $0.stages.contains(where: stages.contains) }?.name ?? label?.assignment

@@ -27,6 +27,13 @@ struct FileOwners {
     var remarks: [String] = []
   }
 
+  /// The files that arrived together. It does not change while their owners are decided.
+  private struct Batch {
+    var files: [(index: Int, declaration: FileDeclaration?)] = []
+    /// For each student with work in the batch, whom that work names.
+    var teammatesNamedBy: [String: Set<String>] = [:]
+  }
+
   let scope: Scope
   let authors: DeclaredAuthors
   /// For each of the files.
@@ -47,54 +54,93 @@ struct FileOwners {
   }
 
   /// Decides about files that arrived together, and gives earlier files to the teammates that these confirm.
+  ///
+  /// Invariant: every file gets exactly one ownership, and a form only adds owners. It never removes the sender or their team,
+  /// and never overrides the instructor. All forms of the batch are recorded before any is applied, so whether a teammate has
+  /// agreed does not depend on the order of the files.
   mutating func decide(_ indices: Range<Int>, _ recorder: inout SubmissionRecorder) throws -> Outcome {
-    let now = Date()
-    let declarations = try indices.map { index in
-      try declaration(at: index, now: now).map { try declared.record($0) }
-    }
-    var named: [String: Set<String>] = [:]
-    for (index, declaration) in zip(indices, declarations)
-    where files[index].canHoldCode && declaration?.isBlank != true {
-      for student in matcher.withTeammates(senders[index]).students {
-        named[student.id, default: []].formUnion(declaration?.teammates ?? [])
-      }
-    }
+    let batch = try recordForms(of: indices)
     var outcome = Outcome()
-    for file in declarations.compactMap(\.self).flatMap(declared.files(affectedBy:))
-    where matcher.assignments[file.file] == nil {
-      if !recorded.owners(of: file).isEmpty, declared.correction(of: file) != nil {
-        outcome.corrected.insert(file.file)
-      }
-      let accepted = teammates(of: file, namedInBatch: named, recorder).accepted
-      try recorder.share(file, with: recorded.add(accepted.map(\.id), to: file))
-    }
-    for (index, declaration) in zip(indices, declarations) {
-      var owner = matcher.withTeammates(senders[index])
-      if case .known(let students, let basis) = owner, basis != .hand, let declaration {
-        let teammates = teammates(of: declaration, namedInBatch: named, recorder)
-        owner = .known(students + teammates.accepted, basis)
-        if classTeams.lastNaming != nil, !teammates.accepted.isEmpty {
-          outcome.remarks.append(
-            "\(files[index].path) also counts for \(teammates.accepted.map(\.label).abbreviated()), whom its form names. "
-              + "To change that: lab gradebook assign")
-        }
-        outcome.remarks += teammates.declined.map {
-          "\(files[index].path) names \($0.label) as a teammate, who has other work or another team, so it does not "
-            + "count for them. To change that: lab gradebook assign"
-        }
-      }
-      if hasTeams {
-        owner = recorded.owners(
-          of: files[index], digest: contents[index]?.digest, today: classTeams.checked(owner),
-          matcher.directory)
-      }
-      owner = authors.checked(owner, at: index, declaration)
+    outcome.corrected = try shareEarlierFiles(confirmedBy: batch, &recorder)
+    for (index, declaration) in batch.files {
+      let claim = claim(toFileAt: index, declaration, in: batch, recorder)
+      let owner = checked(claim.owner, at: index, declaration)
       outcome.owners.append(owner)
+      outcome.remarks += claim.remarks
       if let declaration, let hold = hold(for: declaration, of: files[index], owner, recorder) {
         outcome.holds.append(hold)
       }
     }
+    precondition(outcome.owners.count == indices.count)
     return outcome
+  }
+
+  private mutating func recordForms(of indices: Range<Int>) throws -> Batch {
+    let now = Date()
+    var batch = Batch()
+    for index in indices {
+      let declaration = try declaration(at: index, now: now).map { try declared.record($0) }
+      batch.files.append((index, declaration))
+      let isWork = files[index].canHoldCode && declaration?.isBlank != true
+      guard isWork else { continue }
+      for student in matcher.withTeammates(senders[index]).students {
+        batch.teammatesNamedBy[student.id, default: []].formUnion(declaration?.teammates ?? [])
+      }
+    }
+    return batch
+  }
+
+  /// Rule 1: an earlier file also counts for a teammate who has now agreed, unless the instructor assigned it.
+  ///
+  /// - Returns: The keys of the earlier files whose forms the batch corrects.
+  private mutating func shareEarlierFiles(confirmedBy batch: Batch, _ recorder: inout SubmissionRecorder)
+    throws -> Set<String>
+  {
+    var corrected: Set<String> = []
+    for file in batch.files.compactMap(\.declaration).flatMap(declared.files(affectedBy:)) {
+      let isAssignedByHand = matcher.assignments[file.file] != nil
+      if isAssignedByHand { continue }
+      let isRecorded = !recorded.owners(of: file).isEmpty
+      if isRecorded, declared.correction(of: file) != nil { corrected.insert(file.file) }
+      let accepted = teammates(of: file, in: batch, recorder).accepted
+      try recorder.share(file, with: recorded.add(accepted.map(\.id), to: file))
+    }
+    return corrected
+  }
+
+  /// Rule 2: a file counts for its sender's team, and for the teammates on its form who have agreed or are free.
+  private func claim(
+    toFileAt index: Int, _ declaration: FileDeclaration?, in batch: Batch, _ recorder: SubmissionRecorder
+  ) -> (owner: Ownership, remarks: [String]) {
+    let team = matcher.withTeammates(senders[index])
+    guard case .known(let students, let basis) = team, basis != .hand, let declaration else {
+      return (team, [])
+    }
+    let teammates = teammates(of: declaration, in: batch, recorder)
+    var remarks: [String] = []
+    if classTeams.lastNaming != nil, !teammates.accepted.isEmpty {
+      remarks.append(
+        "\(files[index].path) also counts for \(teammates.accepted.map(\.label).abbreviated()), whom its form names. "
+          + "To change that: lab gradebook assign")
+    }
+    remarks += teammates.declined.map {
+      "\(files[index].path) names \($0.label) as a teammate, who has other work or another team, so it does not "
+        + "count for them. To change that: lab gradebook assign"
+    }
+    return (.known(students + teammates.accepted, basis), remarks)
+  }
+
+  /// Rule 3: a file that was graded before keeps the team that it had then. An ambiguous team or author leaves it to the instructor.
+  private mutating func checked(_ claimed: Ownership, at index: Int, _ declaration: FileDeclaration?)
+    -> Ownership
+  {
+    var owner = claimed
+    if hasTeams {
+      owner = recorded.owners(
+        of: files[index], digest: contents[index]?.digest, today: classTeams.checked(claimed),
+        matcher.directory)
+    }
+    return authors.checked(owner, at: index, declaration)
   }
 
   /// Whether a file's sender is certain, although whom it counts for is not.
@@ -127,10 +173,7 @@ struct FileOwners {
     return declaration
   }
 
-  /// - Parameter named: For the owners of the files that are being read, whom those files name.
-  private func teammates(
-    of file: FileDeclaration, namedInBatch named: [String: Set<String>], _ recorder: SubmissionRecorder
-  )
+  private func teammates(of file: FileDeclaration, in batch: Batch, _ recorder: SubmissionRecorder)
     -> (accepted: [Student], declined: [Student])
   {
     let ids = hasTeams ? declared.teammates(namedBy: file) : []
@@ -142,12 +185,13 @@ struct FileOwners {
       // Work that a teammate sends later does not take this file from them.
       if TeamName.mayMeanNone(other.team), recorded.owners(of: file).contains(other.id) { return true }
       if declared.newestFile(of: other.id, namesAnyOf: owners) { return true }
-      return named[other.id].map { !$0.isDisjoint(with: owners) }
+      return batch.teammatesNamedBy[other.id].map { !$0.isDisjoint(with: owners) }
         ?? declared.isFree(other, toJoin: owners, recorder)
     }
     return (accepted, others.filter { !accepted.contains($0) })
   }
 
+  /// Rule 4: a file is held while its form names an unknown teammate, or an author who is not among its owners.
   private func hold(
     for declaration: FileDeclaration, of file: FoundFile, _ owner: Ownership, _ recorder: SubmissionRecorder
   ) -> Hold? {

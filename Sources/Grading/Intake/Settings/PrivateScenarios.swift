@@ -1,7 +1,6 @@
 import Curriculum
 import Foundation
 import GradebookDatabase
-import Languages
 import Platform
 import Runner
 import Settings
@@ -45,33 +44,6 @@ public struct PrivateScenarios: Sendable {
 
   /// A week's suite with its private scenarios.
   public func added(to suite: Suite) -> Suite { suite.adding(scenarios) }
-
-  /// Throws if one of these stages was last graded with a private scenario that the file no longer has.
-  ///
-  /// - Parameter suite: The week with today's private scenarios.
-  public static func requireAllThatWereUsed(in stages: [Stage], of suite: Suite, _ gradebook: Gradebook)
-    throws
-  {
-    // Finding the latest attempt reads those of the whole class, and the server asks this for every upload.
-    let changed = try stages.filter {
-      try !gradebook.scenariosEverUsed(in: $0.id).isSubset(of: $0.scenarios.map(\.id))
-    }
-    let missing = try changed.flatMap { stage in
-      try gradebook.scenariosLastUsed(withPrivateOnesIn: stage.id, week: suite.week)
-        .filter { id in !stage.scenarios.contains { $0.id == id } }
-    }
-    guard !missing.isEmpty else { return }
-    let privateChecks = suite.exercise.map {
-      "\(ExerciseFolder.parentName)/\($0.name)/\(CheckProgram.privateFile)"
-    }
-    let path = gradebook.pathBeside(privateChecks ?? fileName)
-    throw SettingsError(
-      file: path, line: nil,
-      words: (FileManager.default.fileExists(atPath: path)
-        ? "it lacks" : "there is no such file, and so there is no")
-        + " \(missing.joined(separator: ", ")), which earlier submissions were graded with. Restore the file. "
-        + "To drop a scenario for everybody, grade with --rejudge \"reason\" and apply the regrade")
-  }
 
   private static func scenario(
     _ id: String, at line: Int?, _ node: Node, among known: [Scenario], _ reader: SettingsReader

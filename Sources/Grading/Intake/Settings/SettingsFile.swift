@@ -13,13 +13,14 @@ public struct SettingsFile: Sendable {
   public let remark: String?
 
   /// Reads `course.yaml` beside the gradebook. If there is none, those settings hold that something was last graded with.
-  public init(beside gradebook: Gradebook, weeks: [CourseWeek]) throws {
+  public init(beside gradebook: Gradebook, weeks: [CourseWeek], skipsUnknownWork: Bool = false) throws {
     let path = gradebook.pathBeside(Self.name)
     if FileManager.default.fileExists(atPath: path) {
-      try self.init(reading: path, weeks: weeks)
+      try self.init(reading: path, weeks: weeks, skipsUnknownWork: skipsUnknownWork)
     } else if let text = try gradebook.latestSettings(), !text.isEmpty {
       self.init(
-        settings: try CourseSettings(text, file: "the settings in \(gradebook.file)", course: weeks),
+        settings: try CourseSettings(
+          text, file: "the settings in \(gradebook.file)", course: weeks, skipsUnknownWork: skipsUnknownWork),
         text: text,
         remark: "There is no \(path), so the settings that were last used apply.")
     } else {
@@ -31,10 +32,12 @@ public struct SettingsFile: Sendable {
   }
 
   /// Reads the settings in a file.
-  public init(reading path: String, weeks: [CourseWeek]) throws(SettingsError) {
+  public init(reading path: String, weeks: [CourseWeek], skipsUnknownWork: Bool = false) throws(SettingsError)
+  {
     let name = (path as NSString).lastPathComponent
     let decoded = try DecodedText(contentsOfFile: path)
-    var settings = try CourseSettings(decoded.text, file: name, course: weeks)
+    var settings = try CourseSettings(
+      decoded.text, file: name, course: weeks, skipsUnknownWork: skipsUnknownWork)
     if let encoding = decoded.inferredEncoding {
       settings.warnings.append("\(name) is not UTF-8, and was read as \(encoding)")
     }

@@ -26,6 +26,8 @@ public struct IsolationCheck: Sendable {
     case together, apart
     /// Apart, with random hashing.
     case scattered
+    /// Apart, with a new process for every boot.
+    case freshBoots
   }
 
   private func run(
@@ -34,7 +36,8 @@ public struct IsolationCheck: Sendable {
   )
     -> SuiteRunner.SeedResult
   {
-    let runner = runner.running(apart: way != .together && !scenario.isSelfChecked).forAttempt(attempt)
+    let isApart = way != .together && !scenario.isSelfChecked
+    let runner = runner.running(apart: isApart, hasFreshBoots: way == .freshBoots).forAttempt(attempt)
     let isRandom = way == .scattered
     let pool =
       mayReuse
@@ -44,6 +47,7 @@ public struct IsolationCheck: Sendable {
 
   /// Checks a seed that passed, with the digest that its trace had then. Nil if all is well.
   public func finding(for scenario: Scenario, seed: UInt64, digest: UInt64) -> Finding? {
+    let digest = comparable(digest, scenario, seed)
     let others = Results(2)
     // What the suite ran together is run apart, and the other way round.
     let other: Way = runner.isApart ? .together : .apart
@@ -63,12 +67,30 @@ public struct IsolationCheck: Sendable {
     return cause(scenario, seed, digest)
   }
 
+  /// Checks a seed that passed as the grader runs it: every boot has a new process. Nil if all is well.
+  package func findingOfFreshBoots(in scenario: Scenario, seed: UInt64, digest: UInt64) -> Finding? {
+    guard !runner.mode.hasFreshBoots, !scenario.isSelfChecked, !scenario.isScattered else { return nil }
+    let fresh = run(scenario, seed, .freshBoots)
+    guard ![.passed, .notExercised, .undecided, .labError].contains(fresh.outcome) else { return nil }
+    if let cause = cause(scenario, seed, digest), case .nonDeterministic = cause { return cause }
+    let lines: [Text] = [
+      "This seed fails when every boot has a new process, as in grading:", end(fresh),
+      "To see that run: lab test \(scenario.id) --apart --seed \("0x" + String(seed, radix: 16)) --seeds 1",
+    ]
+    return .nonDeterministic(lines.joined(by: "\n"), parting: nil)
+  }
+
+  /// The digest that a run of the suite has without fresh boots.
+  private func comparable(_ digest: UInt64, _ scenario: Scenario, _ seed: UInt64) -> UInt64 {
+    runner.mode.hasFreshBoots ? run(scenario, seed, .apart).digest : digest
+  }
+
   /// Checks that a seed that failed fails again in the same way. Nil if it does.
   public func findingOfRepetition(of scenario: Scenario, seed: UInt64, digest: UInt64) -> Finding? {
     let way: Way = runner.isApart ? .apart : .together
-    let again = run(scenario, seed, way)
+    let again = run(scenario, seed, runner.mode.hasFreshBoots ? .freshBoots : way)
     if again.digest == digest || again.outcome == .labError { return nil }
-    return cause(scenario, seed, digest)
+    return cause(scenario, seed, comparable(digest, scenario, seed))
   }
 
   // MARK: Causes

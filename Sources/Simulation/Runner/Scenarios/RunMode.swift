@@ -6,7 +6,11 @@ public struct RunMode: Sendable {
   /// Whether each node has a process of its own.
   public internal(set) var isApart: Bool = false
   private(set) var isSandboxed: Bool = false
-  /// Hides the seeds from the nodes, and gives every boot a new process, so that only the disk survives a crash.
+  /// Whether nodes that run apart get a new process at every boot, so that only the disk survives a crash.
+  ///
+  /// A new process reports its node's whole status and log, so such a trace has another digest than the same run without it.
+  var hasFreshBoots: Bool = false
+  /// Hides the seeds from the nodes.
   private(set) var secret: SecretKey?
   /// Set if the program is not trusted: a run is then stopped as soon as it exceeds them.
   package private(set) var limits: GradingLimits?
@@ -20,12 +24,14 @@ public struct RunMode: Sendable {
 
   /// `lab test`, with the processor time that the student's code may use per scenario.
   public static func student(isApart: Bool = false, budget: Duration? = nil) -> RunMode {
-    RunMode(isApart: isApart, processorBudget: budget)
+    RunMode(isApart: isApart, hasFreshBoots: isApart, processorBudget: budget)
   }
 
   /// `lab verify`, which runs the course's own programs without limits.
-  public static func verification(isApart: Bool = false, keeping extra: Extra? = nil) -> RunMode {
-    RunMode(isApart: isApart, extra: extra)
+  public static func verification(
+    isApart: Bool = false, hasFreshBoots: Bool = false, keeping extra: Extra? = nil
+  ) -> RunMode {
+    RunMode(isApart: isApart, hasFreshBoots: hasFreshBoots, extra: extra)
   }
 
   /// The runs that give points: the engine is in `lab`, and each node is in a sandbox of its own.
@@ -34,7 +40,7 @@ public struct RunMode: Sendable {
     searches: Bool = false
   ) -> RunMode {
     RunMode(
-      isApart: true, isSandboxed: isSandboxed, secret: secret, limits: limits,
+      isApart: true, isSandboxed: isSandboxed, hasFreshBoots: true, secret: secret, limits: limits,
       processorBudget: limits.scenarioProcessorTime,
       isSequential: true, searches: searches)
   }

@@ -27,6 +27,8 @@ public struct ScenarioResult: Sendable {
   public var calls = 0
   /// A seed that passed, with its trace's digest: the last one, whose process had run others before.
   public var sample: (seed: UInt64, digest: UInt64)?
+  /// One of the first seeds that passed with restarts, and its trace's digest.
+  package var restartSample: (seed: UInt64, digest: UInt64)?
   /// The worst of what was measured against a bound, where the runner keeps it.
   public var measurements: [BoundedQuantity] = []
   /// What the seeds exercised, where the runner keeps it.

@@ -8,6 +8,9 @@ import Localization
 package final class SeedQueue: @unchecked Sendable {
   private typealias Ended = (seed: UInt64, nodes: Int, result: SuiteRunner.SeedResult)
 
+  /// For a sample. A single restart may come before the node has persisted anything.
+  private static let enoughRestarts: Int = 5
+
   let scenario: Scenario
   // Every access to the fields below holds the lock.
   private let lock = NSLock()
@@ -24,6 +27,7 @@ package final class SeedQueue: @unchecked Sendable {
   private var tally = Tally()
   private var firstInconclusive: Ended?
   private var inconclusive = 0
+  private var sampledRestarts: Int = 0
   private var processorSeconds = 0.0
 
   /// - Parameter processorBudget: The seconds that the seeds may use together.
@@ -76,7 +80,12 @@ package final class SeedQueue: @unchecked Sendable {
     if let coverage = result.coverage { sum.coverage.merge(coverage) }
     processorSeconds += result.processorSeconds
     switch result.outcome {
-    case .passed: sum.sample = (ended.seed, result.digest)
+    case .passed:
+      sum.sample = (ended.seed, result.digest)
+      if result.restarts > sampledRestarts, sampledRestarts < Self.enoughRestarts {
+        sum.restartSample = sum.sample
+        sampledRestarts = result.restarts
+      }
     case .notExercised:
       inconclusive += 1
       count += 1

@@ -13,6 +13,7 @@ extension SuiteRunner.SeedResult {
     (trace, requestBodies, tally) = (trial.recording ?? [], trial.requestBodies, trial.tally)
     (probeMicroseconds, subjects) = (trial.probeMicroseconds, trial.subjects)
     (isUnconditional, hasReachedSituation) = (trial.isUnconditional, trial.hasReachedSituation)
+    restarts = trial.boots.reduce(0) { $0 + max(0, $1 - 1) }
     faultKinds = trial.shrinking.faultKinds
     hasRandomFaults = trial.hasRandomFaults
     advances = trial.shrinking.advances

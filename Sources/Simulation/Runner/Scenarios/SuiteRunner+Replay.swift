@@ -21,6 +21,7 @@ extension SuiteRunner {
     } else if recorded == .nonDeterministic,
       case .nonDeterministic(let message, let parting)? = IsolationCheck(self).finding(
         for: scenario, seed: seed, digest: result.digest)
+        ?? IsolationCheck(self).findingOfFreshBoots(in: scenario, seed: seed, digest: result.digest)
     {
       result.outcome = .nonDeterministic
       result.message = message

@@ -8,6 +8,8 @@ extension SuiteRunner {
     public var virtualMilliseconds = 0
     public var calls = 0
     public var digest: UInt64 = 0
+    /// How often nodes started after their first boot.
+    var restarts: Int = 0
     public var trace: [UInt8] = []
     /// The property that broke, if one did.
     public var violation: Violation?

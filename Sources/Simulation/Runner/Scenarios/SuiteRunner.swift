@@ -65,9 +65,10 @@ public struct SuiteRunner: Sendable {
     return runner
   }
 
-  /// This runner with a process per node, or with all nodes in one.
-  func running(apart: Bool) -> SuiteRunner {
+  /// This runner with a process per node, or with all nodes in one. Grading always keeps its fresh boots.
+  func running(apart: Bool, hasFreshBoots: Bool = false) -> SuiteRunner {
     var runner = self
+    runner.mode.hasFreshBoots = hasFreshBoots || mode.secret != nil
     runner.mode.isApart = apart
     return runner
   }
@@ -174,8 +175,8 @@ public struct SuiteRunner: Sendable {
     let pool = ProcessPool(
       program: bestProgram, runtime: runtime, usesRandomHashing: usesRandomHashing, worker: worker)
     pool.isSandboxed = mode.isSandboxed
-    pool.forks = mode.secret != nil
-    pool.zygotes = zygotes
+    pool.forks = mode.hasFreshBoots
+    pool.zygotes = mode.secret == nil ? zygotes : nil
     return pool
   }
 
@@ -227,6 +228,7 @@ public struct SuiteRunner: Sendable {
     do {
       processes = try pool.processes(
         isApart ? configuration.nodes - configuration.givenNodes : 1, areScattered: scenario.isScattered)
+      try processes.first?.requireProgram(of: scenario)
       let budget = mode.limits.flatMap { limits in allowance.map { RunBudget($0, of: limits, for: pool) } }
       let world: any SimulatedWorld
       if isApart {

@@ -96,7 +96,7 @@ public final class HostedProcess {
         in: sandbox, forkRequests: forkRequests, prints: prints)
     } else {
       let launcher = try (StudentUser.current()?.launcher ?? []) + launcher
-      let isForked = !launch.interpreter.isEmpty && !forks
+      let isForked = !launch.interpreter.isEmpty
       let words = launcher + launch.interpreter + [program]
       let zygote =
         isForked ? try zygotes?.zygote(zygoteNumber, running: words, environment: startEnvironment) : nil

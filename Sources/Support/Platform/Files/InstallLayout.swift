@@ -27,12 +27,16 @@ package struct InstallLayout: Sendable {
   package var notices: URL { prefix.appendingPathComponent("share/doc/lab/THIRD-PARTY-NOTICES.txt") }
 
   /// The folder for this user's builds, which are made again if it is deleted.
-  package static var cache: URL {
-    let environment = ProcessInfo.processInfo.environment
-    if let folder = environment["XDG_CACHE_HOME"], folder.hasPrefix("/") {
+  package static var cache: URL { userFolder("XDG_CACHE_HOME", otherwise: ".cache") }
+
+  /// The folder for what `lab` remembers about this user's choices.
+  package static var state: URL { userFolder("XDG_STATE_HOME", otherwise: ".local/state") }
+
+  private static func userFolder(_ variable: String, otherwise pathInHome: String) -> URL {
+    if let folder = ProcessInfo.processInfo.environment[variable], folder.hasPrefix("/") {
       return URL(fileURLWithPath: folder).appendingPathComponent("lab")
     }
-    return home.appendingPathComponent(".cache/lab")
+    return home.appendingPathComponent(pathInHome + "/lab")
   }
 
   /// A folder in `cache`, which is created if needed; nil if it cannot be written.

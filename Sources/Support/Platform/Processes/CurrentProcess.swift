@@ -10,19 +10,6 @@ package enum CurrentProcess {
   /// The program's file.
   package static var executable: URL { URL(fileURLWithPath: programPath).resolvingSymlinksInPath() }
 
-  /// A digest of the program's file. It reads whole words, because every grading worker needs it.
-  package static func programDigest() throws -> UInt64 {
-    try Data(contentsOf: URL(fileURLWithPath: programPath), options: .alwaysMapped).withUnsafeBytes { bytes in
-      var digest = bytes.suffix(8).reduce(0) { $0 << 8 | UInt64($1) }
-      for index in 0..<bytes.count / 8 {
-        digest =
-          (digest ^ bytes.loadUnaligned(fromByteOffset: 8 * index, as: UInt64.self)) &* 0x9E37_79B9_7F4A_7C15
-        digest ^= digest >> 32
-      }
-      return digest
-    }
-  }
-
   /// The folder that the user is in.
   package static var folder: URL { URL(fileURLWithPath: FileManager.default.currentDirectoryPath) }
 

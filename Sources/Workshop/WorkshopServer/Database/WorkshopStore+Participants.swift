@@ -103,7 +103,7 @@ extension WorkshopStore {
       try database.execute(
         sql: """
           UPDATE participant SET code = :code WHERE student = :student;
-          UPDATE participant SET code = student WHERE mergedInto IN (SELECT id FROM participant WHERE student = :student);
+          UPDATE participant SET isCodeRevoked = 1 WHERE mergedInto IN (SELECT id FROM participant WHERE student = :student);
           DELETE FROM token WHERE participant IN (SELECT id FROM participant WHERE student = :student)
           """, arguments: ["code": code, "student": student])
     }
@@ -113,7 +113,7 @@ extension WorkshopStore {
   /// The participant whose code this is, in its stored form.
   package func participant(withCode code: String) throws -> Participant? {
     let sql =
-      "SELECT * FROM participant WHERE id = (SELECT COALESCE(mergedInto, id) FROM participant WHERE code = ?)"
+      "SELECT * FROM participant WHERE id = (SELECT COALESCE(mergedInto, id) FROM participant WHERE code = ? AND NOT isCodeRevoked)"
     return try read { try Row.fetchOne($0, sql: sql, arguments: [code]) }
       .map(Participant.init)
   }

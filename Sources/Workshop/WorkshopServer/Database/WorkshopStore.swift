@@ -76,6 +76,13 @@ package struct WorkshopStore: Sendable {
           END;
           """)
     }
+    migrator.registerMigration("4 revoked codes") { database in
+      try database.execute(
+        sql: """
+          ALTER TABLE participant ADD COLUMN isCodeRevoked INTEGER NOT NULL DEFAULT 0;
+          UPDATE participant SET isCodeRevoked = 1 WHERE mergedInto IS NOT NULL AND code = student;
+          """)
+    }
     return migrator
   }
 

@@ -69,9 +69,10 @@ package struct ClassBackup {
 
   /// The rosters, times and marks that were read from the gradebook's folder or below it.
   private func tables() throws -> [String] {
-    let prefix = gradebook.file.absolutePath.parentPath + "/"
-    return try gradebook.inputs().filter { !$0.digest.isEmpty && $0.path.hasPrefix(prefix) }.map {
-      String($0.path.dropFirst(prefix.count))
+    try gradebook.inputs().filter { !$0.digest.isEmpty }.compactMap { table in
+      // The folder may have moved since, so the longest end of the recorded path that is in it counts.
+      let parts = table.path.split(separator: "/")
+      return parts.indices.lazy.map { parts[$0...].joined(separator: "/") }.first(where: exists)
     }
   }
 

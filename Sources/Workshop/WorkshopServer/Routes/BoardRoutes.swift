@@ -46,7 +46,8 @@ struct BoardRoutes: Sendable {
     let rows = try rows(at: time)
     let data = BoardData(
       room: summary(of: rows), participants: BoardRow.byUrgency(rows),
-      ungraded: gradesUploads ? try classroom.store.ungradedUploads().count : nil,
+      ungraded: gradesUploads
+        ? try classroom.store.ungradedUploads().count + classroom.regrades.waiting.count : nil,
       warnings: classroom.warnings.all)
     return Language.using(translator) { .json(data, texts: .localized) }
   }

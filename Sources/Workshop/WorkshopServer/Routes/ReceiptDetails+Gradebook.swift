@@ -35,7 +35,7 @@ extension ReceiptDetails {
     let own = try classroom.store.uploads(of: upload.student).filter {
       state.open.work(of: $0)?.name == item.name
     }
-    held = try Self.heldUploads(among: own, in: gradebook)
+    held = try Self.heldUploads(among: own, in: state.open)
   }
 
   private static func assignments(of upload: Upload, in item: GradeItem, _ open: OpenGradebook) throws
@@ -47,7 +47,7 @@ extension ReceiptDetails {
     let schedule = open.schedule(with: item.scope.week)
     let row = ClassGrades(records, settings: schedule.settings, weeks: schedule.course).rows[0]
     let sameCode = try open.submissions(of: row.student, for: item).filter {
-      upload.digests[$0.week] == $0.digest
+      open.digests(of: upload)[$0.week] == $0.digest
     }
     return schedule.assignments(in: item).map { assignment in
       // The same code keeps its earliest time.
@@ -66,12 +66,13 @@ extension ReceiptDetails {
     }
   }
 
-  private static func heldUploads(among uploads: [Upload], in gradebook: Gradebook) throws -> [HeldUpload] {
+  private static func heldUploads(among uploads: [Upload], in open: OpenGradebook) throws -> [HeldUpload] {
+    let gradebook = open.gradebook
     let holds = try gradebook.holds()
     return try uploads.compactMap { upload in
       guard let hold = holds.first(where: { $0.path.hasSuffix("/" + upload.fileName) }) else { return nil }
       var held = HeldUpload(receipt: upload.receipt.number, reason: hold.reason)
-      let isAboutForm = [.owner, .team].contains(hold.kind) && upload.digests[hold.week] != nil
+      let isAboutForm = [.owner, .team].contains(hold.kind) && open.digests(of: upload)[hold.week] != nil
       if isAboutForm,
         let declaration = try gradebook.declarations(week: hold.week, source: upload.fileName).last
       {

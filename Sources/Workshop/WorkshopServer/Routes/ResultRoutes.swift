@@ -77,7 +77,7 @@ final class ResultRoutes: Sendable {
     try snapshot.withLock { snapshot in
       if snapshot.course == nil || abs(snapshot.time.timeIntervalSinceNow) >= 1 {
         var new = Snapshot()
-        let records = try state.open.gradebook.classRecords()
+        let records = try state.open.records()
         new.course = ClassGrades(records, settings: state.settings, weeks: state.open.schedule.course)
         new.submissions = Dictionary(grouping: records.submissions, by: \.student)
         snapshot = new
@@ -109,6 +109,7 @@ final class ResultRoutes: Sendable {
     let isRecorded = latest.map { $0.recorded ?? .distantFuture < time } ?? true
     result.isHeld = isRecorded && row.grade(in: item).state == .held
     let shown = pages.shownPieces(of: row)
+    result.isOutdated = isRecorded && !row.grade(in: item).outdated.isEmpty
     guard !shown.isEmpty else {
       result.state = .withheld
       return result

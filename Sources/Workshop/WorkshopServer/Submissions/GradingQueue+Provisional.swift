@@ -35,7 +35,7 @@ extension GradingQueue {
   {
     let run = try run(for: upload, state)
     return try run.uploadTerms().reduce(into: WorkResult.Provisional()) { result, terms in
-      guard let digest = upload.digests[terms.suite.week] else { return }
+      guard let digest = state.open.digests(of: upload)[terms.suite.week] else { return }
       let check = try run.quickCheck(ofUpload: digest, terms: terms, processor: processor)
       result.builds = result.builds && check.builds
       result.scenarios += check.total

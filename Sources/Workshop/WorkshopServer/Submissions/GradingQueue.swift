@@ -15,8 +15,6 @@ import WorkshopAPI
 ///
 /// The database is the queue, and every step can be repeated. So a server that was killed continues where it was.
 final class GradingQueue: Sendable {
-  /// How long an upload waits after an error before it is tried again.
-  private static let retrySeconds: TimeInterval = 30
   private static let pollSeconds: TimeInterval = 0.2
 
   /// Provisional checks are woken for each upload, and look this often for those that the hourly limit has delayed.
@@ -27,9 +25,9 @@ final class GradingQueue: Sendable {
   private let host: GradingHost
   private let jobs: Int
   private let isSandboxed: Bool
-  /// By receipt, when an upload may next be worked on. While a worker has it, that is never.
-  private let blockedUntil: Mutex<[Int64: Date]> = Mutex([:])
-  /// The outcome of checking private scenarios against the solution, by their text and the stages.
+  /// By receipt.
+  private let retries = RetrySchedule<Int64>()
+  /// The outcome of checking private scenarios against the solution, by the stages and the versions of both.
   private let checks: Mutex<[[String]: Result<Void, any Error>]> = Mutex([:])
 
   init(_ classroom: Classroom, host: GradingHost, jobs: Int, isSandboxed: Bool) {
@@ -52,10 +50,12 @@ final class GradingQueue: Sendable {
     repeatForever(wakingOn: classroom.arrivals) { [self] in try recordNext() }
     guard jobs > 0 else { return }
     // Neither kind of work may wait for the other without end, so one thread keeps to each.
-    repeatForever { [self] in try gradeNext(on: 0) }
+    repeatForever { [self] in try gradeNext(on: 0) || regradeNext(on: 0) }
     repeatForever(wakingOn: recordings, orAfter: Self.checkPollSeconds) { [self] in try checkNext(on: jobs) }
     for processor in 1..<jobs {
-      repeatForever { [self] in try checkNext(on: processor) || gradeNext(on: processor) }
+      repeatForever { [self] in
+        try checkNext(on: processor) || gradeNext(on: processor) || regradeNext(on: processor)
+      }
     }
   }
 
@@ -123,9 +123,9 @@ final class GradingQueue: Sendable {
     try work(onFirstOf: Upload.inGradingOrder(waitingUploads()), where: isDue) { upload in
       let state = classroom.state
       let run = try run(for: upload, state)
-      guard let terms = checkedTerms(of: run, state) else { return false }
+      guard let terms = checkedTerms(of: try state.open.requiredWork(of: upload), state) else { return false }
       for terms in terms {
-        guard let digest = upload.digests[terms.suite.week] else { continue }
+        guard let digest = state.open.digests(of: upload)[terms.suite.week] else { continue }
         try run.grade(upload: digest, terms: terms, processor: processor)
       }
       try classroom.store.markGraded(upload)
@@ -134,16 +134,24 @@ final class GradingQueue: Sendable {
     }
   }
 
-  /// Nil if the private scenarios have a mistake. That warning is not about one upload, so any success ends it.
-  private func checkedTerms(of run: GradingRun, _ state: Classroom.State) -> [GradingTerms]? {
+  /// Nil if the checks have a mistake. That warning is not about one upload, so any success in the same work ends it.
+  func checkedTerms(of item: GradeItem, _ state: Classroom.State) -> [GradingTerms]? {
+    // A broken exercise has a warning already.
+    if state.open.suites.contains(where: { item.weeks.contains($0.week) && $0.exercise?.problem != nil }) {
+      return nil
+    }
     var checked: [GradingTerms]?
     classroom.warnings.attempt(
-      .privateScenarios, "The submissions are safe, and are graded once this is fixed."
+      .checks(item.name), "The submissions are safe, and are graded once this is fixed."
     ) {
+      let run = try run(for: item, state)
       let terms = try run.uploadTerms()
       let key =
-        [try state.open.privateScenarios().text] + terms.flatMap(\.stages).map(\.id)
-        + terms.map(\.exerciseMark)
+        try terms.flatMap { terms in
+          terms.stages.map(\.id) + [
+            try terms.checksVersion().stored, "\(state.version.solutions[terms.suite.week] ?? [])",
+          ]
+        } + [state.open.privateScenarios().text]
       try checks.withLock { checks in
         let result = checks[key] ?? Result { try run.checkPrivateScenarios(of: terms) }
         // Only a verdict on the scenarios is kept. Other errors, such as a full disk, may pass.
@@ -163,28 +171,27 @@ final class GradingQueue: Sendable {
     onFirstOf uploads: [Upload], where isReady: (Upload) throws -> Bool = { _ in true },
     _ step: (Upload) throws -> Bool
   ) throws -> Bool {
-    let chosen = try blockedUntil.withLock { blocked in
-      let upload = try uploads.first {
-        try blocked[$0.receipt.number] ?? .distantPast < Date() && isReady($0)
+    try retries.work(onFirstOf: uploads, id: \.receipt.number, under: classroom.state.version, where: isReady)
+    { chosen in
+      var succeeded = false
+      classroom.warnings.attempt(
+        .upload(chosen.receipt.number), "The submission is safe, and is tried again."
+      ) {
+        // Another thread may have finished this step since the list was read.
+        succeeded = try !classroom.store.uploads(of: chosen.student).contains(chosen) || step(chosen)
       }
-      if let upload { blocked[upload.receipt.number] = .distantFuture }
-      return upload
+      return succeeded
     }
-    guard let chosen else { return false }
-    let number = chosen.receipt.number
-    var succeeded = false
-    classroom.warnings.attempt(.upload(number), "The submission is safe, and is tried again.") {
-      // Another thread may have finished this step since the list was read.
-      succeeded = try !classroom.store.uploads(of: chosen.student).contains(chosen) || step(chosen)
-    }
-    blockedUntil.withLock { $0[number] = succeeded ? nil : Date(timeIntervalSinceNow: Self.retrySeconds) }
-    return true
   }
 
   func run(for upload: Upload, _ state: Classroom.State) throws -> GradingRun {
+    try run(for: state.open.requiredWork(of: upload), state)
+  }
+
+  func run(for item: GradeItem, _ state: Classroom.State) throws -> GradingRun {
     var options = GradingOptions()
     options.isSandboxed = isSandboxed
-    return try GradingRun(state.open.requiredWork(of: upload), in: state.open, options: options, host: host)
+    return try GradingRun(item, in: state.open, options: options, host: host)
   }
 
   func log(_ upload: Upload, _ event: String) {

@@ -7,8 +7,20 @@ import Settings
 import WorkshopAPI
 
 extension OpenGradebook {
-  /// The week or assignment with stages that has this name.
+  /// The week or assignment with stages that has this name, or had it.
   func work(named name: String) -> GradeItem? {
+    currentWork(named: name) ?? currentWork(named: renamings.currentName(of: name))
+  }
+
+  /// The digests of an upload's sources, by today's names of its weeks.
+  func digests(of upload: Upload) -> [String: String] {
+    upload.digests.reduce(into: [:]) { digests, entry in
+      let isCurrent = suites.contains { $0.week == entry.key }
+      digests[isCurrent ? entry.key : renamings.currentName(of: entry.key)] = entry.value
+    }
+  }
+
+  private func currentWork(named name: String) -> GradeItem? {
     if let suite = suites.first(where: { $0.week == name }) { return item(for: suite) }
     return schedule.assignment(named: name).flatMap { $0.kind == .marked ? nil : $0 }
   }
@@ -26,7 +38,7 @@ extension OpenGradebook {
         && !gradebook.declarations(week: submission.week, source: submission.source).contains(
           where: \.isStarter)
     }
-    return upload.digests.contains { week, digest in
+    return digests(of: upload).contains { week, digest in
       later.last { $0.week == week }.map { $0.digest != digest } ?? false
     }
   }

@@ -70,7 +70,7 @@ struct GradebookAcceptCommand: ParsableCommand {
     abstract: "Accept that a student's held file cannot be read or run.",
     discussion: """
       A file that cannot be read gives no points, and an earlier readable submission counts instead. Code that \
-      may need a newer compiler or interpreter keeps the result that it has with yours.
+      may need a newer compiler or interpreter, or another contract, keeps the result that it has with yours.
       """)
 
   @OptionGroup var arguments: DecisionArguments

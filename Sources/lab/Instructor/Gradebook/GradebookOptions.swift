@@ -28,6 +28,13 @@ struct GradebookOptions: ParsableArguments {
     }
   }
 
+  /// Records that a part of the course was renamed or removed. No other command opens the gradebook until then.
+  func follow(_ renaming: Renaming, reason: String?) throws {
+    guard FileManager.default.fileExists(atPath: file) else { throw GradebookError.missing(file: file) }
+    let open = try OpenGradebook(Gradebook(file: file), warns: false, allowsMissingNames: true)
+    Screen.say(verbatim: Screen.harmless(try open.follow(renaming, reason: GradebookReason.needed(reason))))
+  }
+
   /// Opens the gradebook to look into it alone, which goes where nothing can be written.
   func read() throws -> OpenGradebook {
     let open = try OpenGradebook(Gradebook(reading: file))
@@ -80,6 +87,8 @@ struct DecisionArguments: ParsableArguments {
   }
 }
 
+extension Renaming.Kind: EnumerableFlag {}
+
 enum GradebookReason {
   /// Changes without a reason cannot be explained a year later.
   static func needed(_ reason: String?) throws -> String {
@@ -91,9 +100,11 @@ enum GradebookReason {
 }
 
 extension OpenGradebook {
-  init(_ gradebook: Gradebook, warns: Bool = true) throws {
+  init(_ gradebook: Gradebook, warns: Bool = true, allowsMissingNames: Bool = false) throws {
     Lab.useExercises(beside: gradebook.file)
-    try self.init(gradebook, suites: Lab.suites, warns: warns)
+    try self.init(
+      gradebook, suites: Lab.suites, warns: warns, brokenExercises: Set(Lab.exerciseProblems.keys),
+      allowsMissingNames: allowsMissingNames)
   }
 
   /// Says if a restored gradebook lacks work that has receipts. A running server is given a minute to record an upload.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Decisions
+import Exports
 import GradePolicy
 import GradebookDatabase
 import Platform
@@ -33,7 +34,27 @@ struct GradebookRejudgingCommand: ParsableCommand {
           try open.gradebook.drop(rejudging, reason: reason)
         }
       }
-      return [apply ? "The new points have been applied." : "The regrade was dropped. No points changed."]
+      guard apply else { return ["The regrade was dropped. No points changed."] }
+      return try ["The new points have been applied."] + releaseAdvice(after: rejudgings, open)
+    }
+  }
+
+  /// A release is of particular results, so it does not cover those that have replaced them.
+  private func releaseAdvice(after rejudgings: [Rejudging], _ open: OpenGradebook) throws -> [String] {
+    let released = try open.gradebook.releasedStages()
+    let stages = Set(released.values.joined())
+    return try open.suites.filter { rejudgings.map(\.week).contains($0.week) }.flatMap { suite in
+      let grades = try open.grades(of: open.item(for: suite))
+      return grades.schedule.assignments(in: grades.columns[0]).flatMap { item -> [String] in
+        let pieces = grades.rows.flatMap { $0.pieces(of: item) }.filter { $0.part.week == suite.week }
+        let hasNewResults = pieces.contains { !$0.results.isEmpty && !$0.isReleased(released) }
+        guard hasNewResults, !stages.isDisjoint(with: item.stages) else { return [] }
+        let early = pieces.allSatisfy(\.grade.isClosed) ? "" : " --early \"…\""
+        return [
+          "The new results of \(item.name) need a new release:",
+          "  lab grade --release \(item.scope.option)\(early)\(open.option)",
+        ]
+      }
     }
   }
 
@@ -56,8 +77,14 @@ struct GradebookRejudgingCommand: ParsableCommand {
     for rejudging in rejudgings {
       Screen.say("\(rejudging.week), regraded by \(rejudging.who): \(rejudging.reason)")
     }
-    let before = try open.grades()
-    let after = try open.grades(assuming: rejudgings)
+    // Outdated results keep their points here, because the preview compares them with the new ones.
+    func grades(assuming rejudgings: [Rejudging]) throws -> ClassGrades {
+      ClassGrades(
+        try open.gradebook.classRecords(assuming: rejudgings), settings: open.settings.settings,
+        weeks: open.schedule.course)
+    }
+    let before = try grades(assuming: [])
+    let after = try grades(assuming: rejudgings)
     var changed = 0
     for (old, new) in zip(before.rows, after.rows) {
       for (oldWeek, newWeek) in zip(old.cells, new.cells) where oldWeek.hundredths != newWeek.hundredths {

@@ -54,16 +54,21 @@ struct GradebookRosterCommand: ParsableCommand {
 
 struct GradebookRemoveCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "remove", abstract: "Remove a student from the class and its exports.",
+    commandName: "remove", abstract: "Remove a student, or confirm that a part of the course is gone.",
     discussion: "The student's records are kept. Importing a roster does not restore the student; use --undo "
       + "for that.")
 
   @OptionGroup var options: GradebookOptions
-  @Argument(help: "The student.") var student: String
+  @Argument(help: "The student, or the name that the course no longer has.") var student: String
+  @Flag(help: "What was removed from the course. To undo that, restore its files.") var part: Renaming.Kind?
   @Flag(help: "Restore a removed student.") var undo = false
   @Option(help: "The reason, which is kept in the log.") var reason: String?
 
   func run() throws {
+    if let part {
+      guard !undo else { throw UsageError("restore its files, and its records apply again") }
+      return try options.follow(Renaming(part, from: student, to: nil), reason: reason)
+    }
     try options.change { open in
       let student = try open.student(
         student, among: undo ? open.gradebook.removedStudents() : open.gradebook.students())
@@ -75,22 +80,30 @@ struct GradebookRemoveCommand: ParsableCommand {
 
 struct GradebookRenameCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "rename", abstract: "Change a student's id, or follow a marked assignment's new name.",
+    commandName: "rename", abstract: "Change a student's id, or follow a new name in the course.",
     discussion: """
       The student keeps all records, and files with the old id still match. If the class has the same student \
       under the new id already, the two become one. A guest of lab serve can be merged with any student.
 
       After you rename an assignment with imported marks in course.yaml, this moves its marks: \
       lab gradebook rename --assignment report essay --reason "…"
+
+      After you rename an exercise, a stage or a scenario, this carries its submissions and decisions over: \
+      lab gradebook rename --stage LA LOCK --reason "…"
       """)
 
   @OptionGroup var options: GradebookOptions
-  @Argument(help: "The student, or the assignment's old name.") var student: String
+  @Argument(help: "The student, or the old name.") var student: String
   @Argument(help: "The new id or name.") var id: String
   @Flag(help: "Rename an assignment, not a student.") var assignment: Bool = false
+  @Flag(help: "What was renamed in the course.") var part: Renaming.Kind?
   @Option(help: "The reason, which is kept in the log.") var reason: String?
 
   func run() throws {
+    if let part {
+      guard !assignment else { throw UsageError("use either --assignment or --\(part.rawValue)") }
+      return try options.follow(Renaming(part, from: student, to: id), reason: reason)
+    }
     try options.change { open in
       let reason = try GradebookReason.needed(reason)
       guard !assignment else { return [try open.renameMarked(student, to: id, reason: reason)] }

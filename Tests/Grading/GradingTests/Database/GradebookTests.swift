@@ -48,6 +48,7 @@ struct GradebookTests {
     packed.sourceVersions = ["6.2"]
     try gradebook.recordVersions(of: packed)
     try gradebook.recordReceipt(number: 1, receivedMilliseconds: 1)
+    try gradebook.record(Renaming(.stage, from: "1A", to: "1Z"), reason: "clearer")
     try gradebook.record(
       FileDeclaration(
         scope: Scope(week: "week1"), file: "a", source: "a", digest: "d1", milliseconds: 1, senders: ["ana"]))
@@ -60,7 +61,7 @@ struct GradebookTests {
         database,
         sql: "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('grdb_migrations')")
     }
-    #expect(tables.count == 36)
+    #expect(tables.count == 37)
     for table in tables {
       try queue.write { database in
         let count = try Int.fetchOne(database, sql: "SELECT COUNT(*) FROM \"\(table)\"") ?? 0

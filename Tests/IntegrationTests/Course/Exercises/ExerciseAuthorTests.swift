@@ -53,12 +53,13 @@ struct ExerciseAuthorTests {
     let exercise = try NewExercise()
     try exercise.replace(old, with: new)
     #expect(try exercise.run(verify, status: 64).contains(message))
-    #expect(try exercise.run("lab read 1A").contains("the exercise ids is left out"))
+    #expect(try exercise.run("lab gradebook assignments").contains("the exercise ids cannot run"))
   }
 
   @Test func `An edit of the manifest changes no points`() throws {
     let exercise = try NewExercise()
     try exercise.replace("\"points\":4", with: "\"points\":44", in: "manifest.json")
+    #expect(try exercise.run("lab gradebook assignments").contains("ids – 10 "))
     let page = try exercise.run("lab read IA-reference")
     #expect(page.contains("Points: 4.") && page.contains("No two replies") && !page.contains("IA.large"))
   }
@@ -68,14 +69,56 @@ struct ExerciseAuthorTests {
     for path in ["notes.md", "answers.py", "starter/python/src/ids/server.py~"] {
       try exercise.write("IA.large", to: path)
     }
+    try exercise.write("IA.large", to: "Messages/ko.po.save")
+    try exercise.write("a,b", to: "starter/python/data.csv")
+    try exercise.write(
+      """
+      # IA.large
+      msgid "a larger cluster"
+      msgstr "IA.large"
+      msgid "No two replies have the same id."
+      msgstr "public"
+      msgid "{0} issued the id {1}, which {2} had issued before."
+      msgstr "public"
+      """, to: "Messages/ko.po")
     #expect(try exercise.run("lab new draft --exercise && lab package").contains("draft is left out"))
+    #expect(try exercise.run(verify).contains("unknown kinds: exercises/ids/starter/python/data.csv"))
     let home = try Scratch.folder().path
     try exercise.run("tar -xf lab.tar.gz -C \(home)")
     try exercise.run(
       "grep -rE 'IA.large|DA.crashes|self.count \\* self.size' \(home)/lab/share/lab/exercises", status: 1)
+    #expect(try exercise.run("grep -c public \(home)/lab/share/lab/exercises/ids/Messages/ko.po") == "2")
     let said = try exercise.run(
       "mkdir \(home)/course && cd \(home)/course && ../lab/bin/lab start ids && ../lab/bin/lab next IA")
     #expect(said.contains("Give each node its own ids"))
+  }
+
+  @Test func `A copy of a secret is not packaged, under any name`() throws {
+    let exercise = try NewExercise()
+    let solution = try exercise.read(NewExercise.solution)
+    let copies = [
+      "starter/python/src/ids/server.py.save": solution,
+      "starter/python/src/ids/older.py": solution.replacing("+= 1", with: "+= 2"),
+      "Handout/notes.md": solution.replacing("\n", with: "\r\n"),
+      "Hints/extra.txt": try exercise.read("private_checks.py"),
+    ]
+    for (path, text) in copies { try exercise.write(text, to: path) }
+    for said in [try exercise.run("lab package --wheel", status: 64), try exercise.run(verify, status: 1)] {
+      #expect(copies.keys.allSatisfy { said.contains($0 + " has the content of") }, "\(said)")
+    }
+    try exercise.run("ls *.whl", status: 2)
+  }
+
+  @Test func `A program outside the literal PROGRAMS is explained`() throws {
+    let exercise = try NewExercise()
+    try exercise.replace(
+      "Server}", with: "Server}\nPROGRAMS['batch'] = Server", in: "starter/python/src/programs.py")
+    try exercise.replace("program(\"server\"", with: "program(\"batch\"")
+    try exercise.solve(in: "work/ana")
+    #expect(try exercise.run(verify, status: 70).contains("PROGRAMS must be one literal"))
+    #expect(
+      try exercise.run("lab grade work --week ids --unsandboxed", status: 64).contains(
+        "PROGRAMS must be one literal"))
   }
 
   @Test func `A project and an assignment keep the name of an exercise that lab brings`() throws {

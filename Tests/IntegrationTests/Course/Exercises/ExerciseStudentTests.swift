@@ -23,6 +23,28 @@ struct ExerciseStudentTests {
     try exercise.run("cd try && lab replay")
   }
 
+  @Test func `An unedited contract follows the course, and an edited one runs with a warning`() throws {
+    let copy = "try/ids/src/ids/contract.py"
+    try exercise.solve(in: "try/ids")
+    try exercise.run("sed -i 's/$/\\r/' " + copy)
+    try exercise.replace("id: int", with: "id: int\n    note: str = ''", in: NewExercise.contract)
+    #expect(try exercise.run(test + " --quick").contains("updated ids/src/ids/contract.py"))
+
+    try exercise.run("echo '# mine' >>" + copy)
+    try RunningWorkshop.fillInForm(of: "ids", in: exercise.term.folder.appendingPathComponent("try"))
+    for line in [test + " --quick", "cd try && lab submit ids"] {
+      #expect(try exercise.run(line).contains(/contract.py is edited or out of date.*lab start ids --update/))
+    }
+    for _ in 1...2 { #expect(try exercise.run("cd try && lab start ids --update").contains("- # mine")) }
+    #expect(try exercise.term.read(copy).contains("# mine"))
+  }
+
+  @Test(arguments: ["true", "rm exercises/ids/manifest.json"])
+  func `A test of a broken exercise ends with its mistake`(preparation: String) throws {
+    try exercise.replace("minutes=20)", with: "minutes=20")
+    #expect(try exercise.run(preparation + " && " + test, status: 64).hasSuffix("was never closed"))
+  }
+
   @Test(arguments: [("'seven'", "a value of another type"), ("'x' * 70_000", "has 70013 bytes")])
   func `A malformed reply fails the student`(value: String, message: String) throws {
     try exercise.solve(in: "try/ids", adding: "return context.reply(Issued(\(value)), token)")

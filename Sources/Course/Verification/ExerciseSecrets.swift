@@ -1,0 +1,89 @@
+import CourseFolder
+import Curriculum
+import Foundation
+import Languages
+import Localization
+import Platform
+
+/// Looks for an exercise's solution and private checks among the files that students get.
+package struct ExerciseSecrets {
+  private struct Secret {
+    let path: String
+    let lines: [Substring]
+    /// The lines that the starter's version of the file lacks.
+    let ownLines: Set<Substring>
+
+    /// An editor's recovery file is rarely an exact copy.
+    func isMostly(in other: [Substring]) -> Bool {
+      ownLines.count >= 4 && 4 * ownLines.intersection(other).count >= 3 * ownLines.count
+    }
+  }
+
+  private let exercise: ExerciseFolder
+  /// The lines of each file that is handed out, by its path.
+  private var handedOut: [String: [Substring]] = [:]
+
+  /// Reads the files that students get.
+  package init(of exercise: ExerciseFolder) throws {
+    self.exercise = exercise
+    for path in try exercise.publicPaths() { handedOut[path] = try lines(of: path) }
+  }
+
+  /// A sentence for each file that gives a secret away.
+  package func leaks() throws -> [Text] {
+    let secrets = try solutionSecrets() + otherSecrets()
+    return handedOut.sorted { $0.key < $1.key }.compactMap { path, lines in
+      // A hint may quote the solution on purpose.
+      let isPage = path.hasSuffix(".md")
+      guard let secret = secrets.first(where: { $0.lines == lines || (!isPage && $0.isMostly(in: lines)) })
+      else {
+        return nil
+      }
+      return
+        "\(shown(path)) has the content of \(secret.path), and students would get it. Move or change that file."
+    }
+  }
+
+  /// A warning about the files that are neither code nor pages, if there are any.
+  package var unknownFilesWarning: Text? {
+    let endings =
+      [".md", "steps.tsv", "/gitignore"]
+      + ProgrammingLanguages.all.flatMap { [$0.layout.sourceSuffix, $0.layout.manifest] }
+    let unknown = handedOut.keys.filter { !endings.contains(where: $0.hasSuffix) }.sorted()
+    guard !unknown.isEmpty else { return nil }
+    return "Students also get these files of unknown kinds:"
+      + Text(verbatim: unknown.map { "\n  " + shown($0) }.joined())
+  }
+
+  private func solutionSecrets() throws -> [Secret] {
+    try ProgrammingLanguages.all.flatMap { language -> [Secret] in
+      let files = try paths(in: "solution/" + language.id).map { path in
+        let lines = try lines(of: path)
+        let starter = handedOut["starter" + path.trimmingPrefix("solution"), default: []]
+        return Secret(path: path, lines: lines, ownLines: Set(lines).subtracting(starter))
+      }.filter { !$0.lines.isEmpty }
+      // A solution may repeat files of the starter. If it has no others, the starter is the solution.
+      let changed = files.filter { !$0.ownLines.isEmpty }
+      return changed.isEmpty ? files : changed
+    }
+  }
+
+  private func otherSecrets() throws -> [Secret] {
+    let checks = exercise.hasPrivateChecks ? [CheckProgram.privateFile] : []
+    return try (checks + paths(in: "mutants") + paths(in: "variants")).map {
+      Secret(path: $0, lines: try lines(of: $0), ownLines: [])
+    }.filter { !$0.lines.isEmpty }
+  }
+
+  private func paths(in folder: String) -> [String] {
+    ((try? SourceFiles.all(in: exercise.url.appendingPathComponent(folder))) ?? []).map { folder + "/" + $0 }
+  }
+
+  private func lines(of path: String) throws -> [Substring] {
+    try Data(contentsOf: exercise.url.appendingPathComponent(path)).codeLines
+  }
+
+  private func shown(_ path: String) -> String {
+    exercise.url.appendingPathComponent(path).path.pathFromCurrentFolder
+  }
+}

@@ -1,0 +1,53 @@
+import Foundation
+import TestSupport
+import Testing
+
+@Suite(.needsSandbox)
+struct ContractChangeTests {
+  private let course: EditedClass
+
+  init() throws { course = try EditedClass() }
+
+  @Test func `A compatible change keeps the points, and another holds the work`() throws {
+    try course.grade(["ana": .correct, "ben": .smallClusters])
+    try course.editContract("s/id: int/&\\n    note: str = \"\"/")
+    try course.run(EditedClass.grade)
+    #expect(try course.grades() == ["ana": "10/10", "ben": "8.33/10"])
+
+    try course.edit("s/Issued/Given/g", in: "s*/python/src/ids/*.py")
+    #expect(try course.grade(["cho": .repeatsIDs], on: 2).contains("fails with your contract.py"))
+    try course.run("lab gradebook accept ben hw1 --reason agreed")
+    #expect(try course.grades() == ["ana": "held", "ben": "0/10", "cho": "0/10"])
+  }
+
+  @Test func `A new program costs nothing, and a new name in the entry point holds the work`() throws {
+    try course.grade(["ana": .correct])
+    try course.run(
+      "cd exercises/ids/starter/python/src && sed 's/class Server/class Batch/' ids/server.py >ids/batch.py")
+    try course.edit(
+      "s/^from.*/&\\nfrom ids.batch import Batch/; s/Server}/Server, \"batch\": Batch}/",
+      in: "starter/python/src/programs.py")
+    try course.run(EditedClass.grade)
+    #expect(try course.grades() == ["ana": "10/10"])
+    try course.edit("s/\\bServer\\b/Issuer/", in: "$(find s* -name '*.py')")
+    #expect(try course.run(EditedClass.grade).contains("fails with your programs.py"))
+    #expect(try course.grades() == ["ana": "held"])
+  }
+
+  @Test func `An edit of the contract or the library gains nothing`() throws {
+    try course.edit("s/Exercise(\"Unique ids\"/&, library=[\"limits.py\"]/")
+    #expect(try course.run("lab verify ids", status: 64).contains("the library has limits.py"))
+    try course.exercise.write("MAX = 5\n", to: "starter/python/src/ids/limits.py")
+    try course.editContract("$a MAX = 5")
+    for (student, module) in [("ana", "contract"), ("ben", "limits")] {
+      try course.exercise.solve(
+        in: "work/" + student, adding: "from ids.\(module) import MAX\nif self.size > MAX: return")
+      try course.run("echo 'MAX = 99' >>work/\(student)/src/ids/\(module).py")
+    }
+    try course.run(EditedClass.grade + " work")
+    #expect(try course.grades() == ["ana": "8.33/10", "ben": "8.33/10"])
+    #expect(try course.run("lab gradebook ben").contains("graded with the course's limits.py"))
+    try course.edit("s/5/6/", in: "starter/python/src/ids/limits.py")
+    #expect(try course.grades()["ben"] == "waiting*")
+  }
+}
