@@ -20,7 +20,10 @@ struct PatchTests {
 
   @Test func `Every mutant and variant applies, and names stages and scenarios that exist`() throws {
     let tests = repository.appendingPathComponent("Tests")
-    let all = try SourceFiles.all(in: tests).filter { $0.hasSuffix(".patch") }
+    // `ReleasedExerciseTests` verifies the mutants of the released exercises.
+    let all = try SourceFiles.all(in: tests).filter {
+      $0.hasSuffix(".patch") && !$0.hasPrefix("LabTests/Releases/")
+    }
     var applied = 0
     for suite in suites {
       for design in Design.all(of: suite, in: repository) {
