@@ -60,7 +60,8 @@ package struct Replay {
     // Inspecting a long run takes a while, and of one that passes only the prints are shown.
     let hasPassed = replayed.outcome == .passed
     if hasPassed { Screen.say(failure.verdict(replayed)) }
-    if hasPassed, !replayed.hasPrinted, !step, !debug, !compare, events == nil { return replayed }
+    let mayHavePrinted = replayed.hasPrinted || isApart
+    if hasPassed, !mayHavePrinted, !step, !debug, !compare, events == nil { return replayed }
     let result = runner.inspected(
       replayed, of: failure.scenario, seed: failure.seed, alterations: failure.alterations)
     if !hasPassed { Screen.say(failure.verdict(result)) }

@@ -19,7 +19,7 @@ public struct Inspection: Sendable, Codable {
     /// The node, counted from 1.
     public let node: Int
     /// Which of that node's handlers it is, counted from 1.
-    public let number: Int
+    public internal(set) var number: Int
     /// The processor time that it took.
     public let microseconds: Int
     /// The lines that it printed.

@@ -145,6 +145,11 @@ public struct SuiteRunner: Sendable {
           result.processorSeconds =
             max(0, pool.processorSeconds - before) * (tiers?.cost(of: pool.program) ?? 1)
         }
+        if number == 0, mode.hasFreshBoots, mode.secret == nil, !result.outcome.isEndOfProgram {
+          // A boot's process has no shared page on which to report a print.
+          let together = running(apart: false)
+          result.hasPrinted = together.runSeed(scenario, seed, together.makePool()).hasPrinted
+        }
         let ended = queue.add(result, number, seed, Self.configuration(scenario, seed: seed).nodes)
         seedEnded?(ended)
         tiers?.optimiseIfOverdue()

@@ -201,6 +201,8 @@ public final class HostedProcess {
     case (Inspection.frameTag, .inspection) where inspectedBytes < Self.maxInspectedBytes:
       inspectedBytes += frame.count + 200
       var handler = try Inspection.Handler(frame: frame)
+      // Each boot's process counts from 1, but the trace counts all handlers of the node.
+      if forks { handler.number = inspectedHandlers.count + 1 }
       (handler.warnings, warnings) = (distinctWarnings, [])
       inspectedHandlers.append(handler)
       return true
