@@ -30,8 +30,9 @@ struct PythonProcessTests {
     throws
   {
     let course = try PythonCourse("week0")
-    #expect(try interpreters(of: "test", "--seed", "1", in: course) == 4)
-    #expect(try interpreters(of: "test", "--quick", "--apart", in: course) == 2)
+    // Runs with a new process per boot have an interpreter of their own.
+    #expect(try interpreters(of: "test", "--seed", "1", in: course) == 5)
+    #expect(try interpreters(of: "test", "--quick", "--apart", in: course) == 3)
     try course.insert("self.orders.append('extra')", before: "context.persist(", in: "src/cafe/server.py")
     #expect(try interpreters(of: "test", "0C.once", "--seed", "1", in: course, status: 1) == 3)
     #expect(try interpreters(of: "replay", in: course, status: 1) == 2)
