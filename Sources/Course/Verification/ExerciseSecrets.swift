@@ -10,7 +10,7 @@ package struct ExerciseSecrets {
   private struct Secret {
     let path: String
     let lines: [Substring]
-    /// The lines that the starter's version of the file lacks.
+    /// The lines that the file's public version lacks.
     let ownLines: Set<Substring>
 
     /// An editor's recovery file is rarely an exact copy.
@@ -69,10 +69,15 @@ package struct ExerciseSecrets {
   }
 
   private func otherSecrets() throws -> [Secret] {
-    let checks = exercise.hasPrivateChecks ? [CheckProgram.privateFile] : []
-    return try (checks + paths(in: "mutants") + paths(in: "variants")).map {
+    var secrets = try (paths(in: "mutants") + paths(in: "variants")).map {
       Secret(path: $0, lines: try lines(of: $0), ownLines: [])
-    }.filter { !$0.lines.isEmpty }
+    }
+    if exercise.hasPrivateChecks {
+      let lines = try lines(of: CheckProgram.privateFile)
+      let ownLines = Set(lines).subtracting(handedOut[CheckProgram.mainFile, default: []])
+      secrets.append(Secret(path: CheckProgram.privateFile, lines: lines, ownLines: ownLines))
+    }
+    return secrets.filter { !$0.lines.isEmpty }
   }
 
   private func paths(in folder: String) -> [String] {

@@ -100,5 +100,4 @@ public struct GradingTerms: Sendable {
 
   /// The search is part of the suite's version, so that shard results keep their format.
   private static let searchMark = "+search"
-
 }

@@ -83,12 +83,8 @@ extension PackageCommand {
     var tree = try release.tree(listing: StudentListing.self)
     tree.additions[SettingsFile.name] = settings?.publicText
     let exercises = handedOutSuites(under: settings).compactMap(\.exercise)
-    for exercise in exercises where !exercise.isInstalled {
-      if let problem = exercise.problem { throw UsageError(problem) }
-      let secrets = try ExerciseSecrets(of: exercise)
-      let leaks = try secrets.leaks()
-      guard leaks.isEmpty else { throw UsageError(leaks.joined(by: "\n") + "\nNothing was written.") }
-      if let warning = secrets.unknownFilesWarning { Screen.warn(warning) }
+    for warning in try checkedSecrets(of: exercises).compactMap(\.unknownFilesWarning) {
+      Screen.warn(warning)
     }
     tree.addFiles = { courseFiles in
       // An installed exercise that one of the class replaces must not return.

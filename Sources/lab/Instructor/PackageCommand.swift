@@ -8,6 +8,7 @@ import Languages
 import Platform
 import Settings
 import TerminalOutput
+import Verification
 
 struct PackageCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
@@ -103,6 +104,18 @@ struct PackageCommand: ParsableCommand {
     Lab.suites.filter { $0.exercise?.isInstalled != false || settings?.weeks[$0.week] != nil }
   }
 
+  /// Throws if one of the class's own exercises is broken, or would give away a secret.
+  @discardableResult
+  func checkedSecrets(of exercises: [ExerciseFolder]) throws -> [ExerciseSecrets] {
+    try exercises.filter { !$0.isInstalled }.map { exercise in
+      if let problem = exercise.problem { throw UsageError(problem) }
+      let secrets = try ExerciseSecrets(of: exercise)
+      let leaks = try secrets.leaks()
+      guard leaks.isEmpty else { throw UsageError(leaks.joined(by: "\n") + "\nNothing was written.") }
+      return secrets
+    }
+  }
+
   private func checkOptions() throws(UsageError) {
     let folders = [("--site", site), ("--server", shared.server), ("--devcontainer", devcontainer)].filter {
       $0.1 != nil
@@ -127,9 +140,11 @@ struct PackageCommand: ParsableCommand {
     let languages = try Lab.language(language).map { [$0] } ?? CourseLanguage.allCases
     let site = try CourseSite(at: path)
     let settings = try readSettings() ?? CourseSettings()
+    let suites = handedOutSuites(under: settings)
+    try checkedSecrets(of: suites.compactMap(\.exercise))
     let count = try packing(path) {
       try site.write(
-        title: settings.course, suites: handedOutSuites(under: settings), languages: languages,
+        title: settings.course, suites: suites, languages: languages,
         programmingLanguages: programming.language.map { [$0] } ?? ProgrammingLanguages.all)
     }
     Screen.say("Wrote \(count) pages and their diagrams to \(path). They contain no solutions.")

@@ -20,8 +20,7 @@ extension SettingsReader {
   }
 
   func stages(_ entry: Entry, among known: [String], timeZone: TimeZone, skipped: inout [String])
-    throws(SettingsError) -> [String:
-    StageRules]
+    throws(SettingsError) -> [String: StageRules]
   {
     var stages: [String: StageRules] = [:]
     for (name, line, node) in try pairs(of: entry.value, line: entry.line) {

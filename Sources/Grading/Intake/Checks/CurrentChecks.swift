@@ -41,8 +41,8 @@ package struct CurrentChecks: Sendable {
   }
 
   /// The stages in which a result is outdated, each with the cause. It is current in all others.
-  private func outdatedStages(of result: ClassRecords.Result, in week: String) -> [String: ClassRecords
-    .OutdatedCause]
+  private func outdatedStages(of result: ClassRecords.Result, in week: String)
+    -> [String: ClassRecords.OutdatedCause]
   {
     guard let (suite, today) = weeks[week] else { return [:] }
     let recorded = ChecksVersion(stored: result.suiteVersion)

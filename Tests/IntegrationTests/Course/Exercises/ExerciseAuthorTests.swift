@@ -96,17 +96,23 @@ struct ExerciseAuthorTests {
   @Test func `A copy of a secret is not packaged, under any name`() throws {
     let exercise = try NewExercise()
     let solution = try exercise.read(NewExercise.solution)
+    let privateChecks =
+      try exercise.read("private_checks.py")
+      + "server.scenario('IA.calm', 'calm', points=1, seeds=1)\nserver.scenario('IA.late', 'late', points=1, seeds=1)\n"
+    try exercise.write(privateChecks, to: "private_checks.py")
     let copies = [
       "starter/python/src/ids/server.py.save": solution,
       "starter/python/src/ids/older.py": solution.replacing("+= 1", with: "+= 2"),
       "Handout/notes.md": solution.replacing("\n", with: "\r\n"),
-      "Hints/extra.txt": try exercise.read("private_checks.py"),
+      "Hints/extra.txt": privateChecks,
+      "starter/python/older.py": privateChecks.replacing("nodes=12", with: "nodes=9"),
     ]
     for (path, text) in copies { try exercise.write(text, to: path) }
-    for said in [try exercise.run("lab package --wheel", status: 64), try exercise.run(verify, status: 1)] {
+    for (command, status) in [("lab package --wheel", 64), ("lab package --site site", 64), (verify, 1)] {
+      let said = try exercise.run(command, status: Int32(status))
       #expect(copies.keys.allSatisfy { said.contains($0 + " has the content of") }, "\(said)")
     }
-    try exercise.run("ls *.whl", status: 2)
+    try exercise.run("ls *.whl || ls site", status: 2)
   }
 
   @Test func `A program outside the literal PROGRAMS is explained`() throws {
