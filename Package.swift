@@ -8,7 +8,7 @@ import PackageDescription
 // Exports and Languages stay optimised, because `lab gradebook` takes three times as long otherwise.
 let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
-// For `Tests/run --quick`, which uses a debug build. Its slowest tests spend their time in these targets: optimising makes
+// For `swift test`, which uses a debug build. Its slowest tests spend their time in these targets: optimising makes
 // `LinearizabilityOracleTests/register` 8 times as fast, and `ExperimentTests` 2.8 times.
 let optimisedInDebug: [SwiftSetting] = [
   .unsafeFlags(
@@ -377,19 +377,24 @@ let testTargets: [Target] = [
       "ProgressDatabase", "Runner",
       "Settings", "SharedRecords", "Submissions", "TestSupport", "Weeks", "lab",
     ], exclude: ["Help", "Releases"]),
-  // Every test that needs a compiler, a sandbox, a browser or a server. `Tests/run --quick` runs the other targets.
-  // The excluded folders have hostile student code, which the tests build in a sandbox.
-  tests(
-    "IntegrationTests",
-    [
-      "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
-      "Diagnosis", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTTPSupport",
-      "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
-      "NIOPosix", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords", "Shrinking",
-      "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
-      "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer", "lab",
-    ], exclude: ["Hostile/Nodes", "Hostile/Submissions"]),
 ]
+
+// Every test that needs a student's Swift program, a sandbox, a browser or a server.
+// The excluded folders have hostile student code, which the tests build in a sandbox.
+let integrationTests: Target = tests(
+  "IntegrationTests",
+  [
+    "ArgumentParser", "Builds", "Checkers", "Cluster", "CourseFolder", "Curriculum", "Decisions",
+    "Diagnosis", "Distribution", "GRDB", "GradePolicy", "GradebookDatabase", "Grader", "HTTPSupport",
+    "Intake", "Interviews", "Kafka", "LabKit", "Languages", "Localization", "NIOCore", "NIOHTTP1",
+    "NIOPosix", "Platform", "ProgressDatabase", "Runner", "Settings", "SharedRecords", "Shrinking",
+    "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "TestSupport",
+    "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer", "lab",
+  ], exclude: ["Hostile/Nodes", "Hostile/Submissions"])
+
+// SwiftPM compiles all test targets together, so `Tests/run` sets this variable to leave out the one that it does not run.
+let systemTargets: [Target] =
+  Context.environment["LAB_OMIT_INTEGRATION_TESTS"] == nil ? [integrationTests] : []
 
 let package = Package(
   name: "distributed-lab",
@@ -413,6 +418,7 @@ let package = Package(
         "Verification", "WeekDiagrams", "Weeks", "WorkshopAPI", "WorkshopClient", "WorkshopServer",
       ], settings: unoptimised),
     weekRegistry,
-  ] + [simulation, explanation, weeks, course, grading, live, workshop, support, labs, testTargets].joined(),
+  ] + [simulation, explanation, weeks, course, grading, live, workshop, support, labs, testTargets].joined()
+    + systemTargets,
   swiftLanguageModes: [.v6]
 )

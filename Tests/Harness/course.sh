@@ -1,4 +1,4 @@
-# What Tests/run, check-course and sweep-mutants share. They source this file in the repository's folder.
+# What the scripts that run tests share. They source this file in the repository's folder.
 # shellcheck shell=bash disable=SC2034
 
 mapfile -t units < <(basename --multiple Tests/Mutants/*/ Labs/exercises/*/)
@@ -13,3 +13,17 @@ has_plans() { [[ $1 =~ ^(week0|week1|week3|byzantine)$ ]]; }
 
 # Whether lab next checks steps in a unit.
 has_steps() { compgen -G "Labs/$1-*/steps.tsv" >/dev/null; }
+
+# Whether a tier of Tests/run has the tests that need the sandbox, a browser, Slurm or a Debian root.
+needs_system() { [[ $1 = system || $1 = all ]]; }
+
+remove() { rm -rf "$1" 2>/dev/null || { chmod -R u+rwX "$1" && rm -rf "$1"; }; }
+
+# Makes the folder in which all processes of a run share fixtures and compiled programs, until the script ends.
+make_fixtures() {
+  LAB_FIXTURES=$(mktemp -d "${TMPDIR:-/tmp}/lab-tests-XXXXXX")
+  export LAB_FIXTURES
+  trap 'remove "$LAB_FIXTURES"' EXIT
+  # Some of the programs run as another user.
+  chmod 1777 "$LAB_FIXTURES"
+}

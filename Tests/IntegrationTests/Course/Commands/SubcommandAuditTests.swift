@@ -13,7 +13,7 @@ struct SubcommandAuditTests {
     return subcommands.isEmpty ? [command] : subcommands.flatMap(leaves)
   }
 
-  @Test(.enabled(if: getenv("LAB_ALL_SUITES_RAN") != nil, "Tests/run runs it after all other suites"))
+  @Test(.enabled(if: getenv("LAB_ALL_SUITES_RAN") != nil, ".ci/run runs it after all other suites"))
   func `Some test has run each subcommand successfully`() throws {
     let run = Set(try CommandLog.all().compactMap { try? "\(type(of: CommandParser.parse($0)))" })
     let all = leaves(of: CommandParser.root).filter { !Self.workers.contains($0._commandName) }

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `Tests/run` downloads the root. `Tests/Debian/check-python` tries other releases and the autograder.
+/// `Tests/run --system` downloads the root. `Tests/Debian/check-python` tries other releases and the autograder.
 @Suite("A Debian 13 that has only Python", .needsSandbox)
 struct MinimalDebianTests {
   /// Returns what the student saw.
