@@ -318,7 +318,7 @@ let testTargets: [Target] = [
     ]),
   testHelpers("Simulation/CheckerSupport", ["Checkers"], settings: []),
   tests("Simulation/CheckersTests", ["CheckerSupport", "Checkers", "Platform"], settings: optimisedInDebug),
-  tests("Simulation/HistoriesTests", ["Checkers", "Histories", "TestSupport"]),
+  tests("Simulation/HistoriesTests", ["Checkers", "Histories", "TestSupport"], exclude: ["Formats"]),
   tests(
     "Simulation/RunnerTests",
     [

@@ -22,7 +22,7 @@ struct PatchTests {
     let tests = repository.appendingPathComponent("Tests")
     // `ReleasedExerciseTests` verifies the mutants of the released exercises.
     let all = try SourceFiles.all(in: tests).filter {
-      $0.hasSuffix(".patch") && !$0.hasPrefix("LabTests/Releases/")
+      $0.hasSuffix(".patch") && !$0.hasPrefix("LabTests/Releases/") && !$0.hasPrefix("StudentPrograms/")
     }
     var applied = 0
     for suite in suites {
@@ -42,6 +42,14 @@ struct PatchTests {
       }
     }
     #expect(applied == all.count)
+  }
+
+  @Test func `Every patch of the students' programs applies, and has a test`() throws {
+    for program in StudentProgram.all { #expect(try !program.changedFiles().isEmpty, "\(program)") }
+    let folder = repository.appendingPathComponent("Tests/StudentPrograms")
+    let used = try Set(StudentProgram.all.map { try $0.patch().path })
+    let patches = try SourceFiles.all(in: folder).filter { $0.hasSuffix(".patch") }
+    #expect(patches.filter { !used.contains(folder.appendingPathComponent($0).path) } == [])
   }
 
   @Test func `The sample that every commit verifies has a mutant for each stage`() throws {

@@ -10,7 +10,7 @@ struct StoredScreenTests {
     try failure.expectScreen(of: stored.replay(failure), stored.experiments)
   }
 
-  @Test(arguments: StudentCase.all.filter { $0.hasStoredTrace && $0.release == "090f2ce1" })
+  @Test(arguments: StudentCase.learners.filter(\.hasStoredTrace))
   func `A Korean screen fits too`(failure: StudentCase) throws {
     let stored = try StoredTrace(contentsOf: failure.file("trace.gz"))
     let story = try failure.story(of: stored.replay(failure), stored.experiments)

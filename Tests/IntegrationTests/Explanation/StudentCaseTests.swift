@@ -10,61 +10,23 @@ import Shrinking
 import StudentCommands
 import TestSupport
 import Testing
-import Weeks
 
 /// Runs the programs behind the stored traces. `LAB_WRITE_SCREENS=1` records a trace, and shrinks a run, whose file is
 /// missing.
 @Suite("Screens that must show the cause", .serialized, .courseFolder)
 struct StudentCaseTests {
-  private static let solutions = OutsideFiles("cases/students")
-
-  private static let mistakes = OutsideFiles("cases/800d5aa")
-
-  private static let misleading = OutsideFiles("cases/1873d537")
-  private static let learners = OutsideFiles("cases/090f2ce1")
-
-  private func course(of name: String, in suite: Curriculum.Suite) throws -> StudentCourse {
-    try course(with: Self.solutions.location().appendingPathComponent("\(name)/Sources"), in: suite)
-  }
-
-  private func course(with solution: URL, in suite: Curriculum.Suite) throws -> StudentCourse {
-    let student = try StudentCourse.starter(of: suite)
-    let sources = student.course.folder(of: suite).appendingPathComponent(suite.language.layout.sourceFolder)
-    try FileManager.default.removeItem(at: sources)
-    try FileManager.default.copySources(at: solution, to: sources)
-    try Tool.output(of: ["chmod", "-R", "u+w", sources.path])
-    return student
-  }
-
-  /// A mistake applies to the solution beside it, or else to the reference solution.
-  private func course(of failure: StudentCase) throws -> StudentCourse {
-    let suite = try failure.suite()
-    guard let mistake = failure.mistake else { return try course(of: failure.name, in: suite) }
-    let file = try OutsideFiles("cases/\(failure.release)").location().appendingPathComponent(mistake)
-    let beside = URL(fileURLWithPath: file.deletingLastPathComponent().path.replacing("/patches", with: ""))
-    let folder =
-      mistake.hasPrefix("learners/")
-      ? try Self.misleading.location().appendingPathComponent("students/week1-python") : beside
-    let solution = ProgrammingLanguages.all.lazy.map {
-      ($0, folder.appendingPathComponent($0.layout.sourceFolder))
+  private func course(of program: StudentProgram) throws -> StudentCourse {
+    let suite = try program.suite()
+    let student = try program.changesReference ? StudentCourse(of: suite) : StudentCourse.starter(of: suite)
+    let folder = student.course.folder(of: suite)
+    if !program.changesReference {
+      let path = suite.language.layout.sourceFolder
+      let sources = folder.appendingPathComponent(path)
+      try FileManager.default.removeItem(at: sources)
+      try FileManager.default.copySources(at: program.solution().appendingPathComponent(path), to: sources)
+      try Tool.output(of: ["chmod", "-R", "u+w", sources.path])
     }
-    .first { FileManager.default.fileExists(atPath: $1.path) }
-    let student =
-      try solution.map { try course(with: $1, in: suite.written(in: $0)) } ?? StudentCourse(of: suite)
-    if mistake.hasPrefix("learners/") {
-      // Some of these add a file, which a mutant's patch may not.
-      try Tool.output(of: ["git", "-C", student.course.folder(of: suite).path, "apply", file.path])
-    } else if file.pathExtension == "patch" {
-      let folder = student.course.folder(of: suite)
-      var contents: [String: Data] = [:]
-      for path in try SourceFiles.all(in: folder) {
-        contents[path] = try Data(contentsOf: folder.appendingPathComponent(path))
-      }
-      try UnifiedPatch(file: file).apply(to: &contents)
-      for (path, data) in contents { try data.write(to: folder.appendingPathComponent(path)) }
-    } else {
-      try student.write(String(contentsOf: file, encoding: .utf8), to: "Cart.swift")
-    }
+    for (path, data) in try program.changedFiles() { try data.write(to: folder.appendingPathComponent(path)) }
     return student
   }
 
@@ -93,10 +55,8 @@ struct StudentCaseTests {
   }
 
   @Test func `Figure 8 quotes section 5.4.2, and shows the commit and all logs`() throws {
-    let student = try StudentCourse()
-    try student.replace(
-      ", log.term(at: held) == currentTerm else", with: " else", in: "Raft+Replication.swift")
-    try expectScreen(of: StudentCase.all[0], in: student)
+    let failure = StudentCase.all[0]
+    try expectScreen(of: failure, in: course(of: failure.program))
   }
 
   /// `StoredScreenTests` checks the other cases' screens without a build.
@@ -105,9 +65,9 @@ struct StudentCaseTests {
       || ["week2-empty-replica", "week1-deposed-leader-no-timer"].contains($0.name)
   }
 
-  @Test(.needs(solutions), .needs(mistakes), .needs(misleading), .needs(learners), arguments: liveCases)
+  @Test(arguments: liveCases)
   func `The screen shows the cause`(failure: StudentCase) throws {
-    let (comparison, run) = try expectScreen(of: failure, in: course(of: failure))
+    let (comparison, run) = try expectScreen(of: failure, in: course(of: failure.program))
     guard failure.name == "week2-empty-replica" else { return }
     // The partitions of the final check are no faults, so `--compare` cannot blame them.
     let removed = try #require(
@@ -116,10 +76,8 @@ struct StudentCaseTests {
     #expect(!run.probeMicroseconds.isEmpty && removed < firstProbe)
   }
 
-  @Test(.needs(mistakes))
-  func `A comparison ends with the fields that differ`() throws {
-    let student = try course(
-      of: #require(StudentCase.all.first { $0.name == "week1-read-before-no-op-commits" }))
+  @Test func `A comparison ends with the fields that differ`() throws {
+    let student = try course(of: StudentProgram("week1/etcd/read-before-no-op-commits"))
     let folder = student.course.folder(of: student.suite)
     _ = try LabProcess.run("test", "1E.fresh", "--seed", "77", in: folder)
     let output = try LabProcess.run("replay", "--compare", in: folder).output
@@ -129,9 +87,8 @@ struct StudentCaseTests {
       "\(output)")
   }
 
-  @Test(.needs(mistakes))
-  func `A shorter failure is explained in place of a long first one`() throws {
-    let student = try course(of: #require(StudentCase.all.first { $0.name == "week1-probe-never-unpaused" }))
+  @Test func `A shorter failure is explained in place of a long first one`() throws {
+    let student = try course(of: StudentProgram("week1/etcd/probe-never-unpaused"))
     let output = try LabProcess.run(
       "test", "1B.leaders", "1B.rejoin", "--seed", "77", "--seeds", "1", "--shrink-for", "1s",
       in: student.course.folder(of: student.suite)
@@ -140,34 +97,27 @@ struct StudentCaseTests {
     #expect(output.matches(of: /(1B\.\w+) failed:/).map(\.1) == ["1B.rejoin"])
   }
 
-  @Test(
-    .needs(misleading), .needs(learners), arguments: ["match-starts-at-one", "class-attribute-through-alias"])
+  @Test(arguments: ["match-starts-at-one", "class-attribute-through-alias"])
   func `A recorded failure repeats, and passes once it is fixed`(name: String) throws {
-    let student = try course(of: #require(StudentCase.all.first { $0.name == "week1-" + name }))
+    let program = StudentProgram("week1/python/" + name)
+    let student = try course(of: program)
     let folder = student.course.folder(of: student.suite)
     #expect(try LabProcess.run("test", "1A.idle", "--seed", "1", "--seeds", "3", in: folder).status == 1)
     #expect(try LabProcess.run("replay", in: folder).output.contains("still fails"))
-    let correct = try Self.misleading.location().appendingPathComponent(
-      "students/week1-python/src/raft/node.py")
+    let correct = try program.solution().appendingPathComponent("src/raft/node.py")
     try Data(contentsOf: correct).write(to: folder.appendingPathComponent("src/raft/node.py"))
     let fixed = try LabProcess.run("replay", in: folder)
     #expect(fixed.status == 0 && fixed.output.contains("passes now"), "\(fixed.output)")
   }
 
-  @Test(.needs(misleading), .needs(learners))
-  func `A module beside the package is to be moved into it`() throws {
-    var failure = try #require(StudentCase.all.first { $0.name == "week1-dict-messages" })
-    failure.mistake = "learners/module-beside-package.patch"
-    let student = try course(of: failure)
+  @Test func `A module beside the package is to be moved into it`() throws {
+    let student = try course(of: .misplacedModule)
     let output = try LabProcess.run("test", "1A.idle", in: student.course.folder(of: student.suite)).output
     #expect(output.contains("move src/counting.py into src/raft/"), "\(output)")
   }
 
-  @Test(.needs(misleading))
-  func `An endless loop is not called slow`() throws {
-    var failure = try #require(StudentCase.all.first { $0.name == "week1-shared-progress" })
-    failure.mistake = "students/week1-python/patches/endless-apply-loop.patch"
-    let student = try course(of: failure)
+  @Test func `An endless loop is not called slow`() throws {
+    let student = try course(of: .endlessLoop)
     let runner = SuiteRunner(program: try student.build(), baseSeed: 0x77)
     let result = runner.run(try student.scenario("1B.agree"), seeds: 1)
     let explanation = withAbortUnblocked { Explanation(result, runner: runner, effort: .none) }
@@ -176,11 +126,8 @@ struct StudentCaseTests {
     #expect(message.contains("probably an endless loop") && !message.contains("slow"), "\(message)")
   }
 
-  @Test(.needs(solutions))
-  func `A slow ring is named, with its line`() throws {
-    let student = try course(of: "week2-slow-ring", in: Suites.week2)
-    // With its own number of points, a fast processor stays under the limit.
-    try student.replace("200 * weight", with: "10_000 * weight", in: "HashRing.swift")
+  @Test func `A slow ring is named, with its line`() throws {
+    let student = try course(of: .slowRing)
     let runner = SuiteRunner(program: try student.build(), baseSeed: 0x41b7_6a3c_76bb_166e)
     let result = runner.run(try student.scenario("2B.join"), seeds: 1)
     try #require(result.outcome == .hung)

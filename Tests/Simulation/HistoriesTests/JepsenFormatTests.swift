@@ -217,10 +217,9 @@ struct JepsenFormatTests {
     #expect(problem(text)?.hasPrefix(reason) == true, "\(problem(text) ?? "")")
   }
 
-  @Test(.needs(OutsideFiles("cases/histories")))
-  func `The shared examples are detected, and are linearizable`() throws {
-    let folder = try OutsideFiles("cases/histories").location()
-    let names = try FileManager.default.contentsOfDirectory(atPath: folder.path).filter { $0 != "README.md" }
+  @Test func `The example of each format is detected, and is linearizable`() throws {
+    let folder = LabProcess.repository.appendingPathComponent("Tests/Simulation/HistoriesTests/Formats")
+    let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
     #expect(names.count >= 6)
     for name in names {
       let history = try read(String(contentsOf: folder.appendingPathComponent(name), encoding: .utf8))

@@ -1,8 +1,7 @@
 import Foundation
 import Testing
 
-/// Test data that is kept outside the repository: histories from other projects, and solutions that models wrote from the
-/// handouts.
+/// Test data that is kept outside the repository, because it comes from other projects.
 package struct OutsideFiles: Sendable {
   /// The files are missing.
   package struct Missing: Error, CustomStringConvertible {

@@ -10,8 +10,8 @@ import Weeks
 
 /// A failure whose screen must show the cause. Most are in independently written solutions.
 package struct StudentCase: Sendable, CustomTestStringConvertible {
-  /// The name of the solution.
-  package let name: String
+  /// The program that fails.
+  package let program: StudentProgram
   let scenarioID: String
   /// The seed that fails.
   package let seed: UInt64
@@ -19,12 +19,18 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
   var cause: [String] { expectations("shows") }
   /// What would point the wrong way.
   var absent: [String] { expectations("omits") }
-  /// The outside folder of the mistake.
-  package var release: String = "800d5aa"
-  /// The outside file with the mistake: a patch, or a replacement for the cart. Nil if the solution itself has the mistake.
-  package var mistake: String?
   /// How the run ends.
-  package var outcome: Outcome = .failed
+  package let outcome: Outcome
+
+  init(_ program: String, scenarioID: String, seed: UInt64, outcome: Outcome = .failed) {
+    self.program = StudentProgram(program)
+    self.scenarioID = scenarioID
+    self.seed = seed
+    self.outcome = outcome
+  }
+
+  /// The week and the mistake, with which the names of its files begin.
+  package var name: String { "\(program.week)-\(program.mistake)" }
 
   /// The name in a test's output.
   package var testDescription: String { "\(name) \(scenarioID)" }
@@ -32,30 +38,19 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
   /// All cases.
   package static let all: [StudentCase] =
     [
+      StudentCase("week1/reference/figure8", scenarioID: "1C.figure8", seed: 1),
+      StudentCase("week1/envelopes/envelope-off-by-one", scenarioID: "1B.agree", seed: 0x901a_8aa7_39d7_0636),
       StudentCase(
-        name: "week1-figure8", scenarioID: "1C.figure8", seed: 1),
-      StudentCase(
-        name: "week1-envelope-off-by-one", scenarioID: "1B.agree", seed: 0x901a_8aa7_39d7_0636),
-      StudentCase(
-        name: "week1-snapshot-not-resent", scenarioID: "1D.laggard", seed: 0x5246_bf76_7783_57d7),
-      StudentCase(
-        name: "week2-two-versions", scenarioID: "2G.linearizable", seed: 0xe40e_974d_080d_ccc7),
-      StudentCase(
-        name: "week2-sends-everything", scenarioID: "2E.payload", seed: 0x7bbf_c4ec_5264_cebb),
-      StudentCase(
-        name: "week2-empty-replica", scenarioID: "2E.available", seed: 0x56f1_de45_2434_6b8c),
-      StudentCase(
-        name: "week3-commit-first", scenarioID: "3C.between", seed: 0x3c56_944d_1f5a_6dbe),
-      StudentCase(
-        name: "week3-five-mistakes", scenarioID: "3C.calm", seed: 0x4f9b_b2bb_42cb_d7d5),
-      StudentCase(
-        name: "week3-five-mistakes", scenarioID: "3C.unsure", seed: 0x4c43_e954_5de5_db91),
-      StudentCase(
-        name: "week3-five-mistakes", scenarioID: "3D.late", seed: 0xab8e_51f8_043e_e323),
-      StudentCase(
-        name: "week4-counter-restart", scenarioID: "4A.chaos", seed: 0x57d9_2125_47c6_05a4),
-      StudentCase(
-        name: "week4-commit-twice", scenarioID: "4D.transfers", seed: 0x46ca_bf3f_f590_eff6),
+        "week1/envelopes/snapshot-not-resent", scenarioID: "1D.laggard", seed: 0x5246_bf76_7783_57d7),
+      StudentCase("week2/jobs/two-versions", scenarioID: "2G.linearizable", seed: 0xe40e_974d_080d_ccc7),
+      StudentCase("week2/jobs/sends-everything", scenarioID: "2E.payload", seed: 0x7bbf_c4ec_5264_cebb),
+      StudentCase("week2/jobs/empty-replica", scenarioID: "2E.available", seed: 0x56f1_de45_2434_6b8c),
+      StudentCase("week3/polling/commit-first", scenarioID: "3C.between", seed: 0x3c56_944d_1f5a_6dbe),
+      StudentCase("week3/polling/five-mistakes", scenarioID: "3C.calm", seed: 0x4f9b_b2bb_42cb_d7d5),
+      StudentCase("week3/polling/five-mistakes", scenarioID: "3C.unsure", seed: 0x4c43_e954_5de5_db91),
+      StudentCase("week3/polling/five-mistakes", scenarioID: "3D.late", seed: 0xab8e_51f8_043e_e323),
+      StudentCase("week4/vault/counter-restart", scenarioID: "4A.chaos", seed: 0x57d9_2125_47c6_05a4),
+      StudentCase("week4/vault/commit-twice", scenarioID: "4D.transfers", seed: 0x46ca_bf3f_f590_eff6),
     ] + mistakes + misleading + learners
 
   /// The case's texts in `Cases/causes.tsv`, which is written by reading the mistake, and never generated.
@@ -71,7 +66,7 @@ package struct StudentCase: Sendable, CustomTestStringConvertible {
 
   /// The suite of the solution's week.
   package func suite() throws -> Curriculum.Suite {
-    try #require(Suites.all.first { name.hasPrefix($0.week) })
+    try #require(Suites.all.first { $0.week == program.week })
   }
 
   /// The scenario that fails.
