@@ -329,7 +329,7 @@ let testTargets: [Target] = [
     "Explanation/ExplanationTests",
     [
       "Checkers", "Curriculum", "Diagnosis", "LabKit", "Localization", "Platform", "Runner", "Stories",
-      "TerminalOutput", "TestSupport", "WeekDiagrams", "Weeks",
+      "TerminalOutput", "TestSupport", "Weeks",
     ], exclude: ["Cases", "Screens"]),
   tests(
     "Course/CourseTests",

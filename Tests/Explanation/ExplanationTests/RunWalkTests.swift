@@ -71,6 +71,12 @@ struct RunWalkTests {
     #expect(try type("/go fires", "g 4", "s 2", in: &walk).contains("ask from n1 is in flight"))
   }
 
+  @Test func `A message is in flight until the event that receives it`() throws {
+    var walk = try walk()
+    #expect(try type("g 1", "/n2 receives ask", "b", "s 2", in: &walk).contains("ask from n1 is in flight"))
+    #expect(try !type("n", "s 2", in: &walk).contains("ask from n1 is in flight"))
+  }
+
   @Test("faults that hold are shown, and the first is found")
   func faults() throws {
     var walk = try walk([(6, .crash(node: 3))])

@@ -9,9 +9,6 @@ struct PythonCourse {
   let folder: URL
   let week: URL
 
-  /// `Tests/run` installs it.
-  static let pytest = LabProcess.repository.path + "/.build/python-tools/bin/pytest -q -p no:cacheprovider"
-
   init(_ name: String, isSolved: Bool = true, language: String = "en") throws {
     folder = try Scratch.folder()
     week = folder.appendingPathComponent(name)

@@ -27,6 +27,16 @@ struct NetworkTests {
     #expect(network.fate(of: link(1, 3), chance: 0) == .delivered(afterMicroseconds: 0))
   }
 
+  @Test func `Healing also ends loss and delay`() {
+    var network = LiveNetwork()
+    network.hurt(1, 2) { $0.lossPercent = 100 }
+    network.hurt(2, 1) { $0.delayMilliseconds = 20 }
+    network.heal()
+    for link in [link(1, 2), link(2, 1)] {
+      #expect(network.fate(of: link, chance: 0) == .delivered(afterMicroseconds: 0))
+    }
+  }
+
   @Test("the same seed gives the same faults; each is over before the next, and leaves a majority in reach")
   func schedule() {
     func schedule(_ seed: UInt64) -> ChaosSchedule {

@@ -49,6 +49,14 @@ def test_values_are_copied_at_the_call():
     assert cluster.replies == {token: Confirmed(1)}
 
 
+def test_a_crashed_node_is_listed_again_after_its_restart():
+    cluster = Cluster(Aliasing, 3)
+    cluster.crash("n2")
+    assert list(cluster.nodes) == ["n1", "n3"]
+    cluster.restart("n2")
+    assert list(cluster.nodes) == ["n1", "n2", "n3"]
+
+
 def test_timers_and_random_numbers_follow_the_seed():
     clusters = [Cluster(Aliasing, 1, seed=seed) for seed in (1, 1, 2)]
     clusters[0].advance(50)

@@ -20,6 +20,10 @@ package struct LabProcess {
   package static let executable = URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
     .deletingLastPathComponent().appendingPathComponent("lab")
 
+  /// The command that runs pytest, which `Tests/run` installs.
+  package static let pytest: String =
+    repository.path + "/.build/python-tools/bin/pytest -q -p no:cacheprovider"
+
   /// For what never comes about: a build that waits for others' builds may take many minutes.
   package static let patienceSeconds = 1_200.0
 

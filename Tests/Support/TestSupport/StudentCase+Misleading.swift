@@ -2,10 +2,11 @@ extension StudentCase {
   /// Mistakes whose screens can easily point the wrong way.
   static let misleading: [StudentCase] = [
     StudentCase(
-      "week3/ticks/own-rejection-after-restart-ignored", scenarioID: "3F.chaos", seed: 0xcccc_cce4_3917_7e7b),
-    StudentCase("week3/ticks/refusal-on-earlier-read", scenarioID: "3E.between", seed: 0x8e19_a1c2_6c7a_37d6),
-    StudentCase("week3/ticks/dlq-cursor-kept", scenarioID: "3F.redrive", seed: 0x8a8c_0db4_f13e_935d),
-    StudentCase("week3/ticks/strikes-not-reset", scenarioID: "3F.calm", seed: 0x7574_72d0_907e_5f1d),
+      "week3/ticks/own-rejection-after-restart-ignored", scenarioID: "3F.chaos", seed: 0xcccc_cc36_3755_3032),
+    StudentCase(
+      "week3/ticks/refusal-on-earlier-read", scenarioID: "3E.conflict", seed: 0xeec8_5752_d901_f4e8),
+    StudentCase("week3/ticks/dlq-cursor-kept", scenarioID: "3F.redrive", seed: 0xcccc_cc61_4b5f_d3f6),
+    StudentCase("week3/ticks/strikes-not-reset", scenarioID: "3F.calm", seed: 0x8a8c_0db4_f13e_935d),
     StudentCase(
       "week1/python/persist-only-when-longer", scenarioID: "1C.restart", seed: 0xcccc_ccb5_4d51_a491),
     StudentCase("week1/python/shared-progress", scenarioID: "1B.agree", seed: 0x77),

@@ -43,7 +43,7 @@ struct CloneTests {
     let week = folder.appendingPathComponent("week0")
     #expect(!FileManager.default.fileExists(atPath: folder.path + "/.lab"))
     #expect(try LabProcess.run("status", in: week).output.contains("다음: 0A"))
-    try shell(PythonCourse.pytest, in: week)
+    try shell(LabProcess.pytest, in: week)
     #expect(try LabProcess.run("test", "0A", in: folder).status == 0)
     #expect(try shell("git status --porcelain", in: folder) == "")
   }

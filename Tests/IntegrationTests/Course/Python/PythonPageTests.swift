@@ -20,7 +20,7 @@ struct PythonPageTests {
     let page = try page(suite.kind == .introduction ? "Handout/python" : "Handout/api", of: suite)
     let examples = page.fences.filter { $0.language == "python" }.map(\.text).joined(separator: "\n")
     try Data(examples.utf8).write(to: course.week.appendingPathComponent("tests/test_examples.py"))
-    let result = try course.shell(PythonCourse.pytest + " tests/test_examples.py")
+    let result = try course.shell(LabProcess.pytest + " tests/test_examples.py")
     #expect(result.status == 0 && result.output.contains(" passed"), "\(result.output)")
   }
 
