@@ -6,6 +6,7 @@ import PackageDescription
 // and so do the modules in which no command spends more than 4 % of its time. Before you add one, run `perf record -g` on
 // `lab test`, `lab replay`, intake and a large gradebook, and charge each sample to its innermost module. GradePolicy, Settings,
 // Exports and Languages stay optimised, because `lab gradebook` takes three times as long otherwise.
+// -Osize for the others saves only about a twentieth of the build, and slows `lab check-history` by up to a fifth.
 let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
 // For `swift test`, which uses a debug build. Its slowest tests spend their time in these targets: optimising makes
@@ -379,7 +380,7 @@ let testTargets: [Target] = [
     ], exclude: ["Help", "Releases"]),
 ]
 
-// Every test that needs a student's Swift program, a sandbox, a browser or a server.
+// Every test that needs a student's Swift program, a sandbox, a browser or a server, and the slowest sweeps.
 // The excluded folders have hostile student code, which the tests build in a sandbox.
 let integrationTests: Target = tests(
   "IntegrationTests",

@@ -1,7 +1,7 @@
 # What Labs/install and the scripts in Tests share. They source this file.
 # shellcheck shell=bash
 
-# The options of every build, so that the tests reuse the installation's. Debug information would take a sixth of its time.
+# The options of every build, so that the tests reuse the installation's. Debug information would add a tenth to its time.
 # shellcheck disable=SC2034
 release_options=(--configuration release -debug-info-format none)
 

@@ -20,7 +20,8 @@ public struct ClassGrades: Sendable {
 
     /// The parts of a week or an assignment.
     public func pieces(of item: GradeItem) -> [PartGrade] {
-      pieces.filter { item.scope.applies(to: $0.part) }
+      // Filtering the elements themselves would copy each of them, and they are large.
+      pieces.indices.filter { item.scope.applies(to: pieces[$0].part) }.map { pieces[$0] }
     }
 
     /// The grade in a week or an assignment.
