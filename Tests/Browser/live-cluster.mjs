@@ -116,7 +116,8 @@ async function checkByKeyboard() {
     .observe(document.getElementById("spoken"), { childList: true })`);
   await page.press("r");
   await untilText("r restarts it", row(node, ".state"), /follower/);
-  await until("it is said aloud", "/restarts|started|becomes leader|is the leader/.test(announced)");
+  // Of a burst of events, only the last four are read out.
+  await until("it is said aloud", `/n${node} starts|events not read out/.test(announced)`);
 }
 
 /// What a student writes is text, however it looks.
