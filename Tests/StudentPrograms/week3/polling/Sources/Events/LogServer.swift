@@ -42,17 +42,17 @@ public struct LogServer: LogNode {
   static func partition(of key: String, in topic: String) -> Partition {
     Partition(topic, Int(stableHash(key) % UInt64(LogBounds.partitions)))
   }
-  func keeper(of partition: Partition) -> NodeID {
+  func partitionOwner(of partition: Partition) -> NodeID {
     members[(Int(stableHash(partition.topic) % 1000) + partition.number) % members.count]
   }
   func coordinator(of topic: String) -> NodeID {
     members[Int(stableHash("groups of " + topic) % 1000) % members.count]
   }
 
-  func keeper(of request: LogRequest) -> NodeID {
+  func partitionOwner(of request: LogRequest) -> NodeID {
     switch request {
-    case .append(let topic, let key, _): keeper(of: Self.partition(of: key, in: topic))
-    case .poll(let partition, _, _), .retain(let partition, _): keeper(of: partition)
+    case .append(let topic, let key, _): partitionOwner(of: Self.partition(of: key, in: topic))
+    case .poll(let partition, _, _), .retain(let partition, _): partitionOwner(of: partition)
     case .join(let group, _), .leave(let group, _), .commit(let group, _, _, _), .committed(let group):
       coordinator(of: group.topic)
     }
@@ -82,7 +82,7 @@ public struct LogServer: LogNode {
     if context.uptime - open.since > .seconds(2) {
       return deliver(.answer(.unknown, call: call), to: id, &context)
     }
-    deliver(.passOn(open.request, call: call), to: keeper(of: open.request), &context)
+    deliver(.passOn(open.request, call: call), to: partitionOwner(of: open.request), &context)
     if calls[call] != nil { context.setTimer(TimerName("\(call)"), after: .milliseconds(250)) }
   }
 
