@@ -1,5 +1,6 @@
 """One run, as the checks see and steer it."""
 
+import base64
 import math
 from collections.abc import Callable, Iterable
 from typing import Any, Literal
@@ -12,6 +13,9 @@ from labkit._values import NODE_NAMES
 from labkit._wire import Maybe
 from labkit.project._project import _listed
 from labkit.project._views import RandomChoices
+
+# A reply with such a text still fits the contract's 64 KiB.
+_MAX_TEXT_BYTES = 45_000
 
 
 class Finding(BaseException):
@@ -41,7 +45,8 @@ class Run(RandomChoices):
         self._seed = seed
         self._act = act
         self._up_mask = 0
-        self._disk_bytes: list[int] = []
+        # What the last action has weighed.
+        self._sizes: list[int] = []
         # What a violation is about, unless it says otherwise.
         self._latest: Event | None = None
 
@@ -138,7 +143,18 @@ class Run(RandomChoices):
     def disk_bytes(self, node: NodeId) -> int:
         """The size of the values that a node has persisted."""
         self._act("weighDisks")
-        return self._disk_bytes[self._number(node)]
+        return self._sizes[self._number(node)]
+
+    def message_sizes(self, ms: float) -> list[int]:
+        """Lets time pass, and returns the size of each message that was sent meanwhile."""
+        self._act("weighMessages", _milliseconds(ms))
+        return self._sizes
+
+    def random_text(self, size: int) -> str:
+        """A text that takes at least `size` bytes in any encoding, also when it is compressed."""
+        words = math.ceil(_arguments.whole("size", size, 1, _MAX_TEXT_BYTES) / 6)
+        data = b"".join(self.randint(0, 2**48 - 1).to_bytes(6, "big") for _ in range(words))
+        return base64.b64encode(data).decode()
 
     def _number(self, node: NodeId) -> int:
         if node not in self._nodes:

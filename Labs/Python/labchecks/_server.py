@@ -95,7 +95,7 @@ class Server:
         self._function, self._run._latest = waiting
         self._may_act = True
         run = self._update(reader)
-        run._disk_bytes = _list(reader, reader.integer)
+        run._sizes = _list(reader, reader.integer)
 
     def _update(self, reader: Reader) -> Run:
         run = self._run

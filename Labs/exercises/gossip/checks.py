@@ -22,6 +22,11 @@ FIRST_VALUE = 100_000
 NETWORK: list[Fault] = ["partition", "loss", "duplication", "delay"]
 
 
+def rotated(run: Run) -> list[NodeId]:
+    start = run.randint(0, len(run.members) - 1)
+    return run.members[start:] + run.members[:start]
+
+
 @broadcast.goal("Requests are answered at once")
 @counter.goal("Requests are answered at once")
 def answers_at_once(run: Run) -> bool:
@@ -74,8 +79,7 @@ def all_deliver(run: Run, nodes: Iterable[NodeId], within_ms: int) -> bool:
 @broadcast.script("Values outlive their sender", only=["GA.relay"])
 def relays_values(run: Run) -> bool:
     """A value reaches a node within 20 s of being connected to any node that has delivered it."""
-    start = run.randint(0, len(run.members) - 1)
-    source, relay, *others = run.members[start:] + run.members[:start]
+    source, relay, *others = rotated(run)
     run.cut([source, relay], others)
     run.call(source, Broadcast(FIRST_VALUE), within_ms=100)
     all_deliver(run, [source, relay], PATIENCE_MS)
@@ -112,6 +116,22 @@ def spreads_quickly(run: Run) -> bool:
 def delivers_everywhere(run: Run) -> bool:
     """Within 20 s after the faults stop, every node has delivered every value, also its own."""
     return all_deliver(run, run.members, PATIENCE_MS)
+
+
+@broadcast.goal("A round has few peers", only=["GB"])
+def round_has_few_peers(run: Run) -> bool:
+    """A node gossips with few peers at a time: it sends at most 6 messages in any 25 ms."""
+    # With the others stopped, every message is its own, and none is an answer.
+    node, *others = rotated(run)
+    for other in others:
+        run.crash(other)
+    run.wait(50)
+    run.send(node, Broadcast(FIRST_VALUE - 1))
+    for _ in range(200):
+        if (count := len(run.message_sizes(25))) > 6:
+            message = "{0} sent {1} messages within 25 ms, and has {2} peers."
+            return run.violation(message, node, count, len(others), nodes=[node])
+    return True
 
 
 @counter.workload
@@ -155,6 +175,20 @@ def reads_add_up(run: Run, event: Event) -> bool:
     return run.violation(message, event.node, event.reply.value, amounts, others)
 
 
+@counter.invariant("Reads never go back", only=["GC.grow"])
+def reads_never_go_back(run: Run, event: Event) -> bool:
+    """A read counts all that an earlier read at its node counted, so it cannot be lower here."""
+    if not (isinstance(event, Operation) and isinstance(event.request, Read)):
+        return True
+    for each in run.memory.setdefault(event.node, []):
+        if each.replied_ms < event.sent_ms and each.reply.value > event.reply.value:
+            message = "{0} read {1} and later {2}, although all amounts are positive."
+            values = [event.node, each.reply.value, event.reply.value]
+            return run.violation(message, *values, events=[each, event])
+    run.memory[event.node].append(event)
+    return True
+
+
 def converge(run: Run, nodes: list[NodeId]) -> bool:
     deadline = run.deadline(PATIENCE_MS)
     pause = 250
@@ -177,8 +211,7 @@ def converge(run: Run, nodes: list[NodeId]) -> bool:
 @counter.script("Counts outlive crashes", only=["GC.relay"])
 def counts_survive(run: Run) -> bool:
     """What a node has counted in a read survives a crash, and spreads without its sender."""
-    start = run.randint(0, len(run.members) - 1)
-    source, relay, *others = run.members[start:] + run.members[:start]
+    source, relay, *others = rotated(run)
     run.cut([source, relay], others)
     run.call(source, Add(run.choice([70, -70])), within_ms=100)
     converge(run, [source, relay])
@@ -194,16 +227,33 @@ def counter_converges(run: Run) -> bool:
     return converge(run, run.members)
 
 
+@counter.goal("Newer counts are passed on")
+def newer_counts_are_passed_on(run: Run) -> bool:
+    """An addition that has reached one peer reaches all others within 20 s, without its sender."""
+    # Every node has a count for the sender by now, so it must tell which of two is newer.
+    senders = [each.node for each in additions(run) if each.reply]
+    if len(run.members) < 3 or not senders or run.randint(0, 2):
+        return True
+    source = run.choice(senders)
+    relay, *others = [node for node in rotated(run) if node != source]
+    run.cut(source, others)
+    amount = 30 if run.scenario == "GC.grow" else run.choice([30, -30])
+    run.call(source, Add(amount), within_ms=100)
+    converge(run, [source, relay])
+    run.cut(source, relay)
+    return converge(run, [relay, *others])
+
+
 # The goals wait by themselves, and only for as long as they must.
 RANDOM: dict[str, Any] = {"nodes": [2, 3, 5], "rounds": 4, "recovery_ms": 101}
 SCRIPTED: dict[str, Any] = {"clients": 0, "rounds": 1, "recovery_ms": 1}
 
-broadcast.scenario("GA.calm", "no faults", points=2, seeds=20, **RANDOM)
+broadcast.scenario("GA.calm", "no faults", points=1, seeds=20, **RANDOM)
 broadcast.scenario(
-    "GA.faults", "loss, duplicates and partitions", points=5, faults=NETWORK, seeds=60, **RANDOM
+    "GA.faults", "loss, duplicates and partitions", points=4, faults=NETWORK, seeds=60, **RANDOM
 )
 broadcast.scenario(
-    "GA.relay", "the sender is cut off", points=3, nodes=[3, 4], seeds=20, **SCRIPTED
+    "GA.relay", "the sender is cut off", points=5, nodes=[3, 4], seeds=20, **SCRIPTED
 )
 broadcast.scenario("GB.burst", "150 broadcasts", points=5, nodes=12, seeds=3, **SCRIPTED)
 broadcast.scenario(

@@ -40,6 +40,8 @@ MAX_MOVES = 8
 KEYS = ["k0", "k1", "k2", "k3", "k4"]
 # Only the check of the disks uses it, so no session has its value.
 LARGE_KEY = "k8"
+# Only the check of equal appends uses it.
+REPEATED_KEY = "k7"
 SCRIPT_CLIENT = 9
 
 
@@ -111,6 +113,8 @@ def appends_apply_once(run: Run, event: Event) -> bool:
     if not (isinstance(event, Operation) and isinstance(event.reply, Value)):
         return True
     key, text = event.request.key, event.reply.text
+    if key == REPEATED_KEY:
+        return True
     began_ms = next(each.sent_ms for each in run.operations if each.request == event.request)
     for each in reversed(run.operations):
         if not (isinstance(each.request, Append) and each.request.key == key):
@@ -291,8 +295,7 @@ def shards_are_independent(run: Run) -> bool:
 @store.script("A large shard moves", only=["SD.delete", "SD.faults"])
 def large_shard_moves(run: Run) -> bool:
     """A group accepts a value of 12,000 characters within 20 s, and can hand it over."""
-    text = "".join(f"{run.randint(0, 16**15 - 1):015x}" for _ in range(800))
-    serves(run, Append(LARGE_KEY, text, SCRIPT_CLIENT, 1))
+    serves(run, Append(LARGE_KEY, run.random_text(9000), SCRIPT_CLIENT, 1))
     move(run, {0: 2})
     return True
 
@@ -321,8 +324,43 @@ def old_owners_delete(run: Run) -> bool:
 def every_shard_is_served(run: Run) -> bool:
     """Within 20 s after the faults stop, each replica serves the shards that its group owns."""
     # That scenario comes before the step that transfers a shard.
-    keys = [] if run.scenario == "SB.freeze" else KEYS
+    keys = [] if run.scenario == "SB.freeze" else KEYS[:-1]
     return all(serves(run, get(run, key)) for key in keys)
+
+
+@store.goal("A replica needs only its log")
+def needs_only_its_log(run: Run) -> bool:
+    """Once its shard has arrived, either replica serves a key without any other replica."""
+    key = "k1" if run.scenario == "SB.freeze" else KEYS[-1]
+    node = replica(run, assignments(run)[-1][shard_of(key)])
+    start = run.now_ms
+    deadline = run.deadline(PATIENCE_MS)
+    while run.now_ms <= deadline:
+        run.cut(node, run.members)
+        reply = attempt(run, node, get(run, key))
+        # Between the attempts, unfinished moves can continue.
+        run.heal()
+        if isinstance(reply, Value):
+            return True
+        run.wait(min(1000, run.now_ms - start))
+    message = "{0} never served {1} in 20 s while it could reach only its log and the controller."
+    return run.violation(message, node, key, nodes=[node], about=key)
+
+
+@store.goal("Equal appends both apply")
+def equal_appends_both_apply(run: Run) -> bool:
+    """Two appends with different sequences are two operations, even if their texts are equal."""
+    # Those scenarios come before the steps that add sessions and transfers.
+    if run.scenario in ("SA.refuse", "SB.freeze") or run.randint(0, 3):
+        return True
+    for _ in range(2):
+        serves(run, Append(REPEATED_KEY, "ha", SCRIPT_CLIENT, len(run.operations) + 1))
+    serves(run, get(run, REPEATED_KEY))
+    read = run.operations[-1]
+    if read.reply.text == "haha":
+        return True
+    message = "A client appended 'ha' to {0} twice, but {1} read it as {2}."
+    return run.violation(message, REPEATED_KEY, read.node, repr(read.reply.text), about=REPEATED_KEY)
 
 
 NETWORK: list[Fault] = ["partition", "loss", "duplication", "delay"]
@@ -360,12 +398,12 @@ scripted("SB.retry", "a retry at the new owner", 6, 12)
 scripted("SB.return", "a shard comes back", 5, 20)
 random("SB.busy", "moves under load", 10, 40, [])
 scripted("SC.lost", "messages are lost", 5, 60)
-scripted("SC.restart", "both groups restart", 5, 40)
+scripted("SC.restart", "both groups restart", 6, 40)
 scripted("SC.alone", "one replica per group", 3, 20)
-scripted("SC.quick", "configurations pile up", 5, 60, [4, 6])
+scripted("SC.quick", "configurations pile up", 4, 60, [4, 6])
 scripted("SC.swap", "two groups swap shards", 4, 20)
 random("SC.faults", "all faults", 10, 100, ALL)
-scripted("SD.staying", "shards that stay", 6, 15)
-scripted("SD.arriving", "shards that have arrived", 5, 12, 6)
-scripted("SD.delete", "the old copy goes", 3, 12)
-random("SD.faults", "cleanup under faults", 4, 30, ALL)
+scripted("SD.staying", "shards that stay", 5, 15)
+scripted("SD.arriving", "shards that have arrived", 4, 12, 6)
+scripted("SD.delete", "the old copy goes", 4, 12)
+random("SD.faults", "cleanup under faults", 5, 30, ALL)

@@ -69,7 +69,7 @@ package struct ExerciseSecrets {
   }
 
   private func otherSecrets() throws -> [Secret] {
-    var secrets = try (paths(in: "mutants") + paths(in: "variants")).map {
+    var secrets = try ["mutants", "variants", "shortcuts"].flatMap(paths).map {
       Secret(path: $0, lines: try lines(of: $0), ownLines: [])
     }
     if exercise.hasPrivateChecks {

@@ -34,7 +34,9 @@ extension Verifier {
       Screen.say("\n\(suite.week) in \(suite.language.name)")
       // The other results would mean nothing with a solution that fails.
       try verifySolution(ofExercise: suite, base)
-      for check in [verifyRepetition, verifySmallerRuns, verifyStarter, verifyHandout, verifyPatches] {
+      for check in [
+        verifyRepetition, verifySmallerRuns, verifyStarter, verifyHandout, verifyPatches, verifyLimits,
+      ] {
         do { try check(suite, base) } catch is VerificationFailure { isSound = false }
       }
     }
@@ -109,6 +111,14 @@ extension Verifier {
       problems.insert("\(row.location): there is no stage \(Screen.harmless(row.cells[0]))")
     }
     try report("the handout has every stage and step", problems: problems.sorted().map { Text(verbatim: $0) })
+  }
+
+  private func verifyLimits(_ suite: Suite, _ base: UInt64) throws {
+    guard scenarioNames.isEmpty else { return }
+    // With few seeds, a shortcut would keep points that it loses in lab test.
+    var allSeeds = self
+    allSeeds.seeds = nil
+    try allSeeds.verifyShortcuts(suite, in: [suite.language], base, allowingNone: true)
   }
 
   private func verifyPatches(_ suite: Suite, _ base: UInt64) throws {

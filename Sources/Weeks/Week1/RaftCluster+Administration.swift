@@ -103,6 +103,16 @@ extension RaftCluster {
       nodes: [NodeID(node)])
   }
 
+  /// Adds a node or, if all are members, removes one.
+  func requireMembershipChange() throws {
+    let members = members(try agreeAmongMembers())
+    if let outsider = trial.nodes.first(where: { !members.contains($0) }) {
+      _ = try add(outsider, to: members)
+    } else {
+      _ = try remove(trial.choices.element(of: members), from: members)
+    }
+  }
+
   /// Has the leader add a node, and returns the members with it. `reachable` are those of them that nothing keeps away.
   func add(_ node: Int, to members: [Int], reachable: [Int]? = nil) throws -> [Int] {
     let wanted = (members + [node]).sorted()

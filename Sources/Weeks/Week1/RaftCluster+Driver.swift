@@ -43,9 +43,16 @@ extension RaftCluster: StageDriver {
 
   /// Each node's state is checked when it restarts, and it must apply every entry again before it can apply a new one.
   func audit() throws {
+    let swarm = Swarm(trial)
+    let isWhole = trial.lostNodes.isEmpty && !hasLongBacklog
+    if checksResending, isWhole, swarm.samples("resending", oneIn: 4) { try requireNoResending() }
     guard stage.isDurable else { return }
     try trial.restartForAudit(survivors)
     if !hasLongBacklog { try requireProgress(commands: 1) }
+    if checksMembershipChange, isWhole, swarm.samples("change", oneIn: 4) { try requireMembershipChange() }
+    if stage == .logCompaction, isWhole, swarm.samples("discarding", oneIn: 8) {
+      try requireDiscardedEntries()
+    }
   }
 
   private func requireProgress(commands: Int) throws {

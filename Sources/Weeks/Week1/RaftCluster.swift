@@ -35,6 +35,10 @@ final class RaftCluster {
   var isAdministered = false
   /// Whether a follower lacks so many entries that the handout sets no time for catching up.
   var hasLongBacklog: Bool = false
+  /// Whether the audit checks that entries are not sent again.
+  var checksResending: Bool = false
+  /// Whether the audit requires a membership change, because the script allows all of its own to be refused.
+  var checksMembershipChange: Bool = false
   /// By node, what it must report after its next restart.
   private var restartedStates: [Int: RestartedState] = [:]
   /// How often a node put a snapshot in the place of its state machine while it ran.

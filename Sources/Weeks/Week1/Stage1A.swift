@@ -128,6 +128,8 @@ extension Stage {
     trial.setAllLinks(LinkProfile(delayMicroseconds: 5_000...5_000))
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
+    // A composed seed continues with all of its nodes.
+    if !trial.isComposed { try cluster.forceSplitVote() }
   }
   .reaching("two nodes are candidates in the same term")
 
@@ -146,6 +148,8 @@ extension Stage {
     guard hasCampaigned else {
       trial.heal()
       try cluster.awaitLeader()
+      // Pre-vote avoids the situation, but a follower that never starts an election must not pass for that.
+      if !trial.isComposed { try cluster.replaceLeader() }
       return
     }
     trial.reachSituation()

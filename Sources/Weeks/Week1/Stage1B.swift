@@ -28,6 +28,7 @@ extension Stage {
     clusterSizes: [3, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial, in: .logReplication)
+    cluster.checksResending = true
     trial.boot(trial.nodes)
     try cluster.awaitLeader()
     for _ in 0..<3 {
@@ -46,6 +47,7 @@ extension Stage {
     clusterSizes: [3, 5, 7]
   ) { trial in
     let cluster = RaftCluster(trial, in: .logReplication)
+    cluster.checksResending = true
     trial.boot(trial.nodes)
     for _ in 0..<3 {
       if trial.isExtended {
@@ -104,6 +106,7 @@ extension Stage {
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial, in: .logReplication)
+    cluster.checksResending = true
     trial.boot(trial.nodes)
     for _ in 0..<4 {
       let leader = try cluster.awaitLeader()

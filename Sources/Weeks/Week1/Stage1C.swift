@@ -12,7 +12,7 @@ extension Stage {
     exploration: .persistence)
 
   private static let restart = Scenario(
-    "1C.restart", "one node, a majority, then all nodes crash and restart", points: 3, program: "raft",
+    "1C.restart", "one node, a majority, then all nodes crash and restart", points: 2, program: "raft",
     clusterSizes: [3, 4, 5]
   ) { trial in
     let cluster = RaftCluster(trial, in: .persistence)
@@ -29,7 +29,7 @@ extension Stage {
   }
 
   private static let between = Scenario(
-    "1C.between", "nodes crash between two effects of one handler", points: 3, seeds: 200, program: "raft",
+    "1C.between", "nodes crash between two effects of one handler", points: 4, seeds: 200, program: "raft",
     clusterSizes: [3, 4, 5]
   ) { trial in
     let cluster = RaftCluster(trial, in: .persistence)
@@ -46,7 +46,7 @@ extension Stage {
   }
 
   private static let votes = Scenario(
-    "1C.votes", "nodes crash right after granting a vote", points: 2, seeds: 150, program: "raft",
+    "1C.votes", "nodes crash right after granting a vote", points: 3, seeds: 150, program: "raft",
     clusterSizes: [3]
   ) { trial in
     let cluster = RaftCluster(trial, in: .persistence)
@@ -135,7 +135,7 @@ extension Stage {
   }
 
   private static let unreliable = Scenario(
-    "1C.unreliable", "message loss, duplicates, long delays and reordering", points: 3, program: "raft",
+    "1C.unreliable", "message loss, duplicates, long delays and reordering", points: 2, program: "raft",
     clusterSizes: [3, 5]
   ) { trial in
     let cluster = RaftCluster(trial, in: .persistence)

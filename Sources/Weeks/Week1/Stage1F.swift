@@ -286,6 +286,7 @@ extension Stage {
     program: "elastic", clusterSizes: [3, 4, 5], spareNodes: 1
   ) { trial in
     let cluster = RaftCluster(trial, in: .administration)
+    cluster.checksMembershipChange = true
     trial.boot(trial.nodes)
     var members = cluster.firstMembers
     let spare = trial.nodeCount
@@ -402,6 +403,7 @@ extension Stage {
     clusterSizes: [3, 5], spareNodes: 2
   ) { trial in
     let cluster = RaftCluster(trial, in: .administration, replicatesLedger: true)
+    cluster.checksMembershipChange = true
     trial.boot(trial.nodes)
     try trial.advance(milliseconds: 1)
     try cluster.requireMembersShown()

@@ -12,12 +12,16 @@ final class ManyKeys {
   private let names: [String]?
   private let client: Int
   private let valueBytes: Int
+  /// The value of every key, instead of one of `valueBytes`.
+  private let value: String?
   private var writes: [Int: StoreVersion] = [:]
   private var count = 0
 
   init(
-    _ trial: Trial, named names: [String]? = nil, client: Int = 9, valueBytes: Int = StoreBounds.valueBytes
+    _ trial: Trial, named names: [String]? = nil, client: Int = 9, valueBytes: Int = StoreBounds.valueBytes,
+    value: String? = nil
   ) {
+    self.value = value
     (self.client, self.valueBytes) = (client, valueBytes)
     self.trial = trial
     self.names = names
@@ -45,7 +49,7 @@ final class ManyKeys {
     var open: [Int] = []
     for number in keys {
       count += 1
-      let value = String(repeating: "v", count: valueBytes - 8) + "\(10_000_000 + count)"
+      let value = value ?? String(repeating: "v", count: valueBytes - 8) + "\(10_000_000 + count)"
       let version = StoreVersion(WriteID(client: client, number: count), value)
       writes[number] = version
       open.append(

@@ -64,11 +64,12 @@ final class PlacementRun {
   // MARK: Questions
 
   /// The owner of each key, which must be a member.
-  func owners(at node: Int = 1) throws -> [Int] {
+  func owners(ofFirst limit: Int = .max, at node: Int = 1) throws -> [Int] {
+    let count = min(limit, keys.count)
     var owners: [NodeID?] = []
     // A few at a time: a slow placement is no hung one.
-    for start in stride(from: 0, to: keys.count, by: 1_000) {
-      let some = KeyRange(first: keys.first + start, count: min(1_000, keys.count - start))
+    for start in stride(from: 0, to: count, by: 1_000) {
+      let some = KeyRange(first: keys.first + start, count: min(1_000, count - start))
       guard case .owners(let found) = try ask(.owners(some), at: node), found.count == some.count else {
         throw LabError("a probe did not return the owners of the keys")
       }

@@ -45,13 +45,15 @@ extension Stage {
   ) { trial in
     let run = try PlacementRun(trial, keys: PlacementBounds.balancedKeys)
     try run.add(run.servers(PlacementBounds.balancedNodes))
-    let counts = counts(try run.owners())
+    let owners = try run.owners()
+    let counts = counts(owners)
     let mean = PlacementBounds.balancedKeys / PlacementBounds.balancedNodes
     let fullest = counts.max { ($0.value, $0.key) < ($1.value, $1.key) }
     try trial.measure(
       "% of the mean on the fullest node", (fullest?.value ?? 0) * 100 / mean,
       .atMost(PlacementBounds.mostKeysPercent), requirement: .keysSpreadEvenly,
       subjects: fullest.map { [Subject(.member, NodeID($0.key))] } ?? [])
+    try run.requireOwnersToStay(owners)
   }
 
   private static let weights = Scenario(
@@ -66,8 +68,10 @@ extension Stage {
     let servers = run.servers(6)
     // The first two are sure to differ.
     for (server, weight) in zip(servers, [1, 4, 3, 2, 2, 4]) { try run.add(server, weight: weight) }
+    var owners: [Int] = []
     func judge() throws {
-      let (counts, weights) = (counts(try run.owners()), run.weights[1])
+      owners = try run.owners()
+      let (counts, weights) = (counts(owners), run.weights[1])
       let total = weights.values.reduce(0, +)
       for (server, weight) in weights.sorted(by: { $0.key < $1.key }) {
         try run.requireShare(
@@ -80,12 +84,13 @@ extension Stage {
     try run.add(servers[0], weight: 4)
     try run.add(servers[1], weight: 1)
     try judge()
+    try run.requireOwnersToStay(owners)
   }
 
   // MARK: Movement
 
   private static let join = Scenario(
-    "2B.join", "a new node takes its share, and no other keys move", points: 2,
+    "2B.join", "a new node takes its share, and no other keys move", points: 3,
     bound: """
       the new node owns \(PlacementBounds.movedPercent.lowerBound) to \
       \(PlacementBounds.movedPercent.upperBound) % of its fair share
@@ -158,7 +163,7 @@ extension Stage {
   // MARK: Replicas
 
   private static let list = Scenario(
-    "2B.list", "replicas are placed on distinct nodes", points: 2,
+    "2B.list", "replicas are placed on distinct nodes", points: 1,
     bound: "the requested number of nodes, or all if there are fewer",
     program: "placement", clusterSizes: [1]
   ) { trial in
@@ -248,6 +253,20 @@ extension Stage {
 }
 
 extension PlacementRun {
+  /// Removes a member, and requires a sample of the others' keys to stay. Any hash spreads keys, also a modulo.
+  fileprivate func requireOwnersToStay(_ before: [Int]) throws {
+    let gone = trial.choices.element(of: members())
+    try remove(gone)
+    let after = try owners(ofFirst: 100)
+    guard let key = after.indices.first(where: { before[$0] != gone && before[$0] != after[$0] }) else {
+      return
+    }
+    throw broken(
+      .leaveMinimalMovement, key: key, servers: [before[key], after[key]],
+      "After n\(gone) was removed, key \(name(key)) must still belong to n\(before[key]), but it belongs to n\(after[key])."
+    )
+  }
+
   fileprivate func requireOwnerFirst() throws {
     try requireSame(
       try lists(1), try owners().map { [$0] }, .ownerFirst

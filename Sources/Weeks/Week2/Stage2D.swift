@@ -34,7 +34,7 @@ extension Stage {
   .composed()
 
   private static let coordinator = Scenario(
-    "2D.coordinator", "concurrent writes through the same coordinator", points: 3,
+    "2D.coordinator", "concurrent writes through the same coordinator", points: 2,
     bound: "a read returns all siblings and nothing else",
     seeds: 40, program: "store", clusterSizes: [3]
   ) { trial in
@@ -164,7 +164,7 @@ extension Stage {
   }
 
   private static let chaos = Scenario(
-    "2D.chaos", "all faults combined, with deletions", points: 3, seeds: 84, program: "store",
+    "2D.chaos", "all faults combined, with deletions", points: 4, seeds: 84, program: "store",
     clusterSizes: [3, 5]
   ) { trial in
     let swarm = Swarm(trial)

@@ -32,6 +32,10 @@ extension StoreClients {
     if trial.isComposed, level == .readRepair, trial.lostNodes.isEmpty {
       try writeAfterUnreplicatedDeletion(key)
     }
+    guard trial.lostNodes.isEmpty else { return }
+    let swarm = Swarm(trial)
+    if level == .readRepair, swarm.samples("repair-by-read", oneIn: 3) { try requireRepairByRead(of: key) }
+    if level == .hintedHandoff, swarm.samples("silence", oneIn: 5) { try requireSilenceAfterConvergence() }
   }
 
   /// The restart would clear whatever an interrupted request has left in memory.

@@ -69,7 +69,7 @@ extension Stage {
     bound: "reply `.unknown` within \(LogBounds.answerMilliseconds) ms if the owner is down", seeds: 30,
     program: "log", clusterSizes: [3]
   ) { trial in
-    let clients = LogClients(trial, LogBehaviour(topics: ["orders", "payments", "stock"]))
+    let clients = LogClients(trial, LogBehaviour(topics: LogClients.spreadTopics))
     try clients.start()
     try clients.work(milliseconds: 200)
     try clients.drain()

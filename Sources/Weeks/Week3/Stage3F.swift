@@ -15,7 +15,7 @@ extension Stage {
     "each parcel accepted or dead-lettered within \(DispatchBounds.calmMilliseconds) ms"
 
   private static let calm = Scenario(
-    "3F.calm", "parcels stay in order per customer; some need retries", points: 2,
+    "3F.calm", "parcels stay in order per customer; some need retries", points: 1,
     bound: calmBound, program: "dispatch", clusterSizes: [1]
   ) { trial in
     let clients = DispatchClients(trial, isCalm: true)
@@ -26,7 +26,7 @@ extension Stage {
   .composed()
 
   private static let poison = Scenario(
-    "3F.poison", "the carrier always rejects some parcels; the rest go out", points: 3,
+    "3F.poison", "the carrier always rejects some parcels; the rest go out", points: 2,
     bound: "\(calmBound); at most \(DispatchBounds.mostAttempts) rejections per parcel",
     program: "dispatch", clusterSizes: [1]
   ) { trial in
@@ -68,7 +68,7 @@ extension Stage {
   .composed()
 
   private static let flood = Scenario(
-    "3F.flood", "parcels arrive faster than the carrier can accept them", points: 1,
+    "3F.flood", "parcels arrive faster than the carrier can accept them", points: 2,
     bound: "at most \(DispatchBounds.mostInHand) parcels in flight", seeds: 70, program: "dispatch",
     clusterSizes: [1]
   ) { trial in
@@ -100,7 +100,7 @@ extension Stage {
   .composed()
 
   private static let chaos = Scenario(
-    "3F.chaos", "all faults combined", points: 2,
+    "3F.chaos", "all faults combined", points: 3,
     bound:
       """
       each parcel accepted or dead-lettered within \(DispatchBounds.settleMilliseconds / 1_000) s of \

@@ -25,10 +25,15 @@ extension BankClients: StageDriver {
     try closeInCalm()
   }
 
-  /// Writes to every account and through every node, and restarts all nodes right after the last reply. Then each of these
-  /// requests is retried, and everything is read back. Without faults, the restart in `closeInCalm` is the whole audit.
+  /// Without faults, the restart in `closeInCalm` is enough to check durability.
   func audit() throws {
-    guard !isCalm else { return }
+    if !isCalm { try requireDurableWrites() }
+    if Swarm(trial).samples("home", oneIn: 6) { try requireHomeToTakePart() }
+  }
+
+  /// Writes to every account and through every node, and restarts all nodes right after the last reply. Then each of these
+  /// requests is retried, and everything is read back.
+  private func requireDurableWrites() throws {
     habits.repeatsPercent = 0
     let nodes = trial.choices.shuffled(Array(trial.nodes))
     for (client, node) in nodes.enumerated() {

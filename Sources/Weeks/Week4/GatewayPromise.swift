@@ -41,10 +41,10 @@ struct GatewayPromise {
       },
     ],
     bands: [
-      Pool.Band(points: 2, [6_500, 8_000, nil, nil, nil, nil, nil]),
+      Pool.Band(points: 1, [6_500, 8_000, nil, nil, nil, nil, nil]),
       Pool.Band(points: 2, [8_300, 9_200, 130, nil, nil, 150, nil]),
-      Pool.Band(points: 3, [9_000, 9_300, 130, 330, nil, 120, recoveryMilliseconds]),
-      Pool.Band(points: 3, [9_900, 9_600, 60, 265, 350, 110, recoveryMilliseconds]),
+      Pool.Band(points: 2, [9_000, 9_300, 130, 330, nil, 120, recoveryMilliseconds]),
+      Pool.Band(points: 5, [9_900, 9_600, 60, 265, 350, 110, recoveryMilliseconds]),
     ])
 
   private static func milliseconds(_ tally: Tally, permille: Int) -> Int? {

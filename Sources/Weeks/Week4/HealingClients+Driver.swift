@@ -35,6 +35,12 @@ extension HealingClients: StageDriver {
     try requireNumber(withinMilliseconds: recoveryMilliseconds)
     if version > 1 { try upgrade(to: version) }
     try requireDistinctEpochs()
+    guard testsSharedHosts, Swarm(trial).samples("shared-hosts", oneIn: 8) else { return }
+    // A fixed timeout survives every other fault. After a restart, the supervisor has a new learning period.
+    for node in Self.restartable { trial.crash(node) }
+    try trial.pass(milliseconds: 1)
+    let watch = SilenceWatch(trial)
+    try watch.requireTrust(try watch.liveAMinute())
   }
 
   /// Runs the nemesis. No client has a deadline meanwhile.

@@ -46,6 +46,8 @@ final class HealingClients {
   var lastFaultMicroseconds: Int = 0
   /// Whether the driver asks for upgrades, which come last in the stage.
   var testsUpgrades: Bool = false
+  /// Whether the audit counts false suspicions of instances that share a host.
+  var testsSharedHosts: Bool = false
   /// The version that the operator asked for last.
   var version: Int = 1
   /// The operator's request in flight, and how often the supervisor had started when it was sent.

@@ -12,7 +12,7 @@ extension Stage {
     scenarios: [page, other, kept, promise], chart: PromiseChart.plan)
 
   private static let page = Scenario(
-    "4C.page", "all services are healthy, with varying latency", points: 3,
+    "4C.page", "all services are healthy, with varying latency", points: 2,
     bound: "a page takes no longer than its slowest part", program: "gateway", clusterSizes: [1]
   ) { trial in
     let clients = GatewayClients(trial)
@@ -51,7 +51,7 @@ extension Stage {
 
   private static let other = Scenario(
     "4C.other", "one instance of each service is down, slow or faulty",
-    points: 4,
+    points: 3,
     bound: "at least \(GatewayBounds.freshPercent)% of sections are fresh", program: "gateway",
     clusterSizes: [1]
   ) { trial in
@@ -140,7 +140,7 @@ extension Stage {
   }
 
   private static let kept = Scenario(
-    "4C.kept", "both instances of a service go down and recover", points: 3,
+    "4C.kept", "both instances of a service go down and recover", points: 5,
     bound:
       """
       show the latest piece, marked as cached; fresh again \

@@ -24,7 +24,7 @@ extension Stage {
     clusterSizes: [1], isShrunk: false,
     pool: pool(
       requirement: .hiddenBugsExposed, hiddenJudge,
-      [(3, 2, 2), (4, 4, 2), (4, 7, 1), (4, 10, 1), (3, 13, 0), (2, 16, 0)])
+      [(2, 2, 2), (2, 4, 2), (2, 7, 1), (2, 10, 1), (6, 13, 0), (6, 16, 0)])
   ) { try hiddenJudge.run($0) }
 
   private static let practiceJudge = ExperimentJudge(

@@ -14,7 +14,7 @@ extension Stage {
     chart: DetectorChart.plan)
 
   private static let silence = Scenario(
-    "4F.silence", "instances with different heartbeat rates crash", points: 4,
+    "4F.silence", "instances with different heartbeat rates crash", points: 5,
     bound:
       """
       detect a crash within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s, with at most \
@@ -33,7 +33,7 @@ extension Stage {
   }
 
   private static let again = Scenario(
-    "4F.again", "an instance crashes, restarts and crashes again", points: 2,
+    "4F.again", "an instance crashes, restarts and crashes again", points: 1,
     bound:
       "detect each crash and each restart within \(Double(HealingBounds.detectionMilliseconds) / 1_000) s",
     seeds: 30,
@@ -124,7 +124,7 @@ extension Stage {
   }.extended().composed(oneIn: 2)
 
   private static let still = Scenario(
-    "4F.still", "a paused or partitioned primary returns after failover", points: 3,
+    "4F.still", "a paused or partitioned primary returns after failover", points: 2,
     bound: failoverBound, program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
@@ -153,7 +153,7 @@ extension Stage {
   }.reaching("an old primary returns while its successor is the primary").composed(oneIn: 3)
 
   private static let upgrade = Scenario(
-    "4F.upgrade", "a rolling upgrade of all instances under client load", points: 3,
+    "4F.upgrade", "a rolling upgrade of all instances under client load", points: 2,
     bound:
       """
       no request fails or waits more than \(HealingBounds.patienceMilliseconds) ms; finish within \
@@ -177,13 +177,14 @@ extension Stage {
   }.reaching("a primary steps down with requests in flight").composed()
 
   private static let chaos = Scenario(
-    "4F.chaos", "supervisor and instances crash, and messages are lost", points: 1,
+    "4F.chaos", "supervisor and instances crash, and messages are lost", points: 3,
     bound: "recover fully within \(HealingBounds.upgradeSeconds) s after the last fault", seeds: 50,
     program: "supervisor", clusterSizes: [1]
   ) { trial in
     let clients = HealingClients(trial)
     trial.register(clients)
     clients.testsUpgrades = true
+    clients.testsSharedHosts = true
     try trial.start()
     if trial.isComposed { return try clients.begin() }
     for phase in 0..<2 {

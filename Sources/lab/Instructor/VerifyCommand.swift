@@ -19,6 +19,10 @@ struct VerifyCommand: ParsableCommand {
     false
   @Flag(help: "Run the variants (alternative correct designs). Each must pass.") var variants = false
   @Flag(
+    help:
+      "Run the shortcuts (programs that skip a stage's subject). Each must stay within its limit of points.")
+  var shortcuts: Bool = false
+  @Flag(
     help: ArgumentHelp(
       "Check that a seed gives the same trace in one process, with one process per node, and "
         + "without fused multiply-add (FMA). Uses 1,000 runs unless you set --runs.")) var determinism =
@@ -105,7 +109,7 @@ struct VerifyCommand: ParsableCommand {
   private var otherChecks: Int {
     [
       mutants, determinism, margins, shrinking, screens, smallerRuns, pictures, signatures, gaps, hunts,
-      stepRules, steps,
+      stepRules, steps, shortcuts,
       generate != nil,
     ].count { $0 }
   }
@@ -113,7 +117,8 @@ struct VerifyCommand: ParsableCommand {
   private var hasOtherCheck: Bool { otherChecks > 0 }
 
   private var usesPatches: Bool {
-    mutants || variants || margins || shrinking || screens || pictures || signatures || gaps && write
+    mutants || variants || shortcuts || margins || shrinking || screens || pictures || signatures
+      || gaps && write
   }
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
@@ -140,7 +145,7 @@ struct VerifyCommand: ParsableCommand {
     if program != nil, !digests { throw ValidationError("--program needs --digests") }
     if only != nil || shard != nil, !usesPatches {
       throw ValidationError(
-        "--only and --shard select patches, so add --mutants or --variants. To select stages, use "
+        "--only and --shard select patches, so add --mutants, --variants or --shortcuts. To select stages, use "
           + "--scenarios"
       )
     }
@@ -199,6 +204,9 @@ struct VerifyCommand: ParsableCommand {
     if soak { return try verifier.verifySoak(suite, base) }
     if digests { return try verifier.printDigests(suite, base, program: program) }
     if mutants { try verifier.verifyMutants(suite, base) }
+    if shortcuts {
+      try verifier.verifyShortcuts(suite, in: code.language.map { [$0] } ?? suite.languages, base)
+    }
     if stepRules { try verifier.verifyStepRules(suite, base) }
     if steps { try verifier.verifySteps(suite, base, isQuick: quick) }
     if variants, !stepRules { try verifier.verifyVariants(suite, base) }

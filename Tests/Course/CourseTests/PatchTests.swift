@@ -18,7 +18,8 @@ struct PatchTests {
     }
   }
 
-  @Test func `Every mutant and variant applies, and names stages and scenarios that exist`() throws {
+  @Test func `Every mutant, variant and shortcut applies, and names stages and scenarios that exist`() throws
+  {
     let tests = repository.appendingPathComponent("Tests")
     // `ReleasedExerciseTests` verifies the mutants of the released exercises.
     let all = try SourceFiles.all(in: tests).filter {
@@ -32,7 +33,10 @@ struct PatchTests {
         if design.name == Design.referenceName, suite.language.id == ProgrammingLanguages.standard.id {
           patches += try Verifier().patches("Variants", suite)
         }
-        for patch in patches {
+        if design.name == Design.referenceName {
+          patches += try Shortcut.all(of: suite, in: repository).compactMap(\.program.patch)
+        }
+        for patch in Set(patches) {
           var patched = sources
           try UnifiedPatch(file: patch).apply(to: &patched)
           #expect(patched != sources, "\(patch.path)")

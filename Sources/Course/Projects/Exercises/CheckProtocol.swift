@@ -14,8 +14,8 @@ enum CheckQuestion: Encodable {
   case observe(RunState, node: Int, operation: Int, body: [UInt8])
   /// Starts a script, a goal or a budget. It answers with actions, and at last with `done` or `violation`.
   case check(RunState, index: Int)
-  /// The action has been carried out. `diskBytes` are from the last `weighDisks`.
-  case resume(RunState, diskBytes: [Int])
+  /// The action has been carried out. `sizes` are what it has weighed: the disks by node, or the messages.
+  case resume(RunState, sizes: [Int])
   /// Answered with `history`.
   case history
   /// A provided node's event, as the node protocol frames it. Answered with `result`.
@@ -58,6 +58,8 @@ enum CheckAction: Decodable {
   case cut(from: [Int], to: [Int])
   case heal
   case weighDisks
+  /// Waits, and weighs the messages that are sent meanwhile.
+  case weighMessages(milliseconds: Int)
 }
 
 /// The arguments of `run.violation`.

@@ -57,15 +57,16 @@ struct ExerciseRun {
     for index in scenario.checks where kinds.contains(manifest.checks[index].kind) {
       var answer = try checks.ask(.check(checks.state(), index: index))
       while case .action(let action) = answer {
-        try perform(action)
+        let sizes = try perform(action)
         // Commands take effect only when the world runs.
         try trial.pass(milliseconds: 0)
-        answer = try checks.ask(.resume(checks.state(), diskBytes: trial.bytesOnDisk))
+        answer = try checks.ask(.resume(checks.state(), sizes: sizes))
       }
     }
   }
 
-  private func perform(_ action: CheckAction) throws {
+  /// Returns the sizes of what the action has weighed.
+  private func perform(_ action: CheckAction) throws -> [Int] {
     switch action {
     case .send(let client, let node, let body): clients.send(body, from: client, to: node)
     case .awaitReply(let limit, let isRequired):
@@ -77,7 +78,12 @@ struct ExerciseRun {
     case .cut(let senders, let receivers):
       for (from, to) in zip(senders, receivers) { trial.command(.cut(from: from, to: to, true)) }
     case .heal: trial.heal()
-    case .weighDisks: try trial.weighDisks()
+    case .weighDisks:
+      try trial.weighDisks()
+      return trial.bytesOnDisk
+    case .weighMessages(let milliseconds):
+      return try trial.messages { try trial.pass(milliseconds: milliseconds) }.map(\.bytes)
     }
+    return []
   }
 }

@@ -24,7 +24,7 @@ package struct Design: Sendable, Hashable {
       mutantFolder: folder("Mutants", of: suite, in: repository))
   }
 
-  /// Where a week's designs, mutants or variants in the suite's language are.
+  /// Where a week's designs, mutants, variants or shortcuts in the suite's language are.
   static func folder(_ kind: String, of suite: Suite, in repository: URL) -> URL {
     suite.exercise?.folder(kind.lowercased(), in: suite.language, repository: repository)
       ?? suite.codeFolder(in: repository.appendingPathComponent("Tests")).appendingPathComponent(
@@ -45,10 +45,10 @@ package struct Design: Sendable, Hashable {
 
   /// Its written mutants, by name.
   package var mutants: [CourseProgram] {
-    Self.contents(of: mutantFolder).filter { $0.pathExtension == "patch" }.map {
-      CourseProgram(design: self, patch: $0)
-    }
+    Self.patches(in: mutantFolder).map { CourseProgram(design: self, patch: $0) }
   }
+
+  static func patches(in folder: URL) -> [URL] { contents(of: folder).filter { $0.pathExtension == "patch" } }
 
   private static func contents(of folder: URL) -> [URL] {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
@@ -59,7 +59,7 @@ package struct Design: Sendable, Hashable {
 /// A program that `lab verify` runs: a design, with or without a patch.
 package struct CourseProgram: Sendable, Hashable {
   let design: Design
-  /// Makes it a mutant or a variant.
+  /// Makes it a mutant, a variant or a shortcut.
   package var patch: URL?
 
   /// "pre-vote" for a patch of the reference solution, "etcd" for another design, and "etcd/no-vote" for a patch of that.

@@ -51,7 +51,7 @@ extension Verifier {
     }
   }
 
-  private func select<Item>(_ items: [Item], named name: (Item) -> String, kind: String, _ suite: Suite)
+  func select<Item>(_ items: [Item], named name: (Item) -> String, kind: String, _ suite: Suite)
     throws -> [Item]
   {
     let parts = only?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } ?? []

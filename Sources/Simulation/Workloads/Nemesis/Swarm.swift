@@ -29,6 +29,9 @@ package struct Swarm {
   /// Whether this seed has an expensive feature. One seed in ten does.
   package func isRare(_ feature: String) -> Bool { draw(feature, in: 0...9) == 0 }
 
+  /// Whether this seed ends with a check whose result hardly depends on the seed, so that a sample is enough.
+  package func samples(_ check: String, oneIn period: Int) -> Bool { draw(check, in: 1...period) == 1 }
+
   /// The usual value of a setting or, in about three seeds of eight, one of its extremes.
   package func setting<Value>(_ name: String, _ usual: Value, or extremes: Value...) -> Value {
     enables(name) ? usual : extremes[draw(name + "-extreme", in: 0...extremes.count - 1)]

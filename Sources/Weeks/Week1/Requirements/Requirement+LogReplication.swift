@@ -10,7 +10,7 @@ extension Requirement {
     .noProgressNodeDoesNotCatchUp, .noProgressProposalsLost, .noProgressDisruptiveNodeBlocksCommits,
     .noProgressUnderLoad, .everyProposalGetsReply, .followerCommitsOnlyMatchingEntries,
     .commitIndexIsWithinLog, .followerCommitsAfterLeader, .followersApplyCommands,
-    .committedEntriesAreApplied,
+    .committedEntriesAreApplied, .entriesAreNotResent,
   ]
 
   static let logMatching: Requirement = Requirement(
@@ -92,6 +92,12 @@ extension Requirement {
     title: "A lagging follower catches up quickly",
     sentence: "A follower that is far behind catches up in few round trips.",
     advice: "After each rejected AppendEntries, skip a whole term or halve the remaining range.")
+
+  static let entriesAreNotResent: Requirement = Requirement(
+    "entries-are-not-resent", stage: "1B", title: "Entries are not resent", source: "Raft, 5.3",
+    sentence:
+      "The leader must not keep sending entries that a follower already has, or every request grows with the log.",
+    advice: "Send only the entries from the follower's `nextIndex` on.")
 
   static let payloadBudget: Requirement = Requirement(
     "payload-budget", stage: "1B", kind: .budget, title: "Payload budget",

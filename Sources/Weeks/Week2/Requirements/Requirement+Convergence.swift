@@ -5,6 +5,7 @@ extension Requirement {
   static let stage2E: [Requirement] = [
     .sloppyQuorumRequired, .sloppyQuorumAvailable, .hintedHandoff, .hintedHandoffSupersedes,
     .eventualConvergence, .antiEntropy, .antiEntropySupersedes, .antiEntropyTraffic,
+    .convergedReplicasSendNoData,
   ]
 
   static let sloppyQuorumRequired: Requirement = Requirement(
@@ -62,6 +63,13 @@ extension Requirement {
       Anti-entropy: within 15 s of the last fault, every replica must have dropped the versions that \
       an acknowledged write or deletion supersedes.
       """)
+
+  static let convergedReplicasSendNoData: Requirement = Requirement(
+    "converged-replicas-send-no-data", stage: "2E", title: "Converged replicas send no data",
+    source: "Dynamo, 4.6 and 4.7",
+    sentence:
+      "Once all replicas have a record, the nodes must stop sending it, or traffic would grow with the stored data.",
+    advice: "Compare digests first, and drop a hint when its replica has confirmed it.")
 
   static let antiEntropyTraffic: Requirement = Requirement(
     "anti-entropy-traffic", stage: "2E", kind: .budget, title: "Anti-entropy sends little data",

@@ -33,6 +33,13 @@ extension LogClients: StageDriver {
     }
     try requireRepeatedRecord()
     try judge()
+    let swarm = Swarm(trial)
+    if !applicants.isEmpty, swarm.samples("departure", oneIn: 4) {
+      var members = GroupMembers(self, ConsumerGroup("returns", of: behaviour.topics[0]), testsLimits: false)
+      try members.requireOneRebalancePerDeparture()
+    }
+    // The provided log, which is a single node, runs these scenarios too.
+    if trial.nodeCount > 1, swarm.samples("owners", oneIn: 4) { try requireSeveralOwners() }
   }
 
   private var knownGroups: [ConsumerGroup] { applicants.keys.sorted { $0.description < $1.description } }

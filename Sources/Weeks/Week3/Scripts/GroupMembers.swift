@@ -95,6 +95,17 @@ struct GroupMembers {
     _ = try clients.committed(group, through: anyNode)
   }
 
+  /// A member leaves or times out. Its session must not expire later, and start another generation.
+  mutating func requireOneRebalancePerDeparture() throws {
+    for member in ["m1", "m2"] { try come(member) }
+    if clients.trial.choices.chance(partsPerMillion: 750_000) { try leave() } else { try fallSilent() }
+    try requireSharing()
+    for _ in 0..<4 {
+      try clients.trial.pass(milliseconds: LogBounds.expiryMilliseconds / 3)
+      try requireSameGeneration()
+    }
+  }
+
   /// Sends heartbeats, none of which may find a new generation.
   mutating func requireSameGeneration() throws {
     let before = assigned

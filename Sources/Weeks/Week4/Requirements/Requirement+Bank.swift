@@ -7,7 +7,17 @@ extension Requirement {
     .writesApplyExactlyOnce, .readsSeeAcknowledgedWrites, .notesAppendedExactlyOnce, .sequentialRequests,
     .refusalNeedsInsufficientFunds, .retriedRequestAppliesOnce, .linkedAccountsNotOverdrawn,
     .transfersSucceed, .bankSnapshotIsolation, .bankSerializability,
+    .accountsAreStoredAtHome, .everyParticipantPrepares,
   ]
+
+  static let accountsAreStoredAtHome: Requirement = Requirement(
+    "accounts-stored-at-home", stage: "4D", title: "Accounts are stored at their homes",
+    sentence:
+      "Each account must be on the disk of its home node, so that no node has to store the whole bank.")
+
+  static let everyParticipantPrepares: Requirement = Requirement(
+    "every-participant-prepares", stage: "4D", title: "Every participant prepares", source: "Bernstein, 7.4",
+    sentence: "A transaction may commit only after the home of each account that it changes has prepared it.")
 
   static let bankRequestAnswered: Requirement = Requirement(
     "request-answered", stage: "4D", kind: .progress, title: "No progress: a request is never answered",

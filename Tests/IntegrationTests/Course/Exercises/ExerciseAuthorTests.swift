@@ -9,11 +9,13 @@ struct ExerciseAuthorTests {
     let exercise = try NewExercise(options: "--swift")
     for path in [
       "checks.py", "README.md", "steps.tsv", "mutants/python/replies-first.patch", NewExercise.solution,
+      "shortcuts/python/counts-in-memory.patch",
     ] {
       try exercise.write("\u{FEFF}" + exercise.read(path).replacing("\n", with: "\r\n"), to: path)
     }
     let said = try exercise.run(verify)
     #expect(said.contains("ids in Swift") && said.contains("replies-first fails IA.crashes"))
+    #expect(said.contains("counts-in-memory keeps at most 4 of 12 in IA"))
     #expect(try exercise.run("lab new ids --exercise", status: 64).contains("nothing was written"))
     for name in ["week1", "gossip", "queue", "My_Topic"] {
       try exercise.run("lab new \(name) --exercise", status: 64)
@@ -33,6 +35,7 @@ struct ExerciseAuthorTests {
     for text in [
       "does not repeat", "the starter passes IA.crashes", "no step 2", "steps.tsv:3: there is no stage IB",
       "no check notices the mutant replies-first",
+      "counts-in-memory keeps 12 of 12 in IA, but may keep only 4",
     ] {
       #expect(said.contains(text))
     }

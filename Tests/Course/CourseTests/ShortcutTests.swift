@@ -1,0 +1,50 @@
+import Curriculum
+import Foundation
+import Languages
+import Platform
+import Projects
+import TestSupport
+import Testing
+import Verification
+import Weeks
+
+struct ShortcutTests {
+  private func limits(_ header: String) throws -> [String] {
+    let patch = try Scratch.folder().appendingPathComponent("lazy.patch")
+    try Data("\(header)\n--- a/x\n+++ b/x\n@@ -1 +1 @@\n-a\n+b\n".utf8).write(to: patch)
+    let suite = try #require(Suites.all.first { $0.week == "week1" })
+    return try Shortcut.limits(in: patch, of: suite).map { "\($0.stage.id)=\($0.points)" }
+  }
+
+  @Test func `Every stage has a shortcut, and none may keep more than half`() throws {
+    let parent = try #require(ExerciseFolder.installedParent)
+    let exercises = try FileManager.default.contentsOfDirectory(atPath: parent.path).map {
+      try Curriculum.Suite(ExerciseFolder(parent.appendingPathComponent($0)))
+    }
+    #expect(!exercises.isEmpty)
+    for suite in Suites.all + exercises {
+      let limits = try suite.languages.map(suite.written)
+        .flatMap { try Shortcut.all(of: $0, in: LabProcess.repository) }.flatMap(\.limits)
+      #expect(Set(limits.map(\.stage.id)) == Set(suite.stages.map(\.id)))
+      #expect(limits.filter { 2 * $0.points > $0.stage.maxPoints }.map(\.stage.id) == [])
+    }
+  }
+
+  @Test(arguments: [
+    "Keeps at most: 1A 6, 1B 0", "\u{FEFF}keeps at most:1A\t6 ,1B\u{A0}0 \r",
+    "It is lazy.\n Keeps at most: 1A 6\nKeeps at most: 1B 0",
+  ])
+  func `Limits are read as people write them`(header: String) throws {
+    #expect(try limits(header) == ["1A=6", "1B=0"])
+  }
+
+  @Test(arguments: [
+    ("7", "a limit is a stage and its points"), ("", "a limit is"), ("1A -1", "a limit is"),
+    ("1A 50%", "a limit is"), ("2A 3", "week1 has no stage \"2A\""), ("1A 15", "1A has 15 points"),
+    ("1A 3, 1A 4", "1A has two limits"),
+  ])
+  func `A wrong limit is refused with its line`(limit: String, message: String) throws {
+    let error = try #require(throws: UsageError.self) { try limits("It is lazy.\nKeeps at most: \(limit)") }
+    #expect(error.text.english.contains("lazy.patch:2: " + message))
+  }
+}
