@@ -27,10 +27,10 @@ extension RaftCluster {
   func requireDiscardedEntries() throws {
     let leader = try awaitLeader()
     let away = trial.choices.element(of: trial.nodes.filter { $0 != leader })
-    let value = LargeValue(trial, size: 8 * Self.commandBytes, named: "a batch of large, compacted commands")
-    let installationsBefore = try trial.without(away) { others in
+    let value = LargeValue(trial, size: 8 * Self.commandBytes, named: "the entries that it has compacted")
+    let commands = try trial.without(away) { others in
       let bytes = value.bytes
-      for start in stride(from: 0, to: bytes.count, by: Self.commandBytes) {
+      let commands = stride(from: 0, to: bytes.count, by: Self.commandBytes).map { start in
         propose(to: leader, payload: Array(bytes[start..<start + Self.commandBytes]))
       }
       // Together, these are more entries than any node may keep.
@@ -39,14 +39,17 @@ extension RaftCluster {
       try trial.require(
         value, goneFromDisksOf: others, withinMilliseconds: RaftBounds.progressSeconds * 1_000,
         citing: .logIsCompacted.headed("Compacted entries leave the disk"))
-      return installations
+      return commands
     }
     try agree()
-    guard installations == installationsBefore else { return }
+    // A node can output `.restored` at any time, so the snapshot must have replaced these very entries.
+    guard let index = commands.compactMap({ indices[$0] }).min(),
+      !skippedEntries.contains(where: { $0.node == away && $0.indices.contains(index) })
+    else { return }
     throw Violation(
       .snapshotsAreSent,
       seen:
-        "n\(away) missed more than \(RaftBounds.mostAppliedEntries) entries, but caught up without a snapshot.",
-      nodes: [NodeID(away), NodeID(leader)])
+        "n\(away) was down while the others compacted entry \(index), but later applied it instead of a snapshot.",
+      subjects: [Subject(.entry, index)], nodes: [NodeID(away), NodeID(leader)])
   }
 }

@@ -43,6 +43,8 @@ final class RaftCluster {
   private var restartedStates: [Int: RestartedState] = [:]
   /// How often a node put a snapshot in the place of its state machine while it ran.
   private(set) var installations = 0
+  /// The entries that a node has not applied, because it restored a snapshot instead.
+  private(set) var skippedEntries: [(node: Int, indices: ClosedRange<Int>)] = []
 
   /// `replicatesLedger`: the nodes are replicas of LabKit's ledger, so that their snapshots can be judged.
   init(_ trial: Trial, in stage: RaftStage, replicatesLedger: Bool = false) {
@@ -135,6 +137,7 @@ final class RaftCluster {
           installations += 1
           trial.note(situation: "snapshot-installed")
         }
+        if index > appliedTo[node] { skippedEntries.append((node, appliedTo[node] + 1...index)) }
         restoredTo[node] = index
         appliedTo[node] = index
         try judgeSnapshot(node, index, snapshot)

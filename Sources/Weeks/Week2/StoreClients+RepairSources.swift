@@ -31,9 +31,9 @@ extension StoreClients {
   ///
   /// A replica coordinates the write, because any other coordinator may keep a record of its own.
   func requireSilenceAfterConvergence() throws {
-    let key = "large"
+    let key = "photo"
     let value = LargeValue(
-      trial, size: Self.largeValueBytes, named: "the value of \(StoreWords.key(key))",
+      trial, size: Self.largeValueBytes, named: "the value of the key \(StoreWords.key(key))",
       about: [Subject(.key, key)])
     let holders = trial.choices.shuffled(try locate(key, askingNode: reachable[0]))
     let away = Array(holders.suffix(min(2, trial.nodeCount - 2)))
@@ -43,6 +43,8 @@ extension StoreClients {
     trial.heal()
     try trial.pass(milliseconds: StoreBounds.agreementMilliseconds)
     try trial.require(value, resentAtMost: 1, citing: .convergedReplicasSendNoData) {
+      // A node that only remembers what it has sent, and compares nothing, must now send everything again.
+      try restart(reachable)
       try trial.pass(milliseconds: Self.idleMilliseconds)
       return true
     }

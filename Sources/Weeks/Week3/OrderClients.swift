@@ -296,9 +296,23 @@ final class OrderClients: Workload {
     try require(
       10 * (log.count - events) <= 9 * events, .relayPublishesFewDuplicates,
       "In a run without faults, the relay published \(events) events as \(log.count) records.")
+    try requireProgressToSurvive(log, forMilliseconds: 3_000)
+  }
+
+  /// Requires the relay's progress to survive a restart for as long as it may take to publish an event.
+  func requireDurableProgress() throws {
+    try trial.pass(milliseconds: 1_000)
+    let log = try readLog().joined().map(\.event)
+    // A relay may persist its progress in batches, and a few events may be only one.
+    guard Set(log).count >= 20 else { return }
+    try requireProgressToSurvive(log, forMilliseconds: OrderBounds.publishMilliseconds)
+  }
+
+  private func requireProgressToSurvive(_ log: [some Hashable], forMilliseconds wait: Int) throws {
+    let events = Set(log).count
     trial.crash(Self.service)
     try run.raiseTheFallen()
-    try trial.advance(milliseconds: 3_000)
+    try trial.advance(milliseconds: wait)
     let added = try readLog().joined().count - log.count
     try require(
       2 * added <= events, .relayRemembersItsProgress,

@@ -28,7 +28,7 @@ extension BankClients: StageDriver {
   /// Without faults, the restart in `closeInCalm` is enough to check durability.
   func audit() throws {
     if !isCalm { try requireDurableWrites() }
-    if Swarm(trial).samples("home", oneIn: 6) { try requireHomeToTakePart() }
+    if Swarm(trial).samples("home", oneIn: 5) { try requireHomeToTakePart() }
   }
 
   /// Writes to every account and through every node, and restarts all nodes right after the last reply. Then each of these

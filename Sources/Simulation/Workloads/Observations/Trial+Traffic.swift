@@ -6,8 +6,9 @@ import Runner
 extension Trial {
   /// A message that a node has sent.
   package struct WeighedMessage {
-    /// The node that it was sent to.
-    package let receiver: Int
+    let sender: Int
+    let receiver: Int
+    let microseconds: Int
     /// Its encoded size.
     package let bytes: Int
   }
@@ -15,10 +16,19 @@ extension Trial {
   /// The messages that the nodes send while `body` lets time pass.
   package func messages(sentDuring body: () throws -> Void) rethrows -> [WeighedMessage] {
     var messages: [WeighedMessage] = []
+    var sender = 0
     let other = observe
+    let observedOnlyNews = observesOnlyNews
+    // A message's sender is the node of the handler before it.
+    observesOnlyNews = false
     observe = { time, record in
-      if case .weighed(let receiver, let bytes) = record {
-        messages.append(WeighedMessage(receiver: receiver, bytes: bytes))
+      switch record {
+      case .started(let node, _), .delivered(let node, _, _, _), .timerFired(let node, _),
+        .requested(let node, _, _), .continued(let node):
+        sender = node
+      case .weighed(let receiver, let bytes):
+        messages.append(WeighedMessage(sender: sender, receiver: receiver, microseconds: time, bytes: bytes))
+      default: break
       }
       try other?(time, record)
     }
@@ -26,6 +36,7 @@ extension Trial {
     defer {
       command(.weighMessages(false))
       observe = other
+      observesOnlyNews = observedOnlyNews
     }
     try body()
     return messages
@@ -47,6 +58,7 @@ extension Trial {
     guard isConclusive, let node = nodes.max(by: { count($0) < count($1) }), count(node) > maxCopies else {
       return
     }
+    let shown = copies.filter { $0.receiver == node }.suffix(2)
     throw Violation(
       requirement,
       seen: """
@@ -54,6 +66,7 @@ extension Trial {
         \(nowMilliseconds - start) ms, n\(node) was sent \(count(node)) more messages of at least that size. \
         The limit is \(maxCopies).
         """,
-      subjects: value.subjects, nodes: [NodeID(node)])
+      subjects: value.subjects, nodes: shown.suffix(1).flatMap { [NodeID($0.sender), NodeID(node)] },
+      witnesses: shown.map { .event(node: NodeID($0.sender), microseconds: $0.microseconds) })
   }
 }

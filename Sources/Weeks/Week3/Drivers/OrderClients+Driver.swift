@@ -50,6 +50,7 @@ extension OrderClients: StageDriver {
     try settle()
     try requirePublished(checkedOrders(), withinMilliseconds: OrderBounds.publishMilliseconds)
     if auditsCancellation { try requireAtomicCancellation() }
+    if Swarm(trial).samples("progress", oneIn: 5) { try requireDurableProgress() }
   }
 
   /// Crashes the service if it has an effect before it persists a cancellation. The user does not retry, because that would
