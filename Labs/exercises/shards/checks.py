@@ -360,7 +360,8 @@ def equal_appends_both_apply(run: Run) -> bool:
     if read.reply.text == "haha":
         return True
     message = "A client appended 'ha' to {0} twice, but {1} read it as {2}."
-    return run.violation(message, REPEATED_KEY, read.node, repr(read.reply.text), about=REPEATED_KEY)
+    values = [REPEATED_KEY, read.node, repr(read.reply.text)]
+    return run.violation(message, *values, about=REPEATED_KEY)
 
 
 NETWORK: list[Fault] = ["partition", "loss", "duplication", "delay"]
