@@ -11,7 +11,7 @@ struct VerifyUsageTests {
       ("--digests --program nothing", "nothing is not an executable file"),
       ("--design etdc", "It has: reference, etcd"), ("--mistakes", "needs --mutants"),
       ("--pictures --design etcd", "only the reference solution"),
-      ("--shard 1/2", "add --mutants or --variants"),
+      ("--shard 1/2", "add --mutants, --variants or --shortcuts"),
       ("--mutants --scenarios 1C", "needs --soak"),
       ("--smaller-runs --signatures --scenarios 1C", "needs --soak"),
       ("--soak --scenarios 1C.chrun", "Did you mean 1C.churn?"),

@@ -34,8 +34,8 @@ extension Trial {
     throw Violation(
       requirement,
       seen: """
-          n\(node) must discard \(value.name), and then needs less than \(value.size) bytes. After \(limit / 1_000) s, its \
-          disk still has \(bytesOnDisk[node]) bytes.
+        n\(node) must discard \(value.name), and then needs less than \(value.size) bytes. After \(limit / 1_000) s, its \
+        disk still has \(bytesOnDisk[node]) bytes.
         """,
       subjects: value.subjects, nodes: [NodeID(node)])
   }

@@ -28,7 +28,9 @@ extension Trial {
         sender = node
       case .weighed(let receiver, let bytes):
         messages.append(WeighedMessage(sender: sender, receiver: receiver, microseconds: time, bytes: bytes))
-      default: break
+      case .sent, .timerSet, .timerCancelled, .persisted, .replied, .output, .status, .log, .crashed, .paused,
+        .resumed, .lost, .faultChanged, .diskWeighed, .source:
+        break
       }
       try other?(time, record)
     }
