@@ -133,7 +133,7 @@ struct HandoutTests {
       let table = block.components(separatedBy: "\n\n")[0]
       // The file also has the text for other programming languages.
       let parts = try String(contentsOf: page.file, encoding: .utf8).components(separatedBy: "\n\n").map {
-        $0.hasPrefix(header) ? table : $0
+        $0.hasPrefix(header) ? $0.replacing($0.trimmingCharacters(in: .newlines), with: table) : $0
       }
       return try parts.joined(separator: "\n\n").replacing(placeholder, with: block).write(
         to: page.file, atomically: true, encoding: .utf8)
