@@ -35,7 +35,9 @@ extension StoreClients {
     guard trial.lostNodes.isEmpty else { return }
     let swarm = Swarm(trial)
     if level == .readRepair, swarm.samples("repair-by-read", oneIn: 3) { try requireRepairByRead(of: key) }
-    if level == .hintedHandoff, swarm.samples("silence", oneIn: 5) { try requireSilenceAfterConvergence() }
+    if level == .hintedHandoff, swarm.samples("silence", oneIn: 5) {
+      try requireOnlyDigestsAfterConvergence()
+    }
   }
 
   /// The restart would clear whatever an interrupted request has left in memory.

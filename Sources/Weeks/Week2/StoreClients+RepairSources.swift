@@ -5,8 +5,6 @@ import Workloads
 
 /// Checks how replicas catch up. Sending every record all the time would make them agree too.
 extension StoreClients {
-  /// Longer than three rounds of anti-entropy.
-  private static let idleMilliseconds: Int = 6_500
   /// Over three times the largest message of digests that the bound of `2E.payload` leaves room for.
   private static let largeValueBytes: Int = 16_384
 
@@ -27,10 +25,10 @@ extension StoreClients {
     try requireKnowing(key, [stale])
   }
 
-  /// Writes a large value as a hint, and requires that no node sends it any more once the replicas have converged.
+  /// Writes a large value as a hint, and requires the converged replicas to keep comparing without sending it.
   ///
   /// A replica coordinates the write, because any other coordinator may keep a record of its own.
-  func requireSilenceAfterConvergence() throws {
+  func requireOnlyDigestsAfterConvergence() throws {
     let key = "photo"
     let value = LargeValue(
       trial, size: Self.largeValueBytes, named: "the value of the key \(StoreWords.key(key))",
@@ -42,11 +40,21 @@ extension StoreClients {
       .write(0..<1, quorum: 2, isSloppy: true, through: [holders[0]])
     trial.heal()
     try trial.pass(milliseconds: StoreBounds.agreementMilliseconds)
+    let sends = holders.map { trial.watch(Watch(.sent, on: $0)) { _, _ in } }
     try trial.require(value, resentAtMost: 1, citing: .convergedReplicasSendNoData) {
       // A node that only remembers what it has sent, and compares nothing, must now send everything again.
       try restart(reachable)
-      try trial.pass(milliseconds: Self.idleMilliseconds)
+      // A round that is any rarer would miss the deadline for convergence.
+      try trial.pass(milliseconds: StoreBounds.agreementMilliseconds)
       return true
     }
+    guard sends.allSatisfy({ trial.hits(of: $0) == 0 }) else { return }
+    throw Violation(
+      .eventualConvergence.headed("Replicas compare their data periodically"),
+      seen: """
+        No replica of the key \(StoreWords.key(key)) has sent any message in the \
+        \(StoreBounds.agreementMilliseconds / 1_000) s since all nodes restarted, so none has compared its data.
+        """,
+      subjects: [Subject(.key, key)], nodes: holders.sorted().map { NodeID($0) })
   }
 }

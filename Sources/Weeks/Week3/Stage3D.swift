@@ -17,7 +17,7 @@ extension Stage {
     "each order completed or cancelled within \(SagaBounds.settleMilliseconds / 1_000) s of the last fault"
 
   private static let calm = Scenario(
-    "3D.calm", "every order completes, one step at a time", points: 3,
+    "3D.calm", "every order completes, one step at a time", points: 2,
     bound: "each order completed within \(SagaBounds.calmMilliseconds) ms", seeds: 50, program: "saga",
     clusterSizes: [1]
   ) { trial in
@@ -29,7 +29,7 @@ extension Stage {
   }
 
   private static let refused = Scenario(
-    "3D.refused", "a participant refuses; some compensations need retries", points: 4,
+    "3D.refused", "a participant refuses; some compensations need retries", points: 3,
     bound: decisionBound, seeds: 70, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: true)
@@ -60,7 +60,7 @@ extension Stage {
   .composed(oneIn: 3)
 
   private static let between = Scenario(
-    "3D.between", "the orchestrator crashes between effects; starts are retried", points: 3,
+    "3D.between", "the orchestrator crashes between effects; starts are retried", points: 4,
     bound: settleBound, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: false)
@@ -79,7 +79,7 @@ extension Stage {
   .composed()
 
   private static let late = Scenario(
-    "3D.late", "messages sent before an orchestrator crash arrive late", points: 2,
+    "3D.late", "messages sent before an orchestrator crash arrive late", points: 3,
     bound: settleBound, program: "saga", clusterSizes: [1]
   ) { trial in
     let clients = SagaClients(trial, isCalm: false)

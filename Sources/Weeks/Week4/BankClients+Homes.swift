@@ -8,6 +8,7 @@ extension BankClients {
   /// Numbers that no client of the workload has.
   private static let writer: Int = 90
   private static let reader: Int = 91
+  private static let payer: Int = 92
 
   /// Requires an account's home to store its changes, and to take part in them. It ends the run, with requests in flight.
   func requireHomeToTakePart() throws {
@@ -36,7 +37,17 @@ extension BankClients {
 
     // A balance is too small to weigh, but changing it takes a write.
     let write = trial.watch(Watch(.persisted, on: home)) { _, _ in }
-    guard try serve(.transfer(cents: 1, from: source, to: account), at: coordinator) == .done else { return }
+    let transfer = BankRequest(client: Self.payer, number: 1, .transfer(cents: 1, from: source, to: account))
+    guard try reply(to: transfer, at: coordinator, withinMilliseconds: BankBounds.answerMilliseconds) == .done
+    else { return }
+    // The scenarios without faults pass before the handout's step that persists the prepared state.
+    if !isCalm, trial.hits(of: write) == 0 {
+      throw Violation(
+        .everyParticipantPrepares.headed("A participant persists its prepared state"),
+        seen:
+          "A transfer to \(account) has committed, but its home n\(home) has persisted nothing since the request.",
+        subjects: [Subject(.account, account)], nodes: [NodeID(coordinator), NodeID(home)])
+    }
     guard
       try trial.advance(
         until: { trial.hits(of: write) > 0 }, withinMilliseconds: BankBounds.settleMilliseconds)
