@@ -34,6 +34,8 @@ final class BankClients {
     var boot = 0
     /// The same request, as often as it was handed in to this life of the node.
     var copies: [Int] = []
+    /// The copies from before a crash. One that was still in flight reaches the restarted node, which may reply to it.
+    var earlierCopies: [Int] = []
     var askedAtMilliseconds = 0
     /// When it asks once more for what it has been told, if it takes its time.
     var asksAgainAtMilliseconds: Int?
@@ -316,11 +318,15 @@ final class BankClients {
         guard trial.nowMilliseconds >= again else { continue }
         clients[number].asksAgainAtMilliseconds = nil
         handIn(number)
-      } else if let answer = client.copies.compactMap({ trial.replies[$0] }).min(by: {
-        $0.timeMicroseconds < $1.timeMicroseconds
-      }) {
+      } else if let answer = (client.earlierCopies + client.copies).compactMap({ trial.replies[$0] }).min(
+        by: {
+          $0.timeMicroseconds < $1.timeMicroseconds
+        })
+      {
+        clients[number].earlierCopies = []
         try take(try BankReply(wireBytes: answer.body), at: answer.timeMicroseconds, wish, by: number)
       } else if !trial.isUp[client.node] || trial.boots[client.node] != client.boot {
+        clients[number].earlierCopies += client.copies
         clients[number].copies = []
         handIn(number)
       } else if isCalm,
