@@ -25,7 +25,7 @@ struct TestPartsTests {
     let basic = suites(of: try tests(in: "basic"))
     let system = suites(of: try tests(in: "system"))
     #expect(basic.union(system) == suites(of: built + course) && basic.isDisjoint(with: system))
-    #expect(try checkout.read(".ci/run").hasSuffix("\nTests/run\nTests/run --system\n"))
+    #expect(try lines(of: "grep ^Tests/run .ci/run") == ["Tests/run", "Tests/run --system"])
   }
 
   @Test func `The basic part compiles exactly the targets that it runs`() throws {
