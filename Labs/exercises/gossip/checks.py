@@ -248,9 +248,9 @@ def newer_counts_are_passed_on(run: Run) -> bool:
 RANDOM: dict[str, Any] = {"nodes": [2, 3, 5], "rounds": 4, "recovery_ms": 101}
 SCRIPTED: dict[str, Any] = {"clients": 0, "rounds": 1, "recovery_ms": 1}
 
-broadcast.scenario("GA.calm", "no faults", points=1, seeds=20, **RANDOM)
+broadcast.scenario("GA.calm", "no faults", points=2, seeds=20, **RANDOM)
 broadcast.scenario(
-    "GA.faults", "loss, duplicates and partitions", points=4, faults=NETWORK, seeds=60, **RANDOM
+    "GA.faults", "loss, duplicates and partitions", points=3, faults=NETWORK, seeds=60, **RANDOM
 )
 broadcast.scenario(
     "GA.relay", "the sender is cut off", points=5, nodes=[3, 4], seeds=20, **SCRIPTED

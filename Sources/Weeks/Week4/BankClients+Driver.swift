@@ -28,7 +28,8 @@ extension BankClients: StageDriver {
   /// Without faults, the restart in `closeInCalm` is enough to check durability.
   func audit() throws {
     if !isCalm { try requireDurableWrites() }
-    if Swarm(trial).samples("home", oneIn: 5) { try requireHomeToTakePart() }
+    // 4D.long has only 20 seeds.
+    if Swarm(trial).samples("home", oneIn: isCalm ? 5 : 3) { try requireHomeToTakePart() }
   }
 
   /// Writes to every account and through every node, and restarts all nodes right after the last reply. Then each of these

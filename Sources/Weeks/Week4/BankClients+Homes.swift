@@ -8,7 +8,6 @@ extension BankClients {
   /// Numbers that no client of the workload has.
   private static let writer: Int = 90
   private static let reader: Int = 91
-  private static let payer: Int = 92
 
   /// Requires an account's home to store its changes, and to take part in them. It ends the run, with requests in flight.
   func requireHomeToTakePart() throws {
@@ -37,17 +36,7 @@ extension BankClients {
 
     // A balance is too small to weigh, but changing it takes a write.
     let write = trial.watch(Watch(.persisted, on: home)) { _, _ in }
-    let transfer = BankRequest(client: Self.payer, number: 1, .transfer(cents: 1, from: source, to: account))
-    guard try reply(to: transfer, at: coordinator, withinMilliseconds: BankBounds.answerMilliseconds) == .done
-    else { return }
-    // The scenarios without faults pass before the handout's step that persists the prepared state.
-    if !isCalm, trial.hits(of: write) == 0 {
-      throw Violation(
-        .everyParticipantPrepares.headed("A participant persists its prepared state"),
-        seen:
-          "A transfer to \(account) has committed, but its home n\(home) has persisted nothing since the request.",
-        subjects: [Subject(.account, account)], nodes: [NodeID(coordinator), NodeID(home)])
-    }
+    guard try serve(.transfer(cents: 1, from: source, to: account), at: coordinator) == .done else { return }
     guard
       try trial.advance(
         until: { trial.hits(of: write) > 0 }, withinMilliseconds: BankBounds.settleMilliseconds)
@@ -64,14 +53,22 @@ extension BankClients {
       citing: .accountsAreStoredAtHome)
   }
 
-  /// Isolates a home, and sends a write. It must not be acknowledged, and its part at another home must not be visible.
+  /// Keeps a home from preparing, and sends a write. It must not be acknowledged, and its part at another home must not be visible.
   private func requireNoCommitWithoutHome(
     of account: AccountID, along other: AccountID, through coordinator: Int
   )
     throws
   {
     let home = account.home.number
-    trial.isolate([home])
+    // The scenarios without faults pass before the handout's step that persists the prepared state.
+    if isCalm {
+      trial.isolate([home])
+    } else {
+      trial.watch(Watch(.persisted, on: home)) { [unowned trial] _, _ in
+        trial.applyFirst(0)
+        trial.crash(home)
+      }
+    }
     lastNote += 1
     let append = BankOperation.transaction([.append(lastNote, to: other), .append(lastNote, to: account)])
     let operation = trial.choices.element(of: [
@@ -89,12 +86,16 @@ extension BankClients {
         try notes(of: other, through: coordinator, number: 2).map { $0.count > before.count } ?? false
     }
     guard hasCommitted else { return }
+    let isolated: Text = """
+      A request to \(operation.message) has taken effect, although n\(home), the home of \(account), has been \
+      isolated since before it was sent.
+      """
+    let unprepared: Text = """
+      A request to \(operation.message) has taken effect, although n\(home), the home of \(account), has \
+      persisted nothing since it was sent.
+      """
     throw Violation(
-      .everyParticipantPrepares,
-      seen: """
-        A request to \(operation.message) has taken effect, although n\(home), the home of \(account), has been \
-        isolated since before it was sent.
-        """,
+      .everyParticipantPrepares, seen: isCalm ? isolated : unprepared,
       subjects: [Subject(.account, account)], nodes: [NodeID(coordinator), NodeID(home)])
   }
 
