@@ -120,8 +120,9 @@ final class EditedClass {
     try #require(wait { workshop.process.errorsSoFar.contains("  receipt \(number), ") })
   }
 
+  /// After an edit, the server may grade every upload again. On a busy machine, each takes half a minute.
   func wait(until condition: () throws -> Bool) rethrows -> Bool {
-    try LabProcess.waitUntil(seconds: 120, stepMicroseconds: 500_000, condition)
+    try LabProcess.waitUntil(seconds: 600, stepMicroseconds: 500_000, condition)
   }
 
   /// The exported grades of those who have handed in: "7/10", with a star if outdated, or else why there are no points.
