@@ -64,6 +64,7 @@ final class KeyValueClients {
   /// The writes that a node has said it did not take in, and that were not asked for again.
   private var refusals: [(copy: Copy, command: UInt64)] = []
   private var responders: [KeyValueResponder] = []
+  private var unusedReplies = UnusedReplies()
   private var boots: [Int] { trial.boots }
   /// By operation, how often it was sent.
   private var sendCounts: [Int: Int] = [:]
@@ -369,11 +370,20 @@ final class KeyValueClients {
       let answer = try KeyValueReply(wireBytes: reply.body)
       guard let number = clients.firstIndex(where: { $0.open?.place == known.place }) else {
         try trial.always { try judgeLate(answer, known) }
+        keepUnused(answer, to: known, at: reply.timeMicroseconds)
         continue
       }
-      if trial.choices.chance(partsPerMillion: behaviour.lostAnswersPartsPerMillion) { continue }
+      if trial.choices.chance(partsPerMillion: behaviour.lostAnswersPartsPerMillion) {
+        keepUnused(answer, to: known, at: reply.timeMicroseconds)
+        continue
+      }
       try trial.always { try hear(answer, at: reply.timeMicroseconds, attempt, known, number) }
     }
+  }
+
+  private func keepUnused(_ answer: KeyValueReply, to known: Attempt, at time: Int) {
+    guard let output = answer.output(of: operations[known.place].input) else { return }
+    unusedReplies.add(output, to: known.place, atMicroseconds: time)
   }
 
   private func hear(
@@ -564,11 +574,32 @@ final class KeyValueClients {
 
   /// Judges the history so far.
   func judge() throws {
+    let (all, contradictedWrite) = unusedReplies.completing(operations)
+    let complete = OverlappingOperations(all)
+    let verdict = try Self.check(complete.operations)
+    // A history without the unused replies is easier to read, so its own violation comes first.
+    try report(verdict == .holds || all == operations ? verdict : Self.check(operations))
+    if let index = contradictedWrite {
+      let violation = Violation(
+        .retryGetsSameReply, seen: "Two attempts at \(describe(index)) got different results.",
+        subjects: subjects(of: index), witnesses: [operations[index].witness])
+      try trial.demand(.violated(violation))
+    }
+    guard case .violated(let violation) = verdict else { return }
+    operations = complete.operations
+    try trial.demand(.violated(complete.restoringClients(in: violation)), citing: .linearizableService)
+  }
+
+  private static func check(_ operations: [UnusedReplies.Entry]) throws -> Verdict {
     let history: KeyValueHistory
     do { history = try KeyValueHistory(operations) } catch {
       throw LabError("the client history is not valid: \(error)")
     }
-    switch Linearizability(KeyValueModel()).check(history) {
+    return Linearizability(KeyValueModel()).check(history)
+  }
+
+  private func report(_ verdict: Verdict) throws {
+    switch verdict {
     case .holds: if let brokenRefusal { try trial.always { throw brokenRefusal } }
     case .violated(let violation): try trial.always { throw brokenRefusal ?? explained(violation) }
     case .undecided(let reason): throw Undecided(reason)

@@ -84,7 +84,7 @@ final class AccountClients {
   private var lettersAskedFor: [String: Int] = [:]
   /// By node, the pages of all events that the store has just served.
   private var recentPages: [Int: [(page: Range<Int>, milliseconds: Int)]] = [:]
-  /// The attempts of commands that another attempt's reply has ended, by their numbers.
+  /// The attempts that their client no longer waits for, by their numbers.
   private var superseded: [Int: (body: AccountRequest, asked: Asked)] = [:]
   /// The commands that were acknowledged as done, oldest first.
   private var doneCommands: [AccountRequest] = []
@@ -344,7 +344,7 @@ final class AccountClients {
   /// The first answer to a wish is judged where it stands in the trace, by the events that were written until then.
   private func hear(_ reply: [UInt8], to request: Int, _ client: Int) throws {
     if let (body, asked) = superseded.removeValue(forKey: request) {
-      return try judgeCommand(AccountReply(wireBytes: reply), to: body, asked)
+      return try checkResult(AccountReply(wireBytes: reply), to: body, asked)
     }
     guard let wish = wishes[client], let asked = wish.requests.first(where: { $0.number == request }) else {
       return
@@ -366,6 +366,7 @@ final class AccountClients {
         askAnother(client, than: last)
       } else if abandonsRequests, !wish.requests.isEmpty {
         wishes[client] = nil
+        for attempt in wish.requests { superseded[attempt.number] = (wish.body, attempt) }
       } else {
         askAnother(client, than: wish.requests.last)
       }
@@ -391,23 +392,19 @@ final class AccountClients {
   // MARK: Judging
 
   private func judge(_ reply: AccountReply, to wish: Wish, _ asked: Asked, _ client: Int) throws {
-    try judgeCommand(reply, to: wish.body, asked)
+    try checkResult(reply, to: wish.body, asked)
     switch (wish.body, reply) {
     case (.command(_, let account, _), .done(let version)):
       known[client, default: [:]][account] = version
       doneCommands.append(wish.body)
     case (.command(.withdraw, _, let id), .insufficient):
       if wish.requests.count == 1 { try demand(rules.checkNotApplied(id), asked.node) }
-    case (.balance(let account, let wanted), .balance(let cents, let version)):
-      try demand(
-        rules.checkBalance(account, cents: cents, version: version, wanted: wanted, known: asked.known),
-        asked.node)
+    case (.balance(let account, _), .balance(_, let version)):
       known[client, default: [:]][account] = max(version, known[client]?[account] ?? 0)
       note(asked) { $0.versions[account] = max(version, $0.versions[account] ?? 0) }
       judgeFreshness(
         version, rules.version(of: account, at: freshMilliseconds(asked)), of: account, asked)
-    case (.total, .total(let cents, let position)):
-      try demand(rules.checkTotal(cents: cents, position: position, known: asked.known), asked.node)
+    case (.total, .total(_, let position)):
       note(asked) { $0.position = max(position, $0.position) }
       judgeFreshness(
         position, rules.position(at: freshMilliseconds(asked)), of: nil, asked)
@@ -422,12 +419,19 @@ final class AccountClients {
     }
   }
 
-  private func judgeCommand(_ reply: AccountReply, to body: AccountRequest, _ asked: Asked) throws {
+  /// Checks what must hold of every reply, also of one that comes too late for its client.
+  private func checkResult(_ reply: AccountReply, to body: AccountRequest, _ asked: Asked) throws {
     switch (body, reply) {
     case (.command(_, _, let id), .done(let version)):
       try demand(rules.checkDone(id, version: version), asked.node)
     case (.command(.withdraw, _, let id), .insufficient):
       try demand(rules.checkInsufficient(id, sinceVersion: asked.version), asked.node)
+    case (.balance(let account, let wanted), .balance(let cents, let version)):
+      try demand(
+        rules.checkBalance(account, cents: cents, version: version, wanted: wanted, known: asked.known),
+        asked.node)
+    case (.total, .total(let cents, let position)):
+      try demand(rules.checkTotal(cents: cents, position: position, known: asked.known), asked.node)
     default: return
     }
   }

@@ -14,11 +14,14 @@ final class ProjectClients {
     var abandonedMicroseconds: Int?
   }
 
+  /// The name under which a run's tally counts the histories in which two clients sent equal requests.
+  static let equalRequestsCount: String = "equal-requests"
+
   private static let timeoutMicroseconds: Int = 500_000
   /// Close to a round trip, so that requests both overlap and closely follow replies.
   private static let maxGapMilliseconds: Int = 15
 
-  /// Whether equal requests are attempts at one operation.
+  /// Whether one client's equal requests are attempts at one operation.
   var mergesRetries: Bool = false
   private let code: any ClientCode
   private let trial: Trial
@@ -84,17 +87,36 @@ final class ProjectClients {
     let attempts = zip(1..., zip(requests, try code.history())).compactMap { number, pair in
       pair.1.map { operation(number, pair.0, $0) }
     }
-    let operations = mergesRetries ? attempts.mergingRetries { requests[$0.id - 1].body } : attempts
-    hasCheckedRead = operations.filter { $0.output != nil }.flatMap(\.input).contains {
+    hasCheckedRead = attempts.filter { $0.output != nil }.flatMap(\.input).contains {
       ![.write, .append, .delete].contains($0.kind)
     }
-    try trial.demand(model.check(operations, in: trial), citing: model.requirement)
+    let history = OverlappingOperations(mergesRetries ? try merged(attempts) : attempts)
+    var verdict = try model.check(history.operations, in: trial)
+    if case .violated(let violation) = verdict {
+      verdict = .violated(history.restoringClients(in: violation))
+    }
+    try trial.demand(verdict, citing: model.requirement)
+  }
+
+  private func merged(_ attempts: [HistoryModel.Entry]) throws -> [HistoryModel.Entry] {
+    let sent = attempts.map { requests[$0.id - 1] }
+    var senders: [[UInt8]: Int] = [:]
+    if sent.contains(where: { senders.updateValue($0.client, forKey: $0.body) ?? $0.client != $0.client }) {
+      trial.tally.add(Self.equalRequestsCount)
+    }
+    return try trial.always {
+      try attempts.mergingRetries(
+        by: { requests[$0.id - 1].body },
+        isRead: { $0.input.allSatisfy { [.read, .readList].contains($0.kind) } },
+        result: { $0.input.map { ["\($0.kind.rawValue)", $0.key] + $0.values } })
+    }
   }
 
   private func operation(_ number: Int, _ request: Request, _ entry: ProjectHistoryEntry)
     -> HistoryModel.Entry
   {
-    let reply = request.abandonedMicroseconds == nil ? trial.replies[number] : nil
+    // A client that retries gives up on many attempts, and their replies could hide a wrong result.
+    let reply = request.abandonedMicroseconds == nil || mergesRetries ? trial.replies[number] : nil
     return HistoryModel.Entry(
       id: number, client: request.client, call: request.callMicroseconds,
       return: reply?.timeMicroseconds ?? request.abandonedMicroseconds, input: entry.steps,

@@ -16,7 +16,9 @@ struct OperationLedger {
   mutating func ask(
     _ facts: RunFacts, _ client: Int, _ operation: Int, event: Int?, at time: Int
   ) -> Text {
-    let (words, name) = Self.question(facts, operation)
+    let (words, request) = Self.question(facts, operation)
+    // Another client's equal request is not a retry.
+    let name = request.map { $0 + [UInt64(truncatingIfNeeded: client)] }
     guard let event else { return words }
     if let name, let place = named[name] {
       operations[place].requests.append(event)
