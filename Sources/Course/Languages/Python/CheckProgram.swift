@@ -22,6 +22,12 @@ package enum CheckProgram {
     var launch = try PythonLanguage().launch(
       engine: EngineLibrary.fileOutsideCourse.get(), usesRandomHashing: false)
     launch.environment["PYTHONPATH"] = try PythonLanguage.sources().path
+    // Compiling the libraries would be half of each start, and their own folder may be read-only.
+    let version = String(try PythonLanguage.sourcesDigest.get(), radix: 16)
+    if let cache = InstallLayout.cacheFolder("checks/bytecode-" + version) {
+      launch.interpreter.removeAll { $0 == "-B" }
+      launch.environment["PYTHONPYCACHEPREFIX"] = cache.path
+    }
     var limits = ChildProcess.Limits()
     // The process limits each check itself, so that it can name the line.
     limits.handlerCPUMilliseconds = .max

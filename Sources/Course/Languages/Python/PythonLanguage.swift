@@ -25,7 +25,7 @@ struct PythonLanguage: ProgrammingLanguage {
   /// The folder with the packages `labkit` and `labbuild`.
   static func sources() throws -> URL { try CourseFiles.folder().appendingPathComponent("Python") }
 
-  private static let sourcesDigest: Result<UInt64, any Error> = Result {
+  static let sourcesDigest: Result<UInt64, any Error> = Result {
     try SourceFiles.digest(in: sources())
   }
 
