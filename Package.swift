@@ -187,8 +187,8 @@ let course: [Target] = [
     "Course/Verification",
     [
       "Builds", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "LabKit", "Languages", "Localization",
-      "ModelChecker", "Platform", "ProgressDatabase", "Runner", "SharedRecords", "Shrinking", "Stories",
-      "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams",
+      "ModelChecker", "Platform", "ProgressDatabase", "Projects", "Runner", "SharedRecords", "Shrinking",
+      "Stories", "StudentCommands", "Submissions", "TerminalOutput", "TestReports", "WeekDiagrams",
     ], settings: unoptimised),
   module(
     "Course/Distribution",

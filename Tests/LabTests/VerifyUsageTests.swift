@@ -12,8 +12,8 @@ struct VerifyUsageTests {
       ("--design etdc", "It has: reference, etcd"), ("--mistakes", "needs --mutants"),
       ("--pictures --design etcd", "only the reference solution"),
       ("--shard 1/2", "add --mutants, --variants or --shortcuts"),
-      ("--mutants --scenarios 1C", "needs --soak"),
-      ("--smaller-runs --signatures --scenarios 1C", "needs --soak"),
+      ("--shortcuts --scenarios 1C", "needs --mutants"),
+      ("--smaller-runs --signatures --scenarios 1C", "needs --mutants"),
       ("--soak --scenarios 1C.chrun", "Did you mean 1C.churn?"),
       ("--soak --variants --only reads-at --scenarios 1A", "none of these variants covers 1A"),
     ])

@@ -1,5 +1,6 @@
 """Checks an author's arguments where they are passed, so that the error names that line."""
 
+import math
 import re
 from typing import Any
 
@@ -8,6 +9,13 @@ def whole(name: str, value: Any, low: int, high: int) -> int:
     if type(value) is not int or not low <= value <= high:
         raise ValueError(f"{name} must be a whole number from {low} to {high}, not {value!r}")
     return value
+
+
+def outage(milliseconds: Any) -> int | None:
+    """In whole seconds."""
+    if milliseconds is None:
+        return None
+    return math.ceil(whole("outage_ms", milliseconds, 0, 600_000) / 1000)
 
 
 def matching(name: str, value: Any, pattern: str, form: str) -> str:

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Any, TypeAlias
 
+from labchecks._choices import Choices
 from labkit import NodeId
-from labkit.project._views import RandomChoices
 
 
 @dataclass(slots=True)
@@ -33,7 +33,7 @@ Event: TypeAlias = Operation | Output
 
 
 @dataclass(slots=True)
-class Client(RandomChoices):
+class Client(Choices):
     """A client that is about to send a request. The workload may change `node`, the target."""
 
     id: int
@@ -41,3 +41,4 @@ class Client(RandomChoices):
     node: NodeId
     _seed: int
     previous: Operation | None
+    _run_seed: int = 0

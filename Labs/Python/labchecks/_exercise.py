@@ -1,5 +1,6 @@
 """An exercise's stages, and the manifest that `lab` gets."""
 
+import sys
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -12,9 +13,13 @@ class Exercise:
     """`checks.py` assigns one to the variable `exercise`.
 
     `library` names the starter's files that stay the course's, by their paths from the contract.
+    `outage_ms` is the default of the scenarios whose rounds have crashes or partitions.
     """
 
-    def __init__(self, title: str, *, library: str | Iterable[str] = ()) -> None:
+    def __init__(
+        self, title: str, *, library: str | Iterable[str] = (), outage_ms: int | None = None
+    ) -> None:
+        self._outage_seconds = _arguments.outage(outage_ms)
         self._library = [
             _arguments.matching("a library's file", name, r"[\w+./-]+", "a file's name")
             for name in _listed(library)
@@ -62,9 +67,11 @@ class Exercise:
     ) -> Program:
         """Adds the starter's program of this name. `node` is its base class in the contract.
 
-        With `retries`, equal requests count as one operation in the history.
+        With `retries`, one client's equal requests count as one operation in the history.
         """
-        self._programs.append(Program(self, name, node, provided or {}, retries))
+        caller = sys._getframe(1)
+        location = f"{caller.f_code.co_filename}:{caller.f_lineno}"
+        self._programs.append(Program(self, name, node, provided or {}, retries, location))
         return self._programs[-1]
 
     def _manifest(self) -> dict[str, Any]:
@@ -114,4 +121,6 @@ class Exercise:
             "checks": checks,
             "historyModel": program._history_model,
             "mergesRetries": program._merges_retries,
+            "outageSeconds": scenario.outage_seconds,
+            "skipsRounds": scenario.skips_rounds or None,
         }

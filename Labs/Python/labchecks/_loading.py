@@ -36,10 +36,15 @@ def load(name: str, sources: dict[str, str]) -> Exercise:
     return exercise
 
 
+def location(function: object) -> str:
+    """The file and line at which a function is defined."""
+    code = getattr(function, "__code__", None)
+    return f"{code.co_filename}:{code.co_firstlineno}" if code else "checks.py"
+
+
 def located(error: BaseException, paths: Collection[str], function: object) -> str:
     """The error at the author's innermost line, or else at the `function` that was called last."""
-    code = getattr(function, "__code__", None)
-    places = [f"{code.co_filename}:{code.co_firstlineno}" if code else "checks.py"]
+    places = [location(function)]
     places += [
         f"{frame.f_code.co_filename}:{line}"
         for frame, line in traceback.walk_tb(error.__traceback__)

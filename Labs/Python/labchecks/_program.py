@@ -36,6 +36,8 @@ class Scenario:
     workload: Workload | None
     # As `ProjectManifest.Scenario` has it.
     plan: dict[str, Any]
+    outage_seconds: int | None
+    skips_rounds: bool
 
     @property
     def stage(self) -> str:
@@ -72,9 +74,16 @@ class Program:
     """
 
     def __init__(
-        self, exercise: "Exercise", name: str, node: Any, provided: Mapping[str, Any], retries: bool
+        self,
+        exercise: "Exercise",
+        name: str,
+        node: Any,
+        provided: Mapping[str, Any],
+        retries: bool,
+        location: str,
     ) -> None:
         self._exercise = exercise
+        self._location = location
         self._name = _arguments.name(name)
         self._provided = {_arguments.name(label): kind for label, kind in provided.items()}
         # The provided nodes', and then the student's.
@@ -136,8 +145,13 @@ class Program:
         recovery_ms: int = 5000,
         seeds: int = 100,
         workload: Workload | None = None,
+        outage_ms: int | None = None,
     ) -> None:
-        """Adds a scenario to the stage that its id begins with."""
+        """Adds a scenario to the stage that its id begins with.
+
+        With `rounds=0`, it has rounds only after a script has handed over. With `outage_ms`, it
+        has additional seeds, in which one crash or partition and each `wait_varied()` last so long.
+        """
         exercise, provided = self._exercise, len(self._provided)
         stage, _, name = str(id).partition(".")
         if stage not in exercise._stages or not name:
@@ -150,7 +164,7 @@ class Program:
             "nodes": [provided + size for size in sizes],
             "clients": _arguments.whole("clients", clients, 0, 64),
             "faults": [_choice("scenario(faults=)", fault, Fault) for fault in _listed(faults)],
-            "rounds": _arguments.whole("rounds", rounds, 1, 1000),
+            "rounds": max(1, _arguments.whole("rounds", rounds, 0, 1000)),
             "intervalMilliseconds": _arguments.whole("interval_ms", interval_ms, 1, 600_000),
             "recoveryMilliseconds": _arguments.whole("recovery_ms", recovery_ms, 1, 600_000),
             "seeds": _arguments.whole("seeds", seeds, 1, 10_000),
@@ -158,8 +172,12 @@ class Program:
         if victims is not None:
             plan["victims"] = [node_number("scenario(victims=)", n) for n in _listed(victims)]
         points = _arguments.whole("points", points, 1, 1000)
+        outage = _arguments.outage(outage_ms)
+        if outage is None and rounds and {"crash", "partition"} & set(plan["faults"]):
+            outage = exercise._outage_seconds
+        title, is_private = _arguments.title(title), exercise._is_private
         exercise._scenarios[id] = Scenario(
-            self, id, _arguments.title(title), points, exercise._is_private, workload, plan
+            self, id, title, points, is_private, workload, plan, outage, skips_rounds=not rounds
         )
 
     def _codecs_of(self, number: int) -> Codecs:

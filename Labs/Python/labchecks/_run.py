@@ -6,33 +6,40 @@ from collections.abc import Callable, Iterable
 from typing import Any, Literal
 
 from labchecks import _arguments
+from labchecks._choices import Choices
 from labchecks._events import Event, Operation, Output
 from labchecks._program import Scenario
 from labkit import NodeId
 from labkit._values import NODE_NAMES
 from labkit._wire import Maybe
 from labkit.project._project import _listed
-from labkit.project._views import RandomChoices
 
 # A reply with such a text still fits the contract's 64 KiB.
 _MAX_TEXT_BYTES = 45_000
+_MAX_VARIED_WAIT_MS = 10_000
 
 
 class Finding(BaseException):
     """Ends a check that has found a violation. Its arguments are those of `CheckFinding`."""
 
 
+class HandOver(BaseException):
+    """Ends a script early. Its arguments are those of `CheckAnswer.handOver`."""
+
+
 def _milliseconds(value: float) -> int:
     return _arguments.whole("a time in ms", math.ceil(value), 0, 600_000)
 
 
-class Run(RandomChoices):
+class Run(Choices):
     """Keep what must last for a run in `memory`, because one process has many runs.
 
     Only scripts, goals and budgets can call the methods that act.
     """
 
-    def __init__(self, scenario: Scenario, count: int, seed: int, act: Callable[..., None]) -> None:
+    def __init__(
+        self, scenario: Scenario, count: int, seed: int, has_outage: bool, act: Callable[..., None]
+    ) -> None:
         self.scenario = scenario.id
         self._nodes = list(NODE_NAMES[1 : count + 1])
         self.members = self._nodes[len(scenario.program._provided) :]
@@ -42,7 +49,9 @@ class Run(RandomChoices):
         self.now_ms = 0.0
         self.message_count = 0
         self._scenario = scenario
-        self._seed = seed
+        self._seed = self._run_seed = seed
+        self._has_outage = has_outage
+        self._is_in_script = False
         self._act = act
         self._up_mask = 0
         # What the last action has weighed.
@@ -108,6 +117,29 @@ class Run(RandomChoices):
         """Lets simulated time pass."""
         self._act("wait", _milliseconds(ms))
 
+    def wait_varied(self, max_ms: int | None = None) -> None:
+        """Waits for anything from no time to `max_ms`. Shrinking may shorten that.
+
+        By default it waits up to 10 s, or for the scenario's `outage_ms` in the seeds with that.
+        """
+        if max_ms is None and self._has_outage:
+            return self._act("waitAnyLength", 1000 * (self._scenario.outage_seconds or 0))
+        limit = _milliseconds(_MAX_VARIED_WAIT_MS if max_ms is None else max_ms)
+        divisor = self.choice([1, 1, 4, 16, 128, limit + 1])
+        self._act("waitAnyLength", self.randint(0, limit // divisor))
+
+    def hand_over(self, nodes: NodeId | Iterable[NodeId] = (), *, rounds: int = 4) -> None:
+        """In one seed of four, ends the scripts here, and starts rounds that aim at the nodes.
+
+        The script's faults stay in effect. In a scenario without `faults`, it does nothing.
+        """
+        if not self._is_in_script:
+            raise RuntimeError("only a script can hand over")
+        numbers = [self._number(node) for node in _listed(nodes)]
+        _arguments.whole("rounds", rounds, 1, 1000)
+        if self._scenario.plan["faults"] and self.randint(0, 3) == 0:
+            raise HandOver(numbers, rounds)
+
     def deadline(self, ms: float) -> float:
         """The time in `ms` from now. If the check fails then, the screen shows what repeats."""
         self._act("expectWait", _milliseconds(ms))
@@ -121,6 +153,13 @@ class Run(RandomChoices):
         """Starts a node, after crashing it if it is up."""
         self.crash(node)
         self._act("restart", self._number(node))
+
+    def crash_in_writes(self, node: NodeId, count: int = 1) -> None:
+        """Crashes a node in each of its next `count` handlers that persist, between two effects.
+
+        It restarts at once. This ends with the check, or when it is called with a count of 0.
+        """
+        self._act("restartInWrites", self._number(node), _arguments.whole("count", count, 0, 1000))
 
     def cut(
         self,

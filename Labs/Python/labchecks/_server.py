@@ -6,10 +6,10 @@ import sys
 from collections.abc import Callable, Iterable
 from typing import Any, NoReturn, TypeAlias, TypeVar
 
-from labchecks import _link, _loading
+from labchecks import _globals, _link, _loading
 from labchecks._events import Client, Event, Output
 from labchecks._provided import MALFORMED, ProvidedNode
-from labchecks._run import Finding, Run
+from labchecks._run import Finding, HandOver, Run
 from labkit._values import NODE_NAMES
 from labkit._wire import Maybe, Reader
 from labkit.project.history import Entry
@@ -109,12 +109,19 @@ class Server:
         return function(*arguments)
 
     def _run_check(self, index: int, *events: Event) -> _Answer:
+        check, run = self._exercise._checks[index], self._run
+        # An invariant also runs while a script waits.
+        was_in_script, run._is_in_script = run._is_in_script, check.kind == "script"
         try:
-            holds = self._call(self._exercise._checks[index].holds, self._run, *events)
+            holds = self._call(check.holds, run, *events)
             if holds is False:
-                self._run.violation("")
+                run.violation("")
         except Finding as finding:
             return "violation", index, *finding.args
+        except HandOver as hand_over:
+            return "handOver", *hand_over.args
+        finally:
+            run._is_in_script = was_in_script
         if holds is not True:
             raise TypeError(f"a check must return True or False, not {holds!r}")
         return _DONE
@@ -122,14 +129,16 @@ class Server:
     def load(self, reader: Reader) -> _Answer:
         name = reader.text()
         self._paths = _list(reader, reader.text)
-        sources = dict(zip(self._paths, _list(reader, reader.text), strict=True))
-        self._exercise = _loading.load(name, sources)
+        self._sources = dict(zip(self._paths, _list(reader, reader.text), strict=True))
+        self._exercise = _loading.load(name, self._sources)
+        self._globals = _globals.snapshot()
         return "manifest", json.dumps(self._exercise._manifest()).encode()
 
     def begin(self, reader: Reader) -> _Answer:
         scenario = self._exercise._scenarios[reader.text()]
         program = self._program = scenario.program
-        run = self._run = Run(scenario, reader.integer(), reader.integer(), self._act)
+        count, seed, has_outage = reader.integer(), reader.integer(), bool(reader.byte())
+        run = self._run = Run(scenario, count, seed, has_outage, self._act)
         self._actions = 0
         self._invariants = [
             index
@@ -147,7 +156,7 @@ class Server:
         reader.text()
         sender, unique, node, seed = (reader.integer() for _ in range(4))
         previous = next((each for each in reversed(run.operations) if each.client == sender), None)
-        client = Client(sender, unique, NODE_NAMES[node], seed, previous)
+        client = Client(sender, unique, NODE_NAMES[node], seed, previous, run._run_seed)
         request = self._call(run._scenario.workload or self._program._workload, run, client)
         return _DONE if request is None else ("action", *run._record(sender, client.node, request))
 
@@ -179,6 +188,22 @@ class Server:
     def check(self, reader: Reader) -> _Answer:
         self._update(reader)._latest = None
         return self._run_check(reader.integer())
+
+    def locations(self, _: Reader) -> _Answer:
+        checks = [_loading.location(check.holds) for check in self._exercise._checks]
+        programs = [
+            (
+                each._name,
+                each._location,
+                Maybe(_loading.location(each._make_entry) if each._history_model else None),
+            )
+            for each in self._exercise._programs
+        ]
+        return "locations", checks, programs
+
+    def state(self, _: Reader) -> _Answer:
+        found = _globals.changed(self._globals, self._sources)
+        return _DONE if found is None else ("global", *found)
 
     def history(self, _: Reader) -> _Answer:
         translate = self._program._make_entry

@@ -4,6 +4,8 @@ import Platform
 /// A patch in the unified format, applied exactly: a hunk that does not fit is an error, never a guess.
 public struct UnifiedPatch {
   private struct Hunk {
+    /// The line of its header in the patch.
+    let position: Int
     var firstLine: Int
     var before: [String] = []
     var after: [String] = []
@@ -28,6 +30,10 @@ public struct UnifiedPatch {
     }
     return (String(parts[0]), number)
   }
+  /// The file and line of "Stages".
+  package var stagesLocation: String { location(ofHeader: "Stages: ") }
+  /// The file and line of "Caught by".
+  package var catcherLocation: String { location(ofHeader: "Caught by: ") }
   private var hunks: [(path: String, hunk: Hunk)] = []
 
   public init(file: URL) throws {
@@ -37,7 +43,7 @@ public struct UnifiedPatch {
     func close() { if let path, let hunk { hunks.append((path, hunk)) } }
     var lines = try DecodedText.withUnixLineEnds(of: file).components(separatedBy: "\n")
     while lines.last == "" { lines.removeLast() }
-    for line in lines {
+    for (position, line) in zip(1..., lines) {
       if line.hasPrefix("--- ") {
         close()
         hunk = nil
@@ -47,8 +53,10 @@ public struct UnifiedPatch {
       } else if line.hasPrefix("@@ ") {
         close()
         let first = line.dropFirst(4).prefix { $0.isNumber }
-        guard let number = Int(first) else { throw LabError("\(file.path): unreadable hunk header: \(line)") }
-        hunk = Hunk(firstLine: number)
+        guard let number = Int(first) else {
+          throw LabError("\(file.path):\(position): unreadable hunk header: \(line)")
+        }
+        hunk = Hunk(position: position, firstLine: number)
       } else if hunk != nil {
         // Editors remove the space of an empty context line.
         switch line.first ?? " " {
@@ -67,6 +75,10 @@ public struct UnifiedPatch {
     guard !hunks.isEmpty else { throw LabError("\(file.path) holds no change in the unified format") }
   }
 
+  private func location(ofHeader label: String) -> String {
+    "\(file.path):\((header.firstIndex { $0.hasPrefix(label) } ?? 0) + 1)"
+  }
+
   /// The files that it changes.
   public var paths: [String] { Set(hunks.map(\.path)).sorted() }
 
@@ -80,7 +92,7 @@ public struct UnifiedPatch {
       let path = namesakes.count == 1 && hunk.firstLine > 0 ? namesakes[0] : named
       // A new file's hunk starts at line 0.
       guard let data = contents[path] ?? (hunk.firstLine == 0 ? Data() : nil) else {
-        throw LabError("\(file.path) changes \(path), which does not exist")
+        throw LabError("\(file.path):\(hunk.position): it changes \(path), which does not exist")
       }
       var lines = String(decoding: data, as: UTF8.self).replacing("\r\n", with: "\n").components(
         separatedBy: "\n")
@@ -89,7 +101,7 @@ public struct UnifiedPatch {
       }
       guard places.count == 1, let place = places.first else {
         throw LabError(
-          "\(file.path): the hunk at line \(hunk.firstLine) of \(path) fits \(places.count) places; it must fit one"
+          "\(file.path):\(hunk.position): this hunk fits \(places.count) places in \(path); it must fit one"
         )
       }
       lines.replaceSubrange(place..<(place + hunk.before.count), with: hunk.after)

@@ -40,13 +40,13 @@ extension RunReport {
       + "time=\"\(seconds(result.wallMilliseconds))\""
     guard result.outcome != .passed else { return [start + "/>"] }
     guard let element = result.outcome.junitElement else {
-      return [start + ">", "      <skipped message=\"\(result.outcome.words.english)\"/>", "    </testcase>"]
+      return [start + ">", "      <skipped message=\"\(result.outcomeText.english)\"/>", "    </testcase>"]
     }
     let words = [result.message?.english, result.commandAgain.map { "again: \($0)" }].compactMap { $0 }
     let text = escaped(words.joined(separator: "\n"))
     return [
       start + ">",
-      "      <\(element) type=\"\(result.outcome.rawValue)\" message=\"\(result.outcome.words.english)\">\(text)</\(element)>",
+      "      <\(element) type=\"\(result.outcome.rawValue)\" message=\"\(result.outcomeText.english)\">\(text)</\(element)>",
       "    </testcase>",
     ]
   }

@@ -52,7 +52,7 @@ public struct TestScreen: Sendable {
     case .found(_, let result):
       let seed = result.failingSeed.map(Screen.seed) ?? "-"
       say(
-        "\(paint("found", .red)) \(result.scenario.id) \(result.outcome.words), " + "seed \(seed)"
+        "\(paint("found", .red)) \(result.scenario.id) \(result.outcomeText), " + "seed \(seed)"
       )
       show(indented: result.message ?? "")
     case .scenarioEnded(let stage, let result):
@@ -77,7 +77,7 @@ public struct TestScreen: Sendable {
     let rate: Text =
       "\(result.seedsRun) seeds, \(result.virtualMilliseconds / 1_000) virtual s in \(Screen.seconds(result.wallMilliseconds))"
     let end =
-      result.outcome == .passed ? rate : result.isPostponed ? "passed before" : result.outcome.words + share
+      result.outcome == .passed ? rate : result.isPostponed ? "passed before" : result.outcomeText + share
     let points =
       (result.isPostponed || result.isProvisional ? "–" : "\(result.points)") + "/\(result.scenario.points)"
     let before: Text =
@@ -138,7 +138,7 @@ public struct TestScreen: Sendable {
     for failure in others {
       let result = failure.result
       let what =
-        result.requirement.map { _ in Screen.harmless(result.shortMessage) } ?? result.outcome.words
+        result.requirement.map { _ in Screen.harmless(result.shortMessage) } ?? result.outcomeText
       let look = failure.failure.map { "lab replay \($0)" } ?? ""
       let line =
         "  \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: what.shortened(toColumns: 48), 48)) \(look)"

@@ -3,6 +3,7 @@ import Curriculum
 import Foundation
 import Languages
 import Platform
+import Projects
 import Runner
 import TerminalOutput
 
@@ -21,8 +22,12 @@ package enum PrivateScenarioCheck {
     else { return }
     let program = try WeekBuild(suite, in: SolutionCourse.make(suite)).build()
     for scenario in scenarios {
-      let result = SuiteRunner(program: program, baseSeed: 1).run(scenario, seeds: min(seeds, scenario.seeds))
+      let runner = SuiteRunner(program: program, baseSeed: 1)
+      let result = runner.run(scenario, seeds: min(seeds, scenario.seeds))
       guard result.outcome != .passed else { continue }
+      if let own, let reason = try ExerciseOutline(of: own).unrepeatable(result, runner) {
+        throw UsageError(Text(verbatim: reason + " Nothing was graded."))
+      }
       let source = scenario.variation == nil ? suite.week : file
       throw UsageError(
         "\(source): the reference solution does not pass \(scenario.id), so nothing was graded: "

@@ -17,7 +17,12 @@ extension Verifier {
     var unlisted: Set<String> = []
     var staleWitnesses: [String] = []
     var table = try RequirementWitnesses(of: suite, in: SolutionCourse.repository())
-    let (witnesses, mutants) = (table.witnesses.values, try mutants(of: suite))
+    var warnings: [String] = []
+    let witnesses = table.witnesses.values
+    let mutants = try mutants(of: suite).filter { try !scenarios(for: $0.patch, suite).isEmpty }
+    guard !mutants.isEmpty else {
+      throw UsageError("none of these mutants is for \(scenarioNames.joined(separator: " "))")
+    }
     let width = mutants.map(\.name.count).reduce(34, max)
     Screen.say(
       "\(Screen.pad(verbatim: "mutant", width)) caught  by              seeds, most  seconds, most   what broke"
@@ -38,8 +43,14 @@ extension Verifier {
       let runner = SuiteRunner(program: program, baseSeed: base)
       let keepsPicture = try !mutant.design.isReference || self.keepsPicture(patch, suite, runner)
       let stale = witnesses.filter { $0.mutant == mutant.name && !$0.holds(with: runner) }.map(\.requirement)
-      return (catches: catches, keepsPicture: keepsPicture, stale: stale)
+      let evidence = catches.first.flatMap { first in
+        suite.exercise.map { _ in
+          MutantEvidence(after: first.result, in: scenarios, runner.seeded(first.base))
+        }
+      }
+      return (catches: catches, keepsPicture: keepsPicture, stale: stale, evidence: evidence)
     } tell: { mutant, found in
+      warnings += found.evidence?.warnings(about: mutant.name) ?? []
       if write {
         for id in found.stale { table.witnesses[id] = nil }
         let new = found.catches.compactMap { $0.result.witness(mutant, base: $0.base) }
@@ -70,7 +81,9 @@ extension Verifier {
         "\n\(stalePictures) diagrams are out of date. Update them with: lab verify \(suite.week) "
           + "--pictures --write")
     }
-    Screen.say(survivors == 0 ? "\nevery mutant is caught" : "\n\(survivors) mutants survive")
+    for warning in warnings { Screen.warn(Text(verbatim: warning)) }
+    let scope = scenarioNames.isEmpty ? "" : " in \(scenarioNames.joined(separator: " "))"
+    Screen.say(survivors == 0 ? "\nevery mutant is caught\(scope)" : "\n\(survivors) mutants survive\(scope)")
     for id in unlisted.sorted() {
       Screen.say("✘ a violation cites \(id), which is not among the requirements of \(suite.week)'s suite")
     }
@@ -83,10 +96,11 @@ extension Verifier {
   /// The scenario that is expected to find the bug comes first: whatever `lab test` would say before, it would come to that
   /// one.
   package func ordered(_ scenarios: [Scenario], for patch: URL) throws -> [Scenario] {
-    guard let expected = try UnifiedPatch(file: patch).expectedCatcher else { return scenarios }
+    let patch = try UnifiedPatch(file: patch)
+    guard let expected = patch.expectedCatcher else { return scenarios }
     let first = scenarios.filter { $0.id == expected }
-    guard !first.isEmpty else {
-      throw LabError("\(patch.path) expects \(expected) to catch it, but its stages have no such scenario")
+    guard !first.isEmpty || !scenarioNames.isEmpty else {
+      throw LabError("\(patch.catcherLocation): the patch's stages have no scenario \(expected)")
     }
     return first + scenarios.filter { $0.id != expected }
   }
@@ -103,7 +117,7 @@ extension Verifier {
     let results = try session.run(scenarios)
     guard let result = results.last, session.endsAfter(result) else { return nil }
     if result.outcome == .labError {
-      throw LabError("\(result.scenario.id): \((result.message ?? result.outcome.words).english)")
+      throw Self.error(Self.failure(result), endingWith: result)
     }
     try requireSameAgain(result, runner)
     return (result, results.reduce(0) { $0 + $1.wallMilliseconds }, runner.baseSeed)

@@ -30,7 +30,19 @@ package struct Verifier {
     _ suite: Suite, _ base: UInt64, design: Design? = nil, only: [String] = [], seeds: Int? = nil,
     isApart: Bool = false, showsCoverage: Bool = false
   ) throws {
-    _ = try suite.selection(only)
+    let failures = try runSolution(
+      suite, base, design: design, only: only, seeds: seeds, isApart: isApart, showsCoverage: showsCoverage
+    ).results.filter { $0.outcome != .passed }
+    for result in failures { Screen.say(failure(result)) }
+    if !failures.isEmpty { throw VerificationFailure() }
+  }
+
+  /// Runs a solution, and prints its scenarios and points.
+  static func runSolution(
+    _ suite: Suite, _ base: UInt64, design: Design? = nil, only: [String], seeds: Int?, isApart: Bool,
+    showsCoverage: Bool = false
+  ) throws -> (results: [ScenarioResult], runner: SuiteRunner) {
+    let selection = try suite.selection(only)
     let course =
       try design.map { try CourseProgram(design: $0).course(of: suite) } ?? SolutionCourse.make(suite)
     Screen.note("building \(suite.week)'s solution")
@@ -49,8 +61,12 @@ package struct Verifier {
     func points(isBonus: Bool) -> Int {
       results.filter { $0.stage.isBonus == isBonus }.reduce(0) { $0 + $1.points }
     }
+    func maxPoints(isBonus: Bool) -> Int {
+      selection.filter { $0.stage.isBonus == isBonus }.flatMap(\.scenarios).reduce(0) { $0 + $1.points }
+    }
     let sum = Screen.points(
-      points(isBonus: false), of: suite.maxPoints, bonus: points(isBonus: true), of: suite.maxBonusPoints)
+      points(isBonus: false), of: maxPoints(isBonus: false), bonus: points(isBonus: true),
+      of: maxPoints(isBonus: true))
     if showsCoverage {
       // Gaps belong to the scenarios, and only the standard language has all mutants.
       let standard = suite.written(in: ProgrammingLanguages.standard)
@@ -59,25 +75,27 @@ package struct Verifier {
       Screen.say(verbatim: "\n" + lines.joined(separator: "\n"))
     }
     Screen.say("\n\(sum) in \(Screen.seconds(wall))")
-    for result in results.flatMap(\.scenarios) where result.outcome != .passed {
-      Screen.say(failure(result))
-    }
-    if results.contains(where: { $0.outcome != .passed }) { throw VerificationFailure() }
+    return (results.flatMap(\.scenarios), runner)
+  }
+
+  /// The error to throw for a scenario that could not be judged.
+  static func error(_ message: Text, endingWith result: ScenarioResult) -> any Error {
+    result.isAuthorsMistake ? UsageError(message) : LabError(translatable: message)
   }
 
   /// What broke in a scenario, with the seed that brings it back.
   package static func failure(_ result: ScenarioResult) -> Text {
     let seed = result.failingSeed.map(Screen.seed) ?? "-"
-    return "\(result.scenario.id) \(result.outcome.words), seed \(seed): \(result.message ?? "")"
+    return "\(result.scenario.id) \(result.outcomeText), seed \(seed): \(result.message ?? "")"
   }
 
   /// The scenarios that were asked for, of the stages that a patch is for: these are all unless it names some.
   package func scenarios(for patch: URL?, _ suite: Suite) throws -> [Scenario] {
     let asked = try suite.selection(scenarioNames).flatMap(\.scenarios)
-    guard let patch, let stages = try UnifiedPatch(file: patch).stages else { return asked }
+    guard let patch = try patch.map(UnifiedPatch.init), let stages = patch.stages else { return asked }
     return try stages.flatMap { id in
       guard let stage = suite.stages.first(where: { $0.id == id }) else {
-        throw LabError("\(patch.path) is for stage \(id), but \(suite.week) has no such stage")
+        throw LabError("\(patch.stagesLocation): \(suite.week) has no stage \(id)")
       }
       return stage.scenarios.filter { asked.map(\.id).contains($0.id) }
     }

@@ -48,6 +48,8 @@ public struct FailureStory: Sendable {
   public var maxLines: Int = FailureStory.mostLines
   /// Makes the paths of source files work from the current folder.
   public var sources = SourceLocator()
+  /// Whether the outcome `labError` comes from an exercise's own files.
+  package var isAuthorsMistake: Bool = false
 
   public init(scenario: String, outcome: Outcome, message: Text) {
     self.scenario = scenario
@@ -61,6 +63,7 @@ public struct FailureStory: Sendable {
     parting = result.parting
     nodeCount = result.nodeCount
     again = result.commandAgain
+    isAuthorsMistake = result.isAuthorsMistake
   }
 
   /// - Parameter columns: how wide a line may be.
@@ -109,7 +112,7 @@ public struct FailureStory: Sendable {
       if lines.count >= limit {
         lines = lines.prefix(limit / 2) + [StoryLine("  …")] + lines.suffix(limit - limit / 2 - 2)
       }
-      return [StoryLine("\(scenario) \(outcome.words)", .red)] + lines
+      return [StoryLine("\(scenario) \(outcome.text(isAuthorsMistake: isAuthorsMistake))", .red)] + lines
     }
     let heading: Text = "\(scenario) \(outcome.words): \(facts.headline)"
     let cited: Text = heading + (facts.section.map { " (\($0))" } ?? "")

@@ -51,6 +51,8 @@ public struct Violation: Error, Sendable, Equatable {
   public var witnesses: [Witness]
   /// The part of a history that no order can explain, where a history was judged.
   public var contradiction: Contradiction?
+  /// The id of the exercise's check that brought this about, if that is not the requirement's.
+  package var provokingCheck: String?
 
   /// The requirement's kind.
   public var kind: Kind { requirement.kind }

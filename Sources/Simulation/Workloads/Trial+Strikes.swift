@@ -39,6 +39,19 @@ extension Trial {
       if restarts { boot(hit.node) }
     }
   }
+
+  /// Crashes a node in each of its next handlers that write, after some of their effects, and restarts it at once. Returns
+  /// the watch, which `unwatch` ends.
+  package func restartInWrites(_ node: Int, count: Int) -> Int {
+    watch(Watch(.persisted, on: node, maximumHits: count)) { [unowned self] hit, _ in
+      // Most mistakes in the order of effects show if only the last write is missing.
+      let lastWrite = hit.effects.lastIndex(where: \.isWrite) ?? 0
+      let anyCount = choices.next(in: 0...hit.effects.count)
+      applyFirst(choices.chance(partsPerMillion: 400_000) ? lastWrite : anyCount)
+      crash(node)
+      boot(node)
+    }
+  }
 }
 
 extension WatchHit {

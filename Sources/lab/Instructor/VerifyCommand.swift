@@ -95,7 +95,7 @@ struct VerifyCommand: ParsableCommand {
   @Option(
     name: .customLong("scenarios"), parsing: .upToNextOption,
     help: ArgumentHelp(
-      "Alone, or with --soak, --digests, --variants, --smaller-runs, --step-rules, --steps, --hunts or --gaps: only these stages and scenarios.",
+      "Alone, or with --mutants, --soak, --digests, --variants, --smaller-runs, --step-rules, --steps, --hunts or --gaps: only these stages and scenarios.",
       valueName: "name")
   ) var scenarioNames: [String] = []
   @Option(help: ArgumentHelp("Only one shard of the patches: 3/4 is the third of four.", valueName: "part"))
@@ -123,7 +123,8 @@ struct VerifyCommand: ParsableCommand {
 
   /// Whether all that is asked for goes by `--scenarios`. Any other check would pass them over.
   private var heedsScenarios: Bool {
-    otherChecks == [smallerRuns, stepRules, steps, hunts, gaps && write].count { $0 }
+    otherChecks
+      == [mutants && !write && !explore, smallerRuns, stepRules, steps, hunts, gaps && write].count { $0 }
   }
 
   @Option(
@@ -151,7 +152,7 @@ struct VerifyCommand: ParsableCommand {
     }
     if !scenarioNames.isEmpty, !heedsScenarios {
       throw ValidationError(
-        "--scenarios needs --soak, --digests, --smaller-runs, --step-rules, --steps, --hunts, --variants or --gaps --write, or no check at all"
+        "--scenarios needs --mutants, --soak, --digests, --smaller-runs, --step-rules, --steps, --hunts, --variants or --gaps --write, or no check at all"
       )
     }
     if output != nil, !screens { throw ValidationError("--output needs --screens") }
@@ -195,10 +196,12 @@ struct VerifyCommand: ParsableCommand {
         throw UsageError("this check does not work in an exercise. See: lab read exercises")
       }
       let languages = Verifier.languages(of: suite, chosen: code.language)
+      try verifier.requireUsableFiles(ofExercise: suite, in: languages)
       guard hasOtherCheck || variants || soak || digests || design != nil else {
         return try verifier.verifyExercise(suite, in: languages, base)
       }
       suite = suite.written(in: languages[0])
+      Screen.note("This runs only the chosen check. For all of them: lab verify \(suite.week)")
     }
     if explore { return try verifier.verifyExploration(suite, base, onMutants: mutants) }
     if soak { return try verifier.verifySoak(suite, base) }

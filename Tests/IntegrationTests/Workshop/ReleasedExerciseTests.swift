@@ -52,11 +52,11 @@ struct ReleasedExerciseTests {
     #expect(try laptop.lab("replay 2", status: 1).contains("still fails"))
   }
 
-  @Test(arguments: ["paxos", "mapreduce", "snapshots"]) func `An author's exercise is still sound`(
+  @Test(arguments: ["paxos", "mapreduce", "snapshots"]) func `An author's exercise still verifies`(
     name: String
   ) throws {
     let author = Term(in: try Scratch.folder())
     try author.shell("cp -R '\(release)/own-exercises/.' .")
-    #expect(try author.lab("verify \(name) --seed 0x1").contains("\(name) is sound"))
+    #expect(try author.lab("verify \(name) --seed 0x1").contains("\(name) has no errors"))
   }
 }

@@ -73,23 +73,14 @@ public enum SolutionCourse {
   ) throws
     -> Course
   {
-    let repository = try repository()
     let files = FileManager.default
     let folder = try folder(worker: worker)
     try files.createDirectory(at: folder.appendingPathComponent(".lab"), withIntermediateDirectories: true)
     let course = Course(folder: folder)
     try course.writeNewVersions()
     _ = try course.bringUpToDate()
-    let solution = design ?? suite.solutionFolder(in: repository)
-    let sources = suite.language.layout.sourceFolder
     let week = course.folder(of: suite)
-    var contents: [String: Data] = [:]
-    for file in try Starter(suite).files { contents[file.name] = file.contents }
-    if design != nil, suite.exercise == nil { contents = contents.filter { !$0.key.hasPrefix(sources) } }
-    for path in try SourceFiles.all(in: solution) where path.hasPrefix(sources) && replacement == nil {
-      contents[path] = try Data(contentsOf: solution.appendingPathComponent(path))
-    }
-    contents.merge(replacement ?? [:]) { $1 }
+    var contents = try sources(of: suite, design: design, replacement: replacement)
     if let patch { try UnifiedPatch(file: patch).apply(to: &contents) }
     for path in (try? SourceFiles.all(in: week)) ?? []
     where contents[path] == nil && !path.hasPrefix(".build") {
@@ -103,5 +94,20 @@ public enum SolutionCourse {
       try data.write(to: file, options: .atomic)
     }
     return course
+  }
+
+  /// The files of the starter, with those of a solution or of the replacement in their place.
+  package static func sources(of suite: Suite, design: URL?, replacement: [String: Data]? = nil) throws
+    -> [String: Data]
+  {
+    let solution = try design ?? suite.solutionFolder(in: repository())
+    let sources = suite.language.layout.sourceFolder
+    var contents: [String: Data] = [:]
+    for file in try Starter(suite).files { contents[file.name] = file.contents }
+    if design != nil, suite.exercise == nil { contents = contents.filter { !$0.key.hasPrefix(sources) } }
+    for path in try SourceFiles.all(in: solution) where path.hasPrefix(sources) && replacement == nil {
+      contents[path] = try Data(contentsOf: solution.appendingPathComponent(path))
+    }
+    return contents.merging(replacement ?? [:]) { $1 }
   }
 }

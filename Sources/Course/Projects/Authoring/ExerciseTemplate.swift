@@ -6,6 +6,18 @@ import Platform
 
 /// The small exercise that `lab new --exercise` writes.
 package enum ExerciseTemplate {
+  private static let path: String = "Solutions/ExerciseTemplate"
+
+  /// The sentences of its hints, or none if an exercise still has its title.
+  package static func hints(unsuitedTo suite: Suite, in repository: URL) throws -> Set<String> {
+    func lines(of name: String) throws -> [String] {
+      try String(contentsOf: repository.appendingPathComponent("\(path)/\(name)"), encoding: .utf8)
+        .components(separatedBy: "\n")
+    }
+    guard try lines(of: "README.md").first != "# " + suite.title.english else { return [] }
+    return Set(try lines(of: "Hints/XA.md").filter { !$0.isEmpty && !$0.hasPrefix("#") })
+  }
+
   /// Writes it into a class's folder under a new name, and returns its suite. It never changes existing files.
   package static func write(
     named name: String, from repository: URL, in classFolder: URL, languages: [any ProgrammingLanguage],
@@ -27,7 +39,7 @@ package enum ExerciseTemplate {
       text.replacing("XA", with: stage).replacing("NewExercise", with: module)
         .replacing("newexercise", with: module.lowercased()).replacing("new-exercise", with: name)
     }
-    let source = repository.appendingPathComponent("Solutions/ExerciseTemplate")
+    let source = repository.appendingPathComponent(Self.path)
     let omitted = Set(ProgrammingLanguages.all.map(\.id)).subtracting(languages.map(\.id))
     do {
       for path in try SourceFiles.all(in: source) where !omitted.contains(where: { path.contains("/\($0)/") })

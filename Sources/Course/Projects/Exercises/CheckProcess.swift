@@ -26,16 +26,19 @@ final class CheckProcess: @unchecked Sendable {
 
   /// Throws only `LabError`s, because other errors of a run count against the student.
   func ask(_ question: CheckQuestion) throws(LabError) -> CheckAnswer {
+    let prefix = "\(ExerciseFolder.parentName)/\(name)/"
     let answer: CheckAnswer
     do {
       try process.send(WireCodec.encode(question))
       answer = try WireCodec.decode(CheckAnswer.self, from: Array(process.receive()))
     } catch {
-      answer = .error("\(CheckProgram.mainFile): no answer (\(error)) \(process.takePrinted().suffix(400))")
+      hasFailed = true
+      let printed = Screen.harmless(String(process.takePrinted().suffix(400)))
+      throw LabError("\(prefix)\(CheckProgram.mainFile): no answer (\(error)) \(printed)")
     }
     guard case .error(let message) = answer else { return answer }
     hasFailed = true
-    throw LabError("\(ExerciseFolder.parentName)/\(name)/\(Screen.harmless(message))")
+    throw LabError(authorsMistake: Text(verbatim: prefix + Screen.harmless(message)))
   }
 }
 

@@ -7,12 +7,12 @@ enum CheckQuestion: Encodable {
   /// The first question. Answered with `manifest`.
   case load(name: String, paths: [String], sources: [String])
   /// Starts a run, and abandons a check of the previous one that is still waiting.
-  case begin(scenario: String, nodes: Int, seed: Int)
+  case begin(scenario: String, nodes: Int, seed: Int, hasOutage: Bool)
   /// Answered with `send` or `done`.
   case turn(RunState, ProjectTurn)
   /// Runs the invariants. The operation of an output is 0.
   case observe(RunState, node: Int, operation: Int, body: [UInt8])
-  /// Starts a script, a goal or a budget. It answers with actions, and at last with `done` or `violation`.
+  /// Starts a script, a goal or a budget. It answers with actions, and at last with `done`, `violation` or `handOver`.
   case check(RunState, index: Int)
   /// The action has been carried out. `sizes` are what it has weighed: the disks by node, or the messages.
   case resume(RunState, sizes: [Int])
@@ -22,6 +22,10 @@ enum CheckQuestion: Encodable {
   case event(node: Int, frame: [UInt8])
   /// A request, reply or output. Answered with `description`, or `done` if it is none of these.
   case describe(program: String, body: [UInt8])
+  /// Answered with `locations`.
+  case locations
+  /// Answered with `global` if the runs so far have changed a global variable, or else with `done`.
+  case state
 }
 
 /// What `lab` itself knows about a run.
@@ -44,6 +48,18 @@ enum CheckAnswer: Decodable {
   case history([ProjectHistoryEntry?])
   case result([UInt8])
   case description(String, key: String?, mergesRetries: Bool)
+  /// The script has ended early, and so many rounds continue from its situation.
+  case handOver(nodes: [Int], rounds: Int)
+  /// The file and line of each check, in the manifest's order.
+  case locations(checks: [String], programs: [ProgramLocation])
+  case global(name: String, location: String)
+}
+
+/// The file and line at which a program is declared, and those of its check of the history.
+struct ProgramLocation: Decodable {
+  let name: String
+  let declaration: String
+  let history: String?
 }
 
 /// What a check asks `lab` to do.
@@ -51,10 +67,14 @@ enum CheckAction: Decodable {
   case send(client: Int, node: Int, body: [UInt8])
   case awaitReply(milliseconds: Int, isRequired: Bool)
   case wait(milliseconds: Int)
+  /// A wait that shrinking may shorten.
+  case waitAnyLength(milliseconds: Int)
   /// Says how long the check will wait, so that a screen can show what repeats meanwhile.
   case expectWait(milliseconds: Int)
   case crash(node: Int)
   case restart(node: Int)
+  /// Lasts for so many of the node's writes, or until the check ends. It replaces the node's previous one.
+  case restartInWrites(node: Int, count: Int)
   case cut(from: [Int], to: [Int])
   case heal
   case weighDisks

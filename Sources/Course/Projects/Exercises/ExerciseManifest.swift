@@ -37,6 +37,10 @@ struct ExerciseManifest: Codable, Sendable {
     let checks: [Int]
     let historyModel: String?
     let mergesRetries: Bool
+    /// The length of the long outage in its extended seeds; nil if the author has not chosen one.
+    let outageSeconds: Int?
+    /// True if rounds follow only a script that hands over.
+    let skipsRounds: Bool?
 
     var id: String { stage + "." + plan.name }
   }
@@ -86,7 +90,7 @@ struct ExerciseManifest: Codable, Sendable {
     }
     let areScenariosValid = scenarios.allSatisfy {
       (0...1_000_000).contains($0.points) && $0.checks.allSatisfy(checks.indices.contains)
-        && ProjectDefinition.problems(in: $0.plan).isEmpty
+        && ProjectDefinition.problems(in: $0.plan).isEmpty && (0...600).contains($0.outageSeconds ?? 0)
     }
     let hasControlCharacter = (ids + titles).contains { $0.utf8.contains { $0 < 0x20 } }
     return !stages.isEmpty && areStagesValid && areScenariosValid && Set(ids).count == ids.count
@@ -134,7 +138,9 @@ struct ExerciseManifest: Codable, Sendable {
   /// What some scenarios require, each once.
   func requirements(of scenarios: [Scenario]) -> [Requirement] {
     let models = Set(scenarios.compactMap(\.historyModel)).sorted().compactMap(HistoryModel.init)
-    return Set(scenarios.flatMap(\.checks)).sorted().map(requirement) + models.map(\.requirement)
+    let hasRetries = scenarios.contains { $0.mergesRetries && $0.historyModel != nil }
+    let history = models.map(\.requirement) + (hasRetries ? [.retriesGetTheSameResult] : [])
+    return Set(scenarios.flatMap(\.checks)).sorted().map(requirement) + history
       + [ExerciseRun.replies, RunChecks.contract]
   }
 }

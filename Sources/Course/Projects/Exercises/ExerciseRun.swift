@@ -10,6 +10,8 @@ struct ExerciseRun {
     heading: "No progress: a request gets no reply",
     sentence: "A node that is up must answer the requests with which a check examines it.")
 
+  private typealias HandOver = (nodes: [Int], rounds: Int)
+
   private let trial: Trial
   private let scenario: ExerciseManifest.Scenario
   private let manifest: ExerciseManifest
@@ -31,50 +33,81 @@ struct ExerciseRun {
 
   func perform() throws {
     let seed = Int(truncatingIfNeeded: Mixing.combine(trial.seed, stableHash("checks")))
-    try checks.ask(.begin(scenario: scenario.id, nodes: trial.nodeCount, seed: seed))
+    try checks.ask(
+      .begin(scenario: scenario.id, nodes: trial.nodeCount, seed: seed, hasOutage: trial.isExtended))
     trial.provideNodes(checks.handle)
     trial.observesOnlyNews = true
     trial.observe = { [checks] in try checks.observe($1, at: $0) }
-    try trial.always {
+    let handOver = try trial.always {
       // The student's nodes start first, because their code describes the provided nodes' messages.
       trial.boot(trial.ownNodes)
       try trial.start()
-      try runChecks(.script)
+      return try runChecks(.script)
     }
-    let faults = ProjectFaults(trial, scenario.plan)
-    try faults.run(work: clients.work)
+    let faults = ProjectFaults(trial, scenario.plan, outageSeconds: scenario.outageSeconds ?? 0)
+    if let handOver {
+      try trial.beginHandOver(involving: handOver.nodes)
+      try faults.run(rounds: handOver.rounds, work: clients.work)
+    } else if scenario.skipsRounds != true {
+      try faults.run(rounds: scenario.plan.rounds, work: clients.work)
+    }
     try clients.checkHistory()
     try trial.always {
       try faults.end()
       try trial.pass(milliseconds: trial.working(scenario.plan.recoveryMilliseconds))
-      try runChecks(.goal, .budget)
+      _ = try runChecks(.goal, .budget)
     }
     try clients.checkHistory()
     try clients.requireActivity()
   }
 
-  private func runChecks(_ kinds: ExerciseManifest.Check.Kind...) throws {
+  /// Runs the checks of some kinds in their order, until one of them hands over.
+  private func runChecks(_ kinds: ExerciseManifest.Check.Kind...) throws -> HandOver? {
     for index in scenario.checks where kinds.contains(manifest.checks[index].kind) {
-      var answer = try checks.ask(.check(checks.state(), index: index))
-      while case .action(let action) = answer {
-        let sizes = try perform(action)
-        // Commands take effect only when the world runs.
-        try trial.pass(milliseconds: 0)
-        answer = try checks.ask(.resume(checks.state(), sizes: sizes))
+      let check = manifest.checks[index]
+      do {
+        if case .handOver(let nodes, let rounds) = try runCheck(index) { return (nodes, rounds) }
+      } catch var violation as Violation {
+        // A script exists to break other checks, but a goal is credited only with its own questions.
+        if check.kind == .script || violation.requirement.id == Self.replies.id {
+          violation.provokingCheck = check.id
+        }
+        throw violation
       }
     }
+    return nil
+  }
+
+  /// Carries out a check's actions, and returns its last answer.
+  private func runCheck(_ index: Int) throws -> CheckAnswer {
+    var watches: [Int: Int] = [:]
+    var answer = try checks.ask(.check(checks.state(), index: index))
+    while case .action(let action) = answer {
+      let sizes = try perform(action, watches: &watches)
+      // Commands take effect only when the world runs.
+      try trial.pass(milliseconds: 0)
+      answer = try checks.ask(.resume(checks.state(), sizes: sizes))
+    }
+    for watch in watches.values.sorted() { trial.unwatch(watch) }
+    return answer
   }
 
   /// Returns the sizes of what the action has weighed.
-  private func perform(_ action: CheckAction) throws -> [Int] {
+  ///
+  /// - Parameter watches: By node, the watch that crashes it in its writes.
+  private func perform(_ action: CheckAction, watches: inout [Int: Int]) throws -> [Int] {
     switch action {
     case .send(let client, let node, let body): clients.send(body, from: client, to: node)
     case .awaitReply(let limit, let isRequired):
       try clients.awaitReply(withinMilliseconds: limit, requiredBy: isRequired ? Self.replies : nil)
     case .wait(let milliseconds): try trial.pass(milliseconds: milliseconds)
+    case .waitAnyLength(let milliseconds): try trial.pass(milliseconds: trial.waitingAnyLength(milliseconds))
     case .expectWait(let milliseconds): _ = trial.timeLimit(milliseconds)
     case .crash(let node): trial.crash(node)
     case .restart(let node): trial.boot(node)
+    case .restartInWrites(let node, let count):
+      if let previous = watches[node] { trial.unwatch(previous) }
+      watches[node] = count > 0 ? trial.restartInWrites(node, count: count) : nil
     case .cut(let senders, let receivers):
       for (from, to) in zip(senders, receivers) { trial.command(.cut(from: from, to: to, true)) }
     case .heal: trial.heal()

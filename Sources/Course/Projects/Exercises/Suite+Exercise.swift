@@ -36,7 +36,10 @@ extension Suite {
 }
 
 extension Scenario {
-  fileprivate init(_ declared: ExerciseManifest.Scenario, of manifest: ExerciseManifest, pool: CheckPool) {
+  /// An outage costs as much as many ordinary runs, so only one seed in so many has one.
+  private static let outagePeriod: Int = 16
+
+  init(_ declared: ExerciseManifest.Scenario, of manifest: ExerciseManifest, pool: CheckPool) {
     self.init(
       declared.id, Text(template: declared.title), points: declared.points, seeds: declared.plan.seeds,
       program: ExerciseProgram(name: declared.program, provided: declared.provided).id,
@@ -45,6 +48,7 @@ extension Scenario {
       try pool.withProcess { try ExerciseRun(trial, declared, of: manifest, in: $0).perform() }
     }
     isPrivate = declared.isPrivate
+    if declared.outageSeconds ?? 0 > 0 { self = extended(oneIn: Self.outagePeriod) }
   }
 }
 
@@ -54,8 +58,10 @@ extension ExerciseManifest {
     let rows = scenarios.map { scenario -> Text in
       let sizes = scenario.plan.nodes.map { "\($0 - scenario.provided.count)" }.joined(separator: ", ")
       let faults: Text = scenario.plan.faults.isEmpty ? "" : " Random faults: \(scenario.plan.faultList)."
+      let seconds = scenario.outageSeconds ?? 0
+      let outage: Text = seconds == 0 ? "" : " In some seeds, a fault or a wait lasts \(seconds) s."
       return "- `\(scenario.id)`: \(Text(template: scenario.title)). "
-        + "Points: \(scenario.points). Cluster sizes: \(sizes)." + faults
+        + "Points: \(scenario.points). Cluster sizes: \(sizes)." + faults + outage
     }
     let rules = requirements(of: scenarios).map { "- **\($0.title).** \($0.sentence)" as Text }
     let parts: [Text] = [

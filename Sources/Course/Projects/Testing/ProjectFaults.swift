@@ -14,7 +14,8 @@ final class ProjectFaults {
   /// The node that is to crash permanently.
   private var doomed: Int?
 
-  init(_ trial: Trial, _ plan: ProjectManifest.Scenario) {
+  /// - Parameter outageSeconds: How long an extended seed keeps a node down or cut off.
+  init(_ trial: Trial, _ plan: ProjectManifest.Scenario, outageSeconds: Int = 0) {
     self.trial = trial
     self.plan = plan
     kinds = Set(plan.faults.compactMap(AnyProject.Fault.init))
@@ -26,15 +27,18 @@ final class ProjectFaults {
     targets.allowsLoss = kinds.contains(.loss)
     targets.allowsDelays = kinds.contains(.delay)
     nemesis = Nemesis(Swarm(trial), targets)
+    nemesis.lasting.maxOutageSeconds = kinds.isDisjoint(with: [.crash, .partition]) ? 0 : outageSeconds
+    nemesis.lasting.alwaysHasLongestOutage = true
+    nemesis.lasting.maxDelayMilliseconds = 0
     guard !victims.isEmpty else { return }
     if kinds.contains(.pause) { nemesis.add("pause") { [unowned self] _ in pause() } }
     if kinds.contains(.clockSkew) { nemesis.add("clock-skew") { [unowned self] _ in skewClock() } }
     nemesis.didHeal = { [unowned self] in resume() }
   }
 
-  func run(work: (_ milliseconds: Int) throws -> Void) throws {
-    var roundsUntilLoss = trial.choices.next(in: 0...plan.rounds - 1)
-    try nemesis.run(rounds: plan.rounds, milliseconds: 1...plan.intervalMilliseconds) { milliseconds in
+  func run(rounds: Int, work: (_ milliseconds: Int) throws -> Void) throws {
+    var roundsUntilLoss = trial.choices.next(in: 0...rounds - 1)
+    try nemesis.run(rounds: rounds, milliseconds: 1...plan.intervalMilliseconds) { milliseconds in
       if roundsUntilLoss == 0, kinds.contains(.permanentCrash), !victims.isEmpty { planPermanentCrash() }
       roundsUntilLoss -= 1
       try work(milliseconds)

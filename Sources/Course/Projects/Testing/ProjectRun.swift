@@ -25,7 +25,7 @@ struct ProjectRun {
     trial.observe = { [definition, nodes = trial.nodes] in try definition.checkInvariants($1, among: nodes) }
     try trial.start()
     let faults = ProjectFaults(trial, plan)
-    try faults.run(work: clients.work)
+    try faults.run(rounds: plan.rounds, work: clients.work)
     try clients.checkHistory()
     try trial.always {
       try faults.end()

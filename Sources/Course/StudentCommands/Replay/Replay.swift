@@ -176,6 +176,7 @@ package struct Replay {
     var story = FailureStory(
       scenario: failure.scenario.id, outcome: result.outcome, message: result.message ?? "")
     story.picture = picture
+    story.isAuthorsMistake = result.isAuthorsMistake
     story.parting = result.parting
     story.size = RunSize(result, failure.alterations, nodes: failure.nodeCount)
     story.failure = failure.number

@@ -7,9 +7,10 @@ import TestReports
 /// What to do next.
 enum Advice {
   /// What follows a run of a week. `isWholeWeek` says that the student named no stage.
-  static func next(after report: RunReport, _ agenda: Agenda, isWholeWeek: Bool, explained: FailureStory?)
-    -> Text
-  {
+  static func next(
+    after report: RunReport, _ agenda: Agenda, isWholeWeek: Bool, explained: FailureStory?,
+    hasHints: (Stage) -> Bool
+  ) -> Text {
     guard let main = report.mainFailure(explained: explained) else { return afterPass(report, agenda) }
     // A run of the whole week also reaches stages whose turn has not come.
     if isWholeWeek, agenda.followsSettings, !agenda.isLeftOut(report.week),
@@ -19,10 +20,12 @@ enum Advice {
     {
       return afterPass(report, agenda)
     }
-    return afterFailure(main, in: report)
+    return afterFailure(main, in: report, hasHints: hasHints)
   }
 
-  private static func afterFailure(_ main: ScenarioReport, in report: RunReport) -> Text {
+  private static func afterFailure(_ main: ScenarioReport, in report: RunReport, hasHints: (Stage) -> Bool)
+    -> Text
+  {
     let failure = main.result
     let failing = report.stages.map(\.result.stage).first {
       $0.scenarios.contains { $0.id == failure.scenario.id }
@@ -30,6 +33,7 @@ enum Advice {
     // Without a number, `lab replay` takes the failure that was found first.
     let number = main.failure == report.failures.compactMap(\.failure).min() ? nil : main.failure
     let stage = failing?.id ?? failure.scenario.id
+    let lacksHints = failing.map(hasHints) == false
     return switch failure.outcome {
     case .notImplemented: "Next: write it, then type: lab test"
     case .incomplete:
@@ -39,6 +43,10 @@ enum Advice {
     case .labError: "This is an error in lab, not in your code. Type: lab doctor"
     case .notExercised where failure.scenario.pool != nil && failure.seedsRun > 0:
       "Next: lab test \(failure.scenario.id), with all its seeds."
+    case .notExercised where failure.idleSeed != nil && lacksHints:
+      "Next: lab replay --step shows a run in which the situation never arose."
+    case .notExercised where lacksHints:
+      "Next: lab test, because another scenario may show why the situation never arose."
     case .notExercised where failure.idleSeed != nil:
       """
       Next: lab replay --step shows a run in which the situation never arose; lab hint \(stage) gives a \
@@ -55,6 +63,9 @@ enum Advice {
       failing?.chart == nil
         ? "Next: lab hint \(stage) gives a hint."
         : "Next: lab chart \(stage) draws one of the runs; lab hint \(stage) gives a hint."
+    case _ where lacksHints:
+      number.map { "Next: lab replay \($0) shows the failing run." }
+        ?? "Next: lab replay shows the failing run."
     default:
       number.map { "Next: lab replay \($0) shows the failing run; lab hint \(stage) gives a hint." }
         ?? "Next: lab replay shows the failing run; lab hint \(stage) gives a hint."
@@ -67,7 +78,7 @@ enum Advice {
       return "Next: lab test --for 10m searches for rare bugs."
     }
     if [.notImplemented, .incomplete, .labError].contains(main.result.outcome) {
-      return afterFailure(main, in: report)
+      return afterFailure(main, in: report) { _ in false }
     }
     guard let number = main.failure, main.result.outcome != .notExercised else {
       return "Next: lab read projects explains workloads and scenarios."

@@ -167,8 +167,11 @@ package struct TestRun {
     }
     guard suite.kind != .project else { return Advice.next(afterProject: report, explained: story) }
     let agenda = try currentAgenda()
+    let handout = try Handout(suite, course.language)
     return try report.mainFailure(explained: story).flatMap { try stepAdvice(on: $0.result, agenda) }
-      ?? Advice.next(after: report, agenda, isWholeWeek: names.isEmpty && !runsAll, explained: story)
+      ?? Advice.next(after: report, agenda, isWholeWeek: names.isEmpty && !runsAll, explained: story) {
+        suite.exercise == nil || !handout.hints($0).isEmpty || !handout.stepHints($0).isEmpty
+      }
   }
 
   /// The agenda with all results so far.

@@ -28,12 +28,16 @@ extension Verifier {
 
   /// The correct programs besides the reference solution: its variants, and the other designs.
   func variants(of suite: Suite, allowingNone: Bool = false) throws -> [CourseProgram] {
-    let all = try designs(of: suite).flatMap { design in
+    let all = try allVariants(of: suite)
+    if all.isEmpty, allowingNone { return [] }
+    return try select(all, named: \.name, kind: "variant", suite)
+  }
+
+  func allVariants(of suite: Suite) throws -> [CourseProgram] {
+    try designs(of: suite).flatMap { design in
       guard design.isReference else { return [CourseProgram(design: design)] }
       return try allPatches("Variants", suite).map { CourseProgram(design: design, patch: $0) }
     }
-    if all.isEmpty, allowingNone { return [] }
-    return try select(all, named: \.name, kind: "variant", suite)
   }
 
   /// The selected patches of the reference solution in a folder of `Tests`.

@@ -14,7 +14,8 @@ extension Verifier {
 
   /// Checks that no shortcut in these languages keeps more points than it states.
   package func verifyShortcuts(
-    _ suite: Suite, in languages: [any ProgrammingLanguage], _ base: UInt64, allowingNone: Bool = false
+    _ suite: Suite, in languages: [any ProgrammingLanguage], _ base: UInt64, allowingNone: Bool = false,
+    scenarioEnded: (ScenarioResult) -> Void = { _ in }
   ) throws {
     let repository = try SolutionCourse.repository()
     let all = try languages.map(suite.written).flatMap { suite in
@@ -30,6 +31,7 @@ extension Verifier {
         let runner = SuiteRunner(program: try WeekBuild(suite, in: course).build(), baseSeed: base)
         return try limits[program, default: []].map { (limit: $0, results: try run(against: $0, runner)) }
       } tell: { program, stages in
+        stages.flatMap(\.results).forEach(scenarioEnded)
         for (limit, results) in stages where !report(program.name, limit, results) { isOverLimit = true }
       }
     }
@@ -49,7 +51,7 @@ extension Verifier {
       }
     }
     if let error = results().first(where: { $0.outcome == .labError }) {
-      throw LabError(translatable: Self.failure(error))
+      throw Self.error(Self.failure(error), endingWith: error)
     }
     return results()
   }

@@ -65,7 +65,7 @@ package struct GradebookScreen {
       if waiting + errors > 0 {
         let words = [
           waiting > 0 ? "\(waiting) to be graded" : nil,
-          errors > 0 ? "\(errors) ended with an error in lab" : nil,
+          errors > 0 ? "\(errors) ended with an error in the grader or the checks" : nil,
         ].compactMap { $0 }
         let areSent = grades.rows.map { $0.grade(in: item) }.filter {
           [.waiting, .labError].contains($0.state)

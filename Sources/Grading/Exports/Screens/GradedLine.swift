@@ -11,10 +11,14 @@ package struct GradedLine {
   /// - Parameters:
   ///   - trouble: What went wrong, in words.
   ///   - grade: What exports will hold. It is shown if it differs from the points for the code.
-  package init(_ student: String, _ attempt: FinishedAttempt?, _ trouble: String?, grade: Grade?) {
+  ///   - isExercise: Whether an error may also come from an author's checks.
+  package init(
+    _ student: String, _ attempt: FinishedAttempt?, _ trouble: String?, grade: Grade?, isExercise: Bool
+  ) {
     let name = Screen.pad(verbatim: Screen.harmless(student), 16)
     guard let attempt, trouble == nil else {
-      text = "\(name) \(Screen.paint(verbatim: "error in lab", .red)), \(trouble ?? "it has no result")"
+      let state = isExercise ? "not graded" : "error in lab"
+      text = "\(name) \(Screen.paint(verbatim: state, .red)), \(trouble ?? "it has no result")"
       return
     }
     let most = attempt.attempt.stages.filter { !$0.isBonus }.reduce(0) { $0 + $1.maxPoints }

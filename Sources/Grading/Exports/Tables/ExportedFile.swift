@@ -40,7 +40,8 @@ extension ClassGrades {
       }
       let reasons: [(Grade.State, String)] = [
         (.held, "held (see lab gradebook held)"), (.waiting, "not graded yet"),
-        (.labError, "not graded because of an error in lab"), (.notSubmitted, "no submission counts yet"),
+        (.labError, "not graded because of an error in the grader or the checks"),
+        (.notSubmitted, "no submission counts yet"),
       ]
       for (state, reason) in reasons {
         let students = unknown.filter { $0.cells[index].state == state }.map(\.student.id)

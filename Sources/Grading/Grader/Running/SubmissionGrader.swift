@@ -121,7 +121,8 @@ public struct SubmissionGrader {
     }
     let results = stages.flatMap(\.scenarios)
     let errors = results.filter { $0.outcome == .labError }.map {
-      "\($0.scenario.id): \($0.message?.english ?? "no message")"
+      let cause = $0.isAuthorsMistake ? "\($0.outcomeText.english): " : ""
+      return "\($0.scenario.id): \(cause)\($0.message?.english ?? "no message")"
     }
     let compared = stages.filter { errors.isEmpty && $0.scenarios.contains { $0.outcome == .passed } }
     // Without the secret, because nodes that are given other random numbers do other things.

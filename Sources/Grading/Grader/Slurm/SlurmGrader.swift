@@ -146,7 +146,7 @@ package struct SlurmGrader {
         end(input, trouble: nil)
       } else {
         try shared.removeResult(of: input)
-        fail(input, "its result was damaged, or an error in lab")
+        fail(input, "its result was damaged, or grading ended with an error")
       }
     }
     if !endings.isEmpty { try ended(endings) }

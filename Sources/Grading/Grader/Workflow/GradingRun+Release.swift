@@ -156,7 +156,7 @@ extension GradingRun {
       progress.erase()
       for student in waiting[attempt]?.students.sorted() ?? [] {
         let words: Text? = count.map { "\($0) failing \($0 == 1 ? "run" : "runs")" }
-        let error: Text = "\(Screen.paint("error in lab", .red)), \(trouble ?? "the runs were not generated")"
+        let error: Text = "\(Screen.paint("error", .red)), \(trouble ?? "the runs were not generated")"
         Screen.say("\(Screen.pad(verbatim: student, 16)) \(words ?? error)")
       }
     }

@@ -20,6 +20,7 @@ extension GradingRun {
     let submissions = Dictionary(grouping: intake.received, by: \.digest)
     var running = options.printsJSON ? nil : try RunningGrades(of: item, under: terms, in: open)
     var troubles = 0
+    let isExercise = terms.suite.exercise != nil
     func report(_ endings: [SlurmGrader.Ending]) throws {
       progress.erase()
       for (digest, trouble) in endings {
@@ -31,7 +32,8 @@ extension GradingRun {
         let students = submissions[digest]?.map(\.student) ?? []
         guard let grades = try running?.grades(of: students) else { continue }
         for student in students {
-          Screen.say(verbatim: GradedLine(student, attempt, trouble, grade: grades[student]).text)
+          let line = GradedLine(student, attempt, trouble, grade: grades[student], isExercise: isExercise)
+          Screen.say(verbatim: line.text)
         }
       }
     }
@@ -46,8 +48,9 @@ extension GradingRun {
     }
     guard troubles == 0 else {
       progress.erase()
+      let cause = isExercise ? "the errors above" : "errors in lab"
       Screen.complain(
-        "\(troubles.counted("submission")) could not be graded because of errors in lab. Run the "
+        "\(troubles.counted("submission")) could not be graded because of \(cause). Run the "
           + "same command again to retry")
       throw Failure.errorsInLab
     }

@@ -28,6 +28,11 @@ public enum Outcome: String, Sendable, Codable, CaseIterable {
     }
   }
 
+  /// The same, except that an error in an exercise's own files is not attributed to `lab`.
+  package func text(isAuthorsMistake: Bool) -> Text {
+    self == .labError && isAuthorsMistake ? "mistake in the exercise" : words
+  }
+
   /// What `lab` exits with when a run ends like this.
   public var exitCode: Int32 {
     switch self {

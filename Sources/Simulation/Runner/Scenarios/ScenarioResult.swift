@@ -22,6 +22,12 @@ public struct ScenarioResult: Sendable {
   }
   /// The line of the student's code that trapped in the failing seed, if it is known.
   package var trapLocation: String?
+  /// Whether the outcome `labError` comes from an exercise's own files.
+  package var isAuthorsMistake: Bool = false
+  /// The outcome, for a person.
+  package var outcomeText: Text { outcome.text(isAuthorsMistake: isAuthorsMistake) }
+  /// What the seeds have counted and noted.
+  package var tally = Tally()
   public var virtualMilliseconds = 0
   public var wallMilliseconds = 0
   public var calls = 0

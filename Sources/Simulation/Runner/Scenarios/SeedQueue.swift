@@ -24,7 +24,6 @@ package final class SeedQueue: @unchecked Sendable {
   private var isDecided = false
   private var waiting: [Int: Ended] = [:]
   private var sum: ScenarioResult
-  private var tally = Tally()
   private var firstInconclusive: Ended?
   private var inconclusive = 0
   private var sampledRestarts: Int = 0
@@ -76,7 +75,7 @@ package final class SeedQueue: @unchecked Sendable {
     sum.calls += result.calls
     sum.hasPrinted = sum.hasPrinted || result.hasPrinted
     if !result.measurements.isEmpty { sum.measurements = (sum.measurements + result.measurements).worst }
-    tally.merge(result.tally)
+    sum.tally.merge(result.tally)
     if let coverage = result.coverage { sum.coverage.merge(coverage) }
     processorSeconds += result.processorSeconds
     switch result.outcome {
@@ -98,6 +97,7 @@ package final class SeedQueue: @unchecked Sendable {
         (sum.failingSeed, sum.failingDigest, sum.nodeCount) = (ended.seed, result.digest, ended.nodes)
         (sum.failingEvents, sum.hasRandomFaults) = (result.eventsSeen, result.hasRandomFaults)
         sum.hasFaults = result.eventsSinceFault > 0
+        sum.isAuthorsMistake = result.isAuthorsMistake
       }
     }
     isDecided = isHopeless || isOverBudget || sum.failingSeed != nil && !keepsGoing
@@ -128,7 +128,7 @@ package final class SeedQueue: @unchecked Sendable {
           time that your code may use per scenario.
           """
       } else if let pool = scenario.pool {
-        summary.judgeTogether([tally], seeds: summary.seedsRun, by: pool)
+        summary.judgeTogether([sum.tally], seeds: summary.seedsRun, by: pool)
       }
       return summary
     }

@@ -77,6 +77,7 @@ package struct SeedSearch {
         (result.outcome, result.message, result.failingSeed) = (run.outcome, run.message, seed)
         (result.seedsFailed, result.pooled) = (1, nil)
         (result.violation, result.trapLocation) = (run.violation, run.trapLocation)
+        result.isAuthorsMistake = run.isAuthorsMistake
         break
       }
       if needsConfirmation {

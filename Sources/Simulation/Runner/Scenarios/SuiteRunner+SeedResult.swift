@@ -71,6 +71,8 @@ extension SuiteRunner {
     var trapLocation: String?
     /// False if the program ended in a project's workload or checks.
     public var endedInHandler: Bool = true
+    /// Whether the outcome `labError` comes from an exercise's own files.
+    package var isAuthorsMistake: Bool = false
     /// What the run exercised, if it passed and the runner keeps that.
     public var coverage: Coverage?
 

@@ -279,7 +279,9 @@ public struct SuiteRunner: Sendable {
       return result(.exited, "the program sent an invalid trace: \(error)")
     } catch {
       pool.discard()
-      return result(.labError, Text(describing: error))
+      var ended = result(.labError, Text(describing: error))
+      ended.isAuthorsMistake = (error as? LabError)?.isAuthorsMistake == true
+      return ended
     }
   }
 }

@@ -14,6 +14,16 @@ extension Trial {
     if handOverState.isPerforming { handOverState.driver = driver }
   }
 
+  /// Hands over now, in a run that starts its own nemesis next. That aims its first faults at the nodes.
+  package func beginHandOver(involving nodes: [Int]) throws {
+    try begin(HandOver(nodes: nodes, waitMilliseconds: 0))
+  }
+
+  private func begin(_ handOver: HandOver) throws {
+    try endScript()
+    handOverState.handOver = handOver
+  }
+
   /// Runs a script, then the driver's part if the script hands over, and then the audit.
   func perform(_ script: (Trial) throws -> Void) throws {
     handOverState.isPerforming = true
@@ -25,8 +35,7 @@ extension Trial {
       try script(self)
       try handOverIfPlanned()
     } catch let handOver as HandOver {
-      try endScript()
-      handOverState.handOver = handOver
+      try begin(handOver)
       try handOverState.driver?.takeOver()
     }
     guard !hasEndedProgram else { return }

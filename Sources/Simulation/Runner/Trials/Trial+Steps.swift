@@ -84,6 +84,14 @@ extension Trial {
     return 0
   }
 
+  /// Like `waiting`, for a wait on whose length no check depends. Shrinking may shorten it even within `always`.
+  package func waitingAnyLength(_ milliseconds: Int) -> Int {
+    let before = shrinking.isKeepingEverything
+    shrinking.isKeepingEverything = false
+    defer { shrinking.isKeepingEverything = before }
+    return waiting(milliseconds)
+  }
+
   /// How long the scenario's next step waits: a smaller run may wait a shorter time than the scenario wants.
   public func waiting(_ milliseconds: Int) -> Int {
     guard takes(.wait) else { return 0 }

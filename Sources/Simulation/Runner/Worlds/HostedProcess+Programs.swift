@@ -6,8 +6,13 @@ extension HostedProcess {
   func requireProgram(of scenario: Scenario) throws(LabError) {
     guard let name = ExerciseProgram(id: scenario.program)?.name, !programs.contains(name) else { return }
     throw LabError(
-      translatable:
+      authorsMistake:
         "the starter's entry point has no program \"\(name)\". In Python, PROGRAMS must be one literal dict with all programs."
     )
   }
+}
+
+extension SuiteRunner {
+  /// The names of the programs in the entry point. It is empty if the process does not start.
+  package func programNames() -> [String] { (try? makePool().processes(1).first?.programs) ?? [] }
 }

@@ -9,6 +9,8 @@ extension Nemesis {
     package var maxDelayMilliseconds: Int = 1_200
     /// The longest outage; 0 for none.
     package var maxOutageSeconds: Int = 120
+    /// Whether every extended seed has an outage of that length, as a scenario with few such seeds needs.
+    package var alwaysHasLongestOutage: Bool = false
     /// The nodes of which one may crash and never restart. The stage must be able to progress without it.
     package var expendable: [Int] = []
     /// Lets the quiet part of an outage pass; nil to just advance the time.
@@ -25,7 +27,7 @@ extension Nemesis {
   /// Injects the lasting faults that this seed has. `run` does that once, in a random round.
   package func injectLastingFaults(work: Work) throws {
     guard trial.isExtended, trial.faultScript.isEmpty else { return }
-    if lasting.maxOutageSeconds > 0, swarm.hasLongOutage {
+    if lasting.maxOutageSeconds > 0, swarm.hasLongOutage || lasting.alwaysHasLongestOutage {
       try holdOutage(work: work)
     } else if lasting.maxDelayMilliseconds > 0, disturbsNetwork {
       try slowDown(work: work)
@@ -65,17 +67,19 @@ extension Nemesis {
   private func holdOutage(work: Work) throws {
     try repairAll(work: work)
     let victim = nextVictim()
+    let canIsolate = disturbsNetwork && targets.allowsPartitions
     if crashesNodes, targets.restartable.contains(victim),
-      !disturbsNetwork || trial.choices.chance(partsPerMillion: 500_000)
+      !canIsolate || trial.choices.chance(partsPerMillion: 500_000)
     {
       trial.crash(victim)
-    } else if disturbsNetwork {
+    } else if canIsolate {
       isolate(victim)
     }
     try trial.pass(milliseconds: 1)
     try work(Self.workMilliseconds)
     // Heartbeats cost processor time, so most outages are well below the limit.
-    let length = lasting.maxOutageSeconds * 1_000 / trial.choices.element(of: [1, 3, 6, 12])
+    let divisor = lasting.alwaysHasLongestOutage ? 1 : trial.choices.element(of: [1, 3, 6, 12])
+    let length = lasting.maxOutageSeconds * 1_000 / divisor
     try hold(milliseconds: length, work: work)
     trial.note(situation: "long-outage")
     try work(Self.workMilliseconds)

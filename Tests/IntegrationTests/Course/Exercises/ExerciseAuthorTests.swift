@@ -13,8 +13,9 @@ struct ExerciseAuthorTests {
     ] {
       try exercise.write("\u{FEFF}" + exercise.read(path).replacing("\n", with: "\r\n"), to: path)
     }
-    let said = try exercise.run(verify)
+    let said = try exercise.run("lab verify ids --seed 1")
     #expect(said.contains("ids in Swift") && said.contains("replies-first fails IA.crashes"))
+    #expect(said.contains("ids is sound") && !said.contains("! "), "\(said)")
     #expect(said.contains("counts-in-memory keeps at most 4 of 12 in IA"))
     #expect(try exercise.run("lab new ids --exercise", status: 64).contains("nothing was written"))
     for name in ["week1", "gossip", "queue", "My_Topic"] {
@@ -43,7 +44,7 @@ struct ExerciseAuthorTests {
   }
 
   @Test(arguments: [
-    ("minutes=20)", "minutes=20", "checks.py:8: SyntaxError"),
+    ("minutes=20)", "minutes=20", "checks.py:9: SyntaxError"),
     ("[\"crash\"]", "[\"crush\"]", "but got 'crush'"),
     ("points=4", "points=0.5", "points must be a whole number"),
     ("\"Ids are unique\"", "\"Ids are unique\", only=['IB']", "has no scenario IB"),
@@ -124,7 +125,9 @@ struct ExerciseAuthorTests {
       "Server}", with: "Server}\nPROGRAMS['batch'] = Server", in: "starter/python/src/programs.py")
     try exercise.replace("program(\"server\"", with: "program(\"batch\"")
     try exercise.solve(in: "work/ana")
-    #expect(try exercise.run(verify, status: 70).contains("PROGRAMS must be one literal"))
+    #expect(
+      try exercise.run(verify, status: 64).contains(
+        /checks.py:11: \S+programs.py has no program "batch".*PROGRAMS must be one literal/))
     #expect(
       try exercise.run("lab grade work --week ids --unsandboxed", status: 64).contains(
         "PROGRAMS must be one literal"))

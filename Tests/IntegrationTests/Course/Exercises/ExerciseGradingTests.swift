@@ -43,7 +43,8 @@ struct ExerciseGradingTests {
     try exercise.solve(in: "work/ana", adding: small)
     try exercise.solve(in: "work/ben", adding: "self.count += 10**6")
     try exercise.replace("issued = event.reply.id", with: "issued = event.reply.id; assert issued < 10**6")
-    #expect(try exercise.run(grade, status: 70).contains("checks.py:25"))
+    let said = try exercise.run(grade, status: 70)
+    #expect(said.contains("mistake in the exercise: exercises/ids/checks.py:28") && !said.contains("in lab"))
     #expect(try exercise.grades() == ["ana": "8.33", "ben": "labError"])
     let book = try Gradebook(reading: exercise.term.path("gradebook.sqlite"))
     let digest = try #require(book.submissions(week: "ids", student: "ana").first).digest

@@ -13,7 +13,7 @@ struct ExerciseStudentTests {
 
   @Test func `A failure is shrunk, explained, translated and replayed`() throws {
     try exercise.solve(in: "try/ids", adding: "self.count = 0")
-    let screen = try exercise.run(test, status: 1)
+    let screen = try exercise.run("cd try && lab test IA.partitions", status: 1)
     #expect(screen.contains("No two replies have the same id.") && screen.contains("Issued(id="))
     #expect(screen.ranges(of: "NextId()").count == 2, "\(screen)")
     try exercise.write("msgid \"Ids are unique\"\nmsgstr \"고유한 id\"\n", to: "Messages/ko.po")
@@ -53,10 +53,10 @@ struct ExerciseStudentTests {
   }
 
   @Test(arguments: [
-    ("issued = event.reply.id", "issued = event.reply.number", "checks.py:25: AttributeError"),
-    ("issued = event.reply.id", "assert False", "checks.py:25: AssertionError"),
-    ("issued = event.reply.id", "run.wait(1)", "checks.py:25: RuntimeError: only a script"),
-    ("issued = event.reply.id", "return None", "checks.py:20: TypeError"),
+    ("issued = event.reply.id", "issued = event.reply.number", "checks.py:28: AttributeError"),
+    ("issued = event.reply.id", "assert False", "checks.py:28: AssertionError"),
+    ("issued = event.reply.id", "run.wait(1)", "checks.py:28: RuntimeError: only a script"),
+    ("issued = event.reply.id", "return None", "checks.py:23: TypeError"),
     ("run.cut(run.members, run.members)", "while True: run.wait(0)", "Give this loop a deadline"),
   ])
   func `An exception in a check is the author's`(old: String, new: String, message: String) throws {
@@ -64,6 +64,7 @@ struct ExerciseStudentTests {
     try exercise.replace(old, with: new)
     let said = try exercise.run(test + " --seeds 1", status: 70)
     #expect(said.contains(message) && said.contains("costs no points"))
+    #expect(said.contains("mistake in the exercise") && !said.contains("error in lab"))
   }
 
   @Test func `A provided node carries the student's values, and accepts only the contract's messages`() throws

@@ -1,0 +1,40 @@
+"""Finds a global variable in which an author's code keeps data from one run to the next."""
+
+import ast
+import sys
+from collections.abc import Sized
+from typing import TypeAlias
+
+_MODULES = ("checks", "private_checks", "provided")
+
+# By module and name, the identity and size of each value.
+Snapshot: TypeAlias = dict[tuple[str, str], tuple[int, int]]
+
+
+def _size(value: object) -> int:
+    return len(value) if isinstance(value, Sized) and not isinstance(value, type) else 0
+
+
+def snapshot() -> Snapshot:
+    return {
+        (module, name): (id(value), _size(value))
+        for module in _MODULES
+        for name, value in vars(sys.modules[module]).items()
+        if not name.startswith("__")
+    }
+
+
+def changed(before: Snapshot, sources: dict[str, str]) -> tuple[str, str] | None:
+    """The name of a variable that has changed, and the file and line of its first assignment."""
+    for (module, name), state in snapshot().items():
+        if before.get((module, name)) == state:
+            continue
+        path = f"{module}.py"
+        lines = [
+            node.lineno
+            for node in ast.walk(ast.parse(sources[path]))
+            if isinstance(node, ast.Name) and node.id == name and isinstance(node.ctx, ast.Store)
+        ]
+        if lines:
+            return name, f"{path}:{min(lines)}"
+    return None

@@ -1,0 +1,56 @@
+import Builds
+import CourseFolder
+import Curriculum
+import Foundation
+import Languages
+import Platform
+import Projects
+
+/// The warnings about an exercise that follow from its files alone.
+struct ExerciseWeaknesses {
+  private let suite: Suite
+  private let exercise: ExerciseFolder
+  private let repository: URL
+
+  init(of suite: Suite, _ exercise: ExerciseFolder) throws {
+    self.suite = suite
+    self.exercise = exercise
+    repository = try SolutionCourse.repository()
+  }
+
+  func warnings(_ outline: ExerciseOutline) throws -> [String] {
+    let outages =
+      "no crash or partition lasts longer than a few seconds, so code that gives up after a timeout passes. "
+      + "In \(exercise.shownPath)/\(CheckProgram.mainFile), add outage_ms=120_000 to Exercise(...)."
+    return try stagesWithoutShortcut() + (outline.lacksOutages ? [outages] : []) + staleHints()
+  }
+
+  private func stagesWithoutShortcut() throws -> [String] {
+    let limits = try suite.languages.flatMap { try Shortcut.all(of: suite.written(in: $0), in: repository) }
+      .flatMap(\.limits)
+    return suite.stages.compactMap { stage in
+      let points = limits.filter { $0.stage.id == stage.id }.map(\.points)
+      guard let most = points.max() else {
+        return "\(stage.id) has no shortcut, so a program that skips its subject may get all its points."
+      }
+      return 2 * most > stage.maxPoints ? "a shortcut may keep more than half of \(stage.id)'s points." : nil
+    }
+  }
+
+  private func staleHints() throws -> [String] {
+    let folder = exercise.url.appendingPathComponent("Hints")
+    let inherited = try ExerciseTemplate.hints(unsuitedTo: suite, in: repository)
+    return try ((try? SourceFiles.all(in: folder)) ?? []).filter { $0.hasSuffix(".md") }.compactMap { name in
+      let path = "\(exercise.shownPath)/Hints/\(name)"
+      let stage = String(name.prefix { $0 != "." }).replacing(/-steps$/, with: "")
+      guard suite.stages.contains(where: { $0.id == stage }) else {
+        return "\(path) is handed out, but there is no stage \(stage). Rename or delete it."
+      }
+      let lines = try DecodedText.withUnixLineEnds(of: folder.appendingPathComponent(name))
+        .components(separatedBy: "\n")
+      return lines.firstIndex(where: inherited.contains).map {
+        "\(path):\($0 + 1): this is still the template's hint on unique ids. Rewrite or delete it."
+      }
+    }
+  }
+}
