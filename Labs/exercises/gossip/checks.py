@@ -17,14 +17,10 @@ broadcast = exercise.program("broadcast", BroadcastNode)
 counter = exercise.program("counter", CounterNode)
 
 PATIENCE_MS = 20_000
+OUTAGE_MS = 120_000
 # A screen can find so long a number in any of the student's data.
 FIRST_VALUE = 100_000
 NETWORK: list[Fault] = ["partition", "loss", "duplication", "delay"]
-
-
-def rotated(run: Run) -> list[NodeId]:
-    start = run.randint(0, len(run.members) - 1)
-    return run.members[start:] + run.members[:start]
 
 
 @broadcast.goal("Requests are answered at once")
@@ -32,7 +28,7 @@ def rotated(run: Run) -> list[NodeId]:
 def answers_at_once(run: Run) -> bool:
     """A node replies within 100 ms, even if it can reach no other node."""
     # A crash may take a reply with it.
-    for each in run.operations if run.scenario != "GC.crashes" else ():
+    for each in run.operations if run.scenario not in ("GC.crashes", "GC.relay") else ():
         if (each.replied_ms or run.now_ms) - each.sent_ms > 100:
             message = "{0} did not answer {1} within 100 ms."
             return run.violation(message, each.node, each.request, events=[each])
@@ -79,11 +75,15 @@ def all_deliver(run: Run, nodes: Iterable[NodeId], within_ms: int) -> bool:
 @broadcast.script("Values outlive their sender", only=["GA.relay"])
 def relays_values(run: Run) -> bool:
     """A value reaches a node within 20 s of being connected to any node that has delivered it."""
-    source, relay, *others = rotated(run)
+    source, relay, *others = run.shuffled(run.members)
     run.cut([source, relay], others)
     run.call(source, Broadcast(FIRST_VALUE), within_ms=100)
     all_deliver(run, [source, relay], PATIENCE_MS)
-    run.wait(run.choice([0, 0, 500, 10_000]))
+    # No acknowledgement of this value returns, so it may be repeated for as long as the wait lasts.
+    run.cut(source, relay, one_way=True)
+    run.call(relay, Broadcast(FIRST_VALUE - 2), within_ms=100)
+    run.wait_varied()
+    run.hand_over(relay)
     run.heal()
     run.cut(source, run.members)
     return all_deliver(run, others, PATIENCE_MS)
@@ -118,20 +118,47 @@ def delivers_everywhere(run: Run) -> bool:
     return all_deliver(run, run.members, PATIENCE_MS)
 
 
+@broadcast.goal("Similar sets are merged", only=["GA.faults", "GA.relay"])
+def similar_sets_are_merged(run: Run) -> bool:
+    """Values spread within 20 s, even if all nodes have equally many, with equal sums."""
+    if run.randint(0, 3):
+        return True
+    lowest = run.choice([0, 2 * FIRST_VALUE])
+    highest = lowest + 2 * len(run.members) - 1
+    run.cut(run.members, run.members)
+    for index, node in enumerate(run.shuffled(run.members)):
+        for value in run.shuffled([lowest + index, highest - index]):
+            run.call(node, Broadcast(value), within_ms=100)
+    run.heal()
+    return all_deliver(run, run.members, PATIENCE_MS)
+
+
+def count_messages(run: Run, ms: int) -> int:
+    before = run.message_count
+    run.wait(ms)
+    return run.message_count - before
+
+
+def has_no_burst(run: Run, node: NodeId) -> bool:
+    if (count := count_messages(run, 25)) > 6:
+        message = "{0} sent {1} messages within 25 ms, and has {2} peers."
+        return run.violation(message, node, count, len(run.members) - 1, nodes=[node])
+    return True
+
+
 @broadcast.goal("A round has few peers", only=["GB"])
 def round_has_few_peers(run: Run) -> bool:
     """A node gossips with few peers at a time: it sends at most 6 messages in any 25 ms."""
     # With the others stopped, every message is its own, and none is an answer.
-    node, *others = rotated(run)
+    node, *others = run.shuffled(run.members)
     for other in others:
         run.crash(other)
     run.wait(50)
     run.send(node, Broadcast(FIRST_VALUE - 1))
-    for _ in range(200):
-        if (count := len(run.message_sizes(25))) > 6:
-            message = "{0} sent {1} messages within 25 ms, and has {2} peers."
-            return run.violation(message, node, count, len(others), nodes=[node])
-    return True
+    # Long steps are cheaper, and suffice until one of them has too many messages.
+    if has_no_burst(run, node) and all(count_messages(run, 250) <= 6 for _ in range(20)):
+        return True
+    return all(has_no_burst(run, node) for _ in range(200))
 
 
 @counter.workload
@@ -139,7 +166,7 @@ def next_change(run: Run, client: Client) -> Add | Read | None:
     if not run.is_up(client.node):
         return None
     sign = 1 if run.scenario == "GC.grow" else client.choice([1, -1])
-    return Read() if client.randint(0, 3) == 0 else Add(sign * client.randint(1, 99))
+    return Read() if client.randint(0, 3) == 0 else Add(sign * client.value(1, 99))
 
 
 def additions(run: Run) -> list[Operation]:
@@ -208,14 +235,40 @@ def converge(run: Run, nodes: list[NodeId]) -> bool:
         pause *= 3
 
 
+@counter.script("Equal amounts all count", only=["GC.relay"])
+def equal_amounts_all_count(run: Run) -> bool:
+    """If each node adds the same amounts alone, all read the sum within 20 s of meeting again."""
+    amount = run.choice([1, 5, 1000])
+    amounts = run.choice([[amount], [amount], [-amount], [amount, amount], [2 * amount, -amount]])
+    run.cut(run.members, run.members)
+    for node in run.members:
+        for each in amounts:
+            run.call(node, Add(each), within_ms=100)
+    run.wait_varied()
+    run.heal()
+    return converge(run, run.members)
+
+
+@counter.script("Additions outlive crashes", only=["GC.crashes"])
+def additions_survive(run: Run) -> bool:
+    """An accepted addition counts, even if its node crashes between two effects of a handler."""
+    node = run.choice(run.members)
+    for _ in range(run.randint(0, 2)):
+        run.crash_in_writes(node, run.randint(0, 1))
+        run.try_call(node, Add(run.value(1, 99)), within_ms=run.choice([1, 100]))
+        run.try_call(node, Read(), within_ms=10)
+    return True
+
+
 @counter.script("Counts outlive crashes", only=["GC.relay"])
 def counts_survive(run: Run) -> bool:
     """What a node has counted in a read survives a crash, and spreads without its sender."""
-    source, relay, *others = rotated(run)
+    source, relay, *others = run.shuffled(run.members)
     run.cut([source, relay], others)
     run.call(source, Add(run.choice([70, -70])), within_ms=100)
     converge(run, [source, relay])
     run.crash(source)
+    run.hand_over(relay)
     run.restart(relay)
     run.heal()
     return converge(run, [relay, *others])
@@ -235,7 +288,7 @@ def newer_counts_are_passed_on(run: Run) -> bool:
     if len(run.members) < 3 or not senders or run.randint(0, 2):
         return True
     source = run.choice(senders)
-    relay, *others = [node for node in rotated(run) if node != source]
+    relay, *others = [node for node in run.shuffled(run.members) if node != source]
     run.cut(source, others)
     amount = 30 if run.scenario == "GC.grow" else run.choice([30, -30])
     run.call(source, Add(amount), within_ms=100)
@@ -246,14 +299,16 @@ def newer_counts_are_passed_on(run: Run) -> bool:
 
 # The goals wait by themselves, and only for as long as they must.
 RANDOM: dict[str, Any] = {"nodes": [2, 3, 5], "rounds": 4, "recovery_ms": 101}
-SCRIPTED: dict[str, Any] = {"clients": 0, "rounds": 1, "recovery_ms": 1}
+SCRIPTED: dict[str, Any] = {"clients": 0, "rounds": 0, "recovery_ms": 1}
+RELAY: dict[str, Any] = {"seeds": 20, "rounds": 0, "recovery_ms": 1, "outage_ms": OUTAGE_MS}
+CRASHES: list[Fault] = ["crash", *NETWORK]
 
 broadcast.scenario("GA.calm", "no faults", points=2, seeds=20, **RANDOM)
 broadcast.scenario(
     "GA.faults", "loss, duplicates and partitions", points=3, faults=NETWORK, seeds=60, **RANDOM
 )
 broadcast.scenario(
-    "GA.relay", "the sender is cut off", points=5, nodes=[3, 4], seeds=20, **SCRIPTED
+    "GA.relay", "the sender is cut off", points=5, nodes=[3, 4], faults=NETWORK, **RELAY
 )
 broadcast.scenario("GB.burst", "150 broadcasts", points=5, nodes=12, seeds=3, **SCRIPTED)
 broadcast.scenario(
@@ -261,5 +316,5 @@ broadcast.scenario(
 )
 counter.scenario("GC.grow", "positive amounts", points=2, faults=NETWORK, seeds=20, **RANDOM)
 counter.scenario("GC.signed", "negative amounts too", points=3, faults=NETWORK, seeds=30, **RANDOM)
-counter.scenario("GC.crashes", "nodes crash", points=3, faults=["crash", *NETWORK], **RANDOM)
-counter.scenario("GC.relay", "the sender stays down", points=2, seeds=20, **SCRIPTED)
+counter.scenario("GC.crashes", "nodes crash", points=3, faults=CRASHES, **RANDOM)
+counter.scenario("GC.relay", "the sender stays down", points=2, faults=CRASHES, **RELAY)

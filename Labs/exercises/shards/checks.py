@@ -1,6 +1,6 @@
 """The checks of shards."""
 
-from typing import Any
+from typing import Any, NamedTuple
 
 from labchecks import Client, Event, Exercise, Operation, Run, history
 from labkit import NodeId
@@ -36,13 +36,42 @@ store = exercise.program(
 
 PATIENCE_MS = 20_000
 MAX_MOVES = 8
-# Shard 0 has two keys.
-KEYS = ["k0", "k1", "k2", "k3", "k4"]
-# Only the check of the disks uses it, so no session has its value.
-LARGE_KEY = "k8"
+OUTAGE_MS = 120_000
+# One for each shard.
+KEYS = ["k0", "k1", "k2", "k3"]
 # Only the check of equal appends uses it.
-REPEATED_KEY = "k7"
+REPEATED_KEY = "k15"
 SCRIPT_CLIENT = 9
+
+
+class Roles(NamedTuple):
+    """Which groups and shards play which part in a run."""
+
+    old: int
+    new: int
+    # A key of the shard that moves most, of the old owner's other shard, and of the new owner's.
+    key: str
+    staying: str
+    theirs: str
+
+
+def roles(run: Run) -> Roles:
+    if "roles" not in run.memory:
+        old, new = run.shuffled([1, 2])
+        keys = sorted(run.shuffled(KEYS), key=lambda key: INITIAL.owners[shard_of(key)] != old)
+        run.memory["roles"] = Roles(old, new, *keys[:3])
+    chosen: Roles = run.memory["roles"]
+    return chosen
+
+
+def sibling(key: str) -> str:
+    """Another key of the same shard."""
+    return f"k{shard_of(key) + 4}"
+
+
+def large_key(run: Run) -> str:
+    """Only the check of the disks uses it, so no session has its value."""
+    return f"k{shard_of(roles(run).key) + 8}"
 
 
 def assignments(run: Run) -> list[tuple[int, ...]]:
@@ -55,25 +84,33 @@ def groups(run: Run) -> list[int]:
     return sorted({group_of(node) for node in run.members})
 
 
-def reassigned(run: Run, moves: dict[int, int]) -> Assign:
-    return Assign(tuple(moves.get(shard, old) for shard, old in enumerate(assignments(run)[-1])))
+def owner_of(run: Run, key: str) -> int:
+    return assignments(run)[-1][shard_of(key)]
+
+
+def reassigned(run: Run, moves: dict[str, int]) -> Assign:
+    """Gives the shards of some keys to other groups."""
+    changes = {shard_of(key): group for key, group in moves.items()}
+    return Assign(tuple(changes.get(shard, old) for shard, old in enumerate(assignments(run)[-1])))
 
 
 @store.workload
 def next_request(run: Run, client: Client) -> Assign | Get | Append | None:
+    busy = roles(run).key
     if client.id == 1 and not run.scenario.startswith("SA"):
         client.node = CONTROLLER
-        shards = [client.choice([0, 0, 1, 2, 3]) for _ in range(2)]
-        moves = {shard: client.choice(groups(run)) for shard in shards}
+        moves = {client.choice([busy, *KEYS]): client.choice(groups(run)) for _ in range(2)}
         is_due = len(assignments(run)) <= MAX_MOVES and client.randint(0, 1)
         return reassigned(run, moves) if is_due else None
-    previous, key = client.previous, client.choice(["k0", *KEYS])
-    request: Get | Append = Get(key, client.id, client.unique)
+    previous, key = client.previous, client.choice([busy, sibling(busy), *KEYS])
+    # Different clients often have equal sequences.
+    sequence = (previous.request.sequence if previous else 0) + client.value(1, 3)
+    request: Get | Append = Get(key, client.id, sequence)
     # A client also retries if it has lost the reply.
     if previous and (not isinstance(previous.reply, Value | Done) or client.randint(0, 5) == 0):
         request = previous.request
     elif client.randint(0, 1):
-        request = Append(key, f"<{client.unique}>", client.id, client.unique)
+        request = Append(key, f"<{client.unique}>", client.id, sequence)
     # Its configuration may be out of date.
     owners = assignments(run)[-1] if client.randint(0, 1) else client.choice(assignments(run)[-3:])
     client.node = client.choice(replicas_of(owners[shard_of(request.key)]))
@@ -141,7 +178,7 @@ def append(run: Run, key: str, client: int = SCRIPT_CLIENT) -> Append:
     return Append(key, f"[{sequence}]", client, sequence)
 
 
-def move(run: Run, moves: dict[int, int]) -> None:
+def move(run: Run, moves: dict[str, int]) -> None:
     run.call(CONTROLLER, reassigned(run, moves))
 
 
@@ -185,95 +222,155 @@ def refuses(run: Run, key: str, group: int) -> bool:
     return run.violation(message, node, key, group, shard_of(key), about=key)
 
 
+def begin_move(run: Run, key: str, old: int, new: int) -> None:
+    """Holds a transfer back until both groups have adopted its move."""
+    run.cut(replicas_of(old), replicas_of(new))
+    move(run, {key: new})
+    run.wait(150)
+    run.heal()
+
+
 @store.script("Other shards are refused", only=["SA.refuse", "SB.freeze"])
 def other_shards_are_refused(run: Run) -> bool:
     """Within 20 s, a replica serves its group's shards and refuses all others."""
+    old, new, key, staying, theirs = roles(run)
     if run.scenario == "SB.freeze":
-        serves(run, get(run, "k0"))
-        move(run, {0: 2})
-        return refuses(run, "k0", 1)
-    return refuses(run, "k2", 1) and refuses(run, "k1", 2)
+        serves(run, get(run, key))
+        move(run, {key: new})
+        return refuses(run, key, old)
+    return refuses(run, theirs, old) and refuses(run, staying, new)
 
 
 @store.script("One replica is enough", only=["SA.lagging", "SC.alone"])
 def one_replica_is_enough(run: Run) -> bool:
     """A group serves and moves its shards within 20 s while one of its replicas is cut off."""
-    lagging, current = replicas_of(1)[:: run.choice([1, -1])]
-    serves(run, append(run, "k0"), lagging)
-    run.cut(lagging, [CONTROLLER, log_of(1), *run.members])
+    old, new, key, *_ = roles(run)
+    lagging, current = run.shuffled(replicas_of(old))
+    first = append(run, key)
+    serves(run, first, lagging)
+    run.cut(lagging, [CONTROLLER, log_of(old), *run.members])
     if run.scenario == "SC.alone":
-        absent, current = replicas_of(2)[:: run.choice([1, -1])]
+        absent, current = run.shuffled(replicas_of(new))
         run.crash(absent)
-        move(run, {0: 2})
-    serves(run, append(run, "k0"), current)
-    attempt(run, lagging, get(run, "k0"))
+        move(run, {key: new})
+    else:
+        run.wait_varied()
+        serves(run, first, current)
+    serves(run, append(run, key), current)
+    attempt(run, lagging, get(run, key))
     return True
 
 
-@store.script("A shard moves whole", only=["SB.move", "SB.retry", "SB.return"])
+@store.script("A shard moves whole", only=["SB.move", "SB.retry"])
 def shard_moves_whole(run: Run) -> bool:
     """Within 20 s, the new owner serves a shard, and then does so without the old owner."""
-    last = append(run, "k0")
+    old, new, key, *_ = roles(run)
+    last = append(run, key)
     serves(run, last)
-    if run.scenario == "SB.return":
-        # The new owner has a later session of this client than the one that arrives.
-        last = append(run, "k2")
+    # Only its log can tell this replica of the move.
+    uninformed = replica(run, old)
+    run.cut(CONTROLLER, uninformed)
+    move(run, {key: new})
+    run.wait_varied(100)
+    attempt(run, uninformed, append(run, key, SCRIPT_CLIENT + 3), within_ms=50)
+    run.heal()
+    serves(run, Get(sibling(key), SCRIPT_CLIENT + 1, 1))
+    if run.scenario == "SB.retry":
+        run.wait_varied()
+        # Another client's write lies between the two attempts.
+        serves(run, append(run, sibling(key), SCRIPT_CLIENT + 2))
         serves(run, last)
-    move(run, {0: 2})
-    serves(run, Get("k4", SCRIPT_CLIENT + 1, 1))
-    if run.scenario != "SB.move":
+    run.cut(replicas_of(old), replicas_of(new))
+    return serves(run, get(run, key))
+
+
+@store.script("A shard can return", only=["SB.return"])
+def shard_can_return(run: Run) -> bool:
+    """A shard that returns to a group has its newest data and sessions, and is served in 20 s."""
+    old, new, key, _, theirs = roles(run)
+    serves(run, append(run, key))
+    # The new owner has a later session of this client than the one that arrives.
+    last = append(run, theirs)
+    serves(run, last)
+    begin_move(run, key, old, new)
+    # This group keeps proposing its step of the move, and the log appends some copies late.
+    slow = run.choice([old, new])
+    run.cut(log_of(slow), replicas_of(slow), one_way=True)
+    run.wait(800)
+    run.heal()
+    for owner in (new, old):
+        serves(run, Get(sibling(key), SCRIPT_CLIENT + 1, len(run.operations)))
         serves(run, last)
-    if run.scenario == "SB.return":
-        serves(run, append(run, "k0"))
-        move(run, {0: 1})
-    else:
-        run.cut(replicas_of(1), replicas_of(2))
-    return serves(run, get(run, "k0"))
+        last = append(run, key)
+        serves(run, last)
+        if owner == old:
+            # Those copies arrive during the same move of a later configuration.
+            run.cut(replicas_of(old), replicas_of(new))
+        move(run, {key: old if owner == new else new})
+    run.wait(1000)
+    run.heal()
+    return serves(run, get(run, key))
 
 
 @store.script("A move survives faults", only=["SC.lost", "SC.restart"])
 def move_survives_faults(run: Run) -> bool:
     """If faults interrupt a move, the new owner serves the shard within 20 s after they stop."""
-    serves(run, append(run, "k0"))
-    old, new = replicas_of(1), replicas_of(2)
-    links = run.choice([(old, new), (new, old), (new, [log_of(2)]), (old, [log_of(1)])])
-    move(run, {0: 2})
-    run.wait(run.choice([0, run.randint(1, 60), run.randint(1, 300)]))
-    run.cut(*links, one_way=True)
+    old, new, key, *_ = roles(run)
+    last = append(run, key)
+    serves(run, last)
+    senders, receivers = replicas_of(old), replicas_of(new)
+    inputs = [(receivers, [log_of(new)]), ([log_of(new)], receivers)]
+    others = [(senders, receivers), (receivers, senders), (senders, [log_of(old)])]
+    for node in senders + receivers if run.scenario == "SC.restart" else ():
+        run.crash_in_writes(node, run.randint(0, 2))
+    if run.randint(0, 1):
+        begin_move(run, key, old, new)
+        run.cut(*run.choice(inputs), one_way=True)
+    else:
+        move(run, {key: new})
+        run.wait_varied(300)
+        run.cut(*run.choice([inputs[0], *others]), one_way=True)
     run.wait(500)
-    for group in (1, 2):
+    for group in (old, new):
         # These clients never return, so their appends may stay undecided.
-        request = append(run, "k0", SCRIPT_CLIENT + group)
+        request = append(run, key, SCRIPT_CLIENT + group)
         attempt(run, replica(run, group), request, within_ms=200)
-    for node in old + new if run.scenario == "SC.restart" else ():
+    for node in senders + receivers if run.scenario == "SC.restart" else ():
         run.restart(node)
-    run.wait(run.choice([300, 300, 3000]))
+    run.wait_varied(3000 if run.scenario == "SC.restart" else None)
+    run.hand_over(senders + receivers, rounds=2)
     run.heal()
-    return serves(run, get(run, "k0"))
+    serves(run, last)
+    serves(run, append(run, key))
+    # A late copy of the transfer must not undo that append.
+    run.wait(run.choice([0, 500]))
+    return serves(run, get(run, key))
 
 
 @store.script("A group catches up", only=["SC.quick"])
 def group_catches_up(run: Run) -> bool:
     """After four configurations in quick succession, the last owner serves within 20 s."""
-    serves(run, append(run, "k0"))
+    key = roles(run).key
+    serves(run, append(run, key))
     slow = replicas_of(run.choice(groups(run)))
     run.cut(slow, run.choice([[CONTROLLER], run.members]))
     for number in range(1, 5):
         if number == 4:
             run.heal()
-        owner = run.choice([group for group in groups(run) if group != assignments(run)[-1][0]])
-        move(run, {0: owner})
+        owner = run.choice([group for group in groups(run) if group != owner_of(run, key)])
+        move(run, {key: owner})
         run.wait(run.choice([0, 300]))
-        attempt(run, replica(run, owner), append(run, "k0", SCRIPT_CLIENT + number), within_ms=50)
-    return serves(run, get(run, "k0"))
+        attempt(run, replica(run, owner), append(run, key, SCRIPT_CLIENT + number), within_ms=50)
+    return serves(run, get(run, key))
 
 
 @store.script("Groups can swap shards", only=["SC.swap"])
 def groups_can_swap(run: Run) -> bool:
     """If two groups each get a shard of the other, both serve them within 20 s."""
-    for moves in [{0: 2, 2: 1}, {0: 1, 2: 2}] * 2:
-        serves(run, append(run, "k0"))
-        serves(run, append(run, "k2"))
+    old, new, key, _, theirs = roles(run)
+    for moves in [{key: new, theirs: old}, {key: old, theirs: new}] * 2:
+        serves(run, append(run, key))
+        serves(run, append(run, theirs))
         move(run, moves)
     return True
 
@@ -281,58 +378,58 @@ def groups_can_swap(run: Run) -> bool:
 @store.script("Shards are independent", only=["SD.staying", "SD.arriving"])
 def shards_are_independent(run: Run) -> bool:
     """While a group is down, another serves the shards that it keeps or gets from a third."""
-    serves(run, append(run, "k1"))
-    for node in replicas_of(2):
+    up, down, key, wanted, theirs = roles(run)
+    serves(run, append(run, wanted))
+    for node in replicas_of(down):
         run.crash(node)
     if run.scenario == "SD.staying":
-        move(run, run.choice([{0: 2}, {2: 1}, {0: 2, 2: 1}]))
+        move(run, run.choice([{key: down}, {theirs: up}, {key: down, theirs: up}]))
     else:
-        move(run, run.choice([{1: 3, 2: 3}, {0: 2, 1: 3}]))
+        move(run, run.choice([{wanted: 3, theirs: 3}, {key: down, wanted: 3}]))
     run.wait(1000)
-    return serves(run, append(run, "k1")) and serves(run, get(run, "k1"))
+    return serves(run, append(run, wanted)) and serves(run, get(run, wanted))
 
 
 @store.script("A large shard moves", only=["SD.delete", "SD.faults"])
 def large_shard_moves(run: Run) -> bool:
     """A group accepts a value of 12,000 characters within 20 s, and can hand it over."""
-    serves(run, Append(LARGE_KEY, run.random_text(9000), SCRIPT_CLIENT, 1))
-    move(run, {0: 2})
+    serves(run, Append(large_key(run), run.random_text(9000), SCRIPT_CLIENT, 1))
+    move(run, {large_key(run): roles(run).new})
     return True
 
 
 @store.goal("Old owners delete", only=["SD.delete", "SD.faults"])
 def old_owners_delete(run: Run) -> bool:
     """20 s after the faults stop, only the large value's owner has over 8,000 bytes on a disk."""
-    serves(run, get(run, "k0"))
+    serves(run, get(run, roles(run).key))
     deadline = run.deadline(PATIENCE_MS)
-    owner = assignments(run)[-1][0]
+    key = large_key(run)
+    owner = owner_of(run, key)
     for node in run.members:
         while group_of(node) != owner and (size := run.disk_bytes(node)) > 8000:
             if run.now_ms > deadline:
                 message = "{0} has {1} bytes on its disk, although group {2} owns {3}."
-                return run.violation(
-                    message, node, size, owner, LARGE_KEY, nodes=[node], about=LARGE_KEY
-                )
+                return run.violation(message, node, size, owner, key, nodes=[node], about=key)
             run.wait(500)
     # A disk that is small because it lacks the data does not count.
     for node in run.members:
         run.restart(node)
-    return serves(run, get(run, LARGE_KEY))
+    return serves(run, get(run, key))
 
 
 @store.goal("Every shard is served")
 def every_shard_is_served(run: Run) -> bool:
     """Within 20 s after the faults stop, each replica serves the shards that its group owns."""
     # That scenario comes before the step that transfers a shard.
-    keys = [] if run.scenario == "SB.freeze" else KEYS[:-1]
+    keys = [] if run.scenario == "SB.freeze" else KEYS
     return all(serves(run, get(run, key)) for key in keys)
 
 
 @store.goal("A replica needs only its log")
 def needs_only_its_log(run: Run) -> bool:
     """Once its shard has arrived, either replica serves a key without any other replica."""
-    key = "k1" if run.scenario == "SB.freeze" else KEYS[-1]
-    node = replica(run, assignments(run)[-1][shard_of(key)])
+    key = roles(run).staying if run.scenario == "SB.freeze" else sibling(roles(run).key)
+    node = replica(run, owner_of(run, key))
     start = run.now_ms
     deadline = run.deadline(PATIENCE_MS)
     while run.now_ms <= deadline:
@@ -368,13 +465,15 @@ NETWORK: list[Fault] = ["partition", "loss", "duplication", "delay"]
 ALL: list[Fault] = ["crash", "pause", *NETWORK]
 
 
-def scripted(name: str, title: str, points: int, seeds: int, nodes: list[int] | int = 4) -> None:
-    store.scenario(
-        name, title, points=points, seeds=seeds, nodes=nodes, clients=0, rounds=1, recovery_ms=1
-    )
+def scripted(name: str, title: str, points: int, seeds: int, **options: Any) -> None:
+    """With `faults`, the script hands over to them and to the clients in some seeds."""
+    options = {"nodes": 4, "clients": 6 if "faults" in options else 0, **options}
+    store.scenario(name, title, points=points, seeds=seeds, rounds=0, recovery_ms=1, **options)
 
 
-def random(name: str, title: str, points: int, seeds: int, faults: list[Fault]) -> None:
+def random(
+    name: str, title: str, points: int, seeds: int, faults: list[Fault], outage_ms: int = 0
+) -> None:
     nodes = [4] if name.startswith("SA") else [4, 6]
     store.scenario(
         name,
@@ -386,25 +485,26 @@ def random(name: str, title: str, points: int, seeds: int, faults: list[Fault]) 
         faults=faults,
         interval_ms=300,
         recovery_ms=100,
+        outage_ms=outage_ms,
     )
 
 
 scripted("SA.refuse", "keys of another group", 3, 12)
 random("SA.calm", "concurrent clients", 6, 20, [])
-scripted("SA.lagging", "a replica is cut off", 4, 12)
+scripted("SA.lagging", "a replica is cut off", 4, 12, outage_ms=OUTAGE_MS)
 random("SA.network", "an unreliable network", 7, 30, NETWORK)
 scripted("SB.freeze", "the old owner stops", 3, 12)
 scripted("SB.move", "one shard moves", 6, 20)
-scripted("SB.retry", "a retry at the new owner", 6, 12)
+scripted("SB.retry", "a retry at the new owner", 6, 12, outage_ms=OUTAGE_MS)
 scripted("SB.return", "a shard comes back", 5, 20)
 random("SB.busy", "moves under load", 10, 40, [])
-scripted("SC.lost", "messages are lost", 5, 60)
-scripted("SC.restart", "both groups restart", 6, 40)
+scripted("SC.lost", "messages are lost", 5, 56, faults=NETWORK, outage_ms=OUTAGE_MS)
+scripted("SC.restart", "both groups restart", 6, 40, faults=ALL)
 scripted("SC.alone", "one replica per group", 3, 20)
-scripted("SC.quick", "configurations pile up", 4, 60, [4, 6])
+scripted("SC.quick", "configurations pile up", 4, 60, nodes=[4, 6])
 scripted("SC.swap", "two groups swap shards", 4, 20)
 random("SC.faults", "all faults", 10, 100, ALL)
 scripted("SD.staying", "shards that stay", 5, 15)
-scripted("SD.arriving", "shards that have arrived", 4, 12, 6)
+scripted("SD.arriving", "shards that have arrived", 4, 12, nodes=6)
 scripted("SD.delete", "the old copy goes", 4, 12)
-random("SD.faults", "cleanup under faults", 5, 30, ALL)
+random("SD.faults", "cleanup under faults", 5, 28, ALL, OUTAGE_MS)

@@ -5,16 +5,16 @@ import Testing
 struct ExerciseScreenTests {
   @Test(arguments: [
     (
-      "s/PullShard(move), replicas_of(old_owner)/&[0]/", "SC.alone --seed 1",
+      "s/PullShard(move), replicas_of(old_owner)/&[0]/", "SC.alone --seed 899bfa1a07574e2b",
       #"send PullShard[^;]* to n5, lost"#
     ),
     (
-      "s/if self.can_adopt(entry)/if not state.awaited/", "SB.busy --seed 13f9947204427cdb",
+      "s/if self.can_adopt(entry)/if not state.awaited/", "SB.busy --seed 68f8ebcc07faaabd",
       #"configuration.number: (2 → 1|3 → 2|4 → 3)"#
     ),
     (
       "/case InstallShard(move) if/{n;s/context.*/self.apply(message, context)/}",
-      "SB.busy --seed 95580efffbf7dd84",
+      "SB.busy --seed e1976811adad2423",
       #"receives InstallShard[^→]*\+ state.shards"#
     ),
   ])
