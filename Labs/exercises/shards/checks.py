@@ -385,7 +385,7 @@ def shards_are_independent(run: Run) -> bool:
     if run.scenario == "SD.staying":
         move(run, run.choice([{key: down}, {theirs: up}, {key: down, theirs: up}]))
     else:
-        move(run, run.choice([{wanted: 3, theirs: 3}, {key: down, wanted: 3}]))
+        move(run, {key: down, wanted: 3, theirs: 3})
     run.wait(1000)
     return serves(run, append(run, wanted)) and serves(run, get(run, wanted))
 
