@@ -74,6 +74,32 @@ public struct CourseCalendar: Sendable {
     }
   }
 
+  /// The introduction and the stages in their order. A whole week has its name instead.
+  private var topics: [String] {
+    let bonuses = hasBonus ? Suites.core.flatMap(\.stages).filter(\.isBonus).map(\.id) : []
+    let ids = periods.joined() + extras + bonuses
+    return ids.reduce(into: [Week.week0.suite.week]) { names, id in
+      let whole = Suites.core.first {
+        $0.stages.contains { $0.id == id } && $0.stages.allSatisfy { ids.contains($0.id) }
+      }
+      if !names.contains(whole?.week ?? id) { names.append(whole?.week ?? id) }
+    }
+  }
+
+  /// The lines of the section `weeks`, given the line with the last due date.
+  private func weekLines(lastDue: String) -> [String] {
+    let introduction = Week.week0.suite
+    let warmUp =
+      ["  \(introduction.week):  # a warm-up; remove this entry to count its points", "    stages:"]
+      + introduction.stages.map { "      \($0.id): {points: 0}" }
+    return warmUp
+      + Suites.core.flatMap { suite -> [String] in
+        if hasBonus { return ["  \(suite.week):  # its bonus stages are due on the last day", lastDue] }
+        let optional = suite.stages.filter { extras.contains($0.id) }.map { "      \($0.id): {required: no}" }
+        return optional.isEmpty ? [] : ["  \(suite.week):", "    stages:"] + optional
+      }
+  }
+
   private static func hours(of stages: [Stage]) -> Int { stages.reduce(0) { $0 + $1.hours } }
 
   /// A complete `course.yaml`. Its dates are local times, so they stay right if the time zone is edited.
@@ -97,12 +123,6 @@ public struct CourseCalendar: Sendable {
         due(min(number, periods.count)),
       ]
     }
-    let weeks = Suites.core.flatMap { suite in
-      let changed = suite.stages.filter { !periods.joined().contains($0.id) && !(hasBonus && $0.isBonus) }
-      return ["  \(suite.week):"] + (hasBonus ? [due(periods.count)] : [])
-        + (changed.isEmpty ? [] : ["    stages:"])
-        + changed.map { "      \($0.id): {\(extras.contains($0.id) ? "required: no" : "points: 0")}" }
-    }
     let results =
       period == .week ? "" : "\nresults: at_once  # lab serve shows each result as soon as it is graded"
     return """
@@ -110,6 +130,7 @@ public struct CourseCalendar: Sendable {
       # Assign week0 before the first class. For all keys, type: lab gradebook --settings
 
       course: Distributed Systems
+      topics: [\(topics.joined(separator: ", "))]  # what the course has, in its order
       time_zone: \(timeZone.identifier)  # of all dates in this file
       percent_a_day: \(period == .week ? 10 : 0)%  # of the earned points, lost per started late day
       hard_stop: 3 days  # later submissions do not count\(results)
@@ -118,9 +139,8 @@ public struct CourseCalendar: Sendable {
       assignments:
       \(assigned.joined(separator: "\n"))
 
-      # \(hasBonus ? "The bonus stages are due on the last day." : "The stages that this calendar does not require.")
       weeks:
-      \(weeks.joined(separator: "\n"))
+      \(weekLines(lastDue: due(periods.count)).joined(separator: "\n"))
 
       """
   }

@@ -11,6 +11,9 @@ extension CourseSettings {
     course: Distributed Systems     # the name on reports
     time_zone: Europe/Berlin        # the time zone of all dates in this file; UTC by default
 
+    # topics: [week0, 1A, gossip]   # the units and stages that the course has, in its order; by
+                                    # default, weeks 1 to 4 and what "weeks:" lists
+
     # These settings apply to every week. To override one for a week, repeat it under that week.
 
     grace: 0                        # time after the due date without a penalty: 15 min, 2 h

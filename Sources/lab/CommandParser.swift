@@ -7,7 +7,7 @@ package enum CommandParser {
 
   /// The command that the arguments name, parsed and validated but not run.
   package static func parse(_ arguments: [String]) throws -> any ParsableCommand {
-    if [[], ["--help"], ["-h"], ["help"]].contains(arguments) {
+    if [["--help"], ["-h"], ["help"]].contains(arguments) {
       throw CleanExit.message(Lab.listing.helpMessage())
     }
     return try Lab.parseAsRoot(

@@ -45,7 +45,7 @@ extension Lab {
     CommandConfiguration(
       commandName: "lab", abstract: "A workshop in building distributed systems.",
       discussion: """
-        Begin with:  lab start week0   (for Python, add --python)
+        How to begin, and what comes next:  lab
         The manual:  lab read manual
 
         Exit codes: 0 all passed, 1 a test failed, 3 did not build, 4 nothing was run, 5 undecided, \

@@ -83,11 +83,22 @@ extension Lab {
     }
   }
 
+  /// The installed exercises that those of the class replace.
+  static var replacedExercises: [ExerciseCatalog.Replacement] {
+    exercises.withLock { state in
+      state.loadIfNeeded()
+      return state.catalog.replacements
+    }
+  }
+
+  /// Whether anybody reads this command's warnings.
+  static var showsWarnings: Bool { exercises.withLock { $0.warns } }
+
   /// Lets a command run the checks of a trusted folder, unless it only looks at the course.
   static func prepareExercises(for command: any ParsableCommand) {
     let looking: [any ParsableCommand.Type] = [
       ReadCommand.self, StatusCommand.self, DoctorCommand.self, HintCommand.self, JoinCommand.self,
-      ReportCommand.self,
+      ReportCommand.self, Lab.self,
     ]
     exercises.withLock { state in
       state.onlyLooks = looking.contains { $0 == type(of: command) }

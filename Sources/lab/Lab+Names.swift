@@ -7,7 +7,6 @@ import Languages
 import Platform
 import StudentCommands
 import TerminalOutput
-import Weeks
 
 /// What the words on the command line mean.
 extension Lab {
@@ -42,6 +41,10 @@ extension Lab {
       }
     if let found { return found }
     if let problem = exerciseProblems[wanted] { throw UsageError(problem) }
+    if let replacement = replacedExercises.first(where: { $0.installed == wanted }) {
+      throw UsageError(
+        "\(replacement.winner) replaces \(wanted) here, because both use the name \(replacement.sharedName)")
+    }
     let weeks = suites.map { "\($0.week) (\($0.title))" }.joined(by: ", ")
     // An unknown number is equally close to every week.
     let candidates = wanted.wholeMatch(of: /week[0-9]/) == nil ? suites : []
@@ -54,11 +57,26 @@ extension Lab {
   static func openCourse() throws -> Course {
     try restoreClone()
     try createCourseOfCurrentProject()
-    let course = try Course.containing(currentFolder)
+    let course: Course
+    do { course = try Course.containing(currentFolder) } catch CourseError.notACourse(let folder, _) {
+      throw CourseError.notACourse(folder: folder, firstUnit: studentSettings.firstUnit)
+    }
     // An earlier lab did not do this. A read-only folder must still open.
     try? course.hideFromGit()
     Language.select(course.language.rawValue)
+    // A change is announced once, so a background command must not follow it.
+    if showsWarnings, Hunt.of(course) == nil,
+      let warning = try? RememberedCourse(of: course).update(suites: suites)
+    {
+      Screen.warn(warning)
+    }
     return course
+  }
+
+  /// The settings of the course folder that the user is in, or those that a new one here would have.
+  static var studentSettings: StudentSettings {
+    let course = (try? Course.containing(currentFolder)) ?? Course(folder: currentFolder)
+    return StudentSettings.orDefaults(in: course, suites: suites)
   }
 
   /// Throws in a hunt's folder, because work that is started there would be neither in git nor graded.
@@ -124,7 +142,7 @@ extension Lab {
       where FileManager.default.fileExists(atPath: course.folder.appendingPathComponent(name).path) {
         throw UsageError(problem)
       }
-      throw CourseError.notStarted(week: Suites.all[0].week, folder: course.folder.path)
+      throw CourseError.notStarted(week: studentSettings.firstUnit, folder: course.folder.path)
     }
     return suite
   }

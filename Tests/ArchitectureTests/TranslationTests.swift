@@ -63,6 +63,7 @@ struct TranslationTests {
     "Sources/Workshop/WorkshopClient",
     "Sources/lab/Cluster",
     "Sources/lab/Lab+Names.swift",
+    "Sources/lab/Lab+Overview.swift",
     "Sources/lab/Lab+Projects.swift",
     "Sources/lab/Lab+Replies.swift",
     "Sources/lab/LanguageOption.swift",

@@ -13,13 +13,14 @@ struct HelpTests {
       "", "start", "next", "test", "status", "replay", "hint", "read", "chart", "submit", "doctor", "demo",
       "grade",
       "gradebook", "diagnose", "cluster", "chaos", "check-history", "install", "package", "join", "ask",
-      "serve",
+      "serve", "verify", "gradebook show",
     ])
   func snapshot(command: String) throws {
-    let arguments = command.isEmpty ? ["--help"] : ["help", command]
+    let arguments = command.isEmpty ? ["--help"] : ["help"] + command.split(separator: " ").map(String.init)
     let said = try LabProcess(arguments, in: Self.folder).wait()
     #expect(said.status == 0)
-    let file = Self.folder.appendingPathComponent("\(command.isEmpty ? "lab" : command).txt")
+    let file = Self.folder.appendingPathComponent(
+      "\(command.isEmpty ? "lab" : command.replacing(" ", with: "-")).txt")
     if ProcessInfo.processInfo.environment["LAB_WRITE_HELP"] != nil {
       try said.output.write(to: file, atomically: true, encoding: .utf8)
     }

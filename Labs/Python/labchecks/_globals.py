@@ -5,8 +5,6 @@ import sys
 from collections.abc import Sized
 from typing import TypeAlias
 
-_MODULES = ("checks", "private_checks", "provided")
-
 # By module and name, the identity and size of each value.
 Snapshot: TypeAlias = dict[tuple[str, str], tuple[int, int]]
 
@@ -15,10 +13,12 @@ def _size(value: object) -> int:
     return len(value) if isinstance(value, Sized) and not isinstance(value, type) else 0
 
 
-def snapshot() -> Snapshot:
+def snapshot(sources: dict[str, str]) -> Snapshot:
+    modules = [path.removesuffix(".py") for path in sorted(sources)]
     return {
         (module, name): (id(value), _size(value))
-        for module in _MODULES
+        for module in modules
+        if module in sys.modules
         for name, value in vars(sys.modules[module]).items()
         if not name.startswith("__")
     }
@@ -26,7 +26,7 @@ def snapshot() -> Snapshot:
 
 def changed(before: Snapshot, sources: dict[str, str]) -> tuple[str, str] | None:
     """The name of a variable that has changed, and the file and line of its first assignment."""
-    for (module, name), state in snapshot().items():
+    for (module, name), state in snapshot(sources).items():
         if before.get((module, name)) == state:
             continue
         path = f"{module}.py"

@@ -1,8 +1,10 @@
 """Imports an exercise from the sources that `lab` has sent, and locates errors in them."""
 
+import os
 import sys
 import traceback
 from collections.abc import Collection
+from importlib.machinery import ModuleSpec
 from types import ModuleType
 
 from labchecks._exercise import Exercise
@@ -11,16 +13,42 @@ from labkit._errors import MissingHandlerError
 _RESERVED = {"checks", "provided", "programs", "labkit", "labbuild", "labchecks", "swift"}
 
 
-def load(name: str, sources: dict[str, str]) -> Exercise:
+class _Importer:
+    """Runs the exercise's files as if they were in the current folder, which has the data files."""
+
+    def __init__(self, sources: dict[str, str]) -> None:
+        self._sources = sources
+        self._folder = os.getcwd()
+
+    def run(self, module: ModuleType, path: str) -> ModuleType:
+        module.__file__ = os.path.join(self._folder, path)
+        exec(compile(self._sources.get(path, ""), path, "exec"), vars(module))
+        return module
+
+    def find_spec(self, name: str, path: object, target: object = None) -> ModuleSpec | None:
+        is_helper = name not in _RESERVED | {"private_checks"} and f"{name}.py" in self._sources
+        return ModuleSpec(name, self) if is_helper else None  # type: ignore[arg-type]
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, module: ModuleType) -> None:
+        self.run(module, f"{module.__name__}.py")
+
+
+def load(name: str, sources: dict[str, str], folder: str) -> Exercise:
     """Each file can import those before it, so public checks cannot depend on private ones."""
     package = name.replace("-", "")
     if package in sys.stdlib_module_names or package in _RESERVED:
         raise ValueError(f"there is already a module {package}. Give the exercise another name")
 
+    os.chdir(folder)
+    importer = _Importer(sources)
+    sys.meta_path.append(importer)
+
     def run(module_name: str, path: str) -> ModuleType:
         module = sys.modules[module_name] = ModuleType(module_name)
-        exec(compile(sources.get(path, ""), path, "exec"), vars(module))
-        return module
+        return importer.run(module, path)
 
     run(package, "__init__.py")
     contract = run(f"{package}.contract", f"starter/python/src/{package}/contract.py")
@@ -57,5 +85,8 @@ def located(error: BaseException, paths: Collection[str], function: object) -> s
     if isinstance(error, MissingHandlerError):
         message = f"the node needs the handler {error}"
     if isinstance(error, ModuleNotFoundError):
-        message += ". Of the exercise's files, import only contract.py, provided.py and checks.py"
+        message += ". Of the exercise's files, import contract.py and those beside checks.py"
+    if isinstance(error, FileNotFoundError) and isinstance(error.filename, str):
+        message = f"the checks have no file {os.path.relpath(error.filename)}. "
+        message += 'Put it into "data" beside checks.py, or write its whole name in the code'
     return f"{places[-1]}: {type(error).__name__}: {message[:400]}".removesuffix(": ")

@@ -130,8 +130,8 @@ class Server:
         name = reader.text()
         self._paths = _list(reader, reader.text)
         self._sources = dict(zip(self._paths, _list(reader, reader.text), strict=True))
-        self._exercise = _loading.load(name, self._sources)
-        self._globals = _globals.snapshot()
+        self._exercise = _loading.load(name, self._sources, reader.text())
+        self._globals = _globals.snapshot(self._sources)
         return "manifest", json.dumps(self._exercise._manifest()).encode()
 
     def begin(self, reader: Reader) -> _Answer:

@@ -14,6 +14,14 @@ extension Course {
       .filter { $0.exercise == nil || programmingLanguage(of: $0) != nil }.map(asStarted)
   }
 
+  /// The names of the units that were started here and still have their folder, but are not among `suites`.
+  package func missingUnits(among suites: [Suite]) -> [String] {
+    ((try? versions().starters.keys.sorted()) ?? []).filter { name in
+      !suites.contains { $0.week == name }
+        && FileManager.default.fileExists(atPath: folder.appendingPathComponent(name).path)
+    }
+  }
+
   /// The nearest course folder around a directory, also if only its weeks show that it is one; nil if there is none.
   ///
   /// A clone has no marker if an earlier `lab` started it, or if the repository is a single week.

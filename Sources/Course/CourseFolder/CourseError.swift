@@ -3,8 +3,8 @@ import Localization
 
 /// Why a folder cannot be used as a course folder. Nothing was changed in any of these cases.
 public enum CourseError: Error, Sendable, Equatable, TextConvertible {
-  /// Neither this folder nor one above it is a course folder.
-  case notACourse(folder: String)
+  /// Neither this folder nor one above it is a course folder. The message suggests starting `firstUnit`.
+  case notACourse(folder: String, firstUnit: String? = nil)
   /// `lab`'s own sources are no place for a course.
   case ownSources(folder: String)
   /// A repository is a single week, and no course folder is around it.
@@ -21,10 +21,10 @@ public enum CourseError: Error, Sendable, Equatable, TextConvertible {
 
   public var text: Text {
     switch self {
-    case .notACourse(let folder):
+    case .notACourse(let folder, let firstUnit):
       """
       this is not a course folder, and none of the folders above it is: \(folder)
-      Go to your course folder, or make one here with: lab start \(CourseFiles.introduction)
+      Go to your course folder, or make one here with: lab start \(firstUnit ?? CourseFiles.introduction)
       """
     case .ownSources(let folder):
       """

@@ -3,17 +3,31 @@ import Foundation
 import Languages
 
 extension ExerciseFolder {
-  /// Nothing else is handed out, so a file that `lab` does not know stays private.
-  private static let publicNames: [String] = [
-    "README.md", "README.ko.md", "Handout", "Hints", "steps.tsv", "starter", CheckProgram.mainFile,
-    CheckProgram.providedFile,
-  ]
+  private static let patchFolders: [String] = ["mutants", "variants", "shortcuts"]
+  private static let solutionFolders: [String] = ["solution", "designs"]
 
-  /// The paths of the files that students get as they are.
+  /// The paths of the files that students get as they are. A file that `lab` does not know stays private.
   package func publicPaths() throws -> [String] {
-    try Set(SourceFiles.all(in: url) + sources.keys).sorted().filter { path in
-      Self.publicNames.contains(String(path.prefix { $0 != "/" })) && !Self.isEditorBackup(path)
+    let pagesAndCode = try SourceFiles.all(in: url).filter { path in
+      Self.pageAndCodeNames.contains(String(path.prefix { $0 != "/" })) && !Self.isEditorBackup(path)
     }
+    return try Set(pagesAndCode + checkFiles.keys + imagePaths()).subtracting(privatePaths).sorted()
+  }
+
+  /// The paths of the files that have no effect, apart from those whose name or folder begins with "_".
+  package func ignoredPaths() throws -> [String] {
+    let used = try Set(publicPaths() + catalogPaths() + [Self.manifestName]).union(privatePaths)
+    return try SourceFiles.all(in: url).filter { path in
+      let parts = path.split(separator: "/").map(String.init)
+      let isInLanguage = parts.count > 2 && ProgrammingLanguages.all.contains { $0.id == parts[1] }
+      let isPatch = Self.patchFolders.contains(parts[0]) && parts.count == 3 && path.hasSuffix(".patch")
+      let isAuthorsCode = isInLanguage && (isPatch || Self.solutionFolders.contains(parts[0]))
+      return !used.contains(path) && !isAuthorsCode && !parts.contains { $0.hasPrefix("_") }
+    }
+  }
+
+  static func isInPrivateFolder(_ path: String) -> Bool {
+    (patchFolders + solutionFolders).contains { path.hasPrefix($0 + "/") }
   }
 
   /// The paths of its translations, which may include those of private checks.
@@ -28,10 +42,10 @@ extension ExerciseFolder {
   package func copy(into parent: URL, withPrivateChecks: Bool) throws -> URL {
     let target = parent.appendingPathComponent("\(Self.parentName)/\(name)")
     try FileManager.default.makeEmptyFolder(at: target)
-    let privatePaths = catalogPaths() + [CheckProgram.privateFile, Self.manifestName].filter(exists)
-    for path in try publicPaths() + (withPrivateChecks ? privatePaths : []) {
-      let content =
-        try sources[path].map { Data($0.utf8) } ?? Data(contentsOf: url.appendingPathComponent(path))
+    let others = catalogPaths() + (privatePaths + [Self.manifestName]).filter(exists)
+    for path in try publicPaths() + (withPrivateChecks ? others : []) {
+      let asRead = sources[path].map { Data($0.utf8) } ?? dataFiles[path]?.contents
+      let content = try asRead ?? Data(contentsOf: url.appendingPathComponent(path))
       try Course.writeWhole(content, to: target.appendingPathComponent(path))
     }
     return target

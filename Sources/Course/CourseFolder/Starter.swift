@@ -20,7 +20,9 @@ package struct Starter {
     let own = Set(try SourceFiles.all(in: code))
     let replaced = Set(suite.essays).subtracting(suite.essaysInLanguage).map { "Handout/\($0)." }
     let names = own.union(try SourceFiles.all(in: shared).filter(Self.isPage))
-    files = try names.sorted().filter { !(Self.kept + replaced).contains(where: $0.hasPrefix) }.map { name in
+    let images = try suite.exercise?.imagePaths().filter { !own.contains($0) } ?? []
+    let handedOut = names.filter { !(Self.kept + replaced).contains(where: $0.hasPrefix) }.union(images)
+    files = try handedOut.sorted().map { name in
       let file = (own.contains(name) ? code : shared).appendingPathComponent(name)
       var contents = try Data(contentsOf: file)
       // A language's own page has its names already.
@@ -32,7 +34,7 @@ package struct Starter {
     }
   }
 
-  private static func isPage(_ name: String) -> Bool {
+  static func isPage(_ name: String) -> Bool {
     name.hasSuffix(".md") && ["README.", "Handout/"].contains(where: name.hasPrefix)
   }
 }

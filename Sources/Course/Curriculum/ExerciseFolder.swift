@@ -14,10 +14,28 @@ package struct ExerciseFolder: Sendable, Equatable {
   /// The id of the requirement that replies and outputs have the contract's types.
   package static let contractRequirementID: String = "values-fit-the-contract"
 
+  /// The files and folders that students get whole.
+  package static let pageAndCodeNames: [String] = [
+    "README.md", "README.ko.md", "Handout", "Hints", "steps.tsv", "starter", CheckProgram.mainFile,
+    CheckProgram.providedFile,
+  ]
+
+  /// A file that the checks read.
+  package struct DataFile: Sendable, Equatable {
+    /// Its bytes.
+    package let contents: Data
+    let digest: String
+  }
+
   /// The folder itself.
   package let url: URL
-  /// The contract, the checks and the provided nodes as they were read, by their paths. Later edits do not affect a run.
-  package private(set) var sources: [String: String] = [:]
+  /// The contract, the checks, their helper modules and the provided nodes as they were read, by their paths. Later edits do
+  /// not affect a run.
+  package internal(set) var sources: [String: String] = [:]
+  /// The checks' data files as they were read, by their paths.
+  package internal(set) var dataFiles: [String: DataFile] = [:]
+  /// The paths of the private checks, and of the modules and data files that only they use.
+  package internal(set) var privatePaths: Set<String> = [CheckProgram.privateFile]
   /// The starter's source files as they were read: by the language's id, and then by their paths in a student's folder.
   package private(set) var starters: [String: [String: Data]] = [:]
   /// The files in the student's module that stay the course's, like the contract.
@@ -34,8 +52,11 @@ package struct ExerciseFolder: Sendable, Equatable {
   /// Whether it has checks that students do not get.
   package var hasPrivateChecks: Bool { sources[CheckProgram.privateFile] != nil }
 
-  /// Changes with the `sources`.
-  package var digest: String { Self.digest(of: sources) }
+  /// Changes with the `sources` and the `dataFiles`.
+  package var digest: String { Self.digest(of: checkFiles) }
+
+  /// By its path, each source's text and each data file's digest.
+  package var checkFiles: [String: String] { sources.merging(dataFiles.mapValues(\.digest)) { $1 } }
 
   /// Whether it came with `lab`, and is not in a class's folder.
   package var isInstalled: Bool { url.path == Self.installedParent?.appendingPathComponent(name).path }
@@ -48,6 +69,7 @@ package struct ExerciseFolder: Sendable, Equatable {
     self.url = url
     do {
       try readChecks()
+      try readAttachments()
       try readStarters()
     } catch {
       problem = Text(describing: error)

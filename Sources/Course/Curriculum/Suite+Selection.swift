@@ -34,6 +34,11 @@ extension Suite {
     try load?(runner).written(in: language) ?? self
   }
 
+  /// The stages that a stage needs, directly or not, followed by itself.
+  package func withPrerequisites(_ stage: Stage) -> [Stage] {
+    stages.filter { stage.needs.contains($0.id) }.flatMap(withPrerequisites) + [stage]
+  }
+
   /// The stage that a name means.
   public func stage(named name: String) throws(UnknownScenario) -> Stage {
     let wanted = name.lowercased()

@@ -67,6 +67,9 @@ package struct Agenda {
   /// Whether the course has settings, which then decide the order.
   package var followsSettings: Bool { settings.exists }
 
+  /// Whether the settings name work that this `lab` does not have.
+  package var lacksWork: Bool { !settings.settings.skippedNames.isEmpty }
+
   /// The same agenda with the results that were recorded since.
   package func updated() throws -> Agenda { try Agenda(settings, suites: suites, in: course) }
 
@@ -129,6 +132,7 @@ package struct Agenda {
 
   /// What to say if there is no next stage.
   package func conclusion(in week: String) -> Text {
+    if lacksWork { return "The rest of your course is not installed. Install your instructor's newest lab." }
     if followsSettings { return "All assigned stages are done." }
     return ["Every stage of \(week) is done.", afterIntroduction].compactMap(\.self).joined(by: " ")
   }
@@ -174,10 +178,10 @@ package struct Agenda {
   }
 
   /// Work that still counts comes before work that is past its hard stop, and required work before a bonus.
-  /// Then the due dates decide, then the order of the named assignments, and then which week is nearest at hand.
+  /// Then the due dates decide, then the order of the named assignments and of the topics, and then which week is nearest at hand.
   private func assignedEntries(from current: String?) -> [Entry] {
     let worth = settings.worth
-    var ranked: [(rank: (Int, Date, Int, Int), entries: [Entry])] = []
+    var ranked: [(rank: (Int, Date, Int, Int, Int), entries: [Entry])] = []
     for item in settings.schedule.assignmentsWithPoints {
       let due = item.rules.due ?? .distantFuture
       let isClosed = item.rules.hardStopSeconds.map { due + TimeInterval($0) < now } ?? false
@@ -193,17 +197,11 @@ package struct Agenda {
               suite: started ?? suite, stage: $0, isBonus: isBonus, isStarted: started != nil,
               position: self.position(in: $0))
           }
-          ranked.append((((isClosed ? 2 : 0) + (isBonus ? 1 : 0), due, position, distance), entries))
+          let topic = settings.settings.topics?.stages.firstIndex(of: stage.id) ?? 0
+          ranked.append((((isClosed ? 2 : 0) + (isBonus ? 1 : 0), due, position, topic, distance), entries))
         }
       }
     }
     return ranked.sorted { $0.rank < $1.rank }.flatMap(\.entries)
-  }
-}
-
-extension Suite {
-  /// The stages that a stage needs, directly or not, followed by itself.
-  fileprivate func withPrerequisites(_ stage: Stage) -> [Stage] {
-    stages.filter { stage.needs.contains($0.id) }.flatMap(withPrerequisites) + [stage]
   }
 }

@@ -18,30 +18,47 @@ package struct StudentSettings {
   package let schedule: Schedule
   /// Whether there is a `course.yaml`.
   package let exists: Bool
+  /// The units that the course consists of, in its order, each without the stages that it leaves out.
+  package let units: [Suite]
 
   private static let hasWarned: Atomic<Bool> = Atomic(false)
 
-  /// Reads the `course.yaml` from the workshop's server, or else the course folder's, or else the student archive's.
+  /// Reads the first `course.yaml` of these: from the workshop's server, the course folder's, the copy that the folder
+  /// remembers, and the student archive's.
   package init(in course: Course, suites: [Suite]) throws {
-    let all = suites.map(CourseWeek.init)
-    let path = try [course.workshopFolder, course.folder, CourseFiles.folder()].map {
-      $0.appendingPathComponent(CourseSettings.fileName).path
+    let remembered = RememberedCourse(of: course).file
+    guard
+      let file = try Self.ownFile(of: course)
+        ?? Self.firstExisting([remembered, RememberedCourse.installedFile()])
+    else {
+      self.init(defaultsFor: suites)
+      return
     }
-    .first(where: FileManager.default.fileExists)
-    exists = path != nil
-    // The server has checked its settings, so an unknown name there is an exercise that this lab lacks.
-    let isFromServer = path?.parentPath == course.workshopFolder.path
-    settings =
-      try path.map { try Self.settings(at: $0, weeks: all, skipsUnknownWork: isFromServer) }
-      ?? CourseSettings()
-    schedule = Schedule(settings, weeks: all)
+    // These were valid when they were written, so an unknown name there is an exercise that this lab lacks.
+    let wasChecked = file.path == remembered.path || file.path.parentPath == course.workshopFolder.path
+    let settings = try Self.settings(
+      at: file.path, weeks: suites.map(CourseWeek.init), wasChecked: wasChecked)
+    self.init(settings, suites: suites, exists: true)
   }
 
   /// The settings of a course without `course.yaml`.
-  package init(defaultsFor suites: [Suite]) {
-    exists = false
-    settings = CourseSettings()
+  package init(defaultsFor suites: [Suite]) { self.init(CourseSettings(), suites: suites, exists: false) }
+
+  private init(_ settings: CourseSettings, suites: [Suite], exists: Bool) {
+    self.settings = settings
+    self.exists = exists
     schedule = Schedule(settings, weeks: suites.map(CourseWeek.init))
+    units = settings.units(among: suites)
+  }
+
+  /// The settings that a course folder has received from a server or from the student, which replace the installed ones.
+  static func ownFile(of course: Course) -> URL? {
+    firstExisting(
+      [course.workshopFolder, course.folder].map { $0.appendingPathComponent(CourseSettings.fileName) })
+  }
+
+  private static func firstExisting(_ files: [URL]) -> URL? {
+    files.first { FileManager.default.fileExists(atPath: $0.path) }
   }
 
   /// The settings, or the defaults if they cannot be read, because that must not keep a student from working.
@@ -60,17 +77,38 @@ package struct StudentSettings {
 
   private var weeks: [CourseWeek] { schedule.course }
 
-  private static func settings(at path: String, weeks: [CourseWeek], skipsUnknownWork: Bool) throws
+  /// A missing exercise is skipped, but a name that looks like a mistyped one is an error.
+  private static func settings(at path: String, weeks: [CourseWeek], wasChecked: Bool) throws
     -> CourseSettings
   {
-    do {
-      let text = try DecodedText(InputData.contents(ofFile: path)).text
-      return try CourseSettings(
-        text, file: CourseSettings.fileName, course: weeks, skipsUnknownWork: skipsUnknownWork)
-    } catch let problem as FileProblem {
-      throw SettingsError(file: path, line: problem.line, words: problem.reason)
+    let text: String
+    do { text = try DecodedText(InputData.contents(ofFile: path)).text } catch {
+      throw SettingsError(file: path, line: error.line, words: error.reason)
     }
+    let settings = try CourseSettings(
+      text, file: CourseSettings.fileName, course: weeks, skipsUnknownWork: true)
+    let hasTypo = settings.skippedNames.contains { name in
+      name.lowercased().hasPrefix("week") || name.first?.isNumber == true
+        || NearestName.of(name, among: weeks.map(\.week)) != nil
+    }
+    return wasChecked || !hasTypo
+      ? settings : try CourseSettings(text, file: CourseSettings.fileName, course: weeks)
   }
+
+  /// The name of the unit that a new student starts.
+  package var firstUnit: String { units.first?.week ?? CourseFiles.introduction }
+
+  /// Whether the course accepts that unit in several programming languages.
+  var hasLanguageChoice: Bool { units.first.map { settings.languages(of: $0).count > 1 } ?? false }
+
+  /// Whether the course lists its topics.
+  package var hasTopics: Bool { settings.topics != nil }
+
+  /// Whether a unit is outside the course's topics.
+  package func isPractice(_ week: String) -> Bool { !units.contains { $0.week == week } }
+
+  /// Whether a stage is among the course's topics, or one of them needs it.
+  package func includes(stage id: String) -> Bool { units.contains { $0.stages.contains { $0.id == id } } }
 
   /// Warns if the course does not accept a week in the suite's language. It is not an error, because the instructor can make an exception.
   package func warnUnlessAccepted(_ suite: Suite) {
@@ -94,9 +132,13 @@ package struct StudentSettings {
     let total = CourseTotal(schedule)
     let sum = Decimals.text(hundredths: totalHundredths(in: report))
     var lines: [Text] = [
-      Screen.paint(Text(verbatim: Screen.harmless(settings.course)), .bold),
+      Screen.paint(Text(verbatim: schedule.name), .bold),
       "  Your tests give \(sum) of \(total.maxPoints) points in the course. Grading uses other seeds, and may add scenarios.",
     ]
+    let practice = report.weeks.map(\.suite.week).filter(isPractice)
+    if !practice.isEmpty {
+      lines.append("  For practice, without points in the course: \(practice.joined(separator: ", "))")
+    }
     if let shares = total.shares() { lines.append("  Weights: \(shares)") }
     if weeks.contains(where: { !$0.isMarked && !settings.rules(of: $0.week).addsBonus }) {
       let names = weeks.filter { !$0.isMarked && !settings.rules(of: $0.week).addsBonus }.map(\.week).joined(

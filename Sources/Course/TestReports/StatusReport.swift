@@ -64,9 +64,11 @@ public struct StatusReport: Sendable {
   ///   - worth: what stages are worth, by id, where that is not as in the suite.
   ///   - sourceDigests: those of the current sources, by week.
   ///   - provided: the ids of the stages that catch-up code solves.
+  ///   - hidden: the ids of the stages that are left out until they have been run.
   public init(
     _ store: ProgressStore, suites: [Suite], recentRuns: Int = 5, levels: [MaturityLevel] = [],
-    sourceDigests: [String: String] = [:], worth: [String: StageWorth] = [:], provided: [String] = []
+    sourceDigests: [String: String] = [:], worth: [String: StageWorth] = [:], provided: [String] = [],
+    hidden: [String] = []
   ) throws {
     weeks = try suites.map { suite in
       let progress = try store.progress(week: suite.week)
@@ -85,7 +87,7 @@ public struct StatusReport: Sendable {
             latest: verdicts.isEmpty ? nil : Outcome.combined(verdicts.map(\.outcome)),
             isOutdated: verdicts.contains { $0.sourceDigest != sourceDigests[suite.week] ?? $0.sourceDigest },
             spentMilliseconds: spent[stage.id] ?? 0, isProvided: provided.contains(stage.id))
-        })
+        }.filter { $0.attempts > 0 || !hidden.contains($0.stage.id) })
     }
     recent = try store.recentRuns(limit: recentRuns)
     let stages = weeks.flatMap(\.stages)

@@ -85,7 +85,9 @@ package struct OpenGradebook: Sendable {
   /// The week or assignment that the commands in messages name as an example.
   package var example: Scope {
     let assignment = schedule.assignmentsWithPoints.first { schedule.isByAssignment && $0.kind != .marked }
-    return assignment?.scope ?? Scope(week: schedule.course.first { !$0.isOptional }?.week ?? "WEEK")
+    let week =
+      schedule.course.first { !$0.isOptional && !$0.isMarked } ?? schedule.course.first { !$0.isMarked }
+    return assignment?.scope ?? Scope(week: week?.week ?? "WEEK")
   }
 
   /// The class's records, with the outdated results marked.

@@ -16,7 +16,10 @@ extension Membership {
       CourseUpdates.self, to: .progress, body: .message(report))
     try expectReply(sentAt: updates.replyMilliseconds)
     try save(exerciseDigests: updates.exercises ?? [:])
-    let changes = [try update(settings: updates.settings, suites), try update(catchUp: updates.catchUp)]
+    let changes = [
+      try update(settings: updates.settingsWithTopics ?? updates.settings, suites),
+      try update(catchUp: updates.catchUp),
+    ]
     if changes.contains(true) { try save(Data(), as: Self.unseenMarker) }
   }
 

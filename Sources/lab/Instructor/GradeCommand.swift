@@ -44,67 +44,15 @@ struct GradeCommand: ParsableCommand {
     help: ArgumentHelp(
       "The assignment to grade. Only its stages run. See: lab gradebook assignments", valueName: "name"))
   var assignment: String?
-  @Option(
-    help: ArgumentHelp(
-      "Students to add to the class: a CSV or xlsx table with ids and names. May be repeated.",
-      valueName: "table"))
-  var roster: [String] = []
   @Option(help: ArgumentHelp("The gradebook file. It is created if it does not exist.", valueName: "file"))
   var gradebook = OpenGradebook.usualFile
-  @Option(
-    help: ArgumentHelp(
-      "The submission time to use if the platform gives none, such as 2026-10-05 23:00.", valueName: "time"))
-  var received: String?
-  @Option(
-    help: ArgumentHelp(
-      "Each student's submission time: Moodle's grading worksheet, or a table with ids and times.",
-      valueName: "table"))
-  var times: String?
-  @Flag(help: "Use file modification times as submission times, even if they look like download times.")
-  var fileTimes = false
-  @Flag(help: "Replace the assignment's teams with the roster's, also for files that were graded before.")
-  var updateTeams: Bool = false
-  @Flag(help: "Let --times or --received make code later that is recorded with an earlier time.")
-  var correctTimes: Bool = false
-  @Flag(help: "Show each file's student and time. Nothing is built or recorded.") var dryRun = false
-  @Option(help: "The number of submissions to grade in parallel. By default, one per core.") var jobs: Int?
-  @Option(help: "Run only this many seeds per scenario. By default, as many as lab test runs.")
-  var seeds: Int?
-  @Option(
-    help: ArgumentHelp(
-      "Regrade all submissions and log this reason. Points change only after `lab gradebook rejudging "
-        + "--apply`.",
-      valueName: "reason"))
-  var rejudge: String?
-  @Option(
-    help: ArgumentHelp("Grade one shard of the submissions: 3/16 is the third of sixteen.", valueName: "part")
-  )
-  var shard: Shard?
-  @Option(help: ArgumentHelp("Also write each result into this folder, for --merge.", valueName: "folder"))
-  var results: String?
-  @Option(
-    help: ArgumentHelp(
-      "Import a folder from --results, or another copy of the gradebook with its adjustments and extensions.",
-      valueName: "path"))
-  var merge: String?
-  @Flag(
-    help: ArgumentHelp(
-      "After a deadline, let students see their own failing runs. Later submissions are graded "
-        + "with new seeds."))
-  var release = false
-  @Option(
-    help: ArgumentHelp(
-      "With --release: release the runs before the deadline and log this reason.", valueName: "reason")
-  )
-  var early: String?
   @Flag(help: "Print all results as one JSON document.") var json = false
-  @Flag(
-    help: ArgumentHelp(
-      "Run without a sandbox, and mark every result as unsandboxed. Use this only for code that "
-        + "you trust."))
-  var unsandboxed = false
   /// For Gradescope's autograder, whose gradebook is temporary.
   @Flag(help: .private) var partial: Bool = false
+  @OptionGroup(title: "Students and times") var intake: GradeIntakeOptions
+  @OptionGroup(title: "Running") var running: GradeRunningOptions
+  @OptionGroup(title: "After grading") var afterwards: GradeFollowUpOptions
+  @OptionGroup(title: "Grading on several machines") var sharing: GradeShardOptions
   @OptionGroup(title: "Grading on a cluster") var cluster: ClusterGradingOptions
 
   /// What other commands need to mean the same work in the same gradebook.
@@ -113,28 +61,34 @@ struct GradeCommand: ParsableCommand {
   }
 
   func validate() throws {
-    if let jobs, jobs < 1 { throw ValidationError("--jobs must be at least 1, not \(jobs)") }
-    if let seeds, seeds < 1 { throw ValidationError("--seeds must be at least 1, not \(seeds)") }
-    if dryRun && (release || json || merge != nil || (cluster.cancel && paths.isEmpty)) {
+    if let jobs = running.jobs, jobs < 1 { throw ValidationError("--jobs must be at least 1, not \(jobs)") }
+    if let seeds = running.seeds, seeds < 1 {
+      throw ValidationError("--seeds must be at least 1, not \(seeds)")
+    }
+    if intake.dryRun
+      && (afterwards.release || json || sharing.merge != nil || (cluster.cancel && paths.isEmpty))
+    {
       throw ValidationError(
         "--dry-run cannot be combined with --release, --merge, --cancel or --json")
     }
-    if correctTimes && times == nil && received == nil && roster.isEmpty {
+    if intake.correctTimes && intake.times == nil && intake.received == nil && intake.roster.isEmpty {
       throw ValidationError("--correct-times needs --times or --received")
     }
-    if early != nil && !release { throw ValidationError("--early needs --release") }
-    if release && !(paths.isEmpty && merge == nil && rejudge == nil) {
+    if afterwards.early != nil && !afterwards.release { throw ValidationError("--early needs --release") }
+    if afterwards.release && !(paths.isEmpty && sharing.merge == nil && afterwards.rejudge == nil) {
       throw ValidationError(
         "--release uses the results in the gradebook, so it takes no submissions, --merge or "
           + "--rejudge. Run: lab grade --release \(selection)")
     }
-    if cluster.place == .slurm && release {
+    if cluster.place == .slurm && afterwards.release {
       throw ValidationError("--release runs on this machine only: leave out --on")
     }
   }
 
   /// Whether the command grades what `lab serve` has recorded.
-  private var gradesSentWork: Bool { paths.isEmpty && merge == nil && !release && !cluster.cancel }
+  private var gradesSentWork: Bool {
+    paths.isEmpty && sharing.merge == nil && !afterwards.release && !cluster.cancel
+  }
 
   func run() throws {
     // Not in validate(), which runs before the parser reports a misspelt option.
@@ -186,22 +140,22 @@ struct GradeCommand: ParsableCommand {
       if !gradesSentWork { open.warnOfMissingUploads() }
       return try GradingRun(item, in: open, options: options, host: .lab)
     }
-    if dryRun { return try run(in: OpenGradebook(Gradebook(copying: gradebook))).showIntake() }
+    if intake.dryRun { return try run(in: OpenGradebook(Gradebook(copying: gradebook))).showIntake() }
     if cluster.cancel {
       return try run(in: OpenGradebook(Gradebook(copying: gradebook), warns: false)).cancelJobs()
     }
-    if cluster.place == .local, release || !paths.isEmpty || gradesSentWork, !unsandboxed {
+    if cluster.place == .local, afterwards.release || !paths.isEmpty || gradesSentWork, !running.unsandboxed {
       try GradingRun.requireSandbox()
     }
-    if release, !FileManager.default.fileExists(atPath: gradebook) {
+    if afterwards.release, !FileManager.default.fileExists(atPath: gradebook) {
       throw GradebookError.missing(file: gradebook)
     }
     let open = try OpenGradebook(Gradebook(file: gradebook))
     let grading = try run(in: open)
-    if release { return try grading.release(early: early) }
+    if afterwards.release { return try grading.release(early: afterwards.early) }
     var next: String? = "lab gradebook" + open.option
     try open.reportingChanges(on: json ? .error : .output) {
-      if let merge { try grading.merge(merge) }
+      if let merge = sharing.merge { try grading.merge(merge) }
       if !paths.isEmpty || gradesSentWork { next = try grading.grade() }
     }
     if let next { Screen.say(verbatim: "\nNext: " + next) }
@@ -209,16 +163,20 @@ struct GradeCommand: ParsableCommand {
 
   private func options() throws -> GradingOptions {
     var options = GradingOptions()
-    (options.paths, options.rosters, options.received, options.times) = (paths, roster, received, times)
-    (options.trustsFileTimes, options.updatesTeams, options.correctsTimes) = (
-      fileTimes, updateTeams, correctTimes
+    (options.paths, options.rosters, options.received, options.times) = (
+      paths, intake.roster, intake.received, intake.times
     )
-    (options.jobs, options.seeds, options.rejudge, options.results) = (jobs, seeds, rejudge, results)
-    if let shard { options.isInShard = shard.holds }
+    (options.trustsFileTimes, options.updatesTeams, options.correctsTimes) = (
+      intake.fileTimes, intake.updateTeams, intake.correctTimes
+    )
+    (options.jobs, options.seeds, options.rejudge, options.results) = (
+      running.jobs, running.seeds, afterwards.rejudge, sharing.results
+    )
+    if let shard = sharing.shard { options.isInShard = shard.holds }
     (options.printsJSON, options.recordsPartialResults) = (json, partial)
     // A dry run builds nothing, so a machine without a sandbox can check its files too.
-    options.isSandboxed = !unsandboxed && (!dryRun || (try? SandboxProbe.check()) != nil)
-    options.slurm = cluster.place == .slurm ? try cluster.options(jobs: jobs) : nil
+    options.isSandboxed = !running.unsandboxed && (!intake.dryRun || (try? SandboxProbe.check()) != nil)
+    options.slurm = cluster.place == .slurm ? try cluster.options(jobs: running.jobs) : nil
     options.sharedFolder = cluster.shared
     return options
   }

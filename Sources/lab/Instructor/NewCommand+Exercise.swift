@@ -20,9 +20,9 @@ extension NewCommand {
         To check it, type: lab verify \(name)
         To make it your own, see: lab read exercises
 
-        It is handed out and counted once course.yaml has these lines:
-          weeks:
-            \(name):
+        It is handed out and counted once course.yaml lists it among the course's
+        topics. Only those count, so list the others too, such as week1:
+          topics: [\(name)]
         """)
   }
 }

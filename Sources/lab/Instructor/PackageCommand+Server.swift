@@ -53,7 +53,8 @@ extension PackageCommand {
   /// The introduction and the week that is due first, each in the programming language that participants begin with.
   private func firstWeeks(of settings: CourseSettings) throws -> [Suite] {
     let first = assignedWeeks(of: settings).first { $0.kind != .introduction }
-    let weeks = Lab.suites.filter { $0.kind == .introduction } + [first].compactMap(\.self)
+    let weeks =
+      settings.units(among: Lab.suites).filter { $0.kind == .introduction } + [first].compactMap(\.self)
     let preferred = programming.language ?? weeks.last.flatMap { settings.languages(of: $0).first }
     return try weeks.map { suite in
       let accepted = settings.languages(of: suite)

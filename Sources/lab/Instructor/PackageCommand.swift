@@ -95,7 +95,8 @@ struct PackageCommand: ParsableCommand {
       Screen.say(
         included.contains(suite.week)
           ? "It has the exercise \(suite.week), without its solution and private checks."
-          : "The exercise \(suite.week) is left out until \(settingsPath) lists it under \"weeks:\".")
+          : "The exercise \(suite.week) is left out until \(settingsPath) lists it under \"\((course ?? CourseSettings()).listingKey):\"."
+      )
     }
   }
 
@@ -140,12 +141,17 @@ struct PackageCommand: ParsableCommand {
     let languages = try Lab.language(language).map { [$0] } ?? CourseLanguage.allCases
     let site = try CourseSite(at: path)
     let settings = try readSettings() ?? CourseSettings()
-    let suites = handedOutSuites(under: settings)
-    try checkedSecrets(of: suites.compactMap(\.exercise))
+    let units = settings.units(among: handedOutSuites(under: settings))
+    try checkedSecrets(of: units.compactMap(\.exercise))
+    let suites = (programming.language.map { [$0] } ?? ProgrammingLanguages.all).flatMap { code in
+      units.filter { settings.accepts($0, in: code) }.map { $0.written(in: code) }
+    }
+    guard !suites.isEmpty else {
+      let name = programming.language?.name ?? "any programming language"
+      throw UsageError("\(settingsPath) accepts none of its topics in \(name), so the site would be empty")
+    }
     let count = try packing(path) {
-      try site.write(
-        title: settings.course, suites: suites, languages: languages,
-        programmingLanguages: programming.language.map { [$0] } ?? ProgrammingLanguages.all)
+      try site.write(title: settings.course, suites: suites, languages: languages)
     }
     Screen.say("Wrote \(count) pages and their diagrams to \(path). They contain no solutions.")
     let front = (path as NSString).appendingPathComponent("index.html")

@@ -42,7 +42,8 @@ struct DemoCommand: ParsableCommand {
       ? BugDemo(suite, mutant: "vote-not-persisted", caughtBy: "1C.votes") : BugDemo(introduction: suite)
     let outcome = try demo.run()
     let flag = suite.language.id == ProgrammingLanguages.standard.id ? "" : " --\(suite.language.id)"
-    Screen.say("To begin the course, type in an empty folder: lab start \(Suites.all[0].week + flag)")
+    Screen.say(
+      "To begin the course, type in an empty folder: lab start \(Lab.studentSettings.firstUnit + flag)")
     if hasSolutions { Screen.say("To try grading on an invented class: lab demo --class sample") }
     if outcome != .passed { throw ExitCodes.code(for: outcome) }
   }

@@ -23,6 +23,8 @@ struct ReadCommand: ParsableCommand {
   @Option(help: "The language, en or ko, if not the course's own.") var language: String?
   @OptionGroup var programming: LanguageOption
 
+  private static let apiPage: String = "api"
+
   func run() throws {
     // Pages can be read anywhere, even if the folder cannot be set up.
     try? Lab.restoreClone()
@@ -34,6 +36,9 @@ struct ReadCommand: ParsableCommand {
     let language = try Lab.language(language) ?? course?.language ?? .english
     let code = programming.language ?? current?.language ?? ProgrammingLanguages.standard
     if let page, let text = Manual.text(of: page, in: language, for: code) {
+      return try show(lines(of: text))
+    }
+    if page == Self.apiPage, let text = try sharedAPI(of: current ?? defaultSuite(), in: language) {
       return try show(lines(of: text))
     }
     Language.select(language.rawValue)
@@ -62,6 +67,23 @@ struct ReadCommand: ParsableCommand {
     try show(lines)
   }
 
+  /// The API of a unit that is not a week with such a page; nil for such a week.
+  private func sharedAPI(of unit: Suite, in language: CourseLanguage) throws -> String? {
+    guard !unit.essays.contains(Self.apiPage) else { return nil }
+    let suite = try programming.applied(to: unit)
+    if suite.isProject { return Manual.text(of: "projects", in: language, for: suite.language) }
+    return (try? Handout(suite, language).essay(Self.apiPage))
+      ?? Manual.text(of: Manual.nodeAPI, in: language, for: suite.language)
+  }
+
+  /// The week that is meant where none has been started.
+  private func defaultSuite() throws -> Suite {
+    if let week { return try Lab.suite(week) }
+    let settings = Lab.studentSettings
+    let first = settings.units.first { $0.kind != .introduction } ?? settings.units.first
+    return first ?? Suites.core[0]
+  }
+
   /// Shows the instructor's notes. Their diagrams go into the cache, because an instructor may have no course folder.
   private func showNotes(_ suite: Suite, in language: CourseLanguage) throws {
     guard suite.exercise == nil else { throw UsageError("this does not work in an exercise") }
@@ -80,7 +102,8 @@ struct ReadCommand: ParsableCommand {
     func commands(_ pages: [String]) -> String {
       pages.map { "lab read \($0)" + flag }.joined(separator: ", ")
     }
-    var lines: [Text] = ["", "Stages: \(commands(suite.stages.map(\.id)))"]
+    let listed = Lab.studentSettings.units.first { $0.week == suite.week } ?? suite
+    var lines: [Text] = ["", "Stages: \(commands(listed.stages.map(\.id)))"]
     if !suite.essays.isEmpty { lines.append("More pages: \(commands(suite.essaysInLanguage))") }
     return lines + ["The manual: lab read \(Manual.index)"]
   }
@@ -101,9 +124,10 @@ struct ReadCommand: ParsableCommand {
   /// The week that has a page, or the one that is meant if none is named.
   private func suite(with page: String?, _ course: Course?) throws -> Suite {
     guard let page else {
-      return try course.map { try currentSuite(in: $0) } ?? Lab.suite(week ?? Suites.core[0].week)
+      return try course.map { try currentSuite(in: $0) } ?? defaultSuite()
     }
     var suites = try week.map { [try Lab.suite($0)] } ?? Lab.suites
+    if week == nil, page == Self.apiPage { suites.insert(try defaultSuite(), at: 0) }
     // Every week has an API page: the current week's is meant.
     if week == nil, let current = course.flatMap({ try? currentSuite(in: $0) }),
       current.kind != .project

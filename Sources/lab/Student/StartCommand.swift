@@ -9,7 +9,6 @@ import ProgressDatabase
 import StudentCommands
 import TerminalOutput
 import WeekDiagrams
-import Weeks
 
 struct StartCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -40,10 +39,7 @@ struct StartCommand: ParsableCommand {
     if update { return try updateWeek() }
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
     if let catchUp { return try unpackCatchUp(catchUp, language: language) }
-    guard let week else {
-      let weeks = Lab.suites.map { "  \($0.week)  \($0.title)" }.joined(by: "\n")
-      throw UsageError("which week? Type: lab start \(Suites.all[0].week)\n" + weeks)
-    }
+    guard let week else { throw UsageError(choices()) }
     guard ![".gz", ".tgz", ".tar", ".zip"].contains(where: week.hasSuffix) else {
       throw UsageError("to unpack catch-up code, type: lab start --catch-up \(week.asShellWord)")
     }
@@ -66,6 +62,9 @@ struct StartCommand: ParsableCommand {
       for line in languageNotes(on: suite) { Screen.say(line) }
     }
     try prepare(suite, in: course)
+    if Lab.studentSettings.isPractice(suite.week) {
+      Screen.say("\(suite.week) is not part of your course, so it is for practice and earns no points.")
+    }
     let agenda = try Lab.agenda(of: course)
     if agenda.isLeftOut(suite.week) { return Screen.say("\n" + agenda.advice(onLeftOut: suite.week)) }
     // The handout begins with the week's first stage, and a bare lab test may choose another week.
@@ -81,6 +80,17 @@ struct StartCommand: ParsableCommand {
     }
     let readme = course.language.fileName("README")
     Screen.say("\nRead \(suite.week)/\(readme) (or type: lab read), then type: lab test")
+  }
+
+  /// Lists the course's units, and recommends one.
+  private func choices() -> Text {
+    let settings = Lab.studentSettings
+    let started = (try? Course.containing(Lab.currentFolder)).map(Lab.startedSuites)?.map(\.week) ?? []
+    let names = settings.units.map(\.week)
+    let afterStarted = names.lastIndex(where: started.contains).flatMap { names.dropFirst($0 + 1).first }
+    let recommended = (settings.hasTopics ? afterStarted : nil) ?? settings.firstUnit
+    let lines: [Text] = settings.units.map { "  \($0.week)  \($0.title)" }
+    return "which week? Type: lab start \(recommended)\n" + lines.joined(by: "\n")
   }
 
   /// Sets up what a week needs apart from its own folder.

@@ -25,17 +25,25 @@ struct StatusCommand: ParsableCommand {
     let here = try Lab.openCourse()
     let course = Hunt.of(here)?.owner ?? here
     let hunts = HuntCounts(of: course)
-    let started = Lab.startedSuites(in: course)
     let projects = ProjectFolder.all(in: course).map(\.week)
     // First, because it may bring new settings.
     let workshop = Membership(of: course).map { WorkshopStatus(asking: $0, suites: Lab.suites) }
     let settings = try StudentSettings(in: course, suites: Lab.suites)
+    let installed = Lab.startedSuites(in: course)
+    let listed = settings.units.compactMap { unit in installed.first { $0.week == unit.week } }
+    let started = listed + installed.filter { settings.isPractice($0.week) }
+    let missingUnits = course.missingUnits(among: Lab.suites).filter { !projects.contains($0) }
+    // The workshop's lines name the exercises that its settings have.
+    warn(ofMissing: missingUnits + (workshop == nil ? settings.settings.skippedNames : []))
+    let levels = Suites.maturityLevels
+    let hasLevels = levels.flatMap(\.stages).allSatisfy { settings.includes(stage: $0.id) }
     let store = try ProgressStore(file: course.database)
     // Without a toolchain there is no digest, and the records are shown as they are.
     let digests = started.reduce(into: [:]) { $0[$1.week] = try? WeekBuild($1, in: course).sourceDigest() }
     let report = try StatusReport(
-      store, suites: started, levels: Suites.maturityLevels, sourceDigests: digests, worth: settings.worth,
-      provided: started.flatMap(course.providedStages))
+      store, suites: started, levels: hasLevels ? levels : [], sourceDigests: digests, worth: settings.worth,
+      provided: started.flatMap(course.providedStages),
+      hidden: listed.flatMap(\.stages).map(\.id).filter { !settings.includes(stage: $0) })
     let agenda = try Agenda(settings, suites: Lab.suites, in: course)
     let week = Lab.currentWeek(in: course)?.week ?? agenda.currentWeek
     let next =
@@ -54,8 +62,8 @@ struct StatusCommand: ParsableCommand {
       {
         Screen.say(verbatim: line)
       }
-    } else if projects.isEmpty, workshop == nil {
-      throw CourseError.notStarted(week: Suites.all[0].week, folder: course.folder.path)
+    } else if projects.isEmpty, workshop == nil, missingUnits.isEmpty {
+      throw CourseError.notStarted(week: settings.firstUnit, folder: course.folder.path)
     }
     if !projects.isEmpty {
       Screen.say("Your projects, which have no points: \(projects.joined(separator: ", "))")
@@ -67,5 +75,13 @@ struct StatusCommand: ParsableCommand {
       Screen.say(line)
     }
     Membership(of: course)?.markUpdatesSeen()
+  }
+
+  private func warn(ofMissing names: [String]) {
+    guard !names.isEmpty else { return }
+    let list = Screen.harmless(Set(names).sorted().joined(separator: ", "))
+    Screen.warn(
+      "this lab lacks \(list), so points and due dates are incomplete. Your work is kept. Install your instructor's newest lab."
+    )
   }
 }

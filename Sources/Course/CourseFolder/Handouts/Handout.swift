@@ -10,12 +10,15 @@ public struct Handout: Sendable {
   private let folder: URL
   private let suite: Suite
   private let language: CourseLanguage
+  /// Where the reader finds an exercise's images. By default, its own folder.
+  package var imageFolder: String
 
   /// - Parameter courseFiles: where the course's files lie, if not beside this program.
   public init(_ suite: Suite, _ language: CourseLanguage, in courseFiles: URL? = nil) throws {
     folder = try suite.starterFolder(in: courseFiles)
     self.suite = suite
     self.language = language
+    imageFolder = folder.path
   }
 
   /// The week's handout, as Markdown.
@@ -78,11 +81,23 @@ public struct Handout: Sendable {
     for source in [suite.codeFolder(in: folder), folder] {
       for language in [language, .english] {
         let file = source.appendingPathComponent(language.fileName(name))
-        guard let text = try? DecodedText.withUnixLineEnds(of: file) else { continue }
+        guard var text = try? DecodedText.withUnixLineEnds(of: file) else { continue }
+        if suite.exercise != nil { text = normalized(text, at: language.fileName(name)) }
         return source == folder ? PageRenderer(suite, folder: folder).render(text) : text
       }
     }
     return nil
+  }
+
+  /// An author's page with plain spaces in its headings, and with links that lead to its images from anywhere.
+  private func normalized(_ page: String, at path: String) -> String {
+    let lines = page.components(separatedBy: "\n").map { line in
+      line.hasPrefix("##") ? line.split(whereSeparator: \.isWhitespace).joined(separator: " ") : line
+    }
+    return PageImages(in: lines.joined(separator: "\n"), at: path).page { image in
+      let target = imageFolder + "/" + image
+      return target.addingPercentEncoding(withAllowedCharacters: .urlPathAllowed) ?? target
+    }
   }
 }
 

@@ -7,17 +7,21 @@ package enum Manual {
   /// The name under which `lab read` shows the table of pages, which is `README.md`.
   package static let index = "manual"
 
+  /// The page that `lab read api` shows in a unit without an API page of its own.
+  package static let nodeAPI: String = "node-api"
+
   /// The folder of the screenshots.
   package static let imageFolder: String = "Images"
 
   /// The pages for students, the guide first.
   package static let studentPages: [String] = [
-    "student-guide", "install", "explore", "project-tutorial", "projects", "final-projects", "upgrading",
+    "student-guide", "install", nodeAPI, "explore", "project-tutorial", "projects", "final-projects",
+    "upgrading",
     "cluster-api", "history-format", "test-json", "status-json", "trace-json",
   ]
 
   /// The pages that have sections per programming language. Others may quote the markers.
-  private static let pagesWithCode: [String] = ["projects", "project-tutorial"]
+  private static let pagesWithCode: [String] = ["projects", "project-tutorial", nodeAPI]
 
   private static func folder() throws -> URL { try CourseFiles.folder().appendingPathComponent("Manual") }
 

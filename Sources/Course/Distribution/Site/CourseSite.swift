@@ -26,13 +26,22 @@ package struct CourseSite {
   /// Where a language's diagrams are in the site. The programming languages share them.
   static func diagramFolder(of language: CourseLanguage) -> String { "\(language.rawValue)/diagrams/" }
 
+  /// Where an exercise's images are in the site.
+  static func imageFolder(of suite: Suite) -> String { "\(Manual.imageFolder)/\(suite.week)" }
+
   /// Writes an edition per language and programming language, and returns the number of pages without the diagrams.
   ///
   /// The front page is that of the first edition. An earlier site is replaced, and other files in its folder are kept.
-  package func write(
-    title: String, suites: [Suite], languages: [CourseLanguage],
-    programmingLanguages: [any ProgrammingLanguage]
-  ) throws -> Int {
+  ///
+  /// - Parameter suites: The units, each once for every programming language in which the site has it.
+  package func write(title: String, suites: [Suite], languages: [CourseLanguage]) throws -> Int {
+    let byProgrammingLanguage = ProgrammingLanguages.all.map { code in
+      suites.filter { $0.language.id == code.id }
+    }
+    .filter { !$0.isEmpty }
+    precondition(!byProgrammingLanguage.isEmpty, "a site has a unit")
+    // The editions share diagrams and images.
+    let units = Dictionary(byProgrammingLanguage.joined().map { ($0.week, $0) }) { first, _ in first }.values
     defer { Language.select(CourseLanguage.english.rawValue) }
     let files = FileManager.default
     let staged = folder.appendingPathComponent(".lab-site")
@@ -46,9 +55,7 @@ package struct CourseSite {
 
     let editions = try languages.flatMap { language in
       Language.select(language.rawValue)
-      return try programmingLanguages.map {
-        try SiteEdition(title: title, suites: suites, language: language, programmingLanguage: $0)
-      }
+      return try byProgrammingLanguage.map { try SiteEdition(title: title, suites: $0, language: language) }
     }
     var count = 0
     for language in languages {
@@ -67,7 +74,7 @@ package struct CourseSite {
           try save(Data(html.utf8), as: path)
         }
       }
-      for suite in suites {
+      for suite in units {
         for (name, html) in try MistakePicture.pages(of: suite) {
           try save(Data(html.utf8), as: Self.diagramFolder(of: language) + name)
         }
@@ -75,6 +82,14 @@ package struct CourseSite {
     }
     try save(Data(PageTemplate.text(of: Self.styleSheet).utf8), as: Self.styleSheet)
     try files.copySources(at: Manual.images(), to: staged.appendingPathComponent(Manual.imageFolder))
+    for suite in units {
+      guard let exercise = suite.exercise else { continue }
+      for path in try exercise.imagePaths() {
+        try save(
+          Data(contentsOf: exercise.url.appendingPathComponent(path)),
+          as: Self.imageFolder(of: suite) + "/" + path)
+      }
+    }
 
     let names = try files.contentsOfDirectory(atPath: staged.path)
     for name in names + CourseLanguage.allCases.map(\.rawValue) {

@@ -27,11 +27,9 @@ struct SiteEdition {
   /// Its folder in the site: "en/swift/".
   var folder: String { "\(language.rawValue)/\(programmingLanguage.id)/" }
 
-  /// Reads the pages. The selected translator must be that of `language`.
-  init(title: String, suites: [Suite], language: CourseLanguage, programmingLanguage: any ProgrammingLanguage)
-    throws
-  {
-    let suites = suites.filter { $0.languages.contains { $0.id == programmingLanguage.id } }
+  /// Reads the pages of at least one suite, all in one programming language. The selected translator must be that of `language`.
+  init(title: String, suites: [Suite], language: CourseLanguage) throws {
+    let programmingLanguage = suites[0].language
     self.language = language
     self.programmingLanguage = programmingLanguage
     let manual = Manual.studentPages.compactMap { name in
@@ -40,7 +38,7 @@ struct SiteEdition {
       }
     }
     sections =
-      try [manual] + suites.map { try Self.pages(of: $0.written(in: programmingLanguage), in: language) }
+      try [manual] + suites.map { try Self.pages(of: $0, in: language) }
     let flags =
       (programmingLanguage.id == ProgrammingLanguages.standard.id ? "" : " --\(programmingLanguage.id)")
       + (language == .english ? "" : " --language \(language.rawValue)")
@@ -48,7 +46,8 @@ struct SiteEdition {
   }
 
   private static func pages(of suite: Suite, in language: CourseLanguage) throws -> [Page] {
-    let handout = try Handout(suite, language)
+    var handout = try Handout(suite, language)
+    handout.imageFolder = CourseSite.imageFolder(of: suite)
     func page(_ name: String, _ markdown: String) -> Page {
       Page(name: name, path: "\(suite.week)/\(name).html", markdown: markdown)
     }
@@ -64,11 +63,12 @@ struct SiteEdition {
   }
 
   private static func frontPage(_ title: String, _ suites: [Suite], startFlags: String) -> String {
-    let (first, second) = (suites[0].week, suites[1].week)
+    let first = suites[0].week
+    let guide: Text = "The [student guide](student-guide.md) explains the commands."
     let steps: [Text] = [
       "[Install lab](install.md) from the archive that your instructor gave you.",
       "In an empty folder, type `lab start \(first + startFlags)`, and follow [its page](\(first)/index.html).",
-      "Continue with [\(second)](\(second)/index.html). The [student guide](student-guide.md) explains the commands.",
+      suites.dropFirst().first.map { "Continue with [\($0.week)](\($0.week)/index.html). \(guide)" } ?? guide,
     ]
     let weeks = suites.map { suite in
       let stages = suite.stages.map { stage in

@@ -33,12 +33,13 @@ struct SitePage {
         guard match[3].isEmpty else { return link(toPageNamed: match[3], match[0]) ?? match[0] }
         return link(to: match[1], match[2])
       }
-      .replacing("<img src=\"", with: "<img src=\"\(root)")
+      .replacing("<img src=\"\(Manual.imageFolder)/", with: "<img src=\"\(root)\(Manual.imageFolder)/")
   }
 
   /// Points a link of the Markdown to its place in the site.
   private func link(to target: String, _ label: String) -> String {
     if target.contains("://") || target.hasPrefix("#") { return anchor(target, label) }
+    if target.hasPrefix(Manual.imageFolder + "/") { return anchor(root + target, label) }
     if target.hasPrefix(Handout.diagramFolder) {
       let file = target.dropFirst(Handout.diagramFolder.count)
       return anchor(root + CourseSite.diagramFolder(of: edition.language) + file, label)
@@ -52,10 +53,11 @@ struct SitePage {
   }
 
   private func link(toPageNamed name: String, fragment: String = "", _ label: String) -> String? {
-    // Every week has an API page, and its own is meant.
-    (section + edition.sections.joined()).first { $0.name == name }.map {
-      anchor(root + edition.folder + $0.path + fragment, label)
-    }
+    let meansNodeAPI = name == "api" && !section.contains { $0.name == name }
+    return (section + edition.sections.joined()).first { $0.name == (meansNodeAPI ? Manual.nodeAPI : name) }
+      .map {
+        anchor(root + edition.folder + $0.path + fragment, label)
+      }
   }
 
   private func anchor(_ target: String, _ label: String, isCurrent: Bool = false) -> String {

@@ -14,12 +14,24 @@ package struct ExerciseCatalog: Sendable {
     case read(Text)
   }
 
+  /// An installed exercise that one of the class replaces.
+  package struct Replacement: Sendable {
+    /// The name of the installed exercise.
+    package let installed: String
+    /// The name of the class's exercise.
+    package let winner: String
+    /// The name or the stage id that both have.
+    package let sharedName: String
+  }
+
   /// In the order of their names. One that cannot run has the stages of its last manifest, so that settings stay valid.
   package private(set) var suites: [Suite] = []
   /// What is wrong with an exercise, by its name.
   package private(set) var problems: [String: Text] = [:]
   /// The names of those that were only read, and whose manifests are out of date.
   package private(set) var changed: [String] = []
+  /// The installed exercises that are left out.
+  package private(set) var replacements: [Replacement] = []
   /// By path, so that a server loads only what has changed.
   private var loaded: [String: (folder: ExerciseFolder, result: Result<Suite, any Error>)] = [:]
 
@@ -38,9 +50,11 @@ package struct ExerciseCatalog: Sendable {
   /// Reads the exercises. One of the class replaces an installed one that has the same name or a stage with the same id.
   package mutating func load(_ classFolder: ClassFolder?, access: Access, beside weeks: [Suite]) {
     let own = classFolder?.exercises ?? []
-    let installed = Self.folders(in: ExerciseFolder.installedParent).filter {
-      !own.map(\.lastPathComponent).contains($0.lastPathComponent)
-    }
+    let ownNames = own.map(\.lastPathComponent)
+    let allInstalled = Self.folders(in: ExerciseFolder.installedParent)
+    let installed = allInstalled.filter { !ownNames.contains($0.lastPathComponent) }
+    replacements = allInstalled.filter { !installed.contains($0) && !own.map(\.path).contains($0.path) }
+      .map(\.lastPathComponent).map { Replacement(installed: $0, winner: $0, sharedName: $0) }
     suites = []
     problems = [:]
     changed = []
@@ -91,7 +105,9 @@ package struct ExerciseCatalog: Sendable {
   private mutating func add(_ suite: Suite, beside weeks: [Suite]) throws {
     for other in weeks + suites {
       guard let name = suite.names.first(where: other.has(name:)) else { continue }
-      if suite.exercise?.isInstalled == true { return }
+      if suite.exercise?.isInstalled == true {
+        return replacements.append(Replacement(installed: suite.week, winner: other.week, sharedName: name))
+      }
       throw UsageError(
         "\(suite.folder.pathFromCurrentFolder): \(other.week) already uses the name \(name). Choose another one"
       )

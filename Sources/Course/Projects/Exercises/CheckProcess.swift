@@ -20,7 +20,9 @@ final class CheckProcess: @unchecked Sendable {
     name = folder.name
     process = try CheckProgram.start()
     let answer = try ask(
-      .load(name: name, paths: Array(folder.sources.keys), sources: Array(folder.sources.values)))
+      .load(
+        name: name, paths: Array(folder.sources.keys), sources: Array(folder.sources.values),
+        folder: folder.dataLocation().path))
     if case .manifest(let json) = answer { manifest = Data(json) }
   }
 

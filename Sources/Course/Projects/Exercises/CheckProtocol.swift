@@ -4,8 +4,8 @@
 
 /// Every question gets exactly one answer.
 enum CheckQuestion: Encodable {
-  /// The first question. Answered with `manifest`.
-  case load(name: String, paths: [String], sources: [String])
+  /// The first question. The folder has the data files. Answered with `manifest`.
+  case load(name: String, paths: [String], sources: [String], folder: String)
   /// Starts a run, and abandons a check of the previous one that is still waiting.
   case begin(scenario: String, nodes: Int, seed: Int, hasOutage: Bool)
   /// Answered with `send` or `done`.

@@ -71,7 +71,7 @@ extension CourseSettings {
         throw reader.error(
           list.line, "there is no stage \"\(word)\". Available: \(all.joined(separator: ", "))")
       }
-      named.formUnion(found)
+      named.formUnion(try listed(found, named: word, in: assignment.name, at: list.line, reader))
     }
     assignment.stages = all.filter(named.contains)
     for other in assignments {

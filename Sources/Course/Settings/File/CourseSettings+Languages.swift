@@ -5,11 +5,15 @@ import Yams
 extension CourseSettings {
   /// The programming languages in which a week may be submitted.
   public func languages(of suite: Suite) -> [any ProgrammingLanguage] {
-    let accepted = suite.languages.filter {
-      rules(of: suite.week).programmingLanguages?.contains($0.id) ?? true
-    }
+    let accepted = suite.languages.filter { accepts(suite, in: $0) }
     // Only a week that is not part of the course can be left without one.
     return accepted.isEmpty ? suite.languages : accepted
+  }
+
+  /// Whether a week is available in a programming language, and may be submitted in it.
+  package func accepts(_ suite: Suite, in language: any ProgrammingLanguage) -> Bool {
+    let isAllowed = rules(of: suite.week).programmingLanguages?.contains(language.id) ?? true
+    return isAllowed && suite.languages.contains { $0.id == language.id }
   }
 
   /// Throws if a week is available in none of the languages that it accepts.

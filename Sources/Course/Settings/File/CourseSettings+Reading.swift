@@ -8,7 +8,7 @@ extension CourseSettings {
     case title, due, grace, percent_a_day, hard_stop, counts, bonus, seeds, feedback, pictures, teams
     case weight, stages, points, required
     case assignments, max_penalty, programming_languages, max_free_days, grader_versions
-    case results, submissions_per_hour
+    case results, submissions_per_hour, topics
 
     static let ofWeekAlone: [Key] = [.title, .due, .weight, .stages]
     static let ofStage: [Key] = [.points, .due, .required]
@@ -45,6 +45,7 @@ extension CourseSettings {
     var reader = SettingsReader(file: file, source: text)
     reader.skipsUnknownWork = skipsUnknownWork
     let entries = try reader.entries(of: reader.document(), among: Key.ofCourse)
+    let known: WeekStages = weeks.map { ($0, stages[$0] ?? []) }
     // The time zone first, for dates mean nothing without it.
     for entry in entries where entry.key == .time_zone { timeZone = try reader.timeZone(entry) }
     for entry in entries {
@@ -56,11 +57,13 @@ extension CourseSettings {
       case .grader_versions: graderVersions = try reader.graderVersions(entry)
       case .results: results = try reader.choice(entry) as ResultTiming
       case .submissions_per_hour: submissionsPerHour = try reader.number(entry, in: 1...1_000)
+      case .topics: try readTopics(entry, among: known, reader)
       case .time_zone, .weeks, .assignments: break
       default: try reader.read(entry, into: &rules, timeZone: timeZone)
       }
     }
     let mapping = entries.first { $0.key == .weeks }
+    var weekLines: [String: Int] = [:]
     for (week, line, node) in try reader.pairs(of: mapping?.value, line: mapping?.line) {
       if skipsUnknownWork, !weeks.contains(week) {
         skippedNames.append(week)
@@ -80,9 +83,11 @@ extension CourseSettings {
         if entry.key == .weight { try checkKind(of: own.weight, at: entry, reader) }
       }
       self.weeks[week] = own
+      weekLines[week] = line
     }
+    applyTopics(among: known, lines: weekLines, reader)
     if let entry = entries.first(where: { $0.key == .assignments }) {
-      try readAssignments(entry, stages: weeks.map { ($0, stages[$0] ?? []) }, exercises: exercises, reader)
+      try readAssignments(entry, stages: known, exercises: exercises, reader)
     }
     if !entries.contains(where: { $0.key == .time_zone }),
       allRules.contains(where: { $0.due != nil || $0.hasStageDueDates })
@@ -130,6 +135,8 @@ extension CourseSettings {
       )
     }
     guard let shares = total.shares(of: total.weightedItems) else {
+      // The work that has a weight may be what is missing.
+      guard skippedNames.isEmpty else { return }
       throw SettingsError(
         file: file, line: nil, words: "at least one \(unit) with required points needs a weight above 0")
     }
@@ -140,7 +147,15 @@ extension CourseSettings {
 
   /// The weeks of a course as these settings shape them, then the work that a person marks.
   public func graded(_ course: [CourseWeek]) -> [CourseWeek] {
-    course.filter { !$0.isMarked && (!$0.isOptional || weeks[$0.week] != nil) }.map { $0.following(self) }
+    listed(in: course.filter { !$0.isMarked }).map { $0.following(self) }
       + assignments.compactMap(CourseWeek.init(marked:))
+  }
+
+  private func listed(in course: [CourseWeek]) -> [CourseWeek] {
+    guard let topics else { return course.filter { !$0.isOptional || weeks[$0.week] != nil } }
+    // A topic without points, such as a warm-up, would be an empty column.
+    return topics.weeks.compactMap { name in course.first { $0.week == name } }.filter { week in
+      week.stages.contains { rules(of: week.week).worth(of: $0).points > 0 }
+    }
   }
 }

@@ -9,6 +9,7 @@ extension CourseSettings {
       "course: \(Self.quoted(course))", "time_zone: \(Self.quoted(timeZone.identifier))",
       "free_days: \(freeDays)",
     ]
+    if let topics { lines.append("topics: [\(topics.names.joined(separator: ", "))]") }
     // An earlier lab refuses this key, so its default is left out.
     lines += rules.policyLines.filter { $0 != "max_penalty: 100%" }
     if !graderVersions.isEmpty {
@@ -29,6 +30,20 @@ extension CourseSettings {
         ["  \(assignment.name):"] + ([work] + assignment.rules.dueAndWeightLines + policy).map { "    " + $0 }
     }
     return lines.joined(separator: "\n") + "\n"
+  }
+
+  /// The same points and due dates for `lab` 0.5.0, which refuses the key `topics`.
+  package func publicTextWithoutTopics(among course: [CourseWeek]) -> String {
+    guard topics != nil else { return publicText }
+    let counted = graded(course).map(\.week)
+    var earlier = self
+    earlier.topics = nil
+    for week in course where !counted.contains(week.week) {
+      var dropped = rules
+      for stage in week.stages { dropped.stages[stage.id] = StageRules(points: 0) }
+      earlier.weeks[week.week] = week.isOptional ? nil : dropped
+    }
+    return earlier.publicText
   }
 
   /// What decides the points for the code in a week or an assignment, as YAML. Due dates and lateness are left to the platform.

@@ -10,6 +10,8 @@ public struct CourseSettings: Sendable, Equatable {
   public var timeZone = TimeZone.gmt
   /// How many late days a student may spend over the whole course before they cost points.
   public var freeDays = 0
+  /// The units and stages that the course has; nil for the core weeks and the units that `weeks` lists.
+  package var topics: Topics?
   /// What holds in every week that says nothing else.
   public var rules = WeekRules()
   /// The rules of weeks that say something of their own, complete.

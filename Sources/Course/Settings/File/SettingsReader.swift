@@ -112,7 +112,9 @@ package struct SettingsReader {
             CourseSettings.Key.ofWeek.contains(key) ? "at the top level, or under a week" : "at the top level"
           throw error(line, "\"\(name)\" cannot differ between assignments. Set it \(place)")
         }
-        if let key = CourseSettings.Key(rawValue: name), [.results, .submissions_per_hour].contains(key) {
+        if let key = CourseSettings.Key(rawValue: name),
+          [.results, .submissions_per_hour, .topics].contains(key)
+        {
           throw error(line, "\"\(name)\" applies to the whole course, so it belongs at the top level")
         }
         if ["points", "required"].contains(name) {
@@ -151,7 +153,7 @@ package struct SettingsReader {
     case .max_free_days: rules.maxFreeDays = try number(entry, in: 0...365)
     case .weight: rules.weight = try weight(entry)
     case .course, .time_zone, .free_days, .weeks, .stages, .points, .required, .assignments, .grader_versions,
-      .results, .submissions_per_hour:
+      .results, .submissions_per_hour, .topics:
       break
     }
   }

@@ -40,6 +40,7 @@ public struct Schedule: Sendable {
   public init(_ settings: CourseSettings, unlisted week: String, among all: [CourseWeek]) {
     var settings = settings
     (settings.weeks[week], settings.assignments) = (settings.rules, [])
+    settings.topics = nil
     self.init(settings, weeks: all.filter { $0.week == week })
   }
 

@@ -88,6 +88,7 @@ enum Advice {
 
   private static func afterPass(_ report: RunReport, _ agenda: Agenda) -> Text {
     guard let next = agenda.next(from: report.week) else {
+      if agenda.lacksWork { return agenda.conclusion(in: report.week) }
       return agenda.followsSettings
         ? "Next: all assigned stages are done. lab submit packs them, and lab test --for 10m searches for rare bugs."
         : agenda.afterIntroduction ?? "Next: every stage is done. lab test --for 10m searches for rare bugs."

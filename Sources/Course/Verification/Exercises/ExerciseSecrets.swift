@@ -22,10 +22,13 @@ package struct ExerciseSecrets {
   private let exercise: ExerciseFolder
   /// The lines of each file that is handed out, by its path.
   private var handedOut: [String: [Substring]] = [:]
+  /// The paths of the images and the data files.
+  private let attachments: [String]
 
   /// Reads the files that students get.
   package init(of exercise: ExerciseFolder) throws {
     self.exercise = exercise
+    attachments = try exercise.imagePaths() + exercise.dataFiles.keys
     for path in try exercise.publicPaths() { handedOut[path] = try lines(of: path) }
   }
 
@@ -44,12 +47,14 @@ package struct ExerciseSecrets {
     }
   }
 
-  /// A warning about the files that are neither code nor pages, if there are any.
+  /// A warning about the files that are neither code, pages, images nor the checks' data, if there are any.
   package var unknownFilesWarning: Text? {
     let endings =
       [".md", "steps.tsv", "/gitignore"]
       + ProgrammingLanguages.all.flatMap { [$0.layout.sourceSuffix, $0.layout.manifest] }
-    let unknown = handedOut.keys.filter { !endings.contains(where: $0.hasSuffix) }.sorted()
+    let unknown = handedOut.keys.filter {
+      !endings.contains(where: $0.hasSuffix) && !attachments.contains($0)
+    }.sorted()
     guard !unknown.isEmpty else { return nil }
     return "Students also get these files of unknown kinds:"
       + Text(verbatim: unknown.map { "\n  " + shown($0) }.joined())

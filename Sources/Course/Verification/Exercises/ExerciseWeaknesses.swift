@@ -5,6 +5,7 @@ import Foundation
 import Languages
 import Platform
 import Projects
+import TerminalOutput
 
 /// The warnings about an exercise that follow from its files alone.
 struct ExerciseWeaknesses {
@@ -23,6 +24,22 @@ struct ExerciseWeaknesses {
       "no crash or partition lasts longer than a few seconds, so code that gives up after a timeout passes. "
       + "In \(exercise.shownPath)/\(CheckProgram.mainFile), add outage_ms=120_000 to Exercise(...)."
     return try stagesWithoutShortcut() + (outline.lacksOutages ? [outages] : []) + staleHints()
+      + brokenLinks() + ignoredFiles()
+  }
+
+  private func brokenLinks() throws -> [String] {
+    try exercise.brokenImageLinks().map { page, image in
+      "\(exercise.shownPath)/\(page) shows the image \(image), which students will not get. "
+        + "Put it into the exercise's folder, at the path that the link has."
+    }
+  }
+
+  private func ignoredFiles() throws -> [String] {
+    let paths = try exercise.ignoredPaths()
+    guard !paths.isEmpty else { return [] }
+    let heading =
+      "lab ignores these files in \(exercise.shownPath). If that is right, begin their names with _"
+    return [([heading] + paths.map(Screen.harmless)).joined(separator: "\n  ")]
   }
 
   private func stagesWithoutShortcut() throws -> [String] {

@@ -97,7 +97,7 @@ private struct ClassDocument: Encodable {
         percentOfTotal: weekItems.first { $0.name == week.week }.flatMap {
           grades.total?.percentageHundredths(of: $0)
         }.map(Self.points),
-        stages: week.stages.map {
+        stages: week.stages.filter { grades.settings.lists(stage: $0.id) }.map {
           Stage(
             id: $0.id, maxPoints: rules.worth(of: $0).points, isBonus: rules.worth(of: $0).isBonus,
             due: schedule.due(ofStage: $0.id, in: week.week).map(Self.moment))

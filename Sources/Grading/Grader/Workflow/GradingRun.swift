@@ -43,7 +43,7 @@ package struct GradingRun {
   package func grade() throws -> String? {
     for suite in suites where !open.schedule.course.contains(where: { $0.week == suite.week }) {
       Screen.warn(
-        "\(suite.week) counts in no total, and is exported only with --week, until \(SettingsFile.name) lists it under \"weeks:\""
+        "\(suite.week) counts in no total, and is exported only with --week, until \(SettingsFile.name) lists it under \"\(open.schedule.settings.listingKey):\""
       )
     }
     let terms = try terms()

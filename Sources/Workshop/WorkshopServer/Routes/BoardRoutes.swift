@@ -88,6 +88,6 @@ struct BoardRoutes: Sendable {
     let state = classroom.state
     return RoomSummary(
       course: state.settings.course, rows: rows, assignments: state.open.schedule.assignments.map(\.stages),
-      catalog: StageCatalog(state.open.suites))
+      catalog: StageCatalog(state.settings.units(among: state.open.suites)))
   }
 }

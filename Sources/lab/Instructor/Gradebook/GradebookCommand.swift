@@ -7,7 +7,7 @@ struct GradebookCommand: ParsableCommand {
     discussion: """
       lab gradebook                        the whole class
       lab gradebook assignments            what is due when
-      lab gradebook --assignment hw3       an assignment's failed scenarios, with counts
+      lab gradebook --assignment hw3       an assignment's failed scenarios
       lab gradebook --week week1           the same for a week
       lab gradebook 1C.votes               who failed a scenario, and why
       lab gradebook STUDENT                a student's attempts and points, explained
@@ -15,26 +15,44 @@ struct GradebookCommand: ParsableCommand {
                                            autolab, nbgrader, csv, json
       lab gradebook --report FILE          a class report as an HTML page
       lab gradebook --feedback FOLDER      a page for each student
-      lab gradebook --interview FOLDER --assignment hw3   questions on their code
-      lab gradebook --jplag FOLDER --week week1    submissions for JPlag to compare
+      lab gradebook --interview FOLDER --assignment hw3
+                                           questions on their code
+      lab gradebook --jplag FOLDER --week week1
+                                           submissions for JPlag to compare
       lab gradebook backup FILE            an archive of the whole class
       lab gradebook --settings             an example course.yaml with comments
-      lab gradebook --settings --calendar 14 --start DATE    a complete course.yaml
+      lab gradebook --settings --calendar 14 --start DATE
+                                           a complete course.yaml
+
+      For all of these options, type: lab help gradebook show
 
       Points are computed from the recorded results and from course.yaml, next to the gradebook. Nothing \
       in the gradebook is ever overwritten, and every change is logged. A command that changes a grade prints the old and the new value.
       """,
-    subcommands: [
-      GradebookShowCommand.self, GradebookAssignmentsCommand.self, GradebookAdjustCommand.self,
-      GradebookSetCommand.self,
-      GradebookExcuseCommand.self, GradebookImportCommand.self, GradebookUnmarkCommand.self,
-      GradebookExtendCommand.self,
-      GradebookAccommodateCommand.self,
-      GradebookChooseCommand.self,
-      GradebookHeldCommand.self, GradebookAssignCommand.self, GradebookTimeCommand.self,
-      GradebookAcceptCommand.self, GradebookRosterCommand.self, GradebookRenameCommand.self,
-      GradebookRemoveCommand.self,
-      GradebookRejudgingCommand.self, GradebookLogCommand.self, GradebookBackupCommand.self,
+    groupedSubcommands: [
+      CommandGroup(
+        name: "Viewing",
+        subcommands: [GradebookShowCommand.self, GradebookAssignmentsCommand.self, GradebookLogCommand.self]),
+      CommandGroup(
+        name: "Points",
+        subcommands: [
+          GradebookAdjustCommand.self, GradebookSetCommand.self, GradebookExcuseCommand.self,
+          GradebookImportCommand.self, GradebookUnmarkCommand.self, GradebookRejudgingCommand.self,
+        ]),
+      CommandGroup(
+        name: "Deadline", subcommands: [GradebookExtendCommand.self, GradebookAccommodateCommand.self]),
+      CommandGroup(
+        name: "Submission",
+        subcommands: [
+          GradebookHeldCommand.self, GradebookAssignCommand.self, GradebookTimeCommand.self,
+          GradebookAcceptCommand.self, GradebookChooseCommand.self,
+        ]),
+      CommandGroup(
+        name: "Class",
+        subcommands: [
+          GradebookRosterCommand.self, GradebookRenameCommand.self, GradebookRemoveCommand.self,
+          GradebookBackupCommand.self,
+        ]),
     ], defaultSubcommand: GradebookShowCommand.self)
 
   /// The arguments with the name of the subcommand before `--gradebook FILE`, where the parser looks for it.

@@ -1,0 +1,34 @@
+import ArgumentParser
+
+/// The options of `lab verify` that choose one check instead of the usual ones.
+struct VerifyChecks: ParsableArguments {
+  @Flag(help: "Run the mutants (a solution with one deliberate bug). Each must be caught.") var mutants:
+    Bool = false
+  @Flag(help: "Run the variants (alternative correct designs). Each must pass.") var variants: Bool = false
+  @Flag(
+    help:
+      "Run the shortcuts (programs that skip a stage's subject). Each must stay within its limit of points.")
+  var shortcuts: Bool = false
+  @Option(
+    help: ArgumentHelp(
+      "Generate this many mutants from the designs at random, and list those that survive.",
+      valueName: "count"))
+  var generate: Int?
+  @Flag(
+    help: ArgumentHelp(
+      "Run the solution (or, with --variants, the variants) on 10,000 seeds per scenario, unless "
+        + "you set --seeds."))
+  var soak: Bool = false
+}
+
+/// The options of `lab verify` that limit or repeat a run.
+struct VerifySelection: ParsableArguments {
+  @Option(
+    name: .customLong("scenarios"), parsing: .upToNextOption,
+    help: ArgumentHelp("Only these stages and scenarios.", valueName: "name")
+  ) var scenarioNames: [String] = []
+  @Option(help: "Only the patches whose names contain this text, or one of several with commas between.")
+  var only: String?
+  @Option(help: "The number of seeds per scenario. Slow scenarios run fewer.") var seeds: Int?
+  @Option(help: "The base seed, in hexadecimal.") var seed: String?
+}
