@@ -113,7 +113,7 @@ package struct Agenda {
     let started = weeks.map(\.suite.week)
     guard followsSettings else { return started.last }
     return entries(from: weekOfLatestRun).first(where: \.isStarted)?.suite.week
-      ?? started.last { !isLeftOut($0) } ?? started.last
+      ?? started.last { !isLeftOut($0) && !settings.isPractice($0) } ?? started.last
   }
 
   /// The ids of the stages in which no work is left.
@@ -197,7 +197,7 @@ package struct Agenda {
               suite: started ?? suite, stage: $0, isBonus: isBonus, isStarted: started != nil,
               position: self.position(in: $0))
           }
-          let topic = settings.settings.topics?.stages.firstIndex(of: stage.id) ?? 0
+          let topic = settings.settings.topics?.rank(of: stage.id, preferring: current) ?? 0
           ranked.append((((isClosed ? 2 : 0) + (isBonus ? 1 : 0), due, position, topic, distance), entries))
         }
       }

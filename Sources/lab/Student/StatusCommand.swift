@@ -48,7 +48,7 @@ struct StatusCommand: ParsableCommand {
     let week = Lab.currentWeek(in: course)?.week ?? agenda.currentWeek
     let next =
       agenda.onStep(in: week) ?? agenda.next(from: week)
-      ?? started.lazy.compactMap { agenda.next(in: $0.week) }.first
+      ?? listed.lazy.compactMap { agenda.next(in: $0.week) }.first
     if json {
       let document = StatusDocument(
         report, settings: settings, next: next, projects: projects, hunts: hunts, workshop: workshop?.document

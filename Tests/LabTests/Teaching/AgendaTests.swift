@@ -64,13 +64,19 @@ struct AgendaTests {
     }
     try start(Suites.week2, Suites.week3, Suites.week4)
     #expect(try next() == ["2A"] && next(in: "week4") == ["4A"])
-    #expect(try term.lab("start week3").contains(/assigns no stage of week3.*\nNext: 2A/))
+    #expect(try term.lab("start week3").contains("week3 is not part of your course"))
     try record("4A")
     #expect(try output(of: "hint").contains("on 2A") && output(of: "read").contains("Stages: lab read 2A"))
     try record("2A")
     for command in ["status", "hint"] {
       #expect(try output(of: command).contains("All assigned stages are done"))
     }
+  }
+
+  @Test func `A week without points leads on to the assigned work`() throws {
+    try term.write(
+      "weeks: {gossip: {stages: {GA: {points: 0}, GB: {points: 0}, GC: {points: 0}}}}", to: "course.yaml")
+    #expect(try term.lab("start gossip").contains(/assigns no stage of gossip.*\nNext: 1A/))
   }
 
   @Test func `The due dates decide, but a hint stays with a stage that fails`() throws {
@@ -136,7 +142,11 @@ struct AgendaTests {
   @Test func `The JSON document has the results, the assignments, the next step and only documented keys`()
     throws
   {
-    try use(calendar: "workshop")
+    try term.write(
+      """
+      assignments: {day1: {stages: [1A], due: 2099-01-01}, day2: {stages: [2A], due: 2099-01-02}}
+      weeks: {week1: {stages: {1B: {points: 0}}}}
+      """, to: "course.yaml")
     try start(Suites.week1)
     try record("1A")
     let text = try LabProcess.run("status", "--json", in: term.folder).output
@@ -146,7 +156,8 @@ struct AgendaTests {
     #expect(stages[0]["outcome"] as? String == "passed" && stages[1]["outcome"] is NSNull)
     #expect(stages[1]["maxPoints"] as? Int == 0)
     let (course, next) = (top["course"] as? [String: Any], top["next"] as? [String: Any])
-    #expect((course?["assignments"] as? [[String: Any]])?.map { $0["points"] as? Double } == [15, 0])
+    #expect(
+      (course?["assignments"] as? [[String: Any]])?.prefix(2).map { $0["points"] as? Double } == [15, 0])
     #expect(next?["stage"] as? String == "2A" && next?["isStarted"] as? Bool == false)
     let page = try String(
       contentsOf: LabProcess.repository.appendingPathComponent("Labs/Manual/Reference/status-json.md"),

@@ -54,8 +54,9 @@ struct StudentCourseTests {
     try install("topics: [GC, 1A, GA]")
     try lab("start gossip --python")
     #expect(try lab("").contains("lab next GC"))
+    try lab("start week1")
     try install("topics: [1A, GC]")
-    #expect(try lab("").contains("lab start week1"))
+    #expect(try lab("").contains("lab next 1A"))
   }
 
   @Test func `A folder keeps its course when another one is installed, even without its exercises`() throws {

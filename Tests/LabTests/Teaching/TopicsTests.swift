@@ -60,6 +60,14 @@ struct TopicsTests {
       schedule.settings.warnings.map { $0.prefix(20) } == ["course.yaml:4: 1B is", "course.yaml:5: week2"])
   }
 
+  @Test func `The student's unit comes first, until another one interrupts it`() throws {
+    let topics = try #require(try schedule("topics: [2A, 1A, 1B, 4A, 1C]").settings.topics)
+    let order = topics.stages.sorted {
+      topics.rank(of: $0, preferring: "week1") < topics.rank(of: $1, preferring: "week1")
+    }
+    #expect(order == ["1A", "1B", "2A", "4A", "1C"])
+  }
+
   @Test func `A needed stage stays in its unit without points`() throws {
     let schedule = try schedule("topics: [1C]\nassignments: {hw1: {stages: [week1]}}")
     #expect(schedule.settings.units(among: Suites.all).flatMap(\.stages).map(\.id) == ["1A", "1B", "1C"])

@@ -8,11 +8,21 @@ package struct Topics: Sendable, Equatable {
   package private(set) var weeks: [String] = []
   /// The ids of the stages.
   package private(set) var stages: [String] = []
+  /// The unit of each of those.
+  private var stageWeeks: [String] = []
+
+  /// A stage's place in the order. The stages of `week` come first, until another unit interrupts them in the list.
+  package func rank(of stage: String, preferring week: String?) -> Int {
+    guard let index = stages.firstIndex(of: stage) else { return .max }
+    let isPreferred = stageWeeks.drop { $0 != week }.prefix { $0 == week }.indices.contains(index)
+    return isPreferred ? index - stages.count : index
+  }
 
   mutating func append(_ name: String, stages ids: [String], of week: String) {
     assert(!ids.contains(where: stages.contains), "a stage is listed once")
     names.append(name)
     stages += ids
+    stageWeeks += ids.map { _ in week }
     if !weeks.contains(week) { weeks.append(week) }
   }
 }
