@@ -44,13 +44,15 @@ struct StudentArchiveTests {
     let (lab, folder) = (try InstalledLab.student(), try Scratch.folder())
     let completions = try String(
       contentsOf: lab.appendingPathComponent("share/bash-completion/completions/lab"), encoding: .utf8)
-    let listings = try [[], ["--help"], ["help"], ["xyzzy"]].map {
+    let listings = try [["--help"], ["help"], ["xyzzy"]].map {
       try InstalledLab.run($0, with: lab, in: folder)
     }
     for listing in listings.map({ $0.output + $0.errors }) + [completions] {
       #expect(
         listing.contains("replay") && !listing.contains(/gradebook|verify|bench|diagnose/), "\(listing)")
     }
+    let overview = try InstalledLab.run([], with: lab, in: folder).output
+    #expect(overview.contains("lab start week0") && !overview.contains("instructor"), "\(overview)")
     #expect(try InstalledLab.run(["gradebook", "--settings"], with: lab, in: folder).status == 0)
     let sample = try InstalledLab.run(["demo", "--class", "sample"], with: lab, in: folder)
     #expect(sample.status != 0 && sample.errors.contains("only an instructor's lab"), "\(sample.errors)")
