@@ -201,7 +201,7 @@ let course: [Target] = [
 let grading: [Target] = [
   module(
     "Grading/GradebookDatabase",
-    ["CZlib", "GRDB", "Localization", "Platform", "SQLiteSupport", "SQLiteURIs", "SharedRecords", "Yams"]),
+    ["GRDB", "Localization", "Platform", "SQLiteSupport", "SQLiteURIs", "SharedRecords", "Yams"]),
   module(
     "Grading/GradePolicy",
     ["GradebookDatabase", "Languages", "Localization", "Platform", "Settings", "SharedRecords"]),
@@ -284,7 +284,7 @@ let support: [Target] = [
   module("Support/Localization", []),
   module("Support/TerminalOutput", ["CourseFiles", "Localization", "Platform"]),
   module("Support/HTMLPages", ["CourseFiles", "Localization", "Platform"]),
-  module("Support/SQLiteSupport", ["GRDB", "Localization", "Platform"]),
+  module("Support/SQLiteSupport", ["CZlib", "GRDB", "Localization", "Platform"]),
   module("Support/SQLiteURIs", []),
   module("Support/HTTPSupport", ["Localization", "NIOCore", "NIOHTTP1", "NIOPosix"]),
   .target(
@@ -337,8 +337,8 @@ let testTargets: [Target] = [
     [
       "Builds", "Charts", "Checkers", "CourseFolder", "Curriculum", "Diagnosis", "Distribution", "GRDB",
       "LabKit", "Languages", "Localization", "Platform", "ProgressDatabase", "Projects", "Runner",
-      "SQLiteSupport", "SharedRecords", "Stories", "TerminalOutput", "TestReports", "TestSupport",
-      "Verification",
+      "SQLiteSupport", "SharedRecords", "Stories", "StudentCommands", "TerminalOutput", "TestReports",
+      "TestSupport", "Verification",
       "WeekDiagrams", "Weeks",
     ]),
   tests(

@@ -19,7 +19,7 @@ extension Lab {
     name: "Student",
     subcommands: [
       StartCommand.self, NextCommand.self, TestCommand.self, ReadCommand.self, ReplayCommand.self,
-      HintCommand.self,
+      HintCommand.self, DiffCommand.self, RestoreCommand.self,
       StatusCommand.self, SubmitCommand.self, JoinCommand.self, AskCommand.self, HuntCommand.self,
       ExploreCommand.self, ChartCommand.self, ClusterCommand.self, ChaosCommand.self, NewCommand.self,
       CheckHistoryCommand.self,

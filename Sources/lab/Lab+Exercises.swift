@@ -98,7 +98,7 @@ extension Lab {
   static func prepareExercises(for command: any ParsableCommand) {
     let looking: [any ParsableCommand.Type] = [
       ReadCommand.self, StatusCommand.self, DoctorCommand.self, HintCommand.self, JoinCommand.self,
-      ReportCommand.self, Lab.self,
+      ReportCommand.self, Lab.self, DiffCommand.self, RestoreCommand.self,
     ]
     exercises.withLock { state in
       state.onlyLooks = looking.contains { $0 == type(of: command) }

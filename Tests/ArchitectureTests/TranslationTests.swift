@@ -72,6 +72,7 @@ struct TranslationTests {
     "Sources/lab/Student/ChartCommand.swift",
     "Sources/lab/Student/ExploreCommand.swift",
     "Sources/lab/Student/HintCommand.swift",
+    "Sources/lab/Student/HistoryCommands.swift",
     "Sources/lab/Student/HuntCommand.swift",
     "Sources/lab/Student/JoinCommand.swift",
     "Sources/lab/Student/NewCommand.swift",

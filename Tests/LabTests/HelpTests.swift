@@ -13,7 +13,7 @@ struct HelpTests {
       "", "start", "next", "test", "status", "replay", "hint", "read", "chart", "submit", "doctor", "demo",
       "grade",
       "gradebook", "diagnose", "cluster", "chaos", "check-history", "install", "package", "join", "ask",
-      "serve", "verify", "gradebook show",
+      "serve", "diff", "restore", "verify", "gradebook show",
     ])
   func snapshot(command: String) throws {
     let arguments = command.isEmpty ? ["--help"] : ["help"] + command.split(separator: " ").map(String.init)

@@ -17,6 +17,8 @@ public final class TieredBuild: OptimisingBuild, @unchecked Sendable {
 
   /// The unoptimised program, which has exact source lines.
   public let unoptimised: String
+  /// The digest of the sources that were built.
+  package let digest: String
 
   /// Optimising takes about this long, so less work than that is done sooner without it.
   private static let breakEven: Duration = .seconds(15)
@@ -24,7 +26,6 @@ public final class TieredBuild: OptimisingBuild, @unchecked Sendable {
   private static let slowdown: Double = 10
 
   private let build: WeekBuild
-  private let digest: String
   private let started: SuspendingClock.Instant
   // Every access to the fields below holds the lock.
   private let condition: NSCondition = NSCondition()

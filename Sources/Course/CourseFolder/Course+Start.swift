@@ -55,6 +55,14 @@ extension Course {
     return report
   }
 
+  /// Changes the language of handouts, hints and messages.
+  package func select(_ language: CourseLanguage) throws {
+    var versions = try versions()
+    versions.language = language
+    try write(versions)
+    prepareForGit()
+  }
+
   /// The course that contains a folder, or else a new one there, which is not created yet.
   package static func destination(from directory: URL) throws -> Course {
     if isOwnSources(directory) { throw CourseError.ownSources(folder: directory.path) }

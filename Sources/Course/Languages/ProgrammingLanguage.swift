@@ -39,8 +39,12 @@ public protocol ProgrammingLanguage: ProgramRuntime {
 
   /// Runs one of a week's visible tests, by the name that its test runner selects it with.
   ///
+  /// The file gets what the test does with its last cluster.
+  ///
   /// - Throws: A `BuildFailure` if the tests do not build.
-  func runVisibleTest(_ name: String, of week: any WeekPackage, in course: any Workspace) throws
+  func runVisibleTest(
+    _ name: String, of week: any WeekPackage, in course: any Workspace, recordingTo file: URL?
+  ) throws
     -> VisibleTestResult
   /// What the student types in the week's folder to run that test.
   func command(forVisibleTest name: String) -> String

@@ -92,6 +92,29 @@ enum Migrations {
         table.column("furthest", .integer).notNull()
       }
     }
+    migrator.registerMigration("8 places and source history", migrate: addPlacesAndSourceHistory)
     return migrator
+  }
+
+  @Sendable private static func addPlacesAndSourceHistory(_ database: Database) throws {
+    try database.execute(
+      sql: """
+        ALTER TABLE run ADD COLUMN checksDigest TEXT;
+        CREATE TABLE place (id INTEGER PRIMARY KEY AUTOINCREMENT, week TEXT NOT NULL UNIQUE, stage TEXT);
+        CREATE TABLE sourceFile (
+          id INTEGER PRIMARY KEY, digest TEXT NOT NULL UNIQUE, size INTEGER NOT NULL, encoding TEXT NOT NULL,
+          content BLOB NOT NULL);
+        CREATE TABLE sourceVersion (
+          id INTEGER PRIMARY KEY AUTOINCREMENT, week TEXT NOT NULL, digest TEXT NOT NULL,
+          storedMilliseconds INTEGER NOT NULL DEFAULT 0, recency INTEGER NOT NULL DEFAULT 0,
+          wasTested BOOLEAN NOT NULL DEFAULT 0, UNIQUE (week, digest));
+        CREATE TABLE versionFile (
+          version INTEGER NOT NULL REFERENCES sourceVersion ON DELETE CASCADE, path TEXT NOT NULL,
+          file INTEGER NOT NULL REFERENCES sourceFile, PRIMARY KEY (version, path)) WITHOUT ROWID;
+        CREATE INDEX versionFileByFile ON versionFile (file);
+        CREATE TABLE sourcePass (
+          id INTEGER PRIMARY KEY AUTOINCREMENT, version INTEGER NOT NULL REFERENCES sourceVersion ON DELETE CASCADE,
+          stage TEXT NOT NULL, step INTEGER);
+        """)
   }
 }

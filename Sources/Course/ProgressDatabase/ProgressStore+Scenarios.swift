@@ -17,6 +17,29 @@ public struct ScenarioHistory: Sendable, Equatable {
 }
 
 extension ProgressStore {
+  /// Records which sources a run has built, and which checks it uses.
+  package func recordDigests(sources: String, checks: String, run: Int64) throws {
+    try write { database in
+      try database.execute(
+        sql: "UPDATE run SET sourceDigest = ?, checksDigest = ? WHERE id = ?",
+        arguments: [sources, checks, run])
+    }
+  }
+
+  /// By scenario, the most seeds that passed in one run of these sources and checks, unless a seed has failed.
+  package func passedSeeds(week: String, sources: String, checks: String) throws -> [String: Int] {
+    try read { database in
+      try Row.fetchAll(
+        database,
+        sql: """
+          SELECT scenario, MAX(IIF(result.outcome = 'passed', seedsRun, 0)) AS seeds
+          FROM run JOIN scenarioResult AS result ON run.id = result.run
+          WHERE week = ? AND sourceDigest = ? AND checksDigest = ? GROUP BY scenario HAVING COUNT(failingSeed) = 0
+          """, arguments: [week, sources, checks]
+      ).reduce(into: [:]) { $0[$1["scenario"]] = $1["seeds"] as Int }
+    }
+  }
+
   /// A week's results by scenario and version of the sources, the latest first.
   public func scenarioHistories(week: String) throws -> [ScenarioHistory] {
     try read { database in

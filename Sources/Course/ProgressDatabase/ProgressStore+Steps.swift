@@ -29,6 +29,11 @@ extension ProgressStore {
     }
   }
 
+  /// The position in one stage; nil unless the student is following its steps.
+  package func stepPosition(in stage: String) throws -> StepPosition? {
+    try stepPositions().first { $0.stage == stage }
+  }
+
   /// Records the first step of a stage that does not pass; nil if all do.
   package func recordStep(_ number: Int?, of count: Int, stage: String) throws {
     try write { database in

@@ -3,6 +3,7 @@ import GRDB
 import Platform
 import SQLiteSupport
 import SharedRecords
+import Synchronization
 
 /// A course folder's records: runs, what came of each scenario, failures to replay.
 ///
@@ -10,6 +11,9 @@ import SharedRecords
 public struct ProgressStore: Sendable {
   private let pool: any DatabaseWriter
   let file: String
+
+  /// A command opens the records several times, and each integrity check would read the whole history.
+  private static let checkedFiles = Mutex<Set<String>>([])
 
   /// Opens the records, making them if there are none.
   ///
@@ -50,9 +54,11 @@ public struct ProgressStore: Sendable {
       let queue = try DatabaseQueue(path: file, configuration: configuration)
       try queue.read { database in
         if try Migrations.all.hasBeenSuperseded(database) { throw RecordsError.newer(file: file) }
+        guard !checkedFiles.withLock({ $0.contains(file) }) else { return }
         guard try String.fetchOne(database, sql: "PRAGMA quick_check(1)") == "ok" else {
           throw RecordsError.damaged(file: file)
         }
+        checkedFiles.withLock { _ = $0.insert(file) }
       }
     } catch let error as DatabaseError
       where error.resultCode == .SQLITE_CANTOPEN || error.resultCode == .SQLITE_READONLY
@@ -70,6 +76,15 @@ public struct ProgressStore: Sendable {
 
   func read<Value>(_ body: (Database) throws -> Value) throws -> Value {
     do { return try pool.read(body) } catch let error as DatabaseError {
+      throw RecordsError(error, file: file)
+    }
+  }
+
+  /// Waits until all that was written is on the disk.
+  package func flush() throws {
+    do { _ = try pool.writeWithoutTransaction { try $0.checkpoint(.passive) } } catch let error
+      as DatabaseError
+    {
       throw RecordsError(error, file: file)
     }
   }

@@ -40,15 +40,17 @@ package struct Agenda {
   }
 
   private let settings: StudentSettings
-  private let suites: [Suite]
-  private let course: Course
+  let suites: [Suite]
+  let course: Course
   private let now: Date
   /// The started weeks.
-  private let weeks: [StatusReport.Week]
+  let weeks: [StatusReport.Week]
   private let weekOfLatestRun: String?
   /// The scenario that failed first in the latest run with a failure.
   private let latestFailure: String?
   private let positions: [StepPosition]
+  /// Where the student has worked, the latest first.
+  private let places: [Place]
 
   /// Reads the student's results in those of the `suites` that are started.
   package init(_ settings: StudentSettings, suites: [Suite], in course: Course, now: Date = Date()) throws {
@@ -57,6 +59,7 @@ package struct Agenda {
     let store = try ProgressStore(file: course.database)
     latestFailure = try store.latestFailure()?.scenario
     positions = try store.stepPositions()
+    places = try store.places().filter { place in started.contains { $0.week == place.week } }
     let report = try StatusReport(
       store, suites: started, worth: settings.worth,
       provided: started.flatMap(course.providedStages)
@@ -79,10 +82,15 @@ package struct Agenda {
   /// The next stage of one week; nil if nothing is left there.
   package func next(in week: String) -> Entry? { entries(from: week).first { $0.suite.week == week } }
 
-  /// The unfinished stage of a week whose steps the student has followed last.
-  package func onStep(in week: String?) -> Entry? {
-    positions.lazy.compactMap { entry(for: $0.stage) }.first { $0.suite.week == week && $0.position != nil }
+  /// The unfinished stage of a week that the student last worked on, or else whose steps they were following.
+  package func inProgress(in week: String?) -> Entry? {
+    (places.compactMap(\.stage) + positions.map(\.stage)).lazy.compactMap(entry).first {
+      $0.suite.week == week && isOpen($0.stage)
+    }
   }
+
+  /// The stage that a student in a week continues with; nil if nothing is left.
+  package func place(in week: String?) -> Entry? { inProgress(in: week) ?? next(from: week) }
 
   /// A stage of a started week, by its id.
   package func entry(for id: String) -> Entry? {
@@ -95,10 +103,10 @@ package struct Agenda {
     }.first
   }
 
-  /// The stage that a student in a week wants a hint on: the one with their current step, or the one that failed last if it
+  /// The stage that a student in a week wants a hint on: the one in progress, or the one that failed last if it
   /// still fails, or else the next.
   package func nextForHint(from week: String) -> Entry? {
-    if let entry = onStep(in: week) { return entry }
+    if let entry = inProgress(in: week) { return entry }
     let stages = weeks.first { $0.suite.week == week }?.suite.stages ?? []
     let failed = stages.first { $0.scenarios.contains { $0.id == latestFailure } }.flatMap {
       entry(for: $0.id)
@@ -111,9 +119,12 @@ package struct Agenda {
   /// The started week that a command means outside the weeks' folders.
   package var currentWeek: String? {
     let started = weeks.map(\.suite.week)
-    guard followsSettings else { return started.last }
-    return entries(from: weekOfLatestRun).first(where: \.isStarted)?.suite.week
-      ?? started.last { !isLeftOut($0) && !settings.isPractice($0) } ?? started.last
+    let latest = places.first?.week
+    if let latest, inProgress(in: latest) != nil { return latest }
+    guard followsSettings else { return latest ?? started.last }
+    return entries(from: latest ?? weekOfLatestRun).first(where: \.isStarted)?.suite.week
+      ?? (places.map(\.week) + started.reversed()).first { !isLeftOut($0) && !settings.isPractice($0) }
+      ?? started.last
   }
 
   /// The ids of the stages in which no work is left.
@@ -128,21 +139,6 @@ package struct Agenda {
   package func advice(onLeftOut week: String) -> Text {
     let first: Text = "Your course assigns no stage of \(week). To test it anyway, type: lab test \(week)"
     return first + "\n" + (next(from: week)?.invitation ?? conclusion(in: week))
-  }
-
-  /// What to say if there is no next stage.
-  package func conclusion(in week: String) -> Text {
-    if lacksWork { return "The rest of your course is not installed. Install your instructor's newest lab." }
-    if followsSettings { return "All assigned stages are done." }
-    return ["Every stage of \(week) is done.", afterIntroduction].compactMap(\.self).joined(by: " ")
-  }
-
-  /// The line that leads on to the first week, if only the introduction is started.
-  package var afterIntroduction: Text? {
-    guard weeks.allSatisfy({ $0.suite.kind == .introduction }),
-      let first = suites.first(where: { $0.kind == .core })
-    else { return nil }
-    return "Next: \(first.title). Start it with: lab start \(first.week)"
   }
 
   /// The ids of the stages that `lab test` runs only if they are named.

@@ -28,7 +28,7 @@ package enum Hints {
     let stage = try suite.stage(named: String(name.prefix { $0 != "." }))
     let handout = try Handout(suite, course.language)
     let stageLines = { try lines(of: handout.hints(stage), stage, suite, store, again: again) }
-    guard let position = try store.stepPositions().first(where: { $0.stage == stage.id }),
+    guard let position = try store.stepPosition(in: stage.id),
       let hint = handout.stepHints(stage).dropFirst(position.number - 1).first
     else { return try stageLines() }
     let stepLines = text(hint, heading: "Hint on \(stage.id), \(position.text): \(hint.title)") + [""]

@@ -30,7 +30,7 @@ package struct Overview {
 
   /// The screen of a student who works in a week.
   package func lines(for agenda: Agenda, in suite: Suite) -> [Text] {
-    let next = agenda.onStep(in: suite.week) ?? agenda.next(from: suite.week)
+    let next = agenda.place(in: suite.week)
     let listed = settings.units.first { $0.week == suite.week } ?? suite
     let done = listed.stages.count { agenda.doneStages.contains($0.id) }
     let place: Text =

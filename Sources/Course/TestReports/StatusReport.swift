@@ -45,6 +45,8 @@ public struct StatusReport: Sendable {
     public let latest: Outcome?
     /// Whether a verdict is about other sources than the current ones.
     public let isOutdated: Bool
+    /// The digests of the sources that its verdicts are about.
+    package let sourceDigests: Set<String>
     public let spentMilliseconds: Int
     /// Whether catch-up code solves it.
     public let isProvided: Bool
@@ -52,8 +54,8 @@ public struct StatusReport: Sendable {
     public var isDone: Bool { points >= stage.maxPoints || isProvided }
   }
 
-  public let weeks: [Week]
-  public let recent: [RunSummary]
+  public private(set) var weeks: [Week]
+  public private(set) var recent: [RunSummary]
   /// The level that is reached over all weeks, in words; nil until a week is started that the second level needs.
   public let level: Text?
 
@@ -86,6 +88,7 @@ public struct StatusReport: Sendable {
             attempts: seen?.attempts ?? 0,
             latest: verdicts.isEmpty ? nil : Outcome.combined(verdicts.map(\.outcome)),
             isOutdated: verdicts.contains { $0.sourceDigest != sourceDigests[suite.week] ?? $0.sourceDigest },
+            sourceDigests: Set(verdicts.map(\.sourceDigest)),
             spentMilliseconds: spent[stage.id] ?? 0, isProvided: provided.contains(stage.id))
         }.filter { $0.attempts > 0 || !hidden.contains($0.stage.id) })
     }
@@ -106,6 +109,15 @@ public struct StatusReport: Sendable {
 }
 
 extension StatusReport {
+  /// The report with only one week's stages and runs, or with all if none is named.
+  package func limited(to week: String?) -> StatusReport {
+    guard let week else { return self }
+    var report = self
+    report.weeks.removeAll { $0.suite.week != week }
+    report.recent.removeAll { $0.week != week }
+    return report
+  }
+
   /// What the required ones among some stages have earned in this course, in hundredths of a point.
   package func requiredHundredths(of ids: [String]) -> Int {
     weeks.flatMap(\.stages).filter { !$0.worth.isBonus && ids.contains($0.stage.id) }

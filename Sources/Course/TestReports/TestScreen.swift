@@ -12,6 +12,8 @@ public struct TestScreen: Sendable {
   /// Makes the paths of source files work from the current folder.
   public var sources = SourceLocator()
 
+  private static let minTitleColumns: Int = 12
+
   private let isSilent: Bool
 
   public init(on stream: Screen.Stream = .output, isSilent: Bool = false) {
@@ -76,22 +78,24 @@ public struct TestScreen: Sendable {
       }
     let rate: Text =
       "\(result.seedsRun) seeds, \(result.virtualMilliseconds / 1_000) virtual s in \(Screen.seconds(result.wallMilliseconds))"
-    let end =
+    var end =
       result.outcome == .passed ? rate : result.isPostponed ? "passed before" : result.outcomeText + share
     let points =
       (result.isPostponed || result.isProvisional ? "–" : "\(result.points)") + "/\(result.scenario.points)"
-    let before: Text =
+    let label =
       result.scenario.isSelfChecked
-      ? "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 20)) "
-      : "  \(mark) \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: points, 5)) "
-    // A narrow terminal gets a shorter title rather than a broken line.
-    let room = Screen.columns(of: stream).map {
-      max(12, $0 - 11 - max(14, result.scenario.id.count) - end.localized.displayColumns - 1)
+      ? Screen.pad(verbatim: result.scenario.id, 20)
+      : Screen.pad(verbatim: result.scenario.id, 14) + " " + Screen.pad(verbatim: points, 5)
+    // A narrow terminal gets a shorter title, and then no times, rather than a broken line.
+    let free = Screen.columns(of: stream).map { $0 - label.displayColumns - 6 }
+    if let free, result.outcome == .passed, free - end.localized.displayColumns < Self.minTitleColumns {
+      end = "\(result.seedsRun) seeds"
     }
+    let room = free.map { max(1, $0 - end.localized.displayColumns) }
     let whole = result.scenario.title
     let title = Screen.pad(
       verbatim: room.map(whole.shortened(toColumns:)) ?? whole.localized, min(room ?? 52, 52))
-    return before + "\(title) " + paint(end, .grey)
+    return "  \(mark) \(label) \(title) " + paint(end, .grey)
   }
 
   /// A failure's sentence, as soon as it is known. It is progress, because the failure's screen follows.
@@ -140,8 +144,10 @@ public struct TestScreen: Sendable {
       let what =
         result.requirement.map { _ in Screen.harmless(result.shortMessage) } ?? result.outcomeText
       let look = failure.failure.map { "lab replay \($0)" } ?? ""
+      let id = Screen.pad(verbatim: result.scenario.id, 14)
+      let room = max(1, min(48, (Screen.columns(of: stream) ?? .max) - id.displayColumns - look.count - 4))
       let line =
-        "  \(Screen.pad(verbatim: result.scenario.id, 14)) \(Screen.pad(verbatim: what.shortened(toColumns: 48), 48)) \(look)"
+        "  \(id) \(Screen.pad(verbatim: what.shortened(toColumns: room), room)) \(look)"
         .trimmedAtEnd
       say(Text(verbatim: line))
     }

@@ -10,7 +10,8 @@ import Submissions
 import TerminalOutput
 
 extension Verifier {
-  /// Applies each stage's step patches in order, and checks that `lab next` moves on by exactly one step after each.
+  /// Applies each stage's step patches in order, and checks that `lab next` moves on by exactly one step after each,
+  /// and that each step's mutants fail at that step.
   ///
   /// - Parameter isQuick: Whether a check that should pass runs only a few seeds, and only right after its own patch.
   package func verifySteps(_ suite: Suite, _ base: UInt64, isQuick: Bool) throws {
@@ -22,15 +23,13 @@ extension Verifier {
     var hasFailed = false
     for stage in stages {
       let steps = try handout.steps(stage)
+      let versions = try versions(of: stage, stepCount: steps.count, suite)
       var problems: [String] = []
-      for (doneCount, sources) in try versions(of: stage, stepCount: steps.count, suite).enumerated() {
-        let course = try SolutionCourse.make(suite, replacingSourcesWith: sources)
-        let runner = SuiteRunner(
-          program: try WeekBuild(suite, in: course).build(), baseSeed: base, mode: .student(isApart: false))
-        var checker = StepChecker(suite, in: course, runner: runner)
-        checker.isQuick = { $0.number < doneCount || isQuick && $0.number == doneCount }
-        let found = try checker.firstFailure(among: steps.filter { !isQuick || $0.number >= doneCount })
+      for (doneCount, sources) in versions.enumerated() {
+        var checker = try checker(of: sources, suite, base)
         let next = doneCount + 1
+        checker.reachedStep = isQuick ? next : max(1, doneCount)
+        let found = try checker.firstFailure(among: steps.filter { !isQuick || $0.number >= doneCount })
         if let found, found.step.number < next {
           problems.append(
             "step \(found.step.number) fails after step \(doneCount): \(Self.reason(found.failure))")
@@ -38,11 +37,47 @@ extension Verifier {
           problems.append("step \(next) passes before its patch")
         }
       }
+      for step in steps {
+        problems += try mutantProblems(
+          of: step, in: stage, among: isQuick ? nil : steps, versions[step.number], suite, base)
+      }
       if problems.isEmpty { Screen.say(verbatim: "✔ \(stage.id), steps: \(steps.count)") }
       for problem in problems { Screen.say(verbatim: "✘ \(stage.id): \(problem)") }
       hasFailed = hasFailed || !problems.isEmpty
     }
     if hasFailed { throw VerificationFailure() }
+  }
+
+  /// - Parameter steps: The stage's steps, to check that no earlier one fails too; nil to run only this one's check.
+  private func mutantProblems(
+    of step: StageStep, in stage: Stage, among steps: [StageStep]?, _ sources: [String: Data], _ suite: Suite,
+    _ base: UInt64
+  ) throws -> [String] {
+    let folder = try SolutionCourse.repository().appendingPathComponent(
+      "Solutions/StepMutants/\(suite.language.id)/\(stage.id)")
+    let names = ((try? SourceFiles.all(in: folder)) ?? []).filter {
+      Int($0.prefix(while: \.isNumber)) == step.number
+    }
+    guard !names.isEmpty else { return ["step \(step.number) has no mutant"] }
+    return try names.compactMap { name in
+      var mutant = sources
+      try UnifiedPatch(file: folder.appendingPathComponent(name)).apply(to: &mutant)
+      var checker = try checker(of: mutant, suite, base)
+      checker.reachedStep = step.number
+      guard let steps else {
+        return try checker.check(step) == nil ? "step \(step.number) passes with \(name)" : nil
+      }
+      let failing = try checker.firstFailure(among: steps)?.step.number
+      guard failing != step.number else { return nil }
+      return failing.map { "\(name) fails at step \($0)" } ?? "the stage passes with \(name)"
+    }
+  }
+
+  private func checker(of sources: [String: Data], _ suite: Suite, _ base: UInt64) throws -> StepChecker {
+    let course = try SolutionCourse.make(suite, replacingSourcesWith: sources)
+    let runner = SuiteRunner(
+      program: try WeekBuild(suite, in: course).build(), baseSeed: base, mode: .student(isApart: false))
+    return StepChecker(suite, in: course, runner: runner)
   }
 
   /// The student's sources before the first step, and after each.

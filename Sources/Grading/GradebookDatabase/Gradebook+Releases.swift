@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import Platform
+import SQLiteSupport
 
 /// A failing run of a submission that its student may see.
 public struct ReleasedRun: Sendable, Equatable {

@@ -1,6 +1,7 @@
 import Foundation
 import GRDB
 import Platform
+import SQLiteSupport
 import SharedRecords
 
 extension Gradebook {

@@ -18,7 +18,7 @@ extension ProgressReport {
     let agenda = try Agenda(settings, suites: suites, in: course, now: now)
     let runs = try store.runFailures(in: suites.map(\.week), limit: Self.maxRuns)
     let currentWeek = runs.first?.week ?? agenda.currentWeek
-    let next = (agenda.onStep(in: currentWeek) ?? agenda.next(from: currentWeek))?.stage
+    let next = agenda.place(in: currentWeek)?.stage
     var problem = Problem(latestOf: runs)
     var failing = suites.flatMap(\.stages).first { $0.scenarios.contains { $0.id == problem?.scenario } }
     // A run of a whole week also reaches stages whose turn has not come.

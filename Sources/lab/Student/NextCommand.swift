@@ -9,14 +9,14 @@ struct NextCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "next", abstract: "Check your code, and show the next small step.",
     discussion:
-      "Steps earn no points, and any design that passes the stage has passed them all. The exit code is 0 whenever a step is shown."
+      "Steps earn no points, and any design that passes the stage has passed them all. A stage without steps is checked as a whole. The exit code is 0 whenever a step is shown."
   )
 
   @Argument(help: "The stage, such as 1A, or a week. By default, the stage that you are working on.")
   var stage: String?
   @Option(help: "The week, where it is not clear from the folder.") var week: String?
   @Flag(help: "Show why the step's check fails, instead of the step.") var explain: Bool = false
-  @Flag(help: "Check again whenever a source file changes.") var watch: Bool = false
+  @Flag(help: "Check again whenever a source file changes, stage after stage.") var watch: Bool = false
 
   func run() throws {
     try Lab.refuseInHunt()
@@ -27,17 +27,13 @@ struct NextCommand: ParsableCommand {
     let suite = try Lab.suite(in: course, named: namedWeek, following: agenda)
     guard suite.kind != .project else { throw UsageError("a project has no steps. See: lab read projects") }
     var entry =
-      agenda.onStep(in: suite.week) ?? namedWeek.flatMap { _ in agenda.next(in: suite.week) }
+      agenda.inProgress(in: suite.week) ?? namedWeek.flatMap { _ in agenda.next(in: suite.week) }
       ?? agenda.next(from: suite.week)
     if let stage, weekAsStage == nil {
       entry = agenda.entry(for: try suite.stage(named: String(stage.prefix { $0 != "." })).id)
     }
     guard let entry else { return Screen.say(agenda.conclusion(in: suite.week)) }
     guard entry.isStarted else { return Screen.say(entry.invitation) }
-    guard entry.hasSteps else {
-      Screen.say("lab next does not check the steps of \(entry.stage.id). They are on its page.")
-      return Screen.say(entry.invitation)
-    }
     try check(entry, of: agenda, in: course)
   }
 

@@ -19,7 +19,7 @@ struct ReplayCommand: ParsableCommand {
   @Argument(
     help: ArgumentHelp(
       "The failure's number, or a scenario for its latest failure. By default, the first failure "
-        + "of the latest run."))
+        + "of the latest failing run in the week that you work in."))
   var failure: String?
   @Flag(help: "Replay the original run instead of the shrunk one.") var whole = false
   @Flag(help: "Step through the run, event by event; ? lists the keys.") var step = false
@@ -72,6 +72,7 @@ struct ReplayCommand: ParsableCommand {
 
   private func record(in store: ProgressStore, of project: String?) throws -> FailureRecord {
     guard let failure else {
+      if let latest = try store.latestFailure(inWeek: project ?? store.places().first?.week) { return latest }
       if let latest = try store.latestFailure(inWeek: project) { return latest }
       Screen.note("no failure has been recorded yet. Type: lab test")
       throw ExitCodes.nothingRun

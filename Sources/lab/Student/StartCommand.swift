@@ -39,6 +39,10 @@ struct StartCommand: ParsableCommand {
     if update { return try updateWeek() }
     if let language { Language.select(language.rawValue) } else { Lab.useCourseLanguage() }
     if let catchUp { return try unpackCatchUp(catchUp, language: language) }
+    if week == nil, let language, let course = try? Course.containing(Lab.currentFolder) {
+      try course.select(language)
+      return Screen.say("Handouts, hints and messages are in \(language.name) from now on.")
+    }
     guard let week else { throw UsageError(choices()) }
     guard ![".gz", ".tgz", ".tar", ".zip"].contains(where: week.hasSuffix) else {
       throw UsageError("to unpack catch-up code, type: lab start --catch-up \(week.asShellWord)")
@@ -54,10 +58,11 @@ struct StartCommand: ParsableCommand {
     try named.requireRunnable()
     let wanted = try programming.applied(to: named, startingIn: destination)
     let isNew = destination.programmingLanguage(of: wanted) == nil
+    let lost = LostFiles(of: destination.asStarted(wanted), in: destination)
     let report = try Course.start(wanted, in: Lab.currentFolder, language: language)
     let course = try Lab.openCourse()
     let suite = try Lab.suite(in: course, named: wanted.week)
-    for line in report { Screen.say(line) }
+    for line in report + (lost?.commands ?? []) { Screen.say(line) }
     if programming.language == nil, isNew {
       for line in languageNotes(on: suite) { Screen.say(line) }
     }
@@ -65,6 +70,8 @@ struct StartCommand: ParsableCommand {
     if Lab.studentSettings.isPractice(suite.week) {
       Screen.say("\(suite.week) is not part of your course, so it is for practice and earns no points.")
     }
+    // With settings, a student may start all units at once, and the due dates decide.
+    if !Lab.studentSettings.exists { try ProgressStore(file: course.database).recordPlace(week: suite.week) }
     let agenda = try Lab.agenda(of: course)
     if agenda.isLeftOut(suite.week) { return Screen.say("\n" + agenda.advice(onLeftOut: suite.week)) }
     // The handout begins with the week's first stage, and a bare lab test may choose another week.
@@ -73,13 +80,15 @@ struct StartCommand: ParsableCommand {
     {
       return Screen.say("\n" + entry.invitation)
     }
+    let implied = try Lab.suite(in: course, named: nil, following: agenda).week
+    let argument = implied == suite.week ? "" : " " + suite.week
     if let entry = agenda.next(in: suite.week), entry.hasSteps {
-      let argument = agenda.currentWeek == suite.week ? "" : " " + suite.week
       return Screen.say(
         "\nThe week's handout: lab read\(argument)\nFor your next step, type: lab next\(argument)")
     }
     let readme = course.language.fileName("README")
-    Screen.say("\nRead \(suite.week)/\(readme) (or type: lab read), then type: lab test")
+    Screen.say(
+      "\nRead \(suite.week)/\(readme) (or type: lab read\(argument)), then type: lab test\(argument)")
   }
 
   /// Lists the course's units, and recommends one.

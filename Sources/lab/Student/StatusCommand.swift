@@ -19,12 +19,18 @@ struct StatusCommand: ParsableCommand {
       estimate.
       """)
 
+  @Argument(help: "Show only this week's stages.") var week: String?
   @Flag(help: "Print one JSON document on standard output. See: lab read status-json") var json: Bool = false
+
+  func validate() throws {
+    if json, week != nil { throw ValidationError(translating: "--json has all weeks: leave the week out") }
+  }
 
   func run() throws {
     let here = try Lab.openCourse()
     let course = Hunt.of(here)?.owner ?? here
     let hunts = HuntCounts(of: course)
+    let named = try week.map { try Lab.suite(in: course, named: Lab.suite($0).week).week }
     let projects = ProjectFolder.all(in: course).map(\.week)
     // First, because it may bring new settings.
     let workshop = Membership(of: course).map { WorkshopStatus(asking: $0, suites: Lab.suites) }
@@ -45,9 +51,9 @@ struct StatusCommand: ParsableCommand {
       provided: started.flatMap(course.providedStages),
       hidden: listed.flatMap(\.stages).map(\.id).filter { !settings.includes(stage: $0) })
     let agenda = try Agenda(settings, suites: Lab.suites, in: course)
-    let week = Lab.currentWeek(in: course)?.week ?? agenda.currentWeek
+    let current = named ?? Lab.currentWeek(in: course)?.week ?? agenda.currentWeek
     let next =
-      agenda.onStep(in: week) ?? agenda.next(from: week)
+      agenda.place(in: current)
       ?? listed.lazy.compactMap { agenda.next(in: $0.week) }.first
     if json {
       let document = StatusDocument(
@@ -56,8 +62,8 @@ struct StatusCommand: ParsableCommand {
       return try Screen.write(document.json(), to: .output)
     }
     if !started.isEmpty || (settings.exists && projects.isEmpty) {
-      let advice = next?.invitation ?? agenda.conclusion(in: started.map(\.week).joined(separator: ", "))
-      for line in report.lines(
+      let advice = next?.invitation ?? agenda.conclusion(inAll: started.map(\.week))
+      for line in report.limited(to: named).lines(
         course: settings.lines(for: report), next: advice, columns: Screen.columns() ?? .max)
       {
         Screen.say(verbatim: line)

@@ -104,7 +104,7 @@ struct TestCommand: ParsableCommand {
     run.shrinkEffort = Shrinker.Effort(nominal: shrinkFor.duration)
     if watch {
       let choosesRuns = !self.names.isEmpty || all || quick || apart || prints || seed != nil || seeds != nil
-      if !choosesRuns, let entry = agenda.onStep(in: suite.week) {
+      if !choosesRuns, let entry = agenda.inProgress(in: suite.week), entry.position != nil {
         try StepRun(entry.stage, like: run).watch()
       } else {
         try Watch(run: run, screen: screen).loop()

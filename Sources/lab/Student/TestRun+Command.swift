@@ -10,6 +10,8 @@ extension TestRun {
     try Lab.prepareToRun(suite, in: course)
     self.init(course: course, suite: suite)
     self.agenda = agenda
+    let here = try Lab.project(in: course, named: nil) ?? Lab.currentWeek(in: course)
+    isImplied = here.map { $0.week == suite.week } ?? true
     didFinish = { Membership(of: course)?.reportInBackground() }
     notices = ReplyWatcher(in: course).currentNotices
     guard suite.kind != .project else { return }

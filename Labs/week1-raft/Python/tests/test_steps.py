@@ -32,6 +32,13 @@ def wait_for_leader(cluster: Cluster[Raft]) -> NodeId:
     return wait_for(cluster, "a leader", lambda _, status: status.role == Role.LEADER)
 
 
+def lose_all_messages(cluster: Cluster[Raft]) -> None:
+    """For long enough that every node but a leader starts an election."""
+    cluster.set_network(loss=1)
+    cluster.advance(ms=2000)
+    cluster.set_network(delay_ms=(2, 2))
+
+
 def commands(node: Raft, up_to: int | None = None) -> list[int]:
     """The ids of the commands in the node's log, without no-op entries."""
     last = node.status().last_index if up_to is None else up_to
@@ -67,11 +74,14 @@ def test_timeout_starts_election() -> None:
 
 
 def test_newer_term_is_adopted() -> None:
+    cluster = start_cluster()
     wait_for(
-        start_cluster(),
+        cluster,
         "a follower in the candidate's term",
         lambda _, status: status.role == Role.FOLLOWER and status.term > 0,
     )
+    terms = [node.status().term for node in cluster.nodes.values()]
+    assert len(set(terms)) == 1, f"expected every node to adopt the new term, but saw {terms}"
 
 
 def test_vote_is_granted() -> None:
@@ -84,11 +94,14 @@ def test_vote_is_granted() -> None:
 
 def test_only_majority_elects() -> None:
     cluster = start_cluster(4)
-    cluster.partition("n1", "n2")
-    for _ in range(200):
-        cluster.advance(ms=10)
-        roles = [node.status().role for node in cluster.nodes.values()]
-        assert Role.LEADER not in roles, "expected no leader with 2 of 4 votes, but saw one"
+    # The second pair has other voters, so votes from earlier elections would make a majority.
+    for partner in ("n2", "n3"):
+        cluster.partition("n1", partner)
+        for _ in range(200):
+            cluster.advance(ms=10)
+            roles = [node.status().role for node in cluster.nodes.values()]
+            assert Role.LEADER not in roles, "expected no leader with 2 of 4 votes, but saw one"
+        lose_all_messages(cluster)
     cluster.crash("n4")
     cluster.heal()
     wait_for_leader(cluster)
@@ -115,7 +128,29 @@ def test_entries_reach_followers() -> None:
     expect_log(cluster, [1, 2], on=cluster.ids)
 
 
+def expect_no_loss_by_delayed_request() -> None:
+    cluster = start_cluster()
+    leader = wait_for_leader(cluster)
+    cluster.advance(ms=10)
+    # One copy of the first request arrives after the second request.
+    cluster.set_network(delay_ms=(2, 40), duplication=1)
+    propose(cluster, 1, to=leader, wait_ms=0)
+    follower = wait_for(
+        cluster,
+        "an entry on a follower",
+        lambda name, _: name != leader and commands(cluster.nodes[name]) == [1],
+    )
+    cluster.set_network(delay_ms=(2, 2))
+    propose(cluster, 2, to=leader, wait_ms=0)
+    for _ in range(50):
+        before = commands(cluster.nodes[follower])
+        cluster.advance(ms=1)
+        seen = commands(cluster.nodes[follower])
+        assert len(seen) >= len(before), f"expected {follower} to keep {before}, but saw {seen}"
+
+
 def test_conflicting_entry_is_replaced() -> None:
+    expect_no_loss_by_delayed_request()
     cluster = start_cluster()
     old = wait_for_leader(cluster)
     propose(cluster, 1, to=old)
@@ -131,7 +166,25 @@ def test_conflicting_entry_is_replaced() -> None:
     expect_log(cluster, [1, kept], on=cluster.ids)
 
 
+def expect_retry_after_rejection() -> None:
+    cluster = start_cluster()
+    leader = wait_for_leader(cluster)
+    behind = "n2" if leader == "n1" else "n1"
+    cluster.crash(behind)
+    propose(cluster, 1, to=leader)
+    term = cluster.nodes[leader].status().term
+    lose_all_messages(cluster)
+    # A new leader starts at the end of its log, so the restarted node rejects its first request.
+    wait_for(
+        cluster, "a new leader", lambda _, status: status.role == Role.LEADER and status.term > term
+    )
+    cluster.restart(behind)
+    cluster.advance(ms=2000)
+    expect_log(cluster, [1], on=cluster.ids)
+
+
 def test_lost_entry_is_resent() -> None:
+    expect_retry_after_rejection()
     cluster = start_cluster()
     leader = wait_for_leader(cluster)
     propose(cluster, 1, to=leader)

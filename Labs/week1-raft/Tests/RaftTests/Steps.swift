@@ -16,7 +16,10 @@ struct Steps1A {
   }
 
   @Test func newerTermIsAdopted() throws {
-    _ = try StepRun().wait(for: "a follower in the candidate's term") { $1.role == .follower && $1.term > 0 }
+    let run = try StepRun()
+    _ = try run.wait(for: "a follower in the candidate's term") { $1.role == .follower && $1.term > 0 }
+    let terms = run.cluster.nodes.compactMap { run.cluster.status($0)?.term }
+    #expect(Set(terms).count == 1, "expected every node to adopt the new term, but saw \(terms)")
   }
 
   @Test func voteIsGranted() throws {
@@ -25,10 +28,14 @@ struct Steps1A {
 
   @Test func onlyMajorityElects() throws {
     let run = try StepRun(4)
-    try run.partition([1, 2])
-    for _ in 0..<200 {
-      try run.cluster.advance(milliseconds: 10)
-      try #require(run.cluster.leaders.isEmpty, "expected no leader with 2 of 4 votes, but saw one")
+    // The second pair has other voters, so votes from earlier elections would make a majority.
+    for partner in [2, 3] {
+      try run.partition([1, partner])
+      for _ in 0..<200 {
+        try run.cluster.advance(milliseconds: 10)
+        try #require(run.cluster.leaders.isEmpty, "expected no leader with 2 of 4 votes, but saw one")
+      }
+      try run.loseAllMessages()
     }
     try run.cluster.crash(4)
     try run.heal()
@@ -55,7 +62,28 @@ struct Steps1B {
     try run.expectLog([1, 2], on: Array(run.cluster.nodes))
   }
 
+  private func expectNoLossByDelayedRequest() throws {
+    let run = try StepRun()
+    let leader = try run.waitForLeader()
+    try run.cluster.advance(milliseconds: 10)
+    // One copy of the first request arrives after the second request.
+    try run.setLinks(LinkProfile(delayMicroseconds: 2_000...40_000, duplicationPartsPerMillion: 1_000_000))
+    try run.propose(1, to: leader, waitMilliseconds: 0)
+    let follower = try run.wait(for: "an entry on a follower") { node, _ in
+      node != leader && run.commands(on: node) == [1]
+    }
+    try run.cluster.setDelays(milliseconds: 2...2)
+    try run.propose(2, to: leader, waitMilliseconds: 0)
+    for _ in 0..<50 {
+      let before = run.commands(on: follower)
+      try run.cluster.advance(milliseconds: 1)
+      let seen = run.commands(on: follower)
+      try #require(seen.count >= before.count, "expected n\(follower) to keep \(before), but saw \(seen)")
+    }
+  }
+
   @Test func conflictingEntryIsReplaced() throws {
+    try expectNoLossByDelayedRequest()
     let run = try StepRun()
     let old = try run.waitForLeader()
     try run.propose(1, to: old)
@@ -69,7 +97,23 @@ struct Steps1B {
     try run.expectLog([1, kept], on: Array(run.cluster.nodes))
   }
 
+  private func expectRetryAfterRejection() throws {
+    let run = try StepRun()
+    let leader = try run.waitForLeader()
+    let behind = leader == 1 ? 2 : 1
+    try run.cluster.crash(behind)
+    try run.propose(1, to: leader)
+    let term = run.cluster.status(leader)?.term ?? 0
+    try run.loseAllMessages()
+    // A new leader starts at the end of its log, so the restarted node rejects its first request.
+    _ = try run.wait(for: "a new leader") { $1.role == .leader && $1.term > term }
+    try run.cluster.boot(behind)
+    try run.cluster.advance(milliseconds: 2_000)
+    try run.expectLog([1], on: Array(run.cluster.nodes))
+  }
+
   @Test func lostEntryIsResent() throws {
+    try expectRetryAfterRejection()
     let run = try StepRun()
     let leader = try run.waitForLeader()
     try run.propose(1, to: leader)
@@ -122,6 +166,21 @@ private struct StepRun {
         try cluster.world.perform(.cut(from: from, to: to, side.contains(from) != side.contains(to)))
       }
     }
+  }
+
+  func setLinks(_ profile: LinkProfile) throws {
+    for from in cluster.nodes {
+      for to in cluster.nodes where to != from {
+        try cluster.world.perform(.setLink(from: from, to: to, profile))
+      }
+    }
+  }
+
+  /// For long enough that every node but a leader starts an election.
+  func loseAllMessages() throws {
+    try setLinks(LinkProfile(lossPartsPerMillion: 1_000_000))
+    try cluster.advance(milliseconds: 2_000)
+    try cluster.setDelays(milliseconds: 2...2)
   }
 
   func heal() throws { try partition([]) }

@@ -51,6 +51,8 @@ def test_an_order_is_placed_and_answered_with_its_id() -> None:
     seen = orders(cluster)
     expected = PlacedOrder(reply.id, "ana", "k1", LAMPS, reply.cents)
     assert seen == [expected], f"expected ana's 2 lamps as in the reply {reply}, got {seen}"
+    one = place(cluster, "ana", "k2", Order("lamp", quantity=1)).cents
+    assert reply.cents == 2 * one, f"expected 2 lamps to cost twice {one} cents, got {reply.cents}"
 
 
 def test_a_retry_returns_the_same_order() -> None:
@@ -82,6 +84,7 @@ def test_placed_orders_survive_a_crash() -> None:
 
 def test_an_event_reaches_the_log() -> None:
     cluster = start_cluster()
+    cluster.advance(ms=1000)
     place(cluster, "ana", "k1", BOOK)
     cluster.advance(ms=MAX_PUBLISH_MS)
     event, seen = OrderPlaced(orders(cluster)[0]).value, published(cluster)

@@ -15,6 +15,9 @@ import Testing
     #expect(order.user == "ana", "expected the user ana, got \(order.user)")
     #expect(order.key == "k1", "expected the key k1, got \(order.key)")
     #expect(order.order == lamps, "expected 2 lamps, got \(order.order)")
+    _ = try cluster.place(Order(item: "lamp", quantity: 1), for: "ana", key: "k2")
+    let one = try cluster.orders()?.first { $0.key == "k2" }?.cents ?? 0
+    #expect(order.cents == 2 * one, "expected 2 lamps to cost twice \(one) cents, got \(order.cents)")
   }
 
   @Test func theSameAskedAgainIsTheSameOrder() throws {
@@ -51,6 +54,7 @@ import Testing
 
   @Test func anEventComesIntoTheLog() throws {
     let cluster = try OrderCluster()
+    try cluster.advance(milliseconds: 1_000)
     _ = try #require(try cluster.place(book, for: "ana", key: "k1"), "expected .placed, got none")
     try cluster.advance(milliseconds: OrderBounds.calmPublishMilliseconds)
     let order = try #require(try cluster.orders()?.first, "expected 1 listed order, got none")

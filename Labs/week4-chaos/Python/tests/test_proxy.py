@@ -81,6 +81,7 @@ def test_4b_the_time_left_is_propagated() -> None:
 
 def test_4b_the_client_gets_a_reply_at_its_deadline() -> None:
     cluster = ProxyCluster()
+    cluster.advance(ms=1000)
     cluster.arrange("q1", ServiceOutcome.SILENCE)
     token = cluster.request(ProxyCall("q1", [USERS], 200, NotRepeatable()), to=FRONT)
     cluster.advance(ms=199)

@@ -33,6 +33,7 @@ import Testing
 
   @Test func aClientIsToldWhenItsTimeIsOver() throws {
     let cluster = try ProxyCluster()
+    try cluster.advance(milliseconds: 1_000)
     try cluster.arrange("q1", .isSilent)
     let call = try cluster.begin("q1", .never, within: 200)
     try cluster.advance(milliseconds: 199)

@@ -32,6 +32,16 @@ package struct StageStep: Sendable {
   package let text: String
   /// It fails before the step, and passes after it.
   package let check: Check
+
+  /// The title without Markdown.
+  package var plainTitle: String { title.replacing("`", with: "") }
+}
+
+extension StageStep {
+  /// The only step of a stage that has none of its own.
+  package init(whole stage: Stage) {
+    self.init(number: 1, title: stage.id, text: "", check: .all(stage.scenarios))
+  }
 }
 
 extension StageStep.Check {
@@ -43,6 +53,9 @@ extension StageStep.Check {
     case .all(let scenarios): scenarios
     }
   }
+
+  /// Whether it runs its scenarios as `lab test` does.
+  package var hasAllKindsOfSeeds: Bool { if case .all = self { true } else { false } }
 
   /// Whether it runs a scenario with seeds of this kind. A failure without a seed concerns all kinds.
   package func includes(_ scenario: String, seed: UInt64?) -> Bool {

@@ -13,7 +13,9 @@ extension PythonLanguage {
     let line: Int
   }
 
-  func runVisibleTest(_ name: String, of week: any WeekPackage, in course: any Workspace) throws
+  func runVisibleTest(
+    _ name: String, of week: any WeekPackage, in course: any Workspace, recordingTo file: URL?
+  ) throws
     -> VisibleTestResult
   {
     let script = library(in: course).appendingPathComponent("labbuild/visible_test.py").path
@@ -21,7 +23,7 @@ extension PythonLanguage {
       course.hidden.path + "/bin/" + week.week, isSandboxed: false, usesRandomHashing: false)
     let output = try VisibleTestResult.run(
       launch.environment.map { "\($0)=\($1)" } + launch.interpreter + [script, name],
-      in: course.folder(of: week)
+      in: course.folder(of: week), recordingTo: file
     ).output
     guard let last = output.split(separator: "\n").last,
       let report = try? JSONDecoder().decode(TestReport.self, from: Data(last.utf8))
@@ -30,7 +32,7 @@ extension PythonLanguage {
     case .passed: .passed
     case .missing: .missing
     case .notImplemented: .failed("not implemented yet: \(report.text), \(report.file):\(report.line)")
-    case .failed: .failed(Text(verbatim: "\(report.text) (\(report.file):\(report.line))"))
+    case .failed: .unexpected(report.text, place: "\(report.file):\(report.line)")
     }
   }
 

@@ -2,7 +2,9 @@ import Foundation
 import Localization
 
 extension SwiftLanguage {
-  func runVisibleTest(_ name: String, of week: any WeekPackage, in course: any Workspace) throws
+  func runVisibleTest(
+    _ name: String, of week: any WeekPackage, in course: any Workspace, recordingTo file: URL?
+  ) throws
     -> VisibleTestResult
   {
     let function = String(name.split(separator: "/").last ?? "")
@@ -11,7 +13,7 @@ extension SwiftLanguage {
     else { return .missing }
     let run = try VisibleTestResult.run(
       ["SWIFT_BACKTRACE=enable=no", "SWIFT_DETERMINISTIC_HASHING=1", program, "--filter", name],
-      in: course.folder(of: week))
+      in: course.folder(of: week), recordingTo: file)
     // The end has the verdict, and a loop may have printed much before it.
     let output = String(run.output.suffix(100_000))
     if output.contains(/Test run with 0 tests/) { return .missing }
@@ -22,7 +24,7 @@ extension SwiftLanguage {
     if let issue = output.firstMatch(
       of: /recorded an issue.*? at (\S+:\d+):\d+: (.*)(?:\n↳ \/\/.*)*(?:\n↳ (.*))?/)
     {
-      return .failed(Text(verbatim: "\(issue.3 ?? issue.2) (\(issue.1))"))
+      return .unexpected(String(issue.3 ?? issue.2), place: String(issue.1))
     }
     return output.firstMatch(of: /Fatal error: .*/).map { .failed(Text(verbatim: String($0.output))) }
       ?? .unfinished

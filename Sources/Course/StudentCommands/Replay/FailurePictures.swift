@@ -48,6 +48,15 @@ struct FailurePictures {
     return BrowserAddress.current.of(path: path(of: name + ".html"))
   }
 
+  /// Writes the page of a step's visible test, in place of the previous one. Returns its path or address.
+  func keepPageOfStep(_ picture: RunPicture) throws -> String {
+    let name = "step.html"
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    try SpaceTimeDiagram.html(picture).write(
+      to: folder.appendingPathComponent(name), atomically: true, encoding: .utf8)
+    return BrowserAddress.current.of(path: path(of: name))
+  }
+
   /// Writes down what the clients of a run did, for `lab check-history`. Returns the file's path, nil for a run whose clients leave no such history.
   func keepHistory(
     of result: SuiteRunner.SeedResult, _ scenario: Scenario, failure: Int64

@@ -14,20 +14,39 @@ package struct StepChecker {
     case missingTest(name: String)
   }
 
+  /// A step, and why it does not pass.
+  package typealias Finding = (step: StageStep, failure: Failure)
+
+  /// What happens during a check.
+  enum Event {
+    case began(Scenario, seeds: Int)
+    /// The first seeds of every step pass, and the others follow.
+    case firstSeedsPassed
+    /// A scenario has passed with all its seeds.
+    case passed(ScenarioResult)
+  }
+
   /// Checks use fixed seeds, so that the same code is always on the same step.
   package static let baseSeed: UInt64 = 1
 
-  /// Whether a step's scenarios run only a few seeds.
-  package var isQuick: (StageStep) -> Bool = { _ in false }
+  /// The steps before this one passed on earlier code. They run only their first seeds, unless one of them fails.
+  package var reachedStep: Int = 1
   /// By scenario, the seed that failed last time. It runs before all others.
   var earlierFailures: [String: UInt64] = [:]
+  /// The ids of the scenarios that have passed with all seeds on these sources. They do not run again.
+  var passedScenarios: Set<String> = []
   var willCheck: () throws -> Void = {}
-  /// The results that count as those of `lab test` do: passes with all seeds, and the failure.
-  private(set) var results: [ScenarioResult] = []
+  var observe: (Event) throws -> Void = { _ in }
+  /// The scenario that shows that the stage fails.
+  private(set) var failedScenario: ScenarioResult?
 
   private let suite: Suite
   private let course: Course
   private let runner: SuiteRunner
+  /// The numbers of the steps whose whole check has passed.
+  private var passedSteps: Set<Int> = []
+  /// The ids of the scenarios whose first seeds, of all kinds, have passed.
+  private var sampledScenarios: Set<String> = []
 
   /// Creates a checker for the code in a course folder, of which `runner` has the built program.
   package init(_ suite: Suite, in course: Course, runner: SuiteRunner) {
@@ -36,55 +55,113 @@ package struct StepChecker {
     self.runner = runner
   }
 
-  /// Nil if all pass. A visible test runs only if the next scenario fails, so it never holds up another design.
-  package mutating func firstFailure(among steps: [StageStep]) throws -> (step: StageStep, failure: Failure)?
-  {
-    var tests: [StageStep] = []
-    for step in steps {
-      if case .visibleTest = step.check {
-        tests.append(step)
-      } else if let failure = try check(step) {
-        for test in tests {
-          if let earlier = try check(test) { return (test, earlier) }
-        }
-        return (step, failure)
-      } else {
-        tests = []
+  /// Nil if all pass. Visible tests run only while a scenario fails, so they never hold up a design that passes the stage.
+  package mutating func firstFailure(among steps: [StageStep]) throws -> Finding? {
+    let scenarioSteps = steps.filter { !$0.check.scenarios.isEmpty }
+    var found: Finding?
+    for step in scenarioSteps where found == nil {
+      found = try sample(step).map { try earliest(step, failingWith: $0, among: steps) }
+    }
+    if found == nil, !scenarioSteps.allSatisfy(hasPassed) { try observe(.firstSeedsPassed) }
+    let end = found?.step.number ?? .max
+    let start = end < reachedStep ? 1 : reachedStep
+    for step in scenarioSteps where (start..<end).contains(step.number) {
+      if let failure = try runAllSeeds(of: step) {
+        return try earliest(step, failingWith: failure, among: steps)
       }
     }
-    return nil
+    return found
   }
 
-  /// Runs one step's check; nil if it passes.
+  /// Runs one step's whole check; nil if it passes.
   package mutating func check(_ step: StageStep) throws -> Failure? {
+    guard case .visibleTest(let name) = step.check else {
+      return try (sample(step) ?? runAllSeeds(of: step)).map(Failure.scenario)
+    }
     try willCheck()
-    if case .visibleTest(let name) = step.check {
-      switch try suite.language.runVisibleTest(name, of: suite, in: course) {
-      case .passed: return nil
-      case .missing: return .missingTest(name: name)
-      case .failed(let message): return .visibleTest(name: name, message: message)
-      }
+    switch try suite.language.runVisibleTest(name, of: suite, in: course, recordingTo: nil) {
+    case .passed:
+      passedSteps.insert(step.number)
+      return nil
+    case .missing: return .missingTest(name: name)
+    case .failed(let message): return .visibleTest(name: name, message: message)
+    case .unexpected(let message, let place):
+      let translated = try TestMessages(course.language).translated(message)
+      return .visibleTest(name: name, message: Text(verbatim: "\(translated) (\(place))"))
     }
-    let scenarios = step.check.scenarios.filter { scenario in
-      !results.contains { $0.scenario.id == scenario.id && $0.outcome == .passed }
-    }
-    var session = SuiteSession(suite: suite, runner: runner) { _ in Interrupt.stopHereIfPending() }
-    session.earlierFailures = earlierFailures.filter { step.check.includes($0.key, seed: $0.value) }
-    // Most failures show in the first seeds. That a situation never arises takes all seeds to decide.
+  }
+
+  /// Whether a step's whole check has passed on these sources.
+  func hasPassed(_ step: StageStep) -> Bool {
+    passedSteps.contains(step.number) || !step.check.scenarios.isEmpty && open(in: step).isEmpty
+  }
+
+  /// The first failure in the first seeds of some scenarios. That a situation never arises takes all seeds to decide.
+  func sample(_ scenarios: [Scenario], earlierFailures: [String: UInt64] = [:]) throws -> ScenarioResult? {
     let isFailure = { (result: ScenarioResult) in ![.passed, .notExercised].contains(result.outcome) }
+    var session = try makeSession(earlierFailures: earlierFailures, reportsPasses: false)
     session.isQuick = true
     session.endsAfter = isFailure
-    var failure = try session.run(scenarios).first(where: isFailure)
-    if failure == nil, !isQuick(step) {
-      session.isQuick = false
-      session.checksIsolation = true
-      session.endsAfter = { $0.outcome != .passed }
-      let full = try session.run(scenarios)
-      if case .all = step.check { results += full.filter { $0.outcome == .passed } }
-      failure = full.first { $0.outcome != .passed }
+    return try session.run(scenarios).first(where: isFailure)
+  }
+
+  /// The first step that a scenario's failure belongs to, or an earlier one whose visible test fails.
+  private mutating func earliest(
+    _ step: StageStep, failingWith result: ScenarioResult, among steps: [StageStep]
+  )
+    throws -> Finding
+  {
+    failedScenario = result
+    // A rare seed of an earlier step may fail only now, because that step ran only its first seeds.
+    let owner =
+      steps.first {
+        result.failingSeed != nil && $0.number < step.number && !hasPassed($0)
+          && $0.check.includes(result.scenario.id, seed: result.failingSeed)
+      } ?? step
+    for test in steps where test.number < owner.number && test.check.scenarios.isEmpty && !hasPassed(test) {
+      if let failure = try check(test) { return (test, failure) }
     }
-    guard let failure else { return nil }
-    results.append(failure)
-    return .scenario(failure)
+    return (owner, .scenario(result))
+  }
+
+  private mutating func sample(_ step: StageStep) throws -> ScenarioResult? {
+    let scenarios = open(in: step).filter { !sampledScenarios.contains($0.id) }
+    let failure = try sample(scenarios, earlierFailures: earlierFailures(in: step))
+    if failure == nil, step.check.hasAllKindsOfSeeds { sampledScenarios.formUnion(scenarios.map(\.id)) }
+    return failure
+  }
+
+  private mutating func runAllSeeds(of step: StageStep) throws -> ScenarioResult? {
+    let isWhole = step.check.hasAllKindsOfSeeds
+    var session = try makeSession(earlierFailures: earlierFailures(in: step), reportsPasses: isWhole)
+    session.checksIsolation = true
+    session.endsAfter = { $0.outcome != .passed }
+    let results = try session.run(open(in: step))
+    if isWhole { passedScenarios.formUnion(results.filter { $0.outcome == .passed }.map(\.scenario.id)) }
+    let failure = results.first { $0.outcome != .passed }
+    if failure == nil { passedSteps.insert(step.number) }
+    return failure
+  }
+
+  private func open(in step: StageStep) -> [Scenario] {
+    step.check.scenarios.filter { !passedScenarios.contains($0.id) }
+  }
+
+  private func earlierFailures(in step: StageStep) -> [String: UInt64] {
+    earlierFailures.filter { step.check.includes($0.key, seed: $0.value) }
+  }
+
+  private func makeSession(earlierFailures: [String: UInt64], reportsPasses: Bool) throws -> SuiteSession {
+    try willCheck()
+    var session = SuiteSession(suite: suite, runner: runner) { event in
+      Interrupt.stopHereIfPending()
+      try willCheck()
+      if case .scenarioBegan(let scenario, let seeds) = event { try observe(.began(scenario, seeds: seeds)) }
+      if case .scenarioEnded(_, let result) = event, reportsPasses, result.outcome == .passed {
+        try observe(.passed(result))
+      }
+    }
+    session.earlierFailures = earlierFailures
+    return session
   }
 }

@@ -12,11 +12,15 @@ struct StepScreen {
   let stage: Stage
   let suite: Suite
   let course: Course
+  /// Whether commands without an argument mean this stage in the current folder.
+  let isImplied: Bool
 
   /// Leaves most of a small terminal to the step's text.
   private static let maxVerdictLines: Int = 3
 
   private var columns: Int { min(100, Screen.columns() ?? 80) }
+
+  private var argument: String { isImplied ? "" : " " + stage.id }
 
   private var sources: SourceLocator {
     let layout = suite.language.layout
@@ -25,30 +29,82 @@ struct StepScreen {
   }
 
   /// The steps that have passed since the last check.
-  func showPassed(_ steps: ArraySlice<StageStep>) {
-    guard let first = steps.first?.number, let last = steps.last?.number else { return }
+  func showPassed(_ steps: [Int]) {
+    guard let first = steps.first, let last = steps.last else { return }
     Screen.say(
       Screen.paint(first == last ? "✔ Step \(last) passes." : "✔ Steps \(first) to \(last) pass.", .green))
   }
 
-  func show(_ step: StageStep, at position: StepPosition, _ failure: StepChecker.Failure, listsCommands: Bool)
-  {
-    Screen.say(Screen.paint(heading(step, at: position), .bold))
-    for line in Markdown.lines(step.text, columns: columns, hasColour: Screen.hasColour(on: .output)) {
+  /// The earlier steps that ran only their first seeds.
+  func showSampled(_ steps: [Int]) {
+    guard !steps.isEmpty else { return }
+    let numbers = steps.map(String.init).joined(separator: ", ")
+    let text: Text =
+      steps.count == 1
+      ? "Step \(numbers) passed on earlier code. Only its first seeds ran again."
+      : "Steps \(numbers) passed on earlier code. Only their first seeds ran again."
+    Screen.say(Screen.paint(text, .grey))
+  }
+
+  /// The step and its verdict. Without a position, the stage has no steps.
+  func show(_ finding: StepChecker.Finding, at position: StepPosition?) {
+    Screen.say(Screen.paint(heading(finding.step, at: position), .bold))
+    if position == nil { Screen.say("This stage is checked as a whole. Its page: lab read \(stage.id)") }
+    for line in Markdown.lines(finding.step.text, columns: columns, hasColour: Screen.hasColour(on: .output))
+    where position != nil {
       Screen.say(verbatim: line)
     }
     Screen.say()
-    say(verdict(failure), maxLines: Self.maxVerdictLines)
-    if position.furthest > position.number {
-      Screen.say("This step passed before. You had reached step \(position.furthest): lab read \(stage.id)")
-    }
-    if listsCommands { Screen.say("Check: lab next   Why it fails: lab next --explain   Stuck: lab hint") }
+    showVerdict(finding.failure)
   }
 
-  func showInFull(_ failure: StepChecker.Failure) {
-    say(verdict(failure), maxLines: 18)
+  /// Says so if what fails now has passed before.
+  func showEarlierPass(_ version: SourceVersion?, at position: StepPosition?) {
+    if let version, version.passes.contains(SourceVersion.Pass(stage: stage.id)) {
+      Screen.say("\(stage.id) passed on earlier code. What you changed since: lab diff \(stage.id)")
+    } else if let position, position.furthest > position.number {
+      let reached: Text = "This step passed on earlier code. You had reached step \(position.furthest):"
+      Screen.say(reached + (version == nil ? " lab read \(stage.id)" : " lab diff \(stage.id)"))
+    }
+  }
+
+  func showCommands() {
+    Screen.say(
+      "Check: lab next\(argument)   Why it fails: lab next\(argument) --explain   Stuck: lab hint\(argument)")
+  }
+
+  func showRegression(of earlier: Stage) {
+    Screen.say(
+      Screen.paint("\(earlier.id) \(earlier.title) no longer passes, and \(stage.id) builds on it.", .bold))
+  }
+
+  func showCommands(afterRegressionOf earlier: Stage) {
+    Screen.say("What you changed: lab diff \(earlier.id)   Why it fails: lab next\(argument) --explain")
+  }
+
+  /// The failure's first sentence, and the innermost line of the student's code if the program crashed.
+  func showVerdict(_ failure: StepChecker.Failure) {
+    var lines = Screen.harmless(verdict(failure)).localized.split(separator: "\n")
+    var frame: ArraySlice<Substring> = []
+    if case .scenario(let result) = failure, let place = result.trapLocation,
+      let index = lines.indices.dropFirst().last(where: { lines[$0].hasSuffix(place) })
+    {
+      frame = lines[index...].prefix(1) + lines[(index + 1)...].prefix(1).filter { $0.hasPrefix("    ") }
+      lines = [lines[0]]
+    }
+    say(lines.joined(separator: " "), maxLines: Self.maxVerdictLines)
+    for line in frame { say(String(line), maxLines: 2) }
+  }
+
+  /// A visible test's failure, with its run if it has one.
+  func showInFull(_ failure: StepChecker.Failure, story: FailureStory?) {
+    if let story {
+      TestScreen().show(story)
+    } else {
+      say(Screen.harmless(verdict(failure)).localized, maxLines: 18)
+    }
     guard case .visibleTest(let name, _) = failure else { return }
-    Screen.say("\nThis check is a test that you can read. To run it with your prints, in \(suite.week)/:")
+    Screen.say("To run this test with your prints, in \(suite.week)/:")
     Screen.say(verbatim: "  " + suite.language.command(forVisibleTest: name))
   }
 
@@ -60,19 +116,17 @@ struct StepScreen {
 
   func showDone(next agenda: Agenda) {
     Screen.say(Screen.paint("✔ \(stage.id) \(stage.title) passes, with all its scenarios.", .green))
-    Screen.say(agenda.next(from: suite.week)?.invitation ?? agenda.conclusion(in: suite.week))
+    Screen.say(agenda.place(in: suite.week)?.invitation ?? agenda.conclusion(in: suite.week))
   }
 
-  func lastFailure(_ step: StageStep, at position: StepPosition, _ failure: StepChecker.Failure)
-    -> LastFailure
-  {
-    let text = [heading(step, at: position), verdict(failure)].joined(by: "\n")
-    guard case .scenario(let result) = failure else { return LastFailure(text, of: suite) }
+  func lastFailure(_ finding: StepChecker.Finding, at position: StepPosition?) -> LastFailure {
+    let text = [heading(finding.step, at: position), verdict(finding.failure)].joined(by: "\n")
+    guard case .scenario(let result) = finding.failure else { return LastFailure(text, of: suite) }
     return LastFailure(text, of: suite, result: result)
   }
 
-  private func heading(_ step: StageStep, at position: StepPosition) -> Text {
-    "\(stage.id), \(position.text): \(step.title.replacing("`", with: ""))"
+  private func heading(_ step: StageStep, at position: StepPosition?) -> Text {
+    position.map { "\(stage.id), \($0.text): \(step.plainTitle)" } ?? "\(stage.id) \(stage.title)"
   }
 
   private func verdict(_ failure: StepChecker.Failure) -> Text {
@@ -84,8 +138,8 @@ struct StepScreen {
     }
   }
 
-  private func say(_ verdict: Text, maxLines: Int) {
-    let text = Text(verbatim: sources.locating(in: Screen.harmless(verdict).localized))
-    Screen.say(StoryLine.wrapped(text, columns: columns, indent: "  ", atMost: maxLines, .red))
+  private func say(_ text: String, maxLines: Int) {
+    let located = Text(verbatim: sources.locating(in: text))
+    Screen.say(StoryLine.wrapped(located, columns: columns, indent: "  ", atMost: maxLines, .red))
   }
 }

@@ -7,7 +7,7 @@ import TestReports
 
 /// How `lab test` follows a student who uses `lab next`.
 extension TestRun {
-  /// Moves past the steps whose scenarios have passed in this run.
+  /// Moves past the steps whose scenarios have passed in this run. Only a whole stage passes a visible test that did not run.
   func advanceSteps(after report: RunReport) throws {
     let store = try ProgressStore(file: course.database)
     // Oldest first, so that the positions which move keep their order.
@@ -19,8 +19,10 @@ extension TestRun {
         $0.outcome == .passed && $0.seedsRun >= $0.scenario.ordinarySeeds
       }.map(\.scenario.id)
       let steps = try Handout(suite, course.language).steps(result.stage)
-      let done = steps.dropFirst(position.number - 1).filter { !$0.check.scenarios.isEmpty }.prefix { step in
-        step.check.scenarios.allSatisfy { passed.contains($0.id) }
+      let hasStagePassed = result.stage.scenarios.allSatisfy { passed.contains($0.id) }
+      let done = steps.dropFirst(position.number - 1).prefix { step in
+        let scenarios = step.check.scenarios
+        return hasStagePassed || !scenarios.isEmpty && scenarios.allSatisfy { passed.contains($0.id) }
       }
       guard let last = done.last else { continue }
       try store.recordStep(

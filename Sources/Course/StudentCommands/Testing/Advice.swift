@@ -6,24 +6,29 @@ import TestReports
 
 /// What to do next.
 enum Advice {
-  /// What follows a run of a week. `isWholeWeek` says that the student named no stage.
+  /// What follows a run of a week. `isWholeWeek` says that the student named no stage, and `argument` is what
+  /// makes `lab test` mean this week in the current folder.
   static func next(
-    after report: RunReport, _ agenda: Agenda, isWholeWeek: Bool, explained: FailureStory?,
+    after report: RunReport, _ agenda: Agenda, isWholeWeek: Bool, argument: String, explained: FailureStory?,
     hasHints: (Stage) -> Bool
   ) -> Text {
-    guard let main = report.mainFailure(explained: explained) else { return afterPass(report, agenda) }
+    guard let main = report.mainFailure(explained: explained) else {
+      return afterPass(report, agenda, argument: argument)
+    }
     // A run of the whole week also reaches stages whose turn has not come.
     if isWholeWeek, agenda.followsSettings, !agenda.isLeftOut(report.week),
       main.result.outcome == .notImplemented,
       agenda.next(from: report.week)?.stage.scenarios.contains(where: { $0.id == main.result.scenario.id })
         != true
     {
-      return afterPass(report, agenda)
+      return afterPass(report, agenda, argument: argument)
     }
-    return afterFailure(main, in: report, hasHints: hasHints)
+    return afterFailure(main, in: report, argument: argument, hasHints: hasHints)
   }
 
-  private static func afterFailure(_ main: ScenarioReport, in report: RunReport, hasHints: (Stage) -> Bool)
+  private static func afterFailure(
+    _ main: ScenarioReport, in report: RunReport, argument: String = "", hasHints: (Stage) -> Bool
+  )
     -> Text
   {
     let failure = main.result
@@ -35,7 +40,7 @@ enum Advice {
     let stage = failing?.id ?? failure.scenario.id
     let lacksHints = failing.map(hasHints) == false
     return switch failure.outcome {
-    case .notImplemented: "Next: write it, then type: lab test"
+    case .notImplemented: "Next: write it, then type: lab test\(argument)"
     case .incomplete:
       "Next: make that handler faster. lab test \(failure.scenario.id) --seeds \(failure.scenario.seeds) runs without the limit."
     case .labError where failing?.reference != nil:
@@ -46,7 +51,7 @@ enum Advice {
     case .notExercised where failure.idleSeed != nil && lacksHints:
       "Next: lab replay --step shows a run in which the situation never arose."
     case .notExercised where lacksHints:
-      "Next: lab test, because another scenario may show why the situation never arose."
+      "Next: lab test\(argument), because another scenario may show why the situation never arose."
     case .notExercised where failure.idleSeed != nil:
       """
       Next: lab replay --step shows a run in which the situation never arose; lab hint \(stage) gives a \
@@ -56,7 +61,7 @@ enum Advice {
       "Next: lab test \(failure.scenario.id), with new seeds. The checker could not decide this run, so it is neither a pass nor a failure."
     case .notExercised:
       """
-      Next: lab test, because another scenario may show why the situation never arose; lab hint \
+      Next: lab test\(argument), because another scenario may show why the situation never arose; lab hint \
       \(stage) gives a hint.
       """
     case .failed where failure.failingSeed == nil:
@@ -86,12 +91,13 @@ enum Advice {
     return "Next: lab replay \(number) shows the failing run."
   }
 
-  private static func afterPass(_ report: RunReport, _ agenda: Agenda) -> Text {
-    guard let next = agenda.next(from: report.week) else {
-      if agenda.lacksWork { return agenda.conclusion(in: report.week) }
+  private static func afterPass(_ report: RunReport, _ agenda: Agenda, argument: String) -> Text {
+    guard let next = agenda.place(in: report.week) else {
+      if let doubt = agenda.doubt(aboutAll: [report.week]) { return doubt }
       return agenda.followsSettings
-        ? "Next: all assigned stages are done. lab submit packs them, and lab test --for 10m searches for rare bugs."
-        : agenda.afterIntroduction ?? "Next: every stage is done. lab test --for 10m searches for rare bugs."
+        ? "Next: all assigned stages are done. lab submit packs them, and lab test\(argument) --for 10m searches for rare bugs."
+        : agenda.afterIntroduction
+          ?? "Next: every stage is done. lab test\(argument) --for 10m searches for rare bugs."
     }
     let short = report.stages.map(\.result).filter { stage in
       stage.scenarios.contains { $0.outcome == .passed && $0.seedsRun < $0.scenario.ordinarySeeds }

@@ -2,10 +2,12 @@ import Checkers
 import CourseFolder
 import Curriculum
 import Foundation
+import Platform
 import ProgressDatabase
 import Runner
 import SharedRecords
 import Shrinking
+import TerminalOutput
 import TestReports
 
 /// Writes a run into the records while it goes on.
@@ -15,7 +17,12 @@ package final class RunRecorder {
   var suite: Suite
   private let seed: UInt64
   private let isApart: Bool
-  private let sourceDigest: String
+  private var sourceDigest: String
+  /// Tells builds of `lab`, and versions of an exercise, apart.
+  private let checksDigest: String
+  private let history: SourceHistory
+  /// The number of the tested sources in the history; nil if they are not stored.
+  private var version: Int64?
   private let run: Int64
   private let started = ContinuousClock.now
   /// The numbers of the failures recorded, by scenario.
@@ -38,6 +45,47 @@ package final class RunRecorder {
       NewRun(
         week: suite.week, arguments: names.joined(separator: " "), seed: seed,
         mode: isApart ? "apart" : "together", sourceDigest: sourceDigest, labVersion: CourseVersion.lab))
+    checksDigest =
+      try String(ProgramIdentity.of(programAt: CurrentProcess.executable.path), radix: 16)
+      + (suite.exercise?.digest ?? "")
+    history = SourceHistory(of: suite.week, in: course, store: store)
+    try store.recordPlace(week: suite.week)
+    try storeSources()
+  }
+
+  /// Records the stage that the student is working on.
+  func recordPlace(_ stage: String) throws { try store.recordPlace(week: suite.week, stage: stage) }
+
+  /// Records which sources were built. An edit during the build makes them others than at the start.
+  func follow(builtDigest: String) throws {
+    try store.recordDigests(sources: builtDigest, checks: checksDigest, run: run)
+    guard builtDigest != sourceDigest else { return }
+    sourceDigest = builtDigest
+    try storeSources()
+  }
+
+  private func storeSources() throws {
+    version = nil
+    let files: [String: Data]
+    do { files = try history.presentFiles() } catch let tooLarge as UsageError {
+      return Screen.warn(Text(describing: tooLarge))
+    }
+    if !files.isEmpty { version = try store.storeSources(files, week: suite.week, isTested: true) }
+  }
+
+  /// Marks the tested sources as passing.
+  func record(_ pass: SourceVersion.Pass) throws {
+    if let version { try store.record(pass, version: version) }
+  }
+
+  /// By id, the scenarios that have passed with all their seeds on these sources and checks.
+  func passesOnTheseSources() throws -> [String: ScenarioResult] {
+    let seeds = try store.passedSeeds(week: suite.week, sources: sourceDigest, checks: checksDigest)
+    return suite.stages.flatMap(\.scenarios).reduce(into: [:]) { results, scenario in
+      guard let count = seeds[scenario.id], count >= scenario.ordinarySeeds else { return }
+      results[scenario.id] = ScenarioResult(scenario: scenario, outcome: .passed)
+      results[scenario.id]?.seedsRun = count
+    }
   }
 
   /// Records how a scenario ended, and its failure for `lab replay`.
@@ -104,6 +152,12 @@ package final class RunRecorder {
       run, outcome: report.outcome.rawValue, points: isBonusAlone ? report.bonusPoints : report.points,
       maxPoints: report.isProvisional ? 0 : maxPoints,
       wallMilliseconds: report.wallMilliseconds)
+    let passed = try passesOnTheseSources()
+    let tested = report.stages.map(\.result.stage.id)
+    for stage in suite.stages
+    where tested.contains(stage.id) && stage.scenarios.allSatisfy({ passed[$0.id] != nil }) {
+      try record(SourceVersion.Pass(stage: stage.id))
+    }
   }
 
   func abandon() throws { try store.abandonRun(run) }

@@ -34,6 +34,8 @@ package struct TestRun {
   package var versionCheck: VersionCheck?
   /// What the course assigns, and in which order; nil to follow the week alone.
   package var agenda: Agenda?
+  /// Whether commands without an argument mean this week in the current folder.
+  package var isImplied: Bool = true
   /// The warnings that the instructor has another version of the exercise.
   package var outdatedCopyWarnings: () -> [Text] = { [] }
   /// Called when a run has been recorded and shown.
@@ -72,6 +74,9 @@ package struct TestRun {
       course: course, suite: suite, names: names + (isQuick ? ["--quick"] : []), seed: seed, isApart: isApart,
       sourceDigest: try WeekBuild(suite, in: course).sourceDigest())
     recorder.keepsFailures = explainsFailure
+    if !names.isEmpty, suite.kind != .project, let first = try suite.selection(names).first {
+      try recorder.recordPlace(first.stage.id)
+    }
     defer { didFinish() }
     // First of all, so that nothing can lose it.
     if explainsFailure { Screen.note("seed \(Screen.seed(seed))") }
@@ -86,6 +91,7 @@ package struct TestRun {
       let waiting = { Screen.note("waiting for another build in this course folder") }
       if soakDuration == nil { tiers = try TieredBuild(suite, in: course, waiting: waiting) }
       program = try tiers?.unoptimised ?? WeekBuild(suite, in: course, .release).build(waiting: waiting)
+      if let tiers { try recorder.follow(builtDigest: tiers.digest) }
       loaded.suite = try suite.loaded(by: SuiteRunner(program: program, baseSeed: seed))
       recorder.suite = loaded.suite
     } catch let failure as BuildFailure {
@@ -99,6 +105,7 @@ package struct TestRun {
       LastFailure(buildErrors: errors, of: suite).save(suite, in: course)
       screen.show(buildErrors: errors.map(\.localized))
       if let place = failure.whereToLook { screen.say("\n\(place)") }
+      showLostFiles(on: screen)
       return report
     }
     let warnings = warnings(of: program)
@@ -121,12 +128,27 @@ package struct TestRun {
     report.shrunk = story.flatMap { explainer.shrunk[$0.scenario] }
     try recorder.finish(&report)
     try advanceSteps(after: report)
+    if let stage = stageToWorkOn(after: report, explained: story) { try recorder.recordPlace(stage) }
     if explainsFailure { keepLastFailure(of: report, explained: story) }
     if !showsPrints { screen.pointOutPrints(of: report) }
     screen.finish(report, explained: story, next: try next(after: report, explained: story, runner))
     // They may be the failure's cause, and its explanation has pushed them off the screen.
     if story != nil { exerciseWarnings.forEach(screen.warn) }
+    if report.failures.contains(where: \.result.outcome.isEndOfProgram) { showLostFiles(on: screen) }
     return report
+  }
+
+  private func showLostFiles(on screen: TestScreen) {
+    for line in LostFiles(of: suite, in: course)?.lines ?? [] { screen.say(line) }
+  }
+
+  /// The id of the stage whose failure is shown. A run of the whole week also reaches stages whose turn has not come.
+  private func stageToWorkOn(after report: RunReport, explained: FailureStory?) -> String? {
+    guard explainsFailure, suite.kind != .project,
+      let failure = report.mainFailure(explained: explained)?.result,
+      failure.outcome != .notImplemented || !names.isEmpty
+    else { return nil }
+    return suite.stages.first { $0.scenarios.contains { $0.id == failure.scenario.id } }?.id
   }
 
   private func keepLastFailure(of report: RunReport, explained: FailureStory?) {
@@ -169,7 +191,10 @@ package struct TestRun {
     let agenda = try currentAgenda()
     let handout = try Handout(suite, course.language)
     return try report.mainFailure(explained: story).flatMap { try stepAdvice(on: $0.result, agenda) }
-      ?? Advice.next(after: report, agenda, isWholeWeek: names.isEmpty && !runsAll, explained: story) {
+      ?? Advice.next(
+        after: report, agenda, isWholeWeek: names.isEmpty && !runsAll,
+        argument: isImplied ? "" : " " + suite.week, explained: story
+      ) {
         suite.exercise == nil || !handout.hints($0).isEmpty || !handout.stepHints($0).isEmpty
       }
   }

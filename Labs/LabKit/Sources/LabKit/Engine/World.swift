@@ -4,8 +4,12 @@
 /// leaving one fault out does not reshuffle the rest. Time is integer microseconds; nothing here uses floating point.
 public final class World<Message: NodeMessage> {
   @usableFromInline let core: WorldCore
+  private let recorder: WorldRecorder?
 
-  @usableFromInline init(core: WorldCore) { self.core = core }
+  @usableFromInline init(core: WorldCore) {
+    self.core = core
+    recorder = WorldRecorder(core.configuration)
+  }
 
   /// A world of `count` nodes of one type, for tests beside the nodes' code.
   @inlinable public convenience init<N: Node>(_ type: N.Type, count: Int, seed: UInt64)
@@ -47,12 +51,17 @@ public final class World<Message: NodeMessage> {
     (core.runningNode(id.number) as? LocalNode<N>)?.node
   }
 
-  public func perform(_ command: WorldCommand) throws { try core.perform(command) }
+  public func perform(_ command: WorldCommand) throws {
+    recorder?.record(command)
+    try core.perform(command)
+  }
 
   /// Runs events in the order of their times, up to and including `time`, until a watch hits, or until a reply if
   /// `stopsOnReply`. Effects that a watch held back take place first.
   public func advance(until time: Int, stopsOnReply: Bool = false) throws -> AdvanceEnd {
-    try core.advance(until: time, stopsOnReply: stopsOnReply)
+    recorder?.recordAdvance(until: time, stopsOnReply: stopsOnReply)
+    defer { recorder?.recordEnd(calls: core.calls) }
+    return try core.advance(until: time, stopsOnReply: stopsOnReply)
   }
 
   /// Advances in steps of so many microseconds, or in one go if that is 0, and stops at the end of the first step in which a

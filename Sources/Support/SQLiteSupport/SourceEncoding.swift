@@ -1,14 +1,14 @@
 import CZlib
 import Foundation
 
-/// How a submission's file lies in the gradebook.
-enum SourceEncoding: String {
+/// How a source file is stored in a database.
+package enum SourceEncoding: String {
   case plain
   /// RFC 1950.
   case zlib
 
   /// The shorter of the two.
-  static func pack(_ content: Data) -> (encoding: SourceEncoding, content: Data) {
+  package static func pack(_ content: Data) -> (encoding: SourceEncoding, content: Data) {
     var length = compressBound(uLong(content.count))
     var packed = [UInt8](repeating: 0, count: Int(length))
     let status = content.withUnsafeBytes { source in
@@ -21,7 +21,7 @@ enum SourceEncoding: String {
   }
 
   /// The file's bytes; nil if they are not what was packed.
-  func unpack(_ packed: Data, size: Int) -> Data? {
+  package func unpack(_ packed: Data, size: Int) -> Data? {
     guard self == .zlib else { return packed.count == size ? packed : nil }
     var length = uLong(size)
     var content = [UInt8](repeating: 0, count: size)

@@ -1,0 +1,77 @@
+import Foundation
+import Platform
+import ProgressDatabase
+
+extension SourceHistory {
+  /// What a restore did.
+  package struct Restoration {
+    /// The number of the version that has the files from before.
+    package let undo: Int64
+    /// The paths of the files that were replaced or added.
+    package let written: [String]
+    /// The paths of the files that the version did not have.
+    package let removed: [String]
+  }
+
+  /// Makes the unit's source files those of a version; nil if they are already.
+  ///
+  /// The present files are stored first, and all new ones are written before any is replaced. So a full disk changes
+  /// nothing, and after a kill, each file is in one of two stored versions.
+  package func restore(_ version: SourceVersion) throws -> Restoration? {
+    precondition(version.week == week)
+    return try FileLock.holding(course.hidden.appendingPathComponent("restore.lock").path) {
+      let wanted = try store.sources(of: version)
+      let present = try presentFiles()
+      guard wanted != present else { return nil }
+      let changed = wanted.filter { present[$0.key] != $0.value }
+      for path in changed.keys.sorted() { try requireReplaceable(path) }
+      // Trimming could remove the version that an interrupted restore needs again.
+      let undo = try store.storeSources(present, week: week, isTested: false, trimmingTo: nil)
+      try store.flush()
+
+      defer { for path in changed.keys { try? FileManager.default.removeItem(at: draft(of: path)) } }
+      for (path, content) in changed { try writeDraft(content, of: path) }
+      for path in changed.keys {
+        let file = folder.appendingPathComponent(path)
+        try NotWritable.writing(file) { try FileSystem.rename(draft(of: path).path, to: file.path) }
+      }
+      let removed = present.keys.filter { wanted[$0] == nil }.sorted()
+      for file in removed.map(folder.appendingPathComponent) {
+        try NotWritable.writing(file) { try FileManager.default.removeItem(at: file) }
+      }
+      return Restoration(undo: undo, written: changed.keys.sorted(), removed: removed)
+    }
+  }
+
+  /// The history has only regular files in real folders, so it could not bring anything else back.
+  private func requireReplaceable(_ path: String) throws {
+    let names = path.split(separator: "/")
+    for count in 1...names.count {
+      let place = names.prefix(count).joined(separator: "/")
+      guard let status = try? FileStatus(atPath: folder.path + "/" + place) else { return }
+      guard count == names.count ? status.isRegularFile : status.isFolder else {
+        throw UsageError(
+          "\(shownPath(place)) is a symbolic link, or another kind of file than before. Nothing was changed. Move it away, and run the command again"
+        )
+      }
+    }
+  }
+
+  /// A hidden file beside the real one, so that no build reads it, and renaming it needs no space.
+  private func draft(of path: String) -> URL {
+    let file = folder.appendingPathComponent(path)
+    return file.deletingLastPathComponent().appendingPathComponent(".\(file.lastPathComponent).restoring")
+  }
+
+  private func writeDraft(_ content: Data, of path: String) throws {
+    let files = FileManager.default
+    let file = folder.appendingPathComponent(path)
+    try NotWritable.writing(file) {
+      try files.createDirectory(at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+      try? files.removeItem(at: draft(of: path))
+      try content.write(to: draft(of: path), options: .withoutOverwriting)
+      guard let status = try? FileStatus(atPath: file.path) else { return }
+      try files.setAttributes([.posixPermissions: status.mode & 0o777], ofItemAtPath: draft(of: path).path)
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import CourseFolder
+import Foundation
+import Languages
+import Platform
+import ProgressDatabase
+
+/// A unit's source files on the disk, and their earlier versions in the progress database.
+package struct SourceHistory {
+  /// A unit with more code than this is not stored.
+  static let maxVersionBytes: Int = 4_000_000
+
+  /// The name of the unit or project.
+  package let week: String
+  let course: Course
+  let store: ProgressStore
+
+  /// Opens the history of a unit, whose folder need not exist.
+  package init(of week: String, in course: Course, store: ProgressStore) {
+    self.week = week
+    self.course = course
+    self.store = store
+  }
+
+  var folder: URL { course.folder.appendingPathComponent(week) }
+
+  /// A file's path from the current folder.
+  func shownPath(_ path: String) -> String { course.displayPath("\(week)/\(path)") }
+
+  /// The code and the tests as they are now, by their paths. Throws a `UsageError` if they are too large to store.
+  package func presentFiles() throws -> [String: Data] {
+    guard FileManager.default.fileExists(atPath: folder.path) else { return [:] }
+    let paths = try SourceFiles.all(in: folder.resolvingSymlinksInPath()).filter(Self.isCode)
+    let size = try paths.reduce(0) {
+      try $0 + FileStatus(atPath: folder.appendingPathComponent($1).path).size
+    }
+    guard size <= Self.maxVersionBytes else {
+      throw UsageError(
+        "\(week)/ has more than \(Self.maxVersionBytes / 1_000_000) MB of code, which is too much for lab diff and lab restore"
+      )
+    }
+    return try paths.reduce(into: [:]) { $0[$1] = try Data(contentsOf: folder.appendingPathComponent($1)) }
+  }
+
+  /// In any programming language, because a version can be older than a change of the language.
+  private static func isCode(_ path: String) -> Bool {
+    ProgrammingLanguages.all.map(\.layout).contains { layout in
+      let isInPlace =
+        !path.contains("/") || [layout.sourceFolder, layout.testFolder].contains(where: path.hasPrefix)
+      return isInPlace && path.hasSuffix(layout.sourceSuffix)
+    }
+  }
+}
