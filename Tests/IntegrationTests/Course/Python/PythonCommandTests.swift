@@ -48,7 +48,9 @@ struct PythonCommandTests {
     try Data("weeks: {week3: {stages: {3A: {points: 0}}}}".utf8).write(
       to: course.folder.appendingPathComponent("course.yaml"))
     #expect(try course.lab("hint").output.contains("on 3B"))
-    #expect(try course.lab("test", "3C.calm", "--seeds", "1").output.contains("Next: 3B"))
+    #expect(try course.lab("status").output.contains("Next: 3B"))
+    let screen = try course.lab("test", "3C.calm", "--seeds", "1").output
+    #expect(screen.hasSuffix("lab test 3C\n") && !screen.contains("3A"), "\(screen)")
   }
 
   @Test func `A shrunk run in which a node never starts does not fail correct code`() throws {
