@@ -46,6 +46,15 @@ extension ProgressStore {
     }
   }
 
+  /// Forgets that a whole stage passed with a version.
+  package func removePass(ofStage stage: String, version: Int64) throws {
+    try write { database in
+      try database.execute(
+        sql: "DELETE FROM sourcePass WHERE version = ? AND stage = ? AND step IS NULL",
+        arguments: [version, stage])
+    }
+  }
+
   /// A unit's versions, the most recently stored first.
   package func sourceVersions(week: String) throws -> [SourceVersion] {
     try versions("WHERE week = ? ORDER BY recency DESC", [week])

@@ -157,6 +157,19 @@ struct SourceHistoryTests {
     print("1,000 runs take \(size) bytes")
   }
 
+  @Test func `A version no longer counts as passing once a seed has failed with it`() throws {
+    try term.write("code", to: "week1/src/raft/node.py")
+    let recorder = try RunRecorder(
+      course: course, suite: Suites.week1, names: [], seed: 1, isApart: false, sourceDigest: "")
+    let stage = Suites.week1.stages[0]
+    try store.record(SourceVersion.Pass(stage: stage.id), version: 1)
+    try #require(try store.lastPassingVersion(week: "week1") != nil)
+    var result = ScenarioResult(scenario: stage.scenarios[0], outcome: .failed)
+    result.failingSeed = 7
+    try recorder.record(result, in: stage)
+    #expect(try store.lastPassingVersion(week: "week1") == nil)
+  }
+
   @Test func `A diff is one that git applies`() throws {
     var random = RandomStream(seed: 1)
     func text() -> Data {

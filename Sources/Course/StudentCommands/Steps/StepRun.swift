@@ -57,7 +57,7 @@ package struct StepRun {
       view.showDone(next: try test.currentAgenda())
       return .done
     }
-    if let ending = try showDamage(in: findings) { return ending }
+    if let ending = try showDamage(in: findings, store) { return ending }
     if !listed.isEmpty { try store.recordStep(findings.first.step.number, of: steps.count, stage: stage.id) }
     let position = listed.isEmpty ? nil : try store.stepPosition(in: stage.id)
     view.lastFailure(findings.first, at: position).save(test.suite, in: course)
@@ -74,7 +74,7 @@ package struct StepRun {
   }
 
   /// Shows a lost file or a broken prerequisite. The step that fails because of it would mislead, so it is not recorded.
-  private func showDamage(in findings: Findings) throws -> Ending? {
+  private func showDamage(in findings: Findings, _ store: ProgressStore) throws -> Ending? {
     let lost = findings.hasCrashed ? LostFiles(of: test.suite, in: test.course) : nil
     guard lost != nil || findings.regression != nil else { return nil }
     let finding =
@@ -84,7 +84,8 @@ package struct StepRun {
     if explains { try explain(finding) } else { view.showVerdict(finding.failure) }
     for line in lost?.lines ?? [] { Screen.say(line) }
     if lost == nil, !explains, !isWatched, let broken = findings.regression?.stage {
-      view.showCommands(afterRegressionOf: broken)
+      let pass = try store.lastPassingVersion(week: test.suite.week, stage: broken.id)
+      view.showCommands(afterRegressionOf: broken, hasStoredPass: pass != nil)
     }
     return .open(state: Text(verbatim: stage.id), finding)
   }

@@ -78,7 +78,9 @@ struct StepScreen {
       Screen.paint("\(earlier.id) \(earlier.title) no longer passes, and \(stage.id) builds on it.", .bold))
   }
 
-  func showCommands(afterRegressionOf earlier: Stage) {
+  /// No pass is stored of a stage that catch-up code solves, or that passed with an older `lab`.
+  func showCommands(afterRegressionOf earlier: Stage, hasStoredPass: Bool) {
+    guard hasStoredPass else { return showCommands() }
     Screen.say("What you changed: lab diff \(earlier.id)   Why it fails: lab next\(argument) --explain")
   }
 

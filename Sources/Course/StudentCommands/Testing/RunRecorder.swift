@@ -96,6 +96,8 @@ package final class RunRecorder {
     let hasAllSeeds = result.seedsRun >= result.scenario.ordinarySeeds || result.pooled != nil
     if result.isProvisional, hasAllSeeds, result.seedToShow == nil { return }
     try store.record(ScenarioRecord(result, in: stage), run: run)
+    // Other seeds may have passed with the same sources.
+    if result.failingSeed != nil, let version { try store.removePass(ofStage: stage.id, version: version) }
     if failures[result.scenario.id] == nil { try recordFailure(result) }
   }
 
